@@ -10,9 +10,10 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
 import { inProject } from './lib/project.ts';
-import { allRooms, changesOf, diffOf, drawn, filesIn, type Change } from './mutants/changes.ts';
+import { allRooms, changesOf, diffOf, filesIn, shuffled, type Change } from './mutants/changes.ts';
 import { Copy } from './mutants/copy.ts';
 import { gapsIn } from './mutants/gaps.ts';
+import { listedIn, lists } from './mutants/no-difference.ts';
 import { recordingOf, recordingsFolder, type Recording } from './mutants/recordings.ts';
 import { stepsFor, type Step } from './mutants/selection.ts';
 import { Trials, type Verdict } from './mutants/trials.ts';
@@ -46,7 +47,7 @@ async function recordings(): Promise<readonly Recording[]> {
 
 function sampleOf(place: string): readonly Change[] {
   const changes = filesIn(place).flatMap(changesOf);
-  if (values.each !== undefined) return drawn(changes, Number(values.each), values.seed);
+  if (values.each !== undefined) return shuffled(changes, values.seed);
   return changes.filter((_, index) => index % Number(values.sample) === 0);
 }
 
@@ -69,6 +70,11 @@ async function measure(place: string, recorded: readonly Recording[]): Promise<v
   const verdicts: Verdict[] = [];
   results.set(place, verdicts);
   for (const change of sampleOf(place)) {
+    if (verdicts.length === Number(values.each)) break;
+    if (makesNoDifference(change)) {
+      leftOut.set(place, 1 + (leftOut.get(place) ?? 0));
+      continue;
+    }
     const steps = isOfPanels(change.file) ? panelStepsFor(change) : stepsFor(change, recorded, Number(values.seconds));
     const verdict = await trials.verdictOn(change, steps);
     verdicts.push(verdict);
@@ -80,13 +86,15 @@ async function measure(place: string, recorded: readonly Recording[]): Promise<v
 function summaryOf(place: string, verdicts: readonly Verdict[]): string {
   const [tests, compiler] = ['tests', 'compiler'].map((who) => verdicts.filter((by) => by === who).length);
   const share = Math.floor((100 * (tests! + compiler!)) / verdicts.length);
-  return `${place}: ${share} % of ${verdicts.length} changes were noticed, ${tests} by tests and ${compiler} more by the compiler.`;
+  return `${place}: ${share} % of ${verdicts.length} changes were noticed, ${tests} by tests and ${compiler} more by the compiler. Left out: ${leftOut.get(place) ?? 0}.`;
 }
 
 mkdirSync(recordingsFolder, { recursive: true });
 const copy = new Copy();
 const trials = new Trials(copy, path.join(recordingsFolder, '../journal.txt'));
 const results = new Map<string, readonly Verdict[]>();
+const leftOut = new Map<string, number>();
+const makesNoDifference = listedIn(lists());
 // Ctrl+C also prints the shares so far.
 process.once('exit', () => {
   for (const [place, verdicts] of results) if (verdicts.length > 0) console.log(summaryOf(place, verdicts));

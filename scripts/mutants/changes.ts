@@ -61,11 +61,10 @@ export function changesOf(file: string): readonly Change[] {
 }
 
 /** Editing one file leaves the lots of the other files as they are, so most of a sample stays the same. */
-export function drawn(changes: readonly Change[], count: number, seed: string): readonly Change[] {
+export function shuffled(changes: readonly Change[], seed: string): readonly Change[] {
   return changes
     .map((change) => ({ change, lot: hash('sha1', JSON.stringify([seed, change.file, change.edits])) }))
     .sort((one, other) => (one.lot < other.lot ? -1 : 1))
-    .slice(0, count)
     .map(({ change }) => change);
 }
 

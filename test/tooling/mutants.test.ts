@@ -5,6 +5,7 @@ import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inProject } from '../../scripts/lib/project.ts';
 import type { Change } from '../../scripts/mutants/changes.ts';
+import { listedIn } from '../../scripts/mutants/no-difference.ts';
 import { executedIn } from '../../scripts/mutants/ranges.ts';
 import type { Batch } from '../../scripts/mutants/recordings.ts';
 import { stepsFor, type Step } from '../../scripts/mutants/selection.ts';
@@ -52,6 +53,19 @@ describe('the measurement of the tests', () => {
       [chosen(5, 60), chosen(5, 5), chosen(15, 60), chosen(25, 60)],
       [['near', 'slow', 'far'], ['near', 'far'], ['slow', 'far'], []],
     );
+  });
+
+  it('leaves out only the very change that is listed, and only with a reason', () => {
+    const entry = `${FILE}\n-  a < b\n+  a <= b`;
+    const isListed = listedIn(`${entry}\nThey are never equal.\n`);
+    const to = (text: string, file = FILE): Change => ({
+      ...changeAt(0),
+      file,
+      original: 'first\na < b\n',
+      edits: [{ start: 8, end: 9, text }],
+    });
+    assert.deepEqual([to('<='), to('>'), to('<=', 'src/os/bytes.ts')].map(isListed), [true, false, false]);
+    assert.throws(() => listedIn(entry), { message: `Add a line that says why this makes no difference:\n${entry}` });
   });
 
   it("doesn't count a test that always fails, and continues from its journal", async () => {

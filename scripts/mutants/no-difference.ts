@@ -1,0 +1,34 @@
+/** Changes that no test could notice, because they make no difference. They are left out, each with its reason. */
+import { globSync, readFileSync } from 'node:fs';
+import { inProject } from '../lib/project.ts';
+import { diffOf, type Change } from './changes.ts';
+
+const isChanged = (line: string): boolean => /^[+-]/.test(line);
+
+/** Line numbers and spaces aren't part of it, so an entry outlives edits elsewhere in its file. */
+function keyOf(file: string, lines: readonly string[]): string {
+  return [file, ...lines.filter(isChanged).map((line) => line.replaceAll(/\s/g, ''))].join('\n');
+}
+
+/**
+ * @param list blocks with empty lines between them: a path, the `-` and `+` lines of a change, and the reason
+ * @throws Error if a block has no reason
+ */
+export function listedIn(list: string): (change: Change) => boolean {
+  const blocks = list.split(/\n\s*\n/).filter((block) => block.trim() !== '');
+  const keys = new Set(
+    blocks.map((block) => {
+      const [file = '', ...lines] = block.trim().split('\n');
+      if (isChanged(lines.at(-1) ?? '-'))
+        throw new Error(`Add a line that says why this makes no difference:\n${block}`);
+      return keyOf(file, lines);
+    }),
+  );
+  return (change) => keys.has(keyOf(change.file, diffOf(change).split('\n')));
+}
+
+/** The lists of all rooms. */
+export function lists(): string {
+  const files = globSync(inProject('scripts/mutants/no-difference/*.txt'));
+  return files.map((file) => readFileSync(file, 'utf8')).join('\n\n');
+}
