@@ -149,7 +149,15 @@ export const rooms: readonly Room[] = [
   },
   {
     path: 'src/pages',
-    rooms: [contract, 'src/designs', 'src/simulations', 'src/sessions', 'src/running', 'src/scenario/xml.ts'],
+    rooms: [
+      contract,
+      'src/designs',
+      'src/simulations',
+      'src/sessions',
+      'src/running',
+      'src/scenario/xml.ts',
+      'src/os/bytes.ts',
+    ],
     packages: ['node:'],
   },
   { path: 'src/pages/host.ts', rooms: [contract, 'src/sessions', 'src/pages/page.ts'], packages: [] },

@@ -2,9 +2,8 @@
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
-import { promisify } from 'node:util';
-import { gzip } from 'node:zlib';
 import type { PagePackage } from '../contract/page.ts';
+import { gzip, toBase64 } from '../os/bytes.ts';
 import { escapeXml as escaped } from '../scenario/xml.ts';
 import { HOST, modulesFor } from './modules.ts';
 import type { Finding, Heading, PageContent } from './page.ts';
@@ -31,7 +30,7 @@ export async function htmlOf(
     toolkit: await built('webviews/toolkit.js'),
     notices: await built('THIRD_PARTY_NOTICES.txt'),
   };
-  const packed = await promisify(gzip)(JSON.stringify(contents), { level: 9 });
+  const packed = await gzip(new TextEncoder().encode(JSON.stringify(contents)));
   const nonce = randomBytes(24).toString('base64');
   const html = `<!DOCTYPE html>
 <html lang="en">
@@ -49,7 +48,7 @@ export async function htmlOf(
 ${words === '' ? '' : `<p class="page-words">${escaped(words)}</p>\n`}${design ? designHtml(design) : ''}</header>
 <div id="root"><noscript>This page runs a simulation, which needs JavaScript.</noscript></div>
 <footer class="page-foot"><details><summary>Made with Distributed Systems Mastery for VS Code. Licenses</summary><pre id="notices"></pre></details></footer>
-<script type="text/plain" id="package">${packed.toString('base64')}</script>
+<script type="text/plain" id="package">${toBase64(packed)}</script>
 <script nonce="${nonce}">${await built('webviews/page.js')}</script>
 </body>
 </html>
