@@ -15,28 +15,45 @@ export function besideFile(file: string, unsaved: (file: string) => string | und
     near: file,
     /** @throws RangeError that says why the file can't be read, and what to do */
     readFile(this: void, name: string): string {
-      // On Windows, merely looking at an absolute path can contact another computer.
-      if (path.win32.isAbsolute(name)) throw new RangeError(`Write "${name}" as a path from the scenario's folder.`);
-      const place = path.resolve(path.dirname(file), name.replaceAll('\\', '/'));
+      const place = path.resolve(path.dirname(file), relativePath(name));
       const pack = packAround(file);
       const outside = new RangeError(`"${name}" is outside the pack. Move it into the pack.`);
       if (pack !== undefined && !isInside(pack, place)) throw outside;
-      if (!existsSync(place)) throw new RangeError(`There is no "${name}" beside this scenario.`);
+      if (!existsSync(place)) throw missing(name);
       if (pack !== undefined && !isInside(realpathSync(pack), realpathSync(place))) throw outside;
-      try {
-        return unsaved(place) ?? textOf(place);
-      } catch (error) {
-        throw new RangeError(`"${name}" can't be read. ${(error as Error).message}`, { cause: error });
-      }
+      return reading(name, () => unsaved(place) ?? textOf(place));
     },
   };
+}
+
+/** @throws RangeError for an absolute path. On Windows, merely looking at one can contact another computer */
+export function relativePath(name: string): string {
+  if (/^[\\/]|^\w+:/.test(name)) throw new RangeError(`Write "${name}" as a path from the scenario's folder.`);
+  return name.replaceAll('\\', '/');
+}
+
+export function missing(name: string): RangeError {
+  return new RangeError(`There is no "${name}" beside this scenario.`);
+}
+
+/** @throws RangeError that names the file, if `read` fails */
+export function reading<Result>(name: string, read: () => Result): Result {
+  try {
+    return read();
+  } catch (error) {
+    throw new RangeError(`"${name}" can't be read. ${(error as Error).message}`, { cause: error });
+  }
+}
+
+export function requireSmall(bytes: number): void {
+  if (bytes > 1e6 * MOST_MEGABYTES) throw new Error(`It has more than ${MOST_MEGABYTES} MB.`);
 }
 
 function textOf(file: string): string {
   // Before it is opened, because opening a pipe waits for a writer.
   const stats = statSync(file);
   if (!stats.isFile()) throw new Error("It isn't a file.");
-  if (stats.size > 1e6 * MOST_MEGABYTES) throw new Error(`It has more than ${MOST_MEGABYTES} MB.`);
+  requireSmall(stats.size);
   return decodeExactly(readFileSync(file));
 }
 

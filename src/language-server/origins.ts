@@ -1,7 +1,7 @@
 /** Where the design of a scenario comes from: from the disk, or else from the editor. */
 import type { URI } from 'langium';
 import { besideFile } from '../course/files-beside.ts';
-import { IN_BROWSER } from '../os/platform.ts';
+import { isOnDisk } from '../os/platform.ts';
 import { FetchedFiles, type BesideParams } from '../scenario/fetched-files.ts';
 import type { Origin } from '../scenario/origin.ts';
 
@@ -9,10 +9,6 @@ let editor: { fetchFile: (file: BesideParams) => Promise<string>; onArrived: () 
 
 /** By the address of the scenario. */
 const fetched = new Map<string, FetchedFiles>();
-
-export function isOnDisk({ scheme }: URI): boolean {
-  return scheme === 'file' && !IN_BROWSER;
-}
 
 /** @param onArrived called when documents should be checked again */
 export function fetchFilesWith(fetchFile: (file: BesideParams) => Promise<string>, onArrived: () => void): void {

@@ -5,6 +5,7 @@ import path from 'node:path';
 import { GrammarUtils, type URI } from 'langium';
 import { entriesIn, exists } from '../course/files-beside.ts';
 import { isCode, SKIPPED } from '../lab/learner-files.ts';
+import { isOnDisk } from '../os/platform.ts';
 import { isDesignFile } from '../scenario/compile/design.ts';
 import { isSystem } from '../scenario/language/generated/ast.ts';
 import type { Parsed } from '../scenario/language/parser.ts';
@@ -15,7 +16,6 @@ import { writeText } from '../scenario/quantities.ts';
 import type { Setting } from '../scenario/setting.ts';
 import { writeField } from '../scenario/spelling.ts';
 import { withShown, type ShownByPrograms, type ShownWord } from '../simulations/program/shown.ts';
-import { isOnDisk } from './origins.ts';
 
 let shownBy: ShownByPrograms = {};
 

@@ -2,6 +2,9 @@ import type * as inNode from './platform.ts';
 
 export const IN_BROWSER: typeof inNode.IN_BROWSER = true;
 
+/** A browser calls the files of a local folder `file`, too, but only VS Code can read them. */
+export const isOnDisk: typeof inNode.isOnDisk = () => false;
+
 export const homeFolder: typeof inNode.homeFolder = () => '/';
 
 export const cores: typeof inNode.cores = () => navigator.hardwareConcurrency;

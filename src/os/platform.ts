@@ -4,6 +4,11 @@ import { availableParallelism, homedir } from 'node:os';
 /** Whether there is no Node, as in vscode.dev. Then there are no processes, and no disk that we can read ourselves. */
 export const IN_BROWSER: boolean = false;
 
+/** Whether we can read a file at this address ourselves. */
+export function isOnDisk({ scheme }: { readonly scheme: string }): boolean {
+  return scheme === 'file';
+}
+
 export const homeFolder: () => string = homedir;
 
 export const cores: () => number = availableParallelism;

@@ -3,11 +3,6 @@ import type * as vscode from 'vscode';
 import { cores, homeFolder, IN_BROWSER } from '../os/platform.ts';
 import type { VsCode } from './host.ts';
 
-/** A browser calls the files of a local folder `file`, too, but only VS Code can read them. */
-export function isOnDisk({ scheme }: vscode.Uri): boolean {
-  return scheme === 'file' && !IN_BROWSER;
-}
-
 /** @param what begins the sentence */
 export function notInBrowser({ l10n }: VsCode, what: string): string {
   return l10n.t("{0} doesn't work in a browser. Use VS Code on your computer, or a codespace.", what);

@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import { messageOf } from '../../contract/errors.ts';
 import { decode } from '../../course/files.ts';
-import { isOnDisk } from '../computer.ts';
+import { isOnDisk } from '../../os/platform.ts';
 import type { ItemRef } from '../course/refs.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { FileWatch } from '../file-watch.ts';

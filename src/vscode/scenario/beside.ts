@@ -1,5 +1,6 @@
 /** Reads the design that a scenario names through VS Code, for scenarios that aren't on a disk. */
 import type * as vscode from 'vscode';
+import { missing, reading, relativePath, requireSmall } from '../../course/files-beside.ts';
 import { decodeExactly } from '../../course/files.ts';
 import type { VsCode } from '../host.ts';
 
@@ -9,11 +10,12 @@ export function unsavedText({ workspace }: VsCode, file: vscode.Uri): string | u
 
 /** @throws Error that says why the file can't be read, and what to do */
 export async function readBeside(vscode: VsCode, scenario: vscode.Uri, name: string): Promise<string> {
-  const { l10n, Uri, workspace } = vscode;
-  if (/^[\\/]|:/.test(name)) throw new Error(l10n.t('Write "{0}" as a path from the scenario\'s folder.', name));
-  const file = Uri.joinPath(scenario, '..', name.replaceAll('\\', '/'));
-  const missing = (): never => {
-    throw new Error(l10n.t('There is no "{0}" beside this scenario.', name));
-  };
-  return unsavedText(vscode, file) ?? decodeExactly(await workspace.fs.readFile(file).then(undefined, missing));
+  const file = vscode.Uri.joinPath(scenario, '..', relativePath(name));
+  const unsaved = unsavedText(vscode, file);
+  if (unsaved !== undefined) return unsaved;
+  const bytes = await vscode.workspace.fs.readFile(file).then(undefined, () => Promise.reject(missing(name)));
+  return reading(name, () => {
+    requireSmall(bytes.length);
+    return decodeExactly(bytes);
+  });
 }

@@ -21,11 +21,13 @@ describe('a scenario in a virtual workspace', () => {
     assert.equal(await read('../designs/shop.mmd', editing), designOf(3));
   });
 
-  it('says what to do if there is none, or if it is named by an address', async () => {
+  it('says what to do if there is none, if it is too large, or if it is named by an address', async () => {
+    files.set('/repository/scenarios/big.mmd', ' '.repeat(1e6 + 1));
     assert.deepEqual(
-      await Promise.all(['./shop.mmd', '/shop.mmd', 'https://example.org/a.mmd'].map((name) => read(name))),
+      await Promise.all(['./shop.mmd', 'big.mmd', '/shop.mmd', 'https://example.org/a.mmd'].map((name) => read(name))),
       [
         'There is no "./shop.mmd" beside this scenario.',
+        `"big.mmd" can't be read. It has more than 1 MB.`,
         `Write "/shop.mmd" as a path from the scenario's folder.`,
         `Write "https://example.org/a.mmd" as a path from the scenario's folder.`,
       ],
