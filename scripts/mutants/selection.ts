@@ -24,13 +24,17 @@ interface Candidate {
 /** Roughly what it costs to load one more test file. */
 const SECONDS_TO_LOAD = 0.2;
 
+/** We can only guess which tests reach code in another thread or process, so they get this many times the limit. */
+const WITHOUT_A_RECORDING = 4;
+
 /** @param limit seconds of processor time. Tests that don't fit are left out, so a share errs on the low side */
 export function stepsFor(change: Change, recordings: readonly Recording[], limit: number): readonly Step[] {
   const chosen = new Map<Recording, Batch[]>();
+  const most = runsOnlyElsewhere(change, recordings) ? limit * WITHOUT_A_RECORDING : limit;
   let spent = 0;
   for (const { recording, batch } of candidatesFor(change, recordings)) {
     const cost = batch.seconds + (chosen.has(recording) ? 0 : SECONDS_TO_LOAD);
-    if (spent > 0 && spent + cost > limit) continue;
+    if (spent > 0 && spent + cost > most) continue;
     spent += cost;
     chosen.set(recording, [...(chosen.get(recording) ?? []), batch]);
   }
@@ -50,6 +54,7 @@ function candidatesFor(change: Change, recordings: readonly Recording[]): readon
   // Modules are loaded once, so their loading was recorded only for the first test file that imports them.
   const isShared =
     change.isStatic || recordings.some(({ batches }) => batches.some((batch) => batch.isSetup && executes(batch)));
+  const isOnlyElsewhere = runsOnlyElsewhere(change, recordings);
   const folder = `${path.posix.dirname(change.file)}/`;
   const executesFolder = ({ executed }: Batch): boolean =>
     Object.keys(executed).some((file) => file.startsWith(folder));
@@ -61,7 +66,10 @@ function candidatesFor(change: Change, recordings: readonly Recording[]): readon
     const rankOf = (batch: Batch): number | undefined => {
       if (executes(batch) || (isShared && change.file in batch.executed)) return isLikely ? 0 : 1;
       if (isShared && imports && (isNear || executesFolder(batch))) return isLikely ? 2 : 3;
-      return batch.startsOthers && imports && isNear ? 4 : undefined;
+      if (!batch.startsOthers || !imports) return undefined;
+      if (isNear) return 4;
+      if (isOnlyElsewhere) return isLikely ? 5 : 6;
+      return undefined;
     };
     return recording.batches.flatMap((batch) => {
       const rank = batch.isSetup ? undefined : rankOf(batch);
@@ -69,6 +77,10 @@ function candidatesFor(change: Change, recordings: readonly Recording[]): readon
     });
   });
   return candidates.sort((one, other) => one.rank - other.rank || one.batch.seconds - other.batch.seconds);
+}
+
+function runsOnlyElsewhere({ file }: Change, recordings: readonly Recording[]): boolean {
+  return !recordings.some(({ batches }) => batches.some(({ executed }) => file in executed));
 }
 
 /** Tests mirror `src/`. */
