@@ -1,6 +1,6 @@
 /** Runs the user's program: one operating-system process for each node, with the user's rights. */
 import type { ChildProcessWithoutNullStreams } from 'node:child_process';
-import { statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { Readable } from 'node:stream';
 import { ProcessGroup } from '../os/process-group.ts';
@@ -19,7 +19,9 @@ const LAST_LINES_MS = 200;
  */
 export function commandIn(text: string, folder: string): readonly [string, ...string[]] {
   const line = text.trim();
-  if (statSync(path.resolve(folder, line), { throwIfNoEntry: false })?.isFile()) return [line];
+  const place = path.resolve(folder, line);
+  // A command may be too long for a file's name, and then `statSync` would throw.
+  if (existsSync(place) && statSync(place).isFile()) return [line];
   const [file = '', ...args] = line.match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? [];
   const plain = (word: string): string => word.replaceAll(/"([^"]*)"|'([^']*)'/g, '$1$2');
   return [plain(file), ...args.map(plain)];
@@ -58,9 +60,10 @@ export function launcher(
     });
     // Writing to a program that has ended fails, and the event above says so.
     child.stdin.on('error', () => undefined);
-    linesOf(child.stdout, events.printed, () =>
-      end(`printed ${LONGEST_LINE / 1e6} million characters without a line break`),
-    );
+    linesOf(child.stdout, events.printed, () => {
+      child.stdout.destroy();
+      end(`printed ${LONGEST_LINE / 1e6} million characters without a line break`);
+    });
     linesOf(child.stderr, events.logged, () => undefined);
     return {
       write: (line) => {
@@ -86,14 +89,18 @@ function whyNot({ code, message }: NodeJS.ErrnoException, file: string): string 
   return `can't be started: ${message}`;
 }
 
+/** Drops what it has of a line that is too long. */
 function linesOf(stream: Readable, take: (line: string) => void, isTooLong: () => void): void {
   let rest = '';
   stream.setEncoding('utf8');
   stream.on('data', (text: string) => {
-    const lines = (rest + text).split('\n');
+    const [first, ...others] = text.split('\n');
+    const lines = [rest + first, ...others];
     rest = lines.pop()!;
     for (const line of lines) take(line);
-    if (rest.length > LONGEST_LINE) isTooLong();
+    if (rest.length <= LONGEST_LINE) return;
+    rest = '';
+    isTooLong();
   });
   stream.on('end', () => {
     if (rest !== '') take(rest);
