@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { gunzipSync } from 'node:zlib';
 import * as inBrowser from '../../src/os/bytes.browser.ts';
 import * as inNode from '../../src/os/bytes.ts';
 
@@ -7,6 +8,13 @@ const TEXT = 'Zürich ↔ 東京 '.repeat(40);
 const DICTIONARY = encoded('Zürich ↔ 東京');
 
 describe('bytes in Node and in a browser', () => {
+  it('are packed and hashed alike', async () => {
+    for (const { gzip, sha256, toBase64 } of [inNode, inBrowser]) {
+      assert.equal(gunzipSync(await gzip(encoded(TEXT))).toString(), TEXT);
+      assert.equal(toBase64(await sha256(encoded('abc'))), 'ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0=');
+    }
+  });
+
   for (const [name, writer, reader] of [
     ['Node to a browser', inNode, inBrowser],
     ['a browser to Node', inBrowser, inNode],
