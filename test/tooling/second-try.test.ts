@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import { inFiles, inWindow } from '../../scripts/test/second-try.ts';
 import type { Counts, Report } from '../harness/counts.ts';
 
@@ -15,6 +16,10 @@ function summary(counts: Counts | undefined) {
 }
 
 describe('the second try', () => {
+  // In the log of a real run, its announcement would look like that of a flaky test.
+  beforeEach(() => mock.method(console, 'log', () => undefined));
+  afterEach(() => mock.reset());
+
   const slow = report(['a'], { '': ['b\ntoo slow'] });
   for (const [what, tries, expected] of [
     ['is not needed after a success', [report(['a'])], [1, 0, [], []]],
