@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { go } from '../../src/lab/languages/language.ts';
 import type { PreparedProgram } from '../../src/programs/messages.ts';
 import { nodeClassOf, takesCommands } from '../../src/programs/node-class.ts';
 
@@ -17,6 +18,17 @@ describe('the class that runs on each node', () => {
       'export class B {\n  onMessage() {}\n  onCommand() {}\n}',
     );
     assert.deepEqual([nodeClassOf(inheriting, ['A']), takesCommands(inheriting)], ['A', true]);
+  });
+
+  it('is the one that has the handler, wherever it stands', () => {
+    const code = 'export class Z {\n}\nexport class M {\n  onMessage() {}\n}\nexport class A {\n}';
+    const inGo = 'type M struct{}\ntype A struct{}\nfunc (m *M) OnMessage() {}';
+    assert.equal(nodeClassOf(program(code), ['A', 'M', 'Z']), 'M');
+    assert.equal(nodeClassOf({ ...program(inGo), language: go }, ['A', 'M']), 'M');
+    assert.throws(
+      () => nodeClassOf(program('export class A {}\nexport class B {}', 'onMessage'), ['A', 'B']),
+      /no class/,
+    );
   });
 
   it('may be written on one line', () => {

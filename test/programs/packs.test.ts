@@ -4,10 +4,12 @@ import { inProject } from '../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../scripts/lib/scenario-worker.ts';
 import { createPoolFor } from '../../src/programs/worker-pool.ts';
 import { registerPacks, registerPacksAround } from '../../src/programs/packs.ts';
+import { withClaims } from '../../src/programs/own-claims.ts';
 import { Programs } from '../../src/programs/programs.ts';
 import { joined, type BatchResult } from '../../src/scenario/batch.ts';
 import { compile, sceneOf } from '../../src/scenario/compile/compile.ts';
 import { print } from '../../src/scenario/print/print.ts';
+import { ownSimulation } from '../../src/simulations/own-simulations.ts';
 
 const scenario = (parameters: string, rest = '') => `scenario "A rumor"
 system my-simulation { nodes 5, ${parameters} }
@@ -45,6 +47,20 @@ describe('the simulation of a pack', () => {
       "everybody-learns-it: It didn't happen within 10 s. Seen: true of n0, n3.",
     ]);
   });
+
+  for (const [claim, objection] of [
+    ['', 'Write one claim here.'],
+    ['never: n0 is informed\nnever: n1 is informed', 'Write one claim here.'],
+    ['never: n0 is infomred', 'No node is ever "infomred". Did you mean "informed"?'],
+    ['eventually: n0 is informed', 'Say by when, as in "eventually within 10s: …".'],
+  ] as const)
+    it(`says what is wrong with its claim: ${JSON.stringify(claim)}`, () => {
+      const own = ownSimulation(sceneOf(scenario('fanout 2')).system.type)!;
+      const claims = [...own.description.claims, { title: 'Mine', claim }];
+      assert.throws(() => withClaims({ ...own, description: { ...own.description, claims } }), {
+        message: `"Mine" in simulation.json can't be checked: ${objection}`,
+      });
+    });
 
   it('has words against which scenarios are checked', () => {
     const { problems } = compile(scenario('fan-out 2', 'never: some node is infomred\n'));

@@ -6,6 +6,7 @@ import { programChild } from '../../scripts/lib/lab-child.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { Programs } from '../../src/programs/programs.ts';
 import { openSession } from '../../src/programs/remote-session.ts';
+import type { RunningProgram } from '../../src/programs/running-program.ts';
 import type { SimulationView } from '../../src/contract/simulation.ts';
 import { replayRun } from '../harness/sessions.ts';
 
@@ -91,5 +92,40 @@ describe('the session of a program', () => {
       (await elsewhere.snapshot()).nodes.map(({ name, role }) => [name, role]),
       nodes.map(({ name, role }) => [name, role]),
     );
+  });
+
+  it('leaves no process behind when new code fails, and keeps telling of progress', async () => {
+    const did: string[] = [];
+    const codes = ['broken', 'first', 'first', 'unbuilt', 'broken', 'second', 'second'];
+    const started: { onProgress(): void }[] = [];
+    const start = async (): Promise<RunningProgram> => {
+      const code = codes.shift()!;
+      const saved = { type: 'program', values: { nodes: 2 }, branches: [{}, { values: { nodes: 3 } }], branch: 1 };
+      const program = {
+        code,
+        onProgress: () => undefined,
+        end: () => did.push(`end ${code}`),
+        hasSameCode: async (other: { code: string }) => (code === 'unbuilt' ? assert.fail(code) : other.code === code),
+        async ask({ kind, values }: { kind: string; values: unknown }) {
+          did.push(`${kind} ${code} ${JSON.stringify(values)}`);
+          return code === 'broken' ? undefined : { kind: 'returned', state: { saved } };
+        },
+      };
+      started.push(program);
+      return program as unknown as RunningProgram;
+    };
+    await assert.rejects(openSession(start, '', {}), { message: 'The program was ended.' });
+    const session = await openSession(start, '', { nodes: 2 });
+    session.onJobChange(() => did.push('progress'));
+    for (const seed of [1, 2, 3, 4]) await session.configure({ seed }).catch(({ message }: Error) => did.push(message));
+    started.at(-1)!.onProgress();
+    await session.isOutdated();
+    session.close();
+    assert.deepEqual(did.join('; ').split(/; (?=open)/), [
+      'open broken {}; end broken',
+      'open first {"nodes":2}; end first; call first [{"seed":1}]; end unbuilt; unbuilt',
+      'open broken {"nodes":3}; end broken; The program was ended.',
+      'open second {"nodes":3}; end first; call second [{"seed":4}]; progress; end second; end second',
+    ]);
   });
 });

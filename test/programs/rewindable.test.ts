@@ -2,9 +2,14 @@ import assert from 'node:assert/strict';
 import { Run } from '../../src/engine/sim/run.ts';
 import type { Schedule } from '../../src/engine/sim/schedule.ts';
 import { Realm } from '../../src/lab/realm/realm.ts';
+import { sharedRun, storedFailure } from '../../src/programs/recorded-run.ts';
 import { Instances, RewindableProgram } from '../../src/programs/rewindable.ts';
+import type { Counterexample } from '../../src/scenario/failing/counterexample.ts';
+import { sessionOf } from '../../src/sessions/session.ts';
+import type { StoredRun } from '../../src/sessions/stored-run.ts';
 import { programSimulation, provideProgram } from '../../src/simulations/program/definition.ts';
 import { valuesOf } from '../../src/simulations/parameters.ts';
+import { replayRun } from '../harness/sessions.ts';
 import { programOf } from '../lab/realm-support.ts';
 
 /** Uses all that makes a run differ: chance, time, timers, the disk, and state of the module. */
@@ -30,7 +35,7 @@ export class Counter {
     this.total += 1;
   }
   onMessage(_: number, { count }: { count: number }) { this.total += count; heard++; }
-  onCommand(command: string) { if (command === 'fail') throw new Error('told to'); }
+  onCommand(command: string) { this.#context.cancelTimer('tick'); if (command === 'fail') throw new Error('told to'); }
   inspect() { return { total: this.total, heard }; }
 }`;
 
@@ -98,8 +103,8 @@ describe('a program as a system', () => {
     run.advanceUntil(400_000);
     const notes = eventsOf(run).filter((event) => (event as { kind: string }).kind === 'note');
     assert.deepEqual(
-      notes.map((note) => (note as { payload: { text: string } }).payload.text.replace(/\d+/, 'N')),
-      ['back with N'],
+      notes.map((note) => (note as { payload: unknown }).payload),
+      [{ note: 'log', text: 'back with 26' }],
     );
   });
 
@@ -111,5 +116,37 @@ describe('a program as a system', () => {
       [['no-errors', 'n2: Error: told to (index.ts:23)', 'index.ts', 23]],
     );
     assert.equal(run.at(run.steps).nodes[2]?.life?.show?.(), undefined);
+  });
+
+  it('cancels its timers', () => {
+    const run = runOf([0, 1, 2].map((node) => ({ at: 1, action: { kind: 'command', node, command: 'rest' } })));
+    run.advanceUntil(300_000);
+    assert.deepEqual([run.steps, run.nextTime], [6, Infinity]);
+  });
+
+  it('is stored without its code, and opens at its end or at its failure', async () => {
+    const opened = async (stored: StoredRun) => {
+      const { cursor, nodes, properties } = await (await replayRun(stored)).session.snapshot();
+      const judged = properties.map(({ title, meaning, violation }) =>
+        [title, meaning, violation?.message].join(' | '),
+      );
+      return [cursor.step, nodes.map(({ summary }) => summary).join('; '), ...judged];
+    };
+    const session = sessionOf(programSimulation, VALUES);
+    await session.seek({ step: 20 });
+    const [well, saved] = [await sharedRun(programSimulation, session), session.save()];
+    await session.act({ kind: 'command', node: 2, command: 'fail' });
+    const failing = ['no-errors', 'My claim', ''].map((what) =>
+      storedFailure(programSimulation, { session: saved, failure: { what, why: 'No luck.' } } as Counterexample),
+    );
+    const stored = [well, await sharedRun(programSimulation, session), ...(await Promise.all(failing))];
+    const totals = 'total 2; total 11; total 7';
+    const title = 'The code throws no error';
+    const property = `${title} | Whatever happens, the code on a node throws no error that nothing catches. | `;
+    assert.deepEqual(await Promise.all(stored.map(opened)), [
+      [20, totals, property],
+      [21, totals, `${property}n2: Error: told to (index.ts:23)`],
+      ...[title, 'My claim', 'first run'].map((named) => [20, totals, `${named} | No luck. | No luck.`]),
+    ]);
   });
 });

@@ -84,6 +84,39 @@ describe('scenarios of programs', () => {
     });
   });
 
+  it('run beside those of simulations, each in its own place, and stop together', async () => {
+    const texts = [
+      scenario('./eager.ts', 'current-term'),
+      'scenario "A" system raft until 1ms',
+      scenario('./throwing.ts', 'term'),
+    ];
+    const scenes = texts.map((text) => withProgramFrom(FIXTURES, sceneOf(text)));
+    const pool = createPoolFor({ script: scenarioWorker(), scenes, size: 1 }, () => programs);
+    const results: BatchResult[] = [];
+    try {
+      await pool.carryOut(
+        [1, 0].map((scene) => ({ scene, seeds: { first: 1, last: 1, step: 1 } })),
+        (result) => results.push(result),
+      );
+      assert.deepEqual(
+        results.map(({ scene, failed }) => [scene, failed.length]),
+        [
+          [0, 1],
+          [1, 0],
+        ],
+      );
+      const [played, found] = [
+        await pool.play(0, 2),
+        await pool.counterexample({ scene: 0, seed: 1, position: 0 }, false),
+      ];
+      assert.deepEqual([played?.session.values['seed'], played?.shown?.length], [2, 5]);
+      assert.equal(found?.stored?.learner?.title, 'A term has one leader.');
+    } finally {
+      pool.stop();
+    }
+    assert.deepEqual([await pool.account(0, 1), await pool.play(1, 1)], [undefined, undefined]);
+  });
+
   it('report a missing program', async () => {
     await assert.rejects(tally(scenario('./nowhere', 'term')), {
       message: `There is no program at ${path.join(FIXTURES, 'nowhere')}.`,
