@@ -13,12 +13,16 @@ import { sessionOf } from '../../src/scenario/session.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
 import type { Session } from '../../src/sessions/session.ts';
 import { savedDesign } from '../../src/simulations/design/saved.ts';
+import { SEED_PARAMETER } from '../../src/simulations/kit/common-parameters.ts';
+import { FAULT_PARAMETERS } from '../../src/simulations/kit/fault-level.ts';
+import { NETWORK_PARAMETERS } from '../../src/simulations/kit/network-parameters.ts';
 import { simulations } from '../../src/simulations/registry.ts';
 import { formatMoment } from '../../webviews/simulation/time.ts';
 import { createSession, restoreSession } from '../harness/sessions.ts';
 import { factsOf, joined, namesIn, type Fact } from './kit/facts.ts';
 import { about, charts, describeEvent, describeFields, form, inspector, prevention } from './kit/forms.ts';
 import { Changes, momentOf, Panel } from './kit/panel.ts';
+import { withoutRepeats } from './kit/repeats.ts';
 import { linesOf, transcripts } from './kit/transcript.ts';
 import { Visitor } from './kit/visitor.ts';
 
@@ -44,10 +48,15 @@ const FAILING: Readonly<Record<string, string>> = {
   'three-phase-commit': 'nonblocking-commit/scenarios/split',
 };
 
-transcripts('./simulations', [...simulations.keys(), 'design'], playSimulation, (type) => ({
-  simulations: [type],
-  topic: FAILING[type]?.split('/')[0],
-}));
+transcripts(
+  './simulations',
+  [...simulations.keys(), 'design'],
+  (type) => withoutRepeats(playSimulation(type)),
+  (type) => ({
+    simulations: [type],
+    topic: FAILING[type]?.split('/')[0],
+  }),
+);
 
 /** Has a part of every behavior, and a timeout that is too short for its payments. */
 const SHOP = `flowchart LR
@@ -63,6 +72,11 @@ const SHOP = `flowchart LR
   %% goal: errors below 10%
 `;
 
+/** Most simulations have these parameters, so only the lease's transcript has their help texts. */
+const SHARED_HELP = [...NETWORK_PARAMETERS, ...FAULT_PARAMETERS, ...FAULT_PARAMETERS[0].choices, SEED_PARAMETER].map(
+  ({ description }) => description,
+);
+
 function firstSession(type: string): Session {
   return type === 'design' ? restoreSession(savedDesign(SHOP)) : createSession(type);
 }
@@ -73,7 +87,7 @@ async function* playSimulation(type: string): AsyncIterable<string> {
   yield `# ${view.title}`;
   yield* about(view);
   yield '\n\n## Parameters';
-  yield* form(view.parameters);
+  yield* form(view.parameters, type === 'lease' ? [] : SHARED_HELP);
   if (view.bounds) yield* ['\n\n## Bounds of a search', ...form(view.bounds)];
   yield '\n\n## Commands';
   yield* giveCommands(visitor, ({ suggestion, others = [] }) => ['do  Something 1', suggestion, ...others]);

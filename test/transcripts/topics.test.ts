@@ -9,6 +9,7 @@ import { simulations } from '../../src/simulations/registry.ts';
 import { createSession, restoreSession } from '../harness/sessions.ts';
 import { examplesOf, Learner, type Example } from '../simulations/guides.ts';
 import { momentOf, Panel } from './kit/panel.ts';
+import { withoutRepeats } from './kit/repeats.ts';
 import { transcripts } from './kit/transcript.ts';
 import { sceneOfFile } from '../harness/scenes.ts';
 
@@ -26,11 +27,16 @@ const read = (file: string): string => readFileSync(new URL(file, topics), 'utf8
 type Visits = Readonly<Record<string, Readonly<Record<string, { readonly does?: string }>>>>;
 const visits = parse(readFileSync(new URL('../simulations/guides.yaml', import.meta.url), 'utf8')) as Visits;
 
-transcripts('./topics', readdirSync(topics), playTopic, (topic) => {
-  const files = globSync(`${topic}/{topic.json,scenarios/*}`, { cwd: topics });
-  const named = new Set(files.flatMap((file) => read(file).match(/(?<=\bsystem\s+|"type":\s*")[\w-]+/g) ?? []));
-  return { topic, simulations: [...simulations.keys()].filter((type) => named.has(type)) };
-});
+transcripts(
+  './topics',
+  readdirSync(topics),
+  (topic) => withoutRepeats(playTopic(topic)),
+  (topic) => {
+    const files = globSync(`${topic}/{topic.json,scenarios/*}`, { cwd: topics });
+    const named = new Set(files.flatMap((file) => read(file).match(/(?<=\bsystem\s+|"type":\s*")[\w-]+/g) ?? []));
+    return { topic, simulations: [...simulations.keys()].filter((type) => named.has(type)) };
+  },
+);
 
 async function* playTopic(topic: string): AsyncIterable<string> {
   const { title, scenes = [] } = JSON.parse(read(`${topic}/topic.json`)) as { title: string; scenes?: Listed[] };

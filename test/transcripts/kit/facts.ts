@@ -99,17 +99,29 @@ function* elementFacts(elements: ElementsView, nameOf: NameOf): Iterable<Fact> {
     yield [`lane ${name}`, joined([first > 0 && `from ${first}`, entries(all) || 'empty'], ': ')];
     for (const cursor of cursors) yield [`lane ${name} / ${cursor.name}`, `at ${cursor.position}`];
   }
-  for (const space of ranges)
-    for (const { from, to, label, owner, heat, note } of space.ranges)
-      yield [
-        `keys ${space.name} / ${formatValue(from, 'share')} to ${formatValue(to, 'share')}`,
-        joined([label, owner !== null && `on ${nameOf(owner)}`, `load ${formatValue(heat, 'share')}`, note]),
-      ];
+  for (const space of ranges) yield* rangeFacts(space, nameOf);
   for (const { from, to, label, perSecond, latency } of rates)
     yield [
       `traffic ${nameOf(from)}→${nameOf(to)} ${label}`,
       joined([formatValue(perSecond, 'per second'), latency !== null && formatSpan(latency)]),
     ];
+}
+
+/** A server on a ring has many ranges. What is said of all of them is said once. */
+function* rangeFacts({ name, ranges }: ElementsView['ranges'][number], nameOf: NameOf): Iterable<Fact> {
+  const clausesOf = ({ owner, heat, note }: (typeof ranges)[number]): readonly string[] =>
+    joined([owner !== null && `on ${nameOf(owner)}`, `load ${formatValue(heat, 'share')}`, note]).split(', ');
+  for (const [label, same] of Map.groupBy(ranges, (range) => range.label)) {
+    const [first = [], ...others] = same.map(clausesOf);
+    const differs = first.findIndex((clause, at) => others.some((other) => other[at] !== clause));
+    const common = differs < 0 ? first.length : differs;
+    const spans = same.map((range) => {
+      const span = `${formatValue(range.from, 'share')} to ${formatValue(range.to, 'share')}`;
+      return joined([span, ...clausesOf(range).slice(common)]);
+    });
+    yield [`keys ${name} / ${label}`, joined(first.slice(0, common))];
+    yield [`keys ${name} / ${label} covers`, spans.join('; ')];
+  }
 }
 
 function describeOperation({ client, label, result, from, to, problem }: OperationView, nameOf: NameOf): string {

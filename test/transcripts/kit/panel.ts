@@ -76,7 +76,11 @@ export class Panel {
 
 function inFlight(view: SimulationView): string {
   const nameOf = namesIn(view);
-  const alike = Map.groupBy(view.messages, ({ from, label }) => `${label} from ${nameOf(from)}`);
-  const listed = [...alike].map(([what, copies]) => `${what} to ${copies.map(({ to }) => nameOf(to)).join(', ')}`);
+  const listed = [...Map.groupBy(view.messages, ({ label }) => label)].map(([label, alike]) => {
+    const routes = [...Map.groupBy(alike, ({ from }) => nameOf(from))].map(
+      ([sender, copies]) => `${sender}→${copies.map(({ to }) => nameOf(to)).join(',')}`,
+    );
+    return `${label} ${routes.join(' ')}`;
+  });
   return joined([...listed, view.unseenMessages > 0 && `${view.unseenMessages} more`], '; ') || 'nothing';
 }

@@ -8,7 +8,7 @@ import { canReach, type Subject } from './reach.ts';
 /** Set by `npm run transcripts`. */
 const accepts = process.env['DSM_ACCEPT_TRANSCRIPTS'] !== undefined;
 
-type Lines = AsyncIterable<string> | Iterable<string>;
+export type Lines = AsyncIterable<string> | Iterable<string>;
 
 export async function linesOf(played: Lines): Promise<readonly string[]> {
   const lines: string[] = [];
