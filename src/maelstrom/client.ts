@@ -57,7 +57,7 @@ export class ClientProcess implements Process<Body> {
   }
 
   onStart(): void {
-    this.context.setTimer('next request', this.pause());
+    this.planNext();
     this.context.setTimer('last requests', this.plan.lastFrom);
   }
 
@@ -70,8 +70,7 @@ export class ClientProcess implements Process<Body> {
       this.isAtEnd = true;
       if (!this.open) this.askLast();
     } else {
-      const pause = this.pause();
-      if (this.context.now() + pause < this.plan.until) this.context.setTimer('next request', pause);
+      this.planNext();
       if (this.open) this.isDue = true;
       else this.askNext();
     }
@@ -90,8 +89,10 @@ export class ClientProcess implements Process<Body> {
   }
 
   /** Requests come at random, from one right after another to twice the mean apart, as Maelstrom staggers them. */
-  private pause(): Micros {
-    return this.pauses.between(1, 2 * this.plan.interval);
+  private planNext(): void {
+    const { context, plan } = this;
+    const pause = this.pauses.between(1, 2 * plan.interval);
+    if (context.now() + pause < plan.until) context.setTimer('next request', pause);
   }
 
   private askNext(): void {

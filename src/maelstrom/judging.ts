@@ -12,7 +12,7 @@ import type { Judgement } from './workloads/workload.ts';
 export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): Judgement {
   const nameOf = (node: number): string => names[node]!;
   try {
-    const judgement = refusal(operations, nameOf) ?? order.workload.judge(operations, order, nameOf);
+    const judgement = refusal(operations, order.workload, nameOf) ?? order.workload.judge(operations, order, nameOf);
     return (judgement.verdict !== 'violated' && unavailability(order, operations, nameOf)) || judgement;
   } catch (wrong) {
     if (wrong instanceof MalformedAnswer) return malformed(wrong, nameOf);

@@ -27,7 +27,7 @@ export function readPacket(line: string): Packet {
   }
   const { src, dest, body } = Object(value) as Partial<Packet>;
   if (typeof src !== 'string' || typeof dest !== 'string')
-    throw new PacketError(`printed a message without a text for "src" and "dest": ${quoted(line)}.`);
+    throw new PacketError(`printed a message whose "src" or "dest" isn't a string: ${quoted(line)}.`);
   if (typeof body !== 'object' || body === null || Array.isArray(body))
     throw new PacketError(`printed a message whose "body" isn't an object: ${quoted(line)}.`);
   return { src, dest, body };

@@ -1,7 +1,7 @@
 /** Reads answers. An answer of the wrong form is a violation by itself. */
 import { type Operation, isSuccess, type Success } from '../operation.ts';
 import { describeError, quoted } from '../protocol.ts';
-import type { Judgement } from './workload.ts';
+import type { Judgement, Workload } from './workload.ts';
 
 /** An answer that the workload doesn't define. */
 export class MalformedAnswer extends Error {
@@ -47,12 +47,18 @@ export function objectIn(operation: Success, field: string): Readonly<Record<str
   return value as Readonly<Record<string, unknown>>;
 }
 
-/** A type of request that never succeeded. Without this check, a program that refuses everything would be right. */
-export function refusal(operations: readonly Operation[], nameOf: (node: number) => string): Judgement | undefined {
+/** A type of request that is always refused. Without this check, a program that refuses everything would be right. */
+export function refusal(
+  operations: readonly Operation[],
+  { ordinaryErrors = [] }: Workload,
+  nameOf: (node: number) => string,
+): Judgement | undefined {
+  const isServed = (operation: Operation): boolean =>
+    isSuccess(operation) || ordinaryErrors.includes(Number(operation.response?.['code']));
   const types = new Set(operations.map(({ request }) => String(request['type'])));
   for (const type of types) {
     const asked = operations.filter(({ request }) => request['type'] === type);
-    if (asked.some(isSuccess)) continue;
+    if (asked.some(isServed)) continue;
     const first = asked.find(({ response }) => response) ?? asked[0]!;
     const how = first.response ? `answered the first with ${describeError(first.response)}` : 'gave no answer';
     return {

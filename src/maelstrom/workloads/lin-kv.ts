@@ -12,7 +12,7 @@ import { ERROR, type Body } from '../protocol.ts';
 import { MalformedAnswer, successesOf } from './answers.ts';
 import { keyAt } from './keys.ts';
 import { processesOf } from './processes.ts';
-import type { Workload } from './workload.ts';
+import type { Judgement, Workload } from './workload.ts';
 
 const VALUES = 5;
 
@@ -20,6 +20,7 @@ export const linKv: Workload = {
   name: 'lin-kv',
   title: 'The store is linearizable',
   meaning: 'Each operation on a key takes effect at one moment between its request and its answer.',
+  ordinaryErrors: [ERROR.keyDoesNotExist, ERROR.preconditionFailed],
   script: () => ({
     next: (random, turn) => {
       const key = keyAt(turn, random);
@@ -34,7 +35,7 @@ export const linKv: Workload = {
   judge: (operations, _, nameOf) => {
     for (const type of ['write', 'cas']) successesOf(operations, type);
     for (const read of successesOf(operations, 'read'))
-      if (!isContent(read.response['value'])) throw new MalformedAnswer(read, '"value" has to be a number or a text');
+      if (!isContent(read.response['value'])) throw new MalformedAnswer(read, '"value" has to be a number or a string');
     // Requests that certainly had no effect are left out, unless they revealed that a key is missing.
     const told = operations.filter((operation) => operation.outcome !== 'fail' || isAbsent(operation));
     const processes = processesOf(told);
@@ -46,8 +47,10 @@ export const linKv: Workload = {
       output: outputOf(operation),
     }));
     const result = checkLinearizability(keyed(casRegister), history);
-    if (result.kind === 'linearizable')
-      return { verdict: 'holds', message: `An order explains all ${told.length} answers.`, operations: [] };
+    if (result.kind === 'linearizable') {
+      const message = `An order explains all ${told.length} answers.`;
+      return unproven(operations) ?? { verdict: 'holds', message, operations: [] };
+    }
     if (result.kind === 'undecided')
       return { verdict: 'undecided', message: 'The history is too hard to judge.', operations: [] };
     const { conflict } = result;
@@ -64,6 +67,18 @@ export const linKv: Workload = {
     };
   },
 };
+
+/** In a short run, every compare-and-set may fail by chance. A broken one would look the same. */
+function unproven(operations: readonly Operation[]): Judgement | undefined {
+  const types = new Set(operations.map(({ request }) => String(request['type'])));
+  const type = [...types].find((each) => successesOf(operations, each).length === 0);
+  if (type === undefined) return undefined;
+  return {
+    verdict: 'undecided',
+    message: `No “${type}” request succeeded, which can happen by chance in a short run. Raise the rate or the time.`,
+    operations: [],
+  };
+}
 
 function isAbsent({ request, response }: Operation): boolean {
   return request['type'] === 'read' && response?.['code'] === ERROR.keyDoesNotExist;

@@ -81,10 +81,15 @@ function judge(words: Words, operations: readonly Operation[], nameOf: (node: nu
     const value = missing[0]!;
     const origin = known.get(value)!;
     const wasRead = origin.request['type'] === 'read';
-    const others = missing.length > 1 ? `, nor ${counted(missing.length - 1, 'other value')}` : '';
+    const [name, did] = [nameOf(read.node), wasRead ? 'returned' : 'acknowledged'];
+    const others = (conjunction: string): string =>
+      missing.length > 1 ? `${conjunction} ${counted(missing.length - 1, 'other value')}` : '';
     return {
       verdict: 'violated',
-      message: `${nameOf(read.node)} never got ${value}${others}: ${nameOf(origin.node)} had ${wasRead ? 'returned' : 'acknowledged'} it, and the last read of ${nameOf(read.node)} misses it.`,
+      message:
+        origin.node === read.node
+          ? `${name} lost ${value}${others(' and')}: it had ${did} ${value}, and its last read misses it.`
+          : `${name} never got ${value}${others(', nor')}: ${nameOf(origin.node)} had ${did} it, and the last read of ${name} misses it.`,
       operations: [asked.get(value)!, ...(wasRead ? [origin] : []), read],
       lost: Object.fromEntries(
         gaps.map((gap) => [nameOf(gap.read.node), gap.missing.map(Number).sort((one, other) => one - other)]),

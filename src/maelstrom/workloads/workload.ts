@@ -48,6 +48,8 @@ export interface Workload {
   readonly hasTopology?: boolean;
   /** Types of requests that belong to the previous request, so they don't count as separate operations. */
   readonly parts?: readonly string[];
+  /** Errors that a correct program answers with, too. They don't count as refusals. */
+  readonly ordinaryErrors?: readonly number[];
   /** @param client its position among the clients */
   script(client: number, setting: Setting): Script;
   judge(operations: readonly Operation[], setting: Setting, nameOf: (node: number) => string): Judgement;
