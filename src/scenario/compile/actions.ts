@@ -108,7 +108,7 @@ function compileCommand(action: ast.Command, nodes: NodeSet, { setting, names, p
     else
       problems.add(
         action,
-        `"${action.nodes.$cstNode?.text}" takes no commands: give them to ${those.join(' or ')}.`,
+        `"${action.nodes.$cstNode?.text}" takes no commands${those.length === 0 ? '' : `: give them to ${those.join(' or ')}`}.`,
         'nodes',
       );
     return command;
