@@ -25,6 +25,11 @@ import { Server } from './server.ts';
 const STARTING = 30_000;
 const POLL = 50;
 
+/** What a run needs of a cluster. Tests bring one without processes. */
+export interface Service extends Pick<Cluster, 'error' | 'start' | 'call' | 'stop'> {
+  readonly servers: readonly Omit<Server, 'group' | 'lastWords' | 'stop'>[];
+}
+
 export class Cluster {
   readonly servers: Server[] = [];
   /** The first thing that went wrong with a program. It ends the run. */

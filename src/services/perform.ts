@@ -4,15 +4,29 @@ import { reasonFor } from '../engine/scene/describe.ts';
 import type { SceneFailure, SceneRun } from '../engine/scene/scene-run.ts';
 import type { Scene } from '../engine/scene/scene.ts';
 import type { RunRecord } from '../engine/sim/recorded-process.ts';
-import type { Perform } from '../live/scene-worker.ts';
+import type { Clock } from '../live/program.ts';
+import { realClock } from '../live/real-clock.ts';
+import type { Perform, Performance } from '../live/scene-worker.ts';
 import { storedLearnerRun } from '../sessions/learner/stored.ts';
 import type { StoredRun } from '../sessions/stored-run.ts';
 import type { Breach } from '../simulations/service/verdict.ts';
 import { Account, sentenceOf } from './account.ts';
-import { ServiceRun } from './service-run.ts';
+import { Cluster } from './cluster.ts';
+import { ServiceRun, type CreateService } from './service-run.ts';
 
-export const performWithService: Perform = async (scene, seed, signal) => {
-  const run = new ServiceRun(scene, seed);
+/** Runs the servers that the scene names, in real time. */
+export const performWithService: Perform = (scene, seed, signal) =>
+  performScene(scene, seed, (settings, links) => new Cluster(scene.system, settings, links), realClock(), signal);
+
+/** @throws ProgramError if the service doesn't start as it should */
+export async function performScene(
+  scene: Scene,
+  seed: number,
+  create: CreateService,
+  clock: Clock,
+  signal: AbortSignal,
+): Promise<Performance> {
+  const run = new ServiceRun(scene, seed, create, clock);
   const error = await run.run(signal);
   const { scenery, record, settings } = run;
   const account = new Account(scenery.run, settings);
@@ -33,7 +47,7 @@ export const performWithService: Perform = async (scene, seed, signal) => {
     verdict: account.lines,
     stored: (failure) => stored(scene, record, account, failure),
   };
-};
+}
 
 /** The run opens at the anomaly in its history, unless something else has failed. */
 function stored(

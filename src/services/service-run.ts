@@ -9,7 +9,7 @@ import { MILLISECOND, type Micros } from '../engine/sim/time.ts';
 import { driverOf, Pacer, type Output } from '../live/pacer.ts';
 import type { Body, Packet } from '../live/packet.ts';
 import { DESCRIBED, ProgramNode } from '../live/program-node.ts';
-import { realClock } from '../live/real-clock.ts';
+import type { Clock } from '../live/program.ts';
 import {
   NO_DELAY,
   serviceSimulation,
@@ -19,7 +19,7 @@ import {
 } from '../simulations/service/definition.ts';
 import type { Request } from '../simulations/service/operations.ts';
 import { ClientProcess } from './client-process.ts';
-import { Cluster } from './cluster.ts';
+import type { Service } from './cluster.ts';
 import { Links } from './links.ts';
 
 /** The bytes that one server sends another within this time are recorded as one message. */
@@ -30,15 +30,17 @@ interface Sent extends Output {
   readonly life: number;
 }
 
+export type CreateService = (settings: Settings, links: Links) => Service;
+
 export class ServiceRun {
   readonly settings: Settings;
   readonly scenery: SceneRun<Body>;
   printed: Sent[] = [];
   private readonly until: Micros;
   private readonly seed: number;
-  private readonly clock = realClock();
+  private readonly clock: Clock;
   private readonly links: Links;
-  private readonly cluster: Cluster;
+  private readonly cluster: Service;
   private readonly pacer: Pacer<Sent>;
   /** The recorded turns of each node, life by life. */
   private readonly lives: readonly Turn[][][];
@@ -46,14 +48,15 @@ export class ServiceRun {
   private readonly served = new Map<NodeId, number>();
   private trafficDue: Micros = TRAFFIC_INTERVAL;
 
-  constructor(scene: Scene, seed: number) {
+  constructor(scene: Scene, seed: number, create: CreateService, clock: Clock) {
     const settings = settingsOf(scene.system.parameters);
     this.settings = settings;
     this.until = scene.until;
     this.seed = seed;
+    this.clock = clock;
     this.lives = settings.names.map(() => []);
     this.links = new Links(settings.nodes, () => this.pacer.head.network, seed);
-    this.cluster = new Cluster(scene.system, settings, this.links);
+    this.cluster = create(settings, this.links);
     const monitor = () => ({
       afterStep: ({ lastAction }: { readonly lastAction: Action | undefined }) => {
         if (lastAction) this.follow(lastAction);
@@ -68,7 +71,7 @@ export class ServiceRun {
     const schedule = drawnFaults(scene, { system }, seed).filter(({ action }) => !SIMULATED_FAULTS.has(action.kind));
     const stage = { system, vocabulary, monitor, watched: [], schedule, checkCommand: () => {} };
     this.scenery = new SceneRun<Body>({ ...scene, faults: null }, stage, seed);
-    this.pacer = new Pacer(driverOf(this.scenery), this.clock, this);
+    this.pacer = new Pacer(driverOf(this.scenery), clock, this);
   }
 
   /**

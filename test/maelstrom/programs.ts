@@ -91,3 +91,33 @@ export function programFor(workload: WorkloadName, state: State): Instance {
     replyTo(message, hands, { type, ...body });
   };
 }
+
+/** Tells the others each new value. A careful one repeats all it knows, so nothing stays lost. */
+export function gossip(isCareful: boolean): () => Instance {
+  return () => {
+    const seen = new Set<unknown>();
+    let isRepeating = false;
+    return (message, hands) => {
+      const { type, message: value } = message.body;
+      hands.events.logged(JSON.stringify({ seen: seen.size }));
+      const tell = (values: readonly unknown[]): void => {
+        for (const peer of hands.names) if (peer !== hands.name) hands.send(peer, { type: 'gossip', values });
+      };
+      const repeat = (): void => {
+        tell([...seen]);
+        hands.later(200_000, repeat);
+      };
+      if (isCareful && !isRepeating) hands.later(200_000, repeat);
+      isRepeating = true;
+      if (type === 'gossip') for (const each of message.body['values'] as unknown[]) seen.add(each);
+      else if (type === 'read') replyTo(message, hands, { type: 'read_ok', messages: [...seen] });
+      else {
+        if (type === 'broadcast') {
+          seen.add(value);
+          tell([value]);
+        }
+        replyTo(message, hands, { type: `${String(type)}_ok` });
+      }
+    };
+  };
+}

@@ -1,41 +1,12 @@
 import assert from 'node:assert/strict';
 import { storedProgramRun } from '../../src/maelstrom/stored.ts';
-import type { Body, Packet } from '../../src/maelstrom/protocol.ts';
+import type { Packet } from '../../src/maelstrom/protocol.ts';
 import type { Outcome } from '../../src/maelstrom/run.ts';
 import { WORKLOADS } from '../../src/maelstrom/workloads/workloads.ts';
 import { replayRun } from '../../src/sessions/opening.ts';
 import { readStoredRun } from '../../src/sessions/stored-run.ts';
-import { programFor, State } from './programs.ts';
+import { gossip, programFor, State } from './programs.ts';
 import { play, replyTo, type Instance } from './virtual.ts';
-
-/** Tells the others each new value. A careful one repeats all it knows, so nothing stays lost. */
-function gossip(isCareful: boolean): () => Instance {
-  return () => {
-    const seen = new Set<unknown>();
-    let isRepeating = false;
-    return (message, hands) => {
-      const { type, message: value } = message.body;
-      const tell = (values: readonly unknown[]): void => {
-        for (const peer of hands.names) if (peer !== hands.name) hands.send(peer, { type: 'gossip', values });
-      };
-      const repeat = (): void => {
-        tell([...seen]);
-        hands.later(200_000, repeat);
-      };
-      if (isCareful && !isRepeating) hands.later(200_000, repeat);
-      isRepeating = true;
-      if (type === 'gossip') for (const each of message.body['values'] as unknown[]) seen.add(each);
-      else if (type === 'read') replyTo(message, hands, { type: 'read_ok', messages: [...seen] });
-      else {
-        if (type === 'broadcast') {
-          seen.add(value);
-          tell([value]);
-        }
-        replyTo(message, hands, { type: `${String(type)}_ok` });
-      }
-    };
-  };
-}
 
 const CUT = [
   { at: 300_000, action: { kind: 'partition', groups: [[0], [1, 2]] } },
@@ -87,17 +58,6 @@ describe('a program written for Maelstrom', () => {
     const crashed = await play('broadcast', gossip(true), { schedule: CRASHES });
     assert.equal(crashed.record.nodes[1]!.length, 3, 'three lives');
     assert.equal(crashed.judgement.verdict, 'holds');
-  });
-
-  it('gets no requests while it is paused, and answers afterwards', async () => {
-    const { record, judgement } = await play('broadcast', gossip(true), {
-      schedule: [
-        { at: 100_000, action: { kind: 'pause', node: 2 } },
-        { at: 400_000, action: { kind: 'resume', node: 2 } },
-      ],
-    });
-    assert.equal(judgement.verdict, 'holds');
-    assert.equal(record.failure, null);
   });
 
   it('counts messages between servers, but not those of clients', async () => {
@@ -178,59 +138,36 @@ describe('a program written for Maelstrom', () => {
     assert.ok(Number(keys[0]) >= 12 && clients.some((node) => node !== 0), 'on a key that the others use by then');
   });
 
-  const failing: readonly (readonly [what: string, instance: Instance, message: string])[] = [
-    [
-      'prints something else',
-      (_, { events }) => events.printed('Starting…'),
-      "n0 printed a line that isn't JSON: Starting…. Only messages belong on the standard output: print logs to stderr. It wrote nothing to stderr.",
-    ],
-    [
-      'ends',
-      (_, { events }) => {
-        events.logged('KeyError: echo');
-        events.ended('exited with code 1');
-      },
-      'n0 exited with code 1. Its last lines on stderr:\n  KeyError: echo',
-    ],
-    [
-      'writes to nobody',
-      (_, { send }) => send('n9', { type: 'hello' }),
-      'n0 sent a message to "n9", and there is no such node. It wrote nothing to stderr.',
-    ],
-    [
-      'writes as nobody',
-      (message, { events }) => events.printed(JSON.stringify({ ...message, src: '' })),
-      'n0 sent a message whose "src" is "", and there is no such node. It wrote nothing to stderr.',
-    ],
-  ];
-  for (const [what, instance, message] of failing)
-    it(`ends the run when it ${what}, with the reason`, async () => {
-      const { judgement, record } = await play('echo', () => instance, { nodes: 1, clients: 1 });
-      assert.equal(judgement.message, message);
-      assert.equal(record.failure?.step, record.steps);
-    });
-
   it('is refused if it never answers a greeting', async () => {
     await assert.rejects(
       play('broadcast', () => () => undefined),
-      {
-        message:
-          'n0 hasn\'t answered topology. It should print {"src":"n0","dest":"c0","body":{"type":"topology_ok","in_reply_to":2}}, and flush its standard output after each line. It wrote nothing to stderr.',
-      },
+      { message: /^n0 hasn't answered topology\./ },
     );
   });
 
-  it('fails if it refuses everything, or answers in another form', async () => {
-    const answering = (answer: Body) => (): Instance => (message, hands) => replyTo(message, hands, answer);
-    const refused = await play('echo', answering({ type: 'error', code: 10, text: 'not yet' }));
-    assert.equal(
-      refused.judgement.message,
-      'None of 98 “echo” requests succeeded: n2 answered the first with error 10, not-supported: not yet.',
-    );
-    const malformed = await play('unique-ids', answering({ type: 'generate_ok' }));
-    assert.equal(
-      malformed.judgement.message,
-      'n2 answered “generate” with {"type":"generate_ok","in_reply_to":1}: "id" is missing.',
+  it('stops when it is told to, and then proves nothing', async () => {
+    const stopping = new AbortController();
+    const progress = (time: number) => void (time < 500_000 || stopping.abort());
+    const { judgement, record } = await play('broadcast', gossip(true), {}, { signal: stopping.signal, progress });
+    assert.deepEqual(judgement, {
+      verdict: 'undecided',
+      message: 'The run ended before all clients were done.',
+      operations: [],
+    });
+    assert.ok(record.until < 600_000);
+  });
+
+  it('gets only the last reads after the time is up, however low the rate', async () => {
+    const { operations } = await play('broadcast', gossip(false), {
+      nodes: 5,
+      clients: 5,
+      rate: 1,
+      time: 2e6,
+      recovery: 1e7,
+    });
+    assert.deepEqual(
+      operations.filter(({ isLast, invoked }) => !isLast && invoked.time >= 2e6),
+      [],
     );
   });
 });

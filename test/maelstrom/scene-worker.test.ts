@@ -1,25 +1,14 @@
 import assert from 'node:assert/strict';
 import type { Reply } from '../../src/running/tasks.ts';
 import { SceneWorker } from '../../src/live/scene-worker.ts';
+import { orderFor } from '../../src/maelstrom/scene-driver.ts';
+import { WORKLOADS } from '../../src/maelstrom/workloads/workloads.ts';
 import { performScene } from '../../src/maelstrom/scene-performance.ts';
 import { compile, sceneOf } from '../../src/scenario/compile/compile.ts';
 import { print } from '../../src/scenario/print/print.ts';
 import { replayRun } from '../../src/sessions/opening.ts';
-import { launchIn, replyTo, VirtualClock, type Instance } from './virtual.ts';
-
-/** Sends each value to the others once, so a partition loses it. */
-const forgetful = (): Instance => {
-  const seen = new Set<unknown>();
-  return (message, hands) => {
-    const { type, message: value } = message.body;
-    hands.events.logged(JSON.stringify({ seen: seen.size }));
-    if (type === 'read') return replyTo(message, hands, { type: 'read_ok', messages: [...seen] });
-    if (type === 'broadcast')
-      for (const peer of hands.names) if (peer !== hands.name) hands.send(peer, { type: 'tell', message: value });
-    if (value !== undefined) seen.add(value);
-    if (type !== 'tell') replyTo(message, hands, { type: `${String(type)}_ok` });
-  };
-};
+import { gossip } from './programs.ts';
+import { launchIn, VirtualClock } from './virtual.ts';
 
 function run(text: string) {
   const scenes = [
@@ -29,7 +18,7 @@ function run(text: string) {
   ];
   const clock = new VirtualClock();
   const worker = new SceneWorker(scenes, (scene, seed, signal) =>
-    performScene(scene, seed, launchIn(clock, forgetful), clock, signal),
+    performScene(scene, seed, launchIn(clock, gossip(false)), clock, signal),
   );
   return { worker, batch: worker.do({ kind: 'batch', batch: { scene: 0, seeds: { first: 1, last: 1, step: 1 } } }) };
 }
@@ -47,6 +36,9 @@ describe('a scenario with a program for Maelstrom', () => {
     const complaintsOf = (system: string) =>
       compile(`scenario "A" system ${system}`).problems.map(({ message }) => message);
     assert.deepEqual(complaintsOf('maelstrom'), ['Name the program after "maelstrom", such as "./broadcast".']);
+    assert.deepEqual(complaintsOf('maelstrom "./a" at 1s { one server does "x" }'), [
+      '"one server" takes no commands.',
+    ]);
     assert.deepEqual(complaintsOf('raft "./a"'), ['The nodes of raft run no program of yours: leave the text out.']);
   });
 
@@ -73,13 +65,25 @@ describe('a scenario with a program for Maelstrom', () => {
     assert.equal((await session.snapshot()).properties[0]!.violation?.message, found.found.failure.why);
   });
 
-  it('doesn’t pass if a client crashes, because its last reads are missing', async () => {
-    const { batch } = run('at 500ms { crash c1 }');
-    assert.deepEqual(await failuresIn(batch), ['workload: The run ended before all clients were done.']);
-  });
-
-  it('can expect the workload to be violated', async () => {
-    const { batch } = run('at 500ms { partition n0 from the rest wait 500ms heal }\nexpect violation of workload');
-    assert.deepEqual(await failuresIn(batch), []);
+  it('asks for the run that its parameters describe', () => {
+    const parameters =
+      'nodes 4, clients 2, rate 7, latency 30ms, latency-distribution uniform, loss 5%, topology tree3';
+    const orderWith = (more: string) =>
+      orderFor(sceneOf(`scenario "A" system maelstrom "./a" { ${parameters}, recovery 2s, ${more} } until 3s`), 9);
+    assert.deepEqual(orderWith('workload kafka, consistency read-committed'), {
+      workload: WORKLOADS.kafka,
+      seed: 9,
+      nodes: 4,
+      clients: 2,
+      rate: 7,
+      time: 3_000_000,
+      recovery: 2_000_000,
+      latency: { kind: 'uniform', mean: 30_000 },
+      loss: 0.05,
+      topology: 'tree3',
+      consistency: 'read-committed',
+      schedule: [],
+    });
+    assert.equal(orderWith('workload echo').recovery, 0, 'nothing is read at the end');
   });
 });

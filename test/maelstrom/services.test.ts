@@ -52,6 +52,41 @@ describe('Maelstrom’s services', () => {
     assert.deepEqual(answers('lin-kv', documented), new Set([ok(1)]));
   });
 
+  it('let a client lag behind by at most 32 states, and never go back (seq-kv)', () => {
+    const writes = Array.from({ length: 40 }, (_, value) => [ONE, write(value)] as const);
+    const values = [...answers('seq-kv', [...writes, [OTHER, read]])].map((text) => Number(/\d+/.exec(text)));
+    assert.deepEqual([Math.min(...values), Math.max(...values)], [8, 39]);
+    const reads = Array.from({ length: 30 }, () => [OTHER, read] as const);
+    assert.deepEqual(answers('seq-kv', [...writes, ...reads]), new Set([ok(39)]));
+    const late = [OTHER, { type: 'cas', key: 'x', from: 20, to: 0 }] as const;
+    assert.ok(
+      answers('seq-kv', [...writes, late]).has('{"type":"error","code":22,"text":"current value 39 is not 20"}'),
+    );
+  });
+
+  it('settle on any one of concurrent writes, and then on a later one (lww-kv)', () => {
+    const settled = (seed: number): string => {
+      const [{ handle }, random] = [SERVICES['lww-kv']!(), Random.fromSeed(seed)];
+      const reads = () => Array.from({ length: 100 }, () => handle(ONE, read, random)['value']).slice(-20);
+      for (const value of [1, 2, 3]) handle(ONE, write(value), random);
+      const concurrent = new Set(reads());
+      handle(ONE, write(4), random);
+      return [...concurrent, ...new Set(reads())].join(' then ');
+    };
+    assert.deepEqual(
+      [1, 2, 3, 4, 5, 6].map(settled),
+      [2, 3, 3, 3, 1, 2].map((winner) => `${winner} then 4`),
+    );
+  });
+
+  it('say what they don’t know', () => {
+    const errors = ['lin-kv', 'lin-tso'].flatMap((name) => [...answers(name, [[ONE, { type: 'add', key: 1 }]])]);
+    assert.deepEqual(errors, [
+      '{"type":"error","code":10,"text":"this service knows read, write and cas, not \\"add\\""}',
+      '{"type":"error","code":10,"text":"this service knows only ts"}',
+    ]);
+  });
+
   it('create a key by compare-and-set if asked to, and compare values of any form', () => {
     const creation: Body = {
       type: 'cas',

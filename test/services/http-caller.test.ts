@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { createServer } from 'node:http';
+import { createServer, type RequestListener } from 'node:http';
+import { text } from 'node:stream/consumers';
 import type { HttpClient } from '../../src/engine/scene/scene.ts';
-import { HttpCaller } from '../../src/services/http-caller.ts';
+import { HttpCaller, type HttpPlan } from '../../src/services/http-caller.ts';
 import { listen } from '../../src/services/ports.ts';
 import { describeAnswer, type Access } from '../../src/simulations/service/operations.ts';
 
@@ -9,13 +10,26 @@ const PLAIN: HttpClient = { read: { method: 'GET', path: '/{key}' }, write: { me
 const READ: Access = { type: 'read', key: 'k1' };
 const WRITE: Access = { type: 'write', key: 'k1', value: 7 };
 
-async function answerTo(access: Access, status: number, body: string, client = PLAIN): Promise<string> {
-  const server = createServer((_, response) =>
-    status === 0 ? response.destroy() : response.writeHead(status).end(body),
-  );
-  const caller = new HttpCaller({ client, port: await listen(server), portFor: () => undefined, timeout: 60_000 });
+type Listener = (...event: [...Parameters<RequestListener>, HttpCaller]) => unknown;
+
+async function ask(access: Access, handle: Listener, plan: Partial<HttpPlan> = {}): Promise<string> {
+  const server = createServer((request, response) => handle(request, response, caller));
+  const port = await listen(server);
+  const caller = new HttpCaller({
+    client: PLAIN,
+    port,
+    portFor: (other) => (other === port ? port : undefined),
+    timeout: 600_000,
+    ...plan,
+  });
   const answer = await caller.call(access).finally(() => server.close());
   return `${answer.type} ${describeAnswer(answer)}`;
+}
+
+function answerTo(access: Access, status: number, body: string, client = PLAIN): Promise<string> {
+  return ask(access, (_, response) => (status === 0 ? response.destroy() : response.writeHead(status).end(body)), {
+    client,
+  });
 }
 
 describe('a client over HTTP', () => {
@@ -25,6 +39,7 @@ describe('a client over HTTP', () => {
     for (const body of ['', 'null', '{"value": null}'])
       assert.equal(await answerTo(READ, 200, body), 'ok nothing', body);
     assert.equal(await answerTo(READ, 404, 'no such key'), 'ok nothing');
+    assert.equal(await answerTo(READ, 200, '{"other": 7}'), 'ok "{\\"other\\": 7}"');
   });
 
   it('takes a field, and decodes what writes encode', async () => {
@@ -34,12 +49,55 @@ describe('a client over HTTP', () => {
   });
 
   it('only counts a write as refused if it certainly was', async () => {
-    assert.deepEqual(await Promise.all([204, 409, 408, 503, 0].map((status) => answerTo(WRITE, status, 'no'))), [
-      'ok ok',
-      'fail refused: HTTP 409 no',
-      'unknown HTTP 408 no',
-      'unknown HTTP 503 no',
-      'unknown socket hang up',
+    assert.deepEqual(
+      await Promise.all([204, 300, 307, 400, 404, 408, 500, 0].map((status) => answerTo(WRITE, status, 'no'))),
+      [
+        'ok ok',
+        'unknown HTTP 300 no',
+        'unknown HTTP 307 no',
+        'fail refused: HTTP 400 no',
+        'fail refused: HTTP 404 no',
+        'unknown HTTP 408 no',
+        'unknown HTTP 500 no',
+        'unknown socket hang up',
+      ],
+    );
+  });
+
+  it('fills in the request, and names the type of its body', async () => {
+    const seen: string[] = [];
+    const note: Listener = async (request, response) => {
+      const { 'content-type': type, 'content-length': length, connection } = request.headers;
+      seen.push([request.method, request.url, type, length, connection, await text(request)].join(' '));
+      response.end();
+    };
+    await ask(READ, note);
+    for (const body of [' {"v": "{value:base64}"}', 'v={value}', '{key} é'])
+      await ask(WRITE, note, { client: { ...PLAIN, write: { method: 'POST', path: '/put?k={key:base64}', body } } });
+    assert.deepEqual(seen, [
+      'GET /k1   close ',
+      'POST /put?k=azE%3D application/json 14 close  {"v": "Nw=="}',
+      'POST /put?k=azE%3D application/x-www-form-urlencoded 3 close v=7',
+      'POST /put?k=azE%3D text/plain 5 close k1 é',
     ]);
+  });
+
+  it('follows five redirects, and only over HTTP', async () => {
+    const redirecting = (scheme: string): Listener => {
+      const statuses = [301, 302, 307, 308, 301, 302];
+      return ({ socket }, response) =>
+        response
+          .writeHead(statuses.shift() ?? 200, { location: `${scheme}://localhost:${socket.localPort}/` })
+          .end(`${statuses.length} left`);
+    };
+    assert.equal(await ask(READ, redirecting('http')), 'unknown HTTP 302 0 left');
+    await assert.rejects(ask(READ, redirecting('https')), { message: /^The service redirects to https:/ });
+  });
+
+  it('gives up on an answer that is too large or doesn’t come', async () => {
+    assert.equal(await answerTo(WRITE, 200, ' '.repeat(1_000_000)), 'ok ok');
+    assert.equal(await answerTo(WRITE, 200, ' '.repeat(1_000_001)), 'unknown The answer is larger than 1 MB.');
+    assert.equal(await ask(READ, () => undefined, { timeout: 1 }), 'unknown no answer');
+    assert.equal(await ask(READ, (_, __, caller) => caller.end()), 'unknown no answer');
   });
 });

@@ -1,0 +1,54 @@
+/** Histories of Maelstrom's workloads, written by hand, and the verdicts on them. */
+import { parse } from 'yaml';
+import { failureOf, judge } from '../../../src/maelstrom/judging.ts';
+import { Layout } from '../../../src/maelstrom/layout.ts';
+import type { Operation } from '../../../src/maelstrom/operation.ts';
+import type { Order } from '../../../src/maelstrom/order.ts';
+import { isDefinite, type Body } from '../../../src/maelstrom/protocol.ts';
+import { statisticsOf } from '../../../src/maelstrom/statistics.ts';
+import { WORKLOADS } from '../../../src/maelstrom/workloads/workloads.ts';
+import type { WorkloadName } from '../../../src/simulations/maelstrom/choices.ts';
+import { ORDER } from '../../maelstrom/virtual.ts';
+
+/**
+ * `n0 write key: 1, value: 2 → ok`. After the arrow come the answer's fields in YAML, or `silence`. A `last` request is
+ * one of those at the end, and a `slow` one returns after all others.
+ */
+const OPERATION = /^(last |slow )?n(\d) (\w+)(.*) → (.*)$/;
+
+function operationIn(line: string, position: number): Operation {
+  const [, kind, node, type, fields, answer] = OPERATION.exec(line)!;
+  const given = parse(`{${answer === 'ok' ? '' : answer}}`) as Body;
+  const isError = 'code' in given;
+  const response = answer === 'silence' ? undefined : { type: isError ? 'error' : `${type}_ok`, ...given };
+  const moment = (step: number) => ({ step, time: step * 1_250 });
+  return {
+    client: ORDER.nodes + Number(node),
+    node: Number(node),
+    request: { type, ...(parse(`{${fields}}`) as Body) },
+    isLast: kind === 'last ',
+    invoked: moment(2 * position + 1),
+    returned: response && moment(2 * position + (kind === 'slow ' ? 100 : 2)),
+    response,
+    outcome: response && !isError ? 'ok' : isDefinite(given['code']) ? 'fail' : 'unknown',
+  };
+}
+
+/** @param lines the workload with changes to the order, then the operations. `detail` adds evidence and statistics */
+export function* verdictOn([heading, ...lines]: readonly string[]): Iterable<string> {
+  const [name, ...words] = heading!.split(' ');
+  const changes = parse(`{${words.join(' ')}}`) as Partial<Order>;
+  const order = { ...ORDER, workload: WORKLOADS[name as WorkloadName], ...changes };
+  const [layout, operations] = [new Layout(order), lines.map(operationIn)];
+  const judgement = judge(order, layout, operations);
+  const { verdict, message, operations: blamed, numbers = [], lost } = judgement;
+  yield `${verdict}: ${message} [${blamed.map((operation) => operations.indexOf(operation) + 1).join(' ')}]`;
+  yield* numbers.map((number) => number.join(': '));
+  if (lost) yield `lost: ${JSON.stringify(lost)}`;
+  if (!('detail' in changes)) return;
+  const failure = failureOf(judgement, layout, 999);
+  for (const { step, node, text } of failure?.evidence ?? []) yield `step ${step}, node ${node}: ${text}`;
+  yield `fails at step ${failure?.step ?? 'none'}; ${Object.entries(statisticsOf(operations, 6, order.workload))
+    .map((entry) => entry.join(' '))
+    .join(', ')}`;
+}
