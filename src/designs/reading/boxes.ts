@@ -3,7 +3,7 @@ import type { Kind } from '../../engine/designs/kinds.ts';
 import { LEFT_OUT } from './comments.ts';
 import { subgraphsAround, type Edge, type Flowchart, type FlowNode } from './flowchart.ts';
 import { isOperations, wordsOf } from './labels.ts';
-import { behaviorOf } from './senses.ts';
+import { behaviorOf, holdsData } from './senses.ts';
 import { among, ENTRANCES, isLeaf, isSource, placesOf, ROUTERS, SERVICES, type Place } from './surroundings.ts';
 import { decisionsAbout, type Decision, type Drawing } from './weighing.ts';
 
@@ -21,13 +21,15 @@ export type Roles = ReadonlyMap<string, Role & { readonly label: string; readonl
 
 const TECHNOLOGY =
   /^(?:(?:type|java) ?script|python|java|go(?:lang)?|rust|kotlin|php|ruby|node(?: js)?|react|vue(?: js)?|angular|svelte|vite|tailwind(?: css)?|html|css)(?: v?\d+)*$/;
+const VERSION = /\s(?:v?\d+\.\d+)$|\.js \d/;
+const SCRIPT = /\.(?:py|sh|ipynb)\b/;
 const PLATFORM =
   /^(?:aws |amazon |google |gcp |azure )?(?:cloud run|app (?:engine|runner|service)|ec 2|ecs(?: fargate)?|fargate|[eag]k[se]|kubernetes|k8s|docker(?: compose)?|vps|vm|vercel|netlify|heroku|render|railway|fly io)(?: (?:instance|host|cluster|t\d|micro|small|medium|large))*$/;
 const DEAD_LETTERS = /\bdlq|\bdlt\b|\bdead ?letter/;
 /** One box for a queue and its dead letters is a queue. */
 const AND_MORE = /[+&,]|\b(?:and|with)\b/;
 const ON_DEVICE =
-  /\b(?:react|vue|angular|svelte|vite|spa|pwa|flutter|expo|electron|unity|web gl|g?ui|user interface|client|presentation|axios|browser|extension|android|ios|mobile)\b/;
+  /\b(?:react|vue|angular|svelte|vite|spa|pwa|flutter|expo|electron|unity|web gl|g?ui|user interface|client|presentation|axios|browser|extension|android|ios|mobile|components|hooks|context|src)\b/;
 const ON_SERVER = /\b(?:next|nuxt|server|ssr|htmx|streamlit|gradio|nginx|x\d+)\b/;
 
 export function isDecision({ id, label, shape }: FlowNode, edges: readonly Edge[]): boolean {
@@ -55,8 +57,9 @@ function noComponent(box: Place, { nodes, edges }: Flowchart): Role | undefined 
   const { id, name, meaning, arrows } = box;
   if (isDecision(nodes.get(id)!, edges))
     return { why: 'A decision is no component, so requests pass through it.', isGuess: false, passes: true };
-  if (arrows.length === 0 && TECHNOLOGY.test(name))
+  if (arrows.length === 0 && (TECHNOLOGY.test(name) || (VERSION.test(box.label) && !holdsData(meaning))))
     return { why: 'It has no arrows, and only names a language or a framework.', isGuess: true };
+  if (isScript(box)) return { why: 'It is a script that has no arrow to any component.', isGuess: true };
   if (arrows.length === 0 && /^(?:note|legend)s?\d*$/i.test(id))
     return { why: 'It has no arrows, and its id says that it is a note.', isGuess: true };
   const own = edges.filter(({ from, to }) => from === id || to === id);
@@ -71,13 +74,26 @@ function noComponent(box: Place, { nodes, edges }: Flowchart): Role | undefined 
   };
 }
 
+/** Whether it and all that its arrows connect it with are named like scripts, such as those that train a model. */
+function isScript(box: Place): boolean {
+  const connected = new Set([box]);
+  for (const { label, arrows } of connected) {
+    if (!SCRIPT.test(label)) return false;
+    for (const { other } of arrows) connected.add(other);
+  }
+  return connected.size > 1;
+}
+
 /** Whether it is a platform that points at what runs on it: a proxy, or a server that has other callers. */
 function isHost(box: Place): boolean {
   const runsOnIt = (callee: Place): boolean =>
     isSource(box)
       ? among([...SERVICES, 'frontend'])(callee) && callee.callers.length > 1
       : callee.meaning === 'balancer';
-  return PLATFORM.test(box.name) && !isLeaf(box) && box.callees.every(runsOnIt);
+  // Unlike a machine, Docker stands for no server of yours, so the stores that it points at run on it too.
+  const runsStores =
+    box.name.startsWith('docker') && isSource(box) && box.callees.every(({ callers }) => callers.length > 1);
+  return runsStores || (PLATFORM.test(box.name) && !isLeaf(box) && box.callees.every(runsOnIt));
 }
 
 function roleOf({ meaning, why, isGuess }: Decision, box: Place, all: readonly Place[], chart: Flowchart): Role {

@@ -43,8 +43,8 @@ const SHAPES: Readonly<Partial<Record<Shape, readonly [what: string, senses: Sen
 };
 
 function shapeClues(shape: Shape, label: string, said: Senses): readonly Clue[] {
-  const isFolder = /\S\/\*?$/m.test(label);
-  const folder = isFolder ? [{ senses: { 'object-store': 5 }, why: 'It is named like a folder.' }] : [];
+  const isFolder = /\S\/\*?$/m.test(label) || /^\S+\.json$/.test(label.split('\n')[0]!);
+  const folder = isFolder ? [{ senses: { 'object-store': 5 }, why: 'It is named like a folder or a file.' }] : [];
   if (!SHAPES[shape]) return folder;
   const [what, senses] = SHAPES[shape];
   // A cylinder speaks for anything that holds data, and for a database if nothing else does.

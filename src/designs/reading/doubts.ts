@@ -1,6 +1,7 @@
 /** Tells people where our reading of a design may not be what they meant, and what to do about it. */
 import { groupBy } from '../../engine/check/consistency/groups.ts';
 import { KINDS, type Kind } from '../../engine/designs/kinds.ts';
+import type { Call } from './arrows.ts';
 import { LEFT_OUT } from './comments.ts';
 import type { BoxReading } from './reading.ts';
 
@@ -32,7 +33,11 @@ export function alternativesTo(kind: Kind | undefined): readonly (Kind | null)[]
 }
 
 /** @param reached the boxes that requests reach */
-export function doubtsAbout(boxes: readonly BoxReading[], reached: ReadonlySet<string>): readonly string[] {
+export function doubtsAbout(
+  boxes: readonly BoxReading[],
+  calls: readonly Call[],
+  reached: ReadonlySet<string>,
+): readonly string[] {
   const guessed = boxes.filter(({ isGuess }) => isGuess);
   const idle = boxes.filter(({ id, kind }) => kind && !reached.has(id));
   const doubts: string[] = [];
@@ -46,6 +51,7 @@ export function doubtsAbout(boxes: readonly BoxReading[], reached: ReadonlySet<s
       `We had to guess at ${guesses.join('; ')}. If we guessed wrong, correct it in the panel or with a comment such as: %% ${id}: ${other}`,
     );
   }
+  doubts.push(...guessedArrows(boxes, calls));
   if (idle[0]) {
     doubts.push(
       `No request reaches ${namesOf(idle)}, so the answers don't cover ${idle.length > 1 ? 'them' : 'it'}. Draw an arrow from the box that calls ${idle.length > 1 ? 'each' : 'it'}, or leave it out: %% ${idle[0].id}: left out`,
@@ -54,11 +60,23 @@ export function doubtsAbout(boxes: readonly BoxReading[], reached: ReadonlySet<s
   return doubts;
 }
 
+function guessedArrows(boxes: readonly BoxReading[], calls: readonly Call[]): readonly string[] {
+  const names = new Map(boxes.map((box) => [box.id, nameOf(box)]));
+  const guessed = calls.filter(({ guess }) => guess);
+  return [...groupBy(guessed, ({ guess }) => guess!.takenFor + guess!.remedy).values()].map((same) => {
+    const { takenFor, remedy } = same[0]!.guess!;
+    const arrows = new Set(same.map(({ edge }) => `from ${names.get(edge.from)} to ${names.get(edge.to)}`));
+    return `We took the ${arrows.size > 1 ? 'arrows' : 'arrow'} ${listOf([...arrows])} for ${takenFor}. ${remedy}`;
+  });
+}
+
 const titleOf = (kind: Kind): string => KINDS[kind].title.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase());
 
-function namesOf(boxes: readonly BoxReading[]): string {
-  const shown = boxes.length > MOST_NAMES ? boxes.slice(0, MOST_NAMES - 1) : boxes;
-  const names = shown.map(({ label }) => `"${label}"`);
-  const last = shown.length < boxes.length ? `${boxes.length - shown.length} more` : names.pop()!;
+const nameOf = ({ label }: BoxReading): string => `"${label}"`;
+const namesOf = (boxes: readonly BoxReading[]): string => listOf(boxes.map(nameOf));
+
+function listOf(all: readonly string[]): string {
+  const names = all.slice(0, all.length > MOST_NAMES ? MOST_NAMES - 1 : MOST_NAMES);
+  const last = names.length < all.length ? `${all.length - names.length} more` : names.pop()!;
   return names.length > 0 ? `${names.join(', ')} and ${last}` : last;
 }

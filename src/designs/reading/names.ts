@@ -25,7 +25,7 @@ const BETWEEN_PARTS =
 const WRAPPED = /\n(?=[a-z]+$)(?<=^[^\n]* [a-z]+\n)/;
 /** A "replica" is a database unless it is the replica of a server, and one box for an API and its workers is an API. */
 const SERVER_WITH_MORE =
-  /\b(api|app|application|service|server|web|worker|backend|gateway|pod|container)s? (?:replica|primary|master|standby|(?:and|&|\+) worker)s?\b/i;
+  /\b(api|app|application|service|server|web|worker|frontend|backend|proxy|gateway|pod|container)s? (?:replica|primary|master|standby|(?:and|&|\+) worker)s?\b/i;
 
 const isDataProduct = ({ use, senses }: Term): boolean => use === 'product' && holdsData(likeliest(senses));
 const counting = (text: string): readonly Term[] => termsIn(text).filter(({ use, isLast }) => use !== 'last' || isLast);

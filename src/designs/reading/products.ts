@@ -100,7 +100,7 @@ export const PRODUCTS: readonly Entry[] = [
     `PostgreSQL, Postgres, Postgre, PG, psql, pgsql, pgvector, PostGIS, Citus, Patroni, Timescale, MySQL, MariaDB, Percona, Vitess,
     SQLite, libSQL, H2, SQL Server, MSSQL, Oracle, Db2, RDS, Aurora, Azure SQL, Cloud SQL, AlloyDB, Spanner, Cockroach, TiDB,
     Yugabyte, OceanBase, SingleStore, PlanetScale, Neon, Turso, Supabase, Cloudflare D1, Neo4j, Neptune, Memgraph, Dgraph,
-    JanusGraph, ArangoDB, InfluxDB, Influx, QuestDB, Timestream, ClickHouse, BigQuery, Redshift, Snowflake, Synapse,
+    JanusGraph, Kuzu, ArangoDB, InfluxDB, Influx, QuestDB, Timestream, ClickHouse, BigQuery, Redshift, Snowflake, Synapse,
     Databricks, Athena, DuckDB, Pinot, Druid, Doris, StarRocks`,
   ],
   [
@@ -149,10 +149,10 @@ export const PRODUCTS: readonly Entry[] = [
     Auth0, Okta, Cognito, Cognito User Pool, Clerk, WorkOS, Stytch, Entra, Azure AD, Active Directory, reCAPTCHA, Turnstile,
     {Firebase|Supabase} {Auth|Authentication|Realtime}, {Google|GitHub|Microsoft|Apple|Facebook|Kakao} {OAuth|Login|Sign-in|Identity},
     OpenAI, GPT, ChatGPT, DALL-E, Anthropic, Claude, Gemini, Vertex AI, Dialogflow, Bedrock, Textract, Rekognition, Comprehend,
-    Polly, Amazon {Transcribe|Translate|Lex}, Cognitive Services, Document {AI|Intelligence}, AI Foundry, Groq, Grok, xAI, Mistral,
+    Polly, Amazon {Transcribe|Translate|Lex}, Cognitive Services, Document {AI|Intelligence}, {AI|Microsoft} Foundry, Groq, Grok, xAI, Mistral,
     DeepSeek, DashScope, Kimi, Moonshot, MiniMax, Zhipu, Z.AI, Sarvam, Jina, Cohere, Perplexity, OpenRouter, Together AI, Fireworks, Cerebras, Replicate, Voyage,
-    Hugging Face, Stability AI, ElevenLabs, Deepgram, AssemblyAI, DeepL, LlamaParse, Tavily, SerpApi, Serper, Firecrawl, Apify,
-    DuckDuckGo, Google {Maps|Places|Calendar|Drive|Sheets|Workspace}, Microsoft Graph, {GitHub|GitLab} API, Mapbox,
+    Hugging Face, NVIDIA NIM, Stability AI, ElevenLabs, Deepgram, AssemblyAI, DeepL, LlamaParse, Tavily, SerpApi, Serper, Firecrawl, Apify,
+    DuckDuckGo, Google {Maps|Places|Calendar|Drive|Sheets|Workspace}, Microsoft Graph, {GitHub|GitLab} API, GitHub App, Mapbox,
     OpenStreetMap, Nominatim, OpenWeather, OpenWeatherMap, Open-Meteo, Yahoo Finance, yfinance, Alpha Vantage, Finnhub, CoinGecko,
     TMDB, Wikipedia, arXiv, PubMed, Unsplash, ImgBB, Imgur, Salesforce, HubSpot, Zendesk, Intercom, ServiceNow, SharePoint, SAP,
     QuickBooks, Xero, DocuSign, Calendly, Airtable, Contentful, Sanity, Dropbox, Zapier, Shopify, Shippo, FedEx, DHL, Infura`,
@@ -167,13 +167,14 @@ export const PRODUCTS: readonly Entry[] = [
   ['generic', { 'outside-service': 6, 'key-value-store': 4 }, 'Firebase'],
   ['qualifier', { 'outside-service': 4 }, 'Google, AWS, Amazon, Azure, Microsoft, Apple'],
 
-  // What carries no users' requests.
+  // What carries no users' requests. Telegraf is also a library for bots.
+  ['generic', { operations: 8 }, 'Telegraf'],
   [
     'product',
     { operations: 10 },
     `Prometheus, Alertmanager, Grafana, Loki, Tempo, Mimir, Thanos, Promtail, Jaeger, Zipkin, OpenTelemetry, OTel, OTLP, Micrometer,
     Victoria{Metrics|Logs}, SkyWalking, SigNoz, OpenObserve, Kibana, Logstash, Filebeat, ELK, EFK, Fluentd, Fluent Bit, Graylog,
-    Telegraf, StatsD, cAdvisor, Zabbix, Nagios, Uptime Kuma, Datadog, New Relic, Dynatrace, Honeycomb, Splunk, Sentry, Rollbar,
+    StatsD, cAdvisor, Zabbix, Nagios, Uptime Kuma, Datadog, New Relic, Dynatrace, Honeycomb, Splunk, Sentry, Rollbar,
     Crashlytics, PagerDuty, Opsgenie, PostHog, Mixpanel, Amplitude, Google Analytics, LangSmith, Langfuse, MLflow, CloudWatch,
     CloudTrail, X-Ray, GuardDuty, {Application|App} Insights, Log Analytics, Azure Monitor, Stackdriver,
     Jenkins, GitHub Actions, GitLab CI, CircleCI, Azure DevOps, Cloud Build, Code{Pipeline|Build|Deploy}, Tekton, Spinnaker,

@@ -100,7 +100,7 @@ class Reader {
     return {
       isDesign: true,
       design,
-      doubts: doubtsAbout(readings, reached),
+      doubts: doubtsAbout(readings, calls, reached),
       boxes: noted,
       arrows: arrowReadings,
       problems,

@@ -1,5 +1,5 @@
 /** What the boxes around a box are, and which way the calls between them go. */
-import type { Edge, Flowchart } from './flowchart.ts';
+import { subgraphsAround, type Edge, type Flowchart, type Shape } from './flowchart.ts';
 import { wordsOf } from './labels.ts';
 import type { Meaning } from './senses.ts';
 
@@ -13,9 +13,12 @@ export interface Belief {
 export interface Place extends Belief {
   readonly id: string;
   readonly label: string;
+  readonly shape: Shape;
   /** The words of its whole label, and of the first line. */
   readonly words: string;
   readonly name: string;
+  /** The words of the titles of all subgraphs around it. */
+  readonly within: string;
   /** Without answers, and without the arrows of monitoring. */
   readonly callers: readonly Place[];
   readonly callees: readonly Place[];
@@ -54,21 +57,29 @@ interface Growing extends Place {
 }
 
 export function placesOf(
-  { nodes }: Flowchart,
+  chart: Flowchart,
   edges: readonly Edge[],
   beliefs: ReadonlyMap<string, Belief>,
 ): readonly Place[] {
   const places = new Map(
-    [...nodes.values()].map(({ id, label }): [string, Growing] => {
+    [...chart.nodes.values()].map(({ id, label, shape, subgraph }): [string, Growing] => {
       const [words, name] = [wordsOf(label), wordsOf(label.split('\n')[0]!)];
-      return [id, { id, label, words, name, ...beliefs.get(id)!, callers: [], callees: [], arrows: [] }];
+      const within = wordsOf(
+        subgraphsAround(chart, subgraph)
+          .map(({ title }) => title)
+          .join(' '),
+      );
+      return [id, { id, label, shape, words, name, within, ...beliefs.get(id)!, callers: [], callees: [], arrows: [] }];
     }),
   );
   for (const edge of edges) {
-    const [from, to] = [places.get(edge.from)!, places.get(edge.to)!];
-    if (from === to) continue;
-    from.arrows.push({ ...edge, other: to });
-    to.arrows.push({ ...edge, other: from });
+    const [tail, head] = [places.get(edge.from)!, places.get(edge.to)!];
+    if (tail === head) continue;
+    tail.arrows.push({ ...edge, other: head });
+    head.arrows.push({ ...edge, other: tail });
+    // A line with no head or with two doesn't say who calls, but a service calls no frontend.
+    const isBackward = edge.link.heads !== 'one' && head.meaning === 'frontend' && tail.meaning === 'service';
+    const [from, to] = isBackward ? [head, tail] : [tail, head];
     // An arrow back to an earlier caller is an answer. On the side of the users, it may come from far behind.
     const isAnswer = among([...CLIENTS, 'network'])(to) ? leadsTo(to, from) : to.callees.includes(from);
     if (isAnswer || from.callees.includes(to) || [from, to].some(among(['operations']))) continue;

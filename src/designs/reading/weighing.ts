@@ -3,7 +3,14 @@ import type { Kind } from '../../engine/designs/kinds.ts';
 import { cluesOf } from './clues.ts';
 import { LEFT_OUT } from './comments.ts';
 import type { Edge, Flowchart } from './flowchart.ts';
-import { HINTS, type Hint } from './hints.ts';
+import { DATA } from './hints/data.ts';
+import type { Hint } from './hints/hint.ts';
+import { LOAD } from './hints/load.ts';
+import { MESSAGES } from './hints/messages.ts';
+import { OPERATIONS } from './hints/operations.ts';
+import { OUTSIDE } from './hints/outside.ts';
+import { ROUTING } from './hints/routing.ts';
+import { OWN_SERVERS } from './hints/servers.ts';
 import type { Clue } from './names.ts';
 import { likeliest, ranked, total, type Meaning } from './senses.ts';
 import { placesOf, type Belief, type Place } from './surroundings.ts';
@@ -22,6 +29,8 @@ export interface Decision extends Belief {
   readonly why: string;
   readonly isGuess: boolean;
 }
+
+const HINTS = [...LOAD, ...OWN_SERVERS, ...ROUTING, ...OUTSIDE, ...MESSAGES, ...DATA, ...OPERATIONS];
 
 /** A box is a service unless something else weighs more than this. */
 const LEAST = 3;

@@ -12,7 +12,7 @@ export const WORDS: readonly Entry[] = [
     citizen, resident, farmer, trader, researcher, developer, engineer, crowd, traffic, request, {user|client} {input|query},
     cli, curl, postman, insomnia, load generator, load test, locust, k6, jmeter, sensor, kiosk, camera, esp32, arduino,
     usuario, cliente, utilisateur, benutzer, nutzer, utente, pengguna, người dùng, пользователь, клиент,
-    用户, 客户端, 管理员, ユーザー, クライアント, 사용자, 클라이언트`,
+    用户, 管理员, ユーザー, 사용자`,
   ],
   [
     'generic',
@@ -21,7 +21,11 @@ export const WORDS: readonly Entry[] = [
     {mobile|ios|android|client|desktop|native|flutter|rider|driver|customer|consumer} {app|application},
     navegador, navigateur, trình duyệt, браузер, 浏览器, ブラウザ, 브라우저`,
   ],
-  ['last', { users: 7, service: 3 }, 'client, sdk, admin, driver, sender, uploader, reader, editor'],
+  [
+    'last',
+    { users: 7, service: 3 },
+    'client, sdk, admin, driver, sender, uploader, reader, editor, 客户端, クライアント, 클라이언트',
+  ],
   [
     'generic',
     { frontend: 7 },
@@ -32,13 +36,14 @@ export const WORDS: readonly Entry[] = [
   ['generic', { frontend: 6, service: 3 }, 'web app, web application'],
   ['last', { frontend: 5, service: 3 }, 'web, app, application, interface, producer, publisher'],
   ['last', { frontend: 7, service: 3 }, 'dashboard, portal, console, page, screen, view, form, widget, panel'],
+  ['last', { frontend: 5, service: 3 }, 'components, hooks, {auth|cart|theme|react} context'],
   ['last', { frontend: 5, 'outside-service': 3 }, 'site, source'],
 
   // The way in.
   [
     'telling',
     { cdn: 9 },
-    'cdn, content delivery network, edge {cache|network|location|server|pop}, origin shield, static hosting',
+    'cdn, cdn cache, content delivery network, edge {cache|network|location|server|pop}, origin shield, static hosting',
   ],
   [
     'telling',
@@ -50,7 +55,7 @@ export const WORDS: readonly Entry[] = [
   [
     'telling',
     { gateway: 9 },
-    'api gateway, api gw, api 网关, api management, waf, web application firewall, rate limiter, rate limiting, {token|leaky} bucket',
+    'api gateway, api gw, api 网关, api management, waf, function url, web application firewall, rate limiter, rate limiting, {token|leaky} bucket',
   ],
   [
     'telling',
@@ -82,16 +87,17 @@ export const WORDS: readonly Entry[] = [
   [
     'telling',
     { service: 8, function: 4 },
-    `bff, controller, handler, middleware, logic, module, repository, dao, orm, orchestrator, connection pool, data access,
-    mcp server, use case`,
+    `bff, controller, handler, middleware, logic, module, crate, repository, dao, orm, orchestrator, connection pool, data access,
+    mcp server, use case, browser automation`,
   ],
   [
     'last',
     { service: 7, worker: 4, function: 3, 'outside-service': 2.5, operations: 2.5 },
-    'agent, bot, chatbot, assistant, engine, manager, router, guard, filter, pipeline, workflow, sandbox, plugin, tool',
+    'agent, bot, chatbot, assistant, engine, manager, router, guard, filter, pipeline, workflow, sandbox',
   ],
   ['last', { service: 7, 'outside-service': 3, database: 3, 'key-value-store': 3 }, 'model'],
-  ['last', { service: 7, 'outside-service': 3 }, 'adapter, wrapper, connector, abstraction, sidecar'],
+  ['last', { service: 5, 'outside-service': 3 }, 'auth'],
+  ['last', { service: 7, 'outside-service': 3 }, 'adapter, wrapper, connector, abstraction, sidecar, plugin, tool'],
   ['telling', { worker: 9, function: 5 }, 'worker'],
   [
     'telling',
@@ -99,18 +105,16 @@ export const WORDS: readonly Entry[] = [
     'consumer, subscriber, transcoder, indexer, crawler, etl, cdc, outbox relay, {job|task} runner, воркер, 消费者, 워커',
   ],
   ['telling', { worker: 7, service: 5, function: 3 }, 'processor, executor'],
-  [
-    'last',
-    { worker: 8 },
-    'job, cron, cronjob, scheduler, schedule, timer, daemon, {background|scheduled} task, 定时任务',
-  ],
+  ['last', { worker: 8 }, 'job, cronjob, scheduler, schedule, timer, daemon, {background|scheduled} task, 定时任务'],
+  ['qualifier', { worker: 8 }, 'cron'],
   ['telling', { function: 8 }, 'function, serverless, faas, 云函数'],
   [
     'telling',
     { 'connection-server': 9 },
     '{websocket|ws|socket|connection|chat|realtime|sse|signaling} {server|gateway|hub}, websocket {service|handler|api}',
   ],
-  ['last', { 'connection-server': 7 }, 'websocket, ws'],
+  ['last', { 'connection-server': 7 }, 'websocket, ws, sse connection'],
+  ['last', { 'connection-server': 5 }, 'sse'],
 
   // Other people's services.
   [
@@ -169,7 +173,7 @@ export const WORDS: readonly Entry[] = [
   [
     'generic',
     { 'object-store': 4 },
-    'files, folder, images, photos, videos, uploads, assets, attachments, csv, parquet',
+    'files, folder, {project|task|agent} workspace, images, photos, videos, uploads, assets, attachments, csv, parquet',
   ],
   ['generic', { 'object-store': 3 }, 'file, image, photo, video, media, upload, asset, attachment, artifact, pdf'],
   ['last', { 'object-store': 5 }, 'txt, md, jsonl, xlsx'],
@@ -180,7 +184,11 @@ export const WORDS: readonly Entry[] = [
     'search {index|engine|cluster}, vector {db|database|store|storage|index|search}, 搜索引擎, 向量库, 向量数据库',
   ],
   ['last', { 'search-index': 6 }, 'index, knowledge base, 知识库'],
-  ['telling', { queue: 8, log: 6 }, 'queue, mq, message broker, message bus, fila, cola, очередь, 队列, キュー, 큐'],
+  [
+    'telling',
+    { queue: 8, log: 6 },
+    'queue, mq, {message|task|job|queue|iot} broker, message bus, fila, cola, очередь, 队列, キュー, 큐',
+  ],
   ['telling', { queue: 6, log: 4.5, service: 4 }, 'broker, bus, messaging'],
   ['last', { queue: 5, 'outside-service': 3 }, 'exchange'],
   ['telling', { log: 8, queue: 5 }, 'topic, event {bus|broker|log|stream}, pubsub, commit log'],
@@ -201,11 +209,16 @@ export const WORDS: readonly Entry[] = [
   [
     'last',
     { operations: 6, service: 3 },
-    `log, logger, metric, trace, deploy, secret, certificate, devops, git, github, gitlab, config, configuration, env,
-    snapshot, health check, bundle, migration`,
+    `log, logger, metric, trace, deploy, secret, certificate, devops, git, github, gitlab, config, configuration, env, yaml, yml, toml,
+    snapshot, health {check|checker}, bundle, migration`,
   ],
   ['last', { operations: 8 }, 'ci, cd'],
   ['last', { operations: 5, service: 4 }, 'alert, audit, security, exporter'],
   ['last', { service: 5, operations: 4 }, 'monitor, registry'],
-  ['last', { note: 7.5 }, 'legend, note, response, result, output, package, library, lib, dto, util, type'],
+  [
+    'last',
+    { note: 7.5 },
+    `legend, note, response, return, result, output, package, library, lib, dto, util, type,
+    source code, codebase, documentation, vector embedding`,
+  ],
 ];

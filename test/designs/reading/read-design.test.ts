@@ -148,6 +148,16 @@ describe('Reading a design', () => {
     ['[(IndexedDB)]', undefined],
     ['[Systems Manager]', undefined],
     ['[Dead-letter queue]', undefined],
+    ['[Token broker]', 'service'],
+    ['[IoT broker]', 'queue'],
+    ['[Worker admin tools]', 'service'],
+    ['[Frontend replicas]', 'service'],
+    ['[(Ranking backend)]', 'service'],
+    ['[Login provider<br>/oauth/token]', 'service'],
+    ['[CLI 2]', 'service'],
+    ['[Netlify]', 'outside-service'],
+    ['[data/rates.json]', 'object-store'],
+    ['["@shop/pricing"]', undefined],
   ] as const)
     it(`takes ${box} for the kind ${kind}`, () => {
       assert.equal(designOf(chart(`users --> api --> it${box}`)).boxes[2]?.kind, kind);
@@ -447,6 +457,71 @@ describe('Reading a design', () => {
       ['user --> m[Sales metrics] --> api --> c[Quote creator] --> mysql'],
       'user:users m:service api:service c:service mysql:database | user>m m>api api>c c>mysql',
     ],
+    [
+      'a diamond that picks one of its arrows',
+      ['user --> api --> p{Plan} --> mysql & mongodb'],
+      'user:users api:service p:balancer mysql:database mongodb:key-value-store | user>api api>p p>mysql p>mongodb',
+    ],
+    [
+      'a service that is drawn as a diamond',
+      ['user --> p{Shop} --> mysql & redis'],
+      'user:users p:service mysql:database redis:cache | user>p p>mysql p>redis',
+    ],
+    [
+      'scripts beside the design',
+      ['user --> lb --> api --> db', 'a[clean.py] --> b[fit.py]'],
+      'user:users lb:balancer api:service db:database | user>lb lb>api api>db',
+    ],
+    [
+      'a list of versions',
+      ['user --> api', 'a[Leaflet 1.9]', 'b[MySQL 8.4]'],
+      'user:users api:service b:database | user>api',
+    ],
+    [
+      'the code in front of a cylinder',
+      ['user --> api --> t[MySQL unit of work] --> o[(Orders)]'],
+      'user:users api:service t:service o:database | user>api api>t t>o',
+    ],
+    [
+      'what adapters and parsers talk to',
+      ['user --> api --> a[Fare adapter] & p[Tram parser]', 'a --> r[Railcorp]', 'p --> t[Tram timetables]'],
+      'user:users api:service a:service p:service r:outside-service t:outside-service | user>api api>a api>p a>r p>t',
+    ],
+    ["a frontend's folders", ['c[Components] --> f[src/lib/http] --> api'], 'f:users api:service | f>api'],
+    [
+      'telemetry on its way to a log',
+      ['user --> api --> t[Ride telemetry] --> kafka'],
+      'user:users api:service kafka:log | user>api api>kafka',
+    ],
+    [
+      'a registry on the only way to a service',
+      ['user --> gateway --> eureka --> api --> db'],
+      'user:users gateway:gateway api:service db:database | user>gateway gateway>api api>db',
+    ],
+    [
+      "a worker's steps that are named like operations",
+      ['user --> queue --> worker --> git --> metrics --> db'],
+      'user:users queue:queue worker:worker git:service metrics:service db:database | user>queue queue>worker worker>git git>metrics metrics>db',
+    ],
+    [
+      'Docker that points at its stores',
+      ['user --> api --> mysql', 'd[Docker services] --> mysql'],
+      'user:users api:service mysql:database | user>api api>mysql',
+    ],
+    ['a caller of the only API', ['d[Dispatcher] --> api'], 'd:users api:service | d>api'],
+    ['users by their id', ['client[Shop GraphQL] --> r[Resolver]'], 'client:users r:service | client>r'],
+    ['a frontend at the end of a line', ['backend <--> f[Vue pages]'], 'backend:service f:users | f>backend'],
+    ['a box that is only known by its protocol', ['user -->|HTTPS| g[Game]'], 'user:users g:service | user>g'],
+    [
+      'a box beyond the cloud that holds its caller',
+      ['user --> api --> n[Notary] & b[Billing service]', 'subgraph AWS', 'api', 'end'],
+      'user:users api:service n:outside-service b:service | user>api api>n api>b',
+    ],
+    [
+      'what an index is built from',
+      ['user --> api --> qdrant', 's[Source code] --> indexer --> e[Vector embeddings] --> qdrant'],
+      'user:users api:service qdrant:search-index indexer:worker | user>api api>qdrant indexer>qdrant',
+    ],
     ['a note', ['user --> api', 'note[Only on mobile]'], 'user:users api:service | user>api'],
     [
       'comments that correct it',
@@ -493,6 +568,12 @@ describe('Reading a design', () => {
     ["a provider's webhook", ['api --> stripe', 'stripe -->|webhook| api'], 'api>stripe stripe>api'],
     ['work in the background', ['api --> r[Resizer]', 'subgraph Background pipeline', 'r', 'end'], 'api~r'],
     ['an API that nobody calls and that sends', ['api --> queue', 'a[Admin API] --> queue'], 'api>queue a>queue'],
+    ['a dotted lookup in a cache', ['api -. cache .-> redis', 'api -. upload .-> s3'], 'api>redis api>s3'],
+    ['a job for cron', ['api --> c[Cron engine]'], 'api~c'],
+    ['an outbox worker', ['api --> db', 'w[Outbox worker] --> db'], 'api>db db>w'],
+    ['an answer after branches have met', ['api --> a & b --> c[Merger] --> api'], 'api>a api>b a>c b>c'],
+    ['data that flows on through a model', ['api --> openai --> c[Checker]'], 'api>openai api>c'],
+    ['models behind a choice', ['api --> m{Model} --> groq & cohere --> c[Checker]'], 'api>m m>groq m>cohere api>c'],
     ['a solid message', ['api -->|async| mail'], 'api~mail'],
     [
       'arrows that carry nothing',
@@ -570,6 +651,74 @@ describe('Reading a design', () => {
     );
     assert.deepEqual(reading.isDesign && reading.doubts, [
       'We had to guess at "Tax API" (outside service); "alerts" (left out); "Maps", "Fares" and "dashboard" (service). If we guessed wrong, correct it in the panel or with a comment such as: %% t: service',
+    ]);
+  });
+
+  for (const [lines, doubt, guessed, corrected, arrows] of [
+    [
+      ['api --> a[A service] --> b[B service]', 'b --> api'],
+      'from "B service" to "api" for the answer to an earlier call',
+      'api>a a>b',
+      'callback',
+      'api>a a>b b>api',
+    ],
+    [
+      ['api --> kafka', 'b[B service] --> kafka'],
+      'from "B service" to "kafka" for a consumer that reads messages',
+      'api>kafka kafka>b',
+      'publishes',
+      'api>kafka b>kafka',
+    ],
+    [
+      ['api --> db', 'db --> b[B service]'],
+      'from "db" to "B service" for data that its caller passes on',
+      'api>db api>b',
+      'events',
+      'api>db db>b',
+    ],
+    [
+      ['api --> stripe', 'stripe --> b[B service]'],
+      'from "stripe" to "B service" for data that its caller passes on',
+      'api>stripe api>b',
+      'webhook',
+      'api>stripe stripe>b',
+    ],
+    [
+      ['api --> pgbouncer --> db', 'db --> b[B service]'],
+      'from "db" to "B service" for the result of a query',
+      'api>pgbouncer pgbouncer>db b>db',
+      'events',
+      'api>pgbouncer pgbouncer>db db>b',
+    ],
+    [
+      ['api --> db', 'db --> r[(Reports)]'],
+      'from "db" to "Reports" for replication',
+      'api>db db>r',
+      'CDC',
+      'api>db db>r',
+    ],
+    [
+      ['api --> redis', 'redis --> b[B service]'],
+      'from "redis" to "B service" for the call after a cache miss',
+      'api>redis redis>b',
+      'miss',
+      'api>redis redis>b',
+    ],
+  ] as const)
+    it(`says that it took the arrow ${doubt}, until the label that it suggests is there`, () => {
+      const doubtsOf = (...drawn: readonly string[]) => {
+        const reading = readDesign(chart('users --> api', ...drawn));
+        return reading.isDesign ? reading.doubts.filter((text) => text.startsWith('We took')).join() : '';
+      };
+      const labeled = [lines[0], lines[1].replace('-->', `-->|${corrected}|`)];
+      assert.match(doubtsOf(...lines), new RegExp(`^We took the arrow ${doubt}\\. If .* label it "${corrected}"\\.$`));
+      assert.deepEqual([arrowsOf(...lines), arrowsOf(...labeled), doubtsOf(...labeled)], [guessed, arrows, '']);
+    });
+
+  it('says that a gateway picks one arrow, if one of them looks like a check on the way', () => {
+    const reading = readDesign(chart('users --> gateway --> api', 'gateway -->|verify token| keycloak'));
+    assert.deepEqual(reading.isDesign && reading.doubts, [
+      'We took the arrow from "gateway" to "keycloak" for one of the ways that a request can take. If each request makes this call and then goes on, add: %% gateway: service',
     ]);
   });
 

@@ -1,0 +1,50 @@
+/** Stores, their details, and what is on the users' devices. */
+import { among, CLIENTS, isCalledOnlyBy, isEndOfAService, isLeaf, ROUTERS, SERVICES } from '../surroundings.ts';
+import { arrowSays, HOLDERS, isHolder, isQueue, STORES, type Hint } from './hint.ts';
+
+const DISK = /\b(?:volume|pvc|disk)/;
+const TABLE = /\b(?:table|schema|collection)s?$/;
+
+export const DATA: readonly Hint[] = [
+  {
+    of: [undefined],
+    senses: { database: 4.5 },
+    because: 'the arrow to it carries queries.',
+    applies: (box) => isLeaf(box) && arrowSays(box, /\b(?:sql|jdbc|crud|persist|insert|read write)/),
+  },
+  {
+    of: ['device-storage', 'database'],
+    senses: { 'object-store': 3 },
+    because: 'a server keeps files there.',
+    applies: (box) =>
+      isEndOfAService(box) && (box.name.includes('local') || arrowSays(box, /\b(?:upload|file|image|photo|pdf)/)),
+  },
+  {
+    of: [undefined, ...STORES],
+    senses: { note: 30 },
+    because: 'only a store leads to it, so we take it for a detail of that store.',
+    applies: (box) =>
+      isLeaf(box) &&
+      box.arrows.every(({ to }) => to === box.id) &&
+      box.callers.every((caller) => isHolder(caller) && !isQueue(caller)) &&
+      (!box.meaning ||
+        DISK.test(box.name) ||
+        (TABLE.test(box.name) && !box.callers.some(({ name }) => TABLE.test(name)))),
+  },
+  {
+    of: SERVICES,
+    senses: { worker: 4 },
+    because: 'it passes on the changes of a store.',
+    applies: (box) => isCalledOnlyBy(box, among(STORES)) && box.callees.some(isHolder),
+  },
+  {
+    of: HOLDERS,
+    senses: { 'device-storage': 30 },
+    because: 'only a client uses it, beside its calls to a server.',
+    applies: (box) =>
+      box.weight >= 6 &&
+      isLeaf(box) &&
+      /\b(?:sq ?lite|local|offline)/.test(box.words) &&
+      box.callers.every((caller) => among(CLIENTS)(caller) && caller.callees.some(among([...ROUTERS, 'service']))),
+  },
+];

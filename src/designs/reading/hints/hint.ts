@@ -1,0 +1,28 @@
+/** What its place among the others says about a box. The weights add to those of its own clues. */
+import { wordsOf } from '../labels.ts';
+import { behaviorOf, holdsData, type Senses } from '../senses.ts';
+import { among, isSource, type Meanings, type Place } from '../surroundings.ts';
+
+export interface Hint {
+  /** What the box's own clues must say. */
+  readonly of: Meanings;
+  readonly senses: Senses;
+  /** Follows "But". */
+  readonly because: string;
+  applies(box: Place, all: readonly Place[]): boolean;
+}
+
+export const STORES = ['database', 'key-value-store', 'object-store', 'search-index'] as const;
+export const HOLDERS: Meanings = [...STORES, 'cache', 'queue', 'log'];
+
+export const isHolder = ({ meaning }: Place): boolean => holdsData(meaning) && meaning !== 'cdn';
+export const isQueue = ({ meaning }: Place): boolean => behaviorOf(meaning) === 'queue';
+/** A "Store" may as well be a shop. */
+export const isDatabase = (box: Place): boolean => among(['database', 'key-value-store'])(box) && box.weight > 6;
+export const isOutside = among(['outside-service']);
+export const isWorker = among(['worker']);
+export const entering = ({ id, arrows }: Place): Place['arrows'] => arrows.filter(({ to }) => to === id);
+export const arrowSays = (box: Place, words: RegExp): boolean =>
+  entering(box).some(({ link }) => words.test(wordsOf(link.label)));
+export const othersSend = (box: Place, all: readonly Place[], meanings: Meanings): boolean =>
+  all.some((other) => other.id !== box.id && isSource(other) && among(meanings)(other));

@@ -1,0 +1,76 @@
+/** Deploys, monitoring and configuration, and the boxes that only sound like them. */
+import { among, isLeaf, isSource, ROUTERS, SERVICES, type Place } from '../surroundings.ts';
+import { entering, isDatabase, isQueue, isWorker, type Hint } from './hint.ts';
+
+const RELEASE = /\b(?:git|deploy|build|bundle|config|secret)/;
+
+const isPlainlyOperations = ({ meaning, weight }: Place): boolean => meaning === 'operations' && weight >= 8;
+
+export const OPERATIONS: readonly Hint[] = [
+  {
+    of: ['service'],
+    senses: { operations: 2 },
+    because: 'nothing calls it.',
+    applies: ({ callers }) => callers.length === 0,
+  },
+  {
+    of: [...SERVICES, 'frontend'],
+    senses: { operations: 5.5 },
+    because: 'it has to do only with deploys and monitoring.',
+    applies: ({ arrows }) => arrows.length > 0 && arrows.every(({ other }) => other.meaning === 'operations'),
+  },
+  {
+    of: ['service'],
+    senses: { operations: 2 },
+    because: 'boxes only report to it.',
+    applies: (box) =>
+      isLeaf(box) && (box.callers.length > 2 || entering(box).every(({ link }) => link.stroke === 'dotted')),
+  },
+  {
+    of: ['operations'],
+    senses: { service: 6 },
+    because: 'it takes calls, and has a database of its own.',
+    applies: (box) =>
+      entering(box).some(({ other }) => among([...ROUTERS, ...SERVICES])(other)) &&
+      box.arrows.some(({ from, other }) => from === box.id && isDatabase(other)),
+  },
+  {
+    of: ['operations'],
+    senses: { service: 8 },
+    because: 'requests pass through it.',
+    applies(box) {
+      const calls = box.arrows.filter(({ link, other }) => link.stroke === 'solid' && !isPlainlyOperations(other));
+      const mayCall = (caller: Place): boolean => !RELEASE.test(box.words) || isWorker(caller);
+      return (
+        !isPlainlyOperations(box) &&
+        calls.some(({ to, other }) => to === box.id && mayCall(other)) &&
+        calls.some(({ from }) => from === box.id)
+      );
+    },
+  },
+  {
+    of: ['operations'],
+    senses: { note: 20 },
+    because: 'it only names what a service sends to a queue.',
+    applies: (box) =>
+      box.weight < 10 &&
+      entering(box).some(({ other }) => among(SERVICES)(other)) &&
+      box.arrows.some(({ from, other }) => from === box.id && isQueue(other)),
+  },
+  {
+    of: ['operations'],
+    senses: { note: 20 },
+    because: 'the only way to some services leads through it, so requests pass it.',
+    applies(box) {
+      const solid = box.arrows.filter(({ link }) => link.stroke === 'solid');
+      const isBehind = (other: Place): boolean => among(SERVICES)(other) && isSource(other);
+      return (
+        isPlainlyOperations(box) &&
+        solid.some(
+          ({ to, other }) => to === box.id && among([...ROUTERS, 'service'])(other) && other.callers.length > 0,
+        ) &&
+        solid.some(({ from, other }) => from === box.id && isBehind(other))
+      );
+    },
+  },
+];
