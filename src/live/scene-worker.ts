@@ -80,7 +80,7 @@ export class SceneWorker implements PoolWorker {
         return { kind: 'play', played: { scene: view, session: recorded.session, recorded } };
       }
       default:
-        throw new RangeError('Real programs run in real time, and this is only told of simulations.');
+        throw new RangeError('Real programs run in real time, so this only works with a simulation.');
     }
   }
 

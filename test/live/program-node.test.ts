@@ -41,11 +41,12 @@ async function play(prints: readonly (readonly [number, number, Packet])[], sche
     end: () => void seen.push(`${clock.now()} end`),
   };
   const pacer = new Pacer(driver, clock, outside);
-  await pacer.runUntil(9_900, () => clock.now() < endsAt);
+  const looks: number[] = [];
+  await pacer.runUntil(9_900, () => looks.push(clock.now()) > 0 && clock.now() < endsAt);
   const told = lives.map((turns) =>
     turns.map(({ deeds, shown }) => JSON.stringify([...deeds, ...(shown ? [shown] : [])])).join(' '),
   );
-  return { seen, lives: told, shown: pacer.head.nodes.map(({ life }) => life?.show?.()) };
+  return { seen, looks: looks.join(' '), lives: told, shown: pacer.head.nodes.map(({ life }) => life?.show?.()) };
 }
 
 const from = (src: string, dest: string, body: Body): Packet => ({ src, dest, body });
@@ -65,6 +66,7 @@ describe('a program on a node', () => {
         '3100 a: {"src":"b","dest":"a","body":{"type":"answer","in_reply_to":1}}',
         '9900 end',
       ],
+      looks: '0 500 1000 1100 1600 2100 2600 3000 3500 4000 4500 5000 5500 6000 6500 7000 7500 8000 8500 9000 9500',
       lives: [
         '[["set-timer","ask to b (1)",1000],["set-timer","forwarded to b (2)",1101],{"log":"up"}] [["send",1,{"type":"ask","msg_id":"#1"}]] [["send",1,{"type":"forwarded"}]] []',
         '[] [["set-timer","answer to a (1)",1900]] [] [] [["send",0,{"type":"answer","in_reply_to":"#1"}]]',
@@ -93,6 +95,7 @@ describe('a program on a node', () => {
         '7100 b: {"src":"a","dest":"b","body":{"type":"again"}}',
         '8000 end',
       ],
+      looks: '0 500 1000 1500 2500 3500 4000 4500 5000 5500 6000 6500 7000 7500 8000',
       lives: [
         '[["set-timer","late to b (1)",3001],{"log":"up"}] [["send",1,{"type":"late"}]]',
         '[] [] []',

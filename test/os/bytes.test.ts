@@ -26,6 +26,10 @@ describe('bytes in Node and in a browser', () => {
       assert.equal(new TextDecoder().decode(reader.inflate(sent, length, DICTIONARY)), TEXT);
     });
 
+    it(`need their dictionary from ${name}`, () => {
+      assert.ok(sent.length < writer.deflate(encoded(TEXT)).length);
+    });
+
     it(`are refused from ${name} if they are too many, or cut off`, () => {
       assert.throws(() => reader.inflate(sent, length - 1, DICTIONARY), RangeError);
       assert.throws(() => reader.inflate(sent.subarray(0, -3), length, DICTIONARY), { name: 'Error' });

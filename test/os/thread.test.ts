@@ -30,6 +30,7 @@ describe('a thread in Node', () => {
   for (const [code, heard] of [
     ['t.hearParent((more) => { t.tellParent(t.threadInput() + more); t.finishThread(); })', 3],
     ['throw new Error("no luck")', 'error: no luck'],
+    ['process.chdir(".")', 'error: process.chdir() is not supported in workers'],
     ['throw "a text"', 'error: a text'],
     ['for (const all = []; ; ) all.push(new Array(1e5).fill(0.5))', 'out of memory'],
   ] as const)

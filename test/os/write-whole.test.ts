@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { inProject } from '../../scripts/lib/project.ts';
-import { writeWhole, writeWholeFolder } from '../../src/os/write-whole.ts';
+import { notWritten, writeWhole, writeWholeFolder } from '../../src/os/write-whole.ts';
 
 describe('writing a whole file', () => {
   let folder: string;
@@ -49,11 +49,17 @@ describe('writing a whole file', () => {
     assert.deepEqual([listed(), read('out/b/c')], [['old', 'out'], 'c']);
   });
 
-  it('keeps permissions, and makes missing folders', () => {
+  it('keeps owner and permissions, leaves a reader the old content, and makes missing folders', () => {
+    const rightsOf = (name: string) => (({ mode, uid, gid }) => ({ mode, uid, gid }))(fs.statSync(at(name)));
+    const usual = rightsOf('old');
     fs.chmodSync(at('old'), 0o640);
+    if (process.getuid?.() === 0) fs.chownSync(at('old'), 65_534, usual.gid);
+    const [earlier, reader] = [rightsOf('old'), fs.openSync(at('old'), 'r')];
     writeWhole(at('old'), 'new');
     writeWhole(at('a/b/c'), new Uint8Array([99]));
-    assert.deepEqual([read('old'), fs.statSync(at('old')).mode & 0o777, read('a/b/c')], ['new', 0o640, 'c']);
+    assert.deepEqual([read('old'), fs.readFileSync(reader, 'utf8'), read('a/b/c')], ['new', 'earlier', 'c']);
+    assert.deepEqual([rightsOf('old'), rightsOf('a/b/c')], [earlier, usual]);
+    fs.closeSync(reader);
   });
 
   it("follows links, also to a file that doesn't exist yet", () => {
@@ -103,5 +109,28 @@ describe('writing a whole file', () => {
       message: `${folder} can't be written: it is a folder. Name a file.`,
     });
     assert.throws(() => writeWhole(at('old/below'), ''), /below can't be written: a part of its path is a file/);
+  });
+
+  it("doesn't replace a folder that has files, and leaves no draft", () => {
+    writeWholeFolder(at('out'), [['a', 'a']]);
+    assert.throws(() => writeWholeFolder(at('out'), [['b', 'b']]), /out can't be written: /);
+    assert.throws(() => writeWholeFolder(at('empty'), []), /empty can't be written: ENOENT/);
+    assert.deepEqual([listed(), fs.readdirSync(at('out'))], [['old', 'out'], ['a']]);
+  });
+
+  it('has a remedy for what systems report', () => {
+    const codes = ['ENOSPC', 'EDQUOT', 'EPERM', 'EROFS', 'EBUSY', 'EEXIST', undefined];
+    assert.deepEqual(
+      codes.map((code) => notWritten('a', { code, message: 'no luck' }).message.replace("a can't be written: ", '')),
+      [
+        'the disk is full. Free some space, or choose another place.',
+        'your disk quota is used up. Free some space, or choose another place.',
+        "you don't have permission. Change the permissions, or choose another place.",
+        'the disk is read-only. Choose another place.',
+        'another program has it open. Close it there, and try again.',
+        'a part of its path is a file, not a folder. Choose another place.',
+        'no luck',
+      ],
+    );
   });
 });

@@ -36,7 +36,7 @@ describe('the file of a page', () => {
   const runs = [{ session: { type: 'raft' } }] as PageRun[];
 
   it('brings only the code of its own simulations, and runs nothing without its nonce', async () => {
-    const html = await htmlOf({ title: '<b>', words: '' }, { runs }, folder);
+    const html = await htmlOf({ title: '<b>', words: '<i>' }, { runs }, folder);
     const [, nonce = '', packed = ''] = /data-nonce="(.{32})".*id="package">([^<]*)/s.exec(html) ?? [];
     assert.deepEqual(JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString()), {
       runs,
@@ -52,12 +52,14 @@ describe('the file of a page', () => {
       toolkit: 'toolkit',
       notices: 'notices',
     });
-    assert.deepEqual(html.replaceAll(nonce, 'N').match(/^.*(?:['"-]N['"]|<h1|page-words|\/header).*$/gm), [
+    assert.deepEqual(html.replaceAll(nonce, 'N').match(/^.*(?:['"-]N['"]|<h1|<title|page-words|\/header).*$/gm), [
       `<meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src 'nonce-N' 'strict-dynamic'; style-src 'nonce-N'; base-uri 'none'; form-action 'none'">`,
       '<meta property="csp-nonce" content="N">',
+      '<title>&#60;b&#62;</title>',
       '<style nonce="N" id="page-style">looks</style>',
       '<body data-nonce="N">',
       '<h1>&#60;b&#62;</h1>',
+      '<p class="page-words">&#60;i&#62;</p>',
       '</header>',
       '<script nonce="N">loader</script>',
     ]);
