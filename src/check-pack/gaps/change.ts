@@ -17,6 +17,8 @@ export interface Draft {
   readonly becomes?: string;
   /** Whether it only says the same in another way. */
   readonly isEquivalent?: boolean;
+  /** Whether it only shows after a restart. */
+  readonly needsRestart?: boolean;
 }
 
 export interface Change {
@@ -33,6 +35,9 @@ export interface Change {
   readonly range: Draft['shown'];
   /** Such a change isn't tried. It still has a name, because harmless.yaml may list it. */
   readonly isEquivalent: boolean;
+  readonly needsRestart: boolean;
+  /** Whether nothing is left of that part. */
+  readonly isRemoval: boolean;
   /** The whole changed file. */
   readonly text: string;
 }

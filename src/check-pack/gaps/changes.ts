@@ -1,7 +1,7 @@
 /** Makes typical mistakes in a solution. */
 import { compile } from '../../lab/compile.ts';
 import type { SourceFile } from '../../lab/verdict.ts';
-import { applied, appliedTo, type Change, type Draft } from './change.ts';
+import { applied, appliedTo, type Change } from './change.ts';
 import { chooseOneBranch, dropCondition, dropNot, missTheBoundary, weakenCondition } from './kinds/conditions.ts';
 import type { Kind } from './kinds/kind.ts';
 import { forgetEntries, giveUp, keepTheLast, rememberAnswers, shareEntry } from './kinds/memory.ts';
@@ -79,7 +79,8 @@ export async function changesOf(
         const program = await programOf(withFile(solution, path, changed), entry);
         if (program === undefined || seen.has(program)) continue;
         seen.add(program);
-        const mistake = wordsOf(draft, text);
+        const after = draft.becomes ?? inOneLine(appliedTo(text, draft));
+        const mistake = wordsOf(text.slice(draft.shown.start, draft.shown.end), after);
         const name = [...(solution.length > 1 ? [path] : []), ...(place ? [place] : []), mistake].join(': ');
         const times = (names.get(name) ?? 0) + 1;
         names.set(name, times);
@@ -90,6 +91,8 @@ export async function changesOf(
           mistake,
           range: draft.shown,
           isEquivalent: draft.isEquivalent ?? false,
+          needsRestart: draft.needsRestart ?? false,
+          isRemoval: after === '',
           text: changed,
         });
       }
@@ -123,10 +126,8 @@ function positionOf(text: string, offset: number): { readonly line: number; read
   return { line: lines.length, column: lines.at(-1)!.length + 1 };
 }
 
-function wordsOf(draft: Draft, text: string): string {
-  const before = inOneLine(text.slice(draft.shown.start, draft.shown.end));
-  const after = draft.becomes ?? inOneLine(appliedTo(text, draft));
-  return `${shortened(before)} → ${after === '' ? 'nothing' : shortened(after)}`;
+function wordsOf(before: string, after: string): string {
+  return `${shortened(inOneLine(before))} → ${after === '' ? 'nothing' : shortened(after)}`;
 }
 
 /** On a single line, without comments that have lines of their own. */

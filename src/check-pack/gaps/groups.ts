@@ -20,11 +20,10 @@ function sizeOf({ range }: Change): number {
 function covers(first: Change, other: Change): boolean {
   if (first.file !== other.file) return false;
   const isWithin = first.range.start <= other.range.start && other.range.end <= first.range.end;
-  const needsRestart = (change: Change): boolean => change.mistake.endsWith('after a restart');
   return (
-    (needsRestart(first) && needsRestart(other)) ||
+    (first.needsRestart && other.needsRestart) ||
     first.mistake === other.mistake ||
     first.line === other.line ||
-    (isWithin && first.mistake.endsWith('→ nothing'))
+    (isWithin && first.isRemoval)
   );
 }

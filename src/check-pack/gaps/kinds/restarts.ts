@@ -50,7 +50,7 @@ export function isPublicMethod(node: Node): node is ClassMethod {
 function afterRestart({ around }: Spot, source: Source, draft: Draft): readonly Draft[] {
   const body = around.find((node) => node.type === 'ClassBody');
   const marks = body ? marksOfRestart(body, source) : [];
-  return marks.length === 0 ? [] : [{ ...draft, edits: [...draft.edits, ...marks] }];
+  return marks.length === 0 ? [] : [{ ...draft, edits: [...draft.edits, ...marks], needsRestart: true }];
 }
 
 /** A node is told of a restart. Any other object finds something in its store when it is made. */

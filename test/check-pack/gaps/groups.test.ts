@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { changesOf } from '../../../src/check-pack/gaps/changes.ts';
+import { grouped } from '../../../src/check-pack/gaps/groups.ts';
+
+const NODE = `export class Node {
+  onMessage(left) {
+    while (left < 1) {
+      left = go(left - 1);
+    }
+    stop();
+  }
+  onTimer(right) {
+    stop();
+  }
+}`;
+
+describe('gaps that one new case would probably close', () => {
+  it('are within code that no case needs, or the same mistake, or need a restart', async () => {
+    const changes = await changesOf([{ path: 'index.ts', text: NODE }], 'index.ts', []);
+    const gaps = changes.filter(({ isRemoval, needsRestart }) => isRemoval || needsRestart);
+    assert.deepEqual(
+      grouped(gaps).map((group) => group.map(({ line }) => line)),
+      [
+        [2, 8],
+        [3, 4],
+        [6, 9],
+      ],
+    );
+  });
+});
