@@ -31,6 +31,24 @@ describe("the findings of a scenario's runs", () => {
     assert.deepEqual(others('nodes 5')[1], 'With nodes 5 and seed 3: No.');
   });
 
+  it('break a claim about a field that no run has shown, once all runs are done', () => {
+    const text =
+      'scenario "A" system "./mine" seeds 3..4 never "Low.": some node has trem > 5 never: some node is king';
+    const shown = [{ kind: 'field' as const, name: 'term', holds: [] }];
+    const found = (done: number) => {
+      const tally = { done, failed: [], noted: [], shown };
+      const { claims, others } = findingsOf(sceneOf(text), [{ point: '', tally }], text);
+      return [...claims.map(({ broken }) => broken), ...others];
+    };
+    const why = 'No node has shown a field "trem". They show term. Did you mean term?';
+    assert.deepEqual(found(1), [null, null]);
+    assert.deepEqual(found(2), [
+      { points: 1, at: [{ point: '', failed: 2, runs: 2, seed: 3, why }] },
+      null,
+      'No node was ever "king". They show no roles: a field called "role" or "state" would hold one.',
+    ]);
+  });
+
   it('list some points and sentences if there are many', () => {
     const scene = sceneOf('scenario "A" system raft until 1s finally "Nobody.": no server is leader');
     const failures = [null, 0].map((claim) => ({

@@ -93,6 +93,8 @@ const mended: readonly (readonly [text: string, ...becomes: string[]])[] = [
   ['faults «ruogh» from 1s until 2s', 'rough'],
   ['at 1s { «crsh» n1 }', 'crash'],
   ['at 1s { «crsh» n1', 'crash'],
+  ['at 1s { crash «the »leader }', ''],
+  ['«§»', ''],
   ['until «5»', '5ms', '5s'],
   ['until «5sec»', '5s'],
   ['until «5 minutes»', '5min'],

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { compile } from '../../src/scenario/compile/compile.ts';
-import { describeProblem } from '../../src/scenario/problem.ts';
+import { parse } from '../../src/scenario/language/parser.ts';
+import { describeProblem, type Problem } from '../../src/scenario/problem.ts';
 
 /** The mistake is between « and ». The rest of a scenario is put around it. */
 const inRaft: readonly (readonly [text: string, ...messages: string[]])[] = [
@@ -134,7 +135,10 @@ const inRaft: readonly (readonly [text: string, ...messages: string[]])[] = [
   ['at 1s { delay first «AppendEntrys» by 5ms }', 'There is no message "AppendEntrys". Did you mean "AppendEntries"?'],
   ['at 1s { delay all messages by «0ms» }', 'A time above 0 is needed here, not "0ms".'],
   ['at 1s { delay all messages by «5» }', 'Write a time such as 150ms instead of "5".'],
-  ['at 1s { delay «heal» }', '"heal" can\'t stand here. Messages are needed: "first AppendEntries from n1 to n2"'],
+  [
+    'at 1s { delay «heal» }',
+    '"heal" can\'t stand here. Messages are needed: "first AppendEntries from n1 to n2", "all messages to n3" or "message 17".',
+  ],
   [
     'schedule { at 2s «crash servers that are up» }',
     'What nodes are is known only in the run: name nodes in a schedule, or write "at … { … }" outside of it.',
@@ -162,16 +166,22 @@ const inRaft: readonly (readonly [text: string, ...messages: string[]])[] = [
   ['sweep nodes 3, 5, «3»', 'This value is there already.'],
   ['sweep pre-vote on, «offf»', 'Pre-vote has no such choice. Did you mean "off"?'],
   ['sweep loss 1%, 2%\nsweep «loss» 3%', '"loss" is swept twice.'],
-  ['sweep loss 1%\nsweep nodes 3\n«sweep batch 3»', 'A scenario has two sweeps at most'],
+  [
+    'sweep loss 1%\nsweep nodes 3\n«sweep batch 3»',
+    'A scenario has two sweeps at most: one along a plot, and one from line to line of it.',
+  ],
   ['«sweep nodes from 5 to 3 by 1»', 'A sweep goes from a lower to a higher value, as in: from 3 to 5 by 1'],
   ['«sweep nodes from 3 to 5 by 1ms»', 'A step of Servers is a number above 0, not 1ms.'],
   ['«sweep nodes from 3 to 5 by 0»', 'A step of Servers is a number above 0, not 0.'],
   ['«sweep nodes from 3 to 5 by 0.5»', 'Servers is a whole number, not 3.5.'],
   ['«sweep loss from 0% to 30% by 0.1%»', 'A sweep has 200 values at most: take a greater step.'],
   ['«sweep pre-vote from 0 to 1 by 1»', 'The choices of Pre-vote have no order: name them one by one.'],
-  ['«sweep election-timeout-max 200ms, 100ms»', 'With election-timeout-max 100ms: The longest election timeout'],
-  ['sweep nodes 3, 5\nat 1s { crash «n4» }', 'Nobody is called "n4" here.'],
-  ['sweep clients 1, 2\nfinally: c1 is up or «c2» is up', 'Nobody is called "c2" here.'],
+  [
+    '«sweep election-timeout-max 200ms, 100ms»',
+    'With election-timeout-max 100ms: The longest election timeout (100000 µs) is below the shortest (150000 µs): raise it, or lower the other.',
+  ],
+  ['sweep nodes 3, 5\nat 1s { crash «n4» }', 'Nobody is called "n4" here. Did you mean "n1"?'],
+  ['sweep clients 1, 2\nfinally: c1 is up or «c2» is up', 'Nobody is called "c2" here. Did you mean "n2"?'],
   [
     '«sweep nodes 3, 5»\nschedule { at 1s crash n1 }',
     'A schedule is of the very nodes that there are: it goes with no sweep that changes them.',
@@ -179,9 +189,94 @@ const inRaft: readonly (readonly [text: string, ...messages: string[]])[] = [
   ['plot: «vote of n1»', 'A plot shows a number or a time.'],
   ['plot "p": «trm» of n1', 'There is no field "trm". Did you mean "term"?'],
   ['at 1s { «crsh» n1 }', 'Put "does" before "n1". Or did you mean "crash" instead of "crsh"?'],
+  ['at 1s { crash «the» leader }', 'Leave out "the" before leader. Only "the rest" has it.'],
+  ['when «the» leader is up { }', 'Leave out "the" before leader. Only "the rest" has it.'],
+  ['at 1s { partition n1 from the «rst» }', 'Put "rest" before "rst". Or did you mean "rest" instead of "rst"?'],
+  ['at 1s { partition n1 from the rest from «the rest» }', 'There is one "the rest" in a partition.'],
+  ['at 1s { network latency 5ms, loss 1%, «loss 2%» }', '"loss" is said twice of this link.'],
+  ['at 1s { network latency 5ms, ordered, «unordered» }', '"ordered" is said twice of this link.'],
+  ['at 1s { network latency 5ms, loss «5ms» }', 'A share such as 10% is needed here, not 5ms.'],
+  ['at 1s { network latency pareto(minimum 5ms, alpha 2, «alpha 3») }', '"alpha" is given twice.'],
+  [
+    'at 1s { network latency normal(mean 5ms, deviation 1ms, «man» 1ms) }',
+    'A distribution "normal" has no "man". Did you mean "mean"?',
+  ],
+  ['schedule { at 1s «crash 4 of servers» }', 'There are no 4 of these nodes, but 3.'],
+  [
+    'finally: 1s «*» 1s = 1s',
+    'Multiply or divide two numbers, or a time by a number. A time can also be divided by another time.',
+  ],
+  ['finally: 1s «-» 1 = 1s', 'Add or subtract two numbers, or two times.'],
+  ['finally: «1e999» > 1', 'This number is too great.'],
+  ['seeds «-1»', 'A whole number from 0 to 4294967295 is needed here, not -1.'],
+  ['at 1s { crash «0» servers }', 'A whole number from 1 on is needed here, not 0.'],
+  [
+    'sweep nodes 3\n«sweep batch from 1 to 13 by 1»',
+    'The second sweep has a line for each value, so it has 12 values at most, not 13.',
+  ],
+  ['faults rough only crash «only pause»', '"only" of its faults is said twice: a scenario has one.'],
+  ['faults rough at «n9»', 'Nobody is called "n9" here. Did you mean "n1"?'],
+  [
+    'at 1s { network «5ms» }',
+    '"5ms" can\'t stand here. Write a latency, as in "latency 5ms..15ms, loss 10%", or "as at first".',
+  ],
+  [
+    'at 1s { link n1 to n2 «5ms» }',
+    '"5ms" can\'t stand here. Write a latency, as in "latency 5ms..15ms, loss 10%", or "as at first".',
+  ],
+  [
+    'at 1s { partition «:» }',
+    '":" can\'t stand here. A partition is "everyone", or groups such as "n1, n2 from the rest".',
+  ],
+  [
+    'sweep nodes «:»',
+    '":" can\'t stand here. A value of the parameter is needed: a number, a time such as 150ms, a share such as 10%, or the name of a choice; or "from 150ms to 300ms by 10ms".',
+  ],
+  [
+    'finally: n1 has «:» 1',
+    '":" can\'t stand here. A word of the system is needed; what is a word of the language goes into single quotes.',
+  ],
+  [
+    'finally: n1 has term = «:»',
+    '":" can\'t stand here. A value is needed: a number, a time, text in double quotes, true, false, "term of n1", "number of servers that are leader", "sent messages", "occurrences of crash", "time of first leader", "median operation".',
+  ],
+  ['finally: n1 has term «:» 1', '":" can\'t stand here. =, !=, <, <=, > or >= is needed.'],
+  ['finally: some server «:»', '":" can\'t stand here. What nodes are is needed: "is leader", "has term >= 2".'],
+  [
+    'finally: at «2» servers are up',
+    '"2" can\'t stand here. "some", "no", "every", "at least 2", "at most 1" or "exactly 1" is needed.',
+  ],
+  [
+    'finally: sent «:»',
+    '":" can\'t stand here. What is counted is needed: "messages", "bytes", or a message such as AppendEntries.',
+  ],
+  [
+    'group «:» = n1',
+    '":" can\'t stand here. A name is needed; what is a word of the language goes into single quotes.',
+  ],
+  [
+    'schedule { at 1s «:» }',
+    '":" can\'t stand here. An action is needed: "crash n1", "restart n1", "partition n1 from the rest", "heal", "c1 does \\"set x 1\\"" or another.',
+  ],
+  [
+    'at 1s { crash «:» }',
+    '":" can\'t stand here. Nodes are needed: a name such as n1, a role, "all servers", "one server", "n1, n2", "all nodes except n1", "servers that are crashed".',
+  ],
+  [
+    'at 1s { network latency «:» }',
+    '":" can\'t stand here. A latency is needed: 5ms, 5ms..15ms, normal(mean 10ms, deviation 2ms), mixture(3 5ms, 1 50ms), measured(0% 5ms, 100% 20ms).',
+  ],
+  [
+    'at 1s { network latency 5ms, «zippy» }',
+    '"zippy" can\'t stand here. After a latency there may be "loss 10%", "duplication 5%", "reordering 5%", "bandwidth 100000", "ordered".',
+  ],
+  [
+    'client «:»',
+    '":" can\'t stand here. A client is a program in double quotes, or: http { read: GET "/kv/{key}", write: PUT "/kv/{key}" with "{value}" }',
+  ],
 ];
 
-const system: typeof inRaft = [
+const systems: typeof inRaft = [
   ['system «rift»', 'There is no system "rift". Did you mean "raft"?'],
   ['system raft { «node» 5 }', 'There is no parameter "node". Did you mean "nodes"?'],
   [
@@ -191,25 +286,44 @@ const system: typeof inRaft = [
   ['system raft { «nodes 60» }', 'Servers is between 3 and 50, not 60.'],
   ['system raft { «nodes 5s» }', 'Servers is a number.'],
   ['system raft { «loss 50ms» }', 'Loss is a share such as 10%.'],
-  ['system raft { reads «quick» }', 'Reads has no such choice.'],
+  ['system raft { reads «quick» }', 'Reads has no such choice. There are through-the-log, read-index, lease.'],
   ['system raft { nodes 5, «nodes 5» }', '"nodes" is set twice.'],
   ['system raft { «seed» 5 }', 'Seeds are no parameter here: write "seeds 1..100" in a line of its own.'],
-  ['«system raft { heartbeat-interval 500ms }»', ''],
-];
-
-const otherSystems: typeof inRaft = [
+  [
+    '«system raft { heartbeat-interval 500ms }»',
+    'The heartbeat interval (500000 µs) is not below the shortest election timeout (150000 µs): followers would start elections between two heartbeats of a healthy leader.',
+  ],
+  [
+    'system «:»',
+    '":" can\'t stand here. A system is a simulation such as raft, or the path of a program or a design in double quotes.',
+  ],
+  [
+    'system raft { nodes «:» }',
+    '":" can\'t stand here. A parameter is a name and a value: a number, a time such as 150ms, a share such as 10%, or the name of a choice.',
+  ],
+  [
+    'system «"./shop.mmd"»',
+    'This scenario has no folder in which to look for "./shop.mmd". Save it beside its design.',
+  ],
+  [
+    'system "./mine"\nat 1s { crash «leader» }',
+    'Nobody is called "leader" here. If it is a role that the code shows, write "role leader". There are n0, n1, n2.',
+  ],
   [
     'system two-phase-commit\nfinally: «history is linearizable»',
-    'Of two-phase-commit it is not known what its clients see: its simulation registers no history of them, as those of raft, paxos, ',
+    'Of two-phase-commit it is not known what its clients see: its simulation registers no history of them, as those of raft, paxos, multi-paxos, replicated-store, consistency-ladder do.',
   ],
-  ['system lease\nfinally: «completed operations» > 5', 'Of lease it is not known what its clients see'],
+  [
+    'system lease\nfinally: «completed operations» > 5',
+    'Of lease it is not known what its clients see: its simulation registers no history of them, as those of raft, paxos, multi-paxos, replicated-store, consistency-ladder do.',
+  ],
   [
     'system two-phase-commit\nat 1s { fire «votes» of all nodes }',
     'There is a timer "votes" for each transaction: name it as well, as in \'votes T1\'.',
   ],
   [
     'system raft { nodes 5 }\nsweep nodes 5, 3\nat 1s { crash «n4» }',
-    'With the nodes n1, n2, n3, c1: Nobody is called "n4" here.',
+    'With the nodes n1, n2, n3, c1: Nobody is called "n4" here. Did you mean "n1"?',
   ],
 ];
 
@@ -217,7 +331,10 @@ const syntax: typeof inRaft = [
   ['', 'Put "scenario" before the end of the text.'],
   ['scenari«o»', 'Put text in double quotes before the end of the text.'],
   ['scenario «"a"»', 'A scenario says what system it is of, as in: system raft { nodes 5 }'],
-  ['scenario "a"\n«sytem» raft', '"sytem" can\'t stand here.'],
+  [
+    'scenario "a"\n«sytem» raft',
+    '"sytem" can\'t stand here. A part of a scenario begins with "system", "seeds", "until", "group", "faults", "schedule", "sweep", "plot", "at", "every", "when", "whenever", "always", "never", "eventually", "finally" or "expect". Or did you mean "system" instead of "sytem"?',
+  ],
   ['scenario "a"\nsystem raft\nat «5» { heal }', 'Write a time such as 150ms instead of "5".'],
   ['scenario "a"\nsystem raft\nat 5s { heal «always»: n1 is up', 'Put "}" before "always".'],
   ['scenario "a"\nsystem raft\nat 5s { crash n«1»', 'Put "}" before the end of the text.'],
@@ -226,42 +343,45 @@ const syntax: typeof inRaft = [
     'scenario "a"\nsystem raft\n«§» 5',
     '"§" means nothing in a scenario. Remove it, or put the text around it in double quotes.',
   ],
-  ['scenario "a"\nsystem raft\nalways: «hardly» 5', '"hardly" can\'t stand here. A condition is needed'],
-  [`scenario "a"\nsystem raft\nalways: ${'('.repeat(40)}«(»n1 is up`, 'This is nested more than 40 deep'],
-  [`scenario "a"\nsystem raft\nalways: ${'not '.repeat(40)}«n»ot n1 is up`, 'This is nested more than 40 deep'],
+  [
+    'scenario "a"\nsystem raft\nalways: «hardly» 5',
+    '"hardly" can\'t stand here. A condition is needed: "some server is leader", "n1 has term >= 2", "leader happens at n1", "number of servers = 5", "history is linearizable".',
+  ],
+  [
+    `scenario "a"\nsystem raft\nalways: ${'('.repeat(40)}«(»n1 is up`,
+    'This is nested more than 40 deep: say it more simply, or name parts of it by "group" and "let".',
+  ],
+  [
+    `scenario "a"\nsystem raft\nalways: ${'not '.repeat(40)}«n»ot n1 is up`,
+    'This is nested more than 40 deep: say it more simply, or name parts of it by "group" and "let".',
+  ],
 ];
 
 function check(annotated: string, messages: readonly string[]): void {
-  const start = annotated.indexOf('«');
-  const end = annotated.indexOf('»') - 1;
-  const text = annotated.replace('«', '').replace('»', '');
+  const text = annotated.replace(/[«»]/g, '');
   const { problems } = compile(text);
-  const [first] = problems;
-  assert.ok(first, text);
-  if (start >= 0) assert.deepEqual([first.start, first.end], [start, end], describeProblem(text, first));
-  for (const [position, message] of messages.entries())
-    assert.ok(
-      problems[position]?.message.startsWith(message),
-      `${describeProblem(text, problems[position] ?? first)} (not: ${message})`,
-    );
-  assert.equal(problems.length, messages.length, problems.map((each) => describeProblem(text, each)).join('\n'));
+  assert.deepEqual(
+    problems.map(({ message }) => message),
+    messages,
+  );
+  const { start, end } = problems[0]!;
+  if (text !== annotated)
+    assert.equal(`${text.slice(0, start)}«${text.slice(start, end)}»${text.slice(end)}`, annotated);
 }
 
 describe('a mistake in a scenario', () => {
   for (const [part, ...messages] of inRaft)
     it(`is reported for ${part}`, () => check(`scenario "a"\nsystem raft { nodes 3 }\n${part}`, messages));
-  for (const [part, ...messages] of system)
-    it(`is reported for ${part}`, () => check(`scenario "a"\n${part}`, messages));
-  for (const [part, ...messages] of otherSystems)
+  for (const [part, ...messages] of systems)
     it(`is reported for ${part}`, () => check(`scenario "a"\n${part}`, messages));
   for (const [text, ...messages] of syntax)
     it(`is reported for ${JSON.stringify(text.slice(0, 60))}`, () => check(text, messages));
 
   it('is reported together with all others, in the order of the text, with lines and columns', () => {
-    const text = 'scenario "a"\nsystem raft\nat 1s {\n  crash n9\n  restart n8\n}\nalways: n7 is up\n';
-    assert.deepEqual(
-      compile(text).problems.map((problem) => /^[^.]*/.exec(describeProblem(text, problem))![0]),
-      ['4:9: Nobody is called "n9" here', '5:11: Nobody is called "n8" here', '7:9: Nobody is called "n7" here'],
-    );
+    const text = 'scenario "a"\nsystem raft\nat 1s {\n  crash n9\n  restart n8\n}\nuntil 5\n§';
+    const placesOf = (problems: readonly Problem[]) =>
+      problems.map((each) => describeProblem(text, each).split(' ')[0]);
+    assert.deepEqual(placesOf(compile(text).problems), ['4:9:', '5:11:', '7:7:', '8:1:']);
+    assert.deepEqual(placesOf(parse(text).problems), ['7:7:', '8:1:']);
   });
 });

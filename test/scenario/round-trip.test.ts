@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { print } from '../../src/scenario/print/print.ts';
-import { seeds } from '../harness/seeds.ts';
 import { arbitraryScene } from './arbitrary.ts';
 
 describe('a scene that is printed', () => {
@@ -14,7 +13,7 @@ describe('a scene that is printed', () => {
         assert.deepEqual(again, scene);
         assert.equal(print(again), text);
       }),
-      { numRuns: seeds(150), seed: 20_261_124 },
+      { numRuns: 200, seed: 20_261_124 },
     );
   });
 });

@@ -7,6 +7,7 @@ import { print } from '../../src/scenario/print/print.ts';
 const SYSTEM = 'system service "./server {port}"';
 const READ = 'read: GET "/{key}"';
 const WRITE = 'write: PUT "/{key}/{value}"';
+const EXAMPLE = 'client http { read: GET "/kv/{key}", write: PUT "/kv/{key}" with "{value}" }';
 const SIMULATED =
   'This only works in a simulation. Real processes take crash, restart, pause, resume, lose-disk, partition, cut, link and network.';
 
@@ -32,10 +33,7 @@ describe('the text of a scenario with a service', () => {
   });
 
   for (const [text, ...complaints] of [
-    [
-      SYSTEM,
-      'Say how to ask this service, as in: client http { read: GET "/kv/{key}", write: PUT "/kv/{key}" with "{value}" }',
-    ],
+    [SYSTEM, `Say how to ask this service, as in: ${EXAMPLE}`],
     ['system service client "./c"', 'Name the program after "service", such as "./server --port {port}".'],
     ['system raft client "./c"', 'Only a service needs a client, as in: system service "./server --port {port}"'],
     [`${SYSTEM} { nodes 1 } client "./c {n1}"`, 'There is no {n1} here. There are {port}, {address}, {node} and {n0}.'],
@@ -52,6 +50,14 @@ describe('the text of a scenario with a service', () => {
       'Transactions need a client program, as in: client "./client {address}"',
       'A history of transactions can be strict-serializable, serializable, snapshot-isolation or read-committed.',
     ],
+    [`${SYSTEM} client " "`, 'Name the program, as in: client "./client {address}"'],
+    [`${SYSTEM} client ftp { ${READ} ${WRITE} }`, 'A client is "http", or a program: client "./client {address}"'],
+    [`${SYSTEM} client http { ${READ} ${WRITE} ${READ} }`, '"read" is said twice.'],
+    [`${SYSTEM} client http { ${READ} writ: PUT "/" }`, 'There is no operation "writ". Did you mean "write"?'],
+    [`${SYSTEM} client http { ${READ} }`, `A client reads and writes, as in: ${EXAMPLE}`],
+    [`${SYSTEM} client http { read: GOT "/{key}" ${WRITE} }`, 'There is no method "GOT". Did you mean "GET"?'],
+    [`${SYSTEM} client http { ${READ} ${WRITE} from "a" }`, 'Only a read takes a value from the answer.'],
+    [`${SYSTEM} client http { read: GET "/" ${WRITE} }`, 'Put {key} into the path, or into a body after "with".'],
     [`${SYSTEM} client "./c" until 6min`, 'A service runs in real time, for at most 300s.'],
     [`${SYSTEM} client "./c" faults rough only clock at 1s { slow n0 by 1ms }`, SIMULATED, SIMULATED],
   ])

@@ -43,15 +43,11 @@ describe('a scenario as people type it', () => {
     );
   });
 
-  it('has its mistakes at the positions where they were typed', () => {
-    const typed = CLEAN.replace('"The leader of Zürich crashes"', '“The leader of Zürich crashes”').replace(
-      '>= 2',
-      '≥ 2 and n9 is up',
-    );
-    const { problems } = compile(typed);
+  it('has its mistakes at the positions where they were typed, and a quote ends with its line', () => {
+    const typed = 'scenario “a \\" b” // “\nsystem raft\nfinally: n1 has term ≥ 2 and n9 is up\ngoal “One\ngoal “Two”';
     assert.deepEqual(
-      problems.map(({ start, end }) => typed.slice(start, end)),
-      ['n9'],
+      compile(typed).problems.map(({ start, end }) => typed.slice(start, end)),
+      ['n9', '“'],
     );
   });
 });

@@ -18,6 +18,7 @@ export const DISTRIBUTIONS = {
 type DistributionKind = keyof typeof DISTRIBUTIONS;
 
 export function compileQuality(quality: ast.Quality, place: Reporting): LinkQuality {
+  const before = place.problems.list.length;
   const traits: { -readonly [K in keyof LinkQuality]?: LinkQuality[K] } = {};
   for (const trait of quality.traits) {
     const kind = trait.kind === 'unordered' ? 'ordered' : trait.kind;
@@ -26,7 +27,9 @@ export function compileQuality(quality: ast.Quality, place: Reporting): LinkQual
     else if (trait.value) traits[kind] = amount(trait.value, kind === 'bandwidth' ? 'number' : 'probability', place);
   }
   const compiled = { latency: compileLatency(quality.latency, place), loss: 0, duplication: 0, ...traits };
-  place.problems.attempt(quality, undefined, () => validateQuality(compiled));
+  // A value that was misread would only be reported a second time.
+  if (place.problems.list.length === before)
+    place.problems.attempt(quality, undefined, () => validateQuality(compiled));
   return compiled;
 }
 

@@ -13,50 +13,47 @@ const ACTION =
   'An action is needed: "crash n1", "restart n1", "partition n1 from the rest", "heal", "c1 does \\"set x 1\\"" or another.';
 const LATENCY =
   'A latency is needed: 5ms, 5ms..15ms, normal(mean 10ms, deviation 2ms), mixture(3 5ms, 1 50ms), measured(0% 5ms, 100% 20ms).';
+const QUALITY = 'Write a latency, as in "latency 5ms..15ms, loss 10%", or "as at first".';
+const SWEPT =
+  'A value of the parameter is needed: a number, a time such as 150ms, a share such as 10%, or the name of a choice; or "from 150ms to 300ms by 10ms".';
+const WORD = 'A word of the system is needed; what is a word of the language goes into single quotes.';
 
+/** The parser stops in a rule that has alternatives, if none of them fits. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
-  Scenario: 'A scenario begins with "scenario" and its title in double quotes.',
   Part: 'A part of a scenario begins with "system", "seeds", "until", "group", "faults", "schedule", "sweep", "plot", "at", "every", "when", "whenever", "always", "never", "eventually", "finally" or "expect".',
+  System: 'A system is a simulation such as raft, or the path of a program or a design in double quotes.',
   Client:
     'A client is a program in double quotes, or: http { read: GET "/kv/{key}", write: PUT "/kv/{key}" with "{value}" }',
   Parameter:
     'A parameter is a name and a value: a number, a time such as 150ms, a share such as 10%, or the name of a choice.',
   Quantity: 'A number is needed, a time such as 150ms, or a share such as 10%.',
-  SweepValue:
-    'A value of the parameter is needed: a number, a time such as 150ms, a share such as 10%, or the name of a choice; or "from 150ms to 300ms by 10ms".',
+  Sweep: SWEPT,
+  SweepValue: SWEPT,
   Sent: 'What is counted is needed: "messages", "bytes", or a message such as AppendEntries.',
   Operations: '"completed operations", "shortest operation", "median operation" or "longest operation" is needed.',
   Statement: STATEMENT,
-  Block: STATEMENT,
+  Partition: 'A partition is "everyone", or groups such as "n1, n2 from the rest".',
+  ChangeLink: QUALITY,
+  ChangeNetwork: QUALITY,
   Action: ACTION,
   Messages: 'Messages are needed: "first AppendEntries from n1 to n2", "all messages to n3" or "message 17".',
-  NodeSet: NODES,
   Chosen: NODES,
-  Selected: NODES,
   Single: NODES,
-  Difference: NODES,
-  Excluded: NODES,
   Nodes: NODES,
   Claim:
     'A claim is needed: "always: …", "never: …", "eventually within 2s: …", "finally: …" or "expect violation of …".',
-  Condition: CONDITION,
-  AllConditions: CONDITION,
   OneCondition: CONDITION,
-  NodesCondition: CONDITION,
-  Comparison: CONDITION,
   Quantifier: '"some", "no", "every", "at least 2", "at most 1" or "exactly 1" is needed.',
-  Predicate: PREDICATE,
-  AllFacts: PREDICATE,
   Fact: PREDICATE,
-  Operand: TERM,
-  Term: TERM,
+  Factor: TERM,
   Literal: TERM,
+  TimeOf: 'After "time of" comes "first" or "last", and then an event.',
   Comparator: '=, !=, <, <=, > or >= is needed.',
-  Quality: LATENCY,
   Trait: 'After a latency there may be "loss 10%", "duplication 5%", "reordering 5%", "bandwidth 100000", "ordered".',
   Latency: LATENCY,
   Name: 'A name is needed; what is a word of the language goes into single quotes.',
-  Word: 'A word of the system is needed; what is a word of the language goes into single quotes.',
+  Word: WORD,
+  Field: WORD,
 };
 
 /** A sentence or two; empty if there is no description. */

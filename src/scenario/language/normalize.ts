@@ -67,11 +67,7 @@ export function normalized(typed: string): NormalizedText | undefined {
     } else if (ends !== undefined && end >= 0) {
       const quote = DOUBLE.includes(character) ? '"' : "'";
       write(quote, at);
-      for (let inside = at + 1; inside < end; inside++) {
-        // Between curly quotes, a straight quote is part of the text.
-        if (source[inside] === quote && source[inside - 1] !== '\\') write('\\', inside);
-        write(source[inside]!, inside);
-      }
+      for (let inside = at + 1; inside < end; inside++) write(source[inside]!, inside);
       write(quote, end);
       at = end;
     } else write(MEANT[character] ?? character, at);

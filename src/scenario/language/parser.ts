@@ -201,6 +201,8 @@ function strange({ offset, length }: { readonly offset: number; readonly length:
 function problemOf({ token, message, name, ...error }: ParserError, { text, next }: Piece): Problem {
   const previous = previousOf(error);
   const found = token.startOffset >= 0 ? token : next;
+  const article = needlessArticle(text, previous) ?? needlessArticle(text, found);
+  if (article) return article;
   for (const suspect of [previous, found]) {
     const meant = suspect && keywordMeant(suspect);
     if (meant !== undefined)
@@ -222,6 +224,16 @@ function problemOf({ token, message, name, ...error }: ParserError, { text, next
     message: found ? message.replace(END_OF_TEXT, show(found)) : message,
     ...(fixes.length > 0 && { fixes }),
   };
+}
+
+/** People write "crash the leader", but the language has "the" only in "the rest". */
+function needlessArticle(text: string, token: Token | undefined): Problem | undefined {
+  if (token?.image !== 'the') return undefined;
+  const { start, end } = spanOf(token);
+  const [, space = '', word] = /^([ \t]+)(\w[\w-]*|'.*?')/.exec(text.slice(end)) ?? [];
+  if (word === undefined || word === 'rest' || nearest(word, ['rest']) !== undefined) return undefined;
+  const fixes = [{ start, end: end + space.length, text: '' }];
+  return { start, end, message: `Leave out "the" before ${word}. Only "the rest" has it.`, fixes };
 }
 
 /** "0,5%" would be read as a 0 followed by 5%. */

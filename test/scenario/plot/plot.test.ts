@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { sceneOf } from '../../../src/scenario/compile/compile.ts';
 import { chartsOf } from '../../../src/scenario/plot/chart.ts';
 import { scaleAt, scaleFrom0 } from '../../../src/scenario/plot/scale.ts';
@@ -74,31 +76,7 @@ describe('the results of a sweep', () => {
     ]);
   });
 
-  it('are a line for each value of the second sweep', () => {
-    const [sent] = chartsOf(COUNTS);
-    assert.deepEqual(
-      [sent?.title, sent?.along?.label, sent?.along?.names, sent?.along?.isNumeric, sent?.across?.label],
-      ['sent messages', 'Reads', ['lease', 'read-index'], false, 'Servers'],
-    );
-    assert.deepEqual(
-      sent?.lines.map(({ name, points }) => [name, points.map(({ at, spread }) => [at, spread?.median])]),
-      [
-        [
-          '3',
-          [
-            [0, 1.5],
-            [1, 3.75],
-          ],
-        ],
-        [
-          '5',
-          [
-            [0, 1500],
-            [1, 0],
-          ],
-        ],
-      ],
-    );
+  it('are the runs that failed if nothing is plotted', () => {
     assert.deepEqual(
       chartsOf(result('sweep nodes 3, 5', [[1, 1], [1]], (point) => point === 0)).map(({ title, lines }) => [
         title,
@@ -108,30 +86,19 @@ describe('the results of a sweep', () => {
     );
   });
 
-  it('are a picture with a description in words', () => {
-    const svg = svgOf([TIMES]);
-    assert.match(
-      svg,
-      /^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" viewBox="0 0 720 \d+" width="720" height="\d+" role="group" aria-label="&#60;Elections&#62; &#38; more"/,
+  it('are pictures with descriptions in words, one below the other', () => {
+    const crowded = result(
+      'sweep nodes 3, 4, 50 sweep flaw none, commits-entries-of-earlier-terms, forgets-its-vote-in-a-crash plot: sent messages',
+      [[1], [2], [null], [1, 3], [4], [5], [6], [7], [1500]],
     );
-    assert.ok(svg.includes('<title>&#60;Elections&#62; &#38; more</title>'));
-    assert.ok(
-      svg.includes(
-        'role="img" aria-label="First leader. Election timeout (max) 300ms: 200 ms, from 180 ms to 240 ms in 3 runs, and 1 of 3 failed. Election timeout (max) 150ms: no value in 2 runs. Election timeout (max) 1s: 900 ms in 1 run"',
-      ),
-    );
-    assert.equal(svg.match(/<title>Election timeout/g)?.length, 3);
-    assert.ok(svg.includes('some runs failed') && svg.includes('no value'));
-    assert.ok(!svg.includes('<style') && svgOf([TIMES], { standalone: true }).includes('prefers-color-scheme:dark'));
-    assert.doesNotMatch(svg, /NaN|undefined|Infinity|null/);
+    const svg = svgOf([TIMES, { ...crowded, title: 'Flaws' }], { standalone: true });
+    const file = path.join(import.meta.dirname, 'plots.svg');
+    if (process.env['DSM_ACCEPT_TRANSCRIPTS'] !== undefined) writeFileSync(file, svg);
+    assert.equal(svg, readFileSync(file, 'utf8'), 'If that is meant, run this test with DSM_ACCEPT_TRANSCRIPTS=1.');
+    assert.doesNotMatch(svgOf([TIMES]), /<style/);
   });
 
-  it('distinguish lines by shapes and dashes, not only by colors', () => {
-    const shapes = new Set(
-      [...svgOf([COUNTS]).matchAll(/<path transform="[^"]*" d="([^"]*)"/g)].map(([, shape]) => shape),
-    );
-    assert.equal(shapes.size, 2);
-    assert.match(svgOf([COUNTS]), /stroke-dasharray/);
+  it('distinguish lines by shapes, not only by colors', () => {
     const many = result(
       'sweep batch 1, 2 sweep snapshot-threshold from 0 to 11 by 1 plot: sent messages',
       Array.from({ length: 24 }, (_, point) => [point]),
@@ -143,14 +110,6 @@ describe('the results of a sweep', () => {
     );
     assert.equal(marks.size, 12);
     assert.ok(places(svgOf([many])).every((place) => place >= 0 && place <= 1_000));
-  });
-
-  it('are below those of another scenario, with both names', () => {
-    const svg = svgOf([TIMES, { ...COUNTS, title: 'Reads' }]);
-    assert.equal(svg.match(/role="img"/g)?.length, 3);
-    assert.ok(
-      svg.includes('>Reads: sent messages<') && svg.includes('<title>&#60;Elections&#62; &#38; more, Reads</title>'),
-    );
   });
 
   it('are a narrow picture of each plot for a page', () => {
