@@ -27,6 +27,10 @@ const SECONDS_TO_LOAD = 0.2;
 /** We can only guess which tests reach code in another thread or process, so they get this many times the limit. */
 const WITHOUT_A_RECORDING = 4;
 
+/** A realm evaluates the text of these functions, which leaves no coverage. */
+const GUEST = 'src/lab/realm/guest/';
+const REALM = 'src/lab/realm/life.ts';
+
 /** @param limit seconds of processor time. Tests that don't fit are left out, so a share errs on the low side */
 export function stepsFor(change: Change, recordings: readonly Recording[], limit: number): readonly Step[] {
   const chosen = new Map<Recording, Batch[]>();
@@ -64,6 +68,7 @@ function candidatesFor(change: Change, recordings: readonly Recording[]): readon
     const isLikely = isNear || recording.file.startsWith('test/transcripts/');
     const imports = importsOf(recording.file).has(change.file);
     const rankOf = (batch: Batch): number | undefined => {
+      if (change.file.startsWith(GUEST) && REALM in batch.executed) return isLikely ? 0 : 1;
       if (executes(batch) || (isShared && change.file in batch.executed)) return isLikely ? 0 : 1;
       if (isShared && imports && (isNear || executesFolder(batch))) return isLikely ? 2 : 3;
       if (!batch.startsOthers || !imports) return undefined;

@@ -26,6 +26,7 @@ const START_SECONDS = 120;
 /** At the limit, a worker reports which method didn't return. If it hasn't after this time, it is terminated. */
 const GRACE_SECONDS = 10;
 
+/** For TypeScript without a debugger. The editor says where other languages and debugging work. */
 export function createWorkerGrader(options: WorkerGraderOptions): Grader {
   return new WorkerGrader(options);
 }
@@ -48,8 +49,6 @@ class WorkerGrader implements Grader {
 
   async grade(request: GradeRequest, options: GradeOptions = {}): Promise<Verdict> {
     const builder = new VerdictBuilder(request.cases, (event) => options.onEvent?.(event));
-    const refusal = refusalOf(request, options);
-    if (refusal !== undefined) return builder.finish({ kind: 'crashed', message: refusal });
     const signal = AbortSignal.any([this.disposal.signal, ...(options.signal ? [options.signal] : [])]);
     return builder.finish(await runEveryCase(request, builder, (rest, sink) => this.run(rest, signal, sink)));
   }
@@ -85,12 +84,6 @@ class WorkerGrader implements Grader {
     });
     return { worker, crashed };
   }
-}
-
-function refusalOf({ language }: GradeRequest, { debug }: GradeOptions): string | undefined {
-  const remedy = 'Open this folder in VS Code on your computer, or in a codespace.';
-  if (language) return `Solutions in ${language.title} can't run in a browser. ${remedy}`;
-  return debug && `Solutions can't be debugged in a browser. ${remedy}`;
 }
 
 /** Runs an order until it ends, or until something stops it, and terminates the worker. */

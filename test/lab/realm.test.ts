@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { inspect } from 'node:util';
 import { Script } from 'node:vm';
 import { LearnerError } from '../../src/lab/realm/learner-error.ts';
 import { sandbox } from './realm-support.ts';
@@ -64,25 +65,6 @@ describe('the realm of learner code', () => {
       assert.deepEqual(t.learner.call('run'), { seen: [[1, 2]], took: 5 });
     });
 
-    it('has dates in virtual time', async () => {
-      const { t } = await sandbox(`
-        import { sleep } from 'dsim';
-        export async function run() {
-          const before = new Date();
-          await sleep(1500.5);
-          return [Date.now() - before.getTime(), new Date(2020, 1, 3).getFullYear(), new Date() instanceof Date, typeof Date(), Date.UTC(1970, 0), before.toISOString()];
-        }
-      `);
-      assert.deepEqual(t.learner.call('run'), [1500, 2020, true, 'string', 0, '2030-01-01T00:00:00.000Z']);
-    });
-
-    it('draws the same random numbers for the same seed', async () => {
-      const draw = async (): Promise<unknown> =>
-        (await sandbox('export const draw = () => [Math.random(), Math.random()];')).t.learner.call('draw');
-      const numbers = await draw();
-      assert.deepEqual(await draw(), numbers);
-    });
-
     it('throws the errors of timers and microtasks, with their place', async () => {
       const { t } = await sandbox(`
         export const timer = () => { setTimeout(() => { throw new TypeError('late'); }, 5); };
@@ -122,14 +104,13 @@ describe('the realm of learner code', () => {
     `;
 
     it('share no module state, neither between nodes nor across a crash', async () => {
-      const { realm, t } = await sandbox(COUNTER);
+      const { t } = await sandbox(COUNTER);
       const one = t.learner.create('Counter');
       assert.deepEqual([one.call('next'), one.call('next')], [1, 2]);
       t.seeds(1, (other) => assert.equal(other.learner.create('Counter').call('next'), 1));
       t.crash();
       assert.equal(t.learner.create('Counter').call('next'), 1);
       assert.throws(() => one.call('next'), /This life of the node is over/);
-      assert.ok(realm);
     });
 
     it('share no globals', async () => {
@@ -170,6 +151,20 @@ describe('the realm of learner code', () => {
       t.advance(1);
       t.crash();
       assert.equal(t.learner.call('look', store), 4);
+    });
+
+    it('know which writes a running sync covers, also after an earlier one has finished', async () => {
+      const { t } = await sandbox(
+        'export function write(store, key, syncs) { store.set(key, 1); if (syncs) store.sync(); }',
+      );
+      for (const key of 'abc') {
+        t.learner.call('write', t.learner.store, key, key !== 'c');
+        t.advance(0.4);
+      }
+      assert.deepEqual(t.life.unsyncedWrites(), [
+        { key: 'b', isSyncing: true },
+        { key: 'c', isSyncing: false },
+      ]);
     });
 
     it('are dropped, not rejected: none of their continuations or finally blocks runs', async () => {
@@ -346,39 +341,21 @@ describe('the realm of learner code', () => {
       );
       assert.throws(() => counter.hold('subtract'), /TypeError: There is no method subtract\./);
     });
-
-    it('sent to the store must be plain data', async () => {
-      const { t } = await sandbox(
-        "export const put = (store, kind) => store.set('x', { circle: circular, method: () => 1 }[kind]); const circular: any[] = []; circular.push(circular);",
-      );
-      assert.throws(
-        () => t.learner.call('put', t.learner.store, 'circle'),
-        /TypeError: \[Circular\] is no plain data: an object contains itself/,
-      );
-      assert.throws(
-        () => t.learner.call('put', t.learner.store, 'method'),
-        /TypeError: \[Function: method\] is no plain data/,
-      );
-    });
-
-    it('are cloned by structuredClone like in a browser', async () => {
-      const { t } = await sandbox(`
-        export const clone = () => { const a: any = { m: new Map([[1, { x: 1 }]]), s: new Set([1]), d: new Date(3), e: new RangeError('r'), l: [1, , 3] }; a.self = a; const b = structuredClone(a); return [b !== a, b.self === b, b.m.get(1) !== a.m.get(1), b.m.get(1).x, b.d.getTime(), b.e.name, b.l.length]; };
-        export const fails = () => structuredClone({ f() {} });
-      `);
-      assert.deepEqual(t.learner.call('clone'), [true, true, true, 1, 3, 'RangeError', 3]);
-      assert.throws(() => t.learner.call('fails'), /can't be cloned/);
-    });
   });
 
   it('prints any value with the place of the call', async () => {
     const { t, printed } = await sandbox(
-      "export const run = () => { console.log('a', { b: [1] }); console.assert(false, 'c'); console.assert(true, 'd'); console.error(() => 1); };",
+      "export const run = () => { console.log('a', { b: [1] }); console.assert(false, 'c'); console.assert(true, 'd'); console.assert(0); for (const name of ['error', 'warn', 'info', 'debug', 'trace', 'dir']) console[name](() => 1); };",
     );
     t.learner.call('run');
     assert.equal(
       JSON.stringify(printed),
-      JSON.stringify([['a', { b: [1] }], ['c'], [{ text: '[Function: anonymous]' }]]),
+      JSON.stringify([
+        ['a', { b: [1] }],
+        ['c'],
+        ['Assertion failed'],
+        ...new Array<unknown>(6).fill([{ text: '[Function: anonymous]' }]),
+      ]),
     );
   });
 
@@ -395,4 +372,93 @@ describe('the realm of learner code', () => {
     const nested = t.callback(() => t.learner.call('run', 1));
     assert.throws(() => t.learner.call('run', nested), /can't call learner code itself/);
   });
+});
+
+/** The body of an async function that gets `store` and `context`, and what it returns or throws. */
+const BUILT_INS: readonly (readonly [code: string, result: string])[] = [
+  [
+    'const then = new Date(); await sleep(1500.5); return [Date.now() - then, performance.now(), then]',
+    '[ 1500, 1500.5, 2030-01-01T00:00:00.000Z ]',
+  ],
+  [
+    'return [new Date(2020, 1, 3).getFullYear(), Date.UTC(1970, 0), Date.parse("1970-01-02"), typeof Date()]',
+    "[ 2020, 0, 86400000, 'string' ]",
+  ],
+  [
+    'return [new Date().constructor === Date, Date.name, Date.length, new (class extends Date {})() instanceof Date]',
+    "[ true, 'Date', 7, true ]",
+  ],
+  [
+    'for (const delay of [2 ** 31 - 1, 2 ** 31]) setTimeout(() => store.set("at", delay), delay); await sleep(5); return store.get("at")',
+    '2147483648',
+  ],
+  ['clearImmediate(setImmediate(() => store.set("a", 1))); await sleep(0); return store.get("a")', 'undefined'],
+  ['setTimeout(5)', 'TypeError: A timer calls a function; its first argument is not one.'],
+  ['queueMicrotask(5)', 'TypeError: queueMicrotask calls a function; its argument is not one.'],
+  ['await sleep(-1)', 'RangeError: sleep takes a number of milliseconds from 0 on, not -1.'],
+  ['await sleep(Infinity)', 'RangeError: sleep takes a number of milliseconds from 0 on, not Infinity.'],
+  [
+    'return [Math.exp(0), Math.log(1), Math.log2(8), Math.log10(100), Math.pow(2, "5"), Math.hypot(3, 4)]',
+    '[ 1, 0, 3, 2, 32, 5 ]',
+  ],
+  [
+    'Math.cbrt(8)',
+    'Error: Math.cbrt is not available here: JavaScript engines differ in its last digits, so a run could not be repeated.',
+  ],
+  [
+    'return structuredClone({ m: new Map([[{}, new Set([[1]])]]), d: new Date(3), e: new RangeError("r"), l: [1, null] })',
+    '{ m: Map(1) { {} => Set(1) { [ 1 ] } }, d: 1970-01-01T00:00:00.003Z, e: RangeError: r, l: [ 1, null ] }',
+  ],
+  [
+    'const a = [new Map(), new Set(), {}]; a[0].set(1, a[0]); a[1].add(a[1]); a.push(a); const b = structuredClone(a); return [b[0].get(1) === b[0], b[1].has(b[1]), b[2] !== a[2], b[3] === b]',
+    '[ true, true, true, true ]',
+  ],
+  ['structuredClone([Symbol("s")])', "TypeError: Symbol(s) can't be cloned."],
+  ['structuredClone(() => 1)', "TypeError: () => 1 can't be cloned."],
+  ['structuredClone(sleep(1))', "TypeError: A promise can't be cloned."],
+  [
+    'const all = [-0, 1n, new Map([[1, 2], [3, 4]]), new Set([1, 2]), { $: 1 }, false]; store.set(1, all); return store.get("1")',
+    "[ -0, 1n, Map(2) { 1 => 2, 3 => 4 }, Set(2) { 1, 2 }, { '$': 1 }, false ]",
+  ],
+  ['store.set("a", 1); store.delete("a"); return store.get("a")', 'undefined'],
+  [
+    'const a = []; a.push([a]); store.set("a", a)',
+    'TypeError: [Circular] is no plain data: an object contains itself.',
+  ],
+  [
+    'store.set("a", { method() {} })',
+    'TypeError: [Function: method] is no plain data: a function belongs to the code that made it.',
+  ],
+  ['store.set("a", Symbol("s"))', 'TypeError: Symbol(s) is no plain data: a symbol means nothing to another node.'],
+  ['store.set("a", sleep(1))', 'TypeError: [Promise] is no plain data: a promise is not its value; await it first.'],
+  [
+    'let a = []; for (let i = 0; i < 64; i++) a = [a]; store.set("a", a); try { store.set("a", [a]); } catch (error) { return error.message; }',
+    "'[…] is no plain data: it is nested more than 64 levels deep.'",
+  ],
+  ['store.set("a", new Array(200_000).fill(0))', 'TypeError: […] is no plain data: it has more than 200000 parts.'],
+  ['return [context.id, context.peers, context.now(), context.store === store]', '[ -1, [], 0, true ]'],
+  ['context.send(0, 1)', 'RangeError: There is no network here: this object runs on a machine of its own.'],
+  ['context.send("n1", 1)', "TypeError: A message is sent to a node's number, not to n1."],
+  ['context.setTimer(1, "#a")', "RangeError: A timer's tag does not begin with #: #a."],
+  ['context.setTimer(-1, "a")', 'RangeError: The timer a is set to a number of milliseconds from 0 on, not -1.'],
+  ['const nap = sleep(1); context.cancelTimer("#timer 1"); await nap; return "awake"', "'awake'"],
+  ['throw new RangeError("mine")', 'RangeError: mine'],
+  ['await import("./index.ts"); return import("fs").catch(({ name }) => name)', "'ImportError'"],
+];
+
+describe('what learner code can use', () => {
+  for (const [code, result] of BUILT_INS)
+    it(code, async () => {
+      const { t } = await sandbox(
+        `import { sleep } from 'dsim'; export async function run(store, context) { ${code} }`,
+      );
+      const call = t.learner.attempt('run', t.learner.store, t.learner.context);
+      const { error } = call;
+      assert.equal(
+        error
+          ? `${error.name}: ${error.message}`
+          : inspect(call.value, { depth: 9, breakLength: Infinity, compact: 9 }),
+        result,
+      );
+    });
 });

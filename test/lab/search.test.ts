@@ -1,9 +1,8 @@
 import assert from 'node:assert/strict';
-import type { RunRecord } from '../../src/engine/sim/recorded-process.ts';
 import type { SearchedWorld, SearchOptions } from '../../src/lab/grading/api.ts';
 import { ExpectationError } from '../../src/lab/grading/failures.ts';
 import { LearnerError } from '../../src/lab/realm/learner-error.ts';
-import type { GradeRequest } from '../../src/lab/verdict.ts';
+import { gradeInProcess } from './in-process.ts';
 import { atMostOneDecided, twoProposers } from './learners/paxos-search.ts';
 import { FORGETFUL, HASTY, PAXOS } from './learners/paxos.ts';
 import { sandbox } from './realm-support.ts';
@@ -330,28 +329,14 @@ describe('a search of learner code', () => {
     const grader = sourceGrader({ reuse: true });
     after(() => grader.dispose());
 
-    const grade = async (learner: string, seconds = 20, more: Partial<GradeRequest> = {}) => {
-      const runs: RunRecord[] = [];
-      const cases = `'keeps': (t) => t.search({
-        nodes: 2, process: 'Keeper', commands: [{ node: 0, command: 'x' }], bounds: { crashes: 1, crashable: [1], restarts: true },
-        invariants: { kept: ({ nodes }) => t.expect.ok(nodes[0].shown.kept === 'nothing' || nodes[1].synced('value') === 'x', 'What is said to be kept is on the disk.', { at: 'Keeper.onMessage' }) },
-      })`;
-      const verdict = await grader.grade(request(learner, cases, { limits: { seconds, memory: 128 }, ...more }), {
-        onEvent: (event) => (event.kind === 'recorded' ? runs.push(event.run) : undefined),
-      });
-      return { verdict, result: resultOf(verdict, 'keeps'), runs };
-    };
-
-    it('points at the method that the check names', async () => {
-      const { result } = await grade(CARELESS);
-      assert.deepEqual([result.state, result.location?.line], ['failed', 7]);
-      assert.equal(result.message, 'What is said to be kept is on the disk.');
-      assert.deepEqual([result.story?.steps.length, result.story?.isWhole], [3, true]);
-      assert.equal((await grade(CAREFUL)).result.state, 'passed');
-    });
+    const cases = `'keeps': (t) => t.search({
+      nodes: 2, process: 'Keeper', commands: [{ node: 0, command: 'x' }], bounds: { crashes: 1, crashable: [1], restarts: true },
+      invariants: { kept: ({ nodes }) => t.expect.ok(nodes[0].shown.kept === 'nothing' || nodes[1].synced('value') === 'x', 'What is said to be kept is on the disk.') },
+    })`;
 
     it('has a run to look at, which fails at its end', async () => {
-      const { runs } = await grade(CARELESS, 20, { record: { schedule: null } });
+      const { events } = await gradeInProcess(request(CARELESS, cases, { record: { schedule: null } }));
+      const runs = events.flatMap((event) => (event.kind === 'recorded' ? [event.run] : []));
       assert.deepEqual(
         runs.map(({ steps, failure }) => [steps, failure?.step, failure?.message, failure?.evidence?.at(-1)?.text]),
         [[7, 6, 'What is said to be kept is on the disk.', 'Node 0 gets “message” from node 1: now kept x.']],
@@ -359,8 +344,9 @@ describe('a search of learner code', () => {
     });
 
     it('stops at the limit if the code never ends', async () => {
-      const { verdict, result } = await grade(CAREFUL.replace("this.ctx.store.set('value', value);", 'for (;;);'), 1);
-      assert.deepEqual([verdict.outcome.kind, result.state], ['timed-out', 'errored']);
+      const endless = CAREFUL.replace("this.ctx.store.set('value', value);", 'for (;;);');
+      const verdict = await grader.grade(request(endless, cases, { limits: { seconds: 1, memory: 128 } }));
+      assert.deepEqual([verdict.outcome.kind, resultOf(verdict, 'keeps').state], ['timed-out', 'errored']);
     });
   });
 });

@@ -35,3 +35,15 @@ export function resultOf(verdict: Verdict, id: string): CaseResult {
   if (!result) throw new Error(`There is no result of ${id}: ${JSON.stringify(verdict)}`);
   return result;
 }
+
+/** Calls `f` of the learner's class `A`, in one case for each argument. */
+export function calling(learner: string, names: readonly string[]): GradeRequest {
+  const cases = names.map(
+    (name) => `${name}: (t) => t.expect.equal(t.learner.create('A', t.learner.store).call('f', '${name}'), 1, 'f'),`,
+  );
+  return request(learner, cases.join('\n'), { limits: { seconds: PATIENT, memory: 32 } });
+}
+
+export function timeless<Value>(value: Value): Value {
+  return JSON.parse(JSON.stringify(value, (key, item: unknown) => (key === 'durationMs' ? 0 : item))) as Value;
+}

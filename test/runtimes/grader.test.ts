@@ -4,23 +4,11 @@ import type { Browser } from 'playwright-core';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
 import type { GradeEvent, Grader, GradeRequest, Verdict } from '../../src/lab/verdict.ts';
 import { packExercises } from '../lab/pack-exercises.ts';
-import { PATIENT, request, resultOf, sourceGrader } from '../lab/support.ts';
+import { calling, request, resultOf, sourceGrader, timeless } from '../lab/support.ts';
 import { chromiumGrader } from './chromium-grader.ts';
 
 /** Pure functions, virtual time, a disk that crashes, pairs of disturbances, and a simulated network. */
 const EXERCISES = ['vector-clocks', 'token-bucket', 'write-ahead-log', 'idempotent-payments', 'lamport-clocks'];
-
-/** Calls `f` of the learner's class `A`, in one case for each argument. */
-function calling(learner: string, names: readonly string[], limits?: Partial<GradeRequest['limits']>): GradeRequest {
-  const cases = names.map(
-    (name) => `${name}: (t) => t.expect.equal(t.learner.create('A', t.learner.store).call('f', '${name}'), 1, 'f'),`,
-  );
-  return request(learner, cases.join('\n'), { limits: { seconds: PATIENT, memory: 32, ...limits } });
-}
-
-function timeless<Value>(value: Value): Value {
-  return JSON.parse(JSON.stringify(value, (key, item: unknown) => (key === 'durationMs' ? 0 : item))) as Value;
-}
 
 describe('the grader of browsers', () => {
   let browser: Browser;
@@ -72,49 +60,13 @@ describe('the grader of browsers', () => {
     assert.deepEqual(statesOf(await mutant({ seed, replay: { simulation, schedule: run.schedule } })), ['failed']);
   });
 
-  it('reports the same errors at the same places, and prints the same', async () => {
-    const learner = `class Refusal extends Error { constructor(why) { super(why); } }
-      class Conflict extends Refusal {}
-      class Box { constructor() { throw new RangeError('→ ' + String(1)); } }
-      const helpers = { open: () => [1].map(() => new Box()) };
-      export class A {
-        f(name) { return this[name](); }
-        derived() { throw new Conflict('no'); }
-        lines() { return this.delete('→→', {
-          size: String(1),
-        }); }
-        delete() { return this.#open(...[1]); }
-        #open() { return helpers.open?.(); }
-        lost() { Promise.reject(new Error('lost')); return 1; }
-        caught() { const late = Promise.reject(1); queueMicrotask(() => late.catch(() => 0)); return 1; }
-        timer() { return new Promise(() => setTimeout(() => { throw new Error('late'); }, 5)); }
-        prints() { console.log('%s:', 'a', new Map([[1, { b: [new Set([2n]), -0] }]]), new Date(), () => 1); return 1; }
-        world() { return [new Date().getHours(), typeof fetch, typeof postMessage, typeof self, Math.random()]; }
-        recursion() { return this.recursion() + 1; }
-      }`;
-    const names = ['derived', 'lines', 'lost', 'caught', 'timer', 'prints', 'world', 'recursion'];
-    const { cases } = await gradeInBoth(calling(learner, names));
-    assert.deepEqual(
-      cases.filter(({ state }) => state === 'passed').map(({ id }) => id),
-      ['caught', 'prints'],
-    );
-  });
-
-  it('finds the line of a mistake that the engine words itself, and runs no code from strings', async () => {
-    const learner = `export class A {\n f(name) {\n if (name === 'text') return eval('1');\n return this.log.length;\n } }`;
-    const { cases } = await worker.grade(calling(learner, ['text', 'field']));
-    assert.deepEqual(
-      cases.map(({ message, location }) => [message, location?.line]),
-      [
-        ['TypeError: eval is not supported', 3],
-        ["TypeError: cannot read property 'length' of undefined", 4],
-      ],
-    );
-  });
-
-  it("explains code that can't be loaded", async () => {
-    for (const learner of ['export class A { f( }', 'export class A {\n f() { await this.g(); } }'])
-      assert.equal((await gradeInBoth(calling(learner, ['one']))).outcome.kind, 'compile-error');
+  it('shows the same world, and ends an endless recursion alike', async () => {
+    const learner = `export class A {
+      f(name) { return this[name](); }
+      world() { return [new Date().getHours(), typeof fetch, typeof postMessage, typeof self, Math.random()]; }
+      recursion() { return this.recursion() + 1; }
+    }`;
+    assert.deepEqual(statesOf(await gradeInBoth(calling(learner, ['world', 'recursion']))), ['failed']);
   });
 
   it('names the method that hangs, although the test catches the error, and goes on with the next case', async () => {

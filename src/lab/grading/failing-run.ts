@@ -253,7 +253,8 @@ class Recorder<Message> {
 
   private remember(): void {
     const { simulator, events } = this.simulation;
-    const [event] = events.ofStep;
+    // A sync ends with a timer of the machine, which the learner never set.
+    const event = events.ofStep.find(({ kind }) => kind === 'sync') ?? events.ofStep[0];
     this.codePlaces.endStep(simulator.step);
     if (event && event.node >= 0)
       this.chronicle.add(simulator.step, event, this.lives[event.node]!.at(-1)?.findLast(({ shown }) => shown)?.shown);

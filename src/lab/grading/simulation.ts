@@ -125,7 +125,8 @@ export class Simulation<Message> {
   /** @throws whatever the test's check throws */
   check(): void {
     this.options.check?.(this.view);
-    this.options.found?.check(this.world(), this.hasEnded);
+    // A search begins after all nodes have started, so its checks may rely on that.
+    if (this.lives.size === this.options.nodes) this.options.found?.check(this.world(), this.hasEnded);
   }
 
   checkEnd(): void {

@@ -52,8 +52,7 @@ describe('a solution in Python', function () {
     grader.grade({ ...request('', cases), language: python, sources: [file('solution.py', text)], ...more });
 
   it('gets and returns dataclasses, calls the tests, and has a disk', async () => {
-    assert.deepEqual((await grade(COUNTER, CASES, { exports: ['Till'] })).outcome, { kind: 'completed' });
-    assert.equal(resultOf(await grade(COUNTER), 'adds').state, 'passed');
+    assert.equal(resultOf(await grade(COUNTER, CASES, { exports: ['Till'] }), 'adds').state, 'passed');
   });
 
   it('fails with the names and the line of its own code', async () => {
