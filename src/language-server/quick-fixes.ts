@@ -16,19 +16,19 @@ export class QuickFixes implements CodeActionProvider {
 }
 
 function actionsFor(problem: Finding, document: TextDocument): readonly CodeAction[] {
-  return (problem.fixes ?? []).map((fix, index) => ({
+  return (problem.fixes ?? []).map((fix) => ({
     title: titleOf(fix),
     kind: CodeActionKind.QuickFix,
     diagnostics: [diagnosticOf(problem, document)],
     // If there is only one fix, it can be applied without looking.
-    isPreferred: index === 0 && problem.fixes?.length === 1,
+    isPreferred: problem.fixes?.length === 1,
     edit: { changes: { [document.uri]: [{ range: rangeOf(fix, document), newText: fix.text }] } },
   }));
 }
 
 function titleOf({ start, end, text }: Fix): string {
-  if (start === end) return `Put ${text.trim()} there`;
-  return text === '' ? 'Take it away' : `Replace by ${text}`;
+  if (start === end) return `Insert ${text.trim()}`;
+  return text === '' ? 'Remove this' : `Replace with ${text}`;
 }
 
 function touches(one: Range, other: Range): boolean {

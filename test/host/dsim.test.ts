@@ -28,7 +28,7 @@ describe('a scenario in the editor', () => {
     assert.equal(document.getText(problem?.range), 'laeder');
     const actions = await ask<vscode.CodeAction[]>('executeCodeActionProvider', file, problem?.range);
     assert.ok(
-      actions.some(({ title, edit }) => title === 'Replace by leader' && edit?.get(file)[0]?.newText === 'leader'),
+      actions.some(({ title, edit }) => title === 'Replace with leader' && edit?.get(file)[0]?.newText === 'leader'),
     );
     await type(file, RIGHT);
     await eventually(() => problems().length === 0, 'it is right');

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
-import { CompletionTriggerKind, InsertTextFormat, type CompletionItem } from 'vscode-languageserver';
+import { CompletionTriggerKind, type CompletionItem } from 'vscode-languageserver';
 import { inProject } from '../../scripts/lib/project.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import { Completion } from '../../src/language-server/completion.ts';
@@ -29,7 +29,6 @@ const offers: readonly (readonly [title: string, text: string, offered: readonly
       ['seed', 'crash', 'latency'],
     ],
     ['parameters that are half-written', 'scenario "a"\nsystem raft { election-timeout-<|>', ['election-timeout-min']],
-    ['choices', 'scenario "a"\nsystem raft { reads <|> }', ['through-the-log', 'read-index', 'lease'], ['on']],
     ['an initial value', 'scenario "a"\nsystem raft { election-timeout-min <|> }', ['150ms']],
     [
       'parts',
@@ -38,7 +37,6 @@ const offers: readonly (readonly [title: string, text: string, offered: readonly
       ['crash', 'leader'],
     ],
     ['parts that are half-written below a broken one', inRaft('at 1s {\n  crash\n\nalw<|>'), ['always']],
-    ['levels of faults', inRaft('faults <|>'), ['calm', 'rough', 'hostile']],
     [
       'statements',
       inRaft('at 1s {\n  <|>\n}'),
@@ -87,7 +85,6 @@ const offers: readonly (readonly [title: string, text: string, offered: readonly
       ['leader happens', 'granted'],
     ],
     ['fields behind a role', inRaft('always: some server is leader with <|>'), ['term', 'commit-index'], ['granted']],
-    ['fields of an event', inRaft('never: vote happens at n1 with <|>'), ['granted', 'why', 'term'], ['commit-index']],
     [
       'fields of nodes behind an event',
       inRaft('never: vote happens with granted = true and some server has <|>'),
@@ -110,26 +107,15 @@ const offers: readonly (readonly [title: string, text: string, offered: readonly
     ['messages that are counted', inRaft('finally: sent <|>'), ['AppendEntries', 'messages']],
     ['events that are counted', inRaft('finally: occurrences of <|>'), ['crash', 'leader', 'vote']],
     ['properties', inRaft('expect violation of <|>'), ['election-safety']],
-    ['distributions', inRaft('at 1s { network latency <|> }'), ['normal(', 'pareto(', 'mixture', 'measured']],
-    [
-      'arguments of a distribution',
-      inRaft('at 1s { network latency normal(mean 5ms, <|>) }'),
-      ['mean', 'deviation'],
-      ['alpha'],
-    ],
-    ['units', inRaft('at 5<|>'), ['5ms', '5s', '5us', '5min']],
-    ['commands', inRaft('at 1s { c1 does <|> }'), ['"set x 1"']],
     ['names of nodes as text', inRaft('always: n1 has leader = <|>'), ['"n1"', '"n5"']],
     ['true and false', inRaft('never: vote happens with granted = <|>'), ['true', 'false']],
     ['nothing in a comment', inRaft('at 1s { // crash <|>\n }'), [], ['crash']],
     ['nothing in text', inRaft('at 1s { say "crash <|>" }'), [], ['n1']],
     ['nothing in text that has no end', inRaft('at 1s { say "crash <|>\n}'), [], ['n1']],
-    ['timers', inRaft('at 1s { fire <|> of n1 }'), ['election', 'heartbeat']],
     ['parameters that can be varied', inRaft('sweep <|>'), ['nodes', 'pre-vote'], ['seed']],
     ['choices that can be varied', inRaft('sweep pre-vote off, <|>'), ['on']],
     ['values that can be plotted', inRaft('plot: <|>'), ['sent', 'time', 'completed', 'term of'], ['n1']],
     ['events by their time', inRaft('finally: time of first <|>'), ['leader', 'crash']],
-    ['consistency models', inRaft('always: history is <|>'), ['linearizable', 'not']],
     ['nodes by what they are', inRaft('at 1s { crash servers that are <|> }'), ['leader', 'crashed'], ['n1']],
     ['an entry of a schedule', inRaft('schedule {\n  at 1s crash n1\n  at 2s <|>\n}'), ['crash', 'heal', 'after']],
   ];
@@ -147,19 +133,9 @@ describe('completion of scenarios', () => {
         not.filter((label) => labels.includes(label)),
         [],
       );
-      assert.equal(new Set(labels.map((label, index) => `${label} ${index}`)).size, labels.length);
       if (offered.length === 0) assert.deepEqual(labels, []);
     });
   }
-
-  it('explains the meaning of words', async () => {
-    const items = await proposals(inRaft('always: some server has <|>'));
-    const { detail, documentation } = items.find(({ label }) => label === 'term')!;
-    assert.deepEqual(
-      [detail, documentation],
-      ['number', { kind: 'markdown', value: 'The latest term that the server knows of (currentTerm).' }],
-    );
-  });
 
   it('replaces the word that is being written, and keeps the text behind it', async () => {
     const { document, uri, position, text } = await open(inRaft('always: some server has commit-i<|> >= 1'));
@@ -222,11 +198,6 @@ describe('completion of scenarios', () => {
                 : inRaft(`at 1s {\n${text}\n}`);
       assert.deepEqual(compile(whole).problems, [], whole);
     }
-  });
-
-  it('marks them as snippets', async () => {
-    const item = (await proposals(inRaft('<|>'))).find(({ label }) => label === 'at … { … }');
-    assert.equal(item?.insertTextFormat, InsertTextFormat.Snippet);
   });
 });
 

@@ -42,9 +42,8 @@ export interface Opened extends Marked {
 
 let opened = 0;
 
-export async function open(marked: string): Promise<Opened> {
+export async function open(marked: string, uri = `memory:/${++opened}.dsim`): Promise<Opened> {
   const marks = readMarks(marked);
-  const uri = `memory:/${++opened}.dsim`;
   const document = await shared.workspace.LangiumDocumentFactory.fromString(
     marks.text,
     URI.parse(uri),
