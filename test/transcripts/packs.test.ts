@@ -186,10 +186,11 @@ async function* checked(files: Files): AsyncIterable<string> {
     yield `${file.replace(/topics\/clocks\/(exercises\/)?/, '')}:${line}:${column} ${message}\n  ${remedy}`;
 }
 
-transcripts('./packs', [...Object.keys(TOPICS), 'students'], async function* (name) {
-  if (name !== 'students') return yield* checked(packWith(TOPICS[name]!));
-  const { files } = await studentsEdition(
-    memoryFiles(packWith(exercises({ fine: {}, solved: { [STARTER]: counter(0, 1) } }))),
-  );
-  yield* checked(Object.fromEntries(files));
-});
+async function* checkedForStudents(): AsyncIterable<string> {
+  const pack = packWith(exercises({ fine: {}, solved: { [STARTER]: counter(0, 1) } }));
+  yield* checked(Object.fromEntries((await studentsEdition(memoryFiles(pack))).files));
+}
+
+transcripts('./packs', [...Object.keys(TOPICS), 'students'], (name) =>
+  name === 'students' ? checkedForStudents() : checked(packWith(TOPICS[name]!)),
+);
