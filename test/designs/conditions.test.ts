@@ -3,6 +3,8 @@ import type { Conditions } from '../../src/contract/conditions.ts';
 import { missesOf } from '../../src/designs/answers/answers.ts';
 import { tryOut } from '../../src/designs/answers/tryout.ts';
 import { underConditions } from '../../src/designs/conditions.ts';
+import { generalConditions } from '../../src/designs/general-conditions.ts';
+import { chart } from './drawings.ts';
 
 const CONDITIONS: Conditions = {
   load: 100,
@@ -14,8 +16,6 @@ const CONDITIONS: Conditions = {
   goals: ['p99 below 2 s', 'no order lost'],
   failures: [],
 };
-
-const chart = (...lines: string[]): string => `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`;
 
 describe("a design under a question's conditions", () => {
   it('gets their load, goals and given numbers, and keeps its ways under whatever name', () => {
@@ -41,8 +41,27 @@ describe("a design under a question's conditions", () => {
     assert.equal(underConditions(drawn, CONDITIONS), expected);
   });
 
-  it('is refused if it is no design', () => {
+  it('is refused if it is no design, or if the conditions make no sense', () => {
+    const refuses = (changes: Partial<Conditions>, message: string) =>
+      assert.throws(() => tryOut(chart('users --> api'), { ...CONDITIONS, ...changes }), { message });
+    refuses({ given: { teapot: '1 ms' } }, '"teapot" is no kind of box. Try "users" or "outside service".');
+    refuses({ given: { service: '1 ms, 2 replicas' } }, 'Can\'t read "2 replicas" as a setting of "service".');
+    refuses({ goals: ['p99 below 1 s', 'p99 under 1000 ms'] }, 'Two of the goals mean the same.');
+    refuses({ goals: ['p99 below 1 s, no order lost'] }, 'Can\'t read "p99 below 1 s, no order lost" as one goal.');
     assert.throws(() => underConditions(chart('cron --> db'), CONDITIONS), /RangeError: .*users/);
+  });
+
+  it('has its own load, requests and goals if the question states none', () => {
+    const own = ['%% users: 7 requests a second', '%% request "pay": 25%, charges', '%% request "look": 75%'];
+    const { load, requests, goals } = generalConditions(chart('users --> api --> db', ...own));
+    const kinds = requests.map(({ name, share, does }) => `${name} ${share} ${does}`);
+    assert.deepEqual(
+      [load, kinds, goals.at(-1)],
+      [7, ['pay 0.25 charges', 'look 0.75 reads'], 'no accepted write lost'],
+    );
+    const goalsOf = (...lines: string[]) => generalConditions(chart('users --> api', ...lines)).goals;
+    assert.deepEqual(goalsOf('%% request "look": 100%'), ['p99 below 1 s', 'errors below 1%']);
+    assert.deepEqual(goalsOf('%% goal: p99 below 2 s, be nice', '%% goal: p99 under 2 s'), ['p99 under 2 s']);
   });
 
   const missed = (text: string, changes: Partial<Conditions>) =>

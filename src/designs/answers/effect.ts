@@ -106,12 +106,13 @@ function delaysOf(incident: Incident): Effect | undefined {
         text: `no errors, but ${text}`,
       });
   }
-  const missed = missedLevel(usual, trial, [start, Math.max(repair, start + GLIMPSE)]);
+  const until = Math.max(repair, start + GLIMPSE);
+  const missed = missedLevel(usual, trial, [start, until]);
   return (
     missed && {
       harm: 'slow',
       symptom: 'missed goal',
-      weight: 0,
+      weight: (until - start) / 10,
       text: `${tellLevel(missed)} meanwhile, above the goal for normal operation`,
       at: start + GLIMPSE,
     }

@@ -1,4 +1,4 @@
-/** The answers agree with what can be worked out on paper. test/transcripts/dsim/design.txt has their words. */
+/** The answers agree with what can be worked out on paper. test/transcripts/answers has their words. */
 import assert from 'node:assert/strict';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { sentenceOf, type Progress, type Row } from '../../../src/designs/answers/answers.ts';
@@ -8,10 +8,8 @@ import { baselineOf } from '../../../src/designs/answers/incident.ts';
 import { limitOf } from '../../../src/designs/answers/limit.ts';
 import { ownLoad } from '../../../src/designs/answers/load.ts';
 import { checkUp, overviewOf } from '../../../src/designs/answers/overview.ts';
-import { outcomeOf, whatBreaks } from '../../../src/designs/answers/what-breaks.ts';
+import { outcomeOf, whatBreaks, type Outcome } from '../../../src/designs/answers/what-breaks.ts';
 import { withPlainLabels } from '../../../src/designs/answers/words.ts';
-import { readDesign } from '../../../src/designs/reading/read-design.ts';
-import type { Design } from '../../../src/engine/designs/design.ts';
 import { designMonitor } from '../../../src/engine/designs/goals.ts';
 import { planOf } from '../../../src/engine/designs/plan.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
@@ -19,27 +17,22 @@ import { createPool } from '../../../src/running/worker-pool.ts';
 import { designSimulation } from '../../../src/simulations/design/definition.ts';
 import { savedDesign } from '../../../src/simulations/design/saved.ts';
 import { assertBetween } from '../../engine/designs/designs.ts';
+import { examples } from '../../engine/examples.ts';
+import { chart, designOf } from '../drawings.ts';
 
-function textOf(arrows: string, ...comments: string[]): string {
-  return ['flowchart LR', arrows, ...comments.map((comment) => `%% ${comment}`)].join('\n');
-}
+const drawn = (arrows: string, ...comments: string[]) => chart(arrows, ...comments.map((comment) => `%% ${comment}`));
 
-function designOf(text: string): Design {
-  const reading = readDesign(text);
-  assert.ok(reading.isDesign);
-  assert.deepEqual(reading.problems, []);
-  return reading.design;
-}
-
-function rowOf(text: string, key: string): Row {
+function outcomeIn(text: string, key: string): Outcome {
   const design = designOf(text);
   const failure = failuresOf(planOf(design)).find((each) => each.key === key)!;
-  return outcomeOf(checkUp(design, 10), baselineOf(design, ownLoad(design)), failure).row;
+  return outcomeOf(checkUp(design, 10), baselineOf(design, ownLoad(design)), failure);
 }
+
+const rowOf = (text: string, key: string): Row => outcomeIn(text, key).row;
 
 /** The database takes 2 / 20 ms = 100 queries a second. */
 const small = (load: number, ...more: string[]): string =>
-  textOf(
+  drawn(
     'users --> api --> db',
     `users: ${load} requests a second`,
     'db: 2 at a time, 20 ms',
@@ -59,7 +52,6 @@ describe('the limit of a design', () => {
   it('is a rate limit, although quick refusals meet a goal about latency', () => {
     const design = designOf(small(80, 'api: rate limit 40 a second', 'goal: p99 below 1 s'));
     assertBetween(limitOf(checkUp(design, 80).test).load, 30, 41);
-    assert.match(overviewOf(design).summary, /meets its goal\. \d\d% of requests fail\.$/);
   });
 
   it('is 0 if even one request is too slow', () => {
@@ -74,13 +66,8 @@ describe('a design at its own load', () => {
     assertBetween(overviewOf(designOf(small(50))).parts[1]!.busy!.share, 0.47, 0.53);
   });
 
-  it('says so if a queue backs up, although no goal is missed', () => {
-    const text = textOf('users --> api --> queue --> worker', 'worker: 1 at a time, 200 ms');
-    assert.match(overviewOf(designOf(text)).summary, /meets both goals\. The backlog of queue keeps growing\.$/);
-  });
-
   it('pays for the reads that miss the cache, and for all writes', () => {
-    const { dollars, summary } = overviewOf(designOf(textOf('users --> api --> redis & dynamodb & stripe'))).cost;
+    const { dollars, summary } = overviewOf(designOf(drawn('users --> api --> redis & dynamodb & stripe'))).cost;
     const table = (730 * 3_600 * (90 * 0.05 * 0.125 + 10 * 0.625)) / 1e6;
     assert.equal(dollars.toFixed(2), (730 * (0.192 + 0.206) + table).toFixed(2));
     assert.equal(summary, 'About $310 a month, without stripe.');
@@ -91,7 +78,7 @@ describe('a design at its own load', () => {
   });
 
   it('is told without the counts in its labels', () => {
-    const { boxes } = designOf(textOf('u[Users] --> a[API x8] & b["API (3×)"] --> c[Box2 x4] --> d[(Xbox 360 DB)]'));
+    const { boxes } = designOf(drawn('u[Users] --> a[API x8] & b["API (3×)"] --> c[Box2 x4] --> d[(Xbox 360 DB)]'));
     const { boxes: plain } = withPlainLabels({ boxes, arrows: [], requests: [], goals: [] });
     assert.deepEqual(
       plain.map(({ label }) => label),
@@ -108,7 +95,7 @@ describe('a failure', () => {
   });
 
   const shop = (...more: string[]): string =>
-    textOf(
+    drawn(
       'users --> api --> queue --> worker --> stripe',
       'users: 1,000 requests a second',
       'worker: 3 servers',
@@ -134,7 +121,7 @@ describe('a failure', () => {
 
   it('of a primary loses an order even at a low load, unless replication is synchronous', () => {
     const text = (db: string): string =>
-      textOf(
+      drawn(
         'users --> api --> db',
         'users: 5 requests a second',
         'request "order": 100%, writes',
@@ -146,13 +133,8 @@ describe('a failure', () => {
     assert.equal(rowOf(text('db: 1 replica, synchronous'), 'crash db').harm, 'errors');
   });
 
-  it("of one of a balancer's boxes ends with the balancer's health check", () => {
-    const text = textOf('users --> lb --> api1 & api2', 'users: 20 requests a second', 'lb: health check 3 s');
-    assert.match(rowOf(text, 'crash api1').spread, /lb turns away from api1 after 3(?:\.\d)? s/);
-  });
-
   it('of a zone spares replicas, twins and what a provider runs', () => {
-    const text = textOf(
+    const text = drawn(
       'users --> lb[Load balancer] --> api1 & api2 --> worker[Worker x7] --> db[(Primary)] --> replica[(Replica)]',
     );
     const { blows } = failuresOf(planOf(designOf(text))).at(-1)!;
@@ -163,24 +145,40 @@ describe('a failure', () => {
 
 describe('an exact run', () => {
   const verdictOn = (text: string, key: string) => {
-    const design = designOf(text);
-    const failure = failuresOf(planOf(design)).find((each) => each.key === key)!;
-    const { incident, effect } = outcomeOf(checkUp(design, 10), baselineOf(design, ownLoad(design)), failure);
+    const { incident, effect } = outcomeIn(text, key);
     return new Confirmations().ofIncident(incident, effect.symptom!);
   };
-  const busy = (...more: string[]): string => textOf('users --> api --> db', 'users: 600 requests a second', ...more);
+  const busy = (...more: string[]): string => drawn('users --> api --> db', 'users: 600 requests a second', ...more);
 
-  it('confirms the errors of a scaled run', () => {
-    assert.match(verdictOn(busy(), 'crash db').check!, /^An exact run confirms how it begins: after [12] s, \d+% of/);
+  describe('confirms how each symptom begins', () => {
+    const behind = (arrows: string, ...more: string[]) =>
+      drawn(arrows, 'users: 250 requests a second', 'request "job": 100%, writes', ...more);
+    const designs: Readonly<Record<string, string>> = {
+      queued: behind('users --> queue --> worker'),
+      urgent: behind('users --> queue --> worker', 'goal: done within 1 s'),
+      dotted: behind('users --> api -.-> worker'),
+      finer: drawn('users --> dynamodb', 'users: 21,000 requests a second, timeout 0.5 s', 'dynamodb: 100 servers'),
+    };
+    examples(
+      `
+      behind a queue, on a dotted arrow, and at a load that is too high for an exact run
+        queued crash worker → An exact run confirms how it begins: after 2 s, 500 messages wait in queue.
+        urgent crash worker → An exact run confirms how it begins: after 1 s, requests are done after up to 1.1 s.
+        dotted crash worker → An exact run confirms how it begins: after 1 s, messages vanish.
+        finer crash dynamodb
+          → A finer run, in which one request stands for 2, confirms how it begins: after 1 s, 98% of requests fail.
+      `,
+      (input) => verdictOn(designs[input.split(' ')[0]!]!, input.replace(/^\w+ /, '')).check!,
+    );
   });
 
   it('refutes delays that only the few heavy requests of a scaled run cause', () => {
-    const text = textOf('users --> redis', 'users: 2,000 requests a second', 'redis: 0.048 ms');
+    const text = drawn('users --> redis', 'users: 2,000 requests a second', 'redis: 0.048 ms');
     assert.equal(verdictOn(text, 'slow redis').isRefuted, true);
   });
 
   it('is left out if the trouble begins too late', () => {
-    const text = textOf(
+    const text = drawn(
       'users --> lb --> api --> redis',
       'users: 20,000 requests a second, timeout 19 s',
       'api: 24 servers',
@@ -190,7 +188,7 @@ describe('an exact run', () => {
 
   it('confirms the limit by its bottleneck', () => {
     const limit = limitOf(checkUp(designOf(busy('api: 2 servers')), 600).test);
-    assert.match(new Confirmations().ofLimit(limit)!, /^An exact run confirms it/);
+    assert.equal(new Confirmations().ofLimit(limit), 'An exact run confirms it: db is 100% busy.');
   });
 });
 

@@ -11,6 +11,7 @@ import { designSystem } from '../../../src/engine/designs/system.ts';
 import type { Action } from '../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
+import type { Trace } from '../../../src/engine/sim/trace.ts';
 
 export type Boxes = Readonly<Record<string, Kind | readonly [Kind, Partial<Settings>]>>;
 
@@ -43,14 +44,14 @@ export const ORDER: RequestKind = { name: 'order', share: 1, writes: true, charg
 /** At a second: a box, and `crash`, `restart`, `lose-disk` or a command. */
 export type Event = readonly [second: number, box: string, what: string];
 
-export function simulatorOf(subject: Design, events: readonly Event[] = [], scale = 1) {
+export function simulatorOf(subject: Design, events: readonly Event[] = [], scale = 1, trace?: Trace) {
   const schedule = events.map(([second, id, what]) => {
     const node = nodeOf(subject, id);
     const isFault = what === 'crash' || what === 'restart' || what === 'lose-disk';
     const action: Action = isFault ? { kind: what, node } : { kind: 'command', node, command: what };
     return { at: second * SECOND, action };
   });
-  return new Simulator({ system: designSystem(subject, scale), seed: 1, schedule });
+  return new Simulator({ system: designSystem(subject, scale), seed: 1, schedule, ...(trace && { trace }) });
 }
 
 export function run(subject: Design, seconds: number, events: readonly Event[] = [], scale = 1) {

@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
-import { commandsOf } from '../../../src/engine/designs/commands.ts';
-import type { Design } from '../../../src/engine/designs/design.ts';
+import { commandsOf, parseCommand } from '../../../src/engine/designs/commands.ts';
 import { bucketOf, percentileOf } from '../../../src/engine/designs/histogram.ts';
 import { KINDS, type Kind } from '../../../src/engine/designs/kinds.ts';
 import { secondsOf } from '../../../src/engine/designs/measurements.ts';
 import { planOf } from '../../../src/engine/designs/plan.ts';
 import { designSystem } from '../../../src/engine/designs/system.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { assertBetween, design, ORDER, READ, run, shop, simulatorOf, type Event } from './designs.ts';
+import { assertBetween, design, ORDER, READ, run, shop, type Event } from './designs.ts';
 
 describe('a design that runs', () => {
   for (const kind of Object.keys(KINDS).filter((each) => each !== 'users') as Kind[]) {
@@ -25,36 +24,6 @@ describe('a design that runs', () => {
       assertBetween(result.users(12).percentile(99), 20 * MILLISECOND, SECOND);
     });
   }
-
-  it('goes on from a checkpoint exactly as it would have', () => {
-    const guards = { retries: 2, backoff: 50_000, pool: 20, breaker: true, retryBudget: true, rateLimit: 280 };
-    const more = { api: guards, redis: { oneLoader: true }, db: { replicas: 1, failover: 500_000 } };
-    const plain = shop(300);
-    const subject: Design = {
-      ...plain,
-      boxes: plain.boxes.map((box) => ({ ...box, settings: { ...box.settings, ...more[box.id as 'api'] } })),
-    };
-    const events: Event[] = [
-      [0.5, 'redis', 'empty'],
-      [1, 'db', 'fail over'],
-      [1.2, 'worker', 'crash'],
-      [2, 'worker', 'restart'],
-    ];
-    for (const scale of [1, 3]) {
-      const original = simulatorOf(subject, events, scale);
-      const checkpoints = [0.6, 1.3, 2.1].map((second) => {
-        while (original.advance(second * SECOND));
-        return original.capture()!;
-      });
-      while (original.advance(3.5 * SECOND));
-      for (const checkpoint of checkpoints) {
-        const copy = simulatorOf(subject, events, scale);
-        copy.restore(checkpoint);
-        while (copy.advance(3.5 * SECOND));
-        assert.deepEqual(copy.capture()!.nodes, original.capture()!.nodes);
-      }
-    }
-  });
 
   it('says who waits for whom', () => {
     const subject = design(
@@ -156,8 +125,14 @@ describe('a design that runs', () => {
       () => designSystem(design({ users: 'users', api: ['service', { servers: 0 }] }, '')),
       /api: "Servers" must be between 1 and 10000, not 0/,
     );
+    assert.throws(() => designSystem(shop(1), 0.5), { message: 'A request stands for at least one, not for 0.5.' });
     const { simulator } = run(design({ users: 'users' }, ''), 1);
     assert.equal(simulator.objectionToCommand(0, ' Load  2.5X'), undefined);
+    const commands = ['load 1000x', 'load 1001x', 'slow 0.5 ×', 'lose 1', 'lose 0', 'lose 1.5', 'servers 10000'];
+    assert.deepEqual(
+      [...commands, 'servers 10001'].map((text) => Object.values(parseCommand(text) ?? {}).join(' ')),
+      ['load 1000', '', 'slow 0.5', 'lose 1', '', '', 'servers 10000', ''],
+    );
     assert.equal(simulator.objectionToCommand(0, 'empty'), `users doesn't take "empty". Try "load 10x", "load 1x".`);
   });
 });

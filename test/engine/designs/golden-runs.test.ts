@@ -1,0 +1,184 @@
+/**
+ * Runs of designs that must not change unnoticed, because rows, links and saved panels open them again at a step. They
+ * use every kind of box, every guard and every command. The other files here check that the numbers are plausible.
+ */
+import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
+import type { Design, Goal } from '../../../src/engine/designs/design.ts';
+import { designMonitor, propertyOf } from '../../../src/engine/designs/goals.ts';
+import { allSeconds } from '../../../src/engine/designs/measurements.ts';
+import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
+import { Trace } from '../../../src/engine/sim/trace.ts';
+import { traceHash } from '../sim/trace-text.ts';
+import { design, ORDER, READ, simulatorOf, type Event } from './designs.ts';
+
+const ms = (time: number): number => time * MILLISECOND;
+
+const GOALS: readonly Goal[] = [
+  { kind: 'latency', percentile: 90, below: ms(300), request: 'read' },
+  { kind: 'errors', below: 0.05 },
+  { kind: 'done', below: SECOND, request: 'order' },
+  ...(['nothing-lost', 'charged-once', 'stored-once', 'own-writes'] as const).map((kind) => ({ kind })),
+];
+const BOTH = { requests: [READ, ORDER], goals: GOALS };
+
+/** `1 db crash, 2.5 api slow 10x` */
+function eventsIn(text: string): readonly Event[] {
+  return text.split(/,\s+/).map((event) => {
+    const [second, box, ...what] = event.split(' ');
+    return [Number(second), box!, what.join(' ')];
+  });
+}
+
+/** Its first box is in one zone, the next in another, and the last in another region. */
+function spread(drawn: Design): Design {
+  const places = [{}, { zone: 'a', region: 'east' }, { zone: 'b', region: 'east' }, { zone: 'c', region: 'west' }];
+  return { ...drawn, boxes: drawn.boxes.map((box, node) => ({ ...box, ...places[node] })) };
+}
+
+const RUNS: Readonly<Record<string, readonly [Design, events: string]>> = {
+  'callers with guards': [
+    design(
+      {
+        users: ['users', { rate: 40, timeout: SECOND, retries: 1, backoff: ms(50) }],
+        gateway: ['gateway', { rateLimit: 70 }],
+        api: ['service', { servers: 3, workers: 4, queueLimit: 6, healthCheck: ms(700), timeout: ms(200), retries: 2 }],
+        inner: ['service', { deadlines: true, timeout: ms(150), retries: 3, retryBudget: true, pool: 3 }],
+        db: ['database', { workers: 2, deadlines: true, queueLimit: 10, time: ms(15) }],
+      },
+      'users -> gateway -> api -> inner -> db',
+      BOTH,
+    ),
+    `1 api lose 1, 2 db slow 10x, 3 api bring back, 4 db slow 1x, 5 users load 4x, 6 api servers 6, 7 users load 1x,
+    8 inner crash, 8.5 inner restart, 9 api lose 9, 9.5 api servers 2, 10 api bring back, 11 users crash, 11.2 users restart`,
+  ],
+  caches: [
+    design(
+      {
+        users: ['users', { rate: 60, keys: 30, hotKey: 0.4 }],
+        cdn: ['cdn', { hitRate: 0.3, oneLoader: true }],
+        api: ['service', { blocking: false, timeout: ms(700) }],
+        redis: ['cache', { servers: 3, oneLoader: true, healthCheck: ms(500), hitRate: 0.8 }],
+        db: ['database', { time: ms(80) }],
+      },
+      'users -> cdn -> api -> redis, api -> db',
+      BOTH,
+    ),
+    `1 redis empty, 2 redis lose 1, 3.5 redis bring back, 4 db crash, 4 cdn empty, 4 redis empty, 6 db restart,
+    7 redis lose 3, 8 redis bring back, 9 redis crash, 9.5 redis restart, 10 redis slow 100x`,
+  ],
+  stores: [
+    design(
+      {
+        users: ['users', { rate: 50 }],
+        api: ['service', { parallel: true, timeout: ms(400), retries: 1, breaker: true }],
+        db: ['database', { servers: 2, replicas: 2, failover: SECOND, lag: ms(300) }],
+        table: ['key-value-store', { servers: 2, rateLimit: 20 }],
+        files: 'object-store',
+      },
+      'users -> api -> db, api -> table, api -> files',
+      BOTH,
+    ),
+    `1 db fail over, 2.5 db bring back, 3 db lose 2, 3.5 db bring back, 5 db lose 1, 6.5 db lose 1, 8 db bring back,
+    9 db crash, 9.5 db restart, 10 files crash, 10.5 files lose-disk, 11 files restart`,
+  ],
+  'replicas that are drawn': [
+    spread(
+      design(
+        { users: ['users', { rate: 30 }], api: 'service', db: ['database', { failover: SECOND }], replica: 'database' },
+        'users -> api -> db ~> replica, api -> replica',
+        BOTH,
+      ),
+    ),
+    '1 db lose 1, 4 db bring back, 6 replica crash, 7 db crash, 10 db restart, 10 replica restart',
+  ],
+  queues: [
+    design(
+      {
+        users: ['users', { rate: 40 }],
+        queue: ['queue', { visibilityTimeout: SECOND, queueLimit: 30 }],
+        one: ['worker', { workers: 3, timeout: ms(300) }],
+        other: ['worker', { servers: 2, workers: 2, idempotencyKey: true, healthCheck: SECOND }],
+        bank: 'outside-service',
+        log: ['log', { servers: 2, earlyAck: true }],
+        indexer: ['worker', { fanOut: 3 }],
+        index: ['search-index', { servers: 4, variation: 0 }],
+      },
+      'users -> queue -> one -> bank, queue -> other -> bank, one ~> log -> indexer -> index',
+      BOTH,
+    ),
+    `1 one crash, 2 one restart, 3 bank slow 10x, 5 bank slow 1x, 6 queue crash, 6.5 queue restart, 7 other lose 1,
+    8 indexer crash, 9 indexer restart, 9 log slow 10x, 10 index lose 1`,
+  ],
+  'functions and notifications': [
+    design(
+      {
+        users: ['users', { rate: 30 }],
+        lb: ['balancer', { healthCheck: ms(500), timeout: ms(800) }],
+        sockets: 'connection-server',
+        twin: 'connection-server',
+        handler: ['function', { variation: 1, workers: 8 }],
+        readers: ['users', { rate: 0 }],
+      },
+      'users -> lb -> sockets -> handler -> readers, lb -> twin -> handler, sockets -> users',
+      BOTH,
+    ),
+    '1 users load 5x, 2 users load 1x, 3 handler empty, 4 twin crash, 6 sockets crash, 8 twin restart, 9 users load 0x',
+  ],
+};
+
+/** Raise ENGINE_VERSION before you write other digests here. Each run has one at a scale of 1 and one at 3. */
+const GOLDEN = {
+  'callers with guards': ['b61deecf18b2', 'cfa4f68eb62a'],
+  caches: ['03a4b312f999', '22e84cada158'],
+  stores: ['fd6f8c9a013b', '8d8e3c2ad86d'],
+  'replicas that are drawn': ['b1c08163ad2e', '762ad7730c53'],
+  queues: ['69309cf002fe', 'd01632b98318'],
+  'functions and notifications': ['5029df9abfcd', 'a35311848b1b'],
+};
+
+function digestOf(drawn: Design, events: string, scale: number): string {
+  const trace = new Trace();
+  const [simulator, monitor] = [simulatorOf(drawn, eventsIn(events), scale, trace), designMonitor(drawn, scale)];
+  const violations = [];
+  while (simulator.advance(14 * SECOND)) violations.push(...monitor.afterStep(simulator));
+  const measured = JSON.stringify([allSeconds(simulator, 0, Infinity), violations], (_, value: unknown) =>
+    value instanceof Map ? [...value] : value,
+  );
+  return hash('sha1', traceHash(trace) + measured).slice(0, 12);
+}
+
+describe('the runs of designs', () => {
+  it('have the same events, measurements and missed goals as before', () => {
+    const digests = Object.entries(RUNS).map(([name, run]) => [name, [1, 3].map((scale) => digestOf(...run, scale))]);
+    assert.deepEqual(Object.fromEntries(digests), GOLDEN);
+  });
+
+  it('go on from a checkpoint exactly as they would have', () => {
+    for (const [name, [drawn, events]] of Object.entries(RUNS)) {
+      const original = simulatorOf(drawn, eventsIn(events));
+      for (const second of [1.3, 3.2, 4.6, 6.7, 9.2]) {
+        while (original.advance(second * SECOND));
+        const copy = simulatorOf(drawn, eventsIn(events));
+        copy.restore(original.capture()!);
+        for (const each of [original, copy]) while (each.advance((second + 1.2) * SECOND));
+        assert.deepEqual(copy.capture()!.nodes, original.capture()!.nodes, `${name}, from ${second} s`);
+      }
+    }
+  });
+
+  it('explain their goals, each with a source', () => {
+    assert.deepEqual(
+      GOALS.map((goal) => Object.values(propertyOf(goal)).join(' | ')),
+      [
+        'p90-read | p90 below 300 ms for "read" | In any 10 s, 90% of requests take less than 300 ms. | Beyer et al. 2016 | chapter 4, Service Level Objectives',
+        'errors | Errors below 5% | In any 10 s, less than 5% of requests fail or get no answer. | Beyer et al. 2016 | chapter 4, Service Level Objectives',
+        'done-order | Done within 1 s for "order" | 1 s after a request was made, no queue or server still holds it. | Beyer et al. 2016 | chapter 4, Service Level Objectives',
+        'nothing-lost | No accepted order lost | A write that a user was told has succeeded reaches every store on its way, and stays there. | Kleppmann 2017 | chapter 7, Durability',
+        'charged-once | Nobody charged twice | A request charges a card at most once, however often it is retried or delivered. | Kleppmann 2017 | chapter 11, Idempotence',
+        'stored-once | Nothing stored twice | A store takes a write at most once, however often it is retried or delivered. | Kleppmann 2017 | chapter 11, Idempotence',
+        'own-writes | People see their own writes | Once a write has succeeded, its author never reads an older version. | Kleppmann 2017 | chapter 5, Reading Your Own Writes',
+      ],
+    );
+  });
+});
