@@ -51,6 +51,7 @@ function valuesOnNodes<Message>(
   state: SceneState<Message>,
   scope: Scope,
 ): readonly string[] {
+  if (nodes.length === 0) return [];
   const areFew = nodes.length <= MOST_NODES;
   const fields = areFew ? [...new Set(fieldsOf(are))] : [];
   if (fields.length > 0)

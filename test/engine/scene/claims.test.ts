@@ -7,100 +7,70 @@ import { conjunction, disjunction, negation, type Truth } from '../../../src/eng
 import { historyOf, isOfCommands, keyValueStore } from '../../../src/engine/protocols/key-value/history.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { stageFor } from '../../../src/simulations/stage.ts';
-import {
-  at,
-  claim,
-  crash,
-  every,
-  has,
-  is,
-  ms,
-  named,
-  pick,
-  play,
-  role,
-  say,
-  scene,
-  servers,
-  some,
-  when,
-} from './scenes.ts';
+import { examples } from '../examples.ts';
+import { claim, is, ms, scene, servers, some } from './scenes.ts';
+import { told } from './told.ts';
 
 const history = (model: HistoryModel): Condition => ({ kind: 'history', model });
 const not = (of: Condition): Condition => ({ kind: 'not', of });
 const linearizable = history('linearizable');
 
+const CLAIMS: Readonly<Record<string, Claim['claim']>> = {
+  'always linearizable': { kind: 'always', condition: linearizable },
+  always: { kind: 'always', condition: history('sequentially consistent') },
+  never: { kind: 'never', condition: linearizable },
+  finally: { kind: 'finally', condition: linearizable },
+  eventually: { kind: 'eventually', condition: linearizable, within: null },
+  'within 2': { kind: 'eventually', condition: linearizable, within: 2 },
+  'leads to': { kind: 'leads to', cause: linearizable, effect: not(linearizable), within: 1 },
+};
+
 /**
- * The verdict on a claim whose condition has these values after its steps and, after the bar, at the end. Times count
- * from 1.
+ * The verdict on a claim whose condition is yes, no or undecided (?) after each step, and last at the end. Times count
+ * from 1. After a slash stands the effect, for a claim that has one.
  */
-function watched(
-  what: Claim['claim'],
-  steps: readonly Truth[],
-  end: Truth,
-): readonly [why: string | undefined, isDoubtful: boolean] {
-  const watch = watchOf(claim('', what))!;
-  const asked = (holds: Truth) => () => ({ holds, stays: holds });
-  for (const [position, truth] of steps.entries()) {
-    const why = watch.look(asked(truth), position + 1);
-    if (why !== undefined) return [why, watch.isDoubtful];
+function watched(text: string): string {
+  const [name, values] = text.split(': ');
+  const watch = watchOf(claim('', CLAIMS[name!]!))!;
+  let why: string | undefined;
+  for (const [step, value] of values!.split(' ').entries()) {
+    const asked = ({ kind }: Condition) => {
+      const word = value.split('/')[kind === 'not' ? 1 : 0];
+      const holds: Truth = word === '?' ? 'undecided' : word === 'yes';
+      return { holds, stays: holds };
+    };
+    why ??= step < values!.split(' ').length - 1 ? watch.look(asked, step + 1) : watch.end(asked);
   }
-  return [watch.end(asked(end)), watch.isDoubtful];
+  return why ?? (watch.isDoubtful ? 'in doubt' : 'holds');
 }
 
 describe('a claim about something undecided', () => {
-  it('is neither broken by that nor known to hold', () => {
-    assert.deepEqual(
-      watched({ kind: 'always', condition: history('sequentially consistent') }, [true, 'undecided', true], true),
-      [undefined, true],
-    );
-    assert.deepEqual(watched({ kind: 'never', condition: not(linearizable) }, [false, 'undecided'], false), [
-      undefined,
-      true,
-    ]);
-    assert.deepEqual(watched({ kind: 'finally', condition: linearizable }, [], 'undecided'), [undefined, true]);
-    assert.deepEqual(
-      watched({ kind: 'eventually', condition: not(linearizable), within: 2 }, [false, 'undecided', false], false),
-      [undefined, true],
-    );
-    assert.deepEqual(
-      watched({ kind: 'eventually', condition: not(linearizable), within: null }, [false, false], 'undecided'),
-      [undefined, true],
-    );
-    assert.deepEqual(
-      watched(
-        { kind: 'leads to', cause: linearizable, effect: linearizable, within: 1 },
-        [false, 'undecided', false],
-        false,
-      ),
-      [undefined, true],
-    );
-  });
-
-  it('holds if it is decided later, because beginnings of linearizable histories are linearizable', () => {
-    assert.deepEqual(watched({ kind: 'always', condition: linearizable }, [true, 'undecided'], true), [
-      undefined,
-      false,
-    ]);
-    assert.deepEqual(watched({ kind: 'always', condition: linearizable }, [true, 'undecided'], 'undecided'), [
-      undefined,
-      true,
-    ]);
-    assert.deepEqual(
-      watched({ kind: 'eventually', condition: linearizable, within: null }, ['undecided', true], false),
-      [undefined, false],
-    );
-  });
-
-  it('is broken if it is decided against it', () => {
-    assert.deepEqual(watched({ kind: 'always', condition: linearizable }, ['undecided'], false), [
-      'It is false.',
-      false,
-    ]);
-    assert.equal(watched({ kind: 'always', condition: linearizable }, [true, false], true)[0], 'It is false.');
-    assert.equal(watched({ kind: 'never', condition: linearizable }, ['undecided', true], true)[0], 'It happened.');
-    assert.equal(watched({ kind: 'finally', condition: linearizable }, [], false)[0], 'It is false at the end.');
-  });
+  examples(
+    `
+    is neither broken by that nor known to hold
+      always: yes ? yes yes → in doubt
+      always linearizable: yes ? ? → in doubt
+      never: no ? no → in doubt
+      finally: ? → in doubt
+      within 2: no ? no no → in doubt
+      eventually: no no ? → in doubt
+      leads to: no/no ?/no no/no no/no → in doubt
+      leads to: yes/? no/no no/no no/no → in doubt
+    holds if it is decided later, because beginnings of linearizable histories are linearizable
+      always linearizable: yes ? yes → holds
+      eventually: ? yes no → holds
+      within 2: no yes no → holds
+      leads to: yes/? no/yes no/no → holds
+    is broken if it is decided against it
+      always linearizable: ? no → It is false.
+      always: yes no yes → It is false.
+      never: ? yes yes → It happened.
+      finally: no → It is false at the end.
+      within 2: no no yes yes → It didn't happen in time.
+      leads to: yes/? no/yes yes/no no/no no/no no/no → The effect didn't follow in time.
+    `,
+    watched,
+  );
 
   it("is reported at the end of a scene, and isn't a failure", () => {
     const hard = {
@@ -120,84 +90,48 @@ describe('a claim about something undecided', () => {
     run.finish();
     assert.deepEqual([run.failures, run.doubts.map(({ what }) => what)], [[], ['one store']]);
   });
-
-  it('may be about a history that satisfies its model, or violates it', () => {
-    const failures = (condition: Condition) =>
-      play({
-        until: SECOND,
-        parameters: { thinkTime: ms(50), clients: 3 },
-        claims: [claim('so', { kind: 'always', condition })],
-      }).failures.map(({ what }) => what);
-    assert.deepEqual(failures(linearizable), []);
-    assert.deepEqual(failures(history('sequentially consistent')), []);
-    assert.deepEqual(failures(not(linearizable)), ['so']);
-  });
 });
 
-describe('a claim about nodes with a role that no node has', () => {
-  const about = (what: Claim['claim'], crashed: boolean) => {
-    const made = scene({
-      until: SECOND,
-      system: { type: 'two-phase-commit', parameters: {} },
-      strands: crashed ? [at(500, crash(named('c')))] : [],
-      claims: [claim('so', what)],
-    });
-    const run = new SceneRun(made, stageFor(made, 1), 1);
-    run.finish();
-    return run.failures.map(({ why }) => why);
-  };
-  const isUp = every(role('coordinator'), is('up'));
-  const isCrashed = every(role('coordinator'), is('crashed'));
-  const missed =
-    'No node is coordinator. A node has a role only while it is up: call it by its name, as in "c is crashed".';
-
-  it('fails, and suggests the right role', () => {
-    for (const condition of [isUp, isCrashed, not(isUp), not(isCrashed)])
-      assert.deepEqual(about({ kind: 'finally', condition }, true), [`It is false at the end. ${missed}`]);
-    assert.deepEqual(about({ kind: 'always', condition: isUp }, true), [missed]);
-    assert.deepEqual(about({ kind: 'eventually', condition: isCrashed, within: null }, true), [
-      `It never happened. ${missed}`,
-    ]);
-    const nobodyLeads = {
-      until: ms(1),
-      claims: [claim('so', { kind: 'always', condition: every(role('leader'), has('term', '>=', 1)) })],
-    } as const;
-    assert.deepEqual(
-      play(nobodyLeads).failures.map(({ why }) => why),
-      ['No node is leader. To claim that there is none, say "no node is leader".'],
-    );
-  });
-
-  it('holds if there are such nodes whenever it matters', () => {
-    for (const kind of ['finally', 'always'] as const) assert.deepEqual(about({ kind, condition: isUp }, false), []);
-    // Nobody leads before the first election, and between two elections.
-    const led = claim('so', { kind: 'always', condition: every(role('leader'), has('term', '>=', 1)) });
-    assert.deepEqual(play({ strands: [at(1_000, crash(role('leader')))], claims: [led] }).failures, []);
-    const either = { kind: 'any', of: [every(role('leader'), has('term', '>=', 9)), some(servers, is('up'))] } as const;
-    assert.deepEqual(
-      play({ until: ms(1), claims: [claim('so', { kind: 'finally', condition: either })] }).failures,
-      [],
-    );
-  });
-
-  it('waits for such a node if its value is needed', () => {
-    const term = { kind: 'field', of: pick(1, role('leader')), field: 'term' } as const;
-    const reaches = (value: number) =>
-      claim('so', {
-        kind: 'eventually',
-        condition: { kind: 'compare', left: term, by: '>=', right: { kind: 'literal', value } },
-        within: null,
-      });
-    assert.deepEqual(
-      play({ until: SECOND, claims: [reaches(1), reaches(9)] }).failures.map(({ why }) => why.split('.')[0]),
-      ['It never happened'],
-    );
-  });
-
-  it("doesn't trigger statements that wait for it", () => {
-    const { remarks } = play({ strands: [when(every(role('leader'), has('term', '>=', 1)), null, say('led'))] });
-    assert.ok(remarks[0]!.time > 0);
-  });
+describe('a claim', () => {
+  examples(
+    `
+    may be about a history that satisfies its model, or violates it
+      system raft { think-time 50ms, clients 3 } always: history is linearizable and history is sequentially consistent
+        → nothing
+      system raft { think-time 50ms, clients 3 } always: not history is linearizable → 0 claim fails: It is false.
+    about a role that no node has fails, and suggests what to say instead
+      system two-phase-commit { } at 500ms { crash c } finally: every coordinator is up
+        → 500 crash c, 500 claim fails: It is false at the end. No node is coordinator. A node has a role only while it
+        is up: call it by its name, as in "c is crashed".
+      system two-phase-commit { } at 500ms { crash c } finally: not every coordinator is up
+        → 500 crash c, 500 claim fails: It is false at the end. No node is coordinator. A node has a role only while it
+        is up: call it by its name, as in "c is crashed".
+      system two-phase-commit { } at 500ms { crash c } always: every coordinator is up
+        → 500 crash c, 500 claim fails: No node is coordinator. A node has a role only while it is up: call it by its
+        name, as in "c is crashed".
+      system two-phase-commit { } at 500ms { crash c } eventually: c is crashed and every coordinator is up
+        → 500 crash c, 500 claim fails: It never happened. No node is coordinator. A node has a role only while it is
+        up: call it by its name, as in "c is crashed".
+      until 1ms always: every leader has term >= 1
+        → 0 claim fails: No node is leader. To claim that there is none, say "no node is leader".
+      until 1ms group heads = leader finally: every heads except n1 has term >= 1
+        → 0 claim fails: It is false at the end. No node is leader. To claim that there is none, say "no node is
+        leader".
+      until 1ms group heads = servers that are crashed, leader finally: for each heads as H: term of H = 1
+        → 0 claim fails: It is false at the end. No node is leader. To claim that there is none, say "no node is
+        leader".
+    about a role holds if there are such nodes whenever it matters
+      system two-phase-commit { } always: every coordinator is up finally: every coordinator is up → nothing
+      until 2s at 1s { crash leader } always: every leader has term >= 1 → 1000 crash n1
+      until 1ms finally: (every leader has term >= 9) or (some server is up) → nothing
+    waits for a node with the role, and so does a statement
+      eventually: term of one of leader >= 1 → nothing
+      eventually: term of one of leader >= 9
+        → 999 claim fails: It never happened. Seen: term of 1 of nodes that are leader is 1.
+      when every leader has term >= 1 { say "led" } → 238 "led"
+    `,
+    told,
+  );
 });
 
 describe('truths', () => {

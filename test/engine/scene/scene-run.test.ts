@@ -1,26 +1,23 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { SceneRun } from '../../../src/engine/scene/scene-run.ts';
-import type { Claim, Condition, NodeSet, Statement, Strand, Term } from '../../../src/engine/scene/scene.ts';
+import type { Claim, NodeSet, Strand } from '../../../src/engine/scene/scene.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
 import { stageFor } from '../../../src/simulations/stage.ts';
+import { examples } from '../examples.ts';
 import {
   act,
   at,
-  atMost,
   claim,
   crash,
   event,
-  every,
   except,
-  has,
   is,
   ms,
   named,
   nodes,
-  isNot,
   pick,
   play,
   restart,
@@ -33,52 +30,118 @@ import {
   wait,
   when,
   whenever,
-  where,
 } from './scenes.ts';
 import { traceHash } from '../sim/trace-text.ts';
+import { told } from './told.ts';
 
-const said = ({ remarks }: SceneRun<unknown>) =>
-  remarks.map((remark) => [remark.time / 1000, remark.kind === 'say' ? remark.text : remark.question]);
 const failures = ({ failures: found }: SceneRun<unknown>) => found.map(({ kind, what, why }) => [kind, what, why]);
-
-/** How often the network or a node had an event of this kind. */
-function times({ run }: SceneRun<unknown>, kind: string): number[] {
-  return [...run.trace].filter((each) => each.kind === kind).map(({ time }) => time / 1000);
-}
 
 const leads = some(servers, is('leader'));
 
 describe('a scene', () => {
-  it("shows that an old leader can't commit", () => {
-    const rest = except(nodes, union(named('L'), named('F')));
-    const played = play({
-      until: 6 * SECOND,
-      strands: [
-        when(
-          leads,
-          'L',
-          { kind: 'name', name: 'F', nodes: pick(1, except(role('follower'), named('L'))) },
-          act({ kind: 'partition', groups: [union(named('L'), named('F')), rest] }),
-          act({ kind: 'command', nodes: named('c1'), command: 'set x 2' }),
-        ),
-        at(5_000, act({ kind: 'heal' })),
-      ],
-      claims: [
-        claim('another leader', {
-          kind: 'eventually',
-          within: 2 * SECOND,
-          condition: {
-            kind: 'nodes',
-            quantity: { kind: 'at least', count: 1 },
-            of: servers,
-            are: { kind: 'all', of: [is('leader'), has('term', '>=', 2)] },
-          },
-        }),
-        claim('all agree', { kind: 'finally', condition: every(servers, has('commit-index', '>=', 1)) }),
-      ],
-    });
-    assert.deepEqual(failures(played), []);
-    assert.equal(times(played, 'partition').length, 1);
+  examples(
+    `
+    acts at a time, periodically, when a condition holds, and whenever it does
+      at 500ms { say "half" wait 250ms say "more" repeat 2 times { wait 100ms say "again" } }
+        → 500 "half", 750 "more", 850 "again", 950 "again"
+      every 300ms from 100ms until 800ms { say "tick" } → 100 "tick", 400 "tick", 700 "tick"
+      when some server is leader as L { crash L wait 90ms restart L } whenever some server is crashed { say "down" }
+        → 238 crash n1, 238 "down", 328 restart n1
+    triggers again only after the condition was false, even by its own actions
+      at 100ms { crash n1 wait 100ms crash n2 wait 100ms restart n1, n2 wait 100ms crash n1 }
+        whenever some server is crashed { say "down" }
+        → 100 crash n1, 100 "down", 200 crash n2, 300 restart n1, 300 restart n2, 400 crash n1, 400 "down"
+      until 350ms at 100ms { crash n1 }
+        whenever some server is crashed as C { say "down" restart C wait 100ms crash n2 }
+        → 100 crash n1, 100 restart n1, 100 "down", 200 crash n2, 200 restart n2, 200 "down", 300 crash n2, 300 restart
+        n2, 300 "down"
+    handles the times of its statements one after the other, even in consecutive steps
+      at 100ms { crash n1, n2, n3 } whenever crash happens as C { wait 200ms restart C }
+        → 100 crash n1, 100 crash n2, 100 crash n3, 300 restart n1, 500 restart n2, 700 restart n3
+    treats a condition as new if it held before only for the same moment
+      at 100ms { crash n1 pause n2 crash n3 } whenever crash happens or n2 is paused { say "either" }
+        → 100 crash n1, 100 pause n2, 100 crash n3, 100 "either", 100 "either"
+    ends a strand at an impossible action, and continues with the others
+      at 10ms { restart n1 say "never" } at 20ms { say "reached" }
+        → 10 statement fails: n1 is running: only a crashed node can be restarted. Crash it first., 20 "reached"
+      at 100ms { crash n1 } whenever some server is crashed { say "down" restart n2 }
+        → 100 crash n1, 100 "down", 100 statement fails: n2 is running: only a crashed node can be restarted. Crash it
+        first.
+      at 10ms { crash 6 of servers } → 10 statement fails: 6 of all servers are asked for, and there are 5.
+      at 10ms { crash 2 of clients } → 10 statement fails: 2 of all clients are asked for, and there is 1.
+      at 10ms { drop first TimeoutNow } → 10 statement fails: No such message is in flight (TimeoutNow).
+    refers to nodes by what they are now, in commands too
+      group well = servers that are up when some server is leader as L { crash one of servers that are not leader
+        crash 2 of well except L wait 10ms restart servers that are crashed }
+        → 238 crash n2, 238 crash n3, 238 crash n4, 248 restart n2, 248 restart n3, 248 restart n4
+      group head = one of servers at 10ms { let F = n2 c1 does "remove {head}" c1 does "remove {F}" }
+        → 10 command c1 "remove n1", 10 command c1 "remove n2"
+      at 10ms { cut n1 to n1, n2 } → 10 cut
+    says who isn't there
+      at 10ms { crash leader } → 10 statement fails: Nobody is meant by "nodes that are leader" now.
+      at 10ms { crash followers that have term >= 99 }
+        → 10 statement fails: Nobody is meant by "nodes that are follower that have term >= 99" now.
+      at 10ms { let both = n1, n2 crash both except n1, n2 }
+        → 10 statement fails: Nobody is meant by "both without n1, n2" now.
+      at 10ms { crash servers that are crashed or are not up and have term > 2 * 3 }
+        → 10 statement fails: Nobody is meant by "all servers that are crashed or (not (are up) and have term > (2 *
+        3))" now.
+    waits for what it is told to, and fails if that doesn't happen in time
+      at 10ms { wait until some server is leader within 1s as L crash L say "after" } → 238 crash n1, 238 "after"
+      at 10ms { wait until some server is leader within 1ms say "never" } → 11 statement fails: The wait timed out.
+    compares no value that nobody has, and reports ambiguous ones
+      when term of leader > 0 { say "somebody leads" } always: term of leader > 0
+        → 0 claim fails: It is false. Seen: term of nodes that are leader is not there., 238 "somebody leads"
+      when term of servers > 0 { say "never" } finally: term of servers > 0
+        → 0 statement fails: One node's value is asked for, and 5 are meant by "all servers"., 999 claim fails: One
+        node's value is asked for, and 5 are meant by "all servers".
+    selects messages by type, sender and receiver
+      when election happens as C { drop all RequestVote from C } → 216 drop, 216 drop, 216 drop, 216 drop
+      when election happens as C { drop first RequestVote from C } → 216 drop
+      when election happens as C { drop all RequestVote from C to c1 }
+        → 216 statement fails: No such message is in flight (RequestVote).
+    holds if its claims do
+      always: at most 1 server is leader never: some server is crashed finally: some server is leader → nothing
+      eventually within 1s: some server is leader eventually: some server is leader → nothing
+      always: election happens leads to leader happens within 500ms → nothing
+      always: start happens leads to start happens within 0ms → nothing
+      always: some server is paused leads to some server is leader within 1ms → nothing
+    says when and why a claim is broken
+      always: no server is leader → 238 claim fails: It is false. Seen: true of n1.
+      never: leader happens → 238 claim fails: It happened.
+      finally: some server is candidate → 999 claim fails: It is false at the end. Seen: true of none of 5.
+      eventually within 100ms: some server is leader
+        → 100 claim fails: It didn't happen in time. Seen: true of none of 5.
+      eventually: some server is crashed → 999 claim fails: It never happened. Seen: true of none of 5.
+      always: election happens leads to leader happens within 1ms → 217 claim fails: The effect didn't follow in time.
+      always: start happens leads to start happens at n3 within 0ms → 0 claim fails: The effect didn't follow in time.
+      always: some server is leader leads to some server is crashed within 9s
+        → 999 claim fails: The scenario ended before the effect followed. Seen: true of none of 5.
+    shows the values behind a broken claim
+      finally: sent RequestVote + sent messages at n1 + occurrences of crash + occurrences of start at n1 < 0
+        → 999 claim fails: It is false at the end. Seen: the RequestVote messages sent is 4; the messages sent at n1 is
+        68; the occurrences of crash is 0; the occurrences of start at n1 is 1.
+      finally: time of first election > 9s or not number of servers that are up = 5
+        → 999 claim fails: It is false at the end. Seen: the time of the first election is 216.939 ms; the number of all
+        servers that are up is 5.
+      finally: for each n1, n2 as S: term of S = 9
+        → 999 claim fails: It is false at the end. Seen: n1: term of S is 1; n2: term of S is 1.
+      finally: not for each n1, n2 as S: term of S = 1
+        → 999 claim fails: It is false at the end. Seen: n1: term of S is 1; n2: term of S is 1.
+      finally: every server is up and has term > 1
+        → 999 claim fails: It is false at the end. Seen: term is 1 on n1, 1 on n2, 1 on n3, 1 on n4, 1 on n5.
+      system raft { nodes 7 } finally: no server is up
+        → 977 claim fails: It is false at the end. Seen: true of n1, n2, n3, n4, n5, n6, n7.
+      system raft { nodes 9 } finally: no server is follower or has term < 0
+        → 995 claim fails: It is false at the end. Seen: true of 8 of 9.
+    `,
+    told,
+  );
+
+  it('lists the names that it knows if it is given another', () => {
+    assert.deepEqual(failures(play({ until: ms(20), strands: [at(10, crash(named('n9')))] })), [
+      ['statement', '', 'Nobody is called "n9" here; there are n1, n2, n3, n4, n5, c1.'],
+    ]);
   });
 
   it('names nodes in what it says and asks', () => {
@@ -103,220 +166,6 @@ describe('a scene', () => {
         { kind: 'ask', question: filled, answers: [{ text: filled, isRight: true }], explanation: filled },
       ],
     );
-  });
-
-  it('triggers actions at a time, periodically, when a condition holds, and whenever it does', () => {
-    const played = play({
-      until: 2 * SECOND,
-      strands: [
-        at(500, say('half'), wait(250), say('and a quarter'), {
-          kind: 'repeat',
-          times: 2,
-          body: [wait(100), say('and a tenth')],
-        }),
-        { begin: { kind: 'every', interval: ms(600), from: ms(100), until: ms(1_500) }, then: [say('tick')] },
-        when(event('leader'), 'L', crash(named('L')), wait(900), restart(named('L'))),
-        whenever(some(servers, is('crashed')), null, say('down')),
-      ],
-    });
-    const [elected = 0] = times(played, 'crash');
-    assert.deepEqual(
-      said(played).filter(([, text]) => text !== 'down'),
-      [
-        [100, 'tick'],
-        [500, 'half'],
-        [700, 'tick'],
-        [750, 'and a quarter'],
-        [850, 'and a tenth'],
-        [950, 'and a tenth'],
-        [1_300, 'tick'],
-      ],
-    );
-    assert.deepEqual(
-      said(played).filter(([, text]) => text === 'down'),
-      [[elected, 'down']],
-    );
-    assert.deepEqual(times(played, 'restart'), [elected + 900]);
-    assert.deepEqual(failures(played), []);
-  });
-
-  it('triggers again only after the condition was false', () => {
-    const played = play({
-      until: 2 * SECOND,
-      strands: [
-        at(
-          100,
-          crash(named('n1')),
-          wait(100),
-          crash(named('n2')),
-          wait(100),
-          restart(union(named('n1'), named('n2'))),
-          wait(100),
-          crash(named('n1')),
-        ),
-        whenever(some(servers, is('crashed')), null, say('down')),
-      ],
-    });
-    assert.deepEqual(said(played), [
-      [100, 'down'],
-      [400, 'down'],
-    ]);
-  });
-
-  it('notices all effects of its own actions', () => {
-    const down = whenever(
-      some(servers, is('crashed')),
-      'C',
-      say('down'),
-      restart(named('C')),
-      wait(100),
-      crash(named('n2')),
-    );
-    const played = play({ until: ms(350), strands: [at(100, crash(named('n1'))), down] });
-    assert.deepEqual(
-      [said(played), failures(played)],
-      [
-        [
-          [100, 'down'],
-          [200, 'down'],
-          [300, 'down'],
-        ],
-        [],
-      ],
-    );
-  });
-
-  it('handles the times of its statements one after the other, even in consecutive steps', () => {
-    const played = play({
-      until: 2 * SECOND,
-      strands: [
-        at(100, crash(union(named('n1'), named('n2'), named('n3')))),
-        whenever(event('crash'), 'C', wait(200), restart(named('C'))),
-      ],
-    });
-    assert.deepEqual(times(played, 'restart'), [300, 500, 700]);
-    assert.deepEqual(failures(played), []);
-    const restarts = [...played.run.trace].filter(({ kind }) => kind === 'restart').map(({ node }) => node);
-    assert.deepEqual(restarts, [0, 1, 2]);
-  });
-
-  it('treats a condition as new if it held before only for the same moment', () => {
-    const either: Condition = { kind: 'any', of: [event('crash'), some(named('n2'), is('paused'))] };
-    const pause = (of: NodeSet) => act({ kind: 'pause', nodes: of });
-    const played = play({
-      until: SECOND,
-      strands: [
-        at(100, crash(named('n1')), pause(named('n2')), crash(named('n3'))),
-        whenever(either, null, say('either')),
-      ],
-    });
-    // n2 stays paused, so after the last crash nothing holds that didn't hold before.
-    assert.deepEqual(said(played), [
-      [100, 'either'],
-      [100, 'either'],
-    ]);
-  });
-
-  it('continues a condition for as long as a strand keeps it true, and stops after a failure', () => {
-    const played = play({
-      until: SECOND,
-      strands: [
-        at(100, crash(named('n1'))),
-        whenever(some(servers, is('crashed')), null, say('down'), restart(named('n2'))),
-      ],
-    });
-    assert.deepEqual([said(played), failures(played).length], [[[100, 'down']], 1]);
-  });
-
-  it('refers to nodes by their present role', () => {
-    const crashedOnes = where(servers, is('crashed'));
-    const played = play({
-      until: 3 * SECOND,
-      groups: [{ name: 'well', nodes: where(servers, is('up')) }],
-      strands: [
-        when(
-          leads,
-          'L',
-          crash(pick(1, where(servers, isNot('leader')))),
-          wait(10),
-          crash(pick(2, except(named('well'), named('L')))),
-          wait(10),
-          restart(crashedOnes),
-          wait(100),
-          crash(crashedOnes),
-        ),
-        at(2_000, crash(where(role('follower'), has('term', '>=', 99)))),
-      ],
-      claims: [
-        claim('three at most', { kind: 'always', condition: atMost(3, crashedOnes, is('crashed')) }),
-        claim('all well', { kind: 'finally', condition: every(servers, is('up')) }),
-      ],
-    });
-    assert.deepEqual([times(played, 'crash').length, times(played, 'restart').length], [3, 3]);
-    assert.deepEqual(
-      failures(played).map(([, , why]) => why),
-      [
-        'Nobody is meant by "all servers that are crashed" now.',
-        'Nobody is meant by "nodes that are follower that have term >= 99" now.',
-      ],
-    );
-  });
-
-  it("waits for what it is told to, and fails if that doesn't happen in time", () => {
-    const awaits = (within: number): Statement => ({ kind: 'await', condition: leads, within: ms(within), as: 'L' });
-    const [elected = 0] = times(play({ strands: [when(leads, null, crash(named('n1')))] }), 'crash');
-    const played = play({ strands: [at(10, awaits(1_000), crash(named('L')), say('after'))] });
-    assert.deepEqual([times(played, 'crash'), said(played)], [[elected], [[elected, 'after']]]);
-    const late = play({ strands: [at(10, awaits(1), say('never'))] });
-    assert.deepEqual([failures(late), said(late)], [[['statement', '', 'The wait timed out.']], []]);
-    assert.equal(late.failures[0]?.time, ms(11) + 1);
-  });
-
-  it('reports impossible actions, and continues with the rest', () => {
-    const wrong = (statement: Statement) =>
-      failures(play({ until: SECOND, strands: [at(10, statement, say('not reached')), at(20, say('reached'))] })).map(
-        ([, , why]) => why,
-      );
-    assert.deepEqual(wrong(restart(named('n1'))), [
-      'n1 is running: only a crashed node can be restarted. Crash it first.',
-    ]);
-    assert.deepEqual(wrong(crash(named('n9'))), ['Nobody is called "n9" here; there are n1, n2, n3, n4, n5, c1.']);
-    assert.deepEqual(wrong(crash(role('leader'))), ['Nobody is meant by "nodes that are leader" now.']);
-    assert.deepEqual(wrong(crash(pick(6, servers))), ['6 of all servers are asked for, and there are 5.']);
-    assert.deepEqual(
-      wrong(
-        act({ kind: 'drop', messages: { type: 'TimeoutNow', from: null, to: null, which: 'first', sentBy: null } }),
-      ),
-      ['No such message is in flight (TimeoutNow).'],
-    );
-    assert.deepEqual(said(play({ until: SECOND, strands: [at(10, restart(named('n1'))), at(20, say('reached'))] })), [
-      [20, 'reached'],
-    ]);
-  });
-
-  it('fails to compare values that nobody has, and reports ambiguous ones', () => {
-    const term = (of: NodeSet): Condition => ({
-      kind: 'compare',
-      left: { kind: 'field', of, field: 'term' },
-      by: '>',
-      right: { kind: 'literal', value: 0 },
-    });
-    const [elected = 0] = times(play({ strands: [when(leads, null, crash(named('n1')))] }), 'crash');
-    const played = play({
-      until: SECOND,
-      strands: [when(term(role('leader')), null, say('somebody leads')), when(term(servers), null, say('not reached'))],
-      claims: [
-        claim('a term', { kind: 'always', condition: term(role('leader')) }),
-        claim('all', { kind: 'finally', condition: term(servers) }),
-      ],
-    });
-    assert.deepEqual(said(played), [[elected, 'somebody leads']]);
-    const several = 'One node\'s value is asked for, and 5 are meant by "all servers".';
-    assert.deepEqual(failures(played), [
-      ['statement', '', several],
-      ['claim', 'a term', 'It is false.'],
-      ['claim', 'all', several],
-    ]);
   });
 
   it('delays messages by a given time, even if a link keeps them in order', () => {
@@ -346,88 +195,6 @@ describe('a scene', () => {
     }
   });
 
-  it('selects messages by type, sender and receiver', () => {
-    const requests = (which: 'first' | 'all') =>
-      when(
-        event('election'),
-        'C',
-        act({ kind: 'drop', messages: { type: 'RequestVote', from: named('C'), to: null, which, sentBy: null } }),
-      );
-    assert.equal(times(play({ until: SECOND, strands: [requests('all')] }), 'drop').length, 4);
-    const one = play({ until: SECOND, strands: [requests('first')] });
-    assert.equal(times(one, 'drop').length, 1);
-  });
-
-  it('counts what happened, as a cost', () => {
-    const tally = (name: string, at: NodeSet | null = null): Term => ({ kind: 'tally', name, at });
-    const sent = (type: string | null): Term => ({ kind: 'messages', what: 'sent', type, unit: 'messages', at: null });
-    const within = (left: Term, by: '<=' | '>', value: number) =>
-      failures(
-        play({
-          until: SECOND,
-          claims: [
-            claim('cost', {
-              kind: 'finally',
-              condition: { kind: 'compare', left, by, right: { kind: 'literal', value } },
-            }),
-          ],
-        }),
-      ).length === 0;
-    assert.ok(within(sent('RequestVote'), '<=', 4) && within(sent('RequestVote'), '>', 3));
-    assert.ok(within(sent(null), '>', 50) && within(tally('crash'), '<=', 0));
-    assert.ok(within(tally('start', named('n1')), '<=', 1) && within(tally('start'), '>', 5));
-  });
-
-  for (const [kept, broken, text] of [
-    [
-      { kind: 'always', condition: atMost(1, servers, is('leader')) },
-      { kind: 'always', condition: atMost(0, servers, is('leader')) },
-      'It is false.',
-    ],
-    [
-      { kind: 'never', condition: some(servers, is('crashed')) },
-      { kind: 'never', condition: event('leader') },
-      'It happened.',
-    ],
-    [
-      { kind: 'finally', condition: leads },
-      { kind: 'finally', condition: some(servers, is('candidate')) },
-      'It is false at the end.',
-    ],
-    [
-      { kind: 'eventually', condition: leads, within: SECOND },
-      { kind: 'eventually', condition: leads, within: ms(100) },
-      "It didn't happen in time.",
-    ],
-    [
-      { kind: 'eventually', condition: leads, within: null },
-      { kind: 'eventually', condition: some(servers, is('crashed')), within: null },
-      'It never happened.',
-    ],
-    [
-      { kind: 'leads to', cause: event('election'), effect: event('leader'), within: SECOND },
-      { kind: 'leads to', cause: event('election'), effect: event('leader'), within: 10 },
-      "The effect didn't follow in time.",
-    ],
-    [
-      { kind: 'leads to', cause: event('start'), effect: event('start'), within: 0 },
-      { kind: 'leads to', cause: event('start'), effect: event('start', named('n3')), within: 0 },
-      "The effect didn't follow in time.",
-    ],
-    [
-      { kind: 'leads to', cause: some(servers, is('paused')), effect: leads, within: 1 },
-      { kind: 'leads to', cause: leads, effect: some(servers, is('crashed')), within: 9 * SECOND },
-      'The scenario ended before the effect followed.',
-    ],
-  ] as const) {
-    it(`is checked against its claims: ${kept.kind}`, () => {
-      const held = (what: typeof kept | typeof broken) =>
-        failures(play({ until: 2 * SECOND, claims: [claim('so', what)] }));
-      assert.deepEqual(held(kept), []);
-      assert.deepEqual(held(broken), [['claim', 'so', text]]);
-    });
-  }
-
   it('fails if a property of the system is violated, unless that is its purpose', () => {
     // n2 votes for n1, forgets it in a crash, and votes for n3 in the same term.
     const deliver = (type: string, from: string, to: string) =>
@@ -456,15 +223,6 @@ describe('a scene', () => {
     ]);
     assert.deepEqual(votesTwice(2, expected), []);
     assert.deepEqual(votesTwice(0, expected), [['claim', 'two leaders', 'It is not violated.']]);
-  });
-
-  it('draws faults from its seed', () => {
-    const faulted = (seed: number) =>
-      traceHash(
-        play({ until: 2 * SECOND, faults: { level: 'rough', from: ms(300), until: ms(1_500) } }, seed).run.trace,
-      );
-    assert.equal(faulted(1), faulted(1));
-    assert.notEqual(faulted(1), faulted(2));
   });
 
   it("doesn't run forever", () => {

@@ -22,12 +22,10 @@ export const role = (name: string): NodeSet => ({ kind: 'role', role: name });
 export const servers: NodeSet = { kind: 'all', of: 'servers' };
 export const nodes: NodeSet = { kind: 'all', of: 'nodes' };
 export const pick = (count: number, of: NodeSet): NodeSet => ({ kind: 'pick', count, of });
-export const where = (of: NodeSet, are: Predicate): NodeSet => ({ kind: 'where', of, are });
 export const union = (...of: NodeSet[]): NodeSet => ({ kind: 'union', of });
 export const except = (of: NodeSet, without: NodeSet): NodeSet => ({ kind: 'except', of, without });
 
 export const is = (word: string): Predicate => ({ kind: 'is', word });
-export const isNot = (word: string): Predicate => ({ kind: 'not', of: is(word) });
 export const has = (field: string, by: '=' | '>=' | '>', value: Value): Predicate => ({
   kind: 'field',
   field,

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { hash } from 'node:crypto';
 import {
   chaosOf,
   endOfFaults,
@@ -27,11 +28,17 @@ describe('random faults', () => {
     });
   }
 
-  it('are frequent if they are hostile, and rare if they are calm', () => {
-    const [calm = 0, rough = 0, hostile = 0] = FAULT_LEVELS.map(
-      (level) => randomSchedule(Random.fromSeed(1), chaosOf(level, SCOPE)).filter(({ at }) => at < SCOPE.until).length,
-    );
-    assert.ok(calm > 5 && rough > 2 * calm && hostile > 2 * rough, `${calm}, ${rough}, ${hostile}`);
+  it('are the same as before for the same seed, because scenarios and links name only the seed', () => {
+    const digests = FAULT_LEVELS.map((level) => {
+      const scopes = [SCOPE, { ...SCOPE, nodes: [1, 2], bystanders: [] }, { nodes: [0], from: 0, until: 30 * SECOND }];
+      const schedules = scopes.map((scope, seed) => randomSchedule(Random.fromSeed(seed), chaosOf(level, scope)));
+      return `${level}: ${schedules[0]!.length} actions, ${hash('sha1', JSON.stringify(schedules)).slice(0, 12)}`;
+    });
+    assert.deepEqual(digests, [
+      'calm: 56 actions, 75026d2fa6e5',
+      'rough: 163 actions, 6858156e2a97',
+      'hostile: 767 actions, a6755a423c7a',
+    ]);
   });
 
   it('keep a majority up unless they are hostile', () => {
@@ -93,12 +100,8 @@ describe('random faults', () => {
 
   it('leave nothing behind when they end', () => {
     for (let seed = 0; seed < 20; seed++) {
-      const profile: ChaosProfile = { ...chaosOf('hostile', SCOPE), bystanders: [5] };
-      const simulator = new Simulator({
-        system: echoSystem(6),
-        seed,
-        schedule: randomSchedule(Random.fromSeed(seed), profile),
-      });
+      const schedule = randomSchedule(Random.fromSeed(seed), chaosOf('hostile', SCOPE));
+      const simulator = new Simulator({ system: echoSystem(6), seed, schedule });
       while (simulator.advance());
       assert.deepEqual(
         simulator.nodes.map(({ status, slowdowns }) => [status, slowdowns.slow]),

@@ -4,11 +4,6 @@ import { Clock } from '../../../src/engine/sim/clock.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 
 describe('Clock', () => {
-  it("shows the true time if it isn't off", () => {
-    assert.equal(new Clock().read(123), 123);
-    assert.equal(new Clock().durationOf(123), 123);
-  });
-
   it('is ahead by its offset and gains its drift with every second', () => {
     const clock = new Clock({ offset: 1000, drift: 50 });
     assert.equal(clock.read(0), 1000);

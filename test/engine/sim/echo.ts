@@ -58,3 +58,9 @@ export function echoSystem(size: number, network: Partial<NetworkSpec> = {}): Sy
     network: { latency: { kind: 'constant', value: 10 }, loss: 0, duplication: 0, ...network },
   };
 }
+
+/** Two nodes of another kind of echo. */
+export function systemOf(Kind: typeof Echo): System<number> {
+  const { nodes, network } = echoSystem(2);
+  return { nodes: nodes.map((spec) => ({ ...spec, create: (context) => new Kind(context) })), network };
+}

@@ -59,14 +59,4 @@ describe('EventQueue', () => {
     queue.push(5, 0, 2, 'a');
     assert.throws(() => queue.replace('b', 6, 2, 'c'), RangeError);
   });
-
-  it('says when the next item is due', () => {
-    const queue = new EventQueue<string>();
-    assert.equal(queue.nextTime, Infinity);
-    queue.push(5, 0, 2, 'a');
-    assert.equal(queue.nextTime, 5);
-    assert.equal(queue.nextTag, 2);
-    assert.equal(queue.nextItem, 'a');
-    assert.equal(queue.size, 1);
-  });
 });

@@ -4,13 +4,15 @@
  */
 import assert from 'node:assert/strict';
 import type { Latency } from '../../../src/engine/sim/latency.ts';
+import type { LinkQuality } from '../../../src/engine/sim/network.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../src/engine/sim/schedule.ts';
+import type { Schedule, ScheduledAction } from '../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import { MILLISECOND } from '../../../src/engine/sim/time.ts';
 import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
 import { DEFAULT_RAFT, raftSystem } from '../../../src/engine/protocols/raft/system.ts';
 import { echoSystem } from './echo.ts';
+import { scheduleOf } from './script.ts';
 import { traceHash } from './trace-text.ts';
 
 /** Raise ENGINE_VERSION before you write another digest here. */
@@ -27,99 +29,34 @@ const GOLDEN = {
 
 const ms = (time: number): number => time * MILLISECOND;
 
-const faults: Schedule = [
-  { at: ms(400), action: { kind: 'command', node: 5, command: 'set x 1' } },
-  { at: ms(500), action: { kind: 'crash', node: 0 } },
-  {
-    at: ms(700),
-    action: {
-      kind: 'partition',
-      groups: [
-        [1, 2],
-        [3, 4, 5],
-      ],
-    },
-  },
-  { at: ms(900), action: { kind: 'restart', node: 0 } },
-  { at: ms(1_200), action: { kind: 'pause', node: 3 } },
-  { at: ms(1_500), action: { kind: 'heal' } },
-  { at: ms(1_700), action: { kind: 'resume', node: 3 } },
-  { at: ms(1_800), action: { kind: 'cut', from: 1, to: 2 } },
-  { at: ms(2_100), action: { kind: 'mend', from: 1, to: 2 } },
-];
+const faults = scheduleOf(
+  '400 e5 set x 1, 500 crash e0, 700 partition e1+e2 e3+e4+e5, 900 restart e0, 1200 pause e3, 1500 heal, 1700 resume e3, 1800 cut e1 e2, 2100 mend e1 e2',
+).map(({ at, action }) => ({ at: ms(at), action }));
+
+const link = (at: number, quality: Partial<LinkQuality> & Pick<LinkQuality, 'latency'>): ScheduledAction => ({
+  at,
+  action: { kind: 'link', from: 0, to: 1, quality: { loss: 0, duplication: 0, ...quality } },
+});
 
 const delays: Schedule = [
-  {
-    at: 0,
-    action: {
-      kind: 'link',
-      from: 0,
-      to: 1,
-      quality: { latency: { kind: 'uniform', minimum: 5, maximum: 20 }, loss: 0, duplication: 0, ordered: true },
-    },
-  },
-  ...[10, 11, 12, 13].map((at) => ({
-    at,
-    action: { kind: 'command' as const, node: 0, command: `send ${at % 2 === 0 ? 1 : 2} 0` },
-  })),
-  { at: 14, action: { kind: 'delay', message: 5, by: 30 } },
-  { at: 15, action: { kind: 'delay', message: 7, by: 9 } },
-  { at: 16, action: { kind: 'copy', message: 5 } },
-  { at: 40, action: { kind: 'pause', node: 0 } },
-  { at: 70, action: { kind: 'resume', node: 0 } },
+  link(0, { latency: { kind: 'uniform', minimum: 5, maximum: 20 }, ordered: true }),
+  ...scheduleOf('10 e0 send 1 0, 11 e0 send 2 0, 12 e0 send 1 0, 13 e0 send 2 0'),
+  ...scheduleOf('14 delay 5 30, 15 delay 7 9, 16 copy 5, 40 pause e0, 70 resume e0'),
 ];
 
-/** The event at which the message is sent that is copied and delivered below. */
-const SENT = 74;
-
 const echoes: Schedule = [
-  { at: 10, action: { kind: 'command', node: 0, command: 'send 1 0' } },
-  { at: 12, action: { kind: 'command', node: 1, command: 'timer t 5' } },
-  { at: 15, action: { kind: 'drop', message: 4 } },
-  { at: 16, action: { kind: 'command', node: 2, command: 'send 0 2' } },
-  { at: 18, action: { kind: 'pause', node: 0 } },
-  { at: 20, action: { kind: 'cut', from: 1, to: 0 } },
-  { at: 25, action: { kind: 'command', node: 0, command: 'save a' } },
-  { at: 40, action: { kind: 'resume', node: 0 } },
-  { at: 41, action: { kind: 'mend', from: 1, to: 0 } },
-  { at: 42, action: { kind: 'crash', node: 2 } },
-  { at: 42, action: { kind: 'restart', node: 2 } },
+  ...scheduleOf('10 e0 send 1 0, 12 e1 timer t 5, 15 drop 4, 16 e2 send 0 2, 18 pause e0, 20 cut e1 e0'),
+  ...scheduleOf('25 e0 save a, 40 resume e0, 41 mend e1 e0, 42 crash e2, 42 restart e2'),
   { at: 50, after: 20, action: { kind: 'heal' } },
-  { at: 55, action: { kind: 'slow', node: 0, perInput: 4 } },
-  { at: 56, action: { kind: 'clock', node: 1, offset: -20, drift: 50_000 } },
-  {
-    at: 57,
-    action: {
-      kind: 'link',
-      from: 0,
-      to: 1,
-      quality: {
-        latency: { kind: 'uniform', minimum: 1, maximum: 9 },
-        loss: 0,
-        duplication: 0,
-        reordering: 0.5,
-        bandwidth: 1_000_000,
-      },
-    },
-  },
-  ...[60, 61, 62].map((at) => ({ at, action: { kind: 'command' as const, node: 0, command: 'send 1 0' } })),
-  { at: 70, action: { kind: 'command', node: 1, command: 'timer t 9' } },
-  { at: 71, action: { kind: 'command', node: 1, command: 'save b' } },
-  { at: 72, action: { kind: 'crash', node: 1, torn: true } },
-  { at: 73, action: { kind: 'corrupt-disk', node: 1 } },
-  { at: 74, action: { kind: 'restart', node: 1 } },
-  { at: 75, action: { kind: 'crash', node: 2 } },
-  { at: 76, action: { kind: 'lose-disk', node: 2 } },
-  { at: 77, action: { kind: 'restart', node: 2 } },
+  ...scheduleOf('55 slow e0 4, 56 clock e1 -20 50000'),
+  link(57, { latency: { kind: 'uniform', minimum: 1, maximum: 9 }, reordering: 0.5, bandwidth: 1_000_000 }),
+  ...scheduleOf('60 e0 send 1 0, 61 e0 send 1 0, 62 e0 send 1 0, 70 e1 timer t 9, 71 e1 save b'),
+  ...scheduleOf('72 crash e1 torn, 73 corrupt-disk e1, 74 restart e1, 75 crash e2, 76 lose-disk e2, 77 restart e2'),
   {
     at: 100,
     action: { kind: 'network', quality: { latency: { kind: 'constant', value: 50 }, loss: 0, duplication: 0 } },
   },
-  { at: 101, action: { kind: 'command', node: 2, command: 'send 0 4' } },
-  { at: 102, action: { kind: 'command', node: 2, command: 'timer t 90' } },
-  { at: 103, action: { kind: 'copy', message: SENT } },
-  { at: 104, action: { kind: 'deliver', message: SENT } },
-  { at: 105, action: { kind: 'fire', node: 2, timer: 't' } },
+  ...scheduleOf('101 e2 send 0 4, 102 e2 timer t 90, 103 copy 74, 104 deliver 74, 105 fire e2 t'),
 ];
 
 const raft = (changes: Partial<typeof DEFAULT_RAFT>): System<unknown> =>

@@ -12,6 +12,15 @@ const quantile = (values: number[], q: number) => values[Math.floor(q * values.l
 const near = (actual: number, expected: number, tolerance: number) =>
   assert.ok(Math.abs(actual / expected - 1) < tolerance, `${actual} is not within ${tolerance * 100} % of ${expected}`);
 
+const measured = (...points: (readonly [probability: number, value: number])[]): Latency => ({
+  kind: 'empirical',
+  quantiles: points.map(([probability, value]) => ({ probability, value })),
+});
+const mixed = (...parts: (readonly [weight: number, value: number])[]): Latency => ({
+  kind: 'mixture',
+  parts: parts.map(([weight, value]) => ({ weight, latency: { kind: 'constant', value } })),
+});
+
 describe('latency', () => {
   it('is a whole number of microseconds from 0 on, whatever the distribution', () => {
     const all: Latency[] = [
@@ -21,21 +30,8 @@ describe('latency', () => {
       { kind: 'normal', mean: 10, deviation: 50 },
       { kind: 'lognormal', median: 1000, sigma: 1 },
       { kind: 'pareto', minimum: 100, alpha: 1.5 },
-      {
-        kind: 'mixture',
-        parts: [
-          { weight: 1, latency: { kind: 'constant', value: 3 } },
-          { weight: 2, latency: { kind: 'normal', mean: 5, deviation: 9 } },
-        ],
-      },
-      {
-        kind: 'empirical',
-        quantiles: [
-          { probability: 0, value: 1 },
-          { probability: 0.3, value: 2 },
-          { probability: 1, value: 500 },
-        ],
-      },
+      mixed([1, 3], [2, 5]),
+      measured([0, 1], [0.3, 2], [1, 500]),
     ];
     for (const latency of all) {
       for (const value of sample(latency, 2000))
@@ -65,60 +61,31 @@ describe('latency', () => {
   });
 
   it('follows a table of quantiles, with linear interpolation', () => {
-    const values = sample({
-      kind: 'empirical',
-      quantiles: [
-        { probability: 0, value: 1_000 },
-        { probability: 0.5, value: 2_000 },
-        { probability: 0.9, value: 10_000 },
-        { probability: 1, value: 50_000 },
-      ],
-    });
-    for (const [q, expected] of [
-      [0.25, 1_500],
-      [0.5, 2_000],
-      [0.7, 6_000],
-      [0.9, 10_000],
-      [0.95, 30_000],
-    ] as const)
-      near(quantile(values, q), expected, 0.04);
-    assert.ok((values[0] ?? 0) >= 1_000 && (values.at(-1) ?? Infinity) <= 50_000);
-  });
-
-  it('can be based on measured values', () => {
-    const quantiles = [100, 200, 300, 400, 500].map((value, position) => ({ probability: position / 4, value }));
-    const values = sample({ kind: 'empirical', quantiles });
-    near(quantile(values, 0.5), 300, 0.02);
-    near(mean(values), 300, 0.02);
+    const values = sample(measured([0, 1_000], [0.5, 2_000], [0.9, 10_000], [1, 50_000]));
+    const expected = { 0.25: 1_500, 0.5: 2_000, 0.7: 6_000, 0.9: 10_000, 0.95: 30_000 };
+    for (const [q, value] of Object.entries(expected)) near(quantile(values, Number(q)), value, 0.04);
+    assert.ok(values[0]! >= 1_000 && values.at(-1)! <= 50_000);
   });
 
   it('refuses invalid parameters, and names them', () => {
-    assert.throws(
-      () => validateLatency({ kind: 'uniform', minimum: 9, maximum: 3 }),
-      /maximum latency \(3 µs\) is below/,
-    );
-    assert.throws(() => validateLatency({ kind: 'normal', mean: -1, deviation: 1 }), /normal latency's mean/);
-    assert.throws(() => validateLatency({ kind: 'constant', value: 0.5 }), /whole number/);
-    assert.throws(() => validateLatency({ kind: 'pareto', minimum: 1, alpha: 0 }), /alpha/);
-    assert.throws(() => validateLatency({ kind: 'mixture', parts: [] }), /a part with a weight above 0/);
-    assert.throws(
-      () => validateLatency({ kind: 'mixture', parts: [{ weight: 1, latency: { kind: 'constant', value: -1 } }] }),
-      /constant latency's value/,
-    );
-    assert.throws(
-      () => validateLatency({ kind: 'empirical', quantiles: [{ probability: 0.5, value: 1 }] }),
-      /probability 0, one at probability 1/,
-    );
-    assert.throws(
-      () =>
-        validateLatency({
-          kind: 'empirical',
-          quantiles: [
-            { probability: 0, value: 5 },
-            { probability: 1, value: 1 },
-          ],
-        }),
-      /rise; at probability 1/,
-    );
+    const refuses = (latency: Latency, message: RegExp) => assert.throws(() => validateLatency(latency), message);
+    refuses({ kind: 'uniform', minimum: 9, maximum: 3 }, /maximum latency \(3 µs\) is below the minimum \(9 µs\)/);
+    refuses({ kind: 'uniform', minimum: 0.5, maximum: 3 }, /between two whole numbers/);
+    refuses({ kind: 'uniform', minimum: 1, maximum: 3.5 }, /between two whole numbers/);
+    refuses({ kind: 'normal', mean: -1, deviation: 1 }, /normal latency's mean must be a number of at least 0, not -1/);
+    refuses({ kind: 'normal', mean: 1, deviation: Infinity }, /deviation .* not Infinity/);
+    refuses({ kind: 'constant', value: 0.5 }, /whole number of microseconds, not 0.5/);
+    refuses({ kind: 'pareto', minimum: 1, alpha: 0 }, /alpha must be above 0/);
+    refuses(mixed([0, 1]), /a part with a weight above 0/);
+    refuses(mixed([1, 1], [-1, 1]), /weighs at least 0, not -1/);
+    refuses(mixed([Infinity, 1]), /weighs at least 0, not Infinity/);
+    refuses(mixed([1, -1]), /constant latency's value/);
+    refuses(measured([0.5, 1], [1, 1]), /probability 0, one at probability 1/);
+    refuses(measured([0, 1], [0.5, 1]), /probability 0, one at probability 1/);
+    refuses(measured([0, -1], [1, 1]), /at probability 0 must be a number of at least 0, not -1/);
+    refuses(measured([0, 5], [1, 1]), /rise; at probability 1/);
+    refuses(measured([0, 1], [0, 2], [1, 3]), /rise; at probability 0/);
+    for (const latency of [mixed([0, 0], [1, 0]), measured([0, 0], [1, 0])]) validateLatency(latency);
+    validateLatency({ kind: 'uniform', minimum: 0, maximum: 0 });
   });
 });

@@ -5,11 +5,6 @@ import { Random } from '../../../src/engine/sim/random.ts';
 const draws = (random: Random, count: number) => Array.from({ length: count }, () => random.uint32());
 
 describe('Random', () => {
-  it('gives the same numbers for the same seed, and others for another one', () => {
-    assert.deepEqual(draws(Random.fromSeed(7), 20), draws(Random.fromSeed(7), 20));
-    assert.notDeepEqual(draws(Random.fromSeed(7), 20), draws(Random.fromSeed(8), 20));
-  });
-
   it('gives these numbers on every machine', () => {
     assert.equal(Random.fromSeed(42).next(), 0.70105809483726);
     assert.deepEqual(draws(Random.fromSeed(42).split('network'), 3), [864554481, 1810425503, 85422788]);

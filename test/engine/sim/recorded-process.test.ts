@@ -28,6 +28,12 @@ class Gossip implements Process<unknown> {
     if (this.heard % 3 === 0) this.context.store.sync(this.heard % 2);
   }
 
+  onCommand(command: string): void {
+    const { store } = this.context;
+    this.context.cancelTimer('again');
+    this.context.send(0, [command, [...store.keys], store.get('heard'), store.isDamaged('heard')].join());
+  }
+
   onTimer(): void {
     for (let node = 0; node < this.context.size; node++)
       if (node !== this.context.node) this.context.send(node, this.context.random.integer(100));
@@ -46,6 +52,7 @@ describe('a recorded process', () => {
     { at: 25_000, action: { kind: 'restart', node: 1 } },
     { at: 30_000, action: { kind: 'pause', node: 0 } },
     { at: 50_000, action: { kind: 'resume', node: 0 } },
+    { at: 60_000, action: { kind: 'command', node: 2, command: 'stop' } },
   ];
   const runOf = (create: System<unknown>['nodes'][number]['create']): Run<unknown> => {
     const nodes = [0, 1, 2].map((node) => ({ name: `n${node}`, kind: 'server', create }) as const);
@@ -68,6 +75,7 @@ describe('a recorded process', () => {
     const replayed = runOf((context, life) => new ReplayedProcess(context, copy[context.node]![life - 1]!));
     assert.ok(original.steps > 100);
     const events = ({ trace }: Run<unknown>) => Array.from({ length: trace.length }, (_, id) => trace.at(id));
+    assert.deepEqual(events(original), events(runOf((context) => new Gossip(context))));
     assert.deepEqual(events(replayed), events(original));
     for (const step of [original.steps, 60, 30]) shown.push(replayed.at(step).nodes.map(({ life }) => life?.show?.()));
     assert.deepEqual(

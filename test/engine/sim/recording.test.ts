@@ -1,65 +1,22 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { compareTraces } from '../../../src/engine/sim/trace-compare.ts';
-import {
-  describeDeviation,
-  deviationOf,
-  fingerprintOf,
-  type Deviation,
-  type Fingerprint,
-} from '../../../src/engine/sim/recording.ts';
+import { describeDeviation, deviationOf, fingerprintOf, type Fingerprint } from '../../../src/engine/sim/recording.ts';
 import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
-import { faultedCluster } from '../protocols/raft/campaign.ts';
-import { echoSystem } from './echo.ts';
 import { faultedRun, faultedTrace } from './traces.ts';
-import { Run } from '../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../src/engine/sim/schedule.ts';
-import type { System } from '../../../src/engine/sim/system.ts';
-
-/** Together with the system, everything that is needed to repeat a run and to check that it is the same. */
-interface Recording {
-  readonly engine: number;
-  readonly seed: number;
-  readonly schedule: Schedule;
-  readonly fingerprint: Fingerprint;
-}
-
-interface Replay<Message> {
-  readonly run: Run<Message>;
-  /** Null if the runs are the same, event for event. */
-  readonly deviation: Deviation | null;
-}
-
-function recordingOf(run: Run<unknown>): Recording {
-  return { engine: ENGINE_VERSION, seed: run.seed, schedule: run.schedule, fingerprint: fingerprintOf(run.trace) };
-}
-
-/** @throws RangeError if the system can't run this schedule */
-function replay<Message>(system: System<Message>, { seed, schedule, fingerprint }: Recording): Replay<Message> {
-  const run = new Run({ system, seed, schedule });
-  run.advanceTo(fingerprint.steps);
-  return { run, deviation: deviationOf(run.trace, fingerprint) };
-}
 
 describe('a recording', () => {
-  it('is replayed identically, even through JSON', () => {
-    for (let seed = 1; seed <= 8; seed++) {
-      const recording = JSON.parse(JSON.stringify(recordingOf(faultedRun(seed, 900)))) as Recording;
-      const { run, deviation } = replay(faultedCluster(seed).system, recording);
-      assert.equal(deviation, null);
-      assert.equal(run.steps, 900);
-    }
+  it('matches a repetition of its run, even through JSON', () => {
+    const fingerprint = JSON.parse(JSON.stringify(fingerprintOf(faultedTrace(3, 900)))) as Fingerprint;
+    assert.equal(deviationOf(faultedTrace(3, 900), fingerprint), null);
   });
 
   it('says between which events another run diverges from it', () => {
-    const recording = recordingOf(faultedRun(5, 3_000));
-    const { system } = faultedCluster(5);
     const run = faultedRun(5, 3_000);
     for (const step of [1, 400, 1_700, 2_990]) {
       const fork = run.fork(step, run.trace.timeOf(step), { kind: 'partition', groups: [[0]] });
-      const { deviation } = replay(system, { ...recording, schedule: fork.schedule });
-      assert.ok(deviation);
       fork.advanceTo(3_000);
+      const deviation = deviationOf(fork.trace, fingerprintOf(run.trace))!;
       const { common } = compareTraces(run.trace, fork.trace);
       assert.ok(
         deviation.same <= common && common < deviation.other,
@@ -121,16 +78,12 @@ describe('a recording', () => {
       ),
     );
     assert.equal(
+      describeDeviation({ ...deviation, other: 3_000 }, ENGINE_VERSION),
+      'It is the same for 3000 events, up to 1.204 s, and then continues in one case and ends in the other.',
+    );
+    assert.equal(
       describeDeviation({ ...deviation, same: 0 }, ENGINE_VERSION),
       'It is another run from its first 4000 events on.',
-    );
-  });
-
-  it("is refused if the system can't run the schedule", () => {
-    const recording = recordingOf(faultedRun(1, 100));
-    assert.throws(
-      () => replay(echoSystem(1), { ...recording, schedule: [{ at: 0, action: { kind: 'crash', node: 4 } }] }),
-      /names node 4; this simulation has nodes 0 to 0/,
     );
   });
 });

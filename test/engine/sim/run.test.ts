@@ -7,6 +7,7 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import { entriesIn } from '../../../src/engine/sim/storage.ts';
+import type { System } from '../../../src/engine/sim/system.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
 import type { RaftMessage } from '../../../src/engine/protocols/raft/messages.ts';
@@ -14,7 +15,8 @@ import { RaftSafety } from '../../../src/engine/protocols/raft/safety.ts';
 import { RaftServer } from '../../../src/engine/protocols/raft/server.ts';
 import { DEFAULT_RAFT, raftSystem } from '../../../src/engine/protocols/raft/system.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { Echo, echoSystem } from './echo.ts';
+import { Echo, echoSystem, systemOf } from './echo.ts';
+import { actionOf, scheduleOf } from './script.ts';
 import { serializeTrace } from './trace-text.ts';
 
 const END = 3 * SECOND;
@@ -95,15 +97,10 @@ function echoChaos(seed: number): Schedule {
 /** Many messages, to nodes that handle them late. */
 function traffic(seed: number): Schedule {
   const random = Random.fromSeed(seed);
-  const actions: readonly Action[] = [0, 1, 2].flatMap((node): Action[] => [
-    { kind: 'pause', node },
-    { kind: 'resume', node },
-    { kind: 'slow', node, perInput: 5 },
-    { kind: 'slow', node, perInput: 0 },
-    { kind: 'crash', node },
-    { kind: 'restart', node },
-    ...[0, 1, 2].map((to): Action => ({ kind: 'command', node, command: `send ${to} 3` })),
-  ]);
+  const texts = ['pause @', 'resume @', 'slow @ 5', 'slow @ 0', 'crash @', 'restart @'];
+  const actions = ['e0', 'e1', 'e2'].flatMap((node) =>
+    [...texts, '@ send 0 3', '@ send 1 3', '@ send 2 3'].map((text) => actionOf(text.replace('@', node))),
+  );
   let time = 0;
   return Array.from({ length: 60 }, () => ({
     at: (time += random.integer(4)),
@@ -144,6 +141,17 @@ function stateAt<Message>(run: Run<Message>, step: number): string {
   const maps = (_: string, value: unknown) =>
     value instanceof Map ? [...value] : typeof value === 'symbol' ? value.description : value;
   return JSON.stringify({ ...rest, nodes, timers, messages }, maps);
+}
+
+function scripted(script: string, system = echoSystem(2)): Run<number> {
+  return new Run({ system, seed: 1, schedule: scheduleOf(script) });
+}
+
+/** A fork has the same trace as a run of its schedule from the start. */
+function assertRepeatable(run: Run<number>, system: System<number>): void {
+  const repeated = new Run({ system, seed: run.seed, schedule: run.schedule });
+  for (const each of [run, repeated]) each.advanceTo(400);
+  assert.equal(serializeTrace(run.trace), serializeTrace(repeated.trace));
 }
 
 describe('Run', () => {
@@ -236,10 +244,7 @@ describe('Run', () => {
             run = run.fork(step, nextTime === Infinity ? now : Math.min(nextTime, now + within), action);
             run.advanceTo(run.steps + 20);
           }
-          run.advanceTo(400);
-          const repeated = new Run({ system, seed, schedule: run.schedule });
-          repeated.advanceTo(400);
-          assert.equal(serializeTrace(run.trace), serializeTrace(repeated.trace));
+          assertRepeatable(run, system);
         }),
         { numRuns: seeds(600) },
       );
@@ -287,10 +292,7 @@ describe('Run', () => {
             else refused++;
             run.advanceTo(run.steps + 20);
           }
-          run.advanceTo(400);
-          const repeated = new Run({ system, seed, schedule: run.schedule });
-          repeated.advanceTo(400);
-          assert.equal(serializeTrace(run.trace), serializeTrace(repeated.trace));
+          assertRepeatable(run, system);
           for (const { kind, time, payload } of run.trace)
             if (kind === 'deliver') assert.ok((payload as Envelope).arrivesAt <= time);
           if (ordered) assertInOrder(run);
@@ -301,11 +303,7 @@ describe('Run', () => {
     });
 
     it('happens between its step and the next one', () => {
-      const run = new Run({
-        system: echoSystem(2),
-        seed: 1,
-        schedule: [{ at: 50, action: { kind: 'command', node: 0, command: 'send 1 1' } }],
-      });
+      const run = scripted('50 e0 send 1 1');
       run.advanceTo(3);
       assert.throws(
         () => run.fork(3, 61, { kind: 'heal' }),
@@ -327,11 +325,7 @@ describe('Run', () => {
     });
 
     it('can happen at a time between two steps', () => {
-      const run = new Run({
-        system: echoSystem(2),
-        seed: 1,
-        schedule: [{ at: 50, action: { kind: 'command', node: 0, command: 'send 1 5' } }],
-      });
+      const run = scripted('50 e0 send 1 5');
       run.advanceTo(2);
       const fork = run.fork(2, 20, { kind: 'crash', node: 1 });
       fork.advanceTo(10);
@@ -357,28 +351,9 @@ describe('Run', () => {
     });
 
     it("also works if processes can't be copied", () => {
-      const system = echoSystem(2);
-      const opaque = {
-        ...system,
-        nodes: system.nodes.map((node) => ({
-          ...node,
-          create: (context: Parameters<typeof node.create>[0]) => {
-            const echo = new Echo(context);
-            return {
-              onStart: () => echo.onStart(),
-              onRestart: () => echo.onRestart(),
-              onMessage: (from: number, message: number) => echo.onMessage(from, message),
-              onTimer: (name: string) => echo.onTimer(name),
-              onCommand: (command: string) => echo.onCommand(command),
-            };
-          },
-        })),
-      };
-      const run = new Run({
-        system: opaque,
-        seed: 1,
-        schedule: [{ at: 5, action: { kind: 'command', node: 0, command: 'send 1 1' } }],
-      });
+      class Opaque extends Echo {}
+      Object.assign(Opaque.prototype, { capture: undefined, restore: undefined });
+      const run = scripted('5 e0 send 1 1', systemOf(Opaque));
       run.advanceTo(20);
       assert.equal(run.at(4).step, 4);
       assert.equal(run.at(2).step, 2);
@@ -390,13 +365,11 @@ describe('Run', () => {
 
   describe('delaying a message', () => {
     const inOrder = echoSystem(2, { latency: { kind: 'constant', value: 10 }, ordered: true });
-    const three = [5, 6, 7].map(
-      (number, time) => ({ at: time + 1, action: { kind: 'command', node: 0, command: `send 1 ${number}` } }) as const,
-    );
+    const three = '1 e0 send 1 5, 2 e0 send 1 6, 3 e0 send 1 7';
     const seen = (run: Run<number>) => (run.at(run.steps).nodes[1]?.life as Echo).seen.slice(1);
 
     it('never lets it overtake earlier ones if the link keeps them in order', () => {
-      const run = new Run({ system: inOrder, seed: 1, schedule: three });
+      const run = scripted(three, inOrder);
       while (run.advance(5));
       const [first, second, third] = run
         .at(run.steps)
@@ -412,40 +385,26 @@ describe('Run', () => {
         message:
           'The link from e0 to e1 keeps messages in order, and one that was sent before this one has yet to arrive: deliver that one first.',
       });
+      assert.throws(
+        () => run.act(4, second!),
+        /happens at 5 µs at the earliest, where the run has come to, not at 4 µs/,
+      );
+      assert.throws(() => run.act(5, actionOf('slow e0 -1')), /A slow node takes a whole number/);
       run.act(6, second!);
       run.act(7, third!);
       assert.deepEqual(seen(run), ['5 from 0 at 5', '6 from 0 at 6', '7 from 0 at 7']);
     });
 
     it("may let it overtake if the link didn't keep the order when the first one was sent, and the first one is slower", () => {
-      const slow: LinkQuality = { latency: { kind: 'constant', value: 90 }, loss: 0, duplication: 0 };
-      const run = new Run({
-        system: inOrder,
-        seed: 1,
-        schedule: [
-          { at: 0, action: { kind: 'network', quality: slow } },
-          three[0]!,
-          { at: 1, action: { kind: 'network', quality: null } },
-          three[1]!,
-        ],
-      });
+      const run = scripted('0 network slow, 1 e0 send 1 5, 1 network, 2 e0 send 1 6', inOrder);
       while (run.advance(5));
       run.act(5, { kind: 'deliver', message: run.at(run.steps).messagesInFlight()[1]!.id });
       run.advanceTo(20);
-      assert.deepEqual(seen(run), ['6 from 0 at 5', '5 from 0 at 91']);
+      assert.deepEqual(seen(run), ['6 from 0 at 5', '5 from 0 at 501']);
     });
 
     it('is stricter than in a schedule, so older runs stay the same', () => {
-      const sent = new Run({ system: inOrder, seed: 1, schedule: three });
-      while (sent.advance(5));
-      const run = new Run({
-        system: inOrder,
-        seed: 1,
-        schedule: [
-          ...three,
-          { at: 5, action: { kind: 'deliver', message: sent.at(sent.steps).messagesInFlight()[2]!.id } },
-        ],
-      });
+      const run = scripted(`${three}, 5 deliver 7`, inOrder);
       run.advanceTo(20);
       assert.deepEqual(seen(run), ['7 from 0 at 5', '5 from 0 at 11', '6 from 0 at 12']);
     });

@@ -17,6 +17,8 @@ const write: fc.Arbitrary<Write> = fc.oneof(
   fc.record({ kind: fc.constant('sync' as const) }),
 );
 
+const newDisk = () => new Disk(() => undefined);
+
 function perform(disk: Disk, { kind, ...rest }: Write): void {
   if (kind === 'sync') disk.sync();
   if ('key' in rest) disk.set(rest.key, rest.value);
@@ -59,7 +61,7 @@ describe('Disk', () => {
   it('is as it was at the last sync after a crash', () => {
     fc.assert(
       fc.property(fc.array(write, { maxLength: 60 }), (writes) => {
-        const disk = new Disk(() => undefined);
+        const disk = newDisk();
         let synced = contents(disk);
         for (const step of writes) {
           perform(disk, step);
@@ -74,7 +76,7 @@ describe('Disk', () => {
   it('is as it was when the last sync began, whatever was written while that was running', () => {
     fc.assert(
       fc.property(fc.array(write), fc.array(write), (before, during) => {
-        const disk = new Disk(() => undefined);
+        const disk = newDisk();
         for (const step of before) perform(disk, step);
         const begun = contents(disk);
         const later = during.filter(({ kind }) => kind !== 'sync');
@@ -89,7 +91,7 @@ describe('Disk', () => {
   it('knows which entries of its log would survive a crash', () => {
     fc.assert(
       fc.property(fc.array(write, { maxLength: 60 }), (writes) => {
-        const disk = new Disk(() => undefined);
+        const disk = newDisk();
         // Each entry is a separate object, so an equal one in its place isn't mistaken for it.
         for (const step of writes) perform(disk, step.kind === 'append' ? { ...step, value: {} as number } : step);
         const { log, syncedLength } = disk;
@@ -106,8 +108,8 @@ describe('Disk', () => {
   it('also separates unsynced writes in a captured state', () => {
     fc.assert(
       fc.property(fc.array(write, { maxLength: 30 }), fc.array(writeOrFault, { maxLength: 30 }), (before, after) => {
-        const disk = new Disk(() => undefined);
-        const twin = new Disk(() => undefined);
+        const disk = newDisk();
+        const twin = newDisk();
         for (const each of [disk, twin]) before.forEach((step) => perform(each, step));
         const state = disk.capture();
         const random = Random.fromSeed(1);
@@ -124,7 +126,7 @@ describe('Disk', () => {
   it('is captured correctly, whenever it was captured before', () => {
     fc.assert(
       fc.property(fc.array(writeOrFault, { maxLength: 30 }), (steps) => {
-        const [disk, other] = [new Disk(() => undefined), new Disk(() => undefined)];
+        const [disk, other] = [newDisk(), newDisk()];
         const [random, same] = [Random.fromSeed(1), Random.fromSeed(1)];
         for (const each of steps) {
           disk.capture();
@@ -146,8 +148,8 @@ describe('Disk', () => {
         fc.array(fc.tuple(fc.nat({ max: 3 }), write), { maxLength: 60 }),
         fc.nat({ max: 60 }),
         (steps, copyEvery) => {
-          const disks = Array.from({ length: 4 }, () => new Disk(() => undefined));
-          const alone = disks.map(() => new Disk(() => undefined));
+          const disks = Array.from({ length: 4 }, () => newDisk());
+          const alone = disks.map(() => newDisk());
           steps.forEach(([who, step], index) => {
             const [disk, plain] = [disks[who]!, alone[who]!];
             if (index % (copyEvery + 1) === copyEvery) {
@@ -181,7 +183,7 @@ describe('Disk', () => {
   });
 
   it('counts removals of entries, so readers know when their copy of a log is stale', () => {
-    const { log } = new Disk(() => undefined);
+    const { log } = newDisk();
     log.append(1);
     log.append(2);
     assert.equal(log.truncations, 0);
@@ -192,7 +194,7 @@ describe('Disk', () => {
   });
 
   it('keeps the positions of its log when the beginning is discarded', () => {
-    const { log } = new Disk(() => undefined);
+    const { log } = newDisk();
     for (const value of ['a', 'b', 'c', 'd']) log.append(value);
     log.discard(2);
     assert.deepEqual([log.start, log.length, log.at(1), log.at(2), log.at(3)], [2, 4, undefined, 'c', 'd']);
@@ -202,7 +204,7 @@ describe('Disk', () => {
   });
 
   it('continues from a position past its end, or before its beginning, with an empty log', () => {
-    const { log } = new Disk(() => undefined);
+    const { log } = newDisk();
     log.append('a');
     log.discard(5);
     assert.deepEqual([log.start, log.length], [5, 5]);
@@ -215,7 +217,7 @@ describe('Disk', () => {
   it('has some of the writes after a torn crash: a cell is old or new, and a log entry may be damaged', () => {
     const outcomes = new Set<string>();
     for (let seed = 0; seed < seeds(200); seed++) {
-      const disk = new Disk(() => undefined);
+      const disk = newDisk();
       disk.set('a', 1);
       disk.sync();
       disk.log.append('x');
@@ -242,7 +244,7 @@ describe('Disk', () => {
   });
 
   it('keeps a synced value through one torn crash after another', () => {
-    const disk = new Disk(() => undefined);
+    const disk = newDisk();
     const random = Random.fromSeed(1);
     disk.set('a', 0);
     disk.sync();
@@ -255,7 +257,7 @@ describe('Disk', () => {
   });
 
   it('loses a cell that it was overwriting in place', () => {
-    const disk = new Disk(() => undefined);
+    const disk = newDisk();
     disk.set('a', 1);
     disk.sync();
     disk.set('a', 2);
@@ -264,7 +266,7 @@ describe('Disk', () => {
   });
 
   it('forgets that an entry was damaged once the log ends before it', () => {
-    const { log } = new Disk(() => undefined);
+    const { log } = newDisk();
     log.append('a');
     log.damage(0);
     assert.ok(log.isDamaged(0));
@@ -273,7 +275,7 @@ describe('Disk', () => {
   });
 
   it('tears nothing if everything was synced', () => {
-    const disk = new Disk(() => undefined);
+    const disk = newDisk();
     disk.set('a', 1);
     disk.sync();
     assert.equal(disk.crashTorn(Random.fromSeed(1)), null);
@@ -283,7 +285,7 @@ describe('Disk', () => {
   it('can lose any single record to corruption, and is whole again once the record is rewritten', () => {
     const hit = new Set<string>();
     for (let seed = 0; seed < seeds(100); seed++) {
-      const disk = new Disk(() => undefined);
+      const disk = newDisk();
       disk.set('a', 1);
       disk.log.append('x');
       disk.log.append('y');
@@ -302,11 +304,11 @@ describe('Disk', () => {
       );
     }
     assert.deepEqual([...hit].sort(), ['{"cell":"a"}', '{"position":1}']);
-    assert.equal(new Disk(() => undefined).corrupt(Random.fromSeed(1)), null);
+    assert.equal(newDisk().corrupt(Random.fromSeed(1)), null);
   });
 
   it('is empty once it is lost', () => {
-    const disk = new Disk(() => undefined);
+    const disk = newDisk();
     disk.set('a', 1);
     disk.log.append('x');
     disk.sync();

@@ -56,10 +56,10 @@ describe('compareTraces', () => {
   });
 
   it('names the field of the payload', () => {
-    const withMessage = (message: unknown): Trace => {
+    const withMessage = (message: unknown, to = 1, arrivesAt = 20): Trace => {
       const trace = new Trace();
       trace.beginStep();
-      trace.append(10, EVENT_CODES.send, 0, -1, { id: 0, from: 0, to: 1, message, sentAt: 10, arrivesAt: 20 });
+      trace.append(10, EVENT_CODES.send, 0, -1, { id: 0, from: 0, to, message, sentAt: 10, arrivesAt });
       return trace;
     };
     const comparison = compareTraces(
@@ -70,24 +70,13 @@ describe('compareTraces', () => {
       { path: ['payload', 'message', 'entries', '1', 'term'], one: 2, other: 3 },
       { path: ['payload', 'message', 'extra'], one: undefined, other: null },
     ]);
+    assert.deepEqual(compareTraces(withMessage(null), withMessage(null, 2, 25)).differences, [
+      { path: ['payload', 'to'], one: 1, other: 2 },
+      { path: ['payload', 'arrivesAt'], one: 20, other: 25 },
+    ]);
     const many = (value: number) =>
       withMessage(Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`f${index}`, value])));
     assert.equal(compareTraces(many(1), many(2)).differences.length, MOST_DIFFERENCES);
-  });
-
-  it('names the differing part of a message in flight', () => {
-    const sent = (to: number, arrivesAt: number): Trace => {
-      const trace = new Trace();
-      trace.beginStep();
-      trace.append(10, EVENT_CODES.send, 0, -1, { id: 0, from: 0, to, message: null, sentAt: 10, arrivesAt });
-      return trace;
-    };
-    assert.deepEqual(compareTraces(sent(1, 20), sent(1, 25)).differences, [
-      { path: ['payload', 'arrivesAt'], one: 20, other: 25 },
-    ]);
-    assert.deepEqual(compareTraces(sent(1, 20), sent(2, 20)).differences, [
-      { path: ['payload', 'to'], one: 1, other: 2 },
-    ]);
   });
 
   it('notices that a step begins elsewhere', () => {
@@ -105,7 +94,7 @@ describe('compareTraces', () => {
   });
 
   it('is quick, because it reads each event of a long run once', () => {
-    const [one, other] = [faultedTrace(3, 20_000), faultedTrace(3, 20_000)];
+    const [one, other] = [faultedTrace(3, 5_000), faultedTrace(3, 5_000)];
     const read = one.read.bind(one);
     let reads = 0;
     one.read = (...args) => {

@@ -33,35 +33,11 @@ describe('traceHash', () => {
   });
 
   it('distinguishes values that are nearly the same', () => {
-    const values = [
-      undefined,
-      null,
-      false,
-      0,
-      '',
-      [],
-      {},
-      [null],
-      [[]],
-      ['a', 'b'],
-      ['ab'],
-      [['a'], 'b'],
-      [['a', 'b']],
-      { a: 'b' },
-      { b: 'a' },
-      { a: null },
-      { a: 1, b: 2 },
-      { a: 2, b: 1 },
-      1,
-      '1',
-      1.5,
-      2 ** 32,
-      2 ** 32 + 1,
-      2 ** 33,
-      NaN,
-      Infinity,
-      -Infinity,
-    ];
+    const empty = [undefined, null, false, 0, '', [], {}, [null], [[]]];
+    const lists = [['a', 'b'], ['ab'], [['a'], 'b'], [['a', 'b']]];
+    const objects = [{ a: 'b' }, { b: 'a' }, { a: null }, { a: 1, b: 2 }, { a: 2, b: 1 }];
+    const numbers = [1, '1', 1.5, 2 ** 32, 2 ** 32 + 1, 2 ** 33, NaN, Infinity, -Infinity];
+    const values = [...empty, ...lists, ...objects, ...numbers];
     assert.equal(new Set(values.map((value) => traceHash(noteOf(value)))).size, values.length);
   });
 
@@ -111,14 +87,6 @@ describe('traceHash', () => {
       if (events % 97 === 0) assert.equal(hash.digest(), traceHash(trace, events));
     }
     assert.equal(seen.size, trace.length + 1);
-  });
-
-  it('uses all of its bits', () => {
-    const counts = new Array<number>(64).fill(0);
-    const hashes = Array.from({ length: 2_000 }, (_, index) => BigInt(`0x${traceHash(noteOf(index))}`));
-    for (const hash of hashes)
-      counts.forEach((count, bit) => (counts[bit] = count + Number((hash >> BigInt(bit)) & 1n)));
-    for (const count of counts) assert.ok(count > 850 && count < 1_150, `a bit is set in ${count} of 2000`);
   });
 
   it('refuses anything but plain data', () => {

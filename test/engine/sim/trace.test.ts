@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { Run } from '../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { emptyRow, EVENT_CODES, EVENT_KINDS, Trace, type TraceEvent } from '../../../src/engine/sim/trace.ts';
 import { PAGE_SIZE } from '../../../src/engine/sim/trace-pages.ts';
 import { configurationOf } from '../configurations.ts';
 import { echoSystem } from './echo.ts';
+import { scheduleOf } from './script.ts';
 import { serializeTrace } from './trace-text.ts';
 
 /** Keeps each event whole, as it was recorded. */
@@ -50,16 +50,9 @@ describe('Trace', () => {
 
   it('returns the records of messages that the user copies, delays, drops and delivers', () => {
     const trace = new Plainly();
-    const schedule: Schedule = [
-      { at: 5, action: { kind: 'command', node: 0, command: 'send 1 1' } },
-      { at: 6, action: { kind: 'copy', message: 3 } },
-      { at: 6, action: { kind: 'delay', message: 4, by: 20 } },
-      { at: 6, action: { kind: 'delay', message: 4, by: 20 } },
-      { at: 6, action: { kind: 'delay', message: 3, by: 3 } },
-      { at: 7, action: { kind: 'copy', message: 4 } },
-      { at: 8, action: { kind: 'drop', message: 3 } },
-      { at: 9, action: { kind: 'deliver', message: 8 } },
-    ];
+    const schedule = scheduleOf(
+      '5 e0 send 1 1, 6 copy 3, 6 delay 4 20, 6 delay 4 20, 6 delay 3 3, 7 copy 4, 8 drop 3, 9 deliver 8',
+    );
     const simulator = new Simulator({ system: echoSystem(2), seed: 1, trace, schedule });
     while (simulator.advance());
     assert.deepEqual(
