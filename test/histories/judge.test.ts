@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { judgeHistory, type JudgeOptions } from '../../src/histories/judge.ts';
+import { logOf } from '../engine/check/import/logs.ts';
+import { examples } from '../engine/examples.ts';
 
 const judge = (text: string, options: Partial<JudgeOptions> = {}) =>
   judgeHistory(text, { budget: { moves: 1e6, bytes: 1e8 }, listed: 30, ...options });
@@ -7,55 +9,26 @@ const verdictOf = (text: string, options?: Partial<JudgeOptions>) => judge(text,
 const jsonLines = (...records: readonly object[]) => records.map((record) => JSON.stringify(record)).join('\n');
 
 describe('judging a queue that is drained', () => {
-  /** One operation after the other, each as `f argument → type result`. */
-  const log = (...operations: readonly string[]) =>
-    operations
-      .flatMap((operation, process) => {
-        const [, f, argument, type = 'ok', result = argument] = /^(\w+) (.*?)(?: → (\w+) (.*))?$/.exec(operation)!;
-        return [`${process} :invoke :${f} ${argument}`, `${process} :${type} :${f} ${result}`];
-      })
-      .join('\n');
-  const verdicts = (...operations: readonly string[]) =>
-    (['queue', 'unordered-queue'] as const).map((model) => verdictOf(log(...operations), { model }));
-
-  it('names the confirmed message that is missing, and suggests no other model', () => {
-    const text = log('enqueue 1', 'drain nil → ok []');
-    const { finding, hint } = judge(text);
-    assert.deepEqual(finding.lines.slice(2), [
-      'The queue was found empty while a confirmed value had to be in it:',
-      '  line 1–2  process 0  enqueue 1',
-      '  line 3–4  process 1  drain → nil  ◄ finds nothing',
-    ]);
-    assert.equal(hint, undefined);
-    assert.match(judge(text, { model: 'unordered-queue' }).finding.lines.at(-1)!, /process 1 {2}drain misses 1/);
-  });
-
-  it('finds a loss with and without order, and with keys', () => {
-    for (const operations of [
-      ['enqueue 1', 'enqueue 2', 'drain nil → ok [1]'],
-      ['enqueue 1', 'enqueue 1', 'drain nil → ok [1]'],
-      ['enqueue 1', 'enqueue 2', 'dequeue nil → info nil', 'drain nil → ok []'],
-      ['enqueue 1', 'drain nil → ok []', 'dequeue nil → info nil'],
-      ['enqueue 1', 'drain nil → ok [1]', 'enqueue 2', 'drain nil → ok []'],
-      ['enqueue [:a 1]', 'enqueue [:b 1]', 'drain [:a nil] → ok [:a [1]]', 'drain [:b nil] → ok [:b []]'],
-    ])
-      assert.deepEqual(verdicts(...operations), ['violated', 'violated'], operations.join());
-  });
-
-  it('sees no loss where a message may not have been there', () => {
-    for (const operations of [
-      ['enqueue 1 → info 1', 'drain nil → ok []'],
-      ['enqueue 1 → fail 1', 'drain nil → ok []'],
-      ['enqueue 1', 'dequeue nil → info nil', 'drain nil → ok []'],
-      ['enqueue 1', 'enqueue 2', 'drain nil → ok [1 2]', 'enqueue 3'],
-      ['enqueue [:a 1]', 'enqueue [:b 2]', 'drain [:a nil] → ok [:a [1]]'],
-    ])
-      assert.deepEqual(verdicts(...operations), ['holds', 'holds'], operations.join());
-  });
-
-  it('takes an exhausted queue for an empty one', () => {
-    assert.equal(verdictOf(log('enqueue 1', 'dequeue nil → fail :exhausted')), 'violated');
-  });
+  examples(
+    `
+    finds a loss with and without order, and with keys
+      enqueue 1; enqueue 2; drain nil = ok [1] → violated, violated
+      enqueue 1; enqueue 1; drain nil = ok [1] → violated, violated
+      enqueue 1; enqueue 2; dequeue nil = info; drain nil = ok [] → violated, violated
+      enqueue 1; drain nil = ok []; dequeue nil = info → violated, violated
+      enqueue 1; drain nil = ok [1]; enqueue 2; drain nil = ok [] → violated, violated
+      enqueue [:a 1]; enqueue [:b 1]; drain [:a nil] = ok [:a [1]]; drain [:b nil] = ok [:b []] → violated, violated
+    finds a message that nobody put in
+      enqueue 1; drain nil = ok [1 3] → violated, violated
+    sees no loss where a message may not have been there
+      enqueue 1 = info; drain nil = ok [] → holds, holds
+      enqueue 1 = fail; drain nil = ok [] → holds, holds
+      enqueue 1; dequeue nil = info; drain nil = ok [] → holds, holds
+      enqueue 1; enqueue 2; drain nil = ok [1 2]; enqueue 3 → holds, holds
+      enqueue [:a 1]; enqueue [:b 2]; drain [:a nil] = ok [:a [1]] → holds, holds
+    `,
+    (text) => (['queue', 'unordered-queue'] as const).map((model) => verdictOf(logOf(text), { model })).join(', '),
+  );
 });
 
 describe('judging a history in people’s own words', () => {

@@ -4,6 +4,7 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { TraceEvent, TraceView } from '../../../src/engine/sim/trace.ts';
 import { configurationOf } from '../configurations.ts';
 import { echoSystem } from '../sim/echo.ts';
+import { scheduleOf } from '../sim/script.ts';
 
 /** For each event those before it, by going along nodes and messages: the definition. */
 function pasts(events: readonly TraceEvent[]): Set<number>[] {
@@ -78,11 +79,7 @@ describe('vector clocks', () => {
   });
 
   it('learn from a copy of a copy what the original was sent with', () => {
-    const schedule = [
-      { at: 10, action: { kind: 'command' as const, node: 0, command: 'send 1 9' } },
-      { at: 12, action: { kind: 'copy' as const, message: 3 } },
-      { at: 13, action: { kind: 'copy' as const, message: 4 } },
-    ];
+    const schedule = scheduleOf('10 e0 send 1 9, 12 copy 3, 13 copy 4');
     const run = new Run({ system: echoSystem(2), seed: 1, schedule });
     run.advanceTo(20);
     const clocks = new VectorClocks(run.trace, 2);
@@ -98,11 +95,7 @@ describe('vector clocks', () => {
   });
 
   it("survive a crash, and learn nothing from a message that doesn't arrive", () => {
-    const schedule = [
-      { at: 10, action: { kind: 'command' as const, node: 0, command: 'send 1 9' } },
-      { at: 12, action: { kind: 'crash' as const, node: 1 } },
-      { at: 30, action: { kind: 'restart' as const, node: 1 } },
-    ];
+    const schedule = scheduleOf('10 e0 send 1 9, 12 crash e1, 30 restart e1');
     const run = new Run({ system: echoSystem(2), seed: 1, schedule });
     run.advanceTo(20);
     const clocks = new VectorClocks(run.trace, 2);

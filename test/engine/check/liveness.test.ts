@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { Progress, type Goal } from '../../../src/engine/check/liveness.ts';
 import type { Monitor } from '../../../src/engine/check/monitor.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { Echo, echoSystem } from '../sim/echo.ts';
+import { scheduleOf } from '../sim/script.ts';
 import { examine } from './examine.ts';
 
 const heard = (life: unknown) => (life instanceof Echo ? life.seen.filter((line) => line.startsWith('5')).length : 0);
@@ -27,35 +27,28 @@ const NEVER_ALARMED: Monitor<number> = {
   restore: () => undefined,
 };
 
-function examination(schedule: Schedule, monitor?: Monitor<number>) {
+const DEADLINE = { faultsStop: 1000, within: 50 };
+
+function examination(script: string, monitor?: Monitor<number>) {
+  const schedule = scheduleOf(script);
   return examine({
     system: echoSystem(2),
     seed: 1,
     schedule,
     ...DEADLINE,
     goal: ALL_HEARD,
-    ...(monitor ? { monitor } : {}),
+    ...(monitor && { monitor }),
   });
 }
 
-const DEADLINE = { faultsStop: 1000, within: 50 };
-const tell = (at: number, command: string) => ({ at, action: { kind: 'command', node: 0, command } }) as const;
-const partition = { at: 10, action: { kind: 'partition', groups: [[0], [1]] } } as const;
-
 describe('liveness', () => {
   it('is expected once faults have stopped, and ends those that the schedule left behind', () => {
-    const { violation, reachedAfter } = examination([
-      partition,
-      { at: 20, action: { kind: 'pause', node: 0 } },
-      { at: 30, action: { kind: 'command', node: 0, command: 'send 1 5' } },
-    ]);
+    const { violation, reachedAfter } = examination('10 partition e0 e1, 20 pause e0, 30 e0 send 1 5');
     assert.deepEqual([violation, reachedAfter], [undefined, 10]);
   });
 
   it("is violated if the goal isn't reached in time", () => {
-    const { violation, reachedAfter, simulator } = examination([
-      { at: 990, action: { kind: 'command', node: 0, command: 'timer late 200' } },
-    ]);
+    const { violation, reachedAfter, simulator } = examination('990 e0 timer late 200');
     assert.equal(violation?.property, 'heard');
     assert.match(violation?.message ?? '', /Within 50 µs .*: Node 1 has heard of one more 5\./);
     assert.equal(reachedAfter, undefined);
@@ -63,15 +56,12 @@ describe('liveness', () => {
   });
 
   it('ends at the first step that violates a safety property', () => {
-    const { violation, simulator } = examination(
-      [{ at: 100, action: { kind: 'command', node: 0, command: 'send 1 1' } }],
-      NEVER_ALARMED,
-    );
+    const { violation, simulator } = examination('100 e0 send 1 1', NEVER_ALARMED);
     assert.deepEqual([violation?.property, violation?.step, simulator.step], ['quiet', 4, 4]);
   });
 
   it('ignores actions that the schedule has for later', () => {
-    const { reachedAfter } = examination([{ at: 1010, action: { kind: 'command', node: 0, command: 'send 1 5' } }]);
+    const { reachedAfter } = examination('1010 e0 send 1 5');
     assert.equal(reachedAfter, undefined);
   });
 
@@ -79,7 +69,7 @@ describe('liveness', () => {
     const missing = new Run({
       system: echoSystem(2),
       seed: 1,
-      schedule: [tell(900, 'timer a 120'), tell(900, 'timer b 170')],
+      schedule: scheduleOf('900 e0 timer a 120, 900 e0 timer b 170'),
       monitor: () => new Progress(ALL_HEARD, DEADLINE),
       interval: 1,
     });

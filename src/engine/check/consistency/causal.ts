@@ -17,7 +17,7 @@ import { GENEROUS, within, type Meter } from './meter.ts';
 import { holdOrders, viewOrder, wholeOrder } from './orders.ts';
 import { Pasts } from './pasts.ts';
 import { conflictOf, reasonOf, wayOf } from './reasons.ts';
-import type { RegisterHistory } from './register-history.ts';
+import { nameOfRegister, type RegisterHistory } from './register-history.ts';
 import { INITIAL, OPEN, readsOf, registersOf, type Registers, type Sources } from './registers.ts';
 import { Relation, type Arrow } from './relation.ts';
 import { decideSources, type Judge, type Judgement } from './sources.ts';
@@ -93,7 +93,7 @@ class CausalQuestion {
         return reasonOf(
           registers,
           'WriteCOInitRead',
-          `A read finds nothing in ${key}, although a write to it is among its causes.`,
+          `A read finds nothing in ${nameOfRegister(key)}, although a write to it is among its causes.`,
           initial.conflict,
         );
       if (source === INITIAL || source === OPEN) continue;
@@ -106,7 +106,7 @@ class CausalQuestion {
       return reasonOf(
         registers,
         'WriteCORead',
-        `A read of ${key} gives a value that was written over among its causes.`,
+        `A read of ${nameOfRegister(key)} gives a value that was written over among its causes.`,
         conflict,
       );
     }

@@ -38,6 +38,11 @@ export const registersByKey: Model<Value, RegisterOperation, Value> = {
  */
 export type ForeignInput = RegisterInput | CasInput | Keyed<RegisterInput | CasInput> | KeyValueInput;
 
+/** For sentences, in which a single register needs a name, too. */
+export function nameOfRegister(key: string): string {
+  return key === '' ? 'the register' : key;
+}
+
 /**
  * Converts a history of one register, of registers by key or of a key-value store to registers by key. Operations keep
  * their positions. A single register gets the key ''.

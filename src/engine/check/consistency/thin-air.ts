@@ -1,5 +1,5 @@
 /** Reads of values that nobody wrote. No model explains them. */
-import type { RegisterHistory } from './register-history.ts';
+import { nameOfRegister, type RegisterHistory } from './register-history.ts';
 import type { Registers } from './registers.ts';
 import type { Reason } from './verdict.ts';
 
@@ -9,7 +9,7 @@ export function thinAirRead(history: RegisterHistory, { events }: Registers): Re
   const { id, process, key } = read;
   return {
     pattern: 'ThinAirRead',
-    message: `Process ${process} reads ${JSON.stringify(history[id]!.output)} from ${key}, which nobody has written.`,
+    message: `Process ${process} reads ${JSON.stringify(history[id]!.output)} from ${nameOfRegister(key)}, which nobody has written.`,
     operations: [id],
     edges: [],
     support: [],

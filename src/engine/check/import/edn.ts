@@ -261,7 +261,7 @@ class Reader implements Asides {
   private map(): EdnMap {
     const opened = this.position;
     const items = this.sequence('}');
-    if (items.length % 2 !== 0) throw this.error(`this map has ${items.length} forms: each key needs a value.`, opened);
+    if (items.length % 2 !== 0) throw this.error('the last key of this map has no value.', opened);
     return new EdnMap(
       Array.from({ length: items.length / 2 }, (_, entry) => [items[2 * entry]!, items[2 * entry + 1]!] as const),
     );

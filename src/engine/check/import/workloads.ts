@@ -72,16 +72,18 @@ export function workloadOf(operations: readonly RawOperation[]): WorkloadName {
   if (only('enqueue', 'dequeue', 'drain')) return 'queue';
   if (only('acquire', 'release')) return 'lock';
   if (only('append', 'read') || operations.every(isOneMicroOperation)) return 'list-append';
-  if (only('add', 'read'))
-    return operations.some(
-      ({ f, result, argument }) => f === 'read' && (Array.isArray(result) || Array.isArray(argument)),
-    ) || !operations.every(countsInNumbers)
-      ? 'set'
-      : 'counter';
+  if (only('add', 'read')) return areOfCounter(operations) ? 'counter' : 'set';
   if (only('add', 'remove', 'contains', 'read')) return 'set';
   throw new HistoryFormatError(
     `Operations ${[...used].sort().join(', ')} are of no object that is known here. There are ${WORKLOADS.join(', ')}, and transactions of the form txn.`,
   );
+}
+
+/** A read that gives a pair is of a set with two elements, unless the adds have keys as well. */
+function areOfCounter(operations: readonly RawOperation[]): boolean {
+  const readsList = ({ f, result, argument }: RawOperation) =>
+    f === 'read' && (Array.isArray(result) || Array.isArray(argument));
+  return operations.every(countsInNumbers) && (operations.some(writesPair) || !operations.some(readsList));
 }
 
 function countsInNumbers({ f, argument, result, outcome }: RawOperation): boolean {

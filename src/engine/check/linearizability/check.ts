@@ -91,10 +91,6 @@ export class LinearizabilityCheck<State, Input, Output> {
     this.slices = this.check(model, split(model, history));
   }
 
-  get progress(): number {
-    return this.moves;
-  }
-
   /** Bytes held for explored configurations and object states. */
   get bytes(): number {
     return this.forConfigurations.held + this.forStates.held;

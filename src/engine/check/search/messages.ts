@@ -7,10 +7,6 @@ export class Messages<Message> {
   private readonly all: SentMessage<Message>[] = [];
   private readonly numbers = new Map<string, number>();
 
-  get size(): number {
-    return this.all.length;
-  }
-
   at(number: number): SentMessage<Message> {
     return this.all[number]!;
   }

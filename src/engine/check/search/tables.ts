@@ -30,10 +30,6 @@ export class PairTable {
     this.count++;
   }
 
-  get bytes(): number {
-    return this.keys.byteLength + this.values.byteLength;
-  }
-
   private grow(): void {
     const { keys, values } = this;
     this.keys = new Int32Array(2 * keys.length);

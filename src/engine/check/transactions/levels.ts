@@ -35,8 +35,6 @@ export type Level =
 export type LevelOrder = 'none' | 'process' | 'real-time';
 
 export interface LevelDefinition {
-  /** Adya's name for it, if there is one. */
-  readonly designation?: string;
   readonly order: LevelOrder;
   /** The next weaker levels. Every history of this level satisfies them, too. */
   readonly implies: readonly Level[];
@@ -51,43 +49,28 @@ export interface LevelDefinition {
  * follow a read through a cursor; here every read counts as one.
  */
 export const LEVELS: Readonly<Record<Level, LevelDefinition>> = {
+  // Adya's PL-1.
   'read-uncommitted': {
-    designation: 'PL-1',
     order: 'none',
     implies: [],
     forbids: ['G0', 'garbage-read', 'duplicate-elements', 'cyclic-versions'],
   },
+  // Adya's PL-2.
   'read-committed': {
-    designation: 'PL-2',
     order: 'none',
     implies: ['read-uncommitted'],
     forbids: ['G1', 'dirty-update', 'incompatible-order'],
   },
-  'cursor-stability': { designation: 'PL-CS', order: 'none', implies: ['read-committed'], forbids: ['lost-update'] },
-  'consistent-view': {
-    designation: 'PL-2+',
-    order: 'none',
-    implies: ['cursor-stability'],
-    forbids: ['G-single', 'internal'],
-  },
-  'repeatable-read': {
-    designation: 'PL-2.99',
-    order: 'none',
-    implies: ['cursor-stability'],
-    forbids: ['G2-item', 'internal'],
-  },
-  'snapshot-isolation': {
-    designation: 'PL-SI',
-    order: 'none',
-    implies: ['consistent-view'],
-    forbids: ['G-nonadjacent'],
-  },
-  serializable: {
-    designation: 'PL-3',
-    order: 'none',
-    implies: ['repeatable-read', 'snapshot-isolation'],
-    forbids: ['G2'],
-  },
+  // Adya's PL-CS.
+  'cursor-stability': { order: 'none', implies: ['read-committed'], forbids: ['lost-update'] },
+  // Adya's PL-2+.
+  'consistent-view': { order: 'none', implies: ['cursor-stability'], forbids: ['G-single', 'internal'] },
+  // Adya's PL-2.99.
+  'repeatable-read': { order: 'none', implies: ['cursor-stability'], forbids: ['G2-item', 'internal'] },
+  // Adya's PL-SI.
+  'snapshot-isolation': { order: 'none', implies: ['consistent-view'], forbids: ['G-nonadjacent'] },
+  // Adya's PL-3.
+  serializable: { order: 'none', implies: ['repeatable-read', 'snapshot-isolation'], forbids: ['G2'] },
   'strong-session-read-uncommitted': { order: 'process', implies: ['read-uncommitted'], forbids: ['G0-process'] },
   'strong-session-read-committed': {
     order: 'process',
@@ -119,8 +102,8 @@ export const LEVELS: Readonly<Record<Level, LevelDefinition>> = {
     implies: ['strong-session-snapshot-isolation', 'strong-read-committed'],
     forbids: ['G-nonadjacent-realtime'],
   },
+  // Adya's PL-SS.
   'strict-serializable': {
-    designation: 'PL-SS',
     order: 'real-time',
     implies: ['strong-session-serializable', 'strong-snapshot-isolation'],
     forbids: ['G2-item-realtime'],

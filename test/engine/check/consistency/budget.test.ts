@@ -13,7 +13,8 @@ import type { Consistency } from '../../../../src/engine/check/consistency/verdi
 import { queue } from '../../../../src/engine/check/linearizability/models.ts';
 import type { Budget } from '../../../../src/engine/check/linearizability/check.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import type { Step } from './histories.ts';
+import { verifySequence } from './evidence.ts';
+import { historyOf, type Step } from './histories.ts';
 
 const LITTLE: Budget = { moves: 200_000, bytes: 1e9 };
 
@@ -147,4 +148,60 @@ describe('checks of weaker models within their budgets', () => {
         );
     }
   });
+
+  it("don't overwrite a value that still has to be read", () => {
+    const values = Array.from({ length: 12 }, (_, value) => value);
+    const verdict = checkSequentialRegisters(
+      historyOf(...values.map((value) => `w x ${value}`), ...values.map((value) => `w y ${value}, r x ${value}`)),
+      { moves: 50_000, bytes: 1e9 },
+    );
+    assert.equal(verdict.kind, 'holds');
+  });
+
+  it('find an order of hundreds of operations on a queue, and of thousands on registers on replicas that lag behind', () => {
+    const random = Random.fromSeed(1);
+    const values = Array.from({ length: 200 }, (_, value) => value);
+    const processes = values.map(() => random.integer(10));
+    const queued = [
+      ...values.map((value) => ({
+        process: processes[value]!,
+        input: { op: 'enqueue', value } as const,
+        output: null,
+      })),
+      ...values.map((output) => ({ process: 10 + random.integer(5), input: { op: 'dequeue' } as const, output })),
+    ].map((operation, id) => ({ ...operation, invoked: id % 200, returned: (id % 200) + 0.5 }));
+    assert.equal(checkSequential(queue, queued).kind, 'holds');
+    const swapped = queued.map((operation) => ({
+      ...operation,
+      output: operation.output === 100 ? 199 : operation.output === 199 ? 100 : operation.output,
+    }));
+    assert.equal(checkSequential(queue, swapped).kind, 'violated');
+    const lagging = laggingReplicas(Random.fromSeed(2), 2_000);
+    const verdict = checkSequentialRegisters(lagging);
+    verifySequence(
+      registersByKey,
+      lagging,
+      verdict.kind === 'holds' ? verdict.orders.get('')! : assert.fail(verdict.kind),
+    );
+  });
 });
+
+/** Processes write through a log that all replicas apply in order, and read from their own, which lags behind. */
+function laggingReplicas(random: Random, size: number): Step[] {
+  const log: { readonly key: string; readonly value: number }[] = [];
+  const replicas = Array.from({ length: 8 }, () => ({ applied: 0, values: new Map<string, number>() }));
+  return Array.from({ length: size }, (_, id): Step => {
+    const process = random.integer(replicas.length);
+    const replica = replicas[process]!;
+    const key = `k${random.integer(5)}`;
+    const isWrite = random.chance(0.4);
+    if (isWrite) log.push({ key, value: id });
+    const until = isWrite ? log.length : random.between(replica.applied, log.length);
+    for (; replica.applied < until; replica.applied++)
+      replica.values.set(log[replica.applied]!.key, log[replica.applied]!.value);
+    const common = { process, invoked: 10 * id, returned: 10 * id + 5 };
+    return isWrite
+      ? { ...common, input: { op: 'write', key, value: id }, output: undefined }
+      : { ...common, input: { op: 'read', key }, output: replica.values.get(key) ?? null };
+  });
+}

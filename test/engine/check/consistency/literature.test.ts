@@ -9,6 +9,7 @@ import { checkSession, SESSION_GUARANTEES } from '../../../../src/engine/check/c
 import type { Consistency, Reason } from '../../../../src/engine/check/consistency/verdict.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { examples } from '../../examples.ts';
 import { verifyReason } from './evidence.ts';
 import { historyOf, randomHistory, textOf, type Step } from './histories.ts';
 import { CONSISTENCY_MODELS, IMPLIES, strongestModels } from './hierarchy.ts';
@@ -22,101 +23,62 @@ const unread = (process: number, invoked: number): Step => ({
 });
 
 describe('histories from the literature', () => {
-  const cases: readonly (readonly [name: string, history: RegisterHistory, strongest: readonly ConsistencyModel[]])[] =
-    [
-      ['one process after another', historyOf('w x 1, r x 1', 'r y -, r x 1'), ['linearizable']],
-      ['a stale read (Lamport 1979)', [...historyOf('w x 1'), unread(1, 50)], ['sequential']],
-      ['store buffering, as in Dekker’s algorithm', historyOf('w x 1, r y -', 'w y 1, r x -'), ['CCv', 'CM']],
-      [
-        'message passing',
-        historyOf('w x 1, w y 1', 'r y 1, r x -'),
-        ['read-your-writes', 'monotonic-reads', 'writes-follow-reads'],
-      ],
-      ['load buffering', historyOf('r x 1, w y 1', 'r y 1, w x 1'), ['PRAM']],
-      [
-        'independent reads of independent writes',
-        historyOf('w x 1', 'w y 1', 'r x 1, r y -', 'r y 1, r x -'),
-        ['CCv', 'CM'],
-      ],
-      [
-        'two writes each way (2+2W) with what is left of them',
-        historyOf('w x 1, w y 2, r y 1', 'w y 1, w x 2, r x 1'),
-        ['CM'],
-      ],
-      [
-        'conflicting writes seen in different orders',
-        historyOf('w x 1', 'w x 2', 'r x 1, r x 2', 'r x 2, r x 1'),
-        ['CM'],
-      ],
-      [
-        'Bouajjani et al. 2017, Fig. 3a: causal memory, not convergent',
-        historyOf('w x 1, r x 2', 'w x 2, r x 1'),
-        ['CM'],
-      ],
-      [
-        'Fig. 3b: convergent, not causal memory',
-        historyOf('w z 1, w x 1, w y 1', 'w x 2, r z -, r y 1, r x 2'),
-        ['CCv'],
-      ],
-      [
-        'Fig. 3c: neither, but causally consistent',
-        historyOf('w x 1', 'w x 2, r x 1, r x 2'),
-        ['CC', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'],
-      ],
-      [
-        'Fig. 3d: both, but not sequential',
-        historyOf('w x 1, r y -, w y 1, r x 1', 'w x 2, r y -, w y 2, r x 2'),
-        ['CCv', 'CM'],
-      ],
-      // Each guarantee has an order of its own here, but no single order satisfies all four.
-      [
-        'Fig. 3e: not causally consistent',
-        historyOf('w x 1, w y 1', 'r y 1, w x 2', 'r x 2, r x 1'),
-        ['PRAM', 'writes-follow-reads'],
-      ],
-      ['a write seen without its cause (the lost ring)', historyOf('w x 1', 'r x 1, w y 2', 'r y 2, r x -'), ['PRAM']],
-      [
-        'a process that does not see its own write',
-        historyOf('w x 1, r x -'),
-        ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads'],
-      ],
-      [
-        'a process that sees its own last write but one',
-        historyOf('w x 1, w x 2, r x 1'),
-        ['monotonic-reads', 'monotonic-writes', 'writes-follow-reads'],
-      ],
-      [
-        'reading something, then nothing',
-        historyOf('w x 1', 'r x 1, r x -'),
-        ['read-your-writes', 'monotonic-writes', 'writes-follow-reads'],
-      ],
-      [
-        'reading one, the other, and the one',
-        historyOf('w x 1', 'w x 2', 'r x 1, r x 2, r x 1'),
-        ['CC', 'monotonic-writes', 'writes-follow-reads'],
-      ],
-      [
-        'reading on, then back, of one writer',
-        historyOf('w x 1, w x 2', 'r x 2, r x 1'),
-        ['read-your-writes', 'writes-follow-reads'],
-      ],
-      [
-        'a write seen without an earlier one of its writer',
-        historyOf('w x 1, w y 2', 'r y 2, r x -'),
-        ['read-your-writes', 'monotonic-reads', 'writes-follow-reads'],
-      ],
-      ['an answer seen without the question', historyOf('w x 1', 'r x 1, w x 2', 'r x 2, r x 1'), ['PRAM']],
-      ['a value from thin air', historyOf('w x 1', 'r x 7'), []],
-      ['a value that was written twice', historyOf('w x 1', 'w x 2', 'w x 1', 'r x 1, r x 2, r x 1'), ['linearizable']],
-    ];
-  for (const [name, history, strongest] of cases) {
-    it(name, () =>
-      assert.deepEqual(
-        strongestModels(name === 'a value that was written twice' ? atOnce(history) : history),
-        strongest,
-      ),
-    );
-  }
+  examples(
+    `
+    one process after another
+      w x 1, r x 1 | r y -, r x 1 → linearizable
+    store buffering, as in Dekker’s algorithm
+      w x 1, r y - | w y 1, r x - → CCv, CM
+    message passing
+      w x 1, w y 1 | r y 1, r x - → read-your-writes, monotonic-reads, writes-follow-reads
+    load buffering
+      r x 1, w y 1 | r y 1, w x 1 → PRAM
+    independent reads of independent writes
+      w x 1 | w y 1 | r x 1, r y - | r y 1, r x - → CCv, CM
+    two writes each way (2+2W) with what is left of them
+      w x 1, w y 2, r y 1 | w y 1, w x 2, r x 1 → CM
+    conflicting writes seen in different orders
+      w x 1 | w x 2 | r x 1, r x 2 | r x 2, r x 1 → CM
+    Bouajjani et al. 2017, Fig. 3a: causal memory, not convergent
+      w x 1, r x 2 | w x 2, r x 1 → CM
+    Fig. 3b: convergent, not causal memory
+      w z 1, w x 1, w y 1 | w x 2, r z -, r y 1, r x 2 → CCv
+    Fig. 3c: neither, but causally consistent
+      w x 1 | w x 2, r x 1, r x 2 → CC, monotonic-reads, monotonic-writes, writes-follow-reads
+    Fig. 3d: both, but not sequential
+      w x 1, r y -, w y 1, r x 1 | w x 2, r y -, w y 2, r x 2 → CCv, CM
+    Fig. 3e: not causally consistent, although each guarantee has an order of its own
+      w x 1, w y 1 | r y 1, w x 2 | r x 2, r x 1 → PRAM, writes-follow-reads
+    a write seen without its cause (the lost ring)
+      w x 1 | r x 1, w y 2 | r y 2, r x - → PRAM
+    a process that does not see its own write
+      w x 1, r x - → monotonic-reads, monotonic-writes, writes-follow-reads
+    a process that sees its own last write but one
+      w x 1, w x 2, r x 1 → monotonic-reads, monotonic-writes, writes-follow-reads
+    reading something, then nothing
+      w x 1 | r x 1, r x - → read-your-writes, monotonic-writes, writes-follow-reads
+    reading one, the other, and the one
+      w x 1 | w x 2 | r x 1, r x 2, r x 1 → CC, monotonic-writes, writes-follow-reads
+    reading on, then back, of one writer
+      w x 1, w x 2 | r x 2, r x 1 → read-your-writes, writes-follow-reads
+    a write seen without an earlier one of its writer
+      w x 1, w y 2 | r y 2, r x - → read-your-writes, monotonic-reads, writes-follow-reads
+    an answer seen without the question
+      w x 1 | r x 1, w x 2 | r x 2, r x 1 → PRAM
+    a value from thin air
+      w x 1 | r x 7 → none
+    `,
+    (text) => strongestModels(historyOf(...text.split(' | '))).join(', ') || 'none',
+  );
+
+  it('a stale read (Lamport 1979)', () => {
+    assert.deepEqual(strongestModels([...historyOf('w x 1'), unread(1, 50)]), ['sequential']);
+  });
+
+  it('a value that was written twice', () => {
+    const history = atOnce(historyOf('w x 1', 'w x 2', 'w x 1', 'r x 1, r x 2, r x 1'));
+    assert.deepEqual(strongestModels(history), ['linearizable']);
+  });
 
   it('never violate a model that a stronger one implies', () => {
     const seen = new Set<string>();

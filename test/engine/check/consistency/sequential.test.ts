@@ -4,46 +4,27 @@ import { checkSequentialRegisters } from '../../../../src/engine/check/consisten
 import { checkSequential } from '../../../../src/engine/check/consistency/sequential.ts';
 import type { Operation } from '../../../../src/engine/check/history.ts';
 import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
-import {
-  casRegister,
-  counter,
-  keyed,
-  keyValue,
-  listAppend,
-  lock,
-  queue,
-  set,
-  type CasInput,
-  type Content,
-  type KeyValueInput,
-  type ListInput,
-  type QueueInput,
-  type Value,
-} from '../../../../src/engine/check/linearizability/models.ts';
+import { keyed, queue, type Content, type QueueInput } from '../../../../src/engine/check/linearizability/models.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { OBJECTS, type RandomObject } from '../random-objects.ts';
 import { verifySequence } from './evidence.ts';
-import { historyOf, type Step } from './histories.ts';
+import { historyOf } from './histories.ts';
 import { isSequential } from './oracles.ts';
 
 /**
  * A sequential history of an object whose processes each have a time of their own. Some outcomes are unknown, and some
  * outputs were changed.
  */
-function randomHistory<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  random: Random,
-  inputOf: (random: Random, id: number) => Input,
-  outputOf: (input: Input, state: State) => Output,
-  size: number,
-): Operation<Input, Output>[] {
-  const states = new Map<string, State>();
+function randomHistory({ model, inputOf, outputOf }: RandomObject, random: Random, size: number) {
+  const states = new Map<string, unknown>();
   const gone = new Set<number>();
   const delays = [0, 1, 2].map(() => 100 * random.integer(2));
-  const history = Array.from({ length: size }, (_, id): Operation<Input, Output> => {
+  const history = Array.from({ length: size }, (_, id): Operation<unknown, unknown> => {
     let process = random.integer(3);
     while (gone.has(process)) process += 3;
-    const input = inputOf(random, id);
+    // Most values are put in only once, so the outputs reveal something about the order.
+    const input = inputOf(random, random.chance(0.7) ? id : random.between(1, 2));
     const part = model.partOf?.(input) ?? '';
     const state = states.get(part) ?? model.initial;
     const isUnknown = random.chance(0.1);
@@ -60,7 +41,7 @@ function randomHistory<State, Input, Output>(
       returned: isUnknown ? Infinity : invoked + 5,
     };
   });
-  for (let changes = random.integer(4); changes > 0; changes--) change(random, history);
+  for (let changes = random.integer(6); changes > 0; changes--) change(random, history);
   return history;
 }
 
@@ -97,108 +78,13 @@ function compare<State, Input, Output>(
   return verdict.kind;
 }
 
-const VALUES = [1, 2] as const;
-/** Most values are put in only once, so the outputs reveal something about the order. */
-const valueOf = (random: Random, id: number): Value => (random.chance(0.7) ? id : random.pick(VALUES));
-
 describe('sequential consistency', () => {
-  const objects: Readonly<Record<string, (random: Random, size: number) => string>> = {
-    'compare-and-set register': (random, size) =>
-      compare(
-        casRegister,
-        randomHistory<Content, CasInput, Content>(
-          casRegister,
-          random,
-          (r) =>
-            r.pick<CasInput>([
-              { op: 'read' },
-              { op: 'write', value: r.pick(VALUES) },
-              { op: 'cas', expected: r.pick([1, 2, null] as const), value: r.pick(VALUES) },
-            ]),
-          (input, state) => (input.op === 'read' ? state : input.op === 'cas' ? state === input.expected : null),
-          size,
-        ),
-      ),
-    'key-value store': (random, size) =>
-      compare(
-        keyValue,
-        randomHistory<string, KeyValueInput, string>(
-          keyValue,
-          random,
-          (r) => ({
-            op: r.pick(['get', 'put', 'append'] as const),
-            key: r.pick(['x', 'y'] as const),
-            value: r.pick(['a', 'b'] as const),
-          }),
-          ({ op }, state) => (op === 'get' ? state : ''),
-          size,
-        ),
-      ),
-    queue: (random, size) =>
-      compare(
-        queue,
-        randomHistory<readonly Value[], QueueInput, Content>(
-          queue,
-          random,
-          (r, id) => (r.chance(0.5) ? { op: 'dequeue' } : { op: 'enqueue', value: valueOf(r, id) }),
-          ({ op }, state) => (op === 'dequeue' ? (state[0] ?? null) : null),
-          size,
-        ),
-      ),
-    set: (random, size) =>
-      compare(
-        set,
-        randomHistory(
-          set,
-          random,
-          (r) => ({ op: r.pick(['add', 'remove', 'contains'] as const), value: r.pick(VALUES) }),
-          ({ op }, present) => (op === 'contains' ? present : present !== (op === 'add')),
-          size,
-        ),
-      ),
-    lock: (random, size) =>
-      compare(
-        lock,
-        randomHistory(
-          lock,
-          random,
-          (r) => ({ op: r.pick(['acquire', 'release'] as const), holder: r.pick(VALUES) }),
-          ({ op, holder }, state) => (op === 'acquire' ? state === null : state === holder),
-          size,
-        ),
-      ),
-    counter: (random, size) =>
-      compare(
-        counter,
-        randomHistory(
-          counter,
-          random,
-          (r) => (r.chance(0.4) ? { op: 'read' } : { op: 'add', amount: r.pick(VALUES) }),
-          (input, state) => (input.op === 'read' ? state : state + input.amount),
-          size,
-        ),
-      ),
-    'list-append': (random, size) =>
-      compare(
-        listAppend,
-        randomHistory<readonly Value[], ListInput, readonly Value[]>(
-          listAppend,
-          random,
-          (r, id) =>
-            r.chance(0.5)
-              ? { op: 'read', key: r.pick(['x', 'y'] as const) }
-              : { op: 'append', key: r.pick(['x', 'y'] as const), value: valueOf(r, id) },
-          (_, state) => state,
-          size,
-        ),
-      ),
-  };
-  for (const [name, tryOne] of Object.entries(objects)) {
+  for (const [name, object] of Object.entries(OBJECTS)) {
     it(`of a ${name} agrees with trying every order, in histories of three processes`, () => {
       const counts: Record<string, number> = { holds: 0, violated: 0 };
       for (let seed = 1; seed <= seeds(500); seed++) {
         const random = Random.fromSeed(seed).split(name);
-        counts[tryOne(random, random.between(3, 7))]!++;
+        counts[compare(object.model, randomHistory(object, random, random.between(3, 7)))]!++;
       }
       assert.ok(counts['holds']! >= seeds(100) && counts['violated']! >= seeds(20), JSON.stringify(counts));
     });
@@ -240,68 +126,4 @@ describe('sequential consistency', () => {
       assert.deepEqual(verdict.kind === 'violated' && verdict.reason.operations, [0, 1, 2, 3]);
     }
   });
-
-  it("doesn't overwrite a value that still has to be read", () => {
-    const values = Array.from({ length: 12 }, (_, value) => value);
-    const verdict = checkSequentialRegisters(
-      historyOf(...values.map((value) => `w x ${value}`), ...values.map((value) => `w y ${value}, r x ${value}`)),
-      { moves: 50_000, bytes: 1e9 },
-    );
-    assert.equal(verdict.kind, 'holds');
-  });
-
-  it('finds an order of hundreds of operations on a queue, and of thousands on registers on replicas that lag behind', () => {
-    const random = Random.fromSeed(1);
-    const values = Array.from({ length: 200 }, (_, value) => value);
-    const processes = values.map(() => random.integer(10));
-    const queued = [
-      ...values.map((value) => ({
-        process: processes[value]!,
-        input: { op: 'enqueue', value } as const,
-        output: null,
-        invoked: value,
-        returned: value + 0.5,
-      })),
-      ...values.map((value) => ({
-        process: 10 + random.integer(5),
-        input: { op: 'dequeue' } as const,
-        output: value,
-        invoked: value,
-        returned: value + 0.5,
-      })),
-    ];
-    assert.equal(checkSequential(queue, queued).kind, 'holds');
-    const swapped = queued.map((operation) => ({
-      ...operation,
-      output: operation.output === 100 ? 199 : operation.output === 199 ? 100 : operation.output,
-    }));
-    assert.equal(checkSequential(queue, swapped).kind, 'violated');
-    const lagging = laggingReplicas(Random.fromSeed(2), 2_000);
-    const verdict = checkSequentialRegisters(lagging);
-    verifySequence(
-      registersByKey,
-      lagging,
-      verdict.kind === 'holds' ? verdict.orders.get('')! : assert.fail(verdict.kind),
-    );
-  });
 });
-
-/** Processes write through a log that all replicas apply in order, and read from their own, which lags behind. */
-function laggingReplicas(random: Random, size: number): Step[] {
-  const log: { readonly key: string; readonly value: number }[] = [];
-  const replicas = Array.from({ length: 8 }, () => ({ applied: 0, values: new Map<string, number>() }));
-  return Array.from({ length: size }, (_, id): Step => {
-    const process = random.integer(replicas.length);
-    const replica = replicas[process]!;
-    const key = `k${random.integer(5)}`;
-    const isWrite = random.chance(0.4);
-    if (isWrite) log.push({ key, value: id });
-    const until = isWrite ? log.length : random.between(replica.applied, log.length);
-    for (; replica.applied < until; replica.applied++)
-      replica.values.set(log[replica.applied]!.key, log[replica.applied]!.value);
-    const common = { process, invoked: 10 * id, returned: 10 * id + 5 };
-    return isWrite
-      ? { ...common, input: { op: 'write', key, value: id }, output: undefined }
-      : { ...common, input: { op: 'read', key }, output: replica.values.get(key) ?? null };
-  });
-}

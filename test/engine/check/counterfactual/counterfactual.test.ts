@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { replayChanged, type Outcome } from '../../../../src/engine/check/counterfactual/replay-changed.ts';
 import { actionsOf, type PastActions } from '../../../../src/engine/check/counterfactual/actions.ts';
-import type { Sliced } from '../../../../src/engine/check/shrinking/shrinker.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
 import { flawedServer, RAFT_FLAWS } from '../../../../src/engine/protocols/raft/flaws.ts';
 import { RaftSafety } from '../../../../src/engine/protocols/raft/safety.ts';
@@ -12,18 +11,13 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Action, Schedule } from '../../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../../src/engine/sim/system.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
+import { actionOf } from '../../sim/script.ts';
+import { end } from '../shrinking/minimality.ts';
 
 const SEED = 7;
 
-function endOf<Result>(sliced: Sliced<Result>): Result {
-  for (;;) {
-    const { done, value } = sliced.next();
-    if (done) return value;
-  }
-}
-
 const actions = (system: System<RaftMessage>, schedule: Schedule, until: Micros, seed = SEED) =>
-  endOf(actionsOf(system, seed, schedule, until));
+  end(actionsOf(system, seed, schedule, until));
 
 function outcomeOf(
   system: System<RaftMessage>,
@@ -32,7 +26,7 @@ function outcomeOf(
   watch: (seen: RaftSafety) => (simulator: Parameters<RaftSafety['afterStep']>[0]) => string | undefined,
   seed = SEED,
 ): Outcome {
-  return endOf(replayChanged({ system, seed, done, until, watch: watch(new RaftSafety()) }));
+  return end(replayChanged({ system, seed, done, until, watch: watch(new RaftSafety()) }));
 }
 
 const nothing = () => () => undefined;
@@ -76,13 +70,7 @@ function handmade(seed: number): {
       { kind: 'deliver', message },
       { kind: 'copy', message },
       { kind: 'delay', message, by: 7 * MILLISECOND },
-      {
-        kind: 'partition',
-        groups: [
-          [0, 1, 5],
-          [2, 3, 4, 6],
-        ],
-      },
+      actionOf('partition e0+e1+e5 e2+e3+e4+e6'),
       { kind: 'heal' },
       { kind: 'fire', node: node(), timer: 'election' },
     ];
@@ -176,6 +164,7 @@ describe('what was done to a run', () => {
       const { system, schedule, until } = handmade(seed);
       const done = actions(system, schedule, until, seed);
       const whole = eventsOf(system, schedule, until, seed);
+      const run = new Run({ system, seed, schedule });
       for (const { position, step } of done.actions) {
         const outcome = outcomeOf(
           system,
@@ -184,7 +173,6 @@ describe('what was done to a run', () => {
           nothing,
           seed,
         );
-        const run = new Run({ system, seed, schedule });
         run.advanceTo(step! - 1);
         assert.deepEqual(
           eventsOf(system, outcome.schedule, until, seed).slice(0, run.trace.length),
@@ -198,15 +186,8 @@ describe('what was done to a run', () => {
   it('ends at a violation', () => {
     const { system, schedule, until } = handmade(3);
     const done = actions(system, schedule, until, 3);
-    const outcome = outcomeOf(
-      system,
-      done,
-      until,
-      () =>
-        ({ step }) =>
-          step === 20 ? 'twenty' : undefined,
-      3,
-    );
+    const atTwenty = ({ step }: { readonly step: number }) => (step === 20 ? 'twenty' : undefined);
+    const outcome = outcomeOf(system, done, until, () => atTwenty, 3);
     assert.deepEqual([outcome.failure?.message, outcome.failure?.step, outcome.steps], ['twenty', 20, 20]);
   });
 });

@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { inspect } from 'node:util';
 import * as edn from '../../../../src/engine/check/import/edn.ts';
-import { EdnSet, Keyword, Tagged, type Edn, type EdnMap } from '../../../../src/engine/check/import/edn.ts';
-import { TextError } from '../../../../src/engine/check/import/errors.ts';
+import type { Edn } from '../../../../src/engine/check/import/edn.ts';
 import { plain } from '../../../../src/engine/check/import/jepsen-maps.ts';
+import { examples } from '../../examples.ts';
 
 /** All that is read, at once. */
 const whole = ({ items, asides }: edn.EdnText) => ({ items: [...items], asides });
@@ -44,64 +45,50 @@ describe('EDN', () => {
     );
   });
 
-  it('reads every kind of value', () => {
-    assert.deepEqual(values('nil true false 12 -3 +4 1.5 1e3 2M 7N 1/4 ##Inf ##-Inf'), [
-      null,
-      true,
-      false,
-      12,
-      -3,
-      4,
-      1.5,
-      1000,
-      2,
-      7,
-      0.25,
-      Infinity,
-      -Infinity,
-    ]);
-    assert.ok(Number.isNaN(only('##NaN')));
-    assert.deepEqual(plain(only('[9007199254740993 9007199254740992N -99999999999999999999]')), [
-      '9007199254740993',
-      '9007199254740992',
-      '-99999999999999999999',
-    ]);
-    assert.deepEqual(values('\\a \\newline \\u0041 \\( "a\\n\\"\\u00e9" (1 2) [1, [2]]'), [
-      'a',
-      '\n',
-      'A',
-      '(',
-      'a\n"é',
-      [1, 2],
-      [1, [2]],
-    ]);
-    assert.deepEqual(only('#{1 2}'), new EdnSet([1, 2]));
-    assert.deepEqual(only('#inst "2024"'), new Tagged('inst', '2024'));
-    assert.deepEqual((only('{:f :read, :jepsen/value nil}') as EdnMap).entries[1], [new Keyword('jepsen/value'), null]);
-    assert.deepEqual(only('::local'), new Keyword('local'));
-    assert.deepEqual(plain(only('{:a #{x} :b #t {:c \\d} [1] 2}')), { a: ['x'], b: { c: 'd' }, '[1]': 2 });
-    assert.equal(only('^{:doc "x"} 5'), 5);
-  });
+  examples(
+    String.raw`
+    reads every kind of value
+      nil true false 12 -3 +4 → [ null, true, false, 12, -3, 4 ]
+      1.5 1e3 2M 7N 1/4 → [ 1.5, 1000, 2, 7, 0.25 ]
+      ##Inf ##-Inf ##NaN → [ Infinity, -Infinity, NaN ]
+      \a \newline \u0041 \( "a\n\"\u00e9" (1 2) [1, [2]] → [ 'a', '\n', 'A', '(', 'a\n"é', [ 1, 2 ], [ 1, [ 2 ] ] ]
+      #{1 2} #inst "2024" ::local {:jepsen/value nil} ^{:doc "x"} 5
+        → [ EdnSet { items: [ 1, 2 ] }, Tagged { tag: 'inst', value: '2024' }, Keyword { name: 'local' }, EdnMap {
+        entries: [ [ Keyword { name: 'jepsen/value' }, null ] ] }, 5 ]
+    reads everything that Clojure prints of a program
+      0x1F -0xff 2r101 36rZN 0x1FN 0x1fffffffffffff0 → [ 31, -255, 5, 1283, 31, 144115188075855856n ]
+      #"a\"b\d" #<Object java.lang.Object@1f> #<Atom@2: #<Ref@3>> 7
+        → [ 'a\\"b\\d', '<Object java.lang.Object@1f>', '<Atom@2: #<Ref@3>>', 7 ]
+      #object[user$f 0x4bd07fe5 "user$f@4bd07fe5"] #'user/f
+        → [ Tagged { tag: 'object', value: [ EdnSymbol { name: 'user$f' }, 1271955429, 'user$f@4bd07fe5' ] }, EdnSymbol
+        { name: 'user/f' } ]
+    reports errors with their positions
+      [1 2 → TextError: Line 1, column 1: what opens here is never closed by "]".
+      [1 (2] → TextError: Line 1, column 6: "]" stands where ")" should.
+      "abc → TextError: Line 1, column 1: this string is never closed.
+      #"abc → TextError: Line 1, column 2: this string is never closed.
+      {:a} → TextError: Line 1, column 1: the last key of this map has no value.
+      1 ] → TextError: Line 1, column 3: "]" closes nothing.
+      12x → TextError: Line 1, column 1: "12x" is no number.
+      1/0 → TextError: Line 1, column 1: "1/0" is no number.
+      0xfg → TextError: Line 1, column 1: "0xfg" is no number.
+      ##Many → TextError: Line 1, column 1: "##Many" is no number.
+      "\q" → TextError: Line 1, column 3: "\q" is no escape of a string.
+      "\u12" → TextError: Line 1, column 3: "\u" is followed by four hexadecimal digits.
+      \foo → TextError: Line 1, column 1: "\foo" is no character.
+      #_ → TextError: Line 1, column 3: the text ends where the value that "#_" leaves out should stand.
+      #foo → TextError: Line 1, column 5: the text ends where the value of #foo should stand.
+      # 1 → TextError: Line 1, column 1: "#" is followed by a tag, a set or "_".
+      #<Object → TextError: Line 1, column 1: what opens here is never closed by ">".
+      : → TextError: Line 1, column 1: ":" is followed by a name.
+    `,
+    (text) => inspect(values(text), { depth: Infinity, breakLength: Infinity, compact: 99 }),
+  );
 
-  it('reads everything that Clojure prints of a program', () => {
-    const printed = (text: string) => readEdn(text).items.map(({ value }) => value);
-    assert.deepEqual(printed('0x1F -0xff 2r101 36rZN 0x1FN 0x1fffffffffffff0'), [
-      31,
-      -255,
-      5,
-      1283,
-      31,
-      0x1fffffffffffff0n,
-    ]);
-    assert.deepEqual(printed('#"a\\"b\\d" #<Object java.lang.Object@1f> #<Atom@2: #<Ref@3>> 7'), [
-      'a\\"b\\d',
-      '<Object java.lang.Object@1f>',
-      '<Atom@2: #<Ref@3>>',
-      7,
-    ]);
-    assert.equal(printed('#object[user$f 0x4bd07fe5 "user$f@4bd07fe5"] #\'user/f').length, 2);
-    assert.throws(() => readEdn('0xfg'), /"0xfg" is no number/);
-    assert.throws(() => readEdn('#<Object'), /Line 1, column 1: what opens here is never closed by ">"/);
+  it('turns its values into plain data', () => {
+    const numbers = ['9007199254740993', '9007199254740992', '-99999999999999999999'];
+    assert.deepEqual(plain(only('[9007199254740993 9007199254740992N -99999999999999999999]')), numbers);
+    assert.deepEqual(plain(only('{:a #{x} :b #t {:c \\d} [1] 2}')), { a: ['x'], b: { c: 'd' }, '[1]': 2 });
   });
 
   it('skips comments, commas and discarded values', () => {
@@ -112,47 +99,14 @@ describe('EDN', () => {
   });
 
   it('reports where values begin, including those of the same vector', () => {
-    assert.deepEqual(
-      readEdn('1\n  :a').items.map(({ line, column }) => [line, column]),
-      [
-        [1, 1],
-        [2, 3],
-      ],
-    );
-    assert.deepEqual(
-      readEdnItems('[{:a 1}\n {:b 2}]').items.map(({ line, column }) => [line, column]),
-      [
-        [1, 2],
-        [2, 2],
-      ],
-    );
-    assert.equal(readEdnItems('{:a 1} {:b 2}').items.length, 2);
+    const places = ({ items }: ReturnType<typeof whole>) => items.map(({ line, column }) => `${line}:${column}`);
+    assert.deepEqual(places(readEdn('1\n  :a')), ['1:1', '2:3']);
+    assert.deepEqual(places(readEdnItems('[{:a 1}\n {:b 2}]')), ['1:2', '2:2']);
+    assert.deepEqual(places(readEdnItems('{:a 1} {:b 2}')), ['1:1', '1:8']);
   });
 
-  it('reports errors with their positions', () => {
-    const wrong: [string, number, number, RegExp][] = [
-      ['[1 2', 1, 1, /never closed by "]"/],
-      ['[1\n (2]', 2, 4, /"]" stands where "\)" should/],
-      ['"abc', 1, 1, /string is never closed/],
-      ['{:a}', 1, 1, /1 forms: each key needs a value/],
-      ['1 ]', 1, 3, /"]" closes nothing/],
-      ['12x', 1, 1, /"12x" is no number/],
-      ['1/0', 1, 1, /"1\/0" is no number/],
-      ['[1)', 1, 3, /"\)" stands where "]" should/],
-      ['"\\q"', 1, 3, /no escape/],
-      ['\\foo', 1, 1, /no character/],
-      ['#_', 1, 3, /the text ends/],
-      ['#foo', 1, 5, /the text ends where the value of #foo/],
-      [':', 1, 1, /followed by a name/],
-    ];
-    for (const [text, line, column, message] of wrong) {
-      assert.throws(
-        () => readEdn(text),
-        (error) =>
-          error instanceof TextError && error.line === line && error.column === column && message.test(error.message),
-        `${text}: ${line}:${column}`,
-      );
-    }
+  it('refuses what is nested too deeply, and a vector of operations with a wrong end', () => {
+    assert.throws(() => readEdn('[1\n (2]'), /Line 2, column 4/);
     assert.throws(
       () => readEdn(`1 ${'['.repeat(100_000)}`),
       /Line 1, column 203: this is nested more than 200 levels deep/,

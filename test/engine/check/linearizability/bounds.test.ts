@@ -75,6 +75,7 @@ describe('the bounds on what a read can return', () => {
     const without = (...elements: number[]) => [...writes.keys()].filter((id) => !elements.includes(id));
     assert.deepEqual(conflictOf(readableSet, writes, { op: 'read' }, without(4000)), ['stale', 4000, shape.size]);
     assert.deepEqual(conflictOf(readableSet, writes, { op: 'read' }, without(4000, 7, 9)), ['stale', 9, shape.size]);
+    assert.deepEqual(conflictOf(readableSet, writes, { op: 'contains', value: -1 }, true), ['unwritten', shape.size]);
     assert.deepEqual(conflictOf(readableSet, writes, { op: 'contains', value: 9 }, false), ['stale', 9, shape.size]);
   });
 });

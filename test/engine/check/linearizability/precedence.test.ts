@@ -42,43 +42,18 @@ describe('the precedence of operations', () => {
   });
 
   it('reports a contradiction if it would have to go back in time', () => {
-    const at = (process: number, invoked: number, returned: number) => ({
-      process,
-      invoked,
-      returned,
-      input: null,
-      output: null,
-    });
-    const contradicts = (
-      first: readonly [number, number],
-      second: readonly [number, number],
-      pairs: readonly (readonly [number, number])[],
-    ) => isContradictory({ nodes: 2, pairs }, eventsOf([at(0, ...first), at(1, ...second)]), 2);
-    assert.equal(contradicts([0, 10], [20, 30], [[1, 0]]), true);
-    assert.equal(contradicts([0, 10], [10, 30], [[1, 0]]), false);
-    assert.equal(contradicts([0, 10], [20, 30], [[0, 1]]), false);
-    assert.equal(
-      contradicts(
-        [0, 10],
-        [5, 30],
-        [
-          [0, 1],
-          [1, 0],
-        ],
-      ),
-      true,
-    );
-    assert.equal(
-      contradicts(
-        [0, Infinity],
-        [5, Infinity],
-        [
-          [0, 1],
-          [1, 0],
-        ],
-      ),
-      false,
-      'neither has to take effect',
-    );
+    /** The first operation lasts from 0, the second one until 30 or forever. */
+    const contradicts = (firstEnds: number, secondBegins: number, ...pairs: (readonly [number, number])[]) => {
+      const history = [
+        { process: 0, input: null, output: null, invoked: 0, returned: firstEnds },
+        { process: 1, input: null, output: null, invoked: secondBegins, returned: Math.max(30, firstEnds) },
+      ];
+      return isContradictory({ nodes: 2, pairs }, eventsOf(history), 2);
+    };
+    assert.equal(contradicts(10, 20, [1, 0]), true);
+    assert.equal(contradicts(10, 10, [1, 0]), false);
+    assert.equal(contradicts(10, 20, [0, 1]), false);
+    assert.equal(contradicts(10, 5, [0, 1], [1, 0]), true);
+    assert.equal(contradicts(Infinity, 5, [0, 1], [1, 0]), false, 'neither has to take effect');
   });
 });

@@ -1,5 +1,5 @@
 /** Random histories of correct objects, of any length. */
-import type { Operation } from '../../../../src/engine/check/history.ts';
+import type { History, Operation } from '../../../../src/engine/check/history.ts';
 import type {
   Content,
   KeyValueInput,
@@ -9,6 +9,7 @@ import type {
   SetOutput,
 } from '../../../../src/engine/check/linearizability/models.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
+import type { RandomObject } from '../random-objects.ts';
 
 export interface Shape {
   readonly size: number;
@@ -41,6 +42,37 @@ export function runOf<Input, Output>(
       : { ...operation, output };
   }
   return history;
+}
+
+/** Performs operations on the model itself, each part with a state of its own. */
+export function performer({ model, outputOf }: RandomObject): (input: unknown) => unknown {
+  const states = new Map<string | undefined, unknown>();
+  return (input) => {
+    const part = model.partOf?.(input);
+    const state = states.has(part) ? states.get(part) : model.initial;
+    states.set(part, model.apply(state, input, undefined));
+    return outputOf(input, state);
+  };
+}
+
+/** Of three clients. One operation gets the output of another one. */
+export function randomHistory(object: RandomObject, random: Random, size: number, areDistinct = false) {
+  const shape = { size, clients: 3, unknown: random.pick([0, 0.1, 0.5]) };
+  const inputOf = (id: number) => object.inputOf(random, areDistinct ? id + 1 : random.between(1, 2));
+  const history = runOf(random, shape, inputOf, performer(object));
+  const known = history.filter(({ output }) => output !== undefined);
+  const [wrong, other] = [random.pick(known), random.pick(known)];
+  return history.map((operation) => (operation === wrong ? { ...operation, output: other!.output } : operation));
+}
+
+/** On a coarse clock, many operations touch. Each gets a process of its own, because it may touch the next one. */
+export function coarsely<Input, Output>(history: History<Input, Output>, tick: number): History<Input, Output> {
+  return history.map(({ invoked, returned, ...rest }, process) => ({
+    ...rest,
+    process,
+    invoked: Math.floor(invoked / tick),
+    returned: Math.floor(returned / tick),
+  }));
 }
 
 export function realQueue(): (input: QueueInput) => Content {

@@ -8,9 +8,11 @@ import { drawModel } from './random-models.ts';
 const MODELS = 120;
 const MOST_WORLDS = 1_000;
 
-/** Small enough to be searched completely. */
+const DRAWN: Record<'alike' | 'different', SearchModel<number>[]> = { alike: [], different: [] };
+
+/** Small enough to be searched completely. Finding them takes a search of its own, so they are kept. */
 function models(alike: boolean): SearchModel<number>[] {
-  const drawn: SearchModel<number>[] = [];
+  const drawn = alike ? DRAWN.alike : DRAWN.different;
   for (let seed = 1; drawn.length < MODELS; seed++) {
     const model = drawModel(Random.fromSeed(seed), alike);
     const { kind, coverage } = new BreadthFirst(model, {}, { states: MOST_WORLDS }).run();
@@ -75,8 +77,7 @@ describe('partial-order reduction', () => {
   });
 
   it("is refused in combinations for which it isn't proven", () => {
-    const [model] = models(true);
-    assert.ok(model);
+    const model = drawModel(Random.fromSeed(1), true);
     assert.throws(
       () => new BreadthFirst({ ...model, partialOrder: true }, { within: () => true }),
       /leave out one of them/,

@@ -29,6 +29,12 @@ const CONSISTENT: Invariant<CommitMessage> = {
   },
 };
 
+const DECIDED: Invariant<CommitMessage> = {
+  id: 'decided',
+  meaning: 'All have decided.',
+  violation: ({ nodes }) => (nodes.some(({ state }) => state === 'prepared') ? 'one is prepared for ever' : undefined),
+};
+
 /** A transaction manager that commits as soon as one resource manager is prepared. */
 class Hasty extends TransactionManager {
   private readonly own: Context<CommitMessage, never>;
@@ -181,23 +187,15 @@ describe('breadth-first search', () => {
   });
 
   it('reports what it has covered when its budget is used up', () => {
-    const model = { nodes: abstractTwoPhaseCommit(5) };
-    const byStates = search(model, {}, { states: 1000 });
-    assert.ok(
-      byStates.kind === 'cut short' &&
-        byStates.by === 'states' &&
-        byStates.coverage.states >= 1000 &&
-        byStates.coverage.states < 1100,
-    );
-    const byDepth = search(model, {}, { depth: 3 });
-    assert.ok(
-      byDepth.kind === 'cut short' &&
-        byDepth.by === 'depth' &&
-        byDepth.coverage.depth === 3 &&
-        byDepth.coverage.frontier > 0,
-    );
-    const byBytes = search({ nodes: abstractTwoPhaseCommit(6) }, {}, { bytes: 500_000 });
-    assert.ok(byBytes.kind === 'cut short' && byBytes.by === 'bytes' && byBytes.coverage.bytes < 2_000_000);
+    const covered = [{ states: 1000 }, { depth: 3 }, { bytes: 500_000 }].map((budget) => {
+      const result = search({ nodes: abstractTwoPhaseCommit(6) }, {}, budget);
+      return `${result.kind === 'cut short' && result.by}: ${JSON.stringify(result.coverage)}`;
+    });
+    assert.deepEqual(covered, [
+      'states: {"states":1000,"transitions":3052,"frontier":712,"depth":3,"bytes":69632,"nodeStates":48,"steps":80}',
+      'depth: {"states":384,"transitions":1021,"frontier":292,"depth":3,"bytes":69632,"nodeStates":39,"steps":62}',
+      'bytes: {"states":4426,"transitions":18544,"frontier":2378,"depth":5,"bytes":557056,"nodeStates":79,"steps":210}',
+    ]);
   });
 
   it('shows how a world can be reached', () => {
@@ -216,16 +214,10 @@ describe('breadth-first search', () => {
   });
 
   it('checks worlds in which nothing is left to do', () => {
-    const decided: Invariant<CommitMessage> = {
-      id: 'decided',
-      meaning: 'All have decided.',
-      violation: ({ nodes }) =>
-        nodes.some(({ state }) => state === 'prepared') ? 'one is prepared for ever' : undefined,
-    };
-    assert.equal(search({ nodes: abstractTwoPhaseCommit(3) }, { atRest: [decided] }).kind, 'exhausted');
+    assert.equal(search({ nodes: abstractTwoPhaseCommit(3) }, { atRest: [DECIDED] }).kind, 'exhausted');
     const blocked = search(
       { nodes: abstractTwoPhaseCommit(3), bounds: { crashes: 1, crashable: [0] } },
-      { atRest: [decided] },
+      { atRest: [DECIDED] },
     );
     assert.ok(blocked.kind === 'violated');
     assert.deepEqual(
@@ -466,6 +458,14 @@ describe('breadth-first search', () => {
     ]);
   });
 
+  it('treats a message to a node that does not exist as an exception', () => {
+    const result = search({ nodes: copyable.slice(0, 1), commands: [{ node: 0, command: 'x' }] });
+    assert.equal(
+      result.kind === 'violated' && result.message,
+      'RangeError: a sends to node 1; this system has nodes 0 to 0.',
+    );
+  });
+
   it('refuses more commands than it has room for', () => {
     assert.throws(
       () => search({ nodes: copyable, commands: Array.from({ length: 31 }, () => ({ node: 0, command: 'x' })) }),
@@ -531,15 +531,9 @@ describe('a random walk', () => {
   });
 
   it('notices when nothing is left to do', () => {
-    const decided: Invariant<CommitMessage> = {
-      id: 'decided',
-      meaning: 'All have decided.',
-      violation: ({ nodes }) =>
-        nodes.some(({ state }) => state === 'prepared') ? 'one is prepared for ever' : undefined,
-    };
     const result = new Walk(
       { nodes: abstractTwoPhaseCommit(3), bounds: { crashes: 1, crashable: [0] } },
-      { atRest: [decided] },
+      { atRest: [DECIDED] },
       { seed: 1, length: 30, choices: 20_000 },
     ).run();
     assert.ok(result.kind === 'violated' && result.path.choices.some(({ kind }) => kind === 'crash'));

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { isDeepStrictEqual } from 'node:util';
 import { canonical } from '../../../../src/engine/check/search/canonical.ts';
 import { IntegerList, ListTable, PairTable, VectorTable } from '../../../../src/engine/check/search/tables.ts';
 
@@ -82,52 +83,21 @@ describe('the canonical text of plain data', () => {
   it('is the same if only the order of fields, entries or members differs', () => {
     assert.equal(canonical({ a: 1, b: [2, null] }), canonical({ b: [2, null], a: 1 }));
     assert.equal(
-      canonical(
-        new Map([
-          ['x', 1],
-          ['y', 2],
-        ]),
-      ),
-      canonical(
-        new Map([
-          ['y', 2],
-          ['x', 1],
-        ]),
-      ),
+      canonical(new Map(Object.entries({ x: 1, y: 2 }))),
+      canonical(new Map(Object.entries({ y: 2, x: 1 }))),
     );
     assert.equal(canonical(new Set([1, 2])), canonical(new Set([2, 1])));
   });
 
   it('differs for different data', () => {
-    const all: unknown[] = [
-      0,
-      -0,
-      '0',
-      null,
-      undefined,
-      'null',
-      false,
-      [],
-      {},
-      new Map(),
-      new Set(),
-      [0],
-      ['0'],
-      [[0]],
-      { 0: 0 },
-      new Map([[0, 0]]),
-      new Map([['0', 0]]),
-      Int32Array.of(0),
-      1n,
-      { a: undefined },
-      [undefined],
-      '[0]',
-      Symbol('x'),
-    ];
+    const scalars = [0, -0, '0', null, undefined, 'null', false, 1n, '[0]', Symbol('x')];
+    const empty = [[], {}, new Map(), new Set(), { a: undefined }, [undefined]];
+    const filled = [[0], ['0'], [[0]], { 0: 0 }, new Map([[0, 0]]), new Map([['0', 0]]), Int32Array.of(0)];
+    const all = [...scalars, ...empty, ...filled];
     assert.equal(new Set(all.map(canonical)).size, all.length);
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (one, other) =>
-        assert.equal(canonical(one) === canonical(other), isSame(one, other)),
+        assert.equal(canonical(one) === canonical(other), isDeepStrictEqual(one, other)),
       ),
     );
   });
@@ -136,12 +106,3 @@ describe('the canonical text of plain data', () => {
     assert.throws(() => canonical({ callback: () => undefined }), /keeps a function in its state/);
   });
 });
-
-function isSame(one: unknown, other: unknown): boolean {
-  try {
-    assert.deepStrictEqual(one, other);
-    return true;
-  } catch {
-    return false;
-  }
-}

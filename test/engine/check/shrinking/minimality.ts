@@ -12,7 +12,7 @@ import type { Script } from '../../../../src/engine/check/shrinking/script.ts';
 import type { Sliced } from '../../../../src/engine/check/shrinking/shrinker.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 
-function end<Result>(work: Sliced<Result>): Result {
+export function end<Result>(work: Sliced<Result>): Result {
   for (;;) {
     const { done, value } = work.next();
     if (done) return value;

@@ -1,24 +1,15 @@
 import assert from 'node:assert/strict';
+import { isDeepStrictEqual } from 'node:util';
 import { removable } from '../../../../src/engine/check/shrinking/repairs.ts';
 import { chaosOf, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import type { Action, Schedule } from '../../../../src/engine/sim/schedule.ts';
+import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { examples } from '../../examples.ts';
 import { echoSystem } from '../../sim/echo.ts';
-
-const quality = { latency: { kind: 'constant', value: 1 }, loss: 0, duplication: 0 } as const;
-const cut: Action = { kind: 'cut', from: 0, to: 1 };
-const partition: Action = { kind: 'partition', groups: [[0], [1, 2]] };
-const clock = (offset: number): Action => ({ kind: 'clock', node: 1, offset, drift: 0 });
-const link: Action = { kind: 'link', from: 0, to: 1, quality };
-
-/** What is left if only the first action is kept. */
-function withFirst(...actions: Action[]): readonly Action[] {
-  const schedule = removable(actions.map((action, at) => ({ at, action })));
-  return schedule.with(schedule.items.slice(0, 1)).map(({ action }) => action);
-}
+import { actionOf } from '../../sim/script.ts';
 
 /** Everything that is wrong with three nodes and their links at a time. */
 function damageAt(schedule: Schedule, time: number): readonly string[] {
@@ -37,55 +28,42 @@ function damageAt(schedule: Schedule, time: number): readonly string[] {
 }
 
 describe('a fault that stays in a smaller schedule', () => {
-  const repaired: readonly (readonly [fault: Action, repair: Action])[] = [
-    [
-      { kind: 'crash', node: 1 },
-      { kind: 'restart', node: 1 },
-    ],
-    [clock(5), clock(0)],
-    [
-      { kind: 'slow-disk', node: 1, perSync: 5 },
-      { kind: 'slow-disk', node: 1, perSync: 0 },
-    ],
-    [cut, { kind: 'mend', from: 0, to: 1 }],
-    [cut, { kind: 'heal' }],
-    [link, { kind: 'network', quality: null }],
-  ];
-  for (const [fault, repair] of repaired)
-    it(`keeps its repair: ${fault.kind}, then ${repair.kind}`, () => {
-      const others: Action[] = [
-        { kind: 'restart', node: 2 },
-        { kind: 'mend', from: 1, to: 0 },
-      ];
-      assert.deepEqual(withFirst(fault, ...others, repair, repair), [fault, repair]);
-    });
-
-  it('keeps the repair of a part of it, and that of the rest', () => {
-    const actions: Action[] = [partition, { kind: 'mend', from: 0, to: 1 }, { kind: 'heal' }];
-    assert.deepEqual(withFirst(...actions), actions);
-  });
-
-  it('gets a repair in place of a removed fault that had ended it', () => {
-    assert.deepEqual(withFirst(cut, partition), [cut, { kind: 'heal' }]);
-    assert.deepEqual(withFirst(clock(5), clock(7), clock(0)), [clock(5), clock(0)]);
-    assert.deepEqual(withFirst({ kind: 'pause', node: 1 }, { kind: 'crash', node: 1 }, { kind: 'restart', node: 1 }), [
-      { kind: 'pause', node: 1 },
-      { kind: 'resume', node: 1 },
-    ]);
-  });
+  examples(
+    `
+    keeps its repair, and no other
+      crash e1, restart e2, restart e1, restart e1 → crash e1, restart e1
+      clock e1 5 0, clock e2 0 0, clock e1 0 0, clock e1 0 0 → clock e1 5 0, clock e1 0 0
+      slow-disk e1 5, slow e1 0, slow-disk e1 0, slow-disk e1 0 → slow-disk e1 5, slow-disk e1 0
+      cut e0 e1, restart e2, mend e1 e0, mend e0 e1, mend e0 e1 → cut e0 e1, mend e0 e1
+      cut e0 e1, mend e1 e0, heal, heal → cut e0 e1, heal
+      link e0 e1 slow, mend e1 e0, network, network → link e0 e1 slow, network
+    keeps the repair of a part of it, and that of the rest
+      partition e0 e1+e2, mend e0 e1, heal → partition e0 e1+e2, mend e0 e1, heal
+    gets a repair in place of a removed fault that had ended it
+      cut e0 e1, partition e0 e1+e2 → cut e0 e1, heal
+      clock e1 5 0, clock e1 7 0, clock e1 0 0 → clock e1 5 0, clock e1 0 0
+      pause e1, crash e1, restart e1 → pause e1, resume e1
+    `,
+    (text) => {
+      const schedule = removable(text.split(', ').map((action, at) => ({ at, action: actionOf(action) })));
+      const known = [...text.split(', '), 'heal', 'resume e1'];
+      const withFirst = schedule.with(schedule.items.slice(0, 1));
+      return withFirst.map(({ action }) => known.find((each) => isDeepStrictEqual(actionOf(each), action))).join(', ');
+    },
+  );
 
   it('never does damage at a time at which the whole schedule did not', () => {
     for (let seed = 0; seed < seeds(100); seed++) {
       const random = Random.fromSeed(seed);
       const whole = randomSchedule(random, chaosOf('hostile', { nodes: [0, 1, 2], from: 1, until: 4 * SECOND }));
+      const real = new Map([...new Set(whole.map(({ at }) => at))].map((at) => [at, damageAt(whole, at)]));
       let part = whole;
       for (const round of [1, 2]) {
         const schedule = removable(part);
         assert.deepEqual(schedule.with(schedule.items), part);
         part = schedule.with(schedule.items.filter(() => random.chance(0.6)));
-        for (const at of new Set(whole.map((entry) => entry.at))) {
-          const real = damageAt(whole, at);
-          const more = damageAt(part, at).filter((damage) => !real.includes(damage));
+        for (const [at, damages] of real) {
+          const more = damageAt(part, at).filter((damage) => !damages.includes(damage));
           assert.deepEqual(more, [], `seed ${seed}, round ${round}, at ${at} µs`);
         }
       }

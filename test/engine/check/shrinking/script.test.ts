@@ -4,8 +4,6 @@ import { scheduleOf } from '../../../../src/engine/check/search/replay.ts';
 import { Walk } from '../../../../src/engine/check/search/walk.ts';
 import { RunShrinker } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
 import { MessageNames, scheduleFor, scriptOf, settled } from '../../../../src/engine/check/shrinking/script.ts';
-import { weakerActions } from '../../../../src/engine/check/shrinking/weaker.ts';
-import { renameScript, withoutNode } from '../../../../src/engine/check/shrinking/without-node.ts';
 import { CommitmentSafety } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
 import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
@@ -123,24 +121,6 @@ describe('a run whose messages are handled one by one', () => {
     assert.deepEqual(
       run(scheduleFor(script.slice(1), again), again).map(({ to, arrivesAt }) => [to, arrivesAt]),
       [[2, 82]],
-    );
-  });
-
-  it('shortens a delay to weaken a fault, but not to nothing', () => {
-    const message = { from: 0, to: 1, content: '7', copy: 0 };
-    const spans = [...weakerActions({ kind: 'delay', message, by: 1_234 })].map((action) =>
-      action.kind === 'delay' ? action.by : 0,
-    );
-    assert.deepEqual(spans, [617, 1_000, 1_200, 1_230]);
-    assert.deepEqual([...weakerActions({ kind: 'delay', message, by: 1 })], []);
-  });
-
-  it('loses the delays of messages from or to a removed node', () => {
-    const delay = (from: number, to: number) =>
-      ({ at: 1, action: { kind: 'delay', message: { from, to, content: '7', copy: 0 }, by: 5 } }) as const;
-    assert.deepEqual(
-      renameScript([delay(0, 1), delay(1, 2), delay(2, 0)], withoutNode(1), (command) => command),
-      [delay(1, 0)],
     );
   });
 });

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Shrinker, type Pass, type Sliced } from '../../../../src/engine/check/shrinking/shrinker.ts';
+import { end } from './minimality.ts';
 
 /** A case is a list of numbers. It can be shrunk to fewer numbers, and to smaller ones. */
 type Case = readonly number[];
@@ -38,13 +39,6 @@ const atLeast = (sum: number) =>
     }
     return total >= sum && numbers.some((number) => number % 2 === 0) ? `${total}` : undefined;
   };
-
-function end<Result>(work: Sliced<Result>): Result {
-  for (;;) {
-    const { done, value } = work.next();
-    if (done) return value;
-  }
-}
 
 const cases = fc.tuple(fc.array(fc.nat({ max: 9 }), { maxLength: 8 }), fc.nat({ max: 40 }));
 

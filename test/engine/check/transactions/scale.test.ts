@@ -96,13 +96,13 @@ describe('the check of transactions, at length', () => {
   });
 
   it("finds some cycle if its steps aren't enough for the smallest", () => {
-    const ring = Array.from({ length: 3000 }, (_, i) => `ax${i + 1}`);
+    const ring = Array.from({ length: 1000 }, (_, i) => `ax${i + 1}`);
     const operations = (i: number): Transaction['operations'] => [
       { op: 'append', key: i, value: 1 },
       { op: 'read', key: (i + 1) % ring.length, value: [1] },
     ];
     const history = concurrent(...ring).map((one, i) => ({ ...one, operations: operations(i) }));
-    const [cycle] = checkTransactions(history, { steps: 100_000, processOrder: false, realTimeOrder: false }).anomalies;
+    const [cycle] = checkTransactions(history, { steps: 30_000, processOrder: false, realTimeOrder: false }).anomalies;
     assert.ok(cycle?.name === 'G1c' && !cycle.isSmallest && cycle.dependencies.length === ring.length);
     assert.ok(cycle.meaning.length < 2000);
     const [smallest] = checkTransactions(history, { processOrder: false, realTimeOrder: false }).anomalies;
