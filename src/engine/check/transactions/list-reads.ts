@@ -130,5 +130,5 @@ export function reportReversals(
 }
 
 export function isBeginning(values: readonly Value[], list: readonly Value[]): boolean {
-  return values.length <= list.length && values.every((value, i) => value === list[i]);
+  return values.every((value, i) => value === list[i]);
 }
