@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { Balancer } from '../../../src/engine/models/balancing/balancer.ts';
-import { POLICIES } from '../../../src/engine/models/balancing/policies.ts';
 import { balancingSystem, type BalancingParameters } from '../../../src/engine/models/balancing/system.ts';
 import { itemsOf } from '../../../src/engine/protocols/past.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
@@ -125,21 +124,6 @@ describe('a balancer', () => {
     assert.ok(outcomeOf({ ...busy, policy: 'consistent hashing' }, []).answered > 95);
     assert.ok(outcomeOf(busy, []).answered < 20);
   });
-
-  for (const policy of POLICIES) {
-    it(`continues from a checkpoint as if nothing had happened: ${policy}`, () => {
-      const restless = { policy, onErrors: 'eject', checks: 'deep', memory: 20, addressLifetime: SECOND } as const;
-      const run = runOf(restless, [tell(1, S3, 'broken on'), befall(2, 'pause', S4), befall(3, 'crash', HELPER)], 6);
-      const state = (step: number) =>
-        JSON.stringify(
-          run.at(step).nodes.map(({ life }) => life?.capture?.()),
-          (_, value: unknown) => (value instanceof Map ? [...value] : value),
-        );
-      const before = state(run.steps - 1);
-      run.at(10);
-      assert.equal(state(run.steps - 1), before);
-    });
-  }
 });
 
 describe('a balanced system', () => {

@@ -92,14 +92,6 @@ describe('a cache', () => {
     assert.ok(most(false) > 200);
     assert.ok(most(true) < 50);
   });
-
-  it('continues from a checkpoint as if nothing had happened', () => {
-    const run = runOf({ ...RESTLESS, writes: 'write-behind', hasLeases: true }, 4 * SECOND);
-    const state = (step: number) => JSON.stringify(run.at(step).nodes.map(({ life }) => life?.capture?.()));
-    const before = state(run.steps - 1);
-    run.at(10);
-    assert.equal(state(run.steps - 1), before);
-  });
 });
 
 describe('a cached system', () => {

@@ -154,32 +154,6 @@ describe('a service under load', () => {
     assert.ok(goodput(seconds, 20, 29) > 55);
   });
 
-  it('continues the same way from a checkpoint', () => {
-    const options = {
-      system: callsSystem({
-        ...callsParameters({}),
-        hasRetryBudget: true,
-        backoff: 'decorrelated jitter',
-        breaker: 'attempts',
-        rateLimit: 'sliding window',
-        hasDependency: true,
-        hasDependencyBreaker: true,
-      }),
-      seed: 1,
-      schedule: HALF_GONE,
-    } as const;
-    const simulator = new Simulator(options);
-    while (simulator.nextTime <= 9 * SECOND && simulator.advance());
-    const checkpoint = simulator.capture()!;
-    const goOn = (): unknown => {
-      while (simulator.nextTime <= 20 * SECOND && simulator.advance());
-      return simulator.nodes.map(({ life }) => life?.capture?.());
-    };
-    const first = goOn();
-    simulator.restore(checkpoint);
-    assert.deepEqual(goOn(), first);
-  });
-
   it('refuses invalid settings', () => {
     const refused = (changes: Partial<CallsParameters>, why: RegExp): void =>
       assert.throws(() => callsSystem({ ...callsParameters({}), ...changes }), why);

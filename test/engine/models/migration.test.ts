@@ -91,14 +91,6 @@ describe('a move to a new table', () => {
       ]);
     });
   });
-
-  it('continues from a checkpoint as if nothing had happened', () => {
-    const run = runOf({ ...BUSY, comparesVersions: false }, IN_ORDER, 9);
-    const state = (step: number) => JSON.stringify(run.at(step).nodes.map(({ life }) => life?.capture?.()));
-    const before = state(run.steps - 1);
-    run.at(10);
-    assert.equal(state(run.steps - 1), before);
-  });
 });
 
 describe('customers', () => {

@@ -68,14 +68,6 @@ describe('storage engines', () => {
     assert.deepEqual(losersWith({ afterError: 'retry' }, schedule), ['btree']);
   });
 
-  it('continue from a checkpoint as if nothing had happened', () => {
-    const run = runOf({ ...SAFE, writes: 400 }, 6 * SECOND);
-    const state = (step: number) => JSON.stringify(run.at(step).nodes.map((node) => node.capture()));
-    const before = state(run.steps - 1);
-    run.at(10);
-    assert.equal(state(run.steps - 1), before);
-  });
-
   it('write a page once for many changes, if these are to the same rows', () => {
     const write: Schedule = Array.from({ length: 30 }, (_, place) => ({
       at: SECOND + place * 10 * MILLISECOND,

@@ -116,14 +116,6 @@ describe('a job that counts clicks', () => {
       [0, 10, 20],
     );
   });
-
-  it('goes on from a checkpoint of the run as if nothing had happened', () => {
-    const run = runOf({ output: 'transactions' }, CRASHES);
-    const state = (step: number) => JSON.stringify(run.at(step).nodes.map(({ life }) => life?.capture?.()));
-    const before = state(run.steps - 1);
-    run.at(10);
-    assert.equal(state(run.steps - 1), before);
-  });
 });
 
 describe('a system with transactions', () => {

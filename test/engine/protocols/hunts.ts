@@ -125,6 +125,14 @@ export function assertReplays<Message>(
     );
 }
 
+/** No run with faults violates a property, with any seed from 1 to `seeds`. */
+export function assertSafe(hunt: (seed: number) => { readonly violation: Violation | undefined }, seeds: number): void {
+  for (let seed = 1; seed <= seeds; seed++) {
+    const { violation } = hunt(seed);
+    assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
+  }
+}
+
 const SEEDS = 500;
 const CHOICES = 300_000;
 const STATES = 200_000;

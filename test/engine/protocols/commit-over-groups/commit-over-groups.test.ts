@@ -12,10 +12,10 @@ import { groupSystem, type GroupParameters } from '../../../../src/engine/protoc
 import { TransactionTable } from '../../../../src/engine/protocols/commit-over-groups/transaction-table.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { groupParameters } from '../../../../src/simulations/commit-over-groups/parameters.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedTransactions } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { groupMutants } from './mutants.ts';
 
 const [A1, A2, A3, B1] = [0, 1, 2, 3] as const;
 
@@ -160,13 +160,6 @@ describe('two-phase commit over groups', () => {
     assert.deepEqual(notes(run([tell(100, 0, 'T1'), crash(115, 0)], { members: 1 }), 'decided'), []);
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedTransactions(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters', () => {
     assert.throws(() => run([], { groups: 27 }), /1 to 26 groups, not 27/);
     assert.throws(() => run([], { members: 0 }), /at least one member, not 0/);
@@ -198,4 +191,8 @@ describe('a search of two-phase commit over groups', () => {
       ['violated', 'cut short'],
     );
   });
+});
+
+describe('a broken two-phase commit over groups', () => {
+  for (const mutant of groupMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

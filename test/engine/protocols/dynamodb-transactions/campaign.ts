@@ -23,7 +23,7 @@ const COMMANDS = [
 ] as const;
 const FAULTS_END = 12 * SECOND;
 
-export function hunt(seed: number, leader?: LeaderFactory): ExaminationResult<TransactionMessage> {
+export function faultedSales(seed: number, leader?: LeaderFactory) {
   const random = Random.fromSeed(seed);
   const system = transactionSystem(transactionParameters({}), leader);
   const work = Array.from({ length: 150 }, () =>
@@ -34,9 +34,12 @@ export function hunt(seed: number, leader?: LeaderFactory): ExaminationResult<Tr
     random.split('faults'),
     chaosOf('rough', { nodes: servers, from: SECOND, until: 10 * SECOND }),
   );
+  return { system, schedule: [...work, ...faults].sort((one, other) => one.at - other.at) };
+}
+
+export function hunt(seed: number, leader?: LeaderFactory): ExaminationResult<TransactionMessage> {
   return examine({
-    system,
-    schedule: [...work, ...faults].sort((one, other) => one.at - other.at),
+    ...faultedSales(seed, leader),
     seed,
     faultsStop: FAULTS_END,
     within: 4 * SECOND,

@@ -15,10 +15,9 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { transactionParameters } from '../../../../src/simulations/dynamodb-transactions/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, ms, notesIn, tell } from '../runs.ts';
-import { BUY, hunt } from './campaign.ts';
+import { ms, notesIn, tell } from '../runs.ts';
+import { BUY } from './campaign.ts';
 import { transactionMutants } from './mutants.ts';
 
 const [APP1, APP2, COORDINATOR, LEADER3] = [0, 1, 2, 5];
@@ -144,22 +143,9 @@ describe('a transaction in DynamoDB', () => {
     }
   });
 
-  it('keeps its promises under faults', () => {
-    for (let seed = 1; seed <= seeds(200); seed++) assert.equal(hunt(seed).violation, undefined, `seed ${seed}`);
-  });
-
   for (const mutant of transactionMutants) {
     it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
   }
-
-  it('continues from any copy of its state', () => {
-    const schedule = [
-      tell(100, APP1, BUY),
-      tell(110, APP2, 'transact get seat, get payment'),
-      tell(900, APP2, 'put seat ben'),
-    ];
-    assertGoesOnFromCopies(transactionSystem(transactionParameters({})), schedule, 1, SECOND);
-  });
 });
 
 describe('a batch in DynamoDB', () => {

@@ -17,7 +17,7 @@ const FAULTS_END = 60 * SECOND;
 /** A partition that is busy all the time has been split by then. */
 const SPLIT_WITHIN = 400 * SECOND;
 
-export function hunt(seed: number, factory?: Partial<DynamoFactory>): ExaminationResult<DynamoMessage> {
+export function faultedTable(seed: number, factory?: Partial<DynamoFactory>) {
   const random = Random.fromSeed(seed).split('campaign');
   const parameters: DynamoParameters = {
     ...dynamoParameters({}),
@@ -32,9 +32,14 @@ export function hunt(seed: number, factory?: Partial<DynamoFactory>): Examinatio
     interval: 5 * SECOND,
     weights: { crash: 3, partition: 2, pause: 1 },
   });
+  return { system, schedule: faults, parameters };
+}
+
+export function hunt(seed: number, factory?: Partial<DynamoFactory>): ExaminationResult<DynamoMessage> {
+  const { system, schedule, parameters } = faultedTable(seed, factory);
   return examine({
     system,
-    schedule: faults,
+    schedule,
     seed,
     faultsStop: FAULTS_END,
     within: SPLIT_WITHIN,

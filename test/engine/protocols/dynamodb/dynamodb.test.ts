@@ -9,10 +9,8 @@ import { itemsOf } from '../../../../src/engine/protocols/past.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { dynamoParameters } from '../../../../src/simulations/dynamodb/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, ms, notesIn, tell } from '../runs.ts';
-import { hunt } from './campaign.ts';
+import { ms, notesIn, tell } from '../runs.ts';
 import { tableMutants } from './mutants.ts';
 import { isAbout, rateOf, tableRun, type TableRun } from './tables.ts';
 
@@ -296,15 +294,6 @@ describe('a table in DynamoDB', () => {
     assertRate(table, 'served', 370, 390, 1_500);
   });
 
-  it('continues from any copy of its state', () => {
-    assertGoesOnFromCopies(
-      dynamoSystem({ ...dynamoParameters({}), pattern: 'one-collection', clients: 2, rate: 2_000 }),
-      [],
-      1,
-      400 * SECOND,
-    );
-  });
-
   it('needs far fewer steps for half an hour than a session may take', () => {
     assert.ok(tableRun({ clients: 3, rate: 3_000 }, 1_800).run.steps < 100_000);
   });
@@ -319,13 +308,6 @@ describe('a table in DynamoDB', () => {
 });
 
 describe('the promises of a table', () => {
-  it('hold under crashes, cuts and pauses', () => {
-    for (let seed = 1; seed <= seeds(100); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-    }
-  });
-
   for (const mutant of tableMutants) {
     it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
   }

@@ -14,8 +14,9 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { bankParameters } from '../../../../src/simulations/event-sourcing/parameters.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedBank } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { bankMutants } from './mutants.ts';
 
 const [C1, C2] = [FIRST_CLIENT, FIRST_CLIENT + 1] as const;
 
@@ -157,17 +158,14 @@ describe('a bank on events', () => {
     });
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedBank(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters and commands', () => {
     assert.throws(() => bankSystem({ ...bankParameters({}), clients: 0 }), /at least one client, not 0/);
     for (const wrong of ['deposit C 5', 'withdraw A -5', 'read A 5', 'steal A 5', 'deposit A'])
       assert.throws(() => run([tell(100, C1, wrong)]), /is none of these/, wrong);
     assert.throws(() => run([tell(100, READ_MODEL, 'reset')]), /"rebuild", not "reset"/);
   });
+});
+
+describe('a broken bank on events', () => {
+  for (const mutant of bankMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -14,8 +14,7 @@ import { examine, type ExaminationResult } from '../../check/examine.ts';
 
 const FAULTS_END = 20 * SECOND;
 
-/** A run with faults, until everybody trusts everybody again. */
-export function hunt(seed: number, detector?: DetectorKind): ExaminationResult<DetectorMessage> {
+export function faultedMembers(seed: number, detector?: DetectorKind) {
   const random = Random.fromSeed(seed).split('campaign');
   const members = random.between(3, 6);
   const system = clusterSystem({
@@ -32,9 +31,13 @@ export function hunt(seed: number, detector?: DetectorKind): ExaminationResult<D
       until: FAULTS_END,
     }),
   );
+  return { system, schedule: faults };
+}
+
+/** A run with faults, until everybody trusts everybody again. */
+export function hunt(seed: number, detector?: DetectorKind): ExaminationResult<DetectorMessage> {
   return examine({
-    system,
-    schedule: faults,
+    ...faultedMembers(seed, detector),
     seed,
     faultsStop: FAULTS_END,
     within: 60 * SECOND,

@@ -19,10 +19,8 @@ import { Swim } from '../../../../src/engine/protocols/failure-detectors/swim.ts
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { clusterParameters } from '../../../../src/simulations/failure-detectors/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, countOf, ms, notesIn, runOf } from '../runs.ts';
-import { hunt } from './campaign.ts';
+import { countOf, ms, notesIn, runOf } from '../runs.ts';
 import { detectorMutants } from './mutants.ts';
 
 const cluster = (detector: DetectorKind, schedule: Schedule, until: number, changes: Partial<ClusterParameters> = {}) =>
@@ -46,10 +44,6 @@ describe('failure detectors', () => {
         new Set(notesIn<DetectorNote, 'trusts-again'>(run as never, 'trusts-again').map(({ by }) => by)).size,
         5,
       );
-    });
-
-    it(`continue from copies of their state: ${detector.name}`, () => {
-      assertGoesOnFromCopies(clusterSystem({ ...clusterParameters({}), detector, loss: 0.1 }), [CRASH], 4, 20 * SECOND);
     });
   }
 
@@ -95,10 +89,6 @@ describe('failure detectors', () => {
 });
 
 describe('failure detectors, under faults', () => {
-  it('finally trust everybody again', () => {
-    for (let seed = 1; seed <= seeds(300); seed++) assert.equal(hunt(seed).violation, undefined, `seed ${seed}`);
-  });
-
   for (const mutant of detectorMutants) {
     it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
   }

@@ -13,10 +13,9 @@ import { ringSystem } from '../../../../src/engine/protocols/hash-ring/system.ts
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { ringParameters } from '../../../../src/simulations/hash-ring/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedRing, hunt, OPERATOR } from './campaign.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { OPERATOR } from './campaign.ts';
 import { ringMutants } from './mutants.ts';
 
 const FIVE = [0, 1, 2, 3, 4];
@@ -49,7 +48,7 @@ describe('a hash ring', () => {
   }
 
   it('moves keys only to the new server if tokens are random', () => {
-    for (let seed = 1; seed <= seeds(50); seed++) {
+    for (let seed = 1; seed <= 50; seed++) {
       const rings = growing(RANDOM_TOKENS, seed);
       assert.deepEqual(
         FIVE.map((server) => gained(rings, server)),
@@ -117,19 +116,7 @@ describe('a change of the ring', () => {
     );
   });
 
-  it('never leaves an owner without its copies, and always ends', () => {
-    for (let seed = 1; seed <= seeds(60); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-    }
-  });
-
   for (const mutant of ringMutants) {
     it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
   }
-
-  it('continues from copies of its state', () => {
-    const { system, schedule } = faultedRing(2);
-    assertGoesOnFromCopies(system, schedule, 2, 10 * SECOND);
-  });
 });

@@ -128,15 +128,6 @@ describe('isolation levels', () => {
       }
     }
   });
-
-  it('continue from a checkpoint as if nothing had happened', () => {
-    const run = runOf({ level: 'serializable-snapshot', example: TANGLED, schedule: tangle(1), applications: 3 });
-    const state = (step: number) =>
-      JSON.stringify(run.at(step).nodes.map(({ life }) => Object.values(life!.capture!() as object).map(String)));
-    const before = state(run.steps - 1);
-    run.at(10);
-    assert.equal(state(run.steps - 1), before);
-  });
 });
 
 describe("a read for update of a row that doesn't exist", () => {

@@ -22,10 +22,7 @@ export interface Broken extends Partial<KinesisFactory> {
   readonly parentsFirst?: boolean;
 }
 
-export function hunt(
-  seed: number,
-  { parentsFirst = true, ...factory }: Broken = {},
-): ExaminationResult<KinesisMessage> {
+export function faultedStream(seed: number, { parentsFirst = true, ...factory }: Broken = {}) {
   const random = Random.fromSeed(seed).split('campaign');
   const parameters: KinesisParameters = {
     ...kinesisParameters({}),
@@ -44,9 +41,14 @@ export function hunt(
     weights: { crash: 3, pause: 1, partition: 1 },
   });
   const work = Array.from({ length: 3 }, () => tell(random.integer(30_000), STREAM, random.pick(COMMANDS)));
+  return { system, schedule: [...faults, ...work].sort((one, other) => one.at - other.at), parameters };
+}
+
+export function hunt(seed: number, broken?: Broken): ExaminationResult<KinesisMessage> {
+  const { system, schedule, parameters } = faultedStream(seed, broken);
   return examine({
     system,
-    schedule: [...faults, ...work].sort((one, other) => one.at - other.at),
+    schedule,
     seed,
     faultsStop: FAULTS_END,
     within: 20 * SECOND,

@@ -3,16 +3,10 @@ import { KEYS } from '../../../../src/engine/protocols/dynamodb/key-space.ts';
 import type { FrontEnd } from '../../../../src/engine/protocols/kinesis/front-end.ts';
 import { endOf, read } from '../../../../src/engine/protocols/kinesis/shard.ts';
 import { readResharding } from '../../../../src/engine/protocols/kinesis/resharding.ts';
-import { kinesisSystem } from '../../../../src/engine/protocols/kinesis/system.ts';
-import { chaosOf, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
-import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
-import { kinesisParameters } from '../../../../src/simulations/kinesis/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, ms, tell } from '../runs.ts';
-import { hunt } from './campaign.ts';
+import { ms, tell } from '../runs.ts';
 import { streamMutants } from './mutants.ts';
 import { streamRun } from './streams.ts';
 
@@ -265,29 +259,6 @@ describe('a consumer of a stream', () => {
     });
   }
 
-  it('has handled everything some time after the last fault', () => {
-    for (let seed = 1; seed <= seeds(100); seed++) {
-      // Nothing comes between workers and their results: they don't wait for an answer.
-      const weights = { crash: 3, blink: 2, pause: 2, slow: 1, clock: 1, cut: 1, heal: 1, link: 2 };
-      const faults = randomSchedule(Random.fromSeed(seed), {
-        ...chaosOf('rough', { nodes: [STREAM, LEASES, A1, A2], from: SECOND, until: 15 * SECOND }),
-        weights,
-      });
-      const schedule = [...faults, tell(5_000, STREAM, 'split 1'), tell(40_500, PRODUCER, 'load 0')].sort(
-        (one, other) => one.at - other.at,
-      );
-      const {
-        results: { stored },
-        stream,
-      } = streamRun({ fanOut: seed % 2 === 0 }, 90, { schedule });
-      const written = stream.state.shards.reduce((sum, shard) => sum + endOf(shard), 0);
-      assert.ok(
-        Math.abs(stored.handled - stored.repeated - written) < 1,
-        `seed ${seed}: ${stored.handled - stored.repeated} of ${written} records`,
-      );
-    }
-  });
-
   it("continues with new shards that the lease table doesn't know yet", () => {
     const { results, stream } = streamRun({}, 90, {
       schedule: [
@@ -357,23 +328,6 @@ describe('the leases of workers', () => {
 });
 
 describe('the model of Kinesis', () => {
-  it('continues from any copy of its state', () => {
-    for (const fanOut of [false, true])
-      assertGoesOnFromCopies(
-        kinesisSystem({ ...kinesisParameters({}), fanOut, applications: 2 }),
-        [tell(8_000, STREAM, 'split 1')],
-        1,
-        40 * SECOND,
-      );
-  });
-
-  it('keeps its promises under faults', () => {
-    for (let seed = 1; seed <= seeds(300); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-    }
-  });
-
   for (const mutant of streamMutants) {
     it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
   }

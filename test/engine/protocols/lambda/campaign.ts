@@ -16,7 +16,7 @@ import { examine, type ExaminationResult } from '../../check/examine.ts';
 
 const FAULTS_END = 20 * SECOND;
 
-export function hunt(seed: number, factory?: Partial<LambdaFactory>): ExaminationResult<LambdaMessage> {
+export function faultedAccount(seed: number, factory?: Partial<LambdaFactory>) {
   const random = Random.fromSeed(seed).split('campaign');
   const parameters: LambdaParameters = {
     ...lambdaParameters({}),
@@ -35,9 +35,14 @@ export function hunt(seed: number, factory?: Partial<LambdaFactory>): Examinatio
   const loads = Array.from({ length: 4 }, () =>
     tell(random.integer(18_000), 0, random.pick(['load 3000', 'load 200', 'send 2000', 'send bad'] as const)),
   );
+  return { system, schedule: [...faults, ...loads].sort((one, other) => one.at - other.at), parameters };
+}
+
+export function hunt(seed: number, factory?: Partial<LambdaFactory>): ExaminationResult<LambdaMessage> {
+  const { system, schedule, parameters } = faultedAccount(seed, factory);
   return examine({
     system,
-    schedule: [...faults, ...loads].sort((one, other) => one.at - other.at),
+    schedule,
     seed,
     faultsStop: FAULTS_END,
     within: 10 * SECOND,

@@ -4,15 +4,13 @@ import { EventQueue } from '../../../../src/engine/protocols/lambda/event-queue.
 import { MessageQueue } from '../../../../src/engine/protocols/lambda/message-queue.ts';
 import { SharedQueues, type Isolation } from '../../../../src/engine/protocols/lambda/shared-queues.ts';
 import { Stream } from '../../../../src/engine/protocols/lambda/stream.ts';
-import { lambdaSystem, SOURCES, type LambdaParameters } from '../../../../src/engine/protocols/lambda/system.ts';
+import { lambdaSystem, type LambdaParameters } from '../../../../src/engine/protocols/lambda/system.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
 import { lambdaParameters } from '../../../../src/simulations/lambda/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, countOf, ms, tell } from '../runs.ts';
+import { countOf, ms, tell } from '../runs.ts';
 import { accountRun, averageOf, type AccountRun } from './accounts.ts';
-import { hunt } from './campaign.ts';
 import { lambdaMutants } from './mutants.ts';
 
 const HOUR = 60 * MINUTE;
@@ -384,24 +382,6 @@ describe('the model of Lambda', () => {
       schedule: [ms(5_000, { kind: 'clock', node: 1, offset: MINUTE, drift: 0 })],
     });
     assert.deepEqual(run.violations, []);
-  });
-
-  it('continues from any copy of its state', () => {
-    for (const source of SOURCES) {
-      assertGoesOnFromCopies(
-        lambdaSystem({ ...lambdaParameters({}), source, functions: 2, database: 900, quota: 500 }),
-        [tell(2_000, 0, 'send bad')],
-        1,
-        20 * SECOND,
-      );
-    }
-  });
-
-  it('keeps its promises under faults', () => {
-    for (let seed = 1; seed <= seeds(200); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-    }
   });
 
   for (const mutant of lambdaMutants) {

@@ -11,8 +11,10 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { leaseParameters } from '../../../../src/simulations/lease/parameters.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedClients, twoClients } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { twoClients } from './campaign.ts';
+import { leaseMutants } from './mutants.ts';
 
 const [LOCK, STORE, C1, C2] = [0, 1, 2, 3] as const;
 
@@ -233,13 +235,6 @@ describe('a lock with leases and fencing', () => {
     );
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedClients(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters', () => {
     assert.throws(() => system({ clients: 0 }), /at least one client, not 0/);
     assert.throws(() => system({ leaseDuration: 10, maximumDrift: 999_000 }), /Of a lease of 10 µs nothing is left/);
@@ -371,3 +366,7 @@ function count(items: readonly string[]): Record<string, number> {
   for (const item of items) counts[item] = (counts[item] ?? 0) + 1;
   return counts;
 }
+
+describe('a broken lock with leases', () => {
+  for (const mutant of leaseMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+});

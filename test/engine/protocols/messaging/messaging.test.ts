@@ -13,10 +13,8 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { messagingParameters } from '../../../../src/simulations/messaging/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedOrders, hunt } from './campaign.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
 import { messagingMutants } from './mutants.ts';
 
 /** Messages take 10 ms, and an order comes back after 300 ms. */
@@ -191,21 +189,7 @@ describe('messaging without one of its rules', () => {
 });
 
 describe('messaging, under faults', () => {
-  it('handles every order, once and in order', () => {
-    for (let seed = 1; seed <= seeds(200); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-    }
-  });
-
   for (const mutant of messagingMutants) {
     it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
   }
-
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 10; seed++) {
-      const { system, schedule } = faultedOrders(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
 });

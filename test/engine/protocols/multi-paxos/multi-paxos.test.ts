@@ -12,8 +12,10 @@ import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import type { Action, Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { multiPaxosParameters } from '../../../../src/simulations/multi-paxos/parameters.ts';
-import { assertGoesOnFromCopies, countOf, ms, notesIn, tell } from '../runs.ts';
+import { assertCaught } from '../hunts.ts';
+import { countOf, ms, notesIn, tell } from '../runs.ts';
 import { faultedCluster } from './campaign.ts';
+import { multiPaxosMutants } from './mutants.ts';
 
 /** The clients of three servers. */
 const CLIENT = 3;
@@ -408,13 +410,6 @@ describe('a search of Multi-Paxos', () => {
 });
 
 describe('Multi-Paxos', () => {
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 15; seed++) {
-      const { system, schedule } = faultedCluster(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('is checked the same way by a monitor that takes over from another one', () => {
     let found = 0;
     for (let seed = 1; seed <= 20; seed++) {
@@ -466,4 +461,8 @@ describe('Multi-Paxos', () => {
     for (const [parameters, error] of broken) assert.throws(() => run([], parameters), error);
     assert.throws(() => run([tell(1, CLIENT, 'put x 1')]), /A command is "set KEY NUMBER".*"put x 1" is none of them/);
   });
+});
+
+describe('a broken Multi-Paxos', () => {
+  for (const mutant of multiPaxosMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

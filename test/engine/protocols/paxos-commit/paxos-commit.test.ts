@@ -21,10 +21,11 @@ import {
 } from '../../../../src/engine/protocols/paxos-commit/system.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { paxosCommitParameters } from '../../../../src/simulations/paxos-commit/parameters.ts';
-import { assertGoesOnFromCopies, countOf, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedTransactions, smallTransaction } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
+import { smallTransaction } from './campaign.ts';
+import { paxosCommitMutants } from './mutants.ts';
 
 /** Three servers and two resource managers, with a message of 10 ms. */
 function run(schedule: Schedule, parameters: Partial<PaxosCommitParameters> = {}): Run<PaxosCommitMessage> {
@@ -160,13 +161,6 @@ describe('Paxos Commit', () => {
     ]);
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedTransactions(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters', () => {
     assert.throws(() => run([], { servers: 0 }), /at least one server, not 0/);
     assert.throws(() => run([], { resourceManagers: 0.5 }), /at least one resource manager, not 0.5/);
@@ -211,4 +205,8 @@ describe('a search of Paxos Commit', () => {
       `${alike.coverage.states} of ${whole.coverage.states}`,
     );
   });
+});
+
+describe('a broken Paxos Commit', () => {
+  for (const mutant of paxosCommitMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -1,16 +1,7 @@
-import assert from 'node:assert/strict';
 import { seeds } from '../../../harness/seeds.ts';
-import { assertCaught } from '../hunts.ts';
+import { assertSafe } from '../hunts.ts';
 import { hunt } from './campaign.ts';
-import { paxosCommitMutants } from './mutants.ts';
 
 describe('Paxos Commit under faults', () => {
-  it('decides every transaction, and never in two ways, in faulted runs', () => {
-    for (let seed = 1; seed <= seeds(500); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-    }
-  });
-
-  for (const mutant of paxosCommitMutants) it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
+  it('decides every transaction, and never in two ways, in faulted runs', () => assertSafe(hunt, seeds(500)));
 });

@@ -15,10 +15,10 @@ import { paxosSystem, type PaxosParameters } from '../../../../src/engine/protoc
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
-import { assertGoesOnFromCopies, countOf, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedProposals, smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
+import { smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
 import { paxosMutants } from './mutants.ts';
 import { leadsToLearning } from './learning.ts';
 
@@ -309,13 +309,6 @@ describe('Paxos', () => {
     });
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedProposals(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters', () => {
     assert.throws(
       () => run([], { layout: separateRoles({ proposers: 0, acceptors: 3, learners: 1 }) }),
@@ -481,3 +474,7 @@ function tallied(items: readonly string[]): Record<string, number> {
   for (const item of items) counts[item] = (counts[item] ?? 0) + 1;
   return counts;
 }
+
+describe('a broken Paxos', () => {
+  for (const mutant of paxosMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+});

@@ -3,15 +3,9 @@ import { RaftClient } from '../../../../src/engine/protocols/raft/client.ts';
 import { parseCommand } from '../../../../src/engine/protocols/raft/commands.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
 import { RaftServer } from '../../../../src/engine/protocols/raft/server.ts';
-import { StateMachine } from '../../../../src/engine/protocols/key-value/state-machine.ts';
 import { DEFAULT_RAFT, raftSystem } from '../../../../src/engine/protocols/raft/system.ts';
-import { randomSchedule } from '../../../../src/engine/sim/chaos.ts';
-import { Random } from '../../../../src/engine/sim/random.ts';
-import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { seeds } from '../../../harness/seeds.ts';
-import { BASIC, faultedCluster, hectic } from './campaign.ts';
 import { ask, CLIENT, cluster, completions, leaders, ms, notes, servers } from './cluster.ts';
 
 describe('Raft', () => {
@@ -133,15 +127,6 @@ describe('Raft', () => {
       assert.ok(servers(fork).every(({ machine }) => machine.contents().get('x') === 1));
     });
 
-    it('keep every command from taking effect twice under faults', () => {
-      for (let seed = 1; seed <= seeds(60); seed++) {
-        const { system, schedule } = faultedCluster(seed, (random) => ({ ...BASIC, ...hectic(random) }));
-        const run = new Run({ system, seed, schedule });
-        run.advanceUntil(8 * SECOND);
-        for (const server of servers(run)) assertExecutedOnce(server, seed);
-      }
-    });
-
     it('number commands so that a crashed client never reuses a number', () => {
       const run = cluster([
         ask(1000, 'add x 1'),
@@ -160,26 +145,6 @@ describe('Raft', () => {
     });
   });
 
-  it('recovers when the faults end: within seconds, there is one leader, logs are equal, and every client is served', () => {
-    for (let seed = 1; seed <= seeds(60); seed++) {
-      const schedule = randomSchedule(Random.fromSeed(seed), {
-        nodes: [0, 1, 2, 3, 4],
-        maximumDown: 4,
-        interval: 50 * MILLISECOND,
-        from: 0,
-        until: 4 * SECOND,
-      });
-      const run = cluster(schedule, { clients: 3, thinkTime: 50 * MILLISECOND, loss: 0.02 }, seed);
-      run.advanceUntil(7 * SECOND);
-      assert.equal(leaders(run).length, 1, `seed ${seed}`);
-      const before = notes(run, 'completed').length;
-      run.advanceUntil(9 * SECOND);
-      assert.ok(notes(run, 'completed').length > before + 20, `seed ${seed} serves no client`);
-      const lengths = servers(run).map(({ state }) => state.commitIndex);
-      assert.ok(Math.max(...lengths) - Math.min(...lengths) < 20, `seed ${seed}: ${lengths.join(', ')}`);
-    }
-  });
-
   it('refuses parameters that contradict each other, and says why', () => {
     assert.throws(
       () => raftSystem({ ...DEFAULT_RAFT, electionTimeoutMax: 1 }),
@@ -193,17 +158,6 @@ describe('Raft', () => {
     assert.throws(() => raftSystem({ ...DEFAULT_RAFT, batch: 0 }), /at least one entry/);
   });
 });
-
-/** Executes the committed log again, each session's command once, and compares. */
-function assertExecutedOnce(server: RaftServer, seed: number): void {
-  const machine = new StateMachine();
-  for (let index = 1; index <= server.state.lastApplied; index++) {
-    const entry = server.log.entryAt(index);
-    if (entry.kind === 'command' && !machine.resultOf(entry.request.session, entry.request.serial))
-      machine.apply(entry.request, index);
-  }
-  assert.deepEqual([...server.machine.contents()].sort(), [...machine.contents()].sort(), `seed ${seed}`);
-}
 
 describe('a Raft client', () => {
   it('queues its commands while it waits', () => {

@@ -159,26 +159,4 @@ describe('snapshots', () => {
     );
     assert.ok(servers(fork).every(({ machine, log }) => machine.contents().get('x') === 1 && log.state.baseIndex >= 1));
   });
-
-  it('are undone when a run goes back', () => {
-    const run = cluster(writes(1000, 12), { snapshotThreshold: 5, snapshotChunk: 2 });
-    run.advanceUntil(2 * SECOND);
-    const before = notes(run, 'snapshot-taken')[0];
-    assert.ok(before);
-    const step = run.trace.stepAt(before.time - 1);
-    assert.deepEqual(
-      run
-        .at(step)
-        .nodes.slice(0, 5)
-        .map(({ life }) => (life instanceof RaftServer ? life.log.state.baseIndex : -1)),
-      [0, 0, 0, 0, 0],
-    );
-    const fork = run.fork(step, run.trace.timeOf(step), { kind: 'heal' });
-    fork.advanceUntil(2 * SECOND);
-    assert.deepEqual(
-      servers(fork).map(({ log }) => log.state.baseIndex),
-      servers(run).map(({ log }) => log.state.baseIndex),
-    );
-    assert.deepEqual(fork.violations, []);
-  });
 });

@@ -15,8 +15,9 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
+import { assertCaught } from '../hunts.ts';
 import { ms, notesIn, tell } from '../runs.ts';
-import { NO_WRITE_BACK } from './mutants.ts';
+import { NO_WRITE_BACK, storeMutants } from './mutants.ts';
 
 /** Three regions: Virginia, Oregon and Ireland. */
 const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
@@ -532,4 +533,8 @@ describe('all stores', () => {
       assert.throws(() => parseStoreCommand(wrong), /A client can "read KEY"/);
     assert.throws(() => storeSystem({ ...storeParameters({}), regions: 8 }), /1 to 7 regions, not 8/);
   });
+});
+
+describe('a broken store', () => {
+  for (const mutant of storeMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

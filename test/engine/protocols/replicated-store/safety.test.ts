@@ -20,10 +20,8 @@ import type { StoreParameters } from '../../../../src/engine/protocols/replicate
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { seeds } from '../../../harness/seeds.ts';
-import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies } from '../runs.ts';
-import { faultedStore, firstAnomaly, isInconsistent, hunt, partitionedStore } from './campaign.ts';
-import { storeMutants } from './mutants.ts';
+import { assertSafe } from '../hunts.ts';
+import { firstAnomaly, isInconsistent, hunt, partitionedStore } from './campaign.ts';
 
 const SEEDS = 150;
 
@@ -37,21 +35,8 @@ function anomalyOf(parameters: Partial<StoreParameters>): string {
 }
 
 describe('a replicated store, under faults', () => {
-  for (const kind of STORES) {
-    it(`keeps its promises with ${kind.title}`, () => {
-      for (let seed = 1; seed <= seeds(SEEDS); seed++) {
-        const { violation } = hunt(seed, kind);
-        assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-      }
-    });
-
-    it(`continues from any copy of its state with ${kind.title}`, () => {
-      for (let seed = 1; seed <= 10; seed++) {
-        const { system, schedule } = faultedStore(seed, kind);
-        assertGoesOnFromCopies(system, schedule, seed, 10 * SECOND);
-      }
-    });
-  }
+  for (const kind of STORES)
+    it(`keeps its promises with ${kind.title}`, () => assertSafe((seed) => hunt(seed, kind), seeds(SEEDS)));
 
   it('accepts every read of a counter or a set that a single copy could have returned', () => {
     for (const kind of [CRDT_COUNTER, CRDT_SET]) {
@@ -88,8 +73,4 @@ describe('a replicated store, under faults', () => {
   it('loses sight of acknowledged writes with R = W = 1', () => {
     assert.match(anomalyOf({ readQuorum: 1, writeQuorum: 1 }), /although c\d had already written/);
   });
-
-  for (const mutant of storeMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 });

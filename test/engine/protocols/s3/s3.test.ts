@@ -11,10 +11,8 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
 import { s3Parameters } from '../../../../src/simulations/s3/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
 import { assertCaught } from '../hunts.ts';
-import { assertGoesOnFromCopies, ms, notesIn, tell } from '../runs.ts';
-import { faultedBucket, hunt } from './campaign.ts';
+import { ms, notesIn, tell } from '../runs.ts';
 import { bucketMutants } from './mutants.ts';
 
 function bucket(parameters: Partial<S3Parameters>, schedule: Schedule, until = 5 * SECOND): Run<S3Message> {
@@ -167,15 +165,6 @@ describe('an S3 bucket', () => {
       ['front1', 'front2'].flatMap((name) => Object.keys((nodeNamed(run, name).life as FrontEnd).state.tasks)),
       [],
     );
-  });
-
-  it('keeps its promises whatever fails, and continues from copies', () => {
-    for (let seed = 1; seed <= seeds(60); seed++) {
-      const { violation } = hunt(seed);
-      assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
-      const { system, schedule } = faultedBucket(seed);
-      if (seed % 10 === 1) assertGoesOnFromCopies(system, schedule, seed, 12 * SECOND);
-    }
   });
 
   for (const mutant of bucketMutants) {

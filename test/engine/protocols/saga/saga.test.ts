@@ -15,10 +15,11 @@ import {
 } from '../../../../src/engine/protocols/saga/system.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { sagaParameters } from '../../../../src/simulations/saga/parameters.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedOrders, oneOrder } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { oneOrder } from './campaign.ts';
+import { sagaMutants } from './mutants.ts';
 
 const [C1, C2] = [FIRST_CUSTOMER, FIRST_CUSTOMER + 1] as const;
 
@@ -115,13 +116,6 @@ describe('a saga', () => {
     assert.deepEqual(outcomes(of), ['c1 cancelled', 'c2 completed']);
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedOrders(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters and commands', () => {
     assert.throws(() => sagaSystem({ ...sagaParameters({}), customers: 0 }), /at least one customer, not 0/);
     assert.throws(() => sagaSystem({ ...sagaParameters({}), items: -1 }), /whole number of items, not -1/);
@@ -157,4 +151,8 @@ describe('a search of a saga', () => {
       );
     }
   });
+});
+
+describe('a broken saga', () => {
+  for (const mutant of sagaMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -10,7 +10,6 @@ import {
   type ThreePhaseFactory,
   type ThreePhaseParameters,
 } from '../../../../src/engine/protocols/three-phase-commit/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
@@ -81,32 +80,6 @@ export function hunt(seed: number, factory?: Partial<ThreePhaseFactory>): Examin
     faultsStop: FAULTS_END,
     within: WITHIN,
     goal: TERMINATION,
-    monitor: new CommitmentSafety(),
-  });
-}
-
-/** A run with every kind of fault, which three-phase commit isn't made for. */
-export function huntUnderAnyFault(seed: number): ExaminationResult<ThreePhaseMessage> {
-  const random = Random.fromSeed(seed).split('campaign');
-  const parameters = drawParameters(random);
-  const { nodes, begin, participants } = placesOf(parameters);
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'hostile', { nodes, from: 0, until: FAULTS_END }),
-  );
-  const commands = transactionsAtRandom(random.split('commands'), {
-    begin,
-    participants,
-    aborts: true,
-    interval: 5 * parameters.maximumDelay,
-    until: FAULTS_END,
-  });
-  return examine<ThreePhaseMessage>({
-    system: threePhaseSystem(parameters),
-    schedule: inOrder([...faults, ...commands]),
-    seed,
-    faultsStop: FAULTS_END,
-    within: WITHIN,
     monitor: new CommitmentSafety(),
   });
 }

@@ -18,11 +18,12 @@ import {
 import { terminationRule, type State } from '../../../../src/engine/protocols/three-phase-commit/termination.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
+import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
 import { threePhaseParameters } from '../../../../src/simulations/three-phase-commit/parameters.ts';
-import { seeds } from '../../../harness/seeds.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
-import { faultedTransactions, huntUnderAnyFault, smallTransaction } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { smallTransaction } from './campaign.ts';
+import { threePhaseMutants } from './mutants.ts';
 
 /** A coordinator and three participants, with a message of 10 ms and 20 ms allowed for it. */
 const system = (parameters: Partial<ThreePhaseParameters> = {}) =>
@@ -215,13 +216,6 @@ describe('three-phase commit', () => {
     assert.deepEqual(undecided(missing), ['p1', 'p2', 'p3']);
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedTransactions(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters', () => {
     assert.throws(() => system({ participants: 0 }), /at least one participant, not 0/);
     assert.throws(() => system({ coordinators: -1 }), /at least one coordinator, not -1/);
@@ -272,13 +266,6 @@ describe('a search of three-phase commit', () => {
   });
 });
 
-describe('three-phase commit under every fault there is', () => {
-  it("isn't safe, which is a known limit and not a bug", () => {
-    const found = new Set<string>();
-    for (let seed = 1; seed <= seeds(100); seed++) {
-      const { violation } = huntUnderAnyFault(seed);
-      if (violation) found.add(violation.property);
-    }
-    assert.ok(found.has('agreement'));
-  });
+describe('a broken three-phase commit', () => {
+  for (const mutant of threePhaseMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -12,10 +12,11 @@ import { Participant } from '../../../../src/engine/protocols/two-phase-commit/p
 import { twoPhaseSystem, type TwoPhaseParameters } from '../../../../src/engine/protocols/two-phase-commit/system.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { twoPhaseParameters } from '../../../../src/simulations/two-phase-commit/parameters.ts';
-import { assertGoesOnFromCopies, countOf, ms, notesIn, runOf, tell } from '../runs.ts';
-import { ABORT, faultedTransactions, smallTransaction } from './campaign.ts';
+import { assertCaught } from '../hunts.ts';
+import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
+import { ABORT, smallTransaction } from './campaign.ts';
+import { twoPhaseMutants } from './mutants.ts';
 
 /** A coordinator and two participants, with a message of 10 ms. */
 function run(schedule: Schedule, parameters: Partial<TwoPhaseParameters> = {}): Run<TwoPhaseMessage> {
@@ -188,13 +189,6 @@ describe('two-phase commit with presumed abort', () => {
     );
   });
 
-  it('continues from any copy of its state', () => {
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedTransactions(seed);
-      assertGoesOnFromCopies(system, schedule, seed, 2 * SECOND);
-    }
-  });
-
   it('reports invalid parameters', () => {
     assert.throws(
       () => twoPhaseSystem({ ...twoPhaseParameters({}), participants: 0 }),
@@ -285,4 +279,8 @@ describe('a search of two-phase commit', () => {
     assert.ok(alike.coverage.states < whole.coverage.states / 4);
     assert.equal(alike.coverage.depth, whole.coverage.depth);
   });
+});
+
+describe('a broken two-phase commit', () => {
+  for (const mutant of twoPhaseMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

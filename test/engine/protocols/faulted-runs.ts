@@ -1,0 +1,102 @@
+/** Runs with faults of every protocol and model. Each seed draws other options, faults and commands. */
+import { STORES } from '../../../src/engine/protocols/replicated-store/stores.ts';
+import { chaosOf, randomSchedule } from '../../../src/engine/sim/chaos.ts';
+import { Random } from '../../../src/engine/sim/random.ts';
+import type { Schedule } from '../../../src/engine/sim/schedule.ts';
+import type { System } from '../../../src/engine/sim/system.ts';
+import { MINUTE, SECOND, type Micros } from '../../../src/engine/sim/time.ts';
+import { valuesOf } from '../../../src/simulations/parameters.ts';
+import { simulationOfType } from '../../../src/simulations/registry.ts';
+import * as overGroups from './commit-over-groups/campaign.ts';
+import { faultedSales } from './dynamodb-transactions/campaign.ts';
+import { faultedTable } from './dynamodb/campaign.ts';
+import { faultedBank } from './event-sourcing/campaign.ts';
+import { faultedMembers } from './failure-detectors/campaign.ts';
+import { faultedRing } from './hash-ring/campaign.ts';
+import { faultedStream } from './kinesis/campaign.ts';
+import { faultedAccount } from './lambda/campaign.ts';
+import { faultedClients } from './lease/campaign.ts';
+import * as messaging from './messaging/campaign.ts';
+import * as multiPaxos from './multi-paxos/campaign.ts';
+import * as paxosCommit from './paxos-commit/campaign.ts';
+import { faultedProposals } from './paxos/campaign.ts';
+import * as raft from './raft/campaign.ts';
+import { faultedStore } from './replicated-store/campaign.ts';
+import { faultedBucket } from './s3/campaign.ts';
+import * as saga from './saga/campaign.ts';
+import * as threePhase from './three-phase-commit/campaign.ts';
+import * as twoPhase from './two-phase-commit/campaign.ts';
+
+interface FaultedRun {
+  readonly system: System<unknown>;
+  readonly schedule: Schedule;
+}
+
+interface Series {
+  readonly draw: (seed: number) => FaultedRun;
+  readonly seeds: number;
+  /** How many of the runs are also interrupted by checkpoints, if that takes too long for all. */
+  readonly interrupted?: number;
+  readonly until: Micros;
+}
+
+/** For a simulation without a campaign: any of its choices, and the commands that its panel suggests. */
+function ofSimulation(type: string, seeds: number, until: Micros): Series {
+  const definition = simulationOfType(type);
+  const draw = (seed: number): FaultedRun => {
+    const random = Random.fromSeed(seed);
+    const choices = definition.parameters.flatMap((parameter) =>
+      parameter.unit === 'choice' ? [[parameter.name, random.integer(parameter.choices.length)] as const] : [],
+    );
+    const values = valuesOf(definition.parameters, Object.fromEntries(choices));
+    const system = definition.build(values);
+    const nodes = system.nodes.map((_, node) => node);
+    const commands = nodes.flatMap((node): Schedule => {
+      const form = definition.commandForm(node, system, []);
+      return (form ? [form.suggestion, ...(form.others ?? [])] : [])
+        .filter(() => random.chance(0.5))
+        .map((command) => ({ at: random.integer(until), action: { kind: 'command', node, command } }));
+    });
+    const faults = randomSchedule(random, { ...chaosOf('rough', { nodes, from: 0, until }), interval: until / 10 });
+    const schedule = [...(definition.schedule?.(values) ?? []), ...commands, ...faults];
+    return { system, schedule: schedule.sort((one, other) => one.at - other.at) };
+  };
+  return { draw, seeds, interrupted: 3, until };
+}
+
+export const FAULTED_RUNS: Readonly<Record<string, Series>> = {
+  balancing: ofSimulation('balancing', 12, 15 * SECOND),
+  caching: ofSimulation('caching', 12, 12 * SECOND),
+  'calls-under-load': ofSimulation('calls-under-load', 16, 20 * SECOND),
+  'commit-over-groups': { draw: overGroups.faultedTransactions, seeds: 20, until: 2 * SECOND },
+  dynamodb: { draw: faultedTable, seeds: 4, interrupted: 2, until: 400 * SECOND },
+  'dynamodb-transactions': { draw: faultedSales, seeds: 3, until: 12 * SECOND },
+  'event-sourcing': { draw: faultedBank, seeds: 20, until: 2 * SECOND },
+  'failure-detectors': { draw: faultedMembers, seeds: 12, interrupted: 6, until: 30 * SECOND },
+  gossip: ofSimulation('gossip', 4, 5 * SECOND),
+  'hash-ring': { draw: faultedRing, seeds: 3, interrupted: 1, until: 10 * SECOND },
+  isolation: ofSimulation('isolation', 30, 2 * SECOND),
+  kafka: ofSimulation('kafka', 12, 20 * SECOND),
+  kinesis: { draw: faultedStream, seeds: 12, interrupted: 5, until: 40 * SECOND },
+  lambda: { draw: faultedAccount, seeds: 12, interrupted: 5, until: 20 * SECOND },
+  lease: { draw: faultedClients, seeds: 20, until: 2 * SECOND },
+  messaging: { draw: messaging.faultedOrders, seeds: 12, until: 3 * SECOND },
+  migration: ofSimulation('migration', 12, 15 * SECOND),
+  'multi-paxos': { draw: multiPaxos.faultedCluster, seeds: 20, until: 2 * SECOND },
+  paxos: { draw: faultedProposals, seeds: 20, until: 2 * SECOND },
+  'paxos-commit': { draw: paxosCommit.faultedTransactions, seeds: 20, until: 2 * SECOND },
+  raft: { draw: raft.faultedCluster, seeds: 20, interrupted: 6, until: 2 * SECOND },
+  'regional-outage': ofSimulation('regional-outage', 6, 120 * MINUTE),
+  'replicated-store': {
+    draw: (seed) => faultedStore(seed, STORES[seed % STORES.length]!),
+    seeds: 5 * STORES.length,
+    until: 10 * SECOND,
+  },
+  s3: { draw: faultedBucket, seeds: 6, until: 12 * SECOND },
+  saga: { draw: saga.faultedOrders, seeds: 20, until: 2 * SECOND },
+  'sharded-sql': ofSimulation('sharded-sql', 12, 10 * SECOND),
+  'storage-engines': ofSimulation('storage-engines', 12, 6 * SECOND),
+  'stream-processing': ofSimulation('stream-processing', 16, 2 * MINUTE),
+  'three-phase-commit': { draw: threePhase.faultedTransactions, seeds: 20, until: 2 * SECOND },
+  'two-phase-commit': { draw: twoPhase.faultedTransactions, seeds: 20, until: 2 * SECOND },
+};

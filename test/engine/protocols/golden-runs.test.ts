@@ -1,0 +1,65 @@
+/**
+ * Later versions repeat the runs that users have stored, so no protocol may change its traces unnoticed. Transcripts
+ * show the tidy paths of scenes; these digests cover every message, note and timer of runs with random faults.
+ */
+import assert from 'node:assert/strict';
+import { Run } from '../../../src/engine/sim/run.ts';
+import { digestOf } from '../../../src/engine/sim/trace-hash.ts';
+import { ENGINE_VERSION } from '../../../src/engine/sim/version.ts';
+import { traceHash } from '../sim/trace-text.ts';
+import { FAULTED_RUNS } from './faulted-runs.ts';
+
+const VERSION = 1;
+const DIGESTS: Readonly<Record<string, string>> = {
+  balancing: 'a93f161eba9c8ec9',
+  caching: '04fa3d6dbbacd1d4',
+  'calls-under-load': '3b4da9eb9e83d7aa',
+  'commit-over-groups': '03c76759b476b09c',
+  dynamodb: 'cc354512f2efd4c4',
+  'dynamodb-transactions': 'd9e8fcc1dcbf1661',
+  'event-sourcing': 'f7830d8e951b2b29',
+  'failure-detectors': '21d8623818312e2a',
+  gossip: '21b4d3f1032edad6',
+  'hash-ring': '1570628f13d91d3a',
+  isolation: 'bcf978ebbd76e939',
+  kafka: '35e80eb1a351a478',
+  kinesis: 'd071ed4d5a2e8b9f',
+  lambda: 'c6a682b7c6a91e2d',
+  lease: '406942cb2655f1b2',
+  messaging: '38c82880a680b795',
+  migration: '590ba8e795b35d43',
+  'multi-paxos': '1d864c52c48442c5',
+  paxos: '60d34f37fdc69c39',
+  'paxos-commit': '285696d3c2ebe76c',
+  raft: 'b9f7fd108d7163a7',
+  'regional-outage': '48d3234543a935bf',
+  'replicated-store': 'bd4f78f2ad436648',
+  s3: 'db1339805ae34bf0',
+  saga: '2a59127cb04a7b20',
+  'sharded-sql': '3d2627c295d44ea3',
+  'storage-engines': '7b9848e38cd86563',
+  'stream-processing': '8597c63df0494d41',
+  'three-phase-commit': '07b3dcc59bbc1ff3',
+  'two-phase-commit': 'bc29ee0f0973f716',
+};
+
+const REMEDY =
+  'If the protocol behaves differently on purpose, raise ENGINE_VERSION. If only its campaign or a default has changed, the new digest is enough.';
+
+describe('the runs with faults of ENGINE_VERSION', () => {
+  it('belong to this version', () => assert.equal(ENGINE_VERSION, VERSION));
+
+  for (const [name, { draw, seeds, until }] of Object.entries(FAULTED_RUNS)) {
+    it(`have not changed: ${name}`, () => {
+      const digest = digestOf(
+        Array.from({ length: seeds }, (_, place) => {
+          const { system, schedule } = draw(place + 1);
+          const run = new Run({ system, schedule, seed: place + 1 });
+          run.advanceUntil(until);
+          return traceHash(run.trace);
+        }),
+      );
+      assert.equal(digest, DIGESTS[name], `The digest of ${name} is now ${digest}. ${REMEDY}`);
+    });
+  }
+});

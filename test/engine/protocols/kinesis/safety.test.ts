@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { endOf } from '../../../../src/engine/protocols/kinesis/shard.ts';
+import { chaosOf, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
+import { Random } from '../../../../src/engine/sim/random.ts';
+import { SECOND } from '../../../../src/engine/sim/time.ts';
+import { seeds } from '../../../harness/seeds.ts';
+import { assertSafe } from '../hunts.ts';
+import { tell } from '../runs.ts';
+import { hunt } from './campaign.ts';
+import { streamRun } from './streams.ts';
+
+const [PRODUCER, STREAM, LEASES, A1, A2] = [0, 1, 2, 4, 5];
+
+describe('a Kinesis stream, under faults', () => {
+  it('keeps its promises', () => assertSafe(hunt, seeds(300)));
+
+  it('has all of its records handled some time after the last fault', () => {
+    for (let seed = 1; seed <= seeds(100); seed++) {
+      // Nothing comes between workers and their results: they don't wait for an answer.
+      const weights = { crash: 3, blink: 2, pause: 2, slow: 1, clock: 1, cut: 1, heal: 1, link: 2 };
+      const faults = randomSchedule(Random.fromSeed(seed), {
+        ...chaosOf('rough', { nodes: [STREAM, LEASES, A1, A2], from: SECOND, until: 15 * SECOND }),
+        weights,
+      });
+      const schedule = [...faults, tell(5_000, STREAM, 'split 1'), tell(40_500, PRODUCER, 'load 0')].sort(
+        (one, other) => one.at - other.at,
+      );
+      const {
+        results: { stored },
+        stream,
+      } = streamRun({ fanOut: seed % 2 === 0 }, 90, { schedule });
+      const written = stream.state.shards.reduce((sum, shard) => sum + endOf(shard), 0);
+      assert.ok(
+        Math.abs(stored.handled - stored.repeated - written) < 1,
+        `seed ${seed}: ${stored.handled - stored.repeated} of ${written} records`,
+      );
+    }
+  });
+});
