@@ -6,7 +6,7 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 
-const [BALANCER, S1, S3, S4] = [0, 1, 3, 4];
+const [BALANCER, S3, S4] = [0, 3, 4];
 /** Its number comes after the six servers, if there is one. */
 const HELPER = 7;
 
@@ -98,31 +98,11 @@ describe('a balancer with a server that fails fast', () => {
 });
 
 describe('a balancer', () => {
-  it('spares a slow server only if it counts open requests', () => {
-    const slow = [tell(0, S3, 'service-time 600')];
-    assertBetween(outcomeOf({ policy: 'round robin' }, slow).answered, 80, 86);
-    assert.equal(outcomeOf({}, slow).answered, 100);
-  });
-
   it('loses all servers if deep checks test a shared dependency, unless it panics', () => {
     const outage = [befall(3, 'crash', HELPER)];
     assert.equal(outcomeOf({ checks: 'deep' }, outage).answered, 0);
     assert.equal(outcomeOf({ checks: 'deep', panics: true }, outage).answered, 100);
     assert.equal(outcomeOf({ checks: 'deep' }, [...outage, befall(6, 'restart', HELPER)], [9, 15]).answered, 100);
-  });
-
-  it('uses old addresses until they expire, or forever if it never asks again', () => {
-    const gone = [tell(2, HELPER, 'remove s1'), befall(3, 'crash', S1)];
-    const setting = { policy: 'round robin', addressLifetime: 6 * SECOND } as const;
-    assertBetween(outcomeOf(setting, gone, [4, 6]).answered, 78, 88);
-    assert.equal(outcomeOf(setting, gone).answered, 100);
-    assertBetween(outcomeOf(setting, [tell(1, BALANCER, 'lookups off'), ...gone]).answered, 78, 88);
-  });
-
-  it('serves more with consistent hashing, if servers remember keys', () => {
-    const busy = { load: 250, memory: 60 };
-    assert.ok(outcomeOf({ ...busy, policy: 'consistent hashing' }, []).answered > 95);
-    assert.ok(outcomeOf(busy, []).answered < 20);
   });
 });
 

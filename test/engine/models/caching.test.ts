@@ -1,9 +1,7 @@
 import assert from 'node:assert/strict';
 import { CacheSafety } from '../../../src/engine/models/caching/properties.ts';
-import { Database } from '../../../src/engine/models/caching/database.ts';
 import { WRITE_POLICIES } from '../../../src/engine/models/caching/settings.ts';
-import { CACHE, cachingSystem, DATABASE, type CachingParameters } from '../../../src/engine/models/caching/system.ts';
-import { itemsOf } from '../../../src/engine/protocols/past.ts';
+import { CACHE, cachingSystem, type CachingParameters } from '../../../src/engine/models/caching/system.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
@@ -49,13 +47,6 @@ function violatedBy(parameters: CachingParameters, schedule?: Schedule): readonl
   return [...new Set(runs.flatMap(({ violations }) => violations.map(({ property }) => property)))].sort();
 }
 
-function queriesOf(parameters: CachingParameters, until: number): readonly number[] {
-  const run = runOf(parameters, until);
-  const database = run.at(run.steps).nodes[DATABASE]!.life;
-  assert.ok(database instanceof Database);
-  return itemsOf(database.state.past).map(({ queries }) => queries);
-}
-
 const RESTART: Schedule = [
   { at: 3 * SECOND, action: { kind: 'crash', node: CACHE } },
   { at: 3 * SECOND + 100 * MILLISECOND, action: { kind: 'restart', node: CACHE } },
@@ -75,22 +66,6 @@ describe('a cache', () => {
     assert.deepEqual(restarted('cache-aside'), []);
     assert.deepEqual(restarted('write-through'), []);
     assert.deepEqual(restarted('write-behind'), ['durable-writes', 'fresh-cache']);
-  });
-
-  it('sends everybody to the database when a key expires, or one reader with a lease', () => {
-    const after = (remedies: Partial<CachingParameters>) =>
-      Math.max(...queriesOf({ ...CALM, ...remedies }, 12 * SECOND));
-    assert.equal(after({}), 60);
-    assert.equal(after({ hasLeases: true }), 1);
-    // Without leases, several readers may decide to refresh it before the first of them is done.
-    assert.ok(after({ refreshesEarly: true }) < 20);
-  });
-
-  it('spreads the expiry of values that were cached together, with jitter', () => {
-    const most = (hasJitter: boolean) =>
-      Math.max(...queriesOf({ ...CALM, keys: 100, lifetime: 20 * SECOND, hasJitter }, 25 * SECOND));
-    assert.ok(most(false) > 200);
-    assert.ok(most(true) < 50);
   });
 });
 

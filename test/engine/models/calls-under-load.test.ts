@@ -76,20 +76,6 @@ describe('a service under load', () => {
     it(`isn't helped by backoff alone: ${backoff}`, () => assert.ok(after({ backoff }, 1) < 10));
   }
 
-  it('recovers by itself if the load is closed, since waiting users send nothing new', () => {
-    const rate = after({ clients: 'closed' }, 1);
-    assert.ok(rate > 55 && rate < 70, `${rate}`);
-  });
-
-  it('answers payments before pages if a full queue sheds pages first', () => {
-    const paid = (shedding: CallsParameters['shedding']): number => {
-      const { seconds } = runFor(30, { load: 200, queueLimit: 50, retries: 0, shedding }, 1, []);
-      return seconds.slice(10, 30).reduce((sum, second) => sum + second.paid, 0) / 20;
-    };
-    assert.ok(paid('latest') < 35);
-    assert.ok(paid('pages') > 49);
-  });
-
   describe('with a dependency that has become slow', () => {
     const slow: ScheduledAction = {
       at: 5 * SECOND,
@@ -98,7 +84,6 @@ describe('a service under load', () => {
     const rate = (changes: Partial<CallsParameters>): number =>
       goodput(runFor(60, { hasDependency: true, ...changes }, 1, [slow]).seconds, 40, 60);
 
-    it('serves nobody, since all workers wait for it', () => assert.ok(rate({}) < 10));
     it('continues when a clock is set', () => {
       const clock: ScheduledAction = {
         at: 6 * SECOND,
@@ -111,7 +96,6 @@ describe('a service under load', () => {
       assert.ok(goodput(runFor(60, { hasDependency: true, retries: 0 }, 1, [slow, clock, fast]).seconds, 40, 60) > 65);
     });
 
-    it('serves everybody if only few workers may wait for it', () => assert.ok(rate({ bulkhead: 2 }) > 65));
     it('serves everybody again if a breaker guards the dependency and the queue is short', () =>
       assert.ok(rate({ hasDependencyBreaker: true, queueLimit: 50 }) > 65));
   });

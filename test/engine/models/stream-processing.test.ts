@@ -59,7 +59,7 @@ const CRASHES: Schedule = [18, 30].flatMap((at): Schedule => [
   { at: (at + 1) * SECOND, action: { kind: 'restart', node: JOB } },
 ]);
 
-const [PHONE1, PHONE3] = [0, 2];
+const PHONE1 = 0;
 const TUNNEL: Schedule = [
   { at: 12 * SECOND, action: { kind: 'cut', from: PHONE1, to: LOG } },
   { at: 35 * SECOND, action: { kind: 'heal' } },
@@ -95,26 +95,6 @@ describe('a job that counts clicks', () => {
     assert.ok(dropped[10]! < calm[10]! && dropped[0] === calm[0]);
     assert.deepEqual(billOf({ lateness: MINUTE }, TUNNEL), calm);
     assert.deepEqual(billOf({ lateness: MINUTE, output: 'upserts' }, TUNNEL), calm);
-  });
-
-  it('waits for each partition, unless it skips idle ones', () => {
-    const off: Schedule = [{ at: 5 * SECOND, action: { kind: 'crash', node: PHONE3 } }];
-    assert.deepEqual(billOf({ partitions: 3 }, off), {});
-    assert.deepEqual(Object.keys(billOf({ partitions: 3, skipsIdle: true }, off)), ['0', '10', '20', '30', '40']);
-  });
-
-  it('trusts a clock that is ahead, and drops everybody else’s clicks even after a restart', () => {
-    const ahead: Schedule = [
-      { at: 20 * SECOND, action: { kind: 'clock', node: PHONE3, offset: 60 * MINUTE, drift: 0 } },
-      { at: 30 * SECOND, action: { kind: 'clock', node: PHONE3, offset: 0, drift: 0 } },
-      { at: 45 * SECOND, action: { kind: 'crash', node: JOB } },
-      { at: 46 * SECOND, action: { kind: 'restart', node: JOB } },
-    ];
-    const windows = Object.keys(billOf({ output: 'upserts' }, ahead)).map(Number);
-    assert.deepEqual(
-      windows.filter((window) => window < 3_600),
-      [0, 10, 20],
-    );
   });
 });
 

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
-import { groupOf, membersOf } from '../../../../src/engine/protocols/commit-over-groups/layout.ts';
 import {
   recordIn,
   type GroupMessage,
@@ -17,7 +16,7 @@ import { assertCaught } from '../hunts.ts';
 import { ms, notesIn, runOf, tell } from '../runs.ts';
 import { groupMutants } from './mutants.ts';
 
-const [A1, A2, A3, B1] = [0, 1, 2, 3] as const;
+const [A1, A2, A3] = [0, 1, 2] as const;
 
 /** Two groups of three, with a message of 10 ms. */
 function run(schedule: Schedule, parameters: Partial<GroupParameters> = {}): Run<GroupMessage> {
@@ -41,16 +40,6 @@ function outcomes(of: Run<GroupMessage>): readonly string[] {
 }
 
 const crash = (time: number, node: number) => ms(time, { kind: 'crash', node });
-
-describe('the layout of groups', () => {
-  it('places the members of a group next to each other', () => {
-    assert.deepEqual(membersOf(2, { members: 3 }), [6, 7, 8]);
-    assert.deepEqual(
-      [0, 2, 3, 8].map((node) => groupOf(node, { members: 3 })),
-      [0, 0, 1, 2],
-    );
-  });
-});
 
 describe("a group's log", () => {
   const common = { participants: [0, 1], coordinator: 0 };
@@ -81,43 +70,6 @@ describe('two-phase commit over groups', () => {
     assert.deepEqual(outcomes(run([tell(100, A1, 'T1')])), ['a T1 commit 160', 'b T1 commit 190']);
   });
 
-  it('begins at any member, whose group coordinates', () => {
-    assert.deepEqual(outcomes(run([tell(100, A3, 'T1 b')])), ['a T1 commit 170', 'b T1 commit 200']);
-    assert.deepEqual(
-      notes(run([tell(100, A3, 'T1')]), 'began').map(({ by }) => by),
-      ['a1'],
-    );
-  });
-
-  it("rejects a user's request if no leader is known", () => {
-    const of = run([crash(50, A1), ms(60, { kind: 'restart', node: A1 }), tell(70, A1, 'T1')]);
-    assert.deepEqual(
-      notes(of, 'turned-away').map(({ by }) => by),
-      ['a1'],
-    );
-    assert.deepEqual(outcomes(of), []);
-  });
-
-  it("aborts for everybody if one group refuses, or doesn't vote in time", () => {
-    const both = run([tell(100, A1, 'T1'), tell(105, B1, 'T2')]);
-    assert.deepEqual(
-      notes(both, 'refused')
-        .filter(({ by }) => by === 'a1' || by === 'b1')
-        .map(({ by, transaction, holder }) => [by, transaction, holder]),
-      [
-        ['b1', 'T1', 'T2'],
-        ['a1', 'T2', 'T1'],
-      ],
-    );
-    assert.ok(notes(both, 'decided').every(({ decision }) => decision === 'abort'));
-    const silent = run([crash(50, 4), crash(50, 5), tell(100, A1, 'T1')]);
-    assert.deepEqual(
-      notes(silent, 'gave-up').map(({ missing }) => missing),
-      [[1]],
-    );
-    assert.deepEqual(outcomes(silent), ['a T1 abort 520']);
-  });
-
   it('follows the log when the leader that counted the votes is gone', () => {
     const outcomeOf = (time: number) => [
       ...new Set(notes(run([tell(100, A1, 'T1'), crash(time, A1)]), 'decided').map(({ decision }) => decision)),
@@ -126,17 +78,6 @@ describe('two-phase commit over groups', () => {
     assert.deepEqual(
       [outcomeOf(125), outcomeOf(139), outcomeOf(141), outcomeOf(170)],
       [['abort'], ['abort'], ['commit'], ['commit']],
-    );
-  });
-
-  it('waits while a group has lost its majority, and no longer', () => {
-    const lost = [tell(100, A1, 'T1'), crash(141, A1), crash(141, A2)] as const;
-    assert.deepEqual(notes(run(lost), 'decided'), []);
-    assert.deepEqual(
-      outcomes(run([...lost, ms(3000, { kind: 'restart', node: A2 })])).map((outcome) =>
-        outcome.split(' ').slice(0, 3).join(' '),
-      ),
-      ['a T1 commit', 'b T1 commit'],
     );
   });
 

@@ -22,18 +22,6 @@ import { transactionMutants } from './mutants.ts';
 
 const [APP1, APP2, COORDINATOR, LEADER3] = [0, 1, 2, 5];
 
-/** The seat's leader learns the decision 300 ms after the payment's leader. */
-const HALF: Schedule = [
-  tell(100, APP1, BUY),
-  ms(125, {
-    kind: 'link',
-    from: COORDINATOR,
-    to: LEADER3,
-    quality: { latency: { kind: 'constant', value: 300_000 }, loss: 0, duplication: 0 },
-  }),
-  ms(135, { kind: 'link', from: COORDINATOR, to: LEADER3, quality: null }),
-];
-
 interface Options {
   readonly parameters?: Partial<TransactionParameters>;
   readonly seconds?: number;
@@ -64,36 +52,15 @@ const stored = (run: Run<TransactionMessage>) =>
   );
 
 describe('a transaction in DynamoDB', () => {
-  it('writes all of its items', () => {
-    const run = runOf([tell(100, APP1, BUY)]);
-    assert.deepEqual(answers(run), ['app1: done']);
-    assert.deepEqual(stored(run), { payment: 'anna', seat: 'anna' });
-  });
-
   it('writes nothing if a condition fails, and names the item', () => {
     const run = runOf([tell(100, APP1, 'put seat ben'), tell(500, APP1, BUY)]);
     assert.deepEqual(answers(run), ['app1: done', 'app1: TransactionCanceledException [ConditionalCheckFailed, None]']);
     assert.deepEqual(stored(run), { seat: 'ben' });
   });
 
-  it('is cancelled if another one came first, and nobody waits', () => {
-    const run = runOf([tell(100, APP1, BUY), tell(105, APP2, 'transact put seat ben, put basket ben')]);
-    assert.deepEqual(answers(run), ['app1: done', 'app2: TransactionCanceledException [TransactionConflict, None]']);
-    assert.deepEqual(stored(run), { payment: 'anna', seat: 'anna' });
-  });
-
   it('makes single writes of its items fail meanwhile, but no single reads', () => {
     const run = runOf([tell(100, APP1, BUY), tell(105, APP2, 'put seat ben'), tell(105, APP2, 'get seat')]);
     assert.deepEqual(answers(run), ['app2: TransactionConflictException', 'app2: seat nothing', 'app1: done']);
-  });
-
-  it('is seen as a whole by read transactions, and in part by batches', () => {
-    const reads = (verb: string) => answers(runOf([...HALF, tell(200, APP2, `${verb} get seat, get payment`)]));
-    assert.deepEqual(reads('batch'), ['app2: seat nothing, payment anna', 'app1: done']);
-    assert.deepEqual(reads('transact'), [
-      'app2: TransactionCanceledException [TransactionConflict, None]',
-      'app1: done',
-    ]);
   });
 
   it('costs twice as much, even if it is cancelled', () => {

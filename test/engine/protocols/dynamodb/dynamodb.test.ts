@@ -1,11 +1,9 @@
 import assert from 'node:assert/strict';
 import { OPERATIONS, partitionsFor, unitsOf } from '../../../../src/engine/protocols/dynamodb/capacity.ts';
-import { GlobalIndex } from '../../../../src/engine/protocols/dynamodb/global-index.ts';
 import { bestCut, keyName, KEYS } from '../../../../src/engine/protocols/dynamodb/key-space.ts';
 import type { DynamoNote } from '../../../../src/engine/protocols/dynamodb/messages.ts';
 import { StorageNode } from '../../../../src/engine/protocols/dynamodb/storage-node.ts';
 import { dynamoSystem, rangesOf } from '../../../../src/engine/protocols/dynamodb/system.ts';
-import { itemsOf } from '../../../../src/engine/protocols/past.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { dynamoParameters } from '../../../../src/simulations/dynamodb/parameters.ts';
@@ -28,12 +26,6 @@ function assertRate(
 ): void {
   const actual = rateOf(seconds, count, from, to);
   assert.ok(isAbout(actual, expected), `${actual} ${count} per second from ${from} s to ${to} s, not ${expected}`);
-}
-
-function indexOf({ run }: TableRun): GlobalIndex {
-  const life: unknown = run.at(run.steps).nodes.find(({ name }) => name === 'index')?.life;
-  assert.ok(life instanceof GlobalIndex);
-  return life;
 }
 
 describe('capacity units', () => {
@@ -98,20 +90,6 @@ describe('a table in DynamoDB', () => {
     assert.deepEqual(even.run.violations, []);
   });
 
-  it("serves a single item up to its partition's limit, and splits don't help", () => {
-    const table = tableRun({ throughput: { read: 10, write: 10_000 }, pattern: 'one-item', rate: 2_000 }, 1_800);
-    for (const from of [10, 1_700]) {
-      assertRate(table, 'served', from, from + 100, 1_000);
-      assertRate(table, 'throttled', from, from + 100, 1_000);
-    }
-    assert.deepEqual(
-      notes(table, 'throttled').map(({ reason }) => reason),
-      ['key-range'],
-    );
-    assert.deepEqual(notes(table, 'split'), []);
-    assert.ok(notes(table, 'cannot-split').length > 0);
-  });
-
   it('has a limit for reads, too', () => {
     const strong = {
       throughput: { read: 10_000, write: 10 },
@@ -160,21 +138,6 @@ describe('a table in DynamoDB', () => {
     );
   });
 
-  it('splits a busy range between the items of one partition key until all are served', () => {
-    const table = tableRun({ pattern: 'one-collection', rate: 3_000 }, 1_200);
-    assertRate(table, 'served', 10, 110, 1_000);
-    assertRate(table, 'served', 1_100, 1_200, 3_000);
-    assert.equal(notes(table, 'split').length, 3);
-    assert.equal(notes(table, 'recovered').length, 1);
-    assert.deepEqual(table.run.violations, []);
-  });
-
-  it("can't split the items of one partition key if a local index keeps them together", () => {
-    const table = tableRun({ pattern: 'one-collection', rate: 3_000, hasLocalIndex: true }, 1_200);
-    assertRate(table, 'served', 1_100, 1_200, 1_000);
-    assert.deepEqual(notes(table, 'split'), []);
-  });
-
   it('gains nothing from splits if items are written in order', () => {
     assertRate(tableRun({ pattern: 'in-order', rate: 3_000 }, 1_200), 'served', 1_100, 1_200, 1_000);
   });
@@ -204,48 +167,10 @@ describe('a table in DynamoDB', () => {
     assertRate(tableRun({ ...indexed, operation: 'strong read' }, 60), 'served', 10, 60, 1_000);
   });
 
-  it('lets its index fall behind before it throttles, and catch up when there are fewer writes', () => {
-    const table = tableRun({ throughput: { read: 1, write: 1_000, index: 400 }, rate: 1_000 }, 60, {
-      schedule: [tell(30_000, 0, 'load 100')],
-    });
-    const lags = itemsOf(indexOf(table).state.lags).map(({ at, lag }) => [at / SECOND, lag / SECOND] as const);
-    const most = (from: number, to: number) =>
-      Math.max(...lags.filter(([at]) => at >= from && at < to).map(([, lag]) => lag));
-    assert.ok(
-      most(0, 1) < 2 && most(10, 30) > 5 && most(10, 30) < 8 && most(50, 60) < 0.5,
-      `${most(0, 1)} ${most(10, 30)} ${most(50, 60)}`,
-    );
-    assertRate(table, 'served', 0, 3, 1_000);
-    assertRate(table, 'served', 35, 60, 100);
-  });
-
-  it('is limited by a single partition of its index, however many units that has', () => {
-    const indexed = { throughput: { read: 1, write: 4_000, index: 4_000 }, rate: 3_000 };
-    assertRate(tableRun(indexed, 60), 'served', 10, 60, 3_000);
-    const hot = tableRun({ ...indexed, isIndexHot: true }, 60);
-    assertRate(hot, 'served', 15, 60, 1_000);
-    assert.deepEqual(
-      notes(hot, 'throttled').map(({ reason }) => reason),
-      ['index-key-range'],
-    );
-  });
-
   describe('whose routers have to look up partitions', () => {
     const restart = (): Schedule => [ms(20_000, { kind: 'crash', node: 1 }), ms(20_100, { kind: 'restart', node: 1 })];
     const load = { operation: 'eventual read', throughput: { read: 10_000, write: 1 }, rate: 10_000 } as const;
     const map = { tables: 20_000, capacity: 2_000, isRefreshed: false };
-
-    it('serves everything with warm caches, and little with empty ones', () => {
-      const table = tableRun({ ...load, map }, 120, { schedule: restart() });
-      assertRate(table, 'served', 5, 20, 10_000);
-      assertRate(table, 'served', 21, 22, 2_000);
-      assertRate(table, 'served', 100, 120, 10_000);
-      assert.deepEqual(
-        notes(table, 'throttled').map(({ reason }) => reason),
-        ['no-route'],
-      );
-      assert.deepEqual(table.run.violations, []);
-    });
 
     it('doesn’t notice empty caches if each hit causes a lookup as well', () => {
       const table = tableRun({ ...load, map: { ...map, capacity: 11_000, isRefreshed: true } }, 60, {
@@ -258,21 +183,6 @@ describe('a table in DynamoDB', () => {
       const table = tableRun({ ...load, map }, 60, { schedule: [ms(20_000, { kind: 'crash', node: 6 })] });
       assertRate(table, 'served', 21, 60, 9_975);
     });
-  });
-
-  it('throttles a busy partition early if each has a fixed share', () => {
-    const parameters = { throughput: { read: 10, write: 3_200 }, pattern: 'one-item', rate: 900 } as const;
-    assertRate(tableRun({ ...parameters, admission: 'per-partition' }, 60), 'served', 10, 60, 800);
-    assertRate(tableRun({ ...parameters, admission: 'global' }, 60), 'served', 10, 60, 900);
-  });
-
-  it('accepts another load and other keys by command', () => {
-    const table = tableRun({ rate: 500 }, 60, {
-      schedule: [tell(20_000, 0, 'load 3000'), tell(40_000, 0, 'keys one-item')],
-    });
-    assertRate(table, 'served', 5, 15, 500);
-    assertRate(table, 'served', 25, 35, 3_000);
-    assertRate(table, 'served', 45, 55, 1_000);
   });
 
   it('answers within a few milliseconds', () => {

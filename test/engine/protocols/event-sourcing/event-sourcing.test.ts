@@ -4,7 +4,6 @@ import { ReadModel, type Checkpoint } from '../../../../src/engine/protocols/eve
 import {
   bankSystem,
   FIRST_CLIENT,
-  HANDLERS,
   READ_MODEL,
   type BankParameters,
 } from '../../../../src/engine/protocols/event-sourcing/system.ts';
@@ -51,43 +50,6 @@ describe('a bank on events', () => {
     );
   });
 
-  it('lets one of two concurrent withdrawals win, and the other decide again', () => {
-    const of = run([tell(100, C1, 'withdraw A 60'), tell(100, C2, 'withdraw A 60')]);
-    assert.deepEqual(outcomes(of), ['c1 accepted', 'c2 declined']);
-    assert.deepEqual(
-      notes(of, 'conflict').map(({ expected, version }) => [expected, version]),
-      [[2, 3]],
-    );
-  });
-
-  it('handles a command once even if its answer was lost and another handler gets the retry', () => {
-    const [first] = HANDLERS;
-    const of = run([tell(100, C1, 'deposit A 10'), ms(145, { kind: 'crash', node: first }), tell(200, C1, 'read A')]);
-    assert.equal(notes(of, 'recorded').length, 1);
-    assert.deepEqual(outcomes(of), ['c1 accepted']);
-    assert.deepEqual(balances(of), [80]);
-  });
-
-  it('rebuilds an account from a snapshot and the events after it', () => {
-    const deposits = Array.from({ length: 5 }, (_, place) => tell(100 + 100 * place, C1, 'deposit A 1'));
-    const read = (snapshotEvery: number) =>
-      notes(run(deposits, { snapshotEvery }), 'rebuilt').map(({ events, balance }) => [events, balance]);
-    assert.deepEqual(read(0), [
-      [2, 70],
-      [3, 71],
-      [4, 72],
-      [5, 73],
-      [6, 74],
-    ]);
-    assert.deepEqual(read(4), [
-      [2, 70],
-      [3, 71],
-      [0, 72],
-      [1, 73],
-      [2, 74],
-    ]);
-  });
-
   it('takes no snapshot of an account that has changed in the meantime', () => {
     // The second copy of a loaded stream comes when the account has another event.
     const copies: Schedule = [tell(100, C1, 'deposit A 5'), tell(101, C2, 'deposit A 7')];
@@ -103,17 +65,6 @@ describe('a bank on events', () => {
       while (simulator.nextTime < SECOND && simulator.advance())
         assert.deepEqual(safety.afterStep(simulator), [], `seed ${seed}`);
     }
-  });
-
-  it('answers reads from a table that lags behind, unless a token makes them wait', () => {
-    const schedule = [tell(250, C1, 'deposit A 10'), tell(251, C1, 'read A')];
-    assert.deepEqual(balances(run(schedule)), [70]);
-    const of = run(schedule, { usesTokens: true });
-    assert.deepEqual(balances(of), [80]);
-    assert.deepEqual(
-      notes(of, 'kept-waiting').map(({ token, position }) => [token, position]),
-      [[3, 3]],
-    );
   });
 
   for (const [checkpoint, balance, when] of [

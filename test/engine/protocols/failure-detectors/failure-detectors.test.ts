@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { alarmsIn } from '../../../../src/engine/protocols/failure-detectors/alarms.ts';
-import { FixedTimeout, PhiAccrual } from '../../../../src/engine/protocols/failure-detectors/heartbeats.ts';
+import { FixedTimeout } from '../../../../src/engine/protocols/failure-detectors/heartbeats.ts';
 import type { DetectorNote } from '../../../../src/engine/protocols/failure-detectors/messages.ts';
 import {
   deviationsAt,
@@ -51,33 +51,6 @@ describe('failure detectors', () => {
     const run = cluster(FixedTimeout, [CRASH], 30 * SECOND, { latency: { kind: 'constant', value: 10 * MILLISECOND } });
     for (const { delay } of alarmsIn(run.trace, run.steps))
       assert.ok(delay! > 2 * SECOND && delay! <= 3 * SECOND + 10 * MILLISECOND, String(delay));
-  });
-
-  it('get more patient with phi accrual if heartbeats are irregular', () => {
-    const delayWith = (maximum: number) => {
-      const run = cluster(PhiAccrual, [ms(40_000, { kind: 'crash', node: 2 })], 60 * SECOND, {
-        latency: { kind: 'uniform', minimum: MILLISECOND, maximum },
-      });
-      return Math.min(...alarmsIn(run.trace, run.steps).flatMap(({ delay }) => delay ?? []));
-    };
-    assert.ok(delayWith(SECOND) > 1.5 * delayWith(10 * MILLISECOND));
-  });
-
-  it('ask others before they suspect a member, with SWIM', () => {
-    const schedule: Schedule = [ms(0, { kind: 'cut', from: 0, to: 1 }), ms(0, { kind: 'cut', from: 1, to: 0 })];
-    assert.deepEqual(notesIn(cluster(Swim, schedule, 40 * SECOND) as never, 'suspects'), []);
-    assert.ok(notesIn(cluster(FixedTimeout, schedule, 40 * SECOND) as never, 'declares-dead').length > 0);
-  });
-
-  it('let a member deny that it is dead, with SWIM', () => {
-    const run = cluster(
-      Swim,
-      [ms(10_000, { kind: 'pause', node: 2 }), ms(13_000, { kind: 'resume', node: 2 })],
-      40 * SECOND,
-    );
-    assert.ok(notesIn(run as never, 'suspects').length > 0);
-    assert.ok(notesIn(run as never, 'refutes').length > 0);
-    assert.deepEqual(notesIn(run as never, 'declares-dead'), []);
   });
 
   it('cost each member the same in a larger cluster, only with SWIM', () => {

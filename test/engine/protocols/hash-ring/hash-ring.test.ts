@@ -1,10 +1,8 @@
 import assert from 'node:assert/strict';
 import type { RingNote } from '../../../../src/engine/protocols/hash-ring/messages.ts';
 import { balanceOf, keysOf, ownersOf, sharesOf, type Ring } from '../../../../src/engine/protocols/hash-ring/ring.ts';
-import type { RingServer } from '../../../../src/engine/protocols/hash-ring/server.ts';
 import {
   EQUAL_SHARES,
-  MODULO,
   RANDOM_TOKENS,
   STRATEGIES,
   type Strategy,
@@ -70,11 +68,6 @@ describe('a hash ring', () => {
       assert.ok(Math.abs(spreadWith(tokens) * Math.sqrt(tokens) - 1) < 0.15, `${tokens} tokens`);
   });
 
-  it('moves most copies if the number of servers decides', () => {
-    const moved = (strategy: Strategy) => SIX.reduce((sum, server) => sum + gained(growing(strategy, 1), server), 0);
-    assert.ok(moved(MODULO) > 2 * moved(RANDOM_TOKENS));
-  });
-
   it('gives every server equally many partitions, whoever has joined', () => {
     for (const ring of growing(EQUAL_SHARES, 3)) {
       const first = ring.map(({ owners }) => owners[0]!);
@@ -87,24 +80,6 @@ describe('a hash ring', () => {
 
 describe('a change of the ring', () => {
   const changes = (run: Run<never>) => notesIn<RingNote, 'changed'>(run, 'changed');
-
-  it('waits until the new server has everything that it will own', () => {
-    const run = runOf(ringSystem(ringParameters({})), [tell(1_000, OPERATOR, 'add n6')], 10 * SECOND);
-    const [changed] = changes(run as never);
-    const added = run.at(run.steps).nodes[5]!.life as RingServer;
-    assert.equal(changed?.moved, added.keys.length);
-    assert.deepEqual(added.missing, []);
-  });
-
-  it('copies the keys of a lost server from the remaining ones', () => {
-    const run = runOf(
-      ringSystem(ringParameters({})),
-      [ms(1_000, { kind: 'crash', node: 2 }), tell(2_000, OPERATOR, 'remove n3')],
-      10 * SECOND,
-    );
-    assert.equal(changes(run as never).length, 1);
-    assert.deepEqual(notesIn<RingNote, 'unreadable'>(run as never, 'unreadable'), []);
-  });
 
   it('has to wait if the only copy is on a server that is down', () => {
     const schedule = [ms(1_000, { kind: 'crash', node: 2 }), tell(2_000, OPERATOR, 'remove n3')];

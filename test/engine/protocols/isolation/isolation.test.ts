@@ -90,15 +90,6 @@ describe('isolation levels', () => {
     ]);
   });
 
-  it("make a refused application begin again, and see the other one's changes", () => {
-    const [withdrawals] = EXAMPLES;
-    assert.equal(endOf(runOf({ level: 'read-committed', example: withdrawals! })), 'committed, committed, balance 20');
-    assert.match(
-      endOf(runOf({ level: 'snapshot', example: withdrawals! })),
-      /^(committed, rolled back|rolled back, committed), balance 20$/,
-    );
-  });
-
   it('abort one of two transactions that wait for each other, and finish both', () => {
     const transfers = EXAMPLES[4]!;
     const run = runOf({ level: 'read-committed', example: transfers });

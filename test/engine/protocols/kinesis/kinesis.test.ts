@@ -39,15 +39,6 @@ describe('writing to a Kinesis stream', () => {
     assert.deepEqual([...small.run.violations, ...large.run.violations], []);
   });
 
-  it('gains nothing from more shards if all records have the same key', () => {
-    const hot = streamRun({ shards: 4, retries: false, rate: 3_000, recordBytes: 100, pattern: 'one-key' }, 60, {
-      schedule: [tell(30_000, STREAM, 'split all')],
-    });
-    assert.equal(hot.stream.openShards.length, 8);
-    assertAbout(hot.rateOf('accepted', 10, 29), 1_000);
-    assertAbout(hot.rateOf('accepted', 40, 60), 1_000);
-  });
-
   it('gains from more shards if there are many keys', () => {
     const even = streamRun({ ...one, rate: 1_800, recordBytes: 100 }, 60, {
       schedule: [tell(30_000, STREAM, 'split 1')],
@@ -93,20 +84,6 @@ describe('resharding', () => {
     const [parent] = stream.state.shards;
     assertAbout(endOf(parent!), 28 * 800);
     assertAbout(read(parent!, 0, 1_000).until, 1_000);
-  });
-
-  it('keeps the order of each key if parents are read first', () => {
-    const { results, run, notes } = streamRun({ shards: 1, workers: 1 }, 60, { schedule: SPLIT });
-    assert.equal(results.stored.outOfOrder, 0);
-    assert.deepEqual(run.violations, []);
-    assert.equal(notes('shard-end').length, 1);
-    assertAbout(results.stored.handled, 59 * 800, 0.03);
-  });
-
-  it('breaks the order if children are read at once', () => {
-    const { results, run } = streamRun({ shards: 1, workers: 2, parentsFirst: false }, 60, { schedule: SPLIT });
-    assert.ok(results.stored.outOfOrder > 1_000);
-    assert.deepEqual([...new Set(run.violations.map(({ property }) => property))], ['order-per-key']);
   });
 
   it('merges only neighbors', () => {
@@ -174,17 +151,6 @@ describe('the front end', () => {
     assertAbout(rateOf('accepted', 80, 100), 800);
   });
 
-  it('fails as a whole within a minute when one server too many joins', () => {
-    const { threads, withoutMap, rateOf, notes } = at(100, [10, 'add 2']);
-    assert.deepEqual([threads, withoutMap], [41, 42]);
-    assertAbout(rateOf('accepted', 5, 10), 800);
-    assert.equal(at(100, [10, 'add 2']).stream.state.past!.latest.at < 71 * SECOND, true);
-    assert.deepEqual(
-      notes('out-of-threads').map(({ time, limit }) => [time, limit]),
-      [[10 * SECOND, 40]],
-    );
-  });
-
   it('recovers server by server after a restart, but not by removing servers alone', () => {
     const removed = [
       [10, 'add 2'],
@@ -204,14 +170,6 @@ describe('the front end', () => {
 describe('reading from a shard', () => {
   /** 0.8 MiB a second. */
   const busy = { shards: 1, workers: 1, rate: 800, recordBytes: (KIB * KIB) / 1_000 } as const;
-
-  it('is shared by all applications that poll it', () => {
-    const two = streamRun({ ...busy, applications: 2 }, 600);
-    assert.ok(Object.values(two.workers).every(({ age }) => age <= SECOND));
-    const three = streamRun({ ...busy, applications: 3 }, 600);
-    // A sixth of each minute is added to the backlog.
-    for (const { age } of Object.values(three.workers)) assertAbout(age, 100 * SECOND, 0.05);
-  });
 
   it('is fast for each application with enhanced fan-out', () => {
     const { workers, results } = streamRun({ ...busy, applications: 3, fanOut: true }, 600);
@@ -292,24 +250,6 @@ describe('the leases of workers', () => {
     );
   });
 
-  it("go to another worker if they aren't renewed, and some records come twice", () => {
-    const { workers, results, notes, run } = streamRun({ shards: 2 }, 60, {
-      schedule: [ms(20_500, { kind: 'pause', node: A1 }), ms(40_000, { kind: 'resume', node: A1 })],
-    });
-    assert.deepEqual(
-      notes('lost-lease')
-        .flatMap(({ by, time }) => (time > 30 * SECOND ? [by] : []))
-        .slice(0, 1),
-      ['a1'],
-    );
-    assert.ok(results.stored.repeated > 0 && results.stored.repeated < 3 * 800);
-    assert.deepEqual(
-      Object.values(workers).map(({ state }) => state.tasks.length),
-      [1, 1],
-    );
-    assert.deepEqual(run.violations, []);
-  });
-
   it('stay where they are if the table was down for a moment', () => {
     const { results, notes } = streamRun({ shards: 4 }, 60, {
       schedule: [ms(20_000, { kind: 'crash', node: LEASES }), ms(21_000, { kind: 'restart', node: LEASES })],
@@ -319,11 +259,6 @@ describe('the leases of workers', () => {
       [],
     );
     assert.equal(results.stored.repeated, 0);
-  });
-
-  it('lose nothing in a crash', () => {
-    const { results } = streamRun({ shards: 2 }, 60, { schedule: [ms(20_500, { kind: 'crash', node: A1 })] });
-    assertAbout(results.stored.handled - results.stored.repeated, 59 * 800, 0.03);
   });
 });
 

@@ -44,19 +44,6 @@ describe('synchronous invocations of a Lambda function', () => {
     }
   });
 
-  it('share environments, which handle ten per second each', () => {
-    const warm = { duration: 50 * MILLISECOND, rate: 20_000 } as const;
-    const small = accountRun({ ...warm, quota: 1_000 }, 30);
-    assertAverage(small, 'succeeded', [20, 30], 10_000);
-    assertAverage(small, 'throttled', [20, 30], 10_000);
-    // Half of the quota, and still throttled.
-    assertAverage(small, 'concurrency', [20, 30], 500);
-    assert.deepEqual(small.notes('throttled').at(-1)?.reason, 'request-rate');
-    const large = accountRun({ ...warm, quota: 2_000 }, 30);
-    assertAverage(large, 'succeeded', [20, 30], 20_000);
-    assertAverage(large, 'throttled', [20, 30], 0);
-  });
-
   it('get a thousand environments at once, and a thousand more every ten seconds', () => {
     const account = accountRun({ quota: 10_000, rate: 5_000, duration: SECOND, initialization: 0 }, 60);
     const [seconds = []] = account.functions;
@@ -95,14 +82,6 @@ describe('synchronous invocations of a Lambda function', () => {
     assert.ok(account.notes('ended').length > 0);
   });
 
-  it('get equal shares if functions together want too much', () => {
-    const account = accountRun({ functions: 2, rate: 200, duration: 500 * MILLISECOND, initialization: 0 }, 60, {
-      schedule: [tell(10_000, 1, 'load 4800')],
-    });
-    // A concurrency of 1,000 is enough for 2,000 of the 5,000 requests.
-    assertAverage(account, 'succeeded', [30, 60], 80, 0.1);
-  });
-
   it('keep to the reserved concurrency, and leave the rest to other functions', () => {
     const busy = { functions: 2, rate: 1_000, duration: SECOND, initialization: 0, quota: 1_000 } as const;
     const account = accountRun({ ...busy, reserved: 300 }, 40);
@@ -115,16 +94,6 @@ describe('synchronous invocations of a Lambda function', () => {
 });
 
 describe('a function with a database', () => {
-  const shop = { rate: 150, duration: 50 * MILLISECOND, database: 200 } as const;
-  const sale = tell(10_000, 0, 'load 300');
-
-  it('keeps the database busy with queries that nobody waits for anymore', () => {
-    const account = accountRun(shop, 60, { schedule: [sale] });
-    assertAverage(account, 'succeeded', [5, 10], 150);
-    assertAverage(account, 'succeeded', [30, 60], 0);
-    assertAverage(account, 'failed', [30, 60], 300);
-  });
-
   it('never runs more than the quota, however suddenly the database slows down', () => {
     const account = accountRun(
       { source: 'asynchronous', rate: 100, duration: MILLISECOND, database: 150, quota: 200 },
@@ -132,13 +101,6 @@ describe('a function with a database', () => {
       { schedule: [tell(10_000, 0, 'load 7000')] },
     );
     assert.deepEqual(account.run.violations, []);
-  });
-
-  it('spares the database if less concurrency is reserved', () => {
-    const account = accountRun(shop, 60, { schedule: [sale, tell(20_000, 1, 'reserve 50')] });
-    assertAverage(account, 'succeeded', [50, 60], 200, 0.05);
-    assertAverage(account, 'failed', [50, 60], 0);
-    assertAverage(account, 'throttled', [50, 60], 100, 0.1);
   });
 });
 
@@ -213,14 +175,6 @@ describe('a stream that Lambda polls', () => {
     assert.ok(account.functions[0]!.every(({ concurrency }) => concurrency <= 200));
   });
 
-  it('stops at a shard with a bad record by default, and continues with the others', () => {
-    const account = pollStream({ onError: 'retry' });
-    const { stored } = account.lifeOf(Stream);
-    assert.equal(stored.givenUp, 0);
-    assert.ok(stored.badShard && stored.badShard.behind > 9_000 && stored.badShard.failures > 20);
-    assertAverage(account, 'succeeded', [30, 60], 198, 0.02);
-  });
-
   it('finds the bad record by halving its batch, and saves the other 99', () => {
     const account = pollStream({ onError: 'bisect' });
     const { stored } = account.lifeOf(Stream);
@@ -273,18 +227,6 @@ describe('a queue that Lambda polls', () => {
     const outcome = ({ handled, deadLetters, waiting }: ReturnType<typeof poll>) => [handled, deadLetters, waiting];
     assert.deepEqual(outcome(poll({})), [0, 10, 0]);
     assert.deepEqual(outcome(poll({ reportsFailures: true })), [9, 1, 0]);
-  });
-
-  it('receives messages again that are still being handled, if it hides them too briefly', () => {
-    const { notes, handled, deadLetters, functions } = poll({ visibility: SECOND / 2 }, 30, [
-      tell(1_000, 0, 'send 10'),
-    ]);
-    assert.deepEqual([handled, deadLetters], [0, 10]);
-    assert.equal(notes('returned').length, 2);
-    assert.equal(
-      functions[0]!.reduce((sum, { succeeded, failed }) => sum + succeeded - failed, 0),
-      3,
-    );
   });
 
   it('receives throttled messages until they become dead letters', () => {

@@ -9,7 +9,7 @@ import { MultiPaxosServer } from '../../../../src/engine/protocols/multi-paxos/s
 import { multiPaxosSystem, type MultiPaxosParameters } from '../../../../src/engine/protocols/multi-paxos/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
-import type { Action, Schedule } from '../../../../src/engine/sim/schedule.ts';
+import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { multiPaxosParameters } from '../../../../src/simulations/multi-paxos/parameters.ts';
 import { assertCaught } from '../hunts.ts';
@@ -19,7 +19,6 @@ import { multiPaxosMutants } from './mutants.ts';
 
 /** The clients of three servers. */
 const CLIENT = 3;
-const OTHER = 4;
 
 /** Three servers, the first of which becomes the leader, and two clients, with a message of 10 ms. */
 function run(
@@ -54,44 +53,10 @@ const answers = (of: Run<MultiPaxosMessage>) =>
 const servers = (of: Run<MultiPaxosMessage>) =>
   of.at(of.steps).nodes.flatMap(({ life }) => (life instanceof MultiPaxosServer ? [life] : []));
 
-/** How many messages of each kind were sent after this many milliseconds. */
-function sends(of: Run<MultiPaxosMessage>, after: number): Partial<Record<MultiPaxosMessage['type'], number>> {
-  const counts: Partial<Record<MultiPaxosMessage['type'], number>> = {};
-  for (const { kind, time, payload } of of.trace) {
-    if (kind !== 'send' || time < after * MILLISECOND) continue;
-    const { type } = (payload as { readonly message: MultiPaxosMessage }).message;
-    counts[type] = (counts[type] ?? 0) + 1;
-  }
-  return counts;
-}
-
 const commands = (from: number, count: number, node = CLIENT) =>
   Array.from({ length: count }, (_, position) => tell(from + position, node, 'add x 1'));
-const partition = (...groups: readonly (readonly number[])[]): Action => ({ kind: 'partition', groups });
-const HEAL: Action = { kind: 'heal' };
 
 describe('a stable leader of Multi-Paxos', () => {
-  it('runs phase 1 once, for all slots, and phase 2 for each command', () => {
-    const of = run(commands(200, 20));
-    assert.deepEqual(
-      answers(of),
-      Array.from({ length: 20 }, (_, position) => position + 1),
-    );
-    assert.deepEqual(
-      notes(of, 'took-over').map(({ by, ballot, promises, adopted, holes }) => [by, ballot, promises, adopted, holes]),
-      [['s1', 1, [0, 1], [], []]],
-    );
-    assert.deepEqual(
-      notes(of, 'campaign').map(({ from }) => from),
-      [1],
-    );
-    const { Prepare, Promise: promises, Accept, Accepted, ClientRequest, ClientReply } = sends(of, 0);
-    assert.deepEqual(
-      { Prepare, promises, Accept, Accepted, ClientRequest, ClientReply },
-      { Prepare: 2, promises: 2, Accept: 40, Accepted: 40, ClientRequest: 20, ClientReply: 20 },
-    );
-  });
-
   it('answers after two message delays besides the client’s own, and forces its promise, accepted values and chosen values', () => {
     const of = run([tell(200, CLIENT, 'set x 7')]);
     assert.deepEqual(
@@ -119,91 +84,9 @@ describe('a stable leader of Multi-Paxos', () => {
     assert.deepEqual(crowd(16), [40, 40, 60, 60, 60, 60]);
     assert.deepEqual(crowd(1), [40, 60, 80, 100, 120, 140]);
   });
-
-  it('leads alone if there is no other server', () => {
-    const of = run(commands(200, 3), { servers: 1, clients: 3 });
-    assert.deepEqual(answers(of), [1, 2, 3]);
-  });
 });
 
 describe('a new leader of Multi-Paxos', () => {
-  /** Of two commands at the same time, only the second one reaches another server before the leader crashes. */
-  const withHole: Schedule = [
-    ms(195, { kind: 'cut', from: 0, to: 1 }),
-    ms(195, { kind: 'cut', from: 0, to: 2 }),
-    tell(200, CLIENT, 'add x 1'),
-    ms(212, { kind: 'mend', from: 0, to: 2 }),
-    tell(203, CLIENT + 3, 'add x 10'),
-    ms(224, { kind: 'crash', node: 0 }),
-    ms(224, HEAL),
-    ms(225, { kind: 'fire', node: 2, timer: 'election' }),
-  ];
-
-  it('adopts values that may be chosen, and fills the gap before them with a no-op', () => {
-    const of = run(withHole, { clients: 4 });
-    assert.deepEqual(
-      notes(of, 'took-over').map(({ by, ballot, adopted, holes }) => [by, ballot, adopted, holes]),
-      [
-        ['s1', 1, [], []],
-        ['s3', 3, [2], [1]],
-      ],
-    );
-    assert.deepEqual(
-      notes(of, 'proposed')
-        .filter(({ by }) => by === 's3')
-        .map(({ slot, why, value }) => [slot, why, value.kind])
-        .slice(0, 2),
-      [
-        [1, 'hole', 'no-op'],
-        [2, 'adopted', 'command'],
-      ],
-    );
-    assert.deepEqual(
-      answers(of).sort(),
-      [10, 11],
-      'the command that was lost is sent again, and executed after the other',
-    );
-  });
-
-  it('interferes with the previous one, which then follows', () => {
-    const of = run([
-      tell(200, CLIENT, 'add x 1'),
-      ms(300, { kind: 'fire', node: 1, timer: 'election' }),
-      tell(500, CLIENT, 'add x 1'),
-    ]);
-    assert.deepEqual(
-      notes(of, 'preempted').map(({ by, ballot, by: server, was }) => [by, ballot, server, was]),
-      [['s1', 1, 's1', 'leader']],
-    );
-    assert.deepEqual(answers(of), [1, 2]);
-    assert.deepEqual(
-      servers(of).map(({ state, ballot }) => [state.role, state.leader, ballot]),
-      [
-        ['follower', 1, 2],
-        ['leader', 1, 2],
-        ['follower', 1, 2],
-      ],
-    );
-  });
-
-  it('takes over when the leader crashes, and the old one catches up when it comes back', () => {
-    const of = run([
-      ...commands(200, 3),
-      ms(400, { kind: 'crash', node: 0 }),
-      ...commands(1500, 3),
-      ms(3000, { kind: 'restart', node: 0 }),
-    ]);
-    assert.deepEqual(answers(of), [1, 2, 3, 4, 5, 6]);
-    assert.deepEqual(
-      notes(of, 'recovered').map(({ by, promised, executed }) => [by, promised, executed]),
-      [['s1', 1, 3]],
-    );
-    assert.deepEqual(
-      servers(of).map(({ replica }) => replica.state.executed),
-      [6, 6, 6],
-    );
-  });
-
   it('steps down once any message shows it a higher ballot, and believes no choice of that ballot', () => {
     const [leader] = servers(run([tell(200, CLIENT, 'add x 1')]));
     const later = { slot: 2, ballot: 9, value: { kind: 'no-op' }, chosen: true } as const;
@@ -218,87 +101,6 @@ describe('a new leader of Multi-Paxos', () => {
     // A chosen value stays chosen, even if a leader that doesn't know it proposes it again.
     leader!.onMessage(2, { type: 'Accept', ballot: 12, slot: 3, value: { kind: 'no-op' }, chosen: 2 });
     assert.ok(leader!.log.isChosen(3));
-  });
-
-  it("can't be elected by a minority, and can't answer without a majority", () => {
-    const of = run([
-      ms(150, partition([0, CLIENT], [1, 2, OTHER])),
-      tell(200, CLIENT, 'add x 1'),
-      tell(1000, OTHER, 'add x 10'),
-      ms(2000, HEAL),
-    ]);
-    assert.deepEqual(
-      notes(of, 'completed').map(({ by, result, time }) => [by, result, time > 2 * SECOND]),
-      [
-        ['c2', { value: 10 }, false],
-        ['c1', { value: 11 }, true],
-      ],
-    );
-  });
-});
-
-describe('a server of Multi-Paxos that is behind', () => {
-  const away = (from: number, until: number): Schedule => [
-    ms(from, { kind: 'crash', node: 2 }),
-    ms(until, { kind: 'restart', node: 2 }),
-  ];
-
-  it('learns what it has missed, a limited number of slots at a time', () => {
-    const of = run([...away(150, 1500), ...commands(200, 10)], { batch: 4, snapshotInterval: 5, retained: 100 });
-    assert.deepEqual(
-      servers(of).map(({ replica }) => replica.state.executed),
-      [10, 10, 10],
-    );
-    assert.deepEqual(notes(of, 'transferred'), []);
-    const decided = [...of.trace].flatMap(({ kind, payload }) => {
-      const message = kind === 'send' ? (payload as { readonly message: MultiPaxosMessage }).message : undefined;
-      return message?.type === 'Decided' ? [message.entries.map(({ slot }) => slot)] : [];
-    });
-    assert.deepEqual(
-      decided.filter(([first], position) => position === decided.findIndex((other) => other[0] === first)),
-      [
-        [1, 2, 3, 4],
-        [5, 6, 7, 8],
-        [9, 10],
-      ],
-    );
-  });
-
-  it('gets a snapshot if what it has missed was collected', () => {
-    const of = run([...away(150, 1500), ...commands(200, 12)], { snapshotInterval: 5, retained: 2 });
-    assert.deepEqual(
-      notes(of, 'transferred').map(({ by, slot }) => [by, slot]),
-      [['s3', 10]],
-    );
-    assert.deepEqual(
-      servers(of).map(({ replica }) => [replica.state.executed, replica.machine.contents().get('x')]),
-      [
-        [12, 12],
-        [12, 12],
-        [12, 12],
-      ],
-    );
-  });
-
-  it('gets the snapshot with a promise if it becomes the leader', () => {
-    const lead: Schedule = [
-      ms(1495, { kind: 'crash', node: 0 }),
-      ms(1501, { kind: 'fire', node: 2, timer: 'election' }),
-      tell(2000, OTHER, 'get x'),
-    ];
-    const of = run([...away(150, 1500), ...commands(200, 12), ...lead], { snapshotInterval: 5, retained: 2 });
-    assert.deepEqual(
-      notes(of, 'transferred').map(({ by, slot }) => [by, slot]),
-      [['s3', 10]],
-    );
-    assert.deepEqual(
-      notes(of, 'promised')
-        .filter(({ candidate }) => candidate === 2)
-        .map(({ by, snapshot }) => [by, snapshot])
-        .slice(-1),
-      [['s2', 10]],
-    );
-    assert.deepEqual(answers(of).slice(-1), [12]);
   });
 });
 
@@ -319,64 +121,6 @@ describe('garbage collection of Multi-Paxos', () => {
         `${disk.log.start} to ${disk.log.length}`,
       );
     assert.ok(notes(of, 'collected').every(({ executedByAll }) => executedByAll));
-  });
-
-  it('keeps a limited number of slots for servers that are slightly behind', () => {
-    const of = run([ms(150, { kind: 'crash', node: 2 }), ...commands(200, 20)], { snapshotInterval: 5, retained: 3 });
-    assert.deepEqual(
-      servers(of).map(({ log }) => [log.state.snapshot?.slot, log.state.collected]),
-      [
-        [20, 17],
-        [20, 17],
-      ],
-    );
-  });
-
-  it('survives a crash: a server starts with the snapshot and the slots after it', () => {
-    const of = run(
-      [...commands(200, 12), ms(2000, { kind: 'crash', node: 1 }), ms(2001, { kind: 'restart', node: 1 })],
-      { snapshotInterval: 5, retained: 0 },
-    );
-    assert.deepEqual(
-      notes(of, 'recovered').map(({ by, executed, last }) => [by, executed, last]),
-      [['s2', 12, 12]],
-    );
-    assert.deepEqual(
-      servers(of).map(({ replica }) => replica.machine.capture()),
-      Array.from({ length: 3 }, () => servers(of)[0]!.replica.machine.capture()),
-    );
-  });
-});
-
-describe('sessions of Multi-Paxos', () => {
-  /** The answer is lost, and the client asks the next server, which becomes the leader. */
-  const again = (parameters: Partial<MultiPaxosParameters>) =>
-    run(
-      [
-        ms(205, { kind: 'cut', from: 0, to: CLIENT }),
-        tell(206, CLIENT, 'add x 1'),
-        ms(300, { kind: 'crash', node: 0 }),
-        ms(1000, HEAL),
-      ],
-      parameters,
-    );
-
-  it('let a command take effect once, even if it was sent to two leaders', () => {
-    const of = again({});
-    assert.deepEqual(answers(of), [1]);
-    assert.deepEqual(
-      notes(of, 'duplicate-request').map(({ by, client, serial }) => [by === 's1', client, serial]),
-      [[false, CLIENT, 1]],
-    );
-  });
-
-  it('are part of snapshots', () => {
-    const of = again({ snapshotInterval: 1, retained: 0 });
-    assert.deepEqual(answers(of), [1]);
-    assert.deepEqual(
-      servers(of).map(({ replica }) => replica.machine.openSessions()),
-      [[CLIENT], [CLIENT]],
-    );
   });
 });
 

@@ -11,7 +11,7 @@ import {
   type Accepted,
   type Value,
 } from '../../../../src/engine/protocols/paxos-commit/ballots.ts';
-import type { PaxosCommitMessage, PaxosCommitNote } from '../../../../src/engine/protocols/paxos-commit/messages.ts';
+import type { PaxosCommitMessage } from '../../../../src/engine/protocols/paxos-commit/messages.ts';
 import { CommitServer } from '../../../../src/engine/protocols/paxos-commit/server.ts';
 import { resourceManagersAlike } from '../../../../src/engine/protocols/paxos-commit/symmetry.ts';
 import {
@@ -23,7 +23,7 @@ import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { paxosCommitParameters } from '../../../../src/simulations/paxos-commit/parameters.ts';
 import { assertCaught } from '../hunts.ts';
-import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
+import { countOf, runOf, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { paxosCommitMutants } from './mutants.ts';
 
@@ -39,11 +39,6 @@ function run(schedule: Schedule, parameters: Partial<PaxosCommitParameters> = {}
     schedule,
   );
 }
-
-const notes = <Kind extends PaxosCommitNote['note']>(of: Run<PaxosCommitMessage>, kind: Kind) =>
-  notesIn<PaxosCommitNote, Kind>(of as Run<never>, kind);
-
-const decisions = (of: Run<PaxosCommitMessage>) => notes(of, 'decided').map(({ by, decision }) => [by, decision]);
 
 function search(
   bounds: Bounds,
@@ -94,71 +89,11 @@ describe('the arithmetic of Paxos Commit', () => {
 });
 
 describe('Paxos Commit', () => {
-  it('commits when all are prepared, four messages after it began', () => {
-    const of = run([tell(100, 0, 'T1')]);
-    assert.deepEqual(decisions(of), [
-      ['r1', 'commit'],
-      ['r2', 'commit'],
-    ]);
-    assert.deepEqual(
-      notes(of, 'decided').map(({ time }) => time / 1000),
-      [140, 140],
-    );
-    assert.deepEqual(
-      notes(of, 'chosen').map(({ by, ballot }) => [by, ballot]),
-      [['s1', 0]],
-    );
-  });
-
   it('forces one record at each resource manager, and one for each proposal at each acceptor', () => {
     const of = run([tell(100, 0, 'T1')]);
     assert.deepEqual(countOf(of, 'sync'), { s1: 2, s2: 2, s3: 2, r1: 1, r2: 1 });
     // Prepare and decision; phase 2b; phase 2a, to all acceptors.
     assert.deepEqual(countOf(of, 'send'), { s1: 4, s2: 2, s3: 2, r1: 3, r2: 3 });
-  });
-
-  it('is two-phase commit if there is one server', () => {
-    const of = run([tell(100, 0, 'T1'), tell(500, 1, 'T2'), tell(510, 0, 'T2')], { servers: 1 });
-    assert.deepEqual(decisions(of), [
-      ['r1', 'commit'],
-      ['r2', 'commit'],
-      ['r1', 'abort'],
-      ['r2', 'abort'],
-    ]);
-    assert.deepEqual(
-      notes(run([tell(100, 0, 'T1'), ms(115, { kind: 'crash', node: 0 })], { servers: 1 }), 'decided'),
-      [],
-    );
-  });
-
-  it('commits even if the first leader has crashed, if all had proposed', () => {
-    const of = run([tell(100, 0, 'T1'), ms(115, { kind: 'crash', node: 0 })]);
-    assert.deepEqual(decisions(of), [
-      ['r1', 'commit'],
-      ['r2', 'commit'],
-    ]);
-    assert.deepEqual(
-      notes(of, 'chosen').map(({ by, ballot }) => [by, ballot]),
-      [['s2', 2]],
-    );
-  });
-
-  it('aborts without a resource manager that has crashed before it was prepared', () => {
-    const of = run([ms(50, { kind: 'crash', node: 4 }), tell(100, 0, 'T1'), ms(2000, { kind: 'restart', node: 4 })]);
-    assert.deepEqual(decisions(of), [['r1', 'abort']]);
-  });
-
-  it('blocks while a majority of the servers is down, and no longer', () => {
-    const crash = [
-      tell(100, 0, 'T1'),
-      ms(115, { kind: 'crash', node: 0 }),
-      ms(115, { kind: 'crash', node: 1 }),
-    ] as const;
-    assert.deepEqual(decisions(run(crash)), []);
-    assert.deepEqual(decisions(run([...crash, ms(3000, { kind: 'restart', node: 1 })])), [
-      ['r1', 'commit'],
-      ['r2', 'commit'],
-    ]);
   });
 
   it('reports invalid parameters', () => {

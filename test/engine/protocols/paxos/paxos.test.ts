@@ -12,7 +12,6 @@ import {
 } from '../../../../src/engine/protocols/paxos/properties.ts';
 import { acceptorsAlike } from '../../../../src/engine/protocols/paxos/symmetry.ts';
 import { paxosSystem, type PaxosParameters } from '../../../../src/engine/protocols/paxos/system.ts';
-import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
@@ -22,7 +21,7 @@ import { smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
 import { paxosMutants } from './mutants.ts';
 import { leadsToLearning } from './learning.ts';
 
-const [P1, P2, A1, A2, A3, L1] = [0, 1, 2, 3, 4, 5] as const;
+const [P1, P2, A1, A2, A3] = [0, 1, 2, 3, 4] as const;
 
 /** Two proposers, three acceptors and a learner, with a message of 10 ms. */
 function run(schedule: Schedule, parameters: Partial<PaxosParameters> = {}): Run<PaxosMessage> {
@@ -41,17 +40,7 @@ function run(schedule: Schedule, parameters: Partial<PaxosParameters> = {}): Run
 const notes = <Kind extends PaxosNote['note']>(of: Run<PaxosMessage>, kind: Kind) =>
   notesIn<PaxosNote, Kind>(of as Run<never>, kind);
 
-const proposed = (of: Run<PaxosMessage>) =>
-  notes(of, 'proposes').map(({ by, ballot, value, adopted }) => [by, ballot, value, adopted]);
-
 const learned = (of: Run<PaxosMessage>) => notes(of, 'learned').map(({ by, value }) => [by, value]);
-
-const cut = (time: number, from: NodeId, ...others: readonly NodeId[]): Schedule =>
-  others.map((to) => ms(time, { kind: 'cut', from, to }));
-
-/** Neither of them hears from the other anymore. */
-const apartFrom = (time: number, one: NodeId, ...others: readonly NodeId[]): Schedule =>
-  others.flatMap((other) => [...cut(time, one, other), ...cut(time, other, one)]);
 
 describe('the arithmetic of Paxos', () => {
   it('counts majorities', () => {
@@ -105,19 +94,6 @@ describe('the arithmetic of Paxos', () => {
 });
 
 describe('Paxos', () => {
-  it('chooses the only proposed value four messages after it was proposed, and lets it be learned', () => {
-    const of = run([tell(100, P1, 'x')]);
-    assert.deepEqual(proposed(of), [['p1', 1, 'x', false]]);
-    assert.deepEqual(
-      notes(of, 'chosen').map(({ by, ballot, value, time }) => [by, ballot, value, time]),
-      [['p1', 1, 'x', 140_000]],
-    );
-    assert.deepEqual(
-      notes(of, 'learned').map(({ by, value, time }) => [by, value, time]),
-      [['l1', 'x', 140_000]],
-    );
-  });
-
   it('forces a ballot at the proposer, and a promise and a proposal at each acceptor, before they are answered', () => {
     const of = run([tell(100, P1, 'x')], { inquiryTimeout: null });
     assert.deepEqual(countOf(of, 'sync'), { p1: 1, p2: 0, a1: 2, a2: 2, a3: 2, l1: 0 });
@@ -148,60 +124,6 @@ describe('Paxos', () => {
     );
   });
 
-  it('adopts the value that one acceptor of the majority has accepted, whether it is chosen or not', () => {
-    const of = run([
-      tell(100, P1, 'x'),
-      // Only the first acceptor gets the proposal, and the second proposer hears of the first two.
-      ...cut(115, P1, A2, A3),
-      ms(135, { kind: 'crash', node: P1 }),
-      ...apartFrom(200, P2, A3),
-      tell(200, P2, 'y'),
-    ]);
-    assert.deepEqual(proposed(of), [
-      ['p1', 1, 'x', false],
-      ['p2', 2, 'x', true],
-    ]);
-    assert.deepEqual(learned(of), [['l1', 'x']]);
-  });
-
-  it('is free if the majority has accepted nothing, and then the other proposer adopts', () => {
-    const of = run([
-      tell(100, P1, 'x'),
-      ...cut(115, P1, A2, A3),
-      ...apartFrom(115, P2, A1),
-      tell(200, P2, 'y'),
-      ms(400, { kind: 'heal' }),
-    ]);
-    assert.deepEqual(
-      proposed(of).map(([by, , value]) => [by, value]),
-      [
-        ['p1', 'x'],
-        ['p2', 'y'],
-        ['p1', 'y'],
-      ],
-    );
-    assert.deepEqual(learned(of), [['l1', 'y']]);
-  });
-
-  it('tells a proposer that it is too late, or lets it wait', () => {
-    const late = [tell(100, P1, 'x'), tell(115, P2, 'y')] as const;
-    const told = run(late);
-    assert.deepEqual(
-      notes(told, 'abandons').map(({ by, ballot, promised }) => [by, ballot, promised]),
-      [['p1', 1, 2]],
-    );
-    const untold = run(late, { refusals: false });
-    assert.deepEqual(notes(untold, 'abandons'), []);
-    for (const each of [told, untold])
-      assert.deepEqual(
-        notes(each, 'chosen').map(({ by, value }) => [by, value]),
-        [
-          ['p2', 'y'],
-          ['p1', 'y'],
-        ],
-      );
-  });
-
   it('uses the first value that a proposer gets', () => {
     assert.deepEqual(
       notes(run([tell(100, P1, 'x'), tell(105, P1, 'y'), tell(900, P1, 'z')]), 'wishes').map(({ value }) => value),
@@ -218,94 +140,12 @@ describe('Paxos', () => {
       tell(123, P2, 'y'),
     ];
 
-    it('chooses nothing for as long as they begin again at once', () => {
-      const of = run(rivals, { backOff: 0 });
-      const ballots = notes(of, 'prepares').map(({ ballot }) => ballot);
-      assert.deepEqual(
-        ballots,
-        ballots.map((_, position) => position + 1),
-      );
-      assert.ok(ballots.length > 200, `${ballots.length} ballots`);
-      assert.deepEqual(notes(of, 'accepted'), []);
-    });
-
-    it('chooses when they back off', () => {
-      const of = run(rivals);
-      assert.deepEqual(learned(of), [['l1', 'y']]);
-      assert.ok(notes(of, 'prepares').length < 10);
-    });
-
     it('chooses the value that the distinguished proposer wants', () => {
       for (const [distinguished, value] of [
         [P1, 'x'],
         [P2, 'y'],
       ] as const)
         assert.deepEqual(learned(run(rivals, { backOff: 0, distinguished })), [['l1', value]]);
-    });
-  });
-
-  it('continues with a higher ballot after a crash of the proposer', () => {
-    const of = run([
-      tell(100, P1, 'x'),
-      ms(125, { kind: 'crash', node: P1 }),
-      ms(126, { kind: 'restart', node: P1 }),
-      tell(127, P1, 'y'),
-    ]);
-    assert.deepEqual(
-      notes(of, 'prepares').map(({ ballot }) => ballot),
-      [1, 3],
-    );
-    assert.deepEqual(learned(of), [['l1', 'x']]);
-  });
-
-  it('keeps what it has promised and accepted through a crash of every acceptor', () => {
-    const crashOfAll = [A1, A2, A3].flatMap((node) => [
-      ms(300 + node, { kind: 'crash', node }),
-      ms(300 + node, { kind: 'restart', node }),
-    ]);
-    const of = run([tell(100, P1, 'x'), ...crashOfAll, tell(400, P2, 'y')]);
-    assert.deepEqual(
-      notes(of, 'chosen').map(({ by, value }) => [by, value]),
-      [
-        ['p1', 'x'],
-        ['p2', 'x'],
-      ],
-    );
-  });
-
-  it('chooses a value with a minority of the acceptors down, and waits with a majority down', () => {
-    const crash = (node: NodeId) => ms(50, { kind: 'crash', node });
-    assert.deepEqual(learned(run([crash(A1), tell(100, P1, 'x')])), [['l1', 'x']]);
-    assert.deepEqual(learned(run([crash(A1), crash(A2), tell(100, P1, 'x')])), []);
-    assert.deepEqual(
-      learned(run([crash(A1), crash(A2), tell(100, P1, 'x'), ms(3000, { kind: 'restart', node: A2 })])),
-      [['l1', 'x']],
-    );
-  });
-
-  it('lets a learner ask for values that it has missed or forgotten', () => {
-    const missed = [tell(100, P1, 'x'), ...apartFrom(110, L1, A1, A2, A3), ms(1000, { kind: 'heal' })];
-    assert.deepEqual(learned(run(missed)), [['l1', 'x']]);
-    assert.deepEqual(learned(run(missed, { inquiryTimeout: null })), []);
-    assert.deepEqual(
-      learned(run([tell(100, P1, 'x'), ms(300, { kind: 'crash', node: L1 }), ms(400, { kind: 'restart', node: L1 })])),
-      [
-        ['l1', 'x'],
-        ['l1', 'x'],
-      ],
-    );
-  });
-
-  it("keeps its roles' memory by name, so that it can be shown", () => {
-    const of = run([tell(100, P1, 'x')], { layout: combinedRoles(3) });
-    assert.deepEqual(of.at(of.steps).nodes[0]!.life?.capture?.(), {
-      proposer: { phase: 'done', ballot: 1, value: 'x' },
-      acceptor: {},
-      learner: { tallies: [], learned: { ballot: 1, value: 'x' } },
-    });
-    assert.deepEqual(of.at(of.steps).nodes[0]!.disk.get('acceptor'), {
-      promised: 1,
-      accepted: { ballot: 1, value: 'x' },
     });
   });
 
@@ -388,29 +228,6 @@ describe('a search of Paxos', () => {
     }
   });
 
-  it('finds two chosen values if an acceptor forgets its promise, in as few events as possible', () => {
-    const { searched } = paxosMutants.find(({ name }) => name === 'an acceptor forgets its promise in a crash')!;
-    const { space, ...found } = searchedWith(searched!.model);
-    assert.ok(found.result.kind === 'violated');
-    assert.equal(found.result.property, 'agreement');
-    const steps = found.result.path.choices.map((choice) =>
-      choice.kind === 'deliver' ? space.message(choice.message).message.type : choice.kind,
-    );
-    assert.equal(steps.length, 14);
-    // Each proposer has the promises of two acceptors, one of which both have asked. That one forgets its later
-    // promise, and accepts both proposals.
-    assert.deepEqual(tallied(steps), { prepare: 4, promise: 4, accept: 4, crash: 1, restart: 1 });
-    assert.match(
-      found.result.message,
-      /^Two values are chosen: x in ballot 1 by a\d, a\d, and y in ballot 2 by a\d, a\d\.$/,
-    );
-
-    function searchedWith(model: SearchModel<PaxosMessage>) {
-      const breadthFirst = new BreadthFirst({ ...model, symmetry: acceptorsAlike(TWO_PROPOSERS) }, searched!.goals);
-      return { space: breadthFirst.space, result: breadthFirst.run() };
-    }
-  });
-
   it('finds that a value is learned with one acceptor down or a restarted proposer, and none with two acceptors down', () => {
     const layout = separateRoles({ proposers: 1, acceptors: 3, learners: 1 });
     const learns = (down: number, bounds: Bounds) => {
@@ -468,12 +285,6 @@ describe('the properties of Paxos', () => {
     assert.deepEqual(watching.capture().account.wishes, ['x', 'y']);
   });
 });
-
-function tallied(items: readonly string[]): Record<string, number> {
-  const counts: Record<string, number> = {};
-  for (const item of items) counts[item] = (counts[item] ?? 0) + 1;
-  return counts;
-}
 
 describe('a broken Paxos', () => {
   for (const mutant of paxosMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));

@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
 import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
-import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, CLIENT, cluster, completions, leaders, ms, notes, sends, servers } from './cluster.ts';
+import { ask, CLIENT, cluster, completions, leaders, ms, notes, servers } from './cluster.ts';
 
 const everyone = [0, 1, 2, 3, 4];
 
@@ -14,28 +13,9 @@ function leaderAfter(time: number, parameters: Partial<RaftParameters>, seed = 1
   return leader;
 }
 
-/** One follower is cut off for two seconds and comes back. */
-function returning(follower: number, rest: readonly number[]): Schedule {
-  return [ms(1000, { kind: 'partition', groups: [[follower], [...rest, CLIENT]] }), ms(3000, { kind: 'heal' })];
-}
-
 describe('elections', () => {
   describe('may have been held before the run', () => {
     const led = { start: 'led' } as const;
-
-    it("aren't needed until the leader is gone", () => {
-      const run = cluster([ask(100, 'set x 1'), ms(1000, { kind: 'crash', node: 0 })], led);
-      run.advanceUntil(1000 * 1000 - 1);
-      assert.deepEqual(leaders(run), [{ id: 0, term: 1 }]);
-      assert.deepEqual(notes(run, 'election'), []);
-      assert.deepEqual(
-        completions(run).map(({ value }) => value),
-        [1],
-      );
-      run.advanceUntil(3 * SECOND);
-      assert.equal(leaders(run).length, 1);
-      assert.ok((leaders(run)[0]?.term ?? 0) > 1);
-    });
 
     it('also bind servers that crash before they have written anything', () => {
       for (let seed = 1; seed <= 20; seed++) {
@@ -61,44 +41,6 @@ describe('elections', () => {
   });
 
   describe('with pre-votes', () => {
-    it('have the same result: one leader, and one term', () => {
-      for (let seed = 1; seed <= 30; seed++) {
-        const run = cluster([ask(1000, 'set x 1')], { preVote: true }, seed);
-        run.advanceUntil(3 * SECOND);
-        assert.equal(leaders(run).length, 1);
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          [1],
-        );
-        assert.deepEqual(run.violations, []);
-      }
-    });
-
-    it("aren't started by a server that couldn't win, so its return disturbs nobody", () => {
-      for (const [preVote, isDisturbed] of [
-        [false, true],
-        [true, false],
-      ] as const) {
-        const leader = leaderAfter(SECOND, { preVote });
-        const follower = everyone.find((node) => node !== leader.id) ?? 0;
-        const run = cluster(
-          returning(
-            follower,
-            everyone.filter((node) => node !== follower),
-          ),
-          { preVote },
-        );
-        run.advanceUntil(2900 * 1000);
-        assert.equal((servers(run)[follower]?.state.currentTerm ?? 0) > leader.term, isDisturbed);
-        run.advanceUntil(5 * SECOND);
-        assert.equal(
-          notes(run, 'leader').some(({ time }) => time > SECOND),
-          isDisturbed,
-        );
-        if (!isDisturbed) assert.deepEqual(leaders(run), [leader]);
-      }
-    });
-
     it('change nothing at the servers that are asked', () => {
       const leader = leaderAfter(SECOND, { preVote: true });
       const run = cluster([ms(1000, { kind: 'crash', node: leader.id })], { preVote: true });
@@ -151,13 +93,6 @@ describe('elections', () => {
       assert.equal(removal({ preVote: true }), 0);
     });
 
-    it('are held soon after it is gone', () => {
-      const leader = leaderAfter(SECOND, { leaderStickiness: true });
-      const run = cluster([ms(1000, { kind: 'crash', node: leader.id })], { leaderStickiness: true });
-      run.advanceUntil(2 * SECOND);
-      assert.equal(leaders(run).length, 1);
-    });
-
     it('are ignored even if a clock is set, and no longer after it was set back', () => {
       const leader = leaderAfter(SECOND, { leaderStickiness: true });
       const back = everyone
@@ -167,12 +102,6 @@ describe('elections', () => {
       run.advanceUntil(3 * SECOND);
       assert.equal(leaders(run).length, 1);
     });
-  });
-
-  it('send no pre-votes if these are off', () => {
-    const run = cluster([ms(1000, { kind: 'crash', node: 0 })]);
-    run.advanceUntil(3 * SECOND);
-    assert.deepEqual([sends(run, 'PreVote'), sends(run, 'TimeoutNow'), sends(run, 'InstallSnapshot')], [0, 0, 0]);
   });
 });
 

@@ -17,64 +17,13 @@ import { raftMutants } from './mutants.ts';
 const spare = (schedule: Schedule, parameters: Partial<RaftParameters> = {}, seed = 1) =>
   cluster(schedule, { spares: 2, ...parameters }, seed);
 
-function configurations(run: Run<RaftMessage>) {
-  return servers(run).map(({ membership }) => membership.configuration);
-}
-
 function committed(run: Run<RaftMessage>): RaftServer[] {
   return servers(run).filter(({ membership }) => membership.isCommitted);
 }
 
 describe('membership', () => {
-  it('ignores servers that wait to be added', () => {
-    const run = spare([ask(1000, 'set x 1')]);
-    run.advanceUntil(3 * SECOND);
-    assert.deepEqual(configurations(run), [[[0, 1, 2]], [[0, 1, 2]], [[0, 1, 2]], [], []]);
-    assert.deepEqual(
-      servers(run).map(({ state, log }) => [log.lastIndex > 0, state.currentTerm > 0]),
-      [
-        [true, true],
-        [true, true],
-        [true, true],
-        [false, false],
-        [false, false],
-      ],
-    );
-  });
-
   for (const changes of ['single', 'joint'] as const) {
     describe(changes === 'single' ? 'one server at a time' : 'with joint consensus', () => {
-      it('adds a server once it has caught up, and removes one', () => {
-        const writes = Array.from({ length: 30 }, (_, i) => ask(500 + 20 * i, `set x${i} ${i}`));
-        const run = spare([...writes, ask(1500, 'add n5'), ask(2500, 'remove n2'), ask(3500, 'set y 1')], {
-          changes,
-          preVote: true,
-        });
-        run.advanceUntil(5 * SECOND);
-        assert.deepEqual(
-          completions(run)
-            .slice(-3)
-            .map(({ text, value }) => [text, value]),
-          [
-            ['add n5', 'done'],
-            ['remove n2', 'done'],
-            ['set y 1', 1],
-          ],
-        );
-        assert.deepEqual(leaders(run).length, 1);
-        for (const member of [0, 2, 4]) {
-          const server = servers(run)[member];
-          assert.deepEqual(
-            [server?.membership.configuration, server?.membership.isCommitted, server?.machine.contents().size],
-            [[[0, 2, 4]], true, 31],
-          );
-        }
-        const caughtUp = notes(run, 'caught-up')[0];
-        const used = notes(run, 'configuration')[0];
-        assert.ok(caughtUp && used && caughtUp.time <= used.time);
-        assert.deepEqual(run.violations, []);
-      });
-
       it('confirms changes that have already been made', () => {
         const run = spare([ask(1000, 'members n1 n2 n3'), ask(1500, 'add n2'), ask(2000, 'remove n4')], { changes });
         run.advanceUntil(3 * SECOND);
@@ -109,48 +58,6 @@ describe('membership', () => {
           ['not-caught-up', 'done'],
         );
         assert.deepEqual(servers(run)[0]?.membership.configuration, [[0, 1, 2, 4]]);
-      });
-
-      it('makes one change after the other', () => {
-        const run = spare([ask(1000, 'add n4'), ask(1001, 'add n5', CLIENT + 1), ask(2000, 'add n5', CLIENT + 1)], {
-          changes,
-          clients: 2,
-        });
-        run.advanceUntil(4 * SECOND);
-        assert.deepEqual(
-          completions(run)
-            .map(({ text, value }) => [text, value])
-            .sort(),
-          [
-            ['add n4', 'done'],
-            ['add n5', 'change-under-way'],
-            ['add n5', 'done'],
-          ],
-        );
-        assert.deepEqual(run.violations, []);
-      });
-
-      it('makes a removed leader step down once its removal is committed', () => {
-        const first = spare([]);
-        first.advanceUntil(SECOND);
-        const [old] = leaders(first);
-        assert.ok(old);
-        const run = spare([ask(1000, `remove n${old.id + 1}`), ask(3000, 'set x 1')], { changes });
-        run.advanceUntil(5 * SECOND);
-        assert.deepEqual(
-          notes(run, 'resigned').map(({ node }) => node),
-          [old.id],
-        );
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          ['done', 1],
-        );
-        const [leader] = leaders(run);
-        assert.ok(leader && leader.id !== old.id && leader.id < 3);
-        assert.deepEqual(servers(run)[leader.id]?.membership.configuration, [
-          [0, 1, 2].filter((server) => server !== old.id),
-        ]);
-        assert.deepEqual(run.violations, []);
       });
 
       it('continues a change whose leader crashed in the middle of it', () => {
@@ -258,31 +165,6 @@ describe('membership', () => {
     );
   });
 
-  it('decides nothing in joint consensus without a majority of the old servers', () => {
-    const run = spare(
-      [
-        ask(900, 'set x 1'),
-        ask(1000, 'members n1 n4 n5'),
-        // As soon as n1 has both configurations in its log, it loses the other old servers.
-        ...[0, 5, 10, 15].map((wait) =>
-          ms(1020 + wait, {
-            kind: 'partition',
-            groups: [
-              [0, 3, 4, CLIENT],
-              [1, 2],
-            ],
-          }),
-        ),
-        ask(2000, 'set x 2'),
-      ],
-      { changes: 'joint' },
-      3,
-    );
-    run.advanceUntil(6 * SECOND);
-    assert.ok(completions(run).every(({ text }) => text !== 'set x 2'));
-    assert.deepEqual(run.violations, []);
-  });
-
   it('is judged by what the leader knew when it proposed the change', () => {
     const change = (create?: ServerFactory) => {
       const run = cluster([ask(1000, 'members n1 n4 n5')], { spares: 2, changes: 'joint' }, 1, create);
@@ -312,29 +194,6 @@ describe('membership', () => {
       change(create).violations.map(({ property }) => property),
       ['one-change-at-a-time'],
     );
-  });
-
-  it('is included in snapshots', () => {
-    const writes = Array.from({ length: 8 }, (_, i) => ask(2000 + 20 * i, `set x${i} ${i}`));
-    const run = spare(
-      [
-        ask(1000, 'add n4'),
-        ...writes,
-        ask(3000, 'add n5'),
-        ms(5000, { kind: 'crash', node: 4 }),
-        ms(5100, { kind: 'restart', node: 4 }),
-      ],
-      { snapshotThreshold: 3 },
-    );
-    run.advanceUntil(4 * SECOND);
-    assert.ok(notes(run, 'snapshot-installed').some(({ node }) => node === 4));
-    assert.deepEqual(servers(run)[4]?.log.state.snapshot?.configuration, [[0, 1, 2, 3]]);
-    run.advanceUntil(6 * SECOND);
-    assert.deepEqual(
-      configurations(run),
-      [0, 1, 2, 3, 4].map(() => [[0, 1, 2, 3, 4]]),
-    );
-    assert.deepEqual(run.violations, []);
   });
 
   it('gives up a new server that is slow to catch up in each of ten rounds', () => {

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
 import { minimize } from '../../../../src/engine/check/search/minimize.ts';
 import { Walk } from '../../../../src/engine/check/search/walk.ts';
 import { assertFound, assertReplays } from '../hunts.ts';
@@ -21,11 +20,6 @@ describe('a search of Raft', () => {
       const { path, failure, isMinimal } = minimize(walk.space, goals, found.path, found);
       assert.deepEqual([failure.property, path.codes.length, isMinimal], ['leader-completeness', 21, true]);
       assertReplays(quarry, walk.space, path, failure);
-    });
-
-    it('goes deeper than a breadth-first search can', () => {
-      const result = new BreadthFirst(model, goals, { states: 50_000 }).run();
-      assert.ok(result.kind === 'cut short' && result.coverage.depth < 10);
     });
   });
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
-import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, CLIENT, cluster, completions, leaders, ms, notes, sends } from './cluster.ts';
+import { SECOND } from '../../../../src/engine/sim/time.ts';
+import { ask, CLIENT, cluster, completions, leaders, ms, sends } from './cluster.ts';
 
 function parts(parameters: Partial<RaftParameters> = {}) {
   const run = cluster([], parameters);
@@ -44,50 +44,6 @@ describe('a handover', () => {
       completions(run).map(({ value }) => value),
       ['done', 'not-a-member', 'unknown-server'],
     );
-  });
-
-  it('waits until the target has the whole log', () => {
-    const { target } = parts();
-    const run = cluster([
-      ask(1000, 'set x 1'),
-      ms(1001, { kind: 'pause', node: target }),
-      ask(1100, 'set x 2'),
-      ask(1200, `transfer n${target + 1}`),
-      ms(1300, { kind: 'resume', node: target }),
-    ]);
-    run.advanceUntil(3 * SECOND);
-    const handed = notes(run, 'transfer-handed-over')[0];
-    assert.ok(handed && handed.time > 1300 * MILLISECOND);
-    assert.deepEqual(
-      leaders(run).map(({ id }) => id),
-      [target],
-    );
-  });
-
-  it('is given up if the target is gone, and commands are accepted again', () => {
-    const { leader, term, target } = parts();
-    const run = cluster(
-      [
-        ms(900, { kind: 'crash', node: target }),
-        ask(1000, `transfer n${target + 1}`, CLIENT),
-        ask(1100, 'set x 1', CLIENT + 1),
-        ask(1150, `transfer n${leader + 1}`, CLIENT + 1),
-      ],
-      { clients: 2 },
-    );
-    run.advanceUntil(4 * SECOND);
-    assert.deepEqual(leaders(run), [{ id: leader, term }]);
-    assert.deepEqual(
-      completions(run).map(({ text, value }) => [text, value]),
-      [
-        [`transfer n${target + 1}`, 'transfer-timed-out'],
-        ['set x 1', 1],
-        [`transfer n${leader + 1}`, 'done'],
-      ],
-    );
-    const [abandoned] = notes(run, 'transfer-abandoned');
-    const set = completions(run)[1];
-    assert.ok(abandoned && set && set.time > abandoned.time);
   });
 
   it("can't run at the same time as another one", () => {

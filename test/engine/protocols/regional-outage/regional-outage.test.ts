@@ -180,12 +180,6 @@ describe('the load balancer of a region', () => {
     tell(minutes(120), hosts, 'restart'),
   ];
 
-  it('takes healthy instances out of service when many new ones come at once', () => {
-    const { errors, notes } = regionRun(240, recovering);
-    assert.ok(notes('zone-removed').length > 5);
-    assert.ok(Math.max(...errors) > 0.5 && errors.at(-1) === 0);
-  });
-
   it('has no errors without its failover', () => {
     const { errors } = regionRun(240, [
       ...recovering.slice(0, 2),

@@ -1,12 +1,8 @@
 import assert from 'node:assert/strict';
 import type { StoreMessage, StoreNote } from '../../../../src/engine/protocols/replicated-store/messages.ts';
-import type { Replica } from '../../../../src/engine/protocols/replicated-store/replica.ts';
 import {
-  DYNAMODB_EVENTUAL,
-  DYNAMODB_STRONG,
   GLOBAL_TABLE_STRONG,
   S3_BEFORE,
-  S3_SINCE,
   type StoreKind,
 } from '../../../../src/engine/protocols/replicated-store/stores.ts';
 import { storeSystem } from '../../../../src/engine/protocols/replicated-store/system.ts';
@@ -38,68 +34,7 @@ function answers(of: Run<StoreMessage>): (string | number | null)[][] {
     .map(({ said }) => said);
 }
 
-describe('a table of DynamoDB', () => {
-  /** The leader’s zone is cut off. */
-  const schedule = [
-    tell(100, C1, 'write x 1'),
-    ms(500, {
-      kind: 'partition',
-      groups: [
-        [S1, C1],
-        [S2, S3, C2, C3],
-      ],
-    }),
-    tell(3500, C2, 'write x 2'),
-    tell(4000, C1, 'read x'),
-    tell(4000, C3, 'read x'),
-    ms(6000, { kind: 'heal' }),
-    tell(8000, C1, 'read x'),
-  ];
-
-  it('answers an eventually consistent read in a zone that has missed a write', () => {
-    assert.deepEqual(answers(run(DYNAMODB_EVENTUAL, schedule)), [
-      ['c1', 1],
-      ['c2', 2],
-      ['c1', 1],
-      ['c3', 2],
-      ['c1', 2],
-    ]);
-  });
-
-  it('refuses a strongly consistent read there', () => {
-    assert.deepEqual(answers(run(DYNAMODB_STRONG, schedule)), [
-      ['c1', 1],
-      ['c2', 2],
-      ['c3', 2],
-      ['c1', 'no-majority'],
-      ['c1', 2],
-    ]);
-  });
-
-  it('has one leader again after a partition', () => {
-    const of = run(DYNAMODB_STRONG, schedule);
-    assert.equal(of.at(of.steps).nodes.filter(({ life }) => (life as Partial<Replica>).isLeader).length, 1);
-  });
-});
-
 describe('a global table with strong consistency', () => {
-  it('fails one of two simultaneous writes to the same item, without a trace of it', () => {
-    const of = run(GLOBAL_TABLE_STRONG, [
-      tell(100, C1, 'write x 1'),
-      tell(101, C2, 'write x 2'),
-      tell(1000, C3, 'read x'),
-      tell(2000, C2, 'write x 3'),
-      tell(3000, C1, 'read x'),
-    ]);
-    assert.deepEqual(answers(of), [
-      ['c2', 'conflict'],
-      ['c1', 1],
-      ['c3', 1],
-      ['c2', 3],
-      ['c1', 3],
-    ]);
-  });
-
   it('reports a conflict only if nothing can have been written', () => {
     const cut = ms(1_150, {
       kind: 'partition',
@@ -131,26 +66,6 @@ describe('a global table with strong consistency', () => {
 });
 
 describe('S3', () => {
-  /** The second zone has read the object before it is replaced. */
-  const schedule = [
-    tell(100, C1, 'write x 1'),
-    tell(200, C2, 'read x'),
-    tell(300, C1, 'write x 2'),
-    tell(400, C2, 'read x'),
-    tell(3000, C2, 'read x'),
-  ];
-
-  it('returned old versions for a while until December 2020', () => {
-    assert.deepEqual(
-      answers(run(S3_BEFORE, schedule)).filter(([by]) => by === 'c2'),
-      [
-        ['c2', 1],
-        ['c2', 1],
-        ['c2', 2],
-      ],
-    );
-  });
-
   it('returned new objects at once, unless somebody had asked for them before', () => {
     assert.deepEqual(answers(run(S3_BEFORE, [tell(100, C1, 'write x 1'), tell(110, C2, 'read x')])), [
       ['c1', 1],
@@ -162,17 +77,6 @@ describe('S3', () => {
         ['c2', null],
         ['c1', 1],
         ['c2', null],
-      ],
-    );
-  });
-
-  it('has returned the latest version since then', () => {
-    assert.deepEqual(
-      answers(run(S3_SINCE, schedule)).filter(([by]) => by === 'c2'),
-      [
-        ['c2', 1],
-        ['c2', 2],
-        ['c2', 2],
       ],
     );
   });

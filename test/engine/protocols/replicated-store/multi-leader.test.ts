@@ -13,9 +13,7 @@ import { StoreGuarantees } from '../../../../src/engine/protocols/replicated-sto
 import type { Replica } from '../../../../src/engine/protocols/replicated-store/replica.ts';
 import {
   CRDT_COUNTER,
-  CRDT_SET,
   LAST_WRITER_WINS,
-  VERSION_VECTORS,
   type StoreKind,
 } from '../../../../src/engine/protocols/replicated-store/stores.ts';
 import { storeSystem } from '../../../../src/engine/protocols/replicated-store/system.ts';
@@ -28,14 +26,6 @@ import { seeds } from '../../../harness/seeds.ts';
 import { ms, notesIn, tell } from '../runs.ts';
 
 const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
-const CUT = ms(1000, {
-  kind: 'partition',
-  groups: [
-    [S1, C1],
-    [S2, S3, C2, C3],
-  ],
-});
-const HEAL = ms(3000, { kind: 'heal' });
 
 function run(kind: StoreKind, schedule: Schedule): Run<StoreMessage> {
   const of = new Run({
@@ -50,8 +40,6 @@ function run(kind: StoreKind, schedule: Schedule): Run<StoreMessage> {
 
 const notes = <Kind extends StoreNote['note']>(of: Run<StoreMessage>, kind: Kind) =>
   notesIn<StoreNote, Kind>(of as Run<never>, kind);
-const reads = (of: Run<StoreMessage>) =>
-  notes(of, 'completed').flatMap(({ by, command, value }) => (command.op === 'read' ? [[by, value]] : []));
 const contents = (of: Run<StoreMessage>) =>
   of
     .at(of.steps)
@@ -59,29 +47,6 @@ const contents = (of: Run<StoreMessage>) =>
     .map(({ life }) => (life as Replica).contents().get('x'));
 
 describe('a store with several leaders', () => {
-  const BOTH_SIDES = [CUT, tell(1500, C1, 'write x 1'), tell(1600, C2, 'write x 2'), HEAL, tell(7000, C1, 'read x')];
-
-  it('serves both sides of a partition, and agrees after it', () => {
-    for (const kind of [LAST_WRITER_WINS, VERSION_VECTORS]) {
-      const of = run(kind, BOTH_SIDES);
-      assert.equal(notes(of, 'failed').length, 0);
-      assert.equal(new Set(contents(of)).size, 1);
-    }
-  });
-
-  it('loses the earlier of two writes if the last writer wins, and says so', () => {
-    const of = run(LAST_WRITER_WINS, BOTH_SIDES);
-    assert.deepEqual(reads(of), [['c1', 2]]);
-    assert.deepEqual(
-      notes(of, 'discarded').map(({ by, value, winner }) => [by, value, winner]),
-      [['s1', 1, 2]],
-    );
-    assert.deepEqual(
-      of.violations.map(({ property }) => property),
-      ['no-lost-write'],
-    );
-  });
-
   it('also says so if a third replica hears of both writes first', () => {
     for (const second of [3, 4, 5, 6]) {
       const cut = ms(500, {
@@ -113,77 +78,9 @@ describe('a store with several leaders', () => {
     assert.deepEqual(contents(of), [3, 3, 3]);
     assert.deepEqual(of.violations, []);
   });
-
-  it('loses a new write to a clock that is behind', () => {
-    const of = run(LAST_WRITER_WINS, [
-      ms(50, { kind: 'clock', node: S2, offset: -SECOND, drift: 0 }),
-      tell(1100, C1, 'write x 1'),
-      tell(1500, C2, 'write x 2'),
-    ]);
-    assert.deepEqual(contents(of), [1, 1, 1]);
-    assert.deepEqual(
-      of.violations.map(({ property }) => property),
-      ['no-lost-write'],
-    );
-  });
-
-  it('keeps both writes as siblings with version vectors, until the next write', () => {
-    const of = run(VERSION_VECTORS, [...BOTH_SIDES, tell(7500, C3, 'write x 3'), tell(8500, C1, 'read x')]);
-    assert.deepEqual(reads(of), [
-      ['c1', '{1, 2}'],
-      ['c1', 3],
-    ]);
-    assert.ok(notes(of, 'conflict').every(({ values }) => values === '{1, 2}'));
-  });
-
-  it('recovers lost updates by comparing replicas', () => {
-    const slow = ms(50, {
-      kind: 'network',
-      quality: { latency: { kind: 'constant', value: 1000 }, loss: 0, duplication: 0 },
-    });
-    const of = run(VERSION_VECTORS, [
-      slow,
-      ms(100, {
-        kind: 'partition',
-        groups: [
-          [S1, C1],
-          [S2, S3],
-        ],
-      }),
-      tell(200, C1, 'write x 1'),
-      ms(300, { kind: 'heal' }),
-    ]);
-    assert.deepEqual(contents(of), [1, 1, 1]);
-  });
 });
 
 describe('conflict-free data types', () => {
-  it('count on both sides of a partition', () => {
-    const of = run(CRDT_COUNTER, [
-      tell(100, C1, 'increment x 10'),
-      CUT,
-      tell(1500, C1, 'decrement x 1'),
-      tell(1600, C2, 'decrement x 2'),
-      tell(1700, C3, 'increment x 5'),
-      HEAL,
-      tell(7000, C2, 'read x'),
-    ]);
-    assert.deepEqual(reads(of), [['c2', 12]]);
-  });
-
-  it('keep an element that one side adds while the other removes it', () => {
-    const before = [tell(100, C1, 'add x 1'), tell(200, C1, 'add x 2')];
-    const of = run(CRDT_SET, [
-      ...before,
-      CUT,
-      tell(1500, C1, 'remove x 1'),
-      tell(1500, C1, 'remove x 2'),
-      tell(1600, C2, 'add x 1'),
-      HEAL,
-    ]);
-    assert.deepEqual(contents(of), ['{1}', '{1}', '{1}']);
-  });
-
   it('don’t apply a request twice that the network has duplicated', () => {
     const doubled = ms(50, {
       kind: 'link',

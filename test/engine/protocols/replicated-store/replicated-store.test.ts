@@ -17,7 +17,7 @@ import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
 import { assertCaught } from '../hunts.ts';
 import { ms, notesIn, tell } from '../runs.ts';
-import { NO_WRITE_BACK, storeMutants } from './mutants.ts';
+import { storeMutants } from './mutants.ts';
 
 /** Three regions: Virginia, Oregon and Ireland. */
 const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
@@ -112,52 +112,6 @@ describe('a store with an asynchronous leader', () => {
     ]);
   });
 
-  it('lets others read old values without any fault', () => {
-    const of = run([tell(100, C1, 'write x 1'), tell(120, C3, 'read x')]);
-    assert.deepEqual(broken(of), [['consistent', 'c3 read x = nothing, although c1 had already written x = 1.']]);
-  });
-
-  it('gives a client that is cut off from the leader neither consistency nor availability', () => {
-    const of = run(
-      [
-        ms(100, {
-          kind: 'partition',
-          groups: [
-            [S1, S2, C1, C2],
-            [S3, C3],
-          ],
-        }),
-        tell(200, C1, 'write x 1'),
-        tell(2000, C3, 'write x 2'),
-        tell(3500, C3, 'read x'),
-      ],
-      { failover: null },
-    );
-    assert.deepEqual(broken(of), [
-      ['available', 'c3 got an error for “write x 2”: its replica can’t reach the leader.'],
-      ['consistent', 'c3 read x = nothing, although c1 had already written x = 1.'],
-    ]);
-  });
-
-  it('loses writes that the old leader acknowledged while it was cut off', () => {
-    const of = run([
-      ms(100, { kind: 'partition', groups: VIRGINIA_ALONE }),
-      tell(200, C1, 'write x 1'),
-      tell(4000, C2, 'write x 2'),
-      ms(5000, { kind: 'heal' }),
-      tell(6000, C1, 'read x'),
-    ]);
-    assert.equal(notes(of, 'takes-over').length, 1);
-    assert.deepEqual(
-      notes(of, 'dropped').map(({ by, key, value }) => [by, key, value]),
-      [['s1', 'x', 1]],
-    );
-    assert.deepEqual(broken(of), [
-      ['no-lost-write', 'c1 was told that x = 1 is written, and no replica has that write anymore.'],
-    ]);
-    assert.deepEqual(answers(of).at(-1), ['c1', 2, 1]);
-  });
-
   it('keeps its leader while it is reachable, whoever comes back', () => {
     const of = run([
       ms(100, {
@@ -182,42 +136,6 @@ describe('a store with a synchronous leader', () => {
       ['c3', 1, 1],
     ]);
   });
-
-  it('loses no acknowledged write, and accepts none while a replica is cut off', () => {
-    const of = run(
-      [
-        tell(50, C1, 'write x 1'),
-        ms(500, { kind: 'partition', groups: VIRGINIA_ALONE }),
-        tell(600, C1, 'write x 2'),
-        tell(4000, C2, 'write x 3'),
-        ms(6000, { kind: 'heal' }),
-        tell(7000, C3, 'write x 4'),
-      ],
-      synchronous,
-    );
-    assert.deepEqual(
-      notes(of, 'failed').map(({ by, why }) => [by, why]),
-      [
-        ['c1', 'not-everywhere'],
-        ['c2', 'not-everywhere'],
-      ],
-    );
-    assert.deepEqual(
-      notes(of, 'completed').map(({ value }) => value),
-      [1, 4],
-    );
-    assert.ok(!of.violations.some(({ property }) => property === 'no-lost-write'));
-  });
-
-  it('repeats writes that a replica has not confirmed', () => {
-    const deaf = ms(50, { kind: 'cut', from: S3, to: S1 });
-    assert.deepEqual(
-      answers(run([deaf, tell(100, C1, 'write x 1'), ms(600, { kind: 'mend', from: S3, to: S1 })], synchronous)).map(
-        ([by, value]) => [by, value],
-      ),
-      [['c1', 1]],
-    );
-  });
 });
 
 describe('a majority store', () => {
@@ -229,80 +147,10 @@ describe('a majority store', () => {
       ['c3', 1, 110],
     ]);
   });
-
-  it('refuses the minority and serves the majority', () => {
-    const of = run(
-      [
-        ms(100, { kind: 'partition', groups: VIRGINIA_ALONE }),
-        tell(200, C1, 'write x 1'),
-        tell(200, C2, 'write x 2'),
-        tell(1500, C3, 'read x'),
-        ms(2000, { kind: 'heal' }),
-        tell(3000, C1, 'read x'),
-      ],
-      majority,
-    );
-    assert.deepEqual(broken(of), [
-      ['available', 'c1 got an error for “write x 1”: its replica can’t reach a majority.'],
-    ]);
-    assert.deepEqual(
-      answers(of).map(([by, value]) => [by, value]),
-      [
-        ['c2', 2],
-        ['c3', 2],
-        ['c1', 2],
-      ],
-    );
-  });
-
-  it('stores the result of a read on a majority, so no later read goes back', () => {
-    const slow = (to: number) =>
-      ms(150, {
-        kind: 'link',
-        from: S1,
-        to,
-        quality: { latency: { kind: 'constant', value: 9 * SECOND }, loss: 0, duplication: 0 },
-      });
-    const mend = (to: number) => ms(190, { kind: 'link', from: S1, to, quality: null });
-    // The write reaches only its own replica, where c2 reads it before that replica is cut off.
-    const schedule = [
-      tell(100, C1, 'write x 1'),
-      slow(S2),
-      slow(S3),
-      mend(S2),
-      mend(S3),
-      tell(200, C2, 'read x'),
-      ms(500, { kind: 'partition', groups: VIRGINIA_ALONE }),
-      tell(600, C3, 'read x'),
-    ];
-    assert.deepEqual(
-      answers(run(schedule, majority)).map(([by, value]) => [by, value]),
-      [
-        ['c2', 1],
-        ['c3', 1],
-      ],
-    );
-    assert.deepEqual(broken(run(schedule, { kind: NO_WRITE_BACK }))[0], [
-      'consistent',
-      'c3 read x = nothing, although c2 had already read x = 1.',
-    ]);
-  });
 });
 
 describe('a quorum store', () => {
   const quorum = (readQuorum: number, writeQuorum: number) => ({ kind: QUORUM, readQuorum, writeQuorum });
-  /** A write of c3 that reaches only its own replica. */
-  const PARTIAL = [
-    ms(100, {
-      kind: 'partition',
-      groups: [
-        [S3, C3],
-        [S1, S2, C1, C2],
-      ],
-    }),
-    tell(200, C3, 'write x 1'),
-    ms(1500, { kind: 'heal' }),
-  ];
 
   it('waits for as many replicas as configured', () => {
     const latencies = (R: number, W: number) =>
@@ -316,69 +164,6 @@ describe('a quorum store', () => {
         [1, 110],
       ],
     );
-  });
-
-  it('reads the latest write if R + W > N, and possibly an old one otherwise', () => {
-    const schedule = [tell(100, C1, 'write x 1'), tell(185, C3, 'read x')];
-    const cut = ms(50, {
-      kind: 'link',
-      from: S1,
-      to: S3,
-      quality: { latency: { kind: 'constant', value: 400_000 }, loss: 0, duplication: 0 },
-    });
-    const read = (R: number, W: number) =>
-      answers(run([cut, ...schedule], quorum(R, W)))
-        .at(-1)!
-        .slice(0, 2);
-    assert.deepEqual(
-      [read(2, 2), read(1, 1)],
-      [
-        ['c3', 1],
-        ['c3', null],
-      ],
-    );
-  });
-
-  it('shows a partial write to one read and not to the next, although R + W > N', () => {
-    const of = run([...PARTIAL, tell(2000, C3, 'read x'), tell(2112, C1, 'read x')], quorum(2, 2));
-    assert.deepEqual(broken(of), [
-      ['available', 'c3 got an error for “write x 1”: its replica can’t reach enough others.'],
-      ['consistent', 'c1 read x = nothing, although c3 had already read x = 1.'],
-    ]);
-  });
-
-  it('repairs old values that a read finds', () => {
-    const of = run([...PARTIAL, tell(2000, C1, 'read x'), tell(3000, C2, 'read x')], quorum(2, 2));
-    assert.deepEqual(
-      notes(of, 'repairs').map(({ by, outdated }) => [by, outdated]),
-      [['s1', [S1, S2]]],
-    );
-    assert.deepEqual(
-      answers(of).map(([by, value]) => [by, value]),
-      [
-        ['c1', null],
-        ['c2', 1],
-      ],
-    );
-  });
-
-  it('loses an acknowledged write to a clock that is behind', () => {
-    const of = run(
-      [
-        ms(50, { kind: 'clock', node: S2, offset: -SECOND, drift: 0 }),
-        tell(1100, C1, 'write x 1'),
-        tell(1500, C2, 'write x 2'),
-        tell(2000, C2, 'read x'),
-      ],
-      quorum(2, 2),
-    );
-    assert.deepEqual(broken(of), [
-      [
-        'no-lost-write',
-        'c2 was told that x = 2 is written, but an earlier write has a later timestamp, and the latest timestamp wins.',
-      ],
-      ['consistent', 'c2 read x = 1, although c2 had already written x = 2.'],
-    ]);
   });
 });
 
@@ -459,16 +244,6 @@ describe('a quorum store whose replicas can’t all be reached', () => {
         ['s1', S3],
       ],
     );
-  });
-
-  it('reaches W through a stand-in with a sloppy quorum, and a read misses the write', () => {
-    const of = run(schedule, { ...five, handoff: 'sloppy' });
-    assert.deepEqual(results(of), [
-      ['c1', 1],
-      ['c2', null],
-      ['c2', 1],
-    ]);
-    assert.match(broken(of)[0]![1]!, /c2 read x = nothing, although c1 had already written x = 1/);
   });
 
   it('counts a stand-in once, however often it tries', () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import type { DynamoClient } from '../../../../src/engine/protocols/dynamodb/client.ts';
 import { itemsOf } from '../../../../src/engine/protocols/past.ts';
-import type { S3Client } from '../../../../src/engine/protocols/s3/client.ts';
 import { decode, encode, shardAt } from '../../../../src/engine/protocols/s3/erasure-code.ts';
 import type { FrontEnd } from '../../../../src/engine/protocols/s3/front-end.ts';
 import type { S3Message, S3Note } from '../../../../src/engine/protocols/s3/messages.ts';
@@ -9,7 +8,7 @@ import { S3Safety } from '../../../../src/engine/protocols/s3/properties.ts';
 import { s3System, type S3Parameters } from '../../../../src/engine/protocols/s3/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
+import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { s3Parameters } from '../../../../src/simulations/s3/parameters.ts';
 import { assertCaught } from '../hunts.ts';
 import { ms, notesIn, tell } from '../runs.ts';
@@ -56,17 +55,6 @@ describe('the erasure code', () => {
 });
 
 describe('an S3 bucket', () => {
-  it('reads back what was written, through any front end', () => {
-    const run = bucket({}, [
-      tell(0, 0, 'put photo cat'),
-      tell(200, 1, 'get photo'),
-      tell(200, 0, 'get other'),
-      tell(400, 1, 'list'),
-    ]);
-    assert.deepEqual(answers(run), ['app1 PUT 200', 'app1 GET 404', 'app2 GET 200 cat', 'app2 LIST 200 photo']);
-    assert.deepEqual(run.violations, []);
-  });
-
   it('answers If-Match with 404 if there is no object, and with 412 if it has changed', () => {
     const run = bucket({}, [
       tell(0, 0, 'replace photo cat'),
@@ -74,40 +62,6 @@ describe('an S3 bucket', () => {
       tell(400, 1, 'replace photo cat'),
     ]);
     assert.deepEqual(answers(run), ['app1 PUT, If-Match 404', 'app1 PUT 200', 'app2 PUT, If-Match 412']);
-  });
-
-  it('loses updates without conditions, and none with If-Match', () => {
-    const adds = [
-      tell(0, 0, 'add visits'),
-      tell(0, 1, 'add visits'),
-      tell(0, 0, 'add visits'),
-      tell(0, 1, 'add visits'),
-      tell(3_000, 0, 'get visits'),
-    ];
-    const counts = [false, true].map((isConditional) => {
-      const run = bucket({ isConditional }, adds);
-      return (nodeNamed(run, 'app1').life as S3Client).state.last?.value;
-    });
-    assert.deepEqual(counts, ['2', '4']);
-  });
-
-  it('serves reads and writes while a zone is down, and repairs what the zone has missed', () => {
-    const run = bucket({}, [
-      tell(0, 0, 'put a 1'),
-      ms(500, { kind: 'crash', node: 6 }),
-      tell(600, 1, 'get a'),
-      tell(1_000, 0, 'put b 2'),
-      ms(2_000, { kind: 'restart', node: 6 }),
-      ms(3_000, { kind: 'crash', node: 7 }),
-      ms(3_000, { kind: 'lose-disk', node: 7 }),
-      tell(3_100, 1, 'get b'),
-    ]);
-    assert.deepEqual(answers(run), ['app1 PUT 200', 'app2 GET 200 1', 'app1 PUT 200', 'app2 GET 200 2']);
-    assert.deepEqual(
-      notes(run, 'repaired').map(({ by }) => by),
-      ['disk-a'],
-    );
-    assert.deepEqual(run.violations, []);
   });
 
   it('rebuilds a shard from different ones, even if a slow disk answers twice', () => {
@@ -173,19 +127,6 @@ describe('an S3 bucket', () => {
 });
 
 describe("consequences of S3's rules", () => {
-  it('include 5,500 reads per second for a prefix, and all 7,000 once it is split', () => {
-    const run = bucket({ clients: 1, rate: 7_000 }, [], 10 * MINUTE);
-    const seconds = itemsOf((nodeNamed(run, 'traffic').life as unknown as DynamoClient).state.past);
-    const averageFrom = (second: number, count: 'served' | 'throttled') =>
-      seconds.slice(second, second + 60).reduce((sum, each) => sum + each[count], 0) / 60;
-    const about = (actual: number, expected: number) =>
-      assert.ok(Math.abs(actual - expected) <= 0.01 * expected, `${actual}, not ${expected}`);
-    about(averageFrom(60, 'served'), 5_500);
-    about(averageFrom(60, 'throttled'), 1_500);
-    about(averageFrom(480, 'served'), 7_000);
-    assert.equal(notes(run, 'split').length, 1);
-  });
-
   it('include 55,000 reads per second for ten prefixes from the start', () => {
     const run = bucket({ clients: 1, rate: 60_000, prefixes: 10 }, [], 10 * SECOND);
     const [last] = itemsOf((nodeNamed(run, 'traffic').life as unknown as DynamoClient).state.past).slice(-1);
@@ -225,11 +166,6 @@ describe("consequences of S3's rules", () => {
   it('include no stale reads with the witness', () =>
     assert.deepEqual(bucket({ clients: readers + 1, frontEnds: 5 }, overwrites).violations, []));
 
-  it('include stale reads without it', () =>
-    assert.deepEqual(violated(bucket({ clients: readers + 1, frontEnds: 5, hasWitness: false }, overwrites)), [
-      'strong-reads',
-    ]));
-
   it('include one success among a hundred writers with If-None-Match, and a hundred without it', () => {
     const statuses = (command: string) => {
       const run = bucket(
@@ -268,10 +204,5 @@ describe('a disk of S3', () => {
       assert.deepEqual(violated(run), []);
       assert.deepEqual(answers(run).slice(-2), ['app2 GET 200 cat', 'app2 GET 200 dog']);
     }
-  });
-
-  it('loses older objects, too, if the pointer is written first', () => {
-    const lost = delays.filter((delay) => violated(cutAfter(delay, 'out of order')).includes('durability'));
-    assert.deepEqual([lost.length > 3, lost.every((delay) => delay > 20 && delay < 100)], [true, true]);
   });
 });

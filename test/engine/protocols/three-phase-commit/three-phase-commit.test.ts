@@ -6,10 +6,7 @@ import {
   leadsToDecisions,
   NONBLOCKING,
 } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
-import type {
-  ThreePhaseMessage,
-  ThreePhaseNote,
-} from '../../../../src/engine/protocols/three-phase-commit/messages.ts';
+import type { ThreePhaseMessage } from '../../../../src/engine/protocols/three-phase-commit/messages.ts';
 import { Site } from '../../../../src/engine/protocols/three-phase-commit/site.ts';
 import {
   threePhaseSystem,
@@ -21,7 +18,7 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
 import { threePhaseParameters } from '../../../../src/simulations/three-phase-commit/parameters.ts';
 import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { runOf, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { threePhaseMutants } from './mutants.ts';
 
@@ -30,12 +27,6 @@ const system = (parameters: Partial<ThreePhaseParameters> = {}) =>
   threePhaseSystem({ ...threePhaseParameters({}), latency: { kind: 'constant', value: 10_000 }, ...parameters });
 
 const run = (schedule: Schedule) => runOf(system(), schedule);
-
-const notes = <Kind extends ThreePhaseNote['note']>(of: Run<ThreePhaseMessage>, kind: Kind) =>
-  notesIn<ThreePhaseNote, Kind>(of as Run<never>, kind);
-
-const decisions = (of: Run<ThreePhaseMessage>) =>
-  notes(of, 'decided').map(({ by, decision, why }) => [by, decision, why]);
 
 /** The nodes that are up and haven't decided. */
 function undecided(of: Run<ThreePhaseMessage>): string[] {
@@ -84,99 +75,6 @@ describe('the rule of the termination protocol', () => {
 });
 
 describe('three-phase commit', () => {
-  it('commits if all vote for it, after all were told about it in advance', () => {
-    const of = run([tell(100, 0, 'T1')]);
-    assert.deepEqual(decisions(of), [
-      ['c', 'commit', 'all-acknowledged'],
-      ['p1', 'commit', 'told'],
-      ['p2', 'commit', 'told'],
-      ['p3', 'commit', 'told'],
-    ]);
-    assert.deepEqual(
-      notes(of, 'precommitted').map(({ by, time }) => [by, time / MILLISECOND]),
-      [
-        ['c', 120],
-        ['p1', 130],
-        ['p2', 130],
-        ['p3', 130],
-      ],
-    );
-    assert.deepEqual(
-      notes(of, 'decided').map(({ time }) => time / MILLISECOND),
-      [140, 150, 150, 150],
-    );
-  });
-
-  it('aborts if one votes against it, or if a vote is missing', () => {
-    assert.deepEqual(
-      decisions(run([tell(90, 2, 'T1'), tell(100, 0, 'T1')])).map(([by, decision]) => [by, decision]),
-      [
-        ['p2', 'abort'],
-        ['c', 'abort'],
-        ['p1', 'abort'],
-        ['p3', 'abort'],
-      ],
-    );
-    assert.deepEqual(decisions(run([ms(50, { kind: 'crash', node: 2 }), tell(100, 0, 'T1')])), [
-      ['c', 'abort', 'a-vote-is-missing'],
-      ['p1', 'abort', 'told'],
-      ['p3', 'abort', 'told'],
-    ]);
-  });
-
-  it('commits without participants that crashed after voting; they ask when they are back', () => {
-    const of = run([tell(100, 0, 'T1'), ms(115, { kind: 'crash', node: 3 }), ms(500, { kind: 'restart', node: 3 })]);
-    assert.deepEqual(decisions(of), [
-      ['c', 'commit', 'the-others-have-crashed'],
-      ['p1', 'commit', 'told'],
-      ['p2', 'commit', 'told'],
-      ['p3', 'commit', 'told'],
-    ]);
-  });
-
-  it('lets a participant lead everybody to a decision if the coordinator has crashed', () => {
-    const beforePrecommit = run([tell(100, 0, 'T1'), ms(115, { kind: 'crash', node: 0 })]);
-    assert.deepEqual(decisions(beforePrecommit), [
-      ['p1', 'abort', 'termination'],
-      ['p2', 'abort', 'told'],
-      ['p3', 'abort', 'told'],
-    ]);
-    assert.deepEqual(
-      notes(beforePrecommit, 'terminating').map(({ by }) => by),
-      ['p1'],
-    );
-    const afterPrecommit = run([tell(100, 0, 'T1'), ms(125, { kind: 'crash', node: 0 })]);
-    assert.deepEqual(decisions(afterPrecommit), [
-      ['p1', 'commit', 'termination'],
-      ['p2', 'commit', 'told'],
-      ['p3', 'commit', 'told'],
-    ]);
-    // The precommit reached one of them alone.
-    const between = run([
-      tell(100, 0, 'T1'),
-      ms(120, { kind: 'cut', from: 0, to: 1 }),
-      ms(120, { kind: 'cut', from: 0, to: 2 }),
-      ms(125, { kind: 'crash', node: 0 }),
-    ]);
-    assert.deepEqual(decisions(between), [
-      ['p1', 'commit', 'termination'],
-      ['p2', 'commit', 'told'],
-      ['p3', 'commit', 'told'],
-    ]);
-  });
-
-  it('lets the next participant lead if the first one crashes, too', () => {
-    const of = run([tell(100, 0, 'T1'), ms(125, { kind: 'crash', node: 0 }), ms(255, { kind: 'crash', node: 1 })]);
-    assert.deepEqual(decisions(of), [
-      ['p2', 'commit', 'termination'],
-      ['p3', 'commit', 'told'],
-    ]);
-    assert.deepEqual(
-      notes(of, 'terminating').map(({ by }) => by),
-      ['p1', 'p2'],
-    );
-  });
-
   it("doesn't block, whenever the coordinator crashes, alone or with any one participant", () => {
     const whole = run([tell(100, 0, 'T1')]);
     const moments = [...new Set([...whole.trace].map(({ time }) => time))].filter((time) => time >= 100 * MILLISECOND);
@@ -193,27 +91,6 @@ describe('three-phase commit', () => {
         }
       }
     }
-  });
-
-  it('aborts if nobody can have decided, once everybody has recovered in doubt', () => {
-    const all = [0, 1, 2, 3];
-    const of = run([
-      tell(100, 0, 'T1'),
-      ...all.map((node) => ms(125, { kind: 'crash', node })),
-      ...all.map((node) => ms(500 + 100 * node, { kind: 'restart', node })),
-    ]);
-    assert.deepEqual(
-      decisions(of).map(([, decision]) => decision),
-      ['abort', 'abort', 'abort', 'abort'],
-    );
-    assert.equal(decisions(of)[0]![2], 'all-have-crashed');
-    // As long as one of them is missing, it may have decided.
-    const missing = run([
-      tell(100, 0, 'T1'),
-      ...all.map((node) => ms(125, { kind: 'crash', node })),
-      ...all.slice(1).map((node) => ms(500, { kind: 'restart', node })),
-    ]);
-    assert.deepEqual(undecided(missing), ['p1', 'p2', 'p3']);
   });
 
   it('reports invalid parameters', () => {

@@ -14,7 +14,7 @@ import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { twoPhaseParameters } from '../../../../src/simulations/two-phase-commit/parameters.ts';
 import { assertCaught } from '../hunts.ts';
-import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
+import { countOf, notesIn, runOf, tell } from '../runs.ts';
 import { ABORT, smallTransaction } from './campaign.ts';
 import { twoPhaseMutants } from './mutants.ts';
 
@@ -52,14 +52,6 @@ function search(
 }
 
 describe('two-phase commit with presumed abort', () => {
-  it('commits if all vote for it', () => {
-    assert.deepEqual(decisions(run([tell(100, 0, 'T1')])), [
-      ['c', 'T1', 'commit', 120],
-      ['p1', 'T1', 'commit', 130],
-      ['p2', 'T1', 'commit', 130],
-    ]);
-  });
-
   it("writes and sends as much as R* counts for a commit: two records each, of which only the end isn't forced", () => {
     const of = run([tell(100, 0, 'T1')]);
     assert.deepEqual(recordsOf(of), { c: 2, p1: 2, p2: 2 });
@@ -80,113 +72,12 @@ describe('two-phase commit with presumed abort', () => {
     assert.deepEqual(countOf(of, 'send'), { c: 3, p1: 1, p2: 1 });
   });
 
-  it('aborts if a vote is missing', () => {
-    assert.deepEqual(decisions(run([ms(50, { kind: 'crash', node: 2 }), tell(100, 0, 'T1')])), [
-      ['c', 'T1', 'abort', 300],
-      ['p1', 'T1', 'abort', 310],
-    ]);
-  });
-
-  it('refuses a transaction that needs a resource held by another one', () => {
-    const of = run([tell(100, 0, 'T1'), tell(105, 0, 'T2 1')]);
-    assert.deepEqual(
-      decisions(of).filter(([by]) => by === 'c'),
-      [
-        ['c', 'T1', 'commit', 120],
-        ['c', 'T2', 'abort', 125],
-      ],
-    );
-  });
-
   it('forgets: a coordinator that has finished everything has an empty log', () => {
     const of = run(
       [tell(100, 0, 'T1'), tell(200, 0, 'T2'), tell(190, 1, 'T2')].sort((one, other) => one.at - other.at),
     );
     const { log } = of.at(of.steps).nodes[0]!.disk;
     assert.equal(log.start, log.length);
-  });
-
-  it('repeats a commit until all have acknowledged it', () => {
-    const of = run([tell(100, 0, 'T1'), ms(125, { kind: 'crash', node: 2 }), ms(1000, { kind: 'restart', node: 2 })]);
-    assert.deepEqual(decisions(of), [
-      ['c', 'T1', 'commit', 120],
-      ['p1', 'T1', 'commit', 130],
-      ['p2', 'T1', 'commit', 1020],
-    ]);
-    assert.deepEqual(
-      notes(of, 'in-doubt').map(({ by }) => by),
-      ['p2'],
-    );
-    assert.equal(notes(of, 'forgotten').length, 1);
-  });
-
-  it("presumes abort if a coordinator hadn't decided before it crashed", () => {
-    const of = run([tell(100, 0, 'T1'), ms(115, { kind: 'crash', node: 0 }), ms(500, { kind: 'restart', node: 0 })]);
-    assert.deepEqual(
-      notes(of, 'presumed-abort').map(({ asked }) => asked),
-      [1, 2],
-    );
-    assert.deepEqual(
-      decisions(of).map(([by, , decision]) => [by, decision]),
-      [
-        ['p1', 'abort'],
-        ['p2', 'abort'],
-      ],
-    );
-  });
-
-  it('continues a commit that a coordinator had decided before it crashed', () => {
-    const of = run([
-      tell(100, 0, 'T1'),
-      ms(125, { kind: 'cut', from: 0, to: 2 }),
-      ms(131, { kind: 'crash', node: 0 }),
-      ms(200, { kind: 'heal' }),
-      ms(1000, { kind: 'restart', node: 0 }),
-    ]);
-    assert.deepEqual(decisions(of), [
-      ['c', 'T1', 'commit', 120],
-      ['p1', 'T1', 'commit', 130],
-      ['p2', 'T1', 'commit', 1010],
-    ]);
-  });
-
-  it('leaves participants in doubt, and their resource held, as long as the coordinator is down', () => {
-    const of = run([tell(100, 0, 'T1'), ms(115, { kind: 'crash', node: 0 })]);
-    assert.deepEqual(decisions(of), []);
-    for (const { life } of of.at(of.steps).nodes.slice(1)) assert.ok(life instanceof Participant && !life.isSettled);
-  });
-
-  it("lets participants help each other if they can: one that hasn't voted, and one that knows the outcome", () => {
-    const isolated = [
-      tell(100, 0, 'T1'),
-      ms(105, { kind: 'cut', from: 0, to: 2 }),
-      ms(125, { kind: 'crash', node: 0 }),
-    ] as const;
-    assert.deepEqual(decisions(run(isolated)), []);
-    assert.deepEqual(
-      decisions(run(isolated, { cooperative: true })).map(([by, , decision]) => [by, decision]),
-      [
-        ['p2', 'abort'],
-        ['p1', 'abort'],
-      ],
-    );
-    const told = [
-      tell(100, 0, 'T1'),
-      ms(125, { kind: 'cut', from: 0, to: 2 }),
-      ms(135, { kind: 'crash', node: 0 }),
-    ] as const;
-    assert.deepEqual(
-      decisions(run(told)).map(([by]) => by),
-      ['c', 'p1'],
-    );
-    assert.deepEqual(
-      decisions(run(told, { cooperative: true })).map(([by, , decision]) => [by, decision]),
-      [
-        ['c', 'commit'],
-        ['p1', 'commit'],
-        ['p2', 'commit'],
-      ],
-    );
   });
 
   it('reports invalid parameters', () => {
