@@ -2,6 +2,7 @@
 import type { ElementsView, LaneView, OperationView, SeriesView } from '../../contract/elements.ts';
 import {
   ACCOUNTS,
+  dollars,
   upcast,
   type Account,
   type AccountName,
@@ -18,7 +19,6 @@ import type { Micros } from '../../engine/sim/time.ts';
 import { emptyRow, EVENT_CODES } from '../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { bankParameters } from './parameters.ts';
-import { dollars } from './view.ts';
 
 /** A lane shows only its newest entries. */
 const SHOWN = 16;

@@ -1,5 +1,5 @@
 /** Describes the bank's nodes, and what a request is waiting for. */
-import { ACCOUNTS, type AccountName } from '../../engine/protocols/event-sourcing/account.ts';
+import { ACCOUNTS, dollars, type AccountName } from '../../engine/protocols/event-sourcing/account.ts';
 import { BankClient, formatRequest } from '../../engine/protocols/event-sourcing/client.ts';
 import { CommandHandler } from '../../engine/protocols/event-sourcing/command-handler.ts';
 import { eventsIn } from '../../engine/protocols/event-sourcing/event-store.ts';
@@ -11,8 +11,6 @@ import type { Node } from '../../engine/sim/node.ts';
 import type { NameOf, NodeDescription, RunMoment } from '../kit/definition.ts';
 import { fieldsFrom, fieldsOf, fieldsOnDisk, rowsOf } from '../kit/fields.ts';
 import { awaited, whyIdle } from '../kit/standing.ts';
-
-export const dollars = (amount: number): string => (amount < 0 ? `−$${-amount}` : `$${amount}`);
 
 const ofView = fieldsOf(ReadModel);
 const ofClient = fieldsOf(BankClient);

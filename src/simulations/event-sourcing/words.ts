@@ -1,6 +1,6 @@
 /** The dictionary of an event-sourced bank: one entry for each message, note, timer and role. */
 import type { Reference } from '../../contract/simulation.ts';
-import { upcast, type Recorded } from '../../engine/protocols/event-sourcing/account.ts';
+import { dollars, upcast, type Recorded } from '../../engine/protocols/event-sourcing/account.ts';
 import { BankClient, formatRequest } from '../../engine/protocols/event-sourcing/client.ts';
 import { CommandHandler } from '../../engine/protocols/event-sourcing/command-handler.ts';
 import type { BankMessage, BankNote } from '../../engine/protocols/event-sourcing/messages.ts';
@@ -8,7 +8,7 @@ import { ReadModel } from '../../engine/protocols/event-sourcing/read-model.ts';
 import type { Node } from '../../engine/sim/node.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
-import { BANK_FIELDS, dollars } from './view.ts';
+import { BANK_FIELDS } from './view.ts';
 
 const STORAGE: Reference = { source: 'Young 2010', section: '“Building an Event Storage”' };
 const SNAPSHOTS: Reference = { source: 'Young 2010', section: '“Rolling Snapshots”' };

@@ -7,6 +7,8 @@ import type { NodeId } from '../../sim/process.ts';
 export const ACCOUNTS = ['A', 'B'] as const;
 export type AccountName = (typeof ACCOUNTS)[number];
 
+export const dollars = (amount: number): string => (amount < 0 ? `−$${-amount}` : `$${amount}`);
+
 /** The current format. A declined withdrawal is an event as well, so a retried command gets the same answer. */
 export interface AccountEvent {
   readonly type: 'deposited' | 'withdrawn' | 'declined';

@@ -8,7 +8,7 @@ import type { Invariant } from '../../check/search/model.ts';
 import type { Simulator } from '../../sim/simulator.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import { entriesIn } from '../../sim/storage.ts';
-import { ACCOUNTS, evolve, NEW_ACCOUNT, type Account, type AccountName, type Recorded } from './account.ts';
+import { ACCOUNTS, dollars, evolve, NEW_ACCOUNT, type Account, type AccountName, type Recorded } from './account.ts';
 import { BankClient } from './client.ts';
 import { eventsIn, snapshotCell } from './event-store.ts';
 import type { BankMessage, BankNote } from './messages.ts';
@@ -80,7 +80,7 @@ function judgeLog(events: readonly Recorded[]): readonly Finding[] {
     if (account.balance < 0)
       findings.push({
         property: BANK_PROPERTIES.overdraft.id,
-        message: `Event ${recorded.position + 1} of the log leaves account ${recorded.account} with −$${-account.balance}.`,
+        message: `Event ${recorded.position + 1} of the log leaves account ${recorded.account} with ${dollars(account.balance)}.`,
       });
     const command = recorded.command && `${recorded.command.client}/${recorded.command.serial}`;
     if (command && commands.has(command))
@@ -102,7 +102,7 @@ function judgeView(rows: Rows, events: readonly Recorded[]): readonly Finding[] 
       : [
           {
             property: BANK_PROPERTIES.view.id,
-            message: `The read model says that account ${name} has $${balance}. By its first ${version} events it has $${right}.`,
+            message: `The read model says that account ${name} has ${dollars(balance)}. By its first ${version} events it has ${dollars(right)}.`,
           },
         ];
   });
@@ -111,13 +111,14 @@ function judgeView(rows: Rows, events: readonly Recorded[]): readonly Finding[] 
 function judgeSnapshots(snapshots: readonly (Account | undefined)[], events: readonly Recorded[]): readonly Finding[] {
   return ACCOUNTS.flatMap((name, place) => {
     const snapshot = snapshots[place];
-    const right = snapshot && accountAt(events, name, snapshot.version).balance;
-    return !snapshot || snapshot.balance === right
+    if (!snapshot) return [];
+    const right = accountAt(events, name, snapshot.version).balance;
+    return snapshot.balance === right
       ? []
       : [
           {
             property: BANK_PROPERTIES.snapshots.id,
-            message: `The snapshot of ${name}${snapshot.version} says $${snapshot.balance}. The events up to there add up to $${right}.`,
+            message: `The snapshot of ${name}${snapshot.version} says ${dollars(snapshot.balance)}. The events up to there add up to ${dollars(right)}.`,
           },
         ];
   });
