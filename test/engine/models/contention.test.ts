@@ -4,7 +4,6 @@ import { Backoff, exponential, STRATEGIES, type Strategy } from '../../../src/en
 import { contend, contentionSystem, PUBLISHED_CONTENTION } from '../../../src/engine/models/contention/contention.ts';
 import { mean, standardError } from '../../../src/engine/models/numbers.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
-import { Run } from '../../../src/engine/sim/run.ts';
 import { MILLISECOND } from '../../../src/engine/sim/time.ts';
 import { assertNear } from './near.ts';
 
@@ -84,18 +83,6 @@ describe('contention', () => {
       lastSuccess: 150 * MILLISECOND,
       calls: 4 + 3 + 2 + 1,
     });
-  });
-
-  it('can be watched step by step, and continued from any step', () => {
-    const run = new Run({
-      system: contentionSystem({ ...PUBLISHED_CONTENTION, clients: 3, strategy: 'full jitter' }),
-      seed: 3,
-    });
-    while (run.advance());
-    const written = [...run.trace].filter(
-      ({ kind, payload }) => kind === 'note' && (payload as { note: string }).note === 'written',
-    );
-    assert.equal(written.length, 3);
   });
 
   it('refuses invalid settings', () => {

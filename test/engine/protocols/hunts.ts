@@ -133,20 +133,18 @@ export function assertSafe(hunt: (seed: number) => { readonly violation: Violati
   }
 }
 
-const SEEDS = 500;
 const CHOICES = 300_000;
 const STATES = 200_000;
 /** Only the full tests compare larger searches with reduced ones. */
 const COMPARED_STATES = 20_000;
 
-/** Checks that each method finds the bug, with the same verdict. */
-export function assertCaught<Message>(quarry: Quarry<Message>): void {
-  caughtBy('seeds', quarry, () => huntBySeeds(quarry, 1, SEEDS));
-  if (quarry.searched) assertFound(quarry);
+/** Declares a test for each bug that a search can find. The transcripts in `bugs/` have what runs with faults find. */
+export function itFinds<Message>(quarries: readonly Quarry<Message>[]): void {
+  for (const quarry of quarries) if (quarry.searched) it(`finds the bug: ${quarry.name}`, () => assertFound(quarry));
 }
 
 /** Both searches find it, and the reduced one finds a result that is as short as the full one's. */
-export function assertFound<Message>(quarry: Quarry<Message>): void {
+function assertFound<Message>(quarry: Quarry<Message>): void {
   const { name, searched } = quarry;
   const walked = caughtBy('walk', quarry, () => huntByWalk(quarry, 1, CHOICES));
   const shortest = caughtBy('breadth-first', quarry, () => {

@@ -14,6 +14,13 @@ export const ms = (time: number, action: Action): ScheduledAction => ({ at: time
 export const tell = (time: number, node: NodeId, command: string): ScheduledAction =>
   ms(time, { kind: 'command', node, command });
 
+export const crash = (time: number, node: NodeId): ScheduledAction => ms(time, { kind: 'crash', node });
+
+export const restart = (time: number, node: NodeId): ScheduledAction => ms(time, { kind: 'restart', node });
+
+export const partition = (time: number, ...groups: readonly (readonly NodeId[])[]): ScheduledAction =>
+  ms(time, { kind: 'partition', groups });
+
 export function runOf<Message>(system: System<Message>, schedule: Schedule, until: Micros = 5 * SECOND): Run<Message> {
   const run = new Run({ system, seed: 1, schedule });
   run.advanceUntil(until);

@@ -57,11 +57,6 @@ export class StateMachine extends Stateful {
     return session?.serial === serial ? session.result : undefined;
   }
 
-  /** The number of the session's latest executed request; 0 if there is none. */
-  latestOf(id: SessionId): number {
-    return this.state.sessions.get(id)?.serial ?? 0;
-  }
-
   /** A key's value, for reads that aren't in the log. */
   read(key: string): Outcome {
     return { value: this.state.values.get(key) ?? null };

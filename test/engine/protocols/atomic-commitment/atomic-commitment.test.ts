@@ -16,70 +16,24 @@ import { Disk } from '../../../../src/engine/sim/storage.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { tell } from '../runs.ts';
 
-const T1 = { transaction: 'T1', participants: [0, 1] };
+const PREPARE: LogRecord = { record: 'prepare', transaction: 'T1', participants: [0, 1] };
+const COMMIT: LogRecord = { record: 'commit', transaction: 'T1' };
+const ABORT: LogRecord = { record: 'abort', transaction: 'T1' };
 
-/** The logs of all nodes, and the property that they break. */
-const CASES: readonly (readonly [logs: readonly (readonly LogRecord[])[], breaks: string | undefined])[] = [
-  [[[], []], undefined],
-  [[[{ record: 'prepare', ...T1 }], []], undefined],
-  [[[{ record: 'prepare', ...T1 }], [{ record: 'abort', transaction: 'T1' }]], undefined],
-  [
-    [
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'commit', transaction: 'T1' },
-      ],
-      [{ record: 'prepare', ...T1 }],
-    ],
-    undefined,
-  ],
-  [
-    [
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'commit', transaction: 'T1' },
-      ],
-      [],
-    ],
-    'validity',
-  ],
-  [
-    [
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'commit', transaction: 'T1' },
-      ],
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'abort', transaction: 'T1' },
-      ],
-    ],
-    'agreement',
-  ],
-  [
-    [
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'commit', transaction: 'T1' },
-        { record: 'abort', transaction: 'T1' },
-      ],
-      [{ record: 'prepare', ...T1 }],
-    ],
-    'stability',
-  ],
-  [
-    [
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'commit', transaction: 'T1' },
-      ],
-      [
-        { record: 'prepare', ...T1 },
-        { record: 'abort', transaction: 'T2' },
-      ],
-    ],
-    undefined,
-  ],
+/** The logs of two participants, and the property that they break. */
+const CASES: readonly {
+  readonly p1: readonly LogRecord[];
+  readonly p2: readonly LogRecord[];
+  readonly breaks?: string;
+}[] = [
+  { p1: [], p2: [] },
+  { p1: [PREPARE], p2: [] },
+  { p1: [PREPARE], p2: [ABORT] },
+  { p1: [PREPARE, COMMIT], p2: [PREPARE] },
+  { p1: [PREPARE, COMMIT], p2: [], breaks: 'validity' },
+  { p1: [PREPARE, COMMIT], p2: [PREPARE, ABORT], breaks: 'agreement' },
+  { p1: [PREPARE, COMMIT, ABORT], p2: [PREPARE], breaks: 'stability' },
+  { p1: [PREPARE, COMMIT], p2: [PREPARE, { record: 'abort', transaction: 'T2' }] },
 ];
 
 /** Records what it is told. */
@@ -102,7 +56,8 @@ class Scribe implements Process<never> {
 
 describe('the properties of atomic commitment', () => {
   it('detect violations in logs, in a search', () => {
-    for (const [logs, breaks] of CASES) {
+    for (const { p1, p2, breaks } of CASES) {
+      const logs = [p1, p2];
       const nodes = logs.map((records, id): NodeView => {
         const disk = new Disk(() => undefined);
         for (const record of records) disk.log.append(record);
@@ -116,7 +71,8 @@ describe('the properties of atomic commitment', () => {
   });
 
   it('detect the same in a run, at the step that breaks them', () => {
-    for (const [logs, breaks] of CASES) {
+    for (const { p1, p2, breaks } of CASES) {
+      const logs = [p1, p2];
       const written = logs.flatMap((records, node) => records.map((record) => ({ node, record })));
       const votesFirst = [
         ...written.filter(({ record: { record } }) => record === 'prepare'),

@@ -16,6 +16,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { transactionsAtRandom } from '../transactions.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 
@@ -56,6 +57,6 @@ export function hunt(seed: number, create?: MemberFactory): ExaminationResult<Gr
     faultsStop: FAULTS_END,
     within: 5 * SECOND,
     goal: TERMINATION,
-    monitor: new GroupSafety(),
+    monitor: relay(() => new GroupSafety()),
   });
 }

@@ -12,8 +12,8 @@ import { TransactionTable } from '../../../../src/engine/protocols/commit-over-g
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { groupParameters } from '../../../../src/simulations/commit-over-groups/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { itFinds } from '../hunts.ts';
+import { crash, notesIn, restart, runOf, tell } from '../runs.ts';
 import { groupMutants } from './mutants.ts';
 
 const [A1, A2, A3] = [0, 1, 2] as const;
@@ -38,8 +38,6 @@ function outcomes(of: Run<GroupMessage>): readonly string[] {
   }
   return [...first.values()];
 }
-
-const crash = (time: number, node: number) => ms(time, { kind: 'crash', node });
 
 describe("a group's log", () => {
   const common = { participants: [0, 1], coordinator: 0 };
@@ -86,7 +84,7 @@ describe('two-phase commit over groups', () => {
     const of = run([
       tell(100, A1, 'T1'),
       ...group.map((node) => crash(1000, node)),
-      ...group.map((node) => ms(1100, { kind: 'restart', node })),
+      ...group.map((node) => restart(1100, node)),
     ]);
     assert.deepEqual([notes(of, 'presumed-abort'), notes(of, 'in-doubt')], [[], []]);
     const kinds = Array.from(
@@ -132,8 +130,6 @@ describe('a search of two-phase commit over groups', () => {
       ['violated', 'cut short'],
     );
   });
-});
 
-describe('a broken two-phase commit over groups', () => {
-  for (const mutant of groupMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+  itFinds(groupMutants);
 });

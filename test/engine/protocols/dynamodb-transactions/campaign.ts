@@ -11,6 +11,7 @@ import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { transactionParameters } from '../../../../src/simulations/dynamodb-transactions/parameters.ts';
 import { tell } from '../runs.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 /** The items are "seat" (leader 3), "payment" (leader 2) and "basket" (leader 1). */
 export const BUY = 'transact put seat anna if nothing, put payment anna';
@@ -43,6 +44,6 @@ export function hunt(seed: number, leader?: LeaderFactory): ExaminationResult<Tr
     seed,
     faultsStop: FAULTS_END,
     within: 4 * SECOND,
-    monitor: new TransactionSafety(),
+    monitor: relay(() => new TransactionSafety()),
   });
 }

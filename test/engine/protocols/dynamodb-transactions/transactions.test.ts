@@ -15,10 +15,8 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { transactionParameters } from '../../../../src/simulations/dynamodb-transactions/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, tell } from '../runs.ts';
+import { crash, notesIn, restart, tell } from '../runs.ts';
 import { BUY } from './campaign.ts';
-import { transactionMutants } from './mutants.ts';
 
 const [APP1, APP2, COORDINATOR, LEADER3] = [0, 1, 2, 5];
 
@@ -94,12 +92,7 @@ describe('a transaction in DynamoDB', () => {
     for (const node of [COORDINATOR, LEADER3]) {
       for (let at = 105; at <= 160; at += 5) {
         const run = runOf(
-          [
-            tell(100, APP1, BUY),
-            ms(at, { kind: 'crash', node }),
-            ms(1_000, { kind: 'restart', node }),
-            tell(3_000, APP2, 'put seat ben'),
-          ],
+          [tell(100, APP1, BUY), crash(at, node), restart(1_000, node), tell(3_000, APP2, 'put seat ben')],
           { seconds: 6 },
         );
         const written = notes(run, 'wrote').filter(({ task }) => task !== null);
@@ -109,10 +102,6 @@ describe('a transaction in DynamoDB', () => {
       }
     }
   });
-
-  for (const mutant of transactionMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 });
 
 describe('a batch in DynamoDB', () => {
@@ -160,11 +149,7 @@ describe("an application's command", () => {
   });
 
   it('leaves an application without its old answers after a restart', () => {
-    const run = runOf([
-      tell(100, APP1, 'get seat'),
-      ms(101, { kind: 'crash', node: APP1 }),
-      ms(102, { kind: 'restart', node: APP1 }),
-    ]);
+    const run = runOf([tell(100, APP1, 'get seat'), crash(101, APP1), restart(102, APP1)]);
     const { life } = nodesOf(run)[APP1]!;
     assert.ok(life instanceof Application && life.state.answer === null);
   });

@@ -12,6 +12,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { dynamoParameters } from '../../../../src/simulations/dynamodb/parameters.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 60 * SECOND;
 /** A partition that is busy all the time has been split by then. */
@@ -43,6 +44,6 @@ export function hunt(seed: number, factory?: Partial<DynamoFactory>): Examinatio
     seed,
     faultsStop: FAULTS_END,
     within: SPLIT_WITHIN,
-    monitor: new DynamoSafety(parameters.throughput),
+    monitor: relay(() => new DynamoSafety(parameters.throughput)),
   });
 }

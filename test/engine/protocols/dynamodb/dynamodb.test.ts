@@ -7,9 +7,7 @@ import { dynamoSystem, rangesOf } from '../../../../src/engine/protocols/dynamod
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { dynamoParameters } from '../../../../src/simulations/dynamodb/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, tell } from '../runs.ts';
-import { tableMutants } from './mutants.ts';
+import { crash, ms, notesIn, tell } from '../runs.ts';
 import { isAbout, rateOf, tableRun, type TableRun } from './tables.ts';
 
 const KB = 1024;
@@ -168,7 +166,7 @@ describe('a table in DynamoDB', () => {
   });
 
   describe('whose routers have to look up partitions', () => {
-    const restart = (): Schedule => [ms(20_000, { kind: 'crash', node: 1 }), ms(20_100, { kind: 'restart', node: 1 })];
+    const restart = (): Schedule => [crash(20_000, 1), ms(20_100, { kind: 'restart', node: 1 })];
     const load = { operation: 'eventual read', throughput: { read: 10_000, write: 1 }, rate: 10_000 } as const;
     const map = { tables: 20_000, capacity: 2_000, isRefreshed: false };
 
@@ -180,7 +178,7 @@ describe('a table in DynamoDB', () => {
     });
 
     it('goes on without the metadata service as long as caches are warm', () => {
-      const table = tableRun({ ...load, map }, 60, { schedule: [ms(20_000, { kind: 'crash', node: 6 })] });
+      const table = tableRun({ ...load, map }, 60, { schedule: [crash(20_000, 6)] });
       assertRate(table, 'served', 21, 60, 9_975);
     });
   });
@@ -193,7 +191,7 @@ describe('a table in DynamoDB', () => {
   it('keeps the halves of a split through a crash, and serves again after it', () => {
     const storage = dynamoSystem(dynamoParameters({})).nodes.findIndex(({ name }) => name === 'storage2');
     const table = tableRun({ pattern: 'one-collection', rate: 1_500 }, 400, {
-      schedule: [ms(350_000, { kind: 'crash', node: storage }), ms(360_000, { kind: 'restart', node: storage })],
+      schedule: [crash(350_000, storage), ms(360_000, { kind: 'restart', node: storage })],
     });
     const life = table.run.at(table.run.steps).nodes[storage]?.life;
     assert.ok(life instanceof StorageNode);
@@ -218,10 +216,6 @@ describe('a table in DynamoDB', () => {
 });
 
 describe('the promises of a table', () => {
-  for (const mutant of tableMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
-
   it('cover all keys from the start', () => {
     const ranges = rangesOf({ throughput: { read: 1, write: 6_999 }, admission: 'global', partitions: 1 });
     assert.deepEqual([ranges[0]?.from, ranges.at(-1)?.to], [0, KEYS]);

@@ -14,6 +14,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import type { ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 const REQUESTS = [
@@ -72,6 +73,6 @@ export function hunt(
     faultsStop: FAULTS_END,
     within: 20 * SECOND,
     goal: ALL_ANSWERED,
-    monitor: new BankSafety({ usesTokens }),
+    monitor: relay(() => new BankSafety({ usesTokens })),
   });
 }

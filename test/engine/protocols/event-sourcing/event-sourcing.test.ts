@@ -13,9 +13,7 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { bankParameters } from '../../../../src/simulations/event-sourcing/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
-import { bankMutants } from './mutants.ts';
+import { ms, notesIn, restart, runOf, tell } from '../runs.ts';
 
 const [C1, C2] = [FIRST_CLIENT, FIRST_CLIENT + 1] as const;
 
@@ -77,14 +75,9 @@ describe('a bank on events', () => {
       const deposit = tell(100, C1, 'deposit A 10');
       const [counted] = notes(run([deposit], { checkpoint }), 'counted').filter(({ position }) => position === 4);
       const crash = counted!.time / MILLISECOND + 1;
-      const of = run(
-        [
-          deposit,
-          ms(crash, { kind: 'crash', node: READ_MODEL }),
-          ms(crash + 100, { kind: 'restart', node: READ_MODEL }),
-        ],
-        { checkpoint },
-      );
+      const of = run([deposit, ms(crash, { kind: 'crash', node: READ_MODEL }), restart(crash + 100, READ_MODEL)], {
+        checkpoint,
+      });
       assert.equal(viewAfter(of).state.live.rows.A.balance, balance);
     });
   }
@@ -115,8 +108,4 @@ describe('a bank on events', () => {
       assert.throws(() => run([tell(100, C1, wrong)]), /is none of these/, wrong);
     assert.throws(() => run([tell(100, READ_MODEL, 'reset')]), /"rebuild", not "reset"/);
   });
-});
-
-describe('a broken bank on events', () => {
-  for (const mutant of bankMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -19,13 +19,11 @@ import { Swim } from '../../../../src/engine/protocols/failure-detectors/swim.ts
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { clusterParameters } from '../../../../src/simulations/failure-detectors/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { countOf, ms, notesIn, runOf } from '../runs.ts';
-import { detectorMutants } from './mutants.ts';
+import { countOf, crash, notesIn, restart, runOf } from '../runs.ts';
 
 const cluster = (detector: DetectorKind, schedule: Schedule, until: number, changes: Partial<ClusterParameters> = {}) =>
   runOf(clusterSystem({ ...clusterParameters({}), detector, ...changes }), schedule, until);
-const CRASH = ms(10_000, { kind: 'crash', node: 2 });
+const CRASH = crash(10_000, 2);
 
 describe('failure detectors', () => {
   for (const detector of DETECTORS) {
@@ -39,7 +37,7 @@ describe('failure detectors', () => {
     });
 
     it(`trust a restarted member again: ${detector.name}`, () => {
-      const run = cluster(detector, [CRASH, ms(30_000, { kind: 'restart', node: 2 })], 60 * SECOND);
+      const run = cluster(detector, [CRASH, restart(30_000, 2)], 60 * SECOND);
       assert.equal(
         new Set(notesIn<DetectorNote, 'trusts-again'>(run as never, 'trusts-again').map(({ by }) => by)).size,
         5,
@@ -53,18 +51,17 @@ describe('failure detectors', () => {
       assert.ok(delay! > 2 * SECOND && delay! <= 3 * SECOND + 10 * MILLISECOND, String(delay));
   });
 
+  it('need two members and a period', () => {
+    assert.throws(() => cluster(Swim, [], 0, { members: 1 }), /two members or more, not 1/);
+    assert.throws(() => cluster(Swim, [], 0, { members: 2, period: 0 }), /longer than 0, not 0 µs/);
+  });
+
   it('cost each member the same in a larger cluster, only with SWIM', () => {
     const sentBy = (detector: DetectorKind, members: number) =>
       countOf(cluster(detector, [], 20 * SECOND, { members }), 'send')['n1']!;
     assert.ok(sentBy(Swim, 12) < 1.5 * sentBy(Swim, 4));
     assert.ok(sentBy(FixedTimeout, 12) > 3 * sentBy(FixedTimeout, 4));
   });
-});
-
-describe('failure detectors, under faults', () => {
-  for (const mutant of detectorMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 });
 
 describe('phi', () => {

@@ -10,6 +10,7 @@ import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { ringParameters } from '../../../../src/simulations/hash-ring/parameters.ts';
 import { tell } from '../runs.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 export const OPERATOR = 6;
 const FAULTS_END = 6 * SECOND;
@@ -43,7 +44,7 @@ export function hunt(seed: number, factory?: ServerFactory): ExaminationResult<R
     seed,
     faultsStop: FAULTS_END,
     within: 20 * SECOND,
-    monitor: new RingSafety(),
+    monitor: relay(() => new RingSafety()),
     goal: CHANGED,
   });
 }

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import type { RingNote } from '../../../../src/engine/protocols/hash-ring/messages.ts';
+import { changedBy } from '../../../../src/engine/protocols/hash-ring/operator.ts';
 import { balanceOf, keysOf, ownersOf, sharesOf, type Ring } from '../../../../src/engine/protocols/hash-ring/ring.ts';
 import {
   EQUAL_SHARES,
@@ -11,10 +12,8 @@ import { ringSystem } from '../../../../src/engine/protocols/hash-ring/system.ts
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { ringParameters } from '../../../../src/simulations/hash-ring/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { crash, notesIn, restart, runOf, tell } from '../runs.ts';
 import { OPERATOR } from './campaign.ts';
-import { ringMutants } from './mutants.ts';
 
 const FIVE = [0, 1, 2, 3, 4];
 const SIX = [...FIVE, 5];
@@ -81,17 +80,19 @@ describe('a hash ring', () => {
 describe('a change of the ring', () => {
   const changes = (run: Run<never>) => notesIn<RingNote, 'changed'>(run, 'changed');
 
-  it('has to wait if the only copy is on a server that is down', () => {
-    const schedule = [ms(1_000, { kind: 'crash', node: 2 }), tell(2_000, OPERATOR, 'remove n3')];
-    const system = ringSystem({ ...ringParameters({}), replicas: 1 });
-    assert.equal(changes(runOf(system, schedule, 10 * SECOND) as never).length, 0);
-    assert.equal(
-      changes(runOf(system, [...schedule, ms(5_000, { kind: 'restart', node: 2 })], 15 * SECOND) as never).length,
-      1,
-    );
+  it('is refused if it is impossible, and changes nothing if it has been made', () => {
+    const change = (command: string) => changedBy(command, [1], ['n1', 'n2', 'n3']);
+    assert.deepEqual([' add n1 ', 'add n2', 'remove n3'].map(change), [[0, 1], [1], [1]]);
+    assert.throws(() => change('add'), /understands "add n3" and "remove n1", not "add"/);
+    assert.throws(() => change('add n4'), /no server "n4"; there are n1, n2, n3/);
+    assert.throws(() => change('remove n2'), /n2 is the only server in the ring/);
+    assert.throws(() => ringSystem({ ...ringParameters({}), tokens: 0 }), /tokens is a whole number from 1 on, not 0/);
   });
 
-  for (const mutant of ringMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
+  it('has to wait if the only copy is on a server that is down', () => {
+    const schedule = [crash(1_000, 2), tell(2_000, OPERATOR, 'remove n3')];
+    const system = ringSystem({ ...ringParameters({}), replicas: 1 });
+    assert.equal(changes(runOf(system, schedule, 10 * SECOND) as never).length, 0);
+    assert.equal(changes(runOf(system, [...schedule, restart(5_000, 2)], 15 * SECOND) as never).length, 1);
+  });
 });

@@ -100,6 +100,22 @@ describe('isolation levels', () => {
     assert.equal(endOf(run), 'committed, committed, checking 110, savings 90');
   });
 
+  it('refuse a report that would see a later commit without an earlier one, only if they are serializable', () => {
+    // The read-only anomaly of Fekete, O'Neil and O'Neil: the first transaction misses the second, and commits after it.
+    const schedule = [
+      tell(0, 0, 'begin, read a, wait 300 ms, write b = 5, commit'),
+      tell(100, 1, 'begin, write a = 5, commit'),
+      tell(250, 2, 'begin, read a, wait 300 ms, read b, commit'),
+    ];
+    const refusedAt = (level: LevelName) =>
+      notesIn<IsolationNote, 'refuses'>(
+        runOf({ level, example: TANGLED, schedule, applications: 3 }) as Run<never>,
+        'refuses',
+      ).map(({ transaction, why, others }) => ({ transaction, why, others }));
+    assert.deepEqual(refusedAt('snapshot'), []);
+    assert.deepEqual(refusedAt('serializable-snapshot'), [{ transaction: 3, why: 'circle', others: [1, 2] }]);
+  });
+
   it('keep their promises for any transactions, even after a crash', () => {
     const promises: readonly (readonly [LevelName, allowed: readonly string[]])[] = [
       ['snapshot', ['no-phantom', 'no-write-skew']],

@@ -12,6 +12,7 @@ import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { kinesisParameters } from '../../../../src/simulations/kinesis/parameters.ts';
 import { tell } from '../runs.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const STREAM = 1;
 const FIRST_WORKER = 4;
@@ -52,6 +53,6 @@ export function hunt(seed: number, broken?: Broken): ExaminationResult<KinesisMe
     seed,
     faultsStop: FAULTS_END,
     within: 20 * SECOND,
-    monitor: new KinesisSafety(parameters.tick),
+    monitor: relay(() => new KinesisSafety(parameters.tick)),
   });
 }

@@ -5,9 +5,7 @@ import { endOf, read } from '../../../../src/engine/protocols/kinesis/shard.ts';
 import { readResharding } from '../../../../src/engine/protocols/kinesis/resharding.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, tell } from '../runs.ts';
-import { streamMutants } from './mutants.ts';
+import { crash, ms, partition, restart, tell } from '../runs.ts';
 import { streamRun } from './streams.ts';
 
 const KIB = 1024;
@@ -184,27 +182,15 @@ describe('reading from a shard', () => {
 });
 
 describe('a consumer of a stream', () => {
-  const blink = (node: number): Schedule => [
-    ms(20_000, { kind: 'crash', node }),
-    ms(21_000, { kind: 'restart', node }),
-  ];
+  const blink = (node: number): Schedule => [crash(20_000, node), restart(21_000, node)];
   const cutOff: Schedule = [
-    ms(20_000, {
-      kind: 'partition',
-      groups: [
-        [PRODUCER, STREAM, LEASES, RESULTS],
-        [A1, A2],
-      ],
-    }),
+    partition(20_000, [PRODUCER, STREAM, LEASES, RESULTS], [A1, A2]),
     ms(25_000, { kind: 'heal' }),
   ];
   const paused: Schedule = [ms(20_500, { kind: 'pause', node: STREAM }), ms(25_500, { kind: 'resume', node: STREAM })];
 
   /** It restarts at the same moment, so messages in flight still arrive. */
-  const restarted: Schedule = [
-    ms(20_500, { kind: 'crash', node: RESULTS }),
-    ms(20_500, { kind: 'restart', node: RESULTS }),
-  ];
+  const restarted: Schedule = [crash(20_500, RESULTS), restart(20_500, RESULTS)];
   const setBack: Schedule = [ms(20_500, { kind: 'clock', node: STREAM, offset: -60 * MINUTE, drift: 0 })];
 
   for (const fanOut of [false, true]) {
@@ -220,9 +206,9 @@ describe('a consumer of a stream', () => {
   it("continues with new shards that the lease table doesn't know yet", () => {
     const { results, stream } = streamRun({}, 90, {
       schedule: [
-        ms(20_000, { kind: 'crash', node: LEASES }),
+        crash(20_000, LEASES),
         tell(20_500, STREAM, 'split 1'),
-        ms(21_000, { kind: 'restart', node: LEASES }),
+        restart(21_000, LEASES),
         tell(60_500, PRODUCER, 'load 0'),
       ],
     });
@@ -252,7 +238,7 @@ describe('the leases of workers', () => {
 
   it('stay where they are if the table was down for a moment', () => {
     const { results, notes } = streamRun({ shards: 4 }, 60, {
-      schedule: [ms(20_000, { kind: 'crash', node: LEASES }), ms(21_000, { kind: 'restart', node: LEASES })],
+      schedule: [crash(20_000, LEASES), restart(21_000, LEASES)],
     });
     assert.deepEqual(
       notes('lost-lease').filter(({ time }) => time > 20 * SECOND),
@@ -260,10 +246,4 @@ describe('the leases of workers', () => {
     );
     assert.equal(results.stored.repeated, 0);
   });
-});
-
-describe('the model of Kinesis', () => {
-  for (const mutant of streamMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 });

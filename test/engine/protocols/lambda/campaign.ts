@@ -13,6 +13,7 @@ import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { lambdaParameters } from '../../../../src/simulations/lambda/parameters.ts';
 import { tell } from '../runs.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 20 * SECOND;
 
@@ -46,6 +47,6 @@ export function hunt(seed: number, factory?: Partial<LambdaFactory>): Examinatio
     seed,
     faultsStop: FAULTS_END,
     within: 10 * SECOND,
-    monitor: new LambdaSafety(parameters.quota),
+    monitor: relay(() => new LambdaSafety(parameters.quota)),
   });
 }

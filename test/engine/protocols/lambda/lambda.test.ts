@@ -8,10 +8,8 @@ import { lambdaSystem, type LambdaParameters } from '../../../../src/engine/prot
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
 import { lambdaParameters } from '../../../../src/simulations/lambda/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { countOf, ms, tell } from '../runs.ts';
+import { countOf, crash, ms, restart, tell } from '../runs.ts';
 import { accountRun, averageOf, type AccountRun } from './accounts.ts';
-import { lambdaMutants } from './mutants.ts';
 
 const HOUR = 60 * MINUTE;
 
@@ -142,12 +140,7 @@ describe('asynchronous invocations', () => {
   });
 
   it('survive a crash of the queue and of Lambda', () => {
-    const crashes = [
-      ms(3_050, { kind: 'crash', node: 1 }),
-      ms(3_060, { kind: 'crash', node: 2 }),
-      ms(5_000, { kind: 'restart', node: 1 }),
-      ms(5_000, { kind: 'restart', node: 2 }),
-    ];
+    const crashes = [crash(3_050, 1), crash(3_060, 2), restart(5_000, 1), restart(5_000, 2)];
     const account = accountRun({ ...quiet, rate: 100, duration: 300 * MILLISECOND }, 620, {
       schedule: [tell(3_000, 0, 'load 0'), ...crashes],
     });
@@ -256,7 +249,7 @@ describe('a source that Lambda polls', () => {
         );
       const expected = handledAfter([]);
       for (const node of [1, 2]) {
-        const handled = handledAfter([ms(10_050, { kind: 'crash', node }), ms(11_000, { kind: 'restart', node })]);
+        const handled = handledAfter([crash(10_050, node), restart(11_000, node)]);
         assert.ok(
           Math.abs(handled - expected) <= 0.1 * expected,
           `${handled} batches a second after a crash of node ${node}, not ${expected}`,
@@ -271,14 +264,7 @@ describe('a stream to which nobody writes anymore', () => {
     accountRun({ source: 'stream', rate: 100 }, 30, { schedule }).lifeOf(Stream).waiting;
 
   it('delivers again what Lambda was handling when it crashed', () => {
-    assert.equal(
-      waitingAfter([
-        tell(2_950, 0, 'load 0'),
-        ms(3_005, { kind: 'crash', node: 1 }),
-        ms(4_000, { kind: 'restart', node: 1 }),
-      ]),
-      0,
-    );
+    assert.equal(waitingAfter([tell(2_950, 0, 'load 0'), crash(3_005, 1), restart(4_000, 1)]), 0);
   });
 
   it('delivers what was throttled', () => {
@@ -306,9 +292,9 @@ describe('a source that Lambda polls, when its clock is set', () => {
       for (const offset of [-HOUR, HOUR]) {
         const schedule = [
           tell(2_950, 0, 'load 0'),
-          ms(3_005, { kind: 'crash', node: 1 }),
+          crash(3_005, 1),
           ms(3_010, { kind: 'clock', node: 2, offset, drift: 0 }),
-          ms(4_000, { kind: 'restart', node: 1 }),
+          restart(4_000, 1),
           tell(5_000, 0, 'load 100'),
           tell(6_000, 0, 'load 0'),
         ];
@@ -325,10 +311,6 @@ describe('the model of Lambda', () => {
     });
     assert.deepEqual(run.violations, []);
   });
-
-  for (const mutant of lambdaMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 
   it('understands commands, and lists the valid ones otherwise', () => {
     assert.deepEqual(readCommand(' send bad '), { verb: 'send', count: 1, isBad: true });
@@ -380,7 +362,7 @@ describe('queues that all tenants share', () => {
 
   it('deliver events in time as long as nobody sends too much, even after a crash', () => {
     const { lifeOf } = accountRun({ source: 'asynchronous', rate: 100, tenants: 500 }, 30, {
-      schedule: [ms(10_050, { kind: 'crash', node: 3 }), ms(10_060, { kind: 'restart', node: 3 })],
+      schedule: [crash(10_050, 3), restart(10_060, 3)],
     });
     assert.equal(lifeOf(SharedQueues).delayed, 0);
     assert.ok(lifeOf(EventQueue).stored.received > 2_950);

@@ -19,6 +19,7 @@ import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/sched
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { leaseParameters } from '../../../../src/simulations/lease/parameters.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 const DRIFT = 50_000;
@@ -90,7 +91,7 @@ export function hunt(seed: number, factory?: Partial<LeaseFactory>): Examination
     faultsStop: FAULTS_END,
     within: 20 * SECOND,
     goal: WORK_IS_DONE,
-    monitor: new LeaseSafety({ maximumDrift: DRIFT }),
+    monitor: relay(() => new LeaseSafety({ maximumDrift: DRIFT })),
   });
 }
 

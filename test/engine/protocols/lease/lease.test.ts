@@ -11,8 +11,8 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { leaseParameters } from '../../../../src/simulations/lease/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { itFinds } from '../hunts.ts';
+import { crash, ms, notesIn, restart, runOf, tell } from '../runs.ts';
 import { twoClients } from './campaign.ts';
 import { leaseMutants } from './mutants.ts';
 
@@ -81,7 +81,7 @@ describe('work that outlasts its lease', () => {
   });
 
   it('is tried again if the late write gets lost', () => {
-    const outage = [ms(500, { kind: 'crash', node: STORE }), ms(1000, { kind: 'restart', node: STORE })];
+    const outage = [crash(500, STORE), restart(1000, STORE)];
     assert.deepEqual(writes(slow('before-work', [tell(100, C1, 'work'), ...outage])), [[2, 1]]);
   });
 });
@@ -91,7 +91,7 @@ describe('a lease that expires by the wall clock', () => {
   const requests = (expiresByWallClock: boolean, offset: number): number => {
     const of = runOf(system({ expiresByWallClock }), [
       tell(100, C1, 'work'),
-      ms(115, { kind: 'crash', node: C1 }),
+      crash(115, C1),
       ms(150, { kind: 'clock', node: LOCK, offset, drift: 0 }),
       tell(200, C2, 'work'),
     ]);
@@ -158,8 +158,6 @@ describe('a search of a lock with leases', () => {
     for (const result of [search({ timers: 2 }), search({ timers: 1, crashes: 1, restarts: true })])
       assert.equal(result.kind, 'exhausted');
   });
-});
 
-describe('a broken lock with leases', () => {
-  for (const mutant of leaseMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+  itFinds(leaseMutants);
 });

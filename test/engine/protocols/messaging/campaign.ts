@@ -19,6 +19,7 @@ import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { messagingParameters } from '../../../../src/simulations/messaging/parameters.ts';
 import { tell } from '../runs.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 
@@ -66,7 +67,7 @@ export function hunt(seed: number, rule?: Partial<MessagingParameters>): Examina
     schedule,
     faultsStop: FAULTS_END,
     within: 10 * SECOND,
-    monitor: new MessagingSafety(places),
+    monitor: relay(() => new MessagingSafety(places)),
     goal,
   });
 }

@@ -13,9 +13,7 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { messagingParameters } from '../../../../src/simulations/messaging/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
-import { messagingMutants } from './mutants.ts';
+import { crash, ms, notesIn, runOf, tell } from '../runs.ts';
 
 /** Messages take 10 ms, and an order comes back after 300 ms. */
 const settings = (parameters: Partial<MessagingParameters>): MessagingParameters => ({
@@ -59,7 +57,7 @@ describe('messaging', () => {
     it(`gives an order to somebody else if its consumer has crashed: ${broker}`, () => {
       for (let time = 101; time < 200; time += 3) {
         for (const node of [C1, C2]) {
-          const schedule = [tell(100, PRODUCER, 'order A'), ms(time, { kind: 'crash', node })];
+          const schedule = [tell(100, PRODUCER, 'order A'), crash(time, node)];
           assert.equal(handled(run(schedule, parameters), parameters), 'A1', `crash of ${node} after ${time} ms`);
           assert.deepEqual(broken(schedule, parameters), []);
         }
@@ -99,10 +97,4 @@ describe('messaging', () => {
     );
     assert.throws(() => run([tell(100, PRODUCER, 'sell')]), /"order A malformed", not "sell"/);
   });
-});
-
-describe('messaging, under faults', () => {
-  for (const mutant of messagingMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 });

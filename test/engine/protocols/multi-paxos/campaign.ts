@@ -15,6 +15,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { ClientNotes } from '../key-value/client-notes.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 const CLIENTS = 3;
@@ -78,7 +79,7 @@ export function hunt(seed: number, create?: MultiPaxosFactory): ExaminationResul
     faultsStop: FAULTS_END,
     within: 5 * SECOND,
     goal: MULTI_PAXOS_PROGRESS,
-    monitor: new MultiPaxosSafety(),
+    monitor: relay(() => new MultiPaxosSafety()),
     trace,
   });
   return { ...result, violation: result.violation ?? checkHistory(trace.notes, result.simulator.step) };

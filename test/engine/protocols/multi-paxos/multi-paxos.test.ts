@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
-import type { Violation } from '../../../../src/engine/check/monitor.ts';
 import { MULTI_PAXOS_INVARIANTS } from '../../../../src/engine/protocols/multi-paxos/invariants.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from '../../../../src/engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosSafety } from '../../../../src/engine/protocols/multi-paxos/safety.ts';
@@ -8,13 +7,11 @@ import { smallCluster, type Reign, type SmallCluster } from '../../../../src/eng
 import { MultiPaxosServer } from '../../../../src/engine/protocols/multi-paxos/server.ts';
 import { multiPaxosSystem, type MultiPaxosParameters } from '../../../../src/engine/protocols/multi-paxos/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
-import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { multiPaxosParameters } from '../../../../src/simulations/multi-paxos/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { countOf, ms, notesIn, tell } from '../runs.ts';
-import { faultedCluster } from './campaign.ts';
+import { itFinds } from '../hunts.ts';
+import { countOf, crash, ms, notesIn, restart, tell } from '../runs.ts';
 import { multiPaxosMutants } from './mutants.ts';
 
 /** The clients of three servers. */
@@ -151,40 +148,17 @@ describe('a search of Multi-Paxos', () => {
       'exhausted',
     );
   });
+
+  itFinds(multiPaxosMutants);
 });
 
 describe('Multi-Paxos', () => {
-  it('is checked the same way by a monitor that takes over from another one', () => {
-    let found = 0;
-    for (let seed = 1; seed <= 20; seed++) {
-      const { system, schedule } = faultedCluster(seed, (context, options) => {
-        const server = new MultiPaxosServer(context, options);
-        server.leadership.adopt = () => new Map();
-        return server;
-      });
-      const simulator = new Simulator({ system, seed, schedule });
-      const one = new MultiPaxosSafety();
-      let other = new MultiPaxosSafety();
-      let violations: readonly Violation[] = [];
-      while (violations.length === 0 && simulator.nextTime <= SECOND && simulator.advance()) {
-        violations = one.afterStep(simulator);
-        assert.deepEqual(other.afterStep(simulator), violations);
-        if (simulator.step % 50 !== 0) continue;
-        const memory = other.capture();
-        other = new MultiPaxosSafety();
-        other.restore(memory);
-      }
-      found += violations.length;
-    }
-    assert.ok(found > 3, `${found}`);
-  });
-
   it('takes no part in anything with an unreadable disk', () => {
     const of = run([
       ...commands(200, 2),
-      ms(400, { kind: 'crash', node: 2 }),
+      crash(400, 2),
       ms(401, { kind: 'corrupt-disk', node: 2 }),
-      ms(402, { kind: 'restart', node: 2 }),
+      restart(402, 2),
       ...commands(500, 2),
     ]);
     assert.equal(notes(of, 'out-of-service').length, 1);
@@ -205,8 +179,4 @@ describe('Multi-Paxos', () => {
     for (const [parameters, error] of broken) assert.throws(() => run([], parameters), error);
     assert.throws(() => run([tell(1, CLIENT, 'put x 1')]), /A command is "set KEY NUMBER".*"put x 1" is none of them/);
   });
-});
-
-describe('a broken Multi-Paxos', () => {
-  for (const mutant of multiPaxosMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -14,6 +14,7 @@ import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { paxosCommitParameters } from '../../../../src/simulations/paxos-commit/parameters.ts';
 import { transactionsAtRandom } from '../transactions.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 
@@ -54,7 +55,7 @@ export function hunt(seed: number, factory?: Partial<PaxosCommitFactory>): Exami
     faultsStop: FAULTS_END,
     within: 5 * SECOND,
     goal: TERMINATION,
-    monitor: new CommitmentSafety(),
+    monitor: relay(() => new CommitmentSafety()),
   });
 }
 

@@ -22,7 +22,7 @@ import {
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { paxosCommitParameters } from '../../../../src/simulations/paxos-commit/parameters.ts';
-import { assertCaught } from '../hunts.ts';
+import { itFinds } from '../hunts.ts';
 import { countOf, runOf, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { paxosCommitMutants } from './mutants.ts';
@@ -140,8 +140,6 @@ describe('a search of Paxos Commit', () => {
       `${alike.coverage.states} of ${whole.coverage.states}`,
     );
   });
-});
 
-describe('a broken Paxos Commit', () => {
-  for (const mutant of paxosCommitMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+  itFinds(paxosCommitMutants);
 });

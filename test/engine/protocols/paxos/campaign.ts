@@ -16,6 +16,7 @@ import type { Action, Schedule, ScheduledAction } from '../../../../src/engine/s
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 
@@ -82,7 +83,7 @@ export function hunt(seed: number, factory?: Partial<PaxosFactory>): Examination
     faultsStop: FAULTS_END,
     within: 10 * SECOND,
     goal: chosenAndLearned(layout),
-    monitor: new PaxosSafety(layout),
+    monitor: relay(() => new PaxosSafety(layout)),
   });
 }
 

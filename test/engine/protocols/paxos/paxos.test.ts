@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
-import type { Bounds, SearchModel } from '../../../../src/engine/check/search/model.ts';
+import { type Bounds, type SearchModel, type WorldView } from '../../../../src/engine/check/search/model.ts';
 import { adopted, majority, nextBallot, type Proposal } from '../../../../src/engine/protocols/paxos/ballots.ts';
 import { separateRoles, combinedRoles, type NodeRoles } from '../../../../src/engine/protocols/paxos/ensemble.ts';
 import type { PaxosMessage, PaxosNote } from '../../../../src/engine/protocols/paxos/messages.ts';
@@ -15,7 +15,7 @@ import { paxosSystem, type PaxosParameters } from '../../../../src/engine/protoc
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
-import { assertCaught } from '../hunts.ts';
+import { itFinds } from '../hunts.ts';
 import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
 import { smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
 import { paxosMutants } from './mutants.ts';
@@ -248,6 +248,8 @@ describe('a search of Paxos', () => {
     const layout: readonly NodeRoles[] = [{ name: 'n1', roles: ['proposer', 'acceptor'] }];
     assert.throws(() => paxosInvariants({ layout, values: [] }), /What n1 accepts of itself no message would show/);
   });
+
+  itFinds(paxosMutants);
 });
 
 describe('the properties of Paxos', () => {
@@ -272,6 +274,26 @@ describe('the properties of Paxos', () => {
     );
   });
 
+  it('say who has learned different values, and which chosen value nobody has proposed', () => {
+    const layout = separateRoles({ proposers: 1, acceptors: 1, learners: 3 });
+    const verdicts = (accepted: string, ...learned: readonly string[]) => {
+      const nodes = learned.map((value, place) => ({
+        id: 2 + place,
+        state: { learner: { learned: { ballot: 1, value } } },
+      }));
+      const messages = [{ from: 1, message: { type: 'accepted', ballot: 1, value: accepted } }];
+      const world = { nodes, messages } as unknown as WorldView<PaxosMessage>;
+      return paxosInvariants({ layout, values: VALUES }, ['unison', 'validity']).map(({ violation }) =>
+        violation(world),
+      );
+    };
+    assert.deepEqual(verdicts('x', 'x', 'x'), [undefined, undefined]);
+    assert.deepEqual(verdicts('z', 'x', 'x', 'y'), [
+      'l1 has learned x, and l3 has learned y.',
+      'z is chosen in ballot 1, but nobody has proposed it.',
+    ]);
+  });
+
   it('can be checked from any moment of a run', () => {
     const layout = combinedRoles(3);
     const of = run([tell(100, 0, 'x'), tell(105, 1, 'y')], { layout });
@@ -284,8 +306,4 @@ describe('the properties of Paxos', () => {
     }
     assert.deepEqual(watching.capture().account.wishes, ['x', 'y']);
   });
-});
-
-describe('a broken Paxos', () => {
-  for (const mutant of paxosMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

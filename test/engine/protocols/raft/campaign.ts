@@ -1,6 +1,6 @@
 /** Runs of a Raft cluster with faults. Options, faults and the operators' requests are drawn from the seed. */
 import { checkLinearizability } from '../../../../src/engine/check/linearizability/check.ts';
-import type { Violation } from '../../../../src/engine/check/monitor.ts';
+import type { Monitor, Violation } from '../../../../src/engine/check/monitor.ts';
 import { formatCommand, type UserCommand } from '../../../../src/engine/protocols/raft/commands.ts';
 import { historyOf, keyValueStore } from '../../../../src/engine/protocols/key-value/history.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
@@ -22,6 +22,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/tim
 import { drawSieges, type Attack, type Battlefield } from './sieges.ts';
 import { ClientNotes } from '../key-value/client-notes.ts';
 import { examine } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 /** Clients that work, and more of them if operators have requests, because those may have to wait in line. */
 const WORKERS = 5;
@@ -297,7 +298,11 @@ export interface Hunt {
 
 /** @returns the first violation in a run with faults, if there is one */
 export function hunt(seed: number, given?: Draw, create?: ServerFactory): Hunt {
-  return examineCluster(faultedCluster(seed, given, create), seed, new RaftSafety());
+  return examineCluster(
+    faultedCluster(seed, given, create),
+    seed,
+    relay(() => new RaftSafety()),
+  );
 }
 
 /** Like `hunt`, but it knows only what the clients saw. */
@@ -308,7 +313,7 @@ export function huntBlindly(seed: number, given?: Draw, create?: ServerFactory):
 function examineCluster(
   { system, schedule, conditions, mustProgress }: FaultedCluster,
   seed: number,
-  monitor?: RaftSafety,
+  monitor?: Monitor<RaftMessage>,
 ): Hunt {
   const trace = new ClientNotes(conditions.members + conditions.spares);
   const { violation, simulator } = examine({

@@ -1,4 +1,5 @@
 /** Small clusters for tests, and functions that read their runs. */
+import assert from 'node:assert/strict';
 import { formatCommand } from '../../../../src/engine/protocols/raft/commands.ts';
 import type { RaftMessage, RaftNote } from '../../../../src/engine/protocols/raft/messages.ts';
 import { RaftSafety } from '../../../../src/engine/protocols/raft/safety.ts';
@@ -10,8 +11,9 @@ import {
   type ServerFactory,
 } from '../../../../src/engine/protocols/raft/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
-import type { Action, Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
+import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
+import { SECOND } from '../../../../src/engine/sim/time.ts';
+import { tell } from '../runs.ts';
 
 /** The first client of a cluster of five. */
 export const CLIENT = 5;
@@ -31,9 +33,7 @@ export function cluster(
 }
 
 /** @param time in milliseconds */
-export const ms = (time: number, action: Action) => ({ at: time * MILLISECOND, action });
-export const ask = (time: number, command: string, client = CLIENT) =>
-  ms(time, { kind: 'command', node: client, command });
+export const ask = (time: number, command: string, client = CLIENT) => tell(time, client, command);
 
 export function servers(run: Run<RaftMessage>): RaftServer[] {
   return run.at(run.steps).nodes.flatMap(({ life }) => (life instanceof RaftServer ? [life] : []));
@@ -45,6 +45,15 @@ export function leaders(run: Run<RaftMessage>) {
     .nodes.flatMap(({ id, life }) =>
       life instanceof RaftServer && life.state.role === 'leader' ? [{ id, term: life.state.currentTerm }] : [],
     );
+}
+
+/** The leader after a second without faults. */
+export function firstLeader(parameters: Partial<RaftParameters> = {}) {
+  const run = cluster([], parameters);
+  run.advanceUntil(SECOND);
+  const [leader] = leaders(run);
+  assert.ok(leader);
+  return leader;
 }
 
 export function notes<Kind extends RaftNote['note']>(run: Run<RaftMessage>, kind: Kind) {
@@ -64,6 +73,8 @@ export function completions(run: Run<RaftMessage>) {
     value: 'value' in result ? result.value : 'refused' in result ? result.refused : 'done',
   }));
 }
+
+export const answers = (run: Run<RaftMessage>) => completions(run).map(({ value }) => value);
 
 /** How often each kind of message was sent. */
 export function sends(run: Run<RaftMessage>, type: RaftMessage['type']): number {

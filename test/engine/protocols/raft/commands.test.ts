@@ -5,6 +5,7 @@ import {
   isAdministration,
   parseCommand,
   serverName,
+  serversOf,
 } from '../../../../src/engine/protocols/raft/commands.ts';
 
 describe('commands', () => {
@@ -46,6 +47,13 @@ describe('commands', () => {
     assert.throws(() => parseCommand('set x 1.5'), /"1.5" is not a whole number/);
     for (const name of ['4', 'n0', 'n-1', 'n1.5', 'N1', 'node1'])
       assert.throws(() => parseCommand(`remove ${name}`), /a server is named n1, n2 and so on, not/, name);
+  });
+
+  it('list the servers that they name', () => {
+    const named = ['members n4 n1', 'add n4', 'snapshot n1', 'snapshot', 'add n4 2'].map((text) =>
+      serversOf(parseCommand(text)),
+    );
+    assert.deepEqual(named, [[0, 3], [3], [0], [], []]);
   });
 
   it('are either for the state machine or for the leader', () => {

@@ -1,17 +1,10 @@
 import assert from 'node:assert/strict';
 import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, CLIENT, cluster, completions, leaders, ms, notes, servers } from './cluster.ts';
+import { crash, restart, partition, ms } from '../runs.ts';
+import { answers, ask, CLIENT, cluster, completions, firstLeader, leaders, notes, servers } from './cluster.ts';
 
 const everyone = [0, 1, 2, 3, 4];
-
-function leaderAfter(time: number, parameters: Partial<RaftParameters>, seed = 1) {
-  const run = cluster([], parameters, seed);
-  run.advanceUntil(time);
-  const [leader] = leaders(run);
-  assert.ok(leader);
-  return leader;
-}
 
 describe('elections', () => {
   describe('may have been held before the run', () => {
@@ -22,9 +15,9 @@ describe('elections', () => {
         const rest = [2, 3, 4];
         const run = cluster(
           [
-            ...rest.map((node) => ms(0, { kind: 'crash', node })),
-            ms(1, { kind: 'partition', groups: [[0, 1, CLIENT], rest] }),
-            ...rest.map((node) => ms(2, { kind: 'restart', node })),
+            ...rest.map((node) => crash(0, node)),
+            partition(1, [0, 1, CLIENT], rest),
+            ...rest.map((node) => restart(2, node)),
           ],
           led,
           seed,
@@ -42,8 +35,8 @@ describe('elections', () => {
 
   describe('with pre-votes', () => {
     it('change nothing at the servers that are asked', () => {
-      const leader = leaderAfter(SECOND, { preVote: true });
-      const run = cluster([ms(1000, { kind: 'crash', node: leader.id })], { preVote: true });
+      const leader = firstLeader({ preVote: true });
+      const run = cluster([crash(1000, leader.id)], { preVote: true });
       run.advanceUntil(3 * SECOND);
       const promise = notes(run, 'pre-vote').find(({ granted, time }) => granted && time > SECOND);
       assert.ok(promise && promise.node !== null);
@@ -64,7 +57,7 @@ describe('elections', () => {
   describe('beside a leader', () => {
     const removal = (options: Partial<RaftParameters>) => {
       const parameters = { ...options, changes: 'single' as const };
-      const leader = leaderAfter(SECOND, parameters);
+      const leader = firstLeader(parameters);
       const removed = everyone.find((node) => node !== leader.id) ?? 0;
       // The leader stops sending to a server that is removed, so it never learns that it was.
       const run = cluster(
@@ -94,11 +87,11 @@ describe('elections', () => {
     });
 
     it('are ignored even if a clock is set, and no longer after it was set back', () => {
-      const leader = leaderAfter(SECOND, { leaderStickiness: true });
+      const leader = firstLeader({ leaderStickiness: true });
       const back = everyone
         .filter((node) => node !== leader.id)
         .map((node) => ms(1001, { kind: 'clock', node, offset: -10 * SECOND, drift: 0 }));
-      const run = cluster([...back, ms(1001, { kind: 'crash', node: leader.id })], { leaderStickiness: true });
+      const run = cluster([...back, crash(1001, leader.id)], { leaderStickiness: true });
       run.advanceUntil(3 * SECOND);
       assert.equal(leaders(run).length, 1);
     });
@@ -112,9 +105,9 @@ describe('a damaged disk', () => {
         [
           ask(1000, 'set x 1'),
           ask(1100, 'set x 2'),
-          ms(2000, { kind: 'crash', node: 1 }),
+          crash(2000, 1),
           ms(2001, { kind: 'corrupt-disk', node: 1 }),
-          ms(2100, { kind: 'restart', node: 1 }),
+          restart(2100, 1),
           ask(4000, 'set x 3'),
         ],
         {},
@@ -126,10 +119,7 @@ describe('a damaged disk', () => {
       const [note, ...others] = notes(run, 'out-of-service');
       assert.ok(note && others.length === 0);
       assert.match(note.why, /^(its term|its vote|entry [12] of its log)$/);
-      assert.deepEqual(
-        completions(run).map(({ value }) => value),
-        [1, 2, 3],
-      );
+      assert.deepEqual(answers(run), [1, 2, 3]);
       for (const { id, kind, node } of run.trace) if (id >= before && node === 1) assert.notEqual(kind, 'send');
       assert.deepEqual(run.violations, []);
     }
@@ -138,9 +128,9 @@ describe('a damaged disk', () => {
   it('keeps a client from using a number again', () => {
     const run = cluster([
       ask(1000, 'add x 1'),
-      ms(2000, { kind: 'crash', node: CLIENT }),
+      crash(2000, CLIENT),
       ms(2001, { kind: 'corrupt-disk', node: CLIENT }),
-      ms(2002, { kind: 'restart', node: CLIENT }),
+      restart(2002, CLIENT),
       ask(2100, 'add x 1'),
     ]);
     run.advanceUntil(4 * SECOND);

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
 import { checkLinearizability } from '../../../../src/engine/check/linearizability/check.ts';
+import type { Violation } from '../../../../src/engine/check/monitor.ts';
 import type { RaftNote } from '../../../../src/engine/protocols/raft/messages.ts';
 import { historyOf, keyValueStore } from '../../../../src/engine/protocols/key-value/history.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
+import { huntBlindly } from './campaign.ts';
 import { ask, CLIENT, cluster } from './cluster.ts';
+import { raftMutants } from './mutants.ts';
 
 const note = (time: number, node: number, payload: RaftNote) => ({ kind: 'note' as const, time, node, payload });
 const set = (value: number) => ({ op: 'set' as const, key: 'x', value });
@@ -43,24 +46,16 @@ describe("clients' history", () => {
     ]);
     assert.equal(checkLinearizability(keyValueStore, history).kind, 'linearizable');
   });
+});
 
-  it("isn't linearizable if a read is stale, or if a command took effect twice", () => {
-    const history = (...values: [number, number][]) =>
-      historyOf(
-        values.flatMap(([written, read], i) => [
-          note(4 * i, CLIENT, { note: 'invoked', serial: 2 * i, command: { op: 'add', key: 'x', value: 1 } }),
-          note(4 * i + 1, CLIENT, {
-            note: 'completed',
-            serial: 2 * i,
-            command: { op: 'add', key: 'x', value: 1 },
-            result: { value: written },
-          }),
-          note(4 * i + 2, CLIENT, { note: 'invoked', serial: 2 * i + 1, command: get }),
-          note(4 * i + 3, CLIENT, { note: 'completed', serial: 2 * i + 1, command: get, result: { value: read } }),
-        ]),
-      );
-    assert.equal(checkLinearizability(keyValueStore, history([1, 1], [2, 2])).kind, 'linearizable');
-    assert.equal(checkLinearizability(keyValueStore, history([1, 1], [2, 1])).kind, 'violated');
-    assert.equal(checkLinearizability(keyValueStore, history([1, 2])).kind, 'violated');
-  });
+describe("a bug that only shows in clients' answers", () => {
+  const onlyInAnswers = raftMutants.filter(({ breaks }) => breaks.every((property) => property === 'linearizability'));
+
+  for (const { name, given, create } of onlyInAnswers) {
+    it(`is caught by their history alone: ${name}`, () => {
+      let violation: Violation | undefined;
+      for (let seed = 1; seed <= 1_000 && !violation; seed++) ({ violation } = huntBlindly(seed, given, create));
+      assert.match(violation?.message ?? 'not caught', /^No order explains what the clients saw/);
+    });
+  }
 });

@@ -1,16 +1,12 @@
 import assert from 'node:assert/strict';
-import {
-  raftSystem,
-  DEFAULT_RAFT,
-  type RaftParameters,
-  type ServerFactory,
-} from '../../../../src/engine/protocols/raft/system.ts';
+import type { RaftParameters, ServerFactory } from '../../../../src/engine/protocols/raft/system.ts';
 import type { RaftServer } from '../../../../src/engine/protocols/raft/server.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, CLIENT, cluster, completions, leaders, ms, notes, servers } from './cluster.ts';
+import { restart, partition, ms } from '../runs.ts';
+import { answers, ask, CLIENT, cluster, completions, firstLeader, leaders, notes, servers } from './cluster.ts';
 import { raftMutants } from './mutants.ts';
 
 /** Three members, n1 to n3, and two servers that wait to be added. */
@@ -27,10 +23,7 @@ describe('membership', () => {
       it('confirms changes that have already been made', () => {
         const run = spare([ask(1000, 'members n1 n2 n3'), ask(1500, 'add n2'), ask(2000, 'remove n4')], { changes });
         run.advanceUntil(3 * SECOND);
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          ['done', 'done', 'done'],
-        );
+        assert.deepEqual(answers(run), ['done', 'done', 'done']);
         assert.deepEqual(notes(run, 'configuration'), []);
       });
 
@@ -38,51 +31,31 @@ describe('membership', () => {
         // n5 is the last server there is.
         const run = spare([ask(1000, 'add n6'), ask(1500, 'members n1 n6')], { changes });
         run.advanceUntil(3 * SECOND);
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          ['unknown-server', 'unknown-server'],
-        );
+        assert.deepEqual(answers(run), ['unknown-server', 'unknown-server']);
         const alone = cluster([ask(1000, 'remove n1', 1)], { servers: 1, changes });
         alone.advanceUntil(3 * SECOND);
-        assert.deepEqual(
-          completions(alone).map(({ value }) => value),
-          ['no-member-left'],
-        );
+        assert.deepEqual(answers(alone), ['no-member-left']);
       });
 
       it('gives up on a missing server', () => {
         const run = spare([ms(500, { kind: 'crash', node: 3 }), ask(1000, 'add n4'), ask(1100, 'add n5')], { changes });
         run.advanceUntil(3 * SECOND);
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          ['not-caught-up', 'done'],
-        );
+        assert.deepEqual(answers(run), ['not-caught-up', 'done']);
         assert.deepEqual(servers(run)[0]?.membership.configuration, [[0, 1, 2, 4]]);
       });
 
       it('continues a change whose leader crashed in the middle of it', () => {
         let unfinished = 0;
         for (let crash = 0; crash <= 60; crash += 4) {
-          const first = spare([], { changes });
-          first.advanceUntil(SECOND);
-          const [old] = leaders(first);
-          assert.ok(old);
+          const old = firstLeader({ spares: 2, changes });
           const run = spare(
-            [
-              ask(1000, 'add n4'),
-              ms(1010 + crash, { kind: 'crash', node: old.id }),
-              ms(2500, { kind: 'restart', node: old.id }),
-            ],
+            [ask(1000, 'add n4'), ms(1010 + crash, { kind: 'crash', node: old.id }), restart(2500, old.id)],
             { changes },
           );
           run.advanceUntil(1010 * 1000 + crash * 1000);
           if (completions(run).length === 0) unfinished++;
           run.advanceUntil(8 * SECOND);
-          assert.deepEqual(
-            completions(run).map(({ value }) => value),
-            ['done'],
-            `crash after ${crash} ms`,
-          );
+          assert.deepEqual(answers(run), ['done'], `crash after ${crash} ms`);
           const members = committed(run).filter(({ membership }) => membership.isMember);
           assert.deepEqual(
             members.map(({ membership }) => membership.configuration),
@@ -94,23 +67,14 @@ describe('membership', () => {
       });
 
       it('falls back on the previous configuration if the latest one was removed from the log', () => {
-        const first = spare([]);
-        first.advanceUntil(SECOND);
-        const [old] = leaders(first);
-        assert.ok(old);
+        const old = firstLeader({ spares: 2 });
         const rest = [0, 1, 2, 3].filter((node) => node !== old.id);
         const run = spare(
           [
-            ms(1000, { kind: 'partition', groups: [[old.id, 4, CLIENT], rest] }),
+            partition(1000, [old.id, 4, CLIENT], rest),
             ask(900, 'set x 1'),
             ask(1010, 'add n5'),
-            ms(3000, {
-              kind: 'partition',
-              groups: [
-                [old.id, 4],
-                [...rest, CLIENT],
-              ],
-            }),
+            partition(3000, [old.id, 4], [...rest, CLIENT]),
             ask(3010, 'set x 2'),
             ms(5000, { kind: 'heal' }),
           ].sort((one, other) => one.at - other.at),
@@ -146,10 +110,7 @@ describe('membership', () => {
       preVote: true,
     });
     joint.advanceUntil(8 * SECOND);
-    assert.deepEqual(
-      completions(joint).map(({ value }) => value),
-      [1, 'done', 1],
-    );
+    assert.deepEqual(answers(joint), [1, 'done', 1]);
     assert.deepEqual(
       [...new Set(notes(joint, 'configuration').map(({ configuration }) => JSON.stringify(configuration)))],
       ['[[0,1,2],[3,4]]', '[[3,4]]'],
@@ -159,10 +120,7 @@ describe('membership', () => {
     assert.deepEqual(joint.violations, []);
     const single = spare([ask(1000, 'members n4 n5'), ask(1100, 'members n1 n2 n3 n4')], { changes: 'single' });
     single.advanceUntil(3 * SECOND);
-    assert.deepEqual(
-      completions(single).map(({ value }) => value),
-      ['one-at-a-time', 'done'],
-    );
+    assert.deepEqual(answers(single), ['one-at-a-time', 'done']);
   });
 
   it('is judged by what the leader knew when it proposed the change', () => {
@@ -219,18 +177,16 @@ describe('membership', () => {
   });
 
   it('is stored in a snapshot as of its last entry, not as changed by later ones', () => {
-    const first = spare([]);
-    first.advanceUntil(SECOND);
-    const [leader] = leaders(first);
-    assert.ok(leader);
+    const leader = firstLeader({ spares: 2 });
     // The leader brings n5 up to date, but can't commit that it is a member.
     const run = spare(
       [
         ask(900, 'set x 1'),
-        ms(1000, {
-          kind: 'partition',
-          groups: [[leader.id, 4, CLIENT], [0, 1, 2, 3].filter((server) => server !== leader.id)],
-        }),
+        partition(
+          1000,
+          [leader.id, 4, CLIENT],
+          [0, 1, 2, 3].filter((server) => server !== leader.id),
+        ),
         ask(1010, 'add n5'),
         ask(1500, `snapshot n${leader.id + 1}`),
       ],
@@ -240,13 +196,5 @@ describe('membership', () => {
     const { log, membership } = servers(run)[leader.id]!;
     assert.deepEqual([membership.configuration, membership.isCommitted], [[[0, 1, 2, 4]], false]);
     assert.deepEqual(log.state.snapshot?.configuration, [[0, 1, 2]]);
-  });
-
-  it('needs at least one member at first', () => {
-    assert.throws(
-      () => raftSystem({ ...DEFAULT_RAFT, servers: 3, spares: 3 }),
-      /Of 3 servers 3 can't wait to be added/,
-    );
-    assert.throws(() => raftSystem({ ...DEFAULT_RAFT, spares: -1 }), /can't wait to be added/);
   });
 });

@@ -1,12 +1,11 @@
 import assert from 'node:assert/strict';
 import { minimize } from '../../../../src/engine/check/search/minimize.ts';
 import { Walk } from '../../../../src/engine/check/search/walk.ts';
-import { assertFound, assertReplays } from '../hunts.ts';
+import { assertReplays, itFinds } from '../hunts.ts';
 import { raftQuarries } from './quarries.ts';
 
 describe('a search of Raft', () => {
-  for (const quarry of raftQuarries.filter(({ searched }) => searched))
-    it(`finds the bug: ${quarry.name}`, () => assertFound(quarry));
+  itFinds(raftQuarries);
 
   describe('discovers Figure 8 of the extended paper by itself if entries of earlier terms are committed by counting replicas', () => {
     const quarry = raftQuarries.find(({ name }) => name.startsWith("an earlier term's entry"))!;

@@ -14,6 +14,16 @@ import {
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 
+/** Joint configurations, whose old and new group have a server in common, or none. */
+const OVERLAPPING = [
+  [0, 1, 2],
+  [0, 3, 4],
+];
+const DISJOINT = [
+  [0, 1, 2],
+  [3, 4],
+];
+
 describe('quorums', () => {
   it('are majorities', () => {
     assert.deepEqual([0, 1, 2, 3, 4, 5, 6, 7, 8, 9].map(majority), [1, 1, 2, 2, 3, 3, 4, 4, 5, 5]);
@@ -32,46 +42,11 @@ describe('quorums', () => {
       [[[0, 1, 2]], [2, 3, 4], false],
       [[[0, 1, 2, 3]], [0, 1], false],
       [[[0, 1, 2, 3]], [0, 1, 3], true],
-      [
-        [
-          [0, 1, 2],
-          [0, 3, 4],
-        ],
-        [0, 1, 3],
-        true,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [0, 3, 4],
-        ],
-        [0, 1, 2],
-        false,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [0, 3, 4],
-        ],
-        [0, 3, 4],
-        false,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [3, 4],
-        ],
-        [0, 1, 3],
-        false,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [3, 4],
-        ],
-        [0, 1, 3, 4],
-        true,
-      ],
+      [OVERLAPPING, [0, 1, 3], true],
+      [OVERLAPPING, [0, 1, 2], false],
+      [OVERLAPPING, [0, 3, 4], false],
+      [DISJOINT, [0, 1, 3], false],
+      [DISJOINT, [0, 1, 3, 4], true],
       [[[0, 1, 2], [2]], [0, 1], false],
       [[[0, 1, 2], [2]], [0, 2], true],
     ];
@@ -91,30 +66,9 @@ describe('quorums', () => {
       [[[0, 1, 2, 3, 4]], [9, 9, 1, 2, 3], 3],
       [[[0, 1, 2, 3, 4]], [7, 7, 7, 0, 0], 7],
       [[[1, 2, 3]], [9, 1, 2, 3], 2],
-      [
-        [
-          [0, 1, 2],
-          [0, 3, 4],
-        ],
-        [9, 8, 1, 7, 1],
-        7,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [0, 3, 4],
-        ],
-        [9, 8, 1, 1, 2],
-        2,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [3, 4],
-        ],
-        [9, 9, 9, 0, 9],
-        0,
-      ],
+      [OVERLAPPING, [9, 8, 1, 7, 1], 7],
+      [OVERLAPPING, [9, 8, 1, 1, 2], 2],
+      [DISJOINT, [9, 9, 9, 0, 9], 0],
     ];
     for (const [configuration, values, expected] of table)
       assert.equal(
@@ -146,24 +100,14 @@ describe('quorums', () => {
 
 describe('configurations', () => {
   it('list their members', () => {
+    const joint = [
+      [0, 1, 4],
+      [1, 2],
+    ];
     assert.deepEqual(sorted([3, 1, 3, 2]), [1, 2, 3]);
+    assert.deepEqual(membersOf(joint), [0, 1, 2, 4]);
     assert.deepEqual(
-      membersOf([
-        [0, 1, 4],
-        [1, 2],
-      ]),
-      [0, 1, 2, 4],
-    );
-    assert.deepEqual(
-      [0, 1, 2, 3, 4].map((server) =>
-        isMember(
-          [
-            [0, 1, 4],
-            [1, 2],
-          ],
-          server,
-        ),
-      ),
+      [0, 1, 2, 3, 4].map((server) => isMember(joint, server)),
       [true, true, true, false, true],
     );
     assert.deepEqual([[], [[0]], [[0], [1]]].map(isJoint), [false, false, true]);
@@ -193,22 +137,8 @@ describe('configurations', () => {
       [[[0, 1, 2]], [[0, 1, 2, 3, 4]], false],
       [[[0, 1, 2, 3]], [[0, 1]], true],
       [[[0, 1, 2, 3, 4]], [[0, 1]], false],
-      [
-        [[0, 1, 2]],
-        [
-          [0, 1, 2],
-          [3, 4],
-        ],
-        true,
-      ],
-      [
-        [
-          [0, 1, 2],
-          [3, 4],
-        ],
-        [[3, 4]],
-        true,
-      ],
+      [[[0, 1, 2]], DISJOINT, true],
+      [DISJOINT, [[3, 4]], true],
       [[], [[0]], false],
     ];
     for (const [one, other, expected] of table)

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { leaseDuration } from '../../../../src/engine/protocols/raft/reads.ts';
-import { raftSystem, DEFAULT_RAFT, type RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
+import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, cluster, completions, notes, servers } from './cluster.ts';
+import { answers, ask, cluster, completions, notes, servers } from './cluster.ts';
 
 describe('reads', () => {
   it('through the log take one entry each', () => {
@@ -16,10 +16,7 @@ describe('reads', () => {
       it('take no entries otherwise, and a leader begins with an entry of its own', () => {
         const run = cluster([ask(1000, 'set x 1'), ask(1200, 'get x'), ask(1400, 'get y')], { reads });
         run.advanceUntil(2 * SECOND);
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          [1, 1, null],
-        );
+        assert.deepEqual(answers(run), [1, 1, null]);
         const { log } = servers(run)[0]!;
         assert.deepEqual(
           [1, 2].map((index) => log.entryAt(index).kind),
@@ -38,10 +35,7 @@ describe('reads', () => {
       it('are answered by the only server of a cluster', () => {
         const run = cluster([ask(1000, 'get x', 1)], { reads, servers: 1 });
         run.advanceUntil(2 * SECOND);
-        assert.deepEqual(
-          completions(run).map(({ value }) => value),
-          [null],
-        );
+        assert.deepEqual(answers(run), [null]);
       });
     });
   }
@@ -79,9 +73,5 @@ describe('reads', () => {
         expected,
         String([electionTimeoutMin, clockDriftBound]),
       );
-    assert.throws(
-      () => raftSystem({ ...DEFAULT_RAFT, clockDriftBound: 1_000_000 }),
-      /parts per million from 0 to 999999/,
-    );
   });
 });

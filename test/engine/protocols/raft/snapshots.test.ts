@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, cluster, ms, notes, servers } from './cluster.ts';
+import { crash, restart } from '../runs.ts';
+import { ask, cluster, notes, servers } from './cluster.ts';
 
 const writes = (from: number, count: number, key = 'x') =>
   Array.from({ length: count }, (_, i) => ask(from + i * 30, `set ${key}${i} ${i}`));
@@ -46,7 +47,7 @@ describe('snapshots', () => {
   it('arrive complete through a network that loses, duplicates and reorders their parts', () => {
     for (let seed = 1; seed <= 20; seed++) {
       const run = cluster(
-        [ms(500, { kind: 'crash', node: 3 }), ...writes(1000, 20), ms(9000, { kind: 'restart', node: 3 })],
+        [crash(500, 3), ...writes(1000, 20), restart(9000, 3)],
         { snapshotThreshold: 6, snapshotChunk: 1, loss: 0.2, duplication: 0.2, retryTimeout: 100_000 },
         seed,
       );

@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict';
 import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { ask, CLIENT, cluster, completions, leaders, ms, sends } from './cluster.ts';
+import { crash } from '../runs.ts';
+import { answers, ask, CLIENT, cluster, firstLeader, leaders, sends } from './cluster.ts';
 
 function parts(parameters: Partial<RaftParameters> = {}) {
-  const run = cluster([], parameters);
-  run.advanceUntil(SECOND);
-  const [leader] = leaders(run);
-  assert.ok(leader);
+  const leader = firstLeader(parameters);
   const [target = 0, ...others] = [0, 1, 2, 3, 4].filter((node) => node !== leader.id);
   return { leader: leader.id, term: leader.term, target, others };
 }
@@ -25,10 +23,7 @@ describe('a handover', () => {
       run.advanceUntil(1600 * 1000);
       assert.deepEqual(leaders(run), [{ id: target, term: term + 1 }]);
       run.advanceUntil(3 * SECOND);
-      assert.deepEqual(
-        completions(run).map(({ value }) => value),
-        [1, 'done', 1],
-      );
+      assert.deepEqual(answers(run), [1, 'done', 1]);
       assert.equal(sends(run, 'TimeoutNow'), 1);
       assert.deepEqual(run.violations, []);
     });
@@ -40,10 +35,7 @@ describe('a handover', () => {
       spares: 1,
     });
     run.advanceUntil(3 * SECOND);
-    assert.deepEqual(
-      completions(run).map(({ value }) => value),
-      ['done', 'not-a-member', 'unknown-server'],
-    );
+    assert.deepEqual(answers(run), ['done', 'not-a-member', 'unknown-server']);
   });
 
   it("can't run at the same time as another one", () => {
@@ -51,16 +43,13 @@ describe('a handover', () => {
     const [other = 0] = others;
     const run = cluster(
       [
-        ms(900, { kind: 'crash', node: target }),
+        crash(900, target),
         ask(1000, `transfer n${target + 1}`, CLIENT),
         ask(1050, `transfer n${other + 1}`, CLIENT + 1),
       ],
       { clients: 2 },
     );
     run.advanceUntil(3 * SECOND);
-    assert.deepEqual(
-      completions(run).map(({ value }) => value),
-      ['transfer-under-way', 'transfer-timed-out'],
-    );
+    assert.deepEqual(answers(run), ['transfer-under-way', 'transfer-timed-out']);
   });
 });

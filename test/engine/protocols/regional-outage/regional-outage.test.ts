@@ -8,7 +8,7 @@ import { itemsOf } from '../../../../src/engine/protocols/past.ts';
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MINUTE, SECOND } from '../../../../src/engine/sim/time.ts';
-import { assertGoesOnFromCopies, ms, notesIn, runOf, tell } from '../runs.ts';
+import { assertGoesOnFromCopies, ms, notesIn, restart, runOf, tell } from '../runs.ts';
 
 const minutes = (count: number): number => count * 60_000;
 const { names, database, hosts, balancer, enactors } = PARTS;
@@ -92,7 +92,7 @@ describe('enactors', () => {
     for (let second = 0; second < 60; second += 10) {
       const crash = [
         ms(minutes(5) + second * 1_000, { kind: 'crash', node: names }),
-        ms(minutes(6) + second * 1_000, { kind: 'restart', node: names }),
+        restart(minutes(6) + second * 1_000, names),
       ];
       const applying = new Set(
         regionRun(15, crash)
@@ -137,7 +137,7 @@ describe('the leases of hosts', () => {
 describe('a region in which something else crashes', () => {
   const down = (node: number, from: number, to: number): Schedule => [
     ms(minutes(from), { kind: 'crash', node }),
-    ms(minutes(to), { kind: 'restart', node }),
+    restart(minutes(to), node),
   ];
 
   it('still has the leases of its hosts when their manager is back', () => {

@@ -10,7 +10,7 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
-import { ms, notesIn, tell } from '../runs.ts';
+import { ms, notesIn, partition, tell } from '../runs.ts';
 
 const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
 
@@ -36,13 +36,7 @@ function answers(of: Run<StoreMessage>): (string | number | null)[][] {
 
 describe('a global table with strong consistency', () => {
   it('reports a conflict only if nothing can have been written', () => {
-    const cut = ms(1_150, {
-      kind: 'partition',
-      groups: [
-        [S1, C1],
-        [S2, S3, C2, C3],
-      ],
-    });
+    const cut = partition(1_150, [S1, C1], [S2, S3, C2, C3]);
     const of = run(GLOBAL_TABLE_STRONG, [
       tell(1_000, C1, 'write x 1'),
       tell(1_000, C2, 'write x 2'),

@@ -24,6 +24,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/tim
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
 import { CONVERGED } from './converged.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 10 * SECOND;
 /** Two seconds in the cache, plus the longest time of the read that filled it. */
@@ -124,7 +125,7 @@ export function hunt(
     return examine({ ...watched, monitor: new LatestAcknowledged(), goal: CONVERGED });
   if (kind.title === S3_BEFORE.title)
     return examine({ ...watched, schedule: withRightClocks, monitor: new LatestAcknowledged(LONGEST_CACHED) });
-  if (kind.isLinearizable) return examine({ ...watched, monitor: new Consistency() });
+  if (kind.isLinearizable) return examine({ ...watched, monitor: relay(() => new Consistency()) });
   const clients = new Clients();
   const result = examine({ ...watched, monitor: clients, goal: CONVERGED });
   const lost = result.violation ? undefined : lostBy(kind, clients.operations, result.simulator);
@@ -149,7 +150,7 @@ export function firstAnomaly(seed: number, parameters: Partial<StoreParameters>)
     seed,
     faultsStop: FAULTS_END,
     within: 0,
-    monitor: new Consistency(),
+    monitor: relay(() => new Consistency()),
   }).violation;
 }
 

@@ -23,7 +23,7 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
 import { seeds } from '../../../harness/seeds.ts';
-import { ms, notesIn, tell } from '../runs.ts';
+import { ms, notesIn, partition, tell } from '../runs.ts';
 
 const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
 
@@ -49,13 +49,7 @@ const contents = (of: Run<StoreMessage>) =>
 describe('a store with several leaders', () => {
   it('also says so if a third replica hears of both writes first', () => {
     for (const second of [3, 4, 5, 6]) {
-      const cut = ms(500, {
-        kind: 'partition',
-        groups: [
-          [S2, C2],
-          [S1, S3, C1, C3],
-        ],
-      });
+      const cut = partition(500, [S2, C2], [S1, S3, C1, C3]);
       const of = run(LAST_WRITER_WINS, [
         cut,
         tell(1_000, C2, 'write x 1'),

@@ -15,9 +15,7 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, tell } from '../runs.ts';
-import { storeMutants } from './mutants.ts';
+import { crash, ms, notesIn, partition, restart, tell } from '../runs.ts';
 
 /** Three regions: Virginia, Oregon and Ireland. */
 const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
@@ -55,9 +53,9 @@ const broken = (of: Run<StoreMessage>) => of.violations.map(({ property, message
 /** After its first write, the leader crashes, and restarts at once without all of its disk. */
 const withDamage = (kind: 'lose-disk' | 'corrupt-disk'): Schedule => [
   tell(100, C1, 'write x 1'),
-  ms(1000, { kind: 'crash', node: S1 }),
+  crash(1000, S1),
   ms(1000, { kind, node: S1 }),
-  ms(1000, { kind: 'restart', node: S1 }),
+  restart(1000, S1),
   tell(6000, C1, 'write y 5'),
 ];
 const contents = (of: Run<StoreMessage>) =>
@@ -113,16 +111,7 @@ describe('a store with an asynchronous leader', () => {
   });
 
   it('keeps its leader while it is reachable, whoever comes back', () => {
-    const of = run([
-      ms(100, {
-        kind: 'partition',
-        groups: [
-          [S1, S2, C1, C2],
-          [S3, C3],
-        ],
-      }),
-      ms(8000, { kind: 'heal' }),
-    ]);
+    const of = run([partition(100, [S1, S2, C1, C2], [S3, C3]), ms(8000, { kind: 'heal' })]);
     assert.deepEqual(notes(of, 'takes-over'), []);
   });
 });
@@ -175,8 +164,8 @@ describe('a quorum store whose policy changes', () => {
         cut,
         tell(100, C1, 'write x 1'),
         tell(3000, S1, 'R 1 W 1'),
-        ms(3100, { kind: 'crash', node: S1 }),
-        ms(3200, { kind: 'restart', node: S1 }),
+        crash(3100, S1),
+        restart(3200, S1),
         tell(3500, C1, 'write x 2'),
         tell(4000, C2, 'write x 3'),
       ],
@@ -204,13 +193,7 @@ describe('a quorum store whose policy changes', () => {
 describe('a quorum store whose replicas can’t all be reached', () => {
   /** Copies in the first three of five regions. Virginia and Tokyo are cut off from the others. */
   const five = { kind: QUORUM, regions: 5, copies: 3, readQuorum: 2, writeQuorum: 2 } as const;
-  const SIDES = ms(100, {
-    kind: 'partition',
-    groups: [
-      [0, 3, 5, 8],
-      [1, 2, 4, 6, 7, 9],
-    ],
-  });
+  const SIDES = partition(100, [0, 3, 5, 8], [1, 2, 4, 6, 7, 9]);
   const schedule = [
     SIDES,
     tell(200, 5, 'write x 1'),
@@ -247,13 +230,7 @@ describe('a quorum store whose replicas can’t all be reached', () => {
   });
 
   it('counts a stand-in once, however often it tries', () => {
-    const alone = ms(100, {
-      kind: 'partition',
-      groups: [
-        [4, 9],
-        [0, 1, 2, 3, 5, 6, 7, 8],
-      ],
-    });
+    const alone = partition(100, [4, 9], [0, 1, 2, 3, 5, 6, 7, 8]);
     assert.deepEqual(
       results(run([alone, tell(200, 9, 'write x 1')], { ...five, handoff: 'sloppy', deadline: 3 * SECOND })),
       [['c5', 'no-quorum']],
@@ -268,16 +245,10 @@ describe('a quorum store whose replicas can’t all be reached', () => {
   });
 
   it('delivers hinted writes after a crash', () => {
-    const of = run(
-      [
-        SIDES,
-        tell(200, 5, 'write x 1'),
-        ms(1500, { kind: 'crash', node: S1 }),
-        ms(2000, { kind: 'restart', node: S1 }),
-        ms(3000, { kind: 'heal' }),
-      ],
-      { ...five, handoff: 'hinted' },
-    );
+    const of = run([SIDES, tell(200, 5, 'write x 1'), crash(1500, S1), restart(2000, S1), ms(3000, { kind: 'heal' })], {
+      ...five,
+      handoff: 'hinted',
+    });
     assert.equal(notes(of, 'hands-over').length, 2);
   });
 });
@@ -285,15 +256,7 @@ describe('a quorum store whose replicas can’t all be reached', () => {
 describe('all stores', () => {
   it("leave a client without an answer if its replica is down, which isn't the network's fault", () => {
     for (const kind of STORES) {
-      const of = run(
-        [
-          ms(100, { kind: 'crash', node: S3 }),
-          tell(200, C3, 'read x'),
-          ms(3000, { kind: 'restart', node: S3 }),
-          tell(3500, C3, 'read x'),
-        ],
-        { kind },
-      );
+      const of = run([crash(100, S3), tell(200, C3, 'read x'), restart(3000, S3), tell(3500, C3, 'read x')], { kind });
       assert.deepEqual(
         notes(of, 'failed').map(({ by, why }) => [by, why]),
         [['c3', 'no-answer']],
@@ -308,8 +271,4 @@ describe('all stores', () => {
       assert.throws(() => parseStoreCommand(wrong), /A client can "read KEY"/);
     assert.throws(() => storeSystem({ ...storeParameters({}), regions: 8 }), /1 to 7 regions, not 8/);
   });
-});
-
-describe('a broken store', () => {
-  for (const mutant of storeMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
 });

@@ -8,6 +8,7 @@ import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { s3Parameters } from '../../../../src/simulations/s3/parameters.ts';
 import { tell } from '../runs.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const COMMANDS = ['add n', 'get n', 'put m x', 'create m y', 'list'] as const;
 const FAULTS_END = 8 * SECOND;
@@ -31,6 +32,6 @@ export function hunt(seed: number, factory?: Partial<S3Factory>): ExaminationRes
     seed,
     faultsStop: FAULTS_END,
     within: 4 * SECOND,
-    monitor: new S3Safety(s3Parameters({}).code.needed),
+    monitor: relay(() => new S3Safety(s3Parameters({}).code.needed)),
   });
 }

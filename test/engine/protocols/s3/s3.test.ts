@@ -10,9 +10,7 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { s3Parameters } from '../../../../src/simulations/s3/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, tell } from '../runs.ts';
-import { bucketMutants } from './mutants.ts';
+import { crash, ms, notesIn, restart, tell } from '../runs.ts';
 
 function bucket(parameters: Partial<S3Parameters>, schedule: Schedule, until = 5 * SECOND): Run<S3Message> {
   const all = { ...s3Parameters({}), ...parameters };
@@ -67,17 +65,13 @@ describe('an S3 bucket', () => {
   it('rebuilds a shard from different ones, even if a slow disk answers twice', () => {
     const [disk, slow, down] = [6, 7, 8];
     const lost = [
-      ms(1_000, { kind: 'crash', node: disk }),
+      crash(1_000, disk),
       ms(1_001, { kind: 'lose-disk', node: disk }),
-      ms(1_002, { kind: 'crash', node: down }),
+      crash(1_002, down),
       ms(1_003, { kind: 'pause', node: slow }),
-      ms(1_500, { kind: 'restart', node: disk }),
+      restart(1_500, disk),
     ];
-    const back = [
-      ms(15_000, { kind: 'resume', node: slow }),
-      ms(16_000, { kind: 'restart', node: down }),
-      ms(35_000, { kind: 'crash', node: slow }),
-    ];
+    const back = [ms(15_000, { kind: 'resume', node: slow }), restart(16_000, down), crash(35_000, slow)];
     const run = bucket({}, [tell(0, 0, 'put photo cat'), ...lost, ...back, tell(36_000, 0, 'get photo')], 40 * SECOND);
     assert.deepEqual(answers(run), ['app1 PUT 200', 'app1 GET 200 cat']);
   });
@@ -85,7 +79,7 @@ describe('an S3 bucket', () => {
   it('loses an object with one shard more than the code can spare', () => {
     const run = bucket({}, [
       tell(0, 0, 'put a 1'),
-      ...[6, 7].flatMap((node) => [ms(500, { kind: 'crash', node }), ms(500, { kind: 'lose-disk', node })]),
+      ...[6, 7].flatMap((node) => [crash(500, node), ms(500, { kind: 'lose-disk', node })]),
     ]);
     assert.deepEqual(violated(run), ['durability']);
   });
@@ -93,10 +87,10 @@ describe('an S3 bucket', () => {
   it('continues without the witness for reads, and waits for it with writes', () => {
     const run = bucket({}, [
       tell(0, 0, 'put a 1'),
-      ms(500, { kind: 'crash', node: 5 }),
+      crash(500, 5),
       tell(600, 0, 'get a'),
       tell(1_200, 1, 'put a 2'),
-      ms(3_000, { kind: 'restart', node: 5 }),
+      restart(3_000, 5),
     ]);
     const [, read, write] = notes(run, 'answered');
     assert.equal(read?.value, '1');
@@ -106,12 +100,7 @@ describe('an S3 bucket', () => {
   it('forgets a request that the index doesn’t answer, and answers it when it is repeated', () => {
     const run = bucket(
       {},
-      [
-        tell(0, 0, 'put photo cat'),
-        ms(500, { kind: 'crash', node: 4 }),
-        tell(600, 0, 'put photo dog'),
-        ms(4_000, { kind: 'restart', node: 4 }),
-      ],
+      [tell(0, 0, 'put photo cat'), crash(500, 4), tell(600, 0, 'put photo dog'), restart(4_000, 4)],
       20 * SECOND,
     );
     assert.deepEqual(answers(run), ['app1 PUT 200', 'app1 PUT 200']);
@@ -120,10 +109,6 @@ describe('an S3 bucket', () => {
       [],
     );
   });
-
-  for (const mutant of bucketMutants) {
-    it(`is caught when broken: ${mutant.name}`, () => assertCaught(mutant));
-  }
 });
 
 describe("consequences of S3's rules", () => {
@@ -191,8 +176,8 @@ describe('a disk of S3', () => {
     bucket({ diskWrites }, [
       tell(100, 0, 'put photo cat'),
       tell(1_000, 0, 'put video dog'),
-      ...DISKS.map((node) => ms(1_000 + delay, { kind: 'crash', node })),
-      ...DISKS.map((node) => ms(2_000, { kind: 'restart', node })),
+      ...DISKS.map((node) => crash(1_000 + delay, node)),
+      ...DISKS.map((node) => restart(2_000, node)),
       tell(3_000, 1, 'get photo'),
       tell(3_500, 1, 'get video'),
     ]);

@@ -18,6 +18,7 @@ import type { ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { sagaParameters } from '../../../../src/simulations/saga/parameters.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 const COMMANDS = ['buy', 'buy', 'buy', 'buy expired-card', 'buy unknown-address', 'buy unknown-address'] as const;
@@ -58,7 +59,7 @@ export function hunt(seed: number, factory?: Partial<SagaFactory>): ExaminationR
     faultsStop: FAULTS_END,
     within: 20 * SECOND,
     goal: ORDERS_END,
-    monitor: new SagaSafety(),
+    monitor: relay(() => new SagaSafety()),
   });
 }
 

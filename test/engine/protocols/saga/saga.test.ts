@@ -15,8 +15,8 @@ import {
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { sagaParameters } from '../../../../src/simulations/saga/parameters.ts';
-import { assertCaught } from '../hunts.ts';
-import { ms, notesIn, runOf, tell } from '../runs.ts';
+import { itFinds } from '../hunts.ts';
+import { crash, notesIn, restart, runOf, tell } from '../runs.ts';
 import { oneOrder } from './campaign.ts';
 import { sagaMutants } from './mutants.ts';
 
@@ -45,11 +45,7 @@ describe('a saga', () => {
         ['buy unknown-address', ['charge', 'reserve', 'release', 'refund']],
       ] as const) {
         for (let time = 101; time < 200; time += 3) {
-          const of = run([
-            tell(100, C1, command),
-            ms(time, { kind: 'crash', node }),
-            ms(time + 250, { kind: 'restart', node }),
-          ]);
+          const of = run([tell(100, C1, command), crash(time, node), restart(time + 250, node)]);
           assert.deepEqual(actions(of), expected, `${command}, crash after ${time} ms`);
           assert.equal(notes(of, 'ended').length, 1);
         }
@@ -64,12 +60,7 @@ describe('a saga', () => {
   });
 
   it('gives an order a new name after the customer has crashed', () => {
-    const of = run([
-      tell(100, C1, 'buy'),
-      ms(300, { kind: 'crash', node: C1 }),
-      ms(400, { kind: 'restart', node: C1 }),
-      tell(500, C1, 'buy'),
-    ]);
+    const of = run([tell(100, C1, 'buy'), crash(300, C1), restart(400, C1), tell(500, C1, 'buy')]);
     assert.deepEqual(
       notes(of, 'ordered').map(({ order }) => order),
       ['c1-1', 'c1-2'],
@@ -92,8 +83,6 @@ describe('a search of a saga', () => {
       );
     }
   });
-});
 
-describe('a broken saga', () => {
-  for (const mutant of sagaMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+  itFinds(sagaMutants);
 });

@@ -17,6 +17,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/tim
 import { threePhaseParameters } from '../../../../src/simulations/three-phase-commit/parameters.ts';
 import { transactionsAtRandom } from '../transactions.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { relay } from '../relay.ts';
 
 const FAULTS_END = 2 * SECOND;
 const WITHIN = 2 * SECOND;
@@ -80,7 +81,7 @@ export function hunt(seed: number, factory?: Partial<ThreePhaseFactory>): Examin
     faultsStop: FAULTS_END,
     within: WITHIN,
     goal: TERMINATION,
-    monitor: new CommitmentSafety(),
+    monitor: relay(() => new CommitmentSafety()),
   });
 }
 

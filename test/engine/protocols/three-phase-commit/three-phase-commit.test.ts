@@ -17,7 +17,7 @@ import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
 import { threePhaseParameters } from '../../../../src/simulations/three-phase-commit/parameters.ts';
-import { assertCaught } from '../hunts.ts';
+import { itFinds } from '../hunts.ts';
 import { runOf, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { threePhaseMutants } from './mutants.ts';
@@ -141,8 +141,6 @@ describe('a search of three-phase commit', () => {
     );
     assert.ok(ordered.coverage.transitions < whole.coverage.transitions);
   });
-});
 
-describe('a broken three-phase commit', () => {
-  for (const mutant of threePhaseMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+  itFinds(threePhaseMutants);
 });

@@ -13,7 +13,7 @@ import { twoPhaseSystem, type TwoPhaseParameters } from '../../../../src/engine/
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { twoPhaseParameters } from '../../../../src/simulations/two-phase-commit/parameters.ts';
-import { assertCaught } from '../hunts.ts';
+import { itFinds } from '../hunts.ts';
 import { countOf, notesIn, runOf, tell } from '../runs.ts';
 import { ABORT, smallTransaction } from './campaign.ts';
 import { twoPhaseMutants } from './mutants.ts';
@@ -170,8 +170,6 @@ describe('a search of two-phase commit', () => {
     assert.ok(alike.coverage.states < whole.coverage.states / 4);
     assert.equal(alike.coverage.depth, whole.coverage.depth);
   });
-});
 
-describe('a broken two-phase commit', () => {
-  for (const mutant of twoPhaseMutants) it(`is caught: ${mutant.name}`, () => assertCaught(mutant));
+  itFinds(twoPhaseMutants);
 });

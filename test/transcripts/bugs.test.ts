@@ -1,0 +1,65 @@
+/** What each protocol's checks say about its planted bugs, in the first run with faults that shows one. */
+import assert from 'node:assert/strict';
+import { groupMutants } from '../engine/protocols/commit-over-groups/mutants.ts';
+import { transactionMutants } from '../engine/protocols/dynamodb-transactions/mutants.ts';
+import { tableMutants } from '../engine/protocols/dynamodb/mutants.ts';
+import { bankMutants } from '../engine/protocols/event-sourcing/mutants.ts';
+import { detectorMutants } from '../engine/protocols/failure-detectors/mutants.ts';
+import { ringMutants } from '../engine/protocols/hash-ring/mutants.ts';
+import type { Quarry } from '../engine/protocols/hunts.ts';
+import { streamMutants } from '../engine/protocols/kinesis/mutants.ts';
+import { lambdaMutants } from '../engine/protocols/lambda/mutants.ts';
+import { leaseMutants } from '../engine/protocols/lease/mutants.ts';
+import { messagingMutants } from '../engine/protocols/messaging/mutants.ts';
+import { multiPaxosMutants } from '../engine/protocols/multi-paxos/mutants.ts';
+import { paxosCommitMutants } from '../engine/protocols/paxos-commit/mutants.ts';
+import { paxosMutants } from '../engine/protocols/paxos/mutants.ts';
+import { raftQuarries } from '../engine/protocols/raft/quarries.ts';
+import { storeMutants } from '../engine/protocols/replicated-store/mutants.ts';
+import { bucketMutants } from '../engine/protocols/s3/mutants.ts';
+import { sagaMutants } from '../engine/protocols/saga/mutants.ts';
+import { threePhaseMutants } from '../engine/protocols/three-phase-commit/mutants.ts';
+import { twoPhaseMutants } from '../engine/protocols/two-phase-commit/mutants.ts';
+import { transcripts } from './kit/transcript.ts';
+
+type Bug = Pick<Quarry<unknown>, 'name' | 'breaks' | 'hunt' | 'seldomBy'>;
+
+const BUGS: Readonly<Record<string, readonly Bug[]>> = {
+  'commit-over-groups': groupMutants,
+  dynamodb: tableMutants,
+  'dynamodb-transactions': transactionMutants,
+  'event-sourcing': bankMutants,
+  'failure-detectors': detectorMutants,
+  'hash-ring': ringMutants,
+  kinesis: streamMutants,
+  lambda: lambdaMutants,
+  lease: leaseMutants,
+  messaging: messagingMutants,
+  'multi-paxos': multiPaxosMutants,
+  paxos: paxosMutants,
+  'paxos-commit': paxosCommitMutants,
+  raft: raftQuarries,
+  'replicated-store': storeMutants,
+  s3: bucketMutants,
+  saga: sagaMutants,
+  'three-phase-commit': threePhaseMutants,
+  'two-phase-commit': twoPhaseMutants,
+};
+
+const SEEDS = 500;
+
+transcripts('./bugs', Object.keys(BUGS), (protocol) =>
+  BUGS[protocol]!.filter(({ seldomBy }) => !seldomBy?.includes('seeds')).map(firstViolation),
+);
+
+function firstViolation({ name, breaks, hunt }: Bug): string {
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const violation = hunt(seed);
+    if (!violation) continue;
+    const { property, step, message } = violation;
+    // Accepting the transcript must not hide a bug that is missed, or blamed on something else.
+    assert.ok(breaks.includes(property), `${name}: it breaks ${property}, not ${breaks.join(' or ')}`);
+    return `${name}\n  seed ${seed}, step ${step}, ${property}: ${message}`;
+  }
+  return assert.fail(`${name}: ${SEEDS} seeds didn't catch it`);
+}
