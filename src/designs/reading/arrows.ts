@@ -5,6 +5,7 @@ import type { Roles } from './boxes.ts';
 import { redirectionOf, type Guess } from './directions.ts';
 import { FlowchartError, LIMITS, type Edge } from './flowchart.ts';
 import { Graph } from './graph.ts';
+import { guessAbout } from './guesses.ts';
 import { isOperations, oneLine, wordsOf } from './labels.ts';
 import { tooMany } from './parser.ts';
 import { termsIn } from './vocabulary.ts';
@@ -18,7 +19,7 @@ export interface Call {
 }
 
 const READS = /\b(?:reads?|select)\b/;
-const WRITES = /\b(?:writes?|inserts?)\b/;
+const WRITES = /\b(?:writes?|(?:in|up)serts?)\b/;
 /** A label that lists several things may list a read or a write in other words. */
 const LIST = /[/,&+]|\band\b/;
 /** People also dot a call that is rare, such as the one after a cache miss. A question is no use without its answer. */
@@ -30,17 +31,17 @@ const COPIES = /\b(?:replica|standby|secondary|slave|follower|mirror|copy)/;
 const UNAWAITED = /\basync(?:hron\w+)?\b|\bfire and forget\b/;
 /** An "async" library frees the thread, but the request still waits for the answer. */
 const LIBRARY = /\b(?:await|io|driver|orm|sql alchemy|prisma|pg|httpx)\b/;
-const BACKGROUND = /background|queue|async|\bjobs?\b|cron|celery|sidekiq|bull|\brq\b/i;
+const BACKGROUND = /background|queue|async|\bjobs?\b|cron|celery|sidekiq|bull|\brq\b|(?:monitor|watcher|poller)$/i;
 const ENQUEUES = /\b(?:enqueue|schedule|dispatch|celery)/;
-const CHECKS = /\b(?:verif|validat|authori[sz]|authenticat|introspect|impersonat|look ?up)/;
+const FAILURE = /\b(?:errors?|fail(?:s|ed|ure)?|40[1-4]|429|50[0-4])\b/i;
 
 const REPLICATION: Guess = {
   takenFor: 'replication',
   remedy: 'If the second store is no copy of the first, label it "CDC".',
 };
-const READ_THROUGH: Guess = {
-  takenFor: 'the call after a cache miss',
-  remedy: 'If the service reads the cache, turn the arrow around. Otherwise, label it "miss".',
+const AFTER_A_FAILURE: Guess = {
+  takenFor: 'a way that only failures take',
+  remedy: 'If every request goes there, give it a label that names no failure.',
 };
 
 export function callsOf(edges: readonly Edge[], roles: Roles): readonly Call[] {
@@ -89,6 +90,8 @@ function callsFor(edge: Edge, graph: Graph): readonly Call[] {
     return directions.map((direction) => callOf(direction, graph));
   }
   const redirection = redirectionOf(edge, graph);
+  if (!redirection && handlesFailure(edge, graph))
+    return [{ edge, why: 'Only requests that fail go this way.', guess: AFTER_A_FAILURE }];
   if (!redirection) return [callOf(edge, graph)];
   const { calls, why, guess } = redirection;
   if (calls.length === 0) return [{ edge, why, guess }];
@@ -98,12 +101,17 @@ function callsFor(edge: Edge, graph: Graph): readonly Call[] {
   });
 }
 
+function handlesFailure({ from, link }: Edge, graph: Graph): boolean {
+  const isOneOfSeveral = graph.behavior(from) === 'server' && graph.outOf(from).length > 1;
+  return isOneOfSeveral && FAILURE.test(link.label) && !LIST.test(link.label);
+}
+
 function callOf(edge: Edge, graph: Graph): Call {
   const { from, to, link } = edge;
   const words = wordsOf(link.label);
   const isMessage = link.stroke === 'dotted' || (UNAWAITED.test(words) && !LIBRARY.test(words));
   const isAwaited = AWAITED.test(words) && !UNAWAITED.test(words) && graph.behavior(to) !== 'queue';
-  const waits = isAwaited || !(isMessage || isJob(edge, graph));
+  const waits = isAwaited || !(isMessage || isJob(edge, graph) || isWebhook(edge, graph));
   const isPassedOn = graph.behavior(from) === 'queue' || graph.behavior(from) === 'store';
   // Reads also write to a cache, so only a store can be limited to one of the two.
   const isEither =
@@ -111,18 +119,8 @@ function callOf(edge: Edge, graph: Graph): Call {
   const carries: Arrow['carries'] = isEither ? undefined : READS.test(words) ? 'reads' : 'writes';
   const copying = copyingOf(edge, graph);
   const arrow = { from, to, waits, ...(carries && { carries }), ...(copying === 'feed' && { isFeed: true }) } as const;
-  const guess = copying === 'unsaid' ? REPLICATION : guessAbout(edge, graph);
+  const guess = copying === 'unsaid' ? REPLICATION : guessAbout(edge, graph, AWAITED.test(words));
   return { edge, arrow, why: meaningOf(arrow, graph), guess };
-}
-
-/** Some boxes treat their arrows in a way that the author may not have in mind. */
-function guessAbout({ from, to, link }: Edge, graph: Graph): Guess | undefined {
-  const words = wordsOf(link.label);
-  if (graph.kind(from) === 'cache' && graph.kind(to) === 'service')
-    return link.stroke === 'dotted' || AWAITED.test(words) ? undefined : READ_THROUGH;
-  const chooses = ['balancer', 'gateway'].includes(graph.kind(from)) && graph.outOf(from).length > 1;
-  const remedy = `If each request makes this call and then goes on, add: %% ${from}: service`;
-  return chooses && CHECKS.test(words) ? { takenFor: 'one of the ways that a request can take', remedy } : undefined;
 }
 
 /** Whether a server hands work to the background. */
@@ -131,6 +129,13 @@ function isJob({ from, to, link }: Edge, graph: Graph): boolean {
   if (graph.behavior(from) !== 'server' || graph.behavior(to) !== 'server') return false;
   if (source.group !== target.group && /background/i.test(target.group)) return true;
   return target.kind === 'worker' && (BACKGROUND.test(target.label) || ENQUEUES.test(wordsOf(link.label)));
+}
+
+/** Whether an outside service reports back later to a server that is nearer to the users. */
+function isWebhook({ from, to, link }: Edge, graph: Graph): boolean {
+  return (
+    graph.kind(from) === 'outside-service' && graph.depth(to) < graph.depth(from) && /hook|callback/i.test(link.label)
+  );
 }
 
 /** Between two stores of one kind. PostgreSQL and ClickHouse are both databases, but one is no replica of the other. */

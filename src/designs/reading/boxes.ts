@@ -2,6 +2,7 @@
 import type { Kind } from '../../engine/designs/kinds.ts';
 import { LEFT_OUT } from './comments.ts';
 import { subgraphsAround, type Edge, type Flowchart, type FlowNode } from './flowchart.ts';
+import { isDatabase } from './hints/hint.ts';
 import { isOperations, wordsOf } from './labels.ts';
 import { behaviorOf, holdsData } from './senses.ts';
 import { among, ENTRANCES, isLeaf, isSource, placesOf, ROUTERS, SERVICES, type Place } from './surroundings.ts';
@@ -22,6 +23,7 @@ export type Roles = ReadonlyMap<string, Role & { readonly label: string; readonl
 const TECHNOLOGY =
   /^(?:(?:type|java) ?script|python|java|go(?:lang)?|rust|kotlin|php|ruby|node(?: js)?|react|vue(?: js)?|angular|svelte|vite|tailwind(?: css)?|html|css)(?: v?\d+)*$/;
 const VERSION = /\s(?:v?\d+\.\d+)$|\.js \d/;
+const PLANNED = /^(?:future|planned) |\((?:future|planned)\)/i;
 const SCRIPT = /\.(?:py|sh|ipynb)\b/;
 const PLATFORM =
   /^(?:aws |amazon |google |gcp |azure )?(?:cloud run|app (?:engine|runner|service)|ec 2|ecs(?: fargate)?|fargate|[eag]k[se]|kubernetes|k8s|docker(?: compose)?|vps|vm|vercel|netlify|heroku|render|railway|fly io)(?: (?:instance|host|cluster|t\d|micro|small|medium|large))*$/;
@@ -59,6 +61,7 @@ function noComponent(box: Place, { nodes, edges }: Flowchart): Role | undefined 
     return { why: 'A decision is no component, so requests pass through it.', isGuess: false, passes: true };
   if (arrows.length === 0 && (TECHNOLOGY.test(name) || (VERSION.test(box.label) && !holdsData(meaning))))
     return { why: 'It has no arrows, and only names a language or a framework.', isGuess: true };
+  if (PLANNED.test(box.label)) return { why: "Its label says that it doesn't exist yet.", isGuess: true };
   if (isScript(box)) return { why: 'It is a script that has no arrow to any component.', isGuess: true };
   if (arrows.length === 0 && /^(?:note|legend)s?\d*$/i.test(id))
     return { why: 'It has no arrows, and its id says that it is a note.', isGuess: true };
@@ -99,8 +102,12 @@ function isHost(box: Place): boolean {
 function roleOf({ meaning, why, isGuess }: Decision, box: Place, all: readonly Place[], chart: Flowchart): Role {
   const role = (kind: Kind | undefined, more: string): Role => ({ kind, why: `${why} ${more}`, isGuess });
   switch (meaning) {
-    case 'operations':
-      return role(undefined, "Deploys, monitoring and configuration carry no users' requests.");
+    case 'operations': {
+      const loadsDatabase = box.arrows.some(({ to, other }) => to === other.id && isDatabase(other));
+      const isCalled = box.arrows.some(({ to, other }) => to === box.id && among(SERVICES)(other));
+      const left = role(undefined, "Deploys, monitoring and configuration carry no users' requests.");
+      return { ...left, isGuess: isGuess || (isCalled && loadsDatabase) };
+    }
     case 'note':
       return { ...role(undefined, 'That is no component.'), passes: true, isGuess: box.arrows.length > 0 };
     case 'device-storage':

@@ -7,6 +7,8 @@ import { oneLine, wordsOf } from './labels.ts';
 export interface Guess {
   readonly takenFor: string;
   readonly remedy: string;
+  /** Whether comments settle it by listing the arrows of each kind of request. */
+  readonly isAboutWays?: true;
 }
 
 /** The calls that an arrow stands for, unless it is simply the one that is drawn. */

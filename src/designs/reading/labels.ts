@@ -59,3 +59,14 @@ const OPERATIONS =
 
 /** Whether an arrow's label is about deploys, monitoring or configuration. */
 export const isOperations = ({ label }: Link): boolean => OPERATIONS.test(wordsOf(label));
+
+/** Whether an arrow asks about a request, instead of passing it on. */
+export function isCheck({ label }: Link): boolean {
+  return /\b(?:verif|validat|authori[sz]|authenticate\b|introspect|impersonat|look ?up)/.test(wordsOf(label));
+}
+
+/** Whether a box is named as the place to which a proxy passes its requests. */
+export const isOnward = (label: string): boolean => /^(?:upstream|origin)\b/i.test(label);
+
+/** "server 1" and "server n" are copies of "server". */
+export const withoutNumber = (words: string): string => words.replace(/ \d+\b| [a-z]$/g, '');

@@ -30,16 +30,19 @@ export function countedBy(kind: Kind): { readonly name: SettingName; readonly be
   return kind === 'database' ? { name: 'replicas', besides: 1 } : { name: 'servers', besides: 0 };
 }
 
-export function numbersInLabel(label: string, kind: Kind): readonly NumberReading[] {
-  if (kind === 'users') return loadIn(label);
-  const stated = (name: SettingName, value: number, words: string): NumberReading[] =>
+/** @param arrows the labels of the arrows that leave the box */
+export function numbersInLabel(label: string, kind: Kind, arrows: readonly string[]): readonly NumberReading[] {
+  if (kind === 'users') return loadIn(label, arrows);
+  const stated = (name: SettingName, value: NumberReading['value'], words: string): NumberReading[] =>
     outOfRange(name, value) ? [] : [{ name, value, isStated: true, source: `Its label says "${words}".` }];
+  const parallel = arrows.length > 1 && /\b(?:parallel|fan[- ]?out|scatter[- ]gather)\b/i.exec(label)?.[0];
   const times = TIMES.exec(label)?.[0];
   const { name, besides } = countedBy(kind);
   const counts = label.matchAll(
     /\b(\d+) (?:read )?(servers|instances|nodes|pods|tasks|workers|brokers|replicas?|shards|partitions)\b/gi,
   );
   return [
+    ...(parallel ? stated('parallel', true, parallel) : []),
     ...(times ? stated(name, Number(times) - besides, `x${times}`) : []),
     ...[...counts].flatMap(([words, count, what = '']) => {
       if (/^(?:shard|partition)/i.test(what)) return stated('servers', Number(count), words);
@@ -56,15 +59,22 @@ const CROWDS = [
   [/^/, 10, 'all of them are online, and each makes a request every 10 s'],
 ] as const;
 
-function loadIn(label: string): readonly NumberReading[] {
+const quantitiesIn = (label: string) =>
+  label.split(/\n|[()]|, /).flatMap((part) => quantityIn(part.replace(TIMES, ' $& users')) ?? []);
+const rateIn = (label: string): number | undefined => quantitiesIn(label).find(({ unit }) => unit === 'rate')?.amount;
+
+function loadIn(label: string, arrows: readonly string[]): readonly NumberReading[] {
   const { most } = SETTINGS.rate;
-  const quantities = label.split(/\n|[()]|, /).flatMap((part) => quantityIn(part.replace(TIMES, ' $& users')) ?? []);
-  const rate = quantities.find(({ unit }) => unit === 'rate')?.amount;
+  const sent = arrows.reduce((sum, arrow) => sum + (rateIn(arrow) ?? 0), 0);
+  const own = rateIn(label);
+  const rate = own ?? (sent > 0 ? sent : undefined);
   const capped = (value: number): string => (value > most ? ` We run at most ${formatNumber(most)} a second.` : '');
-  if (rate !== undefined)
-    return [{ name: 'rate', value: Math.min(rate, most), isStated: true, source: `Its label says so.${capped(rate)}` }];
+  if (rate !== undefined) {
+    const source = `${own === undefined ? 'Its arrows say so.' : 'Its label says so.'}${capped(rate)}`;
+    return [{ name: 'rate', value: Math.min(rate, most), isStated: true, source }];
+  }
   // "Client 2" and "Browser :3000" count nobody.
-  const crowd = quantities.find(
+  const crowd = quantitiesIn(label).find(
     ({ unit, rest }) => unit === 'count' && /(?:^| ) \+? ?(?:[a-z]+ ){0,2}(?:[a-z]+s|people|[dm]au)\b/.test(` ${rest}`),
   );
   if (!crowd) return [];

@@ -161,7 +161,7 @@ export const PRODUCTS: readonly Entry[] = [
     'telling',
     { 'outside-service': 8 },
     `Slack, Telegram, Discord, WhatsApp, WeChat, Microsoft Teams, Twitter, Facebook, Instagram, LinkedIn, Reddit, TikTok,
-    YouTube, Twitch, Spotify, Strava, Jira, Confluence, Notion, Trello, Zoom, Jitsi, Ethereum, Solana`,
+    YouTube, Twitch, Spotify, Strava, Jira, Confluence, Notion, Trello, Zoom, Jitsi, Ethereum, Solana, Monad, TON Connect, Nostr`,
   ],
   ['telling', { 'outside-service': 6, service: 4 }, 'Llama, Gemma, Qwen, Mixtral'],
   ['generic', { 'outside-service': 6, 'key-value-store': 4 }, 'Firebase'],

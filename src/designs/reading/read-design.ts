@@ -94,13 +94,14 @@ class Reader {
     const problems = this.problems.toSorted((one, other) => one.line - other.line || one.column - other.column);
     if (why !== undefined) return { isDesign: false, why, boxes: readings, arrows: arrowReadings, problems };
     const reached = reachedIn(design);
+    const hasWays = requests.some(({ way }) => way.length > 0);
     const noted = readings.map((box) =>
       box.kind && !reached.has(box.id) ? { ...box, why: `${box.why} No request reaches it.` } : box,
     );
     return {
       isDesign: true,
       design,
-      doubts: doubtsAbout(readings, calls, reached),
+      doubts: doubtsAbout(readings, hasWays ? calls.filter(({ guess }) => !guess?.isAboutWays) : calls, reached),
       boxes: noted,
       arrows: arrowReadings,
       problems,
@@ -127,7 +128,8 @@ class Reader {
   private box({ id, label, mentions }: FlowNode, { kind, why, isGuess }: Role): BoxReading {
     const box = { id, label: oneLine(label), why, isGuess, line: this.locate(mentions[0]!).line };
     if (!kind) return { ...box, numbers: [] };
-    const usual = overridden(assumedNumbers(kind), numbersInLabel(label, kind));
+    const arrows = this.chart.edges.filter(({ from }) => from === id).map(({ link }) => link.label);
+    const usual = overridden(assumedNumbers(kind), numbersInLabel(label, kind, arrows));
     const items = this.itemsOf(id).filter(({ text }) => !kindNamed(text));
     const stated = numbersInItems(items, usual, `"${id}" (${KINDS[kind].title})`, this.report);
     return { ...box, kind, numbers: overridden(usual, stated) };

@@ -16,7 +16,7 @@ const CODE =
   /\.(?:[jt]sx?|py|go|java|rs|rb|cs|cpp|h)\b(?<!(?:node|next|vue|nest|react|express|nuxt)\.js)|\w\(\)|^class /i;
 const RELATION = /^(?:extends|implements|inherits|imports|has (?:a|many|one)|is a|belongs to)\b/i;
 
-const PROTOCOL = /\b(?:https?|rest|grpc|graphql|websockets?)\b/i;
+const PROTOCOL = /\b(?:https?|tls|tcp|rest|grpc|graphql|websockets?)\b/i;
 
 const EXAMPLE = 'users[Users] --> api[API] --> db[(Database)]';
 
@@ -43,13 +43,15 @@ export function whyNoDesign(
   const { boxes, arrows } = design;
   const users = boxes.filter(({ kind }) => kind === 'users');
   const reached = reachedIn(design);
-  // What a gateway or a protocol leads to, and what uses a store or a queue, is a component, whatever its name.
+  // A gateway, what it or a protocol leads to, and what uses a store or a queue, is a component, whatever its name.
   const distributors = new Set(boxes.filter(({ kind }) => kind !== 'users' && KINDS[kind].chooses).map(({ id }) => id));
   const stores = new Set(boxes.filter(({ kind }) => holdsData(kind)).map(({ id }) => id));
   const isServed = (id: string): boolean =>
     arrows.some(({ from, to }) => (to === id && distributors.has(from)) || (from === id && stores.has(to))) ||
     chart.edges.some(({ to, link }) => to === id && PROTOCOL.test(link.label));
-  const known = readings.filter(({ id, kind, isGuess }) => kind && kind !== 'users' && (!isGuess || isServed(id)));
+  const known = readings.filter(
+    ({ id, kind, label, isGuess }) => kind && kind !== 'users' && (!isGuess || isServed(id) || /gateway/i.test(label)),
+  );
   const unknown = readings.find(({ isGuess }) => isGuess);
   if (!isClaimed && unknown && known.length * 3 < boxes.length - users.length)
     return `We can't tell what most boxes are, such as "${unknown.label}". Use labels such as "API", "Cache" or "Queue", or say it in a comment: %% ${unknown.id}: service`;

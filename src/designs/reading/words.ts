@@ -164,6 +164,7 @@ export const WORDS: readonly Entry[] = [
   ['last', { database: 6, operations: 5 }, 'audit {log|trail}'],
   ['last', { database: 4 }, 'data, dataset, record, schema, collection, warehouse'],
   ['telling', { 'key-value-store': 9 }, 'nosql, key-value, kv, document {store|database}, wide column'],
+  ['qualifier', { 'key-value-store': 4 }, '{partitioned|sharded} by key'],
   [
     'telling',
     { 'object-store': 9 },

@@ -450,7 +450,7 @@ describe('Reading a design', () => {
     [
       'a service that is named after a queue',
       ['user --> lb --> q[Queue service] & api --> r[Redis: queue, carts]'],
-      'user:users lb:balancer q:service api:service r:cache | user>lb lb>q lb>api q>r api>r',
+      'user:users lb:balancer q:service api:service r:key-value-store | user>lb lb>q lb>api q>r api>r',
     ],
     [
       'a box whose caller is not what it says',
@@ -522,6 +522,41 @@ describe('Reading a design', () => {
       ['user --> api --> qdrant', 's[Source code] --> indexer --> e[Vector embeddings] --> qdrant'],
       'user:users api:service qdrant:search-index indexer:worker | user>api api>qdrant indexer>qdrant',
     ],
+    [
+      'code that stands for one of several implementations',
+      ['user --> api --> p[Mail port] --> sendgrid & mailgun', 'api --> r[Order router] --> db[(Orders)] & stripe'],
+      'user:users api:service p:balancer sendgrid:outside-service mailgun:outside-service r:service db:database stripe:outside-service | user>api api>p p>sendgrid p>mailgun api>r r>db r>stripe',
+    ],
+    [
+      'a gateway that has each request checked on its only way',
+      ['user --> gateway --> api', 'gateway -->|verify token| keycloak'],
+      'user:users gateway:service api:service keycloak:service | user>gateway gateway>api gateway>keycloak',
+    ],
+    [
+      'Redis as the only store of several services, and a store that is partitioned by key',
+      ['user --> a[Cart API] & b[Stock API] --> redis', 'user --> api --> s["Link store, partitioned by key"]'],
+      'user:users a:service b:service redis:key-value-store api:service s:key-value-store | user>a user>b a>redis b>redis user>api api>s',
+    ],
+    [
+      'a webhook, a watcher, presence, and a box that is only planned',
+      [
+        'user --> api --> stripe & r[Redis presence] & w[Stock watcher] & f[Future search]',
+        'stripe -->|webhook| api',
+        'w --> db',
+      ],
+      'user:users api:service stripe:outside-service r:key-value-store w:worker db:database | user>api api>stripe api>r api~w stripe~api w>db',
+    ],
+    [
+      'a proxy that asks before it passes on, and what an arrow calls cached',
+      ['user --> gateway --> p[Pool] & u[Upstream server]', 'u -->|cached for 1 h| Prices'],
+      'user:users gateway:service p:service u:service Prices:cache | user>gateway gateway>p gateway>u u>Prices',
+    ],
+    [
+      'a manager among monitors',
+      ['user --> api', 'subgraph Care', 'r[Recovery manager] --> api', 'h[Health monitor]', 'm[Metrics]', 'end'],
+      'user:users api:service | user>api',
+    ],
+    ['a health check', ['user --> api --> h["/healthz"]'], 'user:users api:service | user>api'],
     ['a note', ['user --> api', 'note[Only on mobile]'], 'user:users api:service | user>api'],
     [
       'comments that correct it',
@@ -565,7 +600,7 @@ describe('Reading a design', () => {
     ['an answer from far behind', ['api --> lambda -->|302| users'], 'api>lambda'],
     ['a push from far behind', ['api --> lambda -->|push| users'], 'api>lambda lambda>users'],
     ['data that flows on through a store', ['api --> qdrant --> r[Ranker]'], 'api>qdrant api>r'],
-    ["a provider's webhook", ['api --> stripe', 'stripe -->|webhook| api'], 'api>stripe stripe>api'],
+    ["a provider's webhook", ['api --> stripe', 'stripe -->|webhook| api'], 'api>stripe stripe~api'],
     ['work in the background', ['api --> r[Resizer]', 'subgraph Background pipeline', 'r', 'end'], 'api~r'],
     ['an API that nobody calls and that sends', ['api --> queue', 'a[Admin API] --> queue'], 'api>queue a>queue'],
     ['a dotted lookup in a cache', ['api -. cache .-> redis', 'api -. upload .-> s3'], 'api>redis api>s3'],
@@ -715,20 +750,57 @@ describe('Reading a design', () => {
       assert.deepEqual([arrowsOf(...lines), arrowsOf(...labeled), doubtsOf(...labeled)], [guessed, arrows, '']);
     });
 
-  it('says that a gateway picks one arrow, if one of them looks like a check on the way', () => {
-    const reading = readDesign(chart('users --> gateway --> api', 'gateway -->|verify token| keycloak'));
-    assert.deepEqual(reading.isDesign && reading.doubts, [
-      'We took the arrow from "gateway" to "keycloak" for one of the ways that a request can take. If each request makes this call and then goes on, add: %% gateway: service',
-    ]);
-  });
+  const ASIDE =
+    'one of the ways that a request can take. If each request makes this call and then goes on, add: %% gw: service';
+  for (const [lines, ...doubts] of [
+    [
+      ['users --> gw --> api & b[B service]', 'gw -->|verify token| keycloak'],
+      `arrow from "gw" to "keycloak" for ${ASIDE}`,
+    ],
+    [['users --> gw --> api & u[Upstream server] & o[Origin server]'], `arrow from "gw" to "api" for ${ASIDE}`],
+    [
+      [
+        'users --> api -->|on error| sqs',
+        'api -->|success, failure| db',
+        'api -->|if new| stripe',
+        'api --> o[Optional API]',
+      ],
+      'arrow from "api" to "sqs" for a way that only failures take. If every request goes there, give it a label that names no failure.',
+      'arrows from "api" to "stripe" and from "api" to "Optional API" for part of every request. To leave out a rare call, draw it as --x. To choose between calls, list the arrows of each kind of request in a "%% request" comment.',
+    ],
+    [
+      ['users --> api --> x & y & z --> e[Merge service] --> db'],
+      'arrows from "x" to "Merge service", from "y" to "Merge service" and from "z" to "Merge service" for separate calls. If they are steps that join, keep only one of these arrows.',
+    ],
+    [
+      ['users --> api --> a[Agent 1] & b[Agent N] & c[Critic service]'],
+      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for calls that each request makes. If a request goes to only one of the copies, draw them as one box, such as "Worker x3".',
+    ],
+    [
+      ['users -->|GET /a| api --> db & s3 & stripe', 'users -->|POST /b| api'],
+      'arrow from "users" to "api" for one kind of request, which makes all calls of that service. To tell your requests apart, list the arrows of each kind of request in a "%% request" comment.',
+    ],
+    [['users --> api --> db', 'api -->|if new| stripe', '%% request "look": 90%, api -> db']],
+    [['users --> api --> x & y & b[B service] --> e[Merge service] --> db']],
+  ] as const)
+    it(`says which arrows it had to guess at in ${lines.join('; ')}`, () => {
+      const reading = readDesign(chart(...lines));
+      assert.deepEqual(
+        reading.isDesign && reading.doubts.filter((text) => text.startsWith('We took')),
+        doubts.map((doubt) => `We took the ${doubt}`),
+      );
+    });
 
   it('counts as a guess what rests on a word in passing', () => {
     const { boxes } = readDesign(
-      chart('users --> api --> a[Encode / queue] & b[Stripe adapter] & c[Canned response] & d[Orders<br>MySQL]'),
+      chart(
+        'users --> api --> a[Encode / queue] & b[Stripe adapter] & c[Canned response] & d[Orders<br>MySQL]',
+        'api --> e[Tracing] --> db',
+      ),
     );
     assert.deepEqual(
       boxes.filter(({ isGuess }) => isGuess).map(({ id }) => id),
-      ['a', 'b', 'c'],
+      ['a', 'b', 'c', 'e'],
     );
   });
 
@@ -751,6 +823,13 @@ describe('Reading a design', () => {
       [10_000, 2_000, 5_000, 50, undefined, undefined, 1_000_000],
     );
     assert.deepEqual(settings('users[1,000 users] --> browser & ios --> api'), [{ rate: 50 }, { rate: 50 }, {}]);
+    assert.deepEqual(settings('users -->|GET, 2k rps| a[Fan-out API] & b[Fan-out service]; a --> b & db'), [
+      { rate: 4_000 },
+      { parallel: true },
+      {},
+      {},
+    ]);
+    assert.deepEqual(settings('users[300 rps] -->|2k rps| api')[0], { rate: 300 });
   });
 
   it('takes subgraphs for zones and regions if they are named like one, or a comment says so', () => {

@@ -4,6 +4,7 @@ import { arrowSays, HOLDERS, isHolder, isQueue, STORES, type Hint } from './hint
 
 const DISK = /\b(?:volume|pvc|disk)/;
 const TABLE = /\b(?:table|schema|collection)s?$/;
+const WHEREABOUTS = /\b(?:presence|registry|routing|to \w+ server)\b/;
 
 export const DATA: readonly Hint[] = [
   {
@@ -11,6 +12,12 @@ export const DATA: readonly Hint[] = [
     senses: { database: 4.5 },
     because: 'the arrow to it carries queries.',
     applies: (box) => isLeaf(box) && arrowSays(box, /\b(?:sql|jdbc|crud|persist|insert|read write)/),
+  },
+  {
+    of: [undefined, 'frontend'],
+    senses: { cache: 8 },
+    because: 'the arrow to it says that it is cached.',
+    applies: (box) => isLeaf(box) && box.weight <= 7 && arrowSays(box, /^cache[sd]?\b/),
   },
   {
     of: ['device-storage', 'database'],
@@ -30,6 +37,23 @@ export const DATA: readonly Hint[] = [
       (!box.meaning ||
         DISK.test(box.name) ||
         (TABLE.test(box.name) && !box.callers.some(({ name }) => TABLE.test(name)))),
+  },
+  {
+    of: ['cache', 'queue'],
+    senses: { 'key-value-store': 20 },
+    because: 'several services keep their data there, and have no other store.',
+    applies: (box) =>
+      isLeaf(box) &&
+      /redis|valkey/.test(box.name) &&
+      !box.words.includes('cach') &&
+      box.callers.length > 1 &&
+      box.callers.every((caller) => !among(['worker', ...ROUTERS])(caller) && !caller.callees.some(among(STORES))),
+  },
+  {
+    of: ['cache'],
+    senses: { 'key-value-store': 20 },
+    because: 'it says where users are connected, which no other store knows.',
+    applies: ({ words }) => WHEREABOUTS.test(words) && !words.includes('cach'),
   },
   {
     of: SERVICES,

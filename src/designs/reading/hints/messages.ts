@@ -12,6 +12,13 @@ export const MESSAGES: readonly Hint[] = [
     applies: (box) => isCalledOnlyBy(box, isQueue),
   },
   {
+    of: ['service'],
+    senses: { worker: 7 },
+    because: 'it watches something in the background, and then acts.',
+    applies: (box) =>
+      /(?:monitor|watcher|poller)$/.test(box.name) && !isLeaf(box) && isCalledOnlyBy(box, among(['service'])),
+  },
+  {
     of: ['worker'],
     senses: { service: 3 },
     because: 'a service calls it and waits for it.',

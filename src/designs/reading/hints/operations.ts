@@ -8,10 +8,25 @@ const isPlainlyOperations = ({ meaning, weight }: Place): boolean => meaning ===
 
 export const OPERATIONS: readonly Hint[] = [
   {
+    of: SERVICES,
+    senses: { operations: 12 },
+    because: 'it is the path of a health check.',
+    applies: (box) => isLeaf(box) && /^\/(?:health|ready|live|metrics)/.test(box.label),
+  },
+  {
     of: ['service'],
     senses: { operations: 2 },
     because: 'nothing calls it.',
     applies: ({ callers }) => callers.length === 0,
+  },
+  {
+    of: ['service'],
+    senses: { operations: 4 },
+    because: 'nothing calls it, and it stands among monitors.',
+    applies: ({ callers, within }, all) =>
+      callers.length === 0 &&
+      within !== '' &&
+      all.filter((other) => other.within === within && /monitor|metric/.test(other.name)).length > 1,
   },
   {
     of: [...SERVICES, 'frontend'],
