@@ -92,7 +92,8 @@ function nameNode(node: AstNode): CstNode | undefined {
 export class Renaming extends DefaultRenameProvider {
   override async rename(document: LangiumDocument, params: RenameParams): Promise<WorkspaceEdit | undefined> {
     const { setting } = analysisOf(document);
-    const name = nameIn(params.newName.trim());
+    const typed = params.newName.trim();
+    const name = /^'.*'$/.test(typed) ? nameIn(typed) : typed;
     const objection = this.objectionTo(name, document, params);
     if (objection !== undefined) throw new ResponseError(LSPErrorCodes.RequestFailed, objection);
     return super.rename(document, { ...params, newName: setting ? writeName(name, setting) : params.newName });

@@ -89,6 +89,8 @@ describe('names in a scenario', () => {
     ['leader', /role of the system/],
     ['followers', /role of the system/],
     ['n2', /name of a node/],
+    ["'east", /'east lacks one of its quotes/],
+    ["west'", /west' lacks one of its quotes/],
     ['', /at least one letter/],
     ['west', /given in line 3 already/],
     ['G', /given in line 6 already/],
