@@ -103,6 +103,17 @@ describe('the story of a failure', () => {
     ]);
   });
 
+  it('keeps an early crash, however much happens afterwards', () => {
+    const journal = new Journal();
+    journal.crash([]);
+    for (let serial = 1; serial <= 5_000; serial++) journal.callBack('send', [serial]);
+    const { steps, isWhole } = journal.tell()!;
+    assert.deepEqual(
+      [...steps.slice(0, 3), steps.length, isWhole],
+      ['The machine crashes and restarts.', '(Some steps are left out.)', 'Your code calls send(4971).', 32, false],
+    );
+  });
+
   it('tells repeated events once, and keeps its end if it is long', () => {
     const journal = new Journal();
     for (let round = 0; round < 50; round++) {

@@ -221,6 +221,30 @@ describe('a simulation of learner code', () => {
     ]);
   });
 
+  it("lets the test's behavior cancel timers and show a state, and hears what the learner's code sends", async () => {
+    const { t } = await sandbox('export const greet = (context) => context.send(1, new Set([context.id]));');
+    let seen: unknown;
+    t.simulate({
+      nodes: 2,
+      faults: [{ at: 1, kind: 'link', from: 0, to: 1, quality: { latency: [7, 7] } }],
+      until: 20,
+      process(node) {
+        const heard: unknown[] = [];
+        return {
+          onStart() {
+            for (const tag of ['kept', 'cancelled']) node.setTimer(5, tag);
+            node.cancelTimer('cancelled');
+          },
+          onTimer: (tag) => (node.id === 0 ? node.learner.call('greet', node.learner.context) : heard.push(tag)),
+          onMessage: (from, message) => heard.push([node.now, from, message]),
+          inspect: () => heard,
+        };
+      },
+      check: ({ inspect }) => (seen = inspect(1)),
+    });
+    assert.deepEqual(seen, ['kept', [12, 0, new Set([0])]]);
+  });
+
   it('does not wait inside a node', async () => {
     const { t } = await sandbox('export const wait = () => new Promise(() => undefined);');
     assert.throws(

@@ -51,7 +51,7 @@ describe('shards and batches of seeds', () => {
   it('give the same result in any order and size', () => {
     const scenes = [
       sceneOf(
-        'scenario "a" system raft { nodes 3 } seeds 1..12 until 400ms eventually within 250ms: some server is leader',
+        'scenario "a" system raft { nodes 3 } seeds 1..12 until 400ms eventually within 200ms: some server is leader',
       ),
       sceneOf('scenario "b" system raft until 1ms'),
     ];
@@ -67,7 +67,7 @@ describe('shards and batches of seeds', () => {
       );
     };
     const [flaky, goes] = outcome(100, false);
-    assert.ok(flaky && flaky.failed.length > 0 && flaky.failed.length < 12);
+    assert.ok(flaky && flaky.failed.length > 2 && flaky.failed.length < 12);
     assert.deepEqual(goes, { done: 1, failed: [], noted: [] });
     for (const size of [1, 5])
       for (const turned of [false, true]) assert.deepEqual(outcome(size, turned), [flaky, goes]);

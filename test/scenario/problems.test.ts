@@ -234,7 +234,7 @@ const inRaft: readonly (readonly [text: string, ...messages: string[]])[] = [
   ],
   [
     'finally: n1 has «:» 1',
-    '":" can\'t stand here. A word of the system is needed; what is a word of the language goes into single quotes.',
+    '":" can\'t stand here. Write a word of the system, in single quotes if it is also a keyword.',
   ],
   [
     'finally: n1 has term = «:»',
@@ -250,10 +250,7 @@ const inRaft: readonly (readonly [text: string, ...messages: string[]])[] = [
     'finally: sent «:»',
     '":" can\'t stand here. What is counted is needed: "messages", "bytes", or a message such as AppendEntries.',
   ],
-  [
-    'group «:» = n1',
-    '":" can\'t stand here. A name is needed; what is a word of the language goes into single quotes.',
-  ],
+  ['group «:» = n1', '":" can\'t stand here. Write a name, in single quotes if it is also a keyword.'],
   [
     'schedule { at 1s «:» }',
     '":" can\'t stand here. An action is needed: "crash n1", "restart n1", "partition n1 from the rest", "heal", "c1 does \\"set x 1\\"" or another.',

@@ -16,7 +16,7 @@ const LATENCY =
 const QUALITY = 'Write a latency, as in "latency 5ms..15ms, loss 10%", or "as at first".';
 const SWEPT =
   'A value of the parameter is needed: a number, a time such as 150ms, a share such as 10%, or the name of a choice; or "from 150ms to 300ms by 10ms".';
-const WORD = 'A word of the system is needed; what is a word of the language goes into single quotes.';
+const WORD = 'Write a word of the system, in single quotes if it is also a keyword.';
 
 /** The parser stops in a rule that has alternatives, if none of them fits. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
@@ -51,7 +51,7 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   Comparator: '=, !=, <, <=, > or >= is needed.',
   Trait: 'After a latency there may be "loss 10%", "duplication 5%", "reordering 5%", "bandwidth 100000", "ordered".',
   Latency: LATENCY,
-  Name: 'A name is needed; what is a word of the language goes into single quotes.',
+  Name: 'Write a name, in single quotes if it is also a keyword.',
   Word: WORD,
   Field: WORD,
 };

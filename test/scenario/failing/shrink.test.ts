@@ -46,6 +46,13 @@ describe('shrinking of scenarios', () => {
       'It happened.',
     ],
     [
+      "never, under the system's own faults",
+      'system raft { nodes 3, faults hostile } until 3s never: at least 2 servers are crashed',
+      2,
+      ['crash', 'crash'],
+      'It happened.',
+    ],
+    [
       'always',
       'system raft { nodes 3 } until 3s at 1s { pause n3 crash n1 crash n2 } always: at least 2 servers are not crashed',
       2,
