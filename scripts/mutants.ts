@@ -5,19 +5,17 @@
  *   node scripts/mutants.ts [--each N [--seed N] | --sample N] [--seconds N] [--tests GLOB] [FOLDER|FILE …]
  *   node scripts/mutants.ts --gaps [--tests GLOB] [FOLDER|FILE …]
  */
-import { hash } from 'node:crypto';
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync } from 'node:fs';
 import path from 'node:path';
 import { parseArgs } from 'node:util';
-import { inProject } from './lib/project.ts';
-import { allRooms, changesOf, diffOf, filesIn, shuffled, type Change } from './mutants/changes.ts';
+import { allRooms, changesOf, diffOf, filesIn, isOfPanels, shuffled, type Change } from './mutants/changes.ts';
 import { Copy } from './mutants/copy.ts';
 import { gapsIn } from './mutants/gaps.ts';
 import { listedIn, lists } from './mutants/no-difference.ts';
 import { recordingOf, recordingsFolder, type Recording } from './mutants/recordings.ts';
-import { stepsFor, type Step } from './mutants/selection.ts';
+import { stepsFor } from './mutants/selection.ts';
 import { Trials, type Verdict } from './mutants/trials.ts';
-import { panelTestsFor } from './test/panel-tests.ts';
+import { dependenciesOf } from './test/dependencies.ts';
 import { testFiles, unitTests } from './test/suites.ts';
 
 const { values, positionals } = parseArgs({
@@ -32,13 +30,16 @@ const { values, positionals } = parseArgs({
   },
 });
 
-/** A generous guess, because tests in a browser aren't recorded. */
-const SECONDS_IN_A_BROWSER = 60;
+function testsFor(place: string): readonly string[] {
+  if (!isOfPanels(place)) return unitTests({});
+  const importing = unitTests({}).filter((test) =>
+    [...dependenciesOf(test)].some((file) => /^webviews\/.*\.ts$/.test(file)),
+  );
+  return [...testFiles('test/webviews/**/*.test.ts'), ...importing];
+}
 
-const isOfPanels = (place: string): boolean => place.startsWith('webviews');
-
-async function recordings(): Promise<readonly Recording[]> {
-  const tests = unitTests({}).filter((test) => path.matchesGlob(test, values.tests));
+async function recordingsFor(place: string): Promise<readonly Recording[]> {
+  const tests = testsFor(place).filter((test) => path.matchesGlob(test, values.tests));
   const known = new Map(tests.map((test) => [test, recordingOf(test)]));
   const missing = [...known.keys()].filter((test) => !known.get(test));
   if (missing.length > 0) await copy.record(missing);
@@ -49,14 +50,6 @@ function sampleOf(place: string): readonly Change[] {
   const changes = filesIn(place).flatMap(changesOf);
   if (values.each !== undefined) return shuffled(changes, values.seed);
   return changes.filter((_, index) => index % Number(values.sample) === 0);
-}
-
-function panelStepsFor({ file: changed }: Change): readonly Step[] {
-  return panelTestsFor([changed], testFiles('test/webviews/**/*.test.ts')).map((file) => ({
-    file,
-    fingerprint: hash('sha1', readFileSync(inProject(file))),
-    seconds: SECONDS_IN_A_BROWSER,
-  }));
 }
 
 function listGaps(place: string, recorded: readonly Recording[]): void {
@@ -75,7 +68,7 @@ async function measure(place: string, recorded: readonly Recording[]): Promise<v
       leftOut.set(place, 1 + (leftOut.get(place) ?? 0));
       continue;
     }
-    const steps = isOfPanels(change.file) ? panelStepsFor(change) : stepsFor(change, recorded, Number(values.seconds));
+    const steps = stepsFor(change, recorded, Number(values.seconds));
     const verdict = await trials.verdictOn(change, steps);
     verdicts.push(verdict);
     const about = `${change.file}, change ${verdicts.length}${steps.length === 0 ? ', which no test executes' : ''}`;
@@ -103,8 +96,8 @@ process.once('exit', () => {
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(1));
 
 const places = positionals.length > 0 ? positionals : allRooms();
-const recorded = places.every(isOfPanels) ? [] : await recordings();
 for (const place of places) {
-  if (!values.gaps) await measure(place, recorded);
-  else if (!isOfPanels(place)) listGaps(place, recorded);
+  const recorded = await recordingsFor(place);
+  if (values.gaps) listGaps(place, recorded);
+  else await measure(place, recorded);
 }

@@ -1,4 +1,5 @@
 /** Finds a Chromium for the browser tests and screenshots. Installs Debian's if it is allowed to. */
+import { channel } from 'node:diagnostics_channel';
 import { existsSync } from 'node:fs';
 import { chromium, type Browser } from 'playwright-core';
 import { canInstallPackages, installPackages } from './debian.ts';
@@ -66,7 +67,7 @@ function remedy(): string {
 
 /** A headless browser that doesn't use the network or the GPU. */
 export async function launchChromium(): Promise<Browser> {
-  return chromium.launch({
+  const browser = await chromium.launch({
     executablePath: await ensureChromium(),
     args: [
       '--no-sandbox',
@@ -78,4 +79,7 @@ export async function launchChromium(): Promise<Browser> {
       '--disable-sync',
     ],
   });
+  // scripts/mutants.ts records what its pages execute.
+  channel('chromium').publish(browser);
+  return browser;
 }

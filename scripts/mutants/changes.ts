@@ -43,6 +43,9 @@ export function allRooms(): readonly string[] {
   return [...matches('src/*/', 'src/engine/*/').filter((room) => room !== 'src/engine'), 'webviews'];
 }
 
+/** Also true for their tests. */
+export const isOfPanels = (place: string): boolean => /^(test\/)?webviews\b/.test(place);
+
 /** @param place a folder or a file */
 export function filesIn(place: string): readonly string[] {
   return statSync(inProject(place)).isFile() ? [place] : matches(`${place}/**/*.{ts,tsx}`);

@@ -4,7 +4,8 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject, root } from '../lib/project.ts';
 import { run } from '../lib/run.ts';
-import { textOf, type Change } from './changes.ts';
+import { isOfPanels, textOf, type Change } from './changes.ts';
+import { PanelBuilds } from './panel-builds.ts';
 import type { Progress } from './play.ts';
 import { recordingsFolder } from './recordings.ts';
 import type { Step } from './selection.ts';
@@ -15,6 +16,7 @@ const [SLOWDOWN, START_UP_SECONDS] = [2, 15];
 export class Copy {
   private readonly folder = mkdtempSync(path.join(tmpdir(), 'mutants-'));
   private readonly env = { ...process.env, NODE_COMPILE_CACHE: this.at('.vscode-test/compiled') };
+  private readonly panels = new PanelBuilds(this.folder);
 
   constructor() {
     const left = ['.git', '.vscode-test', 'node_modules'].map((name) => inProject(name));
@@ -24,17 +26,18 @@ export class Copy {
   }
 
   async record(tests: readonly string[]): Promise<void> {
+    if (tests.some(isOfPanels)) await this.panels.buildForRecording();
     const args = ['scripts/mutants/record.ts', recordingsFolder, ...tests];
     const code = await run(process.execPath, args, { cwd: this.folder, env: this.env, stdio: ['ignore', 'ignore', 2] });
     if (code !== 0) throw new Error('The recording broke off. Start again to continue it.');
   }
 
   async with<Result>(change: Change, act: () => Promise<Result>): Promise<Result> {
-    writeFileSync(this.at(change.file), textOf(change));
+    this.write(change.file, textOf(change));
     try {
       return await act();
     } finally {
-      writeFileSync(this.at(change.file), change.original);
+      this.write(change.file, change.original);
     }
   }
 
@@ -45,7 +48,11 @@ export class Copy {
     const [plan, progress] = [this.at('.vscode-test/plan.json'), this.at('.vscode-test/progress.json')];
     writeFileSync(plan, JSON.stringify(steps));
     writeFileSync(progress, JSON.stringify({ file: first.file }));
-    if (first.file.startsWith('test/webviews/')) await this.succeeds(process.execPath, 'scripts/build.ts', 'webviews');
+    try {
+      if (steps.some(({ file }) => isOfPanels(file))) await this.panels.update();
+    } catch {
+      return { file: first.file };
+    }
     const limit = Math.ceil(steps.reduce((sum, { seconds }) => sum + SLOWDOWN * seconds, START_UP_SECONDS));
     const limited = ['-c', `ulimit -c 0; ulimit -t ${limit}; exec "$@"`, 'sh', process.execPath];
     if (await this.succeeds('sh', ...limited, 'scripts/mutants/play.ts', plan, progress)) return undefined;
@@ -62,6 +69,11 @@ export class Copy {
 
   remove(): void {
     rmSync(this.folder, { recursive: true, force: true });
+  }
+
+  private write(file: string, text: string): void {
+    writeFileSync(this.at(file), text);
+    this.panels.noteEdit(file);
   }
 
   private at(...names: readonly string[]): string {

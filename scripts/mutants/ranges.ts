@@ -1,23 +1,26 @@
 /** Parts of a text, as V8's coverage reports them. */
 import type { Profiler } from 'node:inspector';
 import { pathToFileURL } from 'node:url';
-import { inProject, root } from '../lib/project.ts';
+import { root } from '../lib/project.ts';
 
 /** From the first offset up to the second, without it. Node replaces types with spaces, so offsets fit the source. */
 export type Range = readonly [start: number, end: number];
 
 /** The executed ranges of the product's files, by their paths in the checkout. */
-export function executedIn(scripts: readonly Profiler.ScriptCoverage[]): Record<string, readonly Range[]> {
-  const [top, product] = [`${pathToFileURL(root).href.replace(/\/$/, '')}/`, pathToFileURL(inProject('src')).href];
+export function executedIn(
+  scripts: readonly Profiler.ScriptCoverage[],
+  folders = ['src', 'webviews'],
+): Record<string, readonly Range[]> {
+  const top = `${pathToFileURL(root).href.replace(/\/$/, '')}/`;
   return Object.fromEntries(
     scripts
-      .filter(({ url }) => url.startsWith(product))
+      .filter(({ url }) => folders.some((folder) => url.startsWith(`${top}${folder}/`)))
       .map(({ url, functions }) => [url.slice(top.length), flattened(functions.flatMap(({ ranges }) => ranges))]),
   );
 }
 
 /** V8's ranges are nested, and the innermost one counts. */
-function flattened(nested: readonly Profiler.CoverageRange[]): readonly Range[] {
+export function flattened(nested: readonly Profiler.CoverageRange[]): readonly Range[] {
   const marks = new Uint8Array(Math.max(0, ...nested.map(({ endOffset }) => endOffset)));
   const outerFirst = nested.toSorted((a, b) => a.startOffset - b.startOffset || b.endOffset - a.endOffset);
   for (const { startOffset, endOffset, count } of outerFirst) marks.fill(count > 0 ? 1 : 0, startOffset, endOffset);

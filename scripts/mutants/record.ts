@@ -3,6 +3,8 @@ import { subscribe } from 'node:diagnostics_channel';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { Session } from 'node:inspector';
 import path from 'node:path';
+import { BrowserCoverage } from './browser-coverage.ts';
+import { isOfPanels } from './changes.ts';
 import { executedIn } from './ranges.ts';
 import { fingerprintOf, type Batch, type Recording } from './recordings.ts';
 import { loadTests, processorSeconds, runTests, titlesIn } from './tests.ts';
@@ -17,16 +19,23 @@ inspector.connect();
 inspector.post('Profiler.enable');
 inspector.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true });
 
+const browsers = new BrowserCoverage();
 let [since, processes, threads] = [processorSeconds(), 0, 0];
 subscribe('child_process', () => processes++);
 subscribe('worker_threads', () => threads++);
 
 /** Everything that has happened since the last call. */
-function takeBatch(titles: readonly string[], isSetup: boolean): Batch {
-  const seconds = processorSeconds() - since + processes * SECONDS_OF_A_PROCESS;
-  let executed: Batch['executed'] = {};
+function takeBatch(file: string, titles: readonly string[], isSetup: boolean): Batch {
+  const inPages = browsers.take();
+  const seconds = processorSeconds() - since + inPages.seconds + processes * SECONDS_OF_A_PROCESS;
+  // The panels' tests are too slow to be tried for the rest of the product.
+  const folders = isOfPanels(file) ? ['webviews'] : undefined;
+  const executed = { ...inPages.executed };
   // A session of the same thread answers at once.
-  inspector.post('Profiler.takePreciseCoverage', (_, { result }) => (executed = executedIn(result)));
+  inspector.post('Profiler.takePreciseCoverage', (_, { result }) => {
+    for (const [source, ranges] of Object.entries(executedIn(result, folders)))
+      executed[source] = [...(executed[source] ?? []), ...ranges];
+  });
   const batch = { titles, isSetup, seconds, startsOthers: processes + threads > 0, executed };
   [since, processes, threads] = [processorSeconds(), 0, 0];
   return batch;
@@ -35,23 +44,25 @@ function takeBatch(titles: readonly string[], isSetup: boolean): Batch {
 async function record(file: string): Promise<Recording> {
   since = processorSeconds();
   const mocha = await loadTests(file);
-  const batches = [takeBatch(titlesIn(mocha.suite), true)];
+  const batches = [takeBatch(file, titlesIn(mocha.suite), true)];
   const failed: string[] = [];
   let titles: string[] = [];
   const closeBatch = (): void => {
-    if (titles.length > 0) batches.push(takeBatch(titles, false));
+    if (titles.length > 0) batches.push(takeBatch(file, titles, false));
     titles = [];
   };
+  // The outermost hook runs last, after a test's own hooks have closed its pages.
+  mocha.suite.afterEach(async () => {
+    const hasPages = await browsers.collect();
+    if (hasPages || processorSeconds() - since >= SHORTEST_BATCH || processes + threads > 0) closeBatch();
+  });
   await runTests(mocha, (runner) => {
     runner.on('fail', (test) => failed.push(test.fullTitle()));
     runner.on('hook', (hook) => hook.title.startsWith('"before all"') && closeBatch());
     runner.on('hook end', (hook) => {
-      if (hook.title.startsWith('"before all"')) batches.push(takeBatch(titlesIn(hook.parent!), true));
+      if (hook.title.startsWith('"before all"')) batches.push(takeBatch(file, titlesIn(hook.parent!), true));
     });
-    runner.on('test end', (test) => {
-      titles.push(test.fullTitle());
-      if (processorSeconds() - since >= SHORTEST_BATCH || processes + threads > 0) closeBatch();
-    });
+    runner.on('test end', (test) => titles.push(test.fullTitle()));
   });
   closeBatch();
   return { file, fingerprint: fingerprintOf(file, batches), batches, failed };

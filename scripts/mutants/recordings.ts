@@ -1,9 +1,10 @@
-/** Which code the unit tests execute. A recording is kept until its test, or code that the test executes, changes. */
+/** Which code the tests execute. A recording is kept until its test, or code that the test executes, changes. */
 import { hash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { cacheFolder, inProject } from '../lib/project.ts';
 import { dependenciesOf } from '../test/dependencies.ts';
+import type { Change } from './changes.ts';
 import type { Range } from './ranges.ts';
 
 /** Tests that ran one after another. */
@@ -25,6 +26,10 @@ export interface Recording {
   readonly batches: readonly Batch[];
   /** Tests that failed without any change. */
   readonly failed: readonly string[];
+}
+
+export function executes({ executed }: Batch, { file, edits }: Change): boolean {
+  return executed[file]?.some(([from, to]) => edits.some(({ start, end }) => from <= end && start < to)) ?? false;
 }
 
 export const recordingsFolder = path.join(cacheFolder, 'mutants/recordings');

@@ -1,8 +1,9 @@
 /** Chooses the tests that can notice a change, and the order in which they run. */
 import path from 'node:path';
 import { dependenciesOf } from '../test/dependencies.ts';
-import type { Change } from './changes.ts';
-import type { Batch, Recording } from './recordings.ts';
+import { isOfPanels, type Change } from './changes.ts';
+import { panelBatchesFor } from './panel-selection.ts';
+import { executes, type Batch, type Recording } from './recordings.ts';
 
 /** Tests of one file. */
 export interface Step {
@@ -36,7 +37,7 @@ export function stepsFor(change: Change, recordings: readonly Recording[], limit
   const chosen = new Map<Recording, Batch[]>();
   const most = runsOnlyElsewhere(change, recordings) ? limit * WITHOUT_A_RECORDING : limit;
   let spent = 0;
-  for (const { recording, batch } of candidatesFor(change, recordings)) {
+  for (const { recording, batch } of (isOfPanels(change.file) ? panelBatchesFor : candidatesFor)(change, recordings)) {
     const cost = batch.seconds + (chosen.has(recording) ? 0 : SECONDS_TO_LOAD);
     if (spent > 0 && spent + cost > most) continue;
     spent += cost;
@@ -52,12 +53,10 @@ export function stepsFor(change: Change, recordings: readonly Recording[], limit
 
 /** Tests that execute the place come first: those of its room and the transcripts, and among those the quickest. */
 function candidatesFor(change: Change, recordings: readonly Recording[]): readonly Candidate[] {
-  const executes = ({ executed }: Batch): boolean =>
-    executed[change.file]?.some(([from, to]) => change.edits.some(({ start, end }) => from <= end && start < to)) ??
-    false;
   // Modules are loaded once, so their loading was recorded only for the first test file that imports them.
   const isShared =
-    change.isStatic || recordings.some(({ batches }) => batches.some((batch) => batch.isSetup && executes(batch)));
+    change.isStatic ||
+    recordings.some(({ batches }) => batches.some((batch) => batch.isSetup && executes(batch, change)));
   const isOnlyElsewhere = runsOnlyElsewhere(change, recordings);
   const folder = `${path.posix.dirname(change.file)}/`;
   const executesFolder = ({ executed }: Batch): boolean =>
@@ -69,7 +68,7 @@ function candidatesFor(change: Change, recordings: readonly Recording[]): readon
     const imports = importsOf(recording.file).has(change.file);
     const rankOf = (batch: Batch): number | undefined => {
       if (change.file.startsWith(GUEST) && REALM in batch.executed) return isLikely ? 0 : 1;
-      if (executes(batch) || (isShared && change.file in batch.executed)) return isLikely ? 0 : 1;
+      if (executes(batch, change) || (isShared && change.file in batch.executed)) return isLikely ? 0 : 1;
       if (isShared && imports && (isNear || executesFolder(batch))) return isLikely ? 2 : 3;
       if (!batch.startsOthers || !imports) return undefined;
       if (isNear) return 4;

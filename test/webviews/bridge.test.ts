@@ -41,6 +41,8 @@ describe('the bridge', () => {
       stdin: { contents: SCRIPT, resolveDir, loader: 'ts' },
       bundle: true,
       format: 'iife',
+      // For scripts/mutants.ts.
+      sourcemap: 'inline',
       write: false,
     });
     script = outputFiles[0]?.text ?? '';
