@@ -3,6 +3,7 @@ import { hash } from 'node:crypto';
 import { globSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from '@babel/parser';
+import type { Node } from '@babel/types';
 import { createPatch } from 'diff';
 import { applied, type Edit } from '../../src/check-pack/gaps/change.ts';
 import * as conditions from '../../src/check-pack/gaps/kinds/conditions.ts';
@@ -59,8 +60,28 @@ export function changesOf(file: string): readonly Change[] {
   const isInFunction = ({ start, end }: Edit): boolean =>
     functions.some((node) => startOf(node) < start && end <= endOf(node));
   const drafts = source.spots.flatMap((spot) => KINDS.flatMap((kind) => kind(spot, source)));
-  const different = new Map(drafts.map(({ edits }) => [JSON.stringify(edits), edits]));
+  const declarations = new Map(
+    source.spots.flatMap(({ node }) => (node.type.endsWith('Declaration') ? [[startOf(node), node]] : [])),
+  );
+  const isVoid = (edits: readonly Edit[]): boolean => {
+    const swapped = edits.length === 2 ? edits.flatMap(({ start }) => declarations.get(start) ?? []) : [];
+    return (
+      edits.every(({ start, end, text }) => original.slice(start, end) === text) ||
+      (swapped.length === 2 && swapped.some(isInert))
+    );
+  };
+  const different = new Map(drafts.flatMap(({ edits }) => (isVoid(edits) ? [] : [[JSON.stringify(edits), edits]])));
   return Array.from(different.values(), (edits) => ({ file, original, edits, isStatic: !edits.every(isInFunction) }));
+}
+
+/** Declaring a function or a literal neither reads nor changes anything, so it can trade places with its neighbor. */
+function isInert(declaration: Node): boolean {
+  const isConstant = (value: Node): boolean =>
+    isFunction(value) ||
+    /^(String|Numeric|Boolean|Null|RegExp)Literal$/.test(value.type) ||
+    (value.type === 'ArrayExpression' && value.elements.length === 0);
+  if (declaration.type !== 'VariableDeclaration') return isFunction(declaration);
+  return declaration.declarations.every(({ init }) => init && isConstant(init));
 }
 
 /** Editing one file leaves the lots of the other files as they are, so most of a sample stays the same. */

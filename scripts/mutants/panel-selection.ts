@@ -37,6 +37,6 @@ export function panelBatchesFor(
     })
     .sort((one, other) => other.worth - one.worth);
   const quick = ranked.filter(({ batch }) => batch.seconds < QUICK);
-  const transcript = ranked.find(({ batch }) => batch.titles.some((title) => title.includes('transcript pages/')));
+  const transcript = ranked.find(({ batch }) => batch.titles.some((title) => title.includes(' transcript ')));
   return [...new Set([...quick, ...(transcript ? [transcript] : []), ...ranked])];
 }

@@ -34,7 +34,7 @@ onBrowser((browser) => {
 
 function hangs(): boolean {
   const { idle, active } = performance.eventLoopUtilization(began);
-  return hasBrowser ? idle + active > underLoad(SECONDS_TO_SHOW_UP + usualSeconds) : idle > PATIENCE;
+  return hasBrowser ? idle + active > underLoad(SECONDS_TO_SHOW_UP + 2 * usualSeconds) : idle > PATIENCE;
 }
 
 function tell(now: Progress): void {
