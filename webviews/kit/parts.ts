@@ -9,10 +9,10 @@ export interface Parts<State> {
   peek(): State;
 }
 
-/** @param state must always have the same members */
-export function partsOf<State extends object>(state: ReadonlySignal<State>): Parts<State> {
+/** @param names of all members, including those that the first state leaves out */
+export function partsOf<State extends object>(state: ReadonlySignal<State>, names: readonly string[]): Parts<State> {
   const value = {} as State;
-  for (const name of Object.keys(state.peek()) as (keyof State)[]) {
+  for (const name of names as readonly (keyof State)[]) {
     const part = computed(() => state.value[name]);
     Object.defineProperty(value, name, { enumerable: true, get: () => part.value });
   }

@@ -1,24 +1,24 @@
 /** Shared by all parts of the panel: the state from the extension, the layout, and the learner's actions. */
 import { computed, effect, signal, untracked, type ReadonlySignal, type Signal } from '@preact/signals';
 import { messageOf } from '../../src/contract/errors.ts';
-import type {
-  Action,
-  Bookmark,
-  CodePlace,
-  CounterfactualPlace,
-  CounterpartView,
-  EventDetails,
-  EventFound,
-  EventSought,
-  EventView,
-  ExportRequest,
-  FieldView,
-  MessageView,
-  NodeView,
-  Notebook,
-  PredictionView,
-  SeekTarget,
-  SimulationContract,
+import {
+  type Action,
+  type Bookmark,
+  type CodePlace,
+  type CounterfactualPlace,
+  type CounterpartView,
+  type EventDetails,
+  type EventFound,
+  type EventSought,
+  type EventView,
+  type ExportRequest,
+  type FieldView,
+  type MessageView,
+  type NodeView,
+  type Notebook,
+  type PredictionView,
+  type SeekTarget,
+  type SimulationContract,
   SimulationView,
 } from '../../src/contract/simulation.ts';
 import { withOwnCards } from '../../src/contract/cards.ts';
@@ -104,7 +104,10 @@ export class SimulationModel {
   constructor(panel: Panel<SimulationContract>) {
     this.panel = panel;
     this.look = lookOf(panel);
-    this.view = partsOf(computed(() => (this.look.tools.value ? panel.state.value : withOwnCards(panel.state.value))));
+    this.view = partsOf(
+      computed(() => (this.look.tools.value ? panel.state.value : withOwnCards(panel.state.value))),
+      Object.keys(SimulationView.entries),
+    );
     this.events = new EventPages((from, count) => this.panel.request('events', { from, count }));
     this.history = new HistorySource((request) => this.panel.request('spaceTime', request));
     const draft = (form: string): Draft => new Draft(this.look.drafts, form);

@@ -7,7 +7,7 @@ describe('the parts of a state', () => {
 
   it("can be followed separately, and return the state's values", () => {
     const state = signal({ nodes, step: 1 });
-    const parts = partsOf(state);
+    const parts = partsOf(state, ['nodes', 'step']);
     const seen: unknown[] = [];
     const stop = effect(() => void seen.push(parts.value.nodes));
     state.value = { nodes, step: 2 };
@@ -19,7 +19,7 @@ describe('the parts of a state', () => {
 
   it('can be read without following them', () => {
     const state = signal({ step: 1 });
-    const before = partsOf(state).peek();
+    const before = partsOf(state, ['step']).peek();
     state.value = { step: 2 };
     assert.equal(before.step, 1);
   });
