@@ -1,14 +1,16 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';
+import esbuild from 'esbuild';
 import { inProject } from '../../scripts/lib/project.ts';
 import type { Change } from '../../scripts/mutants/changes.ts';
 import { listedIn } from '../../scripts/mutants/no-difference.ts';
 import { executedIn } from '../../scripts/mutants/ranges.ts';
 import type { Batch } from '../../scripts/mutants/recordings.ts';
 import { stepsFor, type Step } from '../../scripts/mutants/selection.ts';
+import { Bundle } from '../../scripts/mutants/source-maps.ts';
 import { Trials } from '../../scripts/mutants/trials.ts';
 
 const FILE = 'src/os/write-whole.ts';
@@ -33,6 +35,58 @@ describe('the measurement of the tests', () => {
       functions,
     }));
     assert.equal(JSON.stringify(executedIn(scripts)), `{"${FILE}":[[0,10],[30,40],[60,90]]}`);
+  });
+
+  it("finds what a browser has executed in a panel's source", async () => {
+    const file = 'webviews/simulation/time.ts';
+    const options = {
+      absWorkingDir: inProject(),
+      entryPoints: [file],
+      outdir: 'dist',
+      sourcemap: true,
+      write: false as const,
+    };
+    const [map, code] = (await esbuild.build(options)).outputFiles.map(({ text }) => text) as [string, string];
+    const skipped = (text: string) =>
+      [text.indexOf('function formatSpan'), text.indexOf('function formatSpeed')] as const;
+    const [from, to] = skipped(code);
+    const [[name, executed] = []] = new Bundle(code, map).sourcesOf([
+      [0, from],
+      [to, code.length],
+    ]);
+    const source = readFileSync(inProject(file), 'utf8');
+    // A function is mapped from its name on.
+    const [start, end] = skipped(source).map((offset) => offset + 'function '.length);
+    assert.deepEqual(
+      [name, executed],
+      [
+        file,
+        [
+          [0, start],
+          [end, source.length],
+        ],
+      ],
+    );
+  });
+
+  it('tries for a panel the tests without a browser, then a transcript, then those that execute rare code', () => {
+    const change = { ...changeAt(5), file: 'webviews/a.ts' };
+    const tests = {
+      common: [1, 10],
+      rare: [1, 90],
+      'a transcript': [4, 10],
+      'in Node': [0.1, 10],
+      elsewhere: [0.1, 3],
+    } as const;
+    const batches = Object.entries(tests).map(([title, [seconds, end]]): Batch => ({
+      titles: [`${title} of it`],
+      isSetup: false,
+      seconds,
+      startsOthers: false,
+      executed: { [change.file]: [[0, end]] },
+    }));
+    const [step] = stepsFor(change, [{ file: 'test/webviews/a.test.ts', fingerprint: '', batches, failed: [] }], 10);
+    assert.deepEqual(step?.titles, ['in Node of it', 'a transcript of it', 'rare of it', 'common of it']);
   });
 
   it("runs only tests that execute the place, the room's own first, and no more than fit", () => {
