@@ -59,12 +59,13 @@ export async function checkPacks(args: readonly string[], context: CommandContex
     });
     for (const { file, line, column, message, remedy } of problems)
       context.print(`${path.join(path.relative('', root), file)}:${line}:${column}: ${message}\n    ${remedy}`);
-    if (stopping.signal.aborted) return INTERRUPTED;
+    if (stopping.signal.aborted) break;
     context.print(
       `${path.basename(root)}: ${problems.length === 0 ? 'nothing is wrong' : `${problems.length} ${problems.length === 1 ? 'problem' : 'problems'}`}.`,
     );
     isFine &&= problems.length === 0;
   }
   forget();
+  if (stopping.signal.aborted) return INTERRUPTED;
   return isFine ? 0 : 1;
 }
