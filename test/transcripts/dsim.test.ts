@@ -130,7 +130,12 @@ const visits: Readonly<Record<string, (terminal: Terminal) => AsyncIterable<stri
 
   /** The usage that follows a complaint is in `help`. */
   async *'wrong-arguments'(terminal) {
-    terminal.disk.write({ ...COUNTER, 'broken/exercise.json': '{ "id": 1 }', 'class/Ana/index.ts': counter('') });
+    terminal.disk.write({
+      ...COUNTER,
+      ...SCENARIOS,
+      'broken/exercise.json': '{ "id": 1 }',
+      'class/Ana/index.ts': counter(''),
+    });
     terminal.disk.write(
       {
         'pack.json': readFileSync(inProject('samples/pack/pack.json')),
@@ -154,9 +159,39 @@ const visits: Readonly<Record<string, (terminal: Terminal) => AsyncIterable<stri
       'maelstrom -w echo',
       'maelstrom ./program',
       'mcp --editor my:editor',
+      'check-history',
+      'check-history a b',
+      'repeat counter mine/simulations counts',
+      'grade counter class --only Ben --jobs 2',
+      'check-pack class --jobs 0',
+      'run swept.dsim --seeds 1..9000000',
     ])
       for await (const printed of terminal.runs(line.trim()))
         yield printed.replace(/^! usage:.*/ms, '! usage: …').replace(/( a){60}/, ' a a …');
+  },
+
+  async *interrupted(terminal) {
+    const { disk } = terminal;
+    disk.write({
+      ...COUNTER,
+      ...SCENARIOS,
+      ...DESIGNS,
+      'class/Ana/index.ts': counter(''),
+      'class/Ben/solution.py': 'pass',
+    });
+    cpSync(inProject('samples/pack'), disk.at('pack'), { recursive: true });
+    for (const line of [
+      'run goes.dsim --json report.json',
+      'page blog.mmd',
+      'design blog.mmd',
+      'design blog.mmd blog.mmd',
+      'grade counter class --csv grades.csv',
+      'repeat counter class/Ana counts',
+      'check-pack pack',
+      'check-pack pack --find-gaps --json gaps.json',
+    ])
+      for await (const printed of terminal.runs(line, { interrupts: true }))
+        yield printed.replace(/^( {2}How .*)[^]*/, '$1 …');
   },
 
   async *'scenarios-of-designs'(terminal) {
@@ -207,8 +242,9 @@ finally: users has errors < 1% and db is keeping-up`,
 
   async *run(terminal) {
     terminal.disk.write(SCENARIOS);
-    yield* terminal.runs('run goes.dsim --seeds 7..9');
-    yield* terminal.runs('run goes.dsim *s.dsim --json report.json --junit report.xml');
+    yield* terminal.runs('run goes.dsim --seeds 7..9 --jobs 2', { watches: true });
+    yield* terminal.runs('run goes.dsim --no-progress', { watches: true });
+    yield* terminal.runs('run goes.dsim *s.dsim --json report.json --junit report.xml', { watches: true });
     yield* terminal.runs('run "it fails.dsim" --seeds 4 --no-shrink --run whole.json');
     yield* terminal.runs('run swept.dsim --no-run --plot plot.svg');
     terminal.disk.write({
@@ -230,7 +266,7 @@ finally: users has errors < 1% and db is keeping-up`,
   async *design(terminal) {
     terminal.disk.write(DESIGNS);
     for (const line of ['shop.mmd', 'notes.md --quick --sources', 'blog.mmd "bigger blog.mmd"'])
-      yield* terminal.runs(`design ${line}`);
+      yield* terminal.runs(`design ${line}`, { watches: true });
     for (const wrong of [
       '',
       'release.mmd',
@@ -275,7 +311,7 @@ finally: users has errors < 1% and db is keeping-up`,
     );
     terminal.disk.write({ 'class/Dora/index.ts': counter('this.value += 1;', 1) });
     yield '\nDora hands in again.';
-    yield* terminal.runs('grade counter class --csv grades.csv --semicolons');
+    yield* terminal.runs('grade counter class --csv grades.csv --semicolons', { watches: true });
     terminal.disk.write({ 'class/Emil/index.ts': counter('this.value++;') });
     yield '\nSo does Emil.';
     for (const rest of ['--only EMIL --csv grades.csv', '--only e', '--update --csv none.csv'])
@@ -310,7 +346,7 @@ finally: users has errors < 1% and db is keeping-up`,
     yield* terminal.runs('pack "my pack"');
     spoil('exercises/durable-counter/tests/index.ts', 't.crash();', '');
     yield '\nThe author removes the crash from the tests.';
-    yield* terminal.runs('check-pack "my pack"');
+    yield* terminal.runs('check-pack "my pack"', { watches: true });
     yield* terminal.runs('check-pack "my pack" --find-gaps counter');
     spoil('topic.json', '"difficulty"', '"dificulty"');
     spoil('questions.yaml', /kind: \w+/, 'kind: Choise');
@@ -399,8 +435,9 @@ finally: users has errors < 1% and db is keeping-up`,
 
   /** The programs run in virtual time, so that the numbers are the same each time. */
   async *maelstrom(terminal) {
-    const runs = (line: string, start: () => Instance) =>
+    const runs = (line: string, start: () => Instance, person = {}) =>
       terminal.runs(`maelstrom ${line}`, {
+        ...person,
         command: (args, context) => {
           const clock = new VirtualClock();
           return runMaelstrom(args.slice(1), context, () => ({ clock, launch: launchIn(clock, start) }));
@@ -436,7 +473,9 @@ finally: users has errors < 1% and db is keeping-up`,
         };
       },
     );
-    const wrong = ['--nodes 0', '--nodes 1.5', '--loss 101%', '--faults partition,flood', '--log-net-send'];
+    for (const person of [{ watches: true }, { interrupts: true }])
+      yield* runs('-w echo --nodes 1 --time 2.5 ./echo', () => programFor('echo', new State()), person);
+    const wrong = ['--rate=', '--nodes 0', '--nodes 1.5', '--loss 101%', '--faults partition,flood', '--log-net-send'];
     for (const options of wrong) yield* terminal.runs(`maelstrom -w echo ${options} ./program`);
     yield* terminal.runs('maelstrom serve');
   },

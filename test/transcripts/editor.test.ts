@@ -5,20 +5,25 @@ import type { Edit } from '../../src/contract/design.ts';
 import type { PlotsState } from '../../src/contract/plots.ts';
 import type { QuestionsState } from '../../src/contract/questions.ts';
 import type { Latency } from '../../src/contract/simulation.ts';
-import { without } from '../course/packs.ts';
+
 import { fakeModel, type FakeMessage } from '../vscode/fake.ts';
-import { COURSE } from './kit/course.ts';
+import {
+  CLOCKS,
+  COUNTER,
+  COURSE,
+  DOUBLE,
+  ORDER,
+  tickerExercise,
+  TICKS_TWICE,
+  TINY,
+  withCounter,
+} from './kit/course.ts';
 import { indented } from './kit/disk.ts';
-import { inEditor, type Editor } from './kit/editor.ts';
-import { exerciseOf } from './kit/exercise.ts';
+import { briefly, inEditor, type Editor } from './kit/editor.ts';
+
 import { interviewPlans } from './kit/plans.ts';
 import { transcripts } from './kit/transcript.ts';
 import { inWords } from './kit/words.ts';
-
-const CLOCKS = { packId: 'sample', topicId: 'clocks' };
-const ORDER = { packId: 'sample', topicId: 'order' };
-const DOUBLE = { packId: 'tiny', topicId: 'doubling', itemId: 'double' };
-const TINY = inProject('test/fixtures/packs/tiny');
 
 const choice = (...chosen: readonly number[]) => ({ kind: 'choice', chosen });
 const number = (text: string) => ({ kind: 'number', text });
@@ -214,6 +219,9 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.runs('mockInterview', 'Technical round');
     yield* editor.closes();
     yield* editor.runs('mockInterview', 'Past interviews', 'Design a shop');
+    yield* editor.asks('copy');
+    yield* briefly(editor.asks('more'));
+    yield* briefly(editor.asks('openRun', { tryout: 1, result: 0 }));
   },
 
   async *'own-system'(editor) {
@@ -240,6 +248,8 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.asks('retry');
     yield* waitsFor(editor, 'answer', { ...words('I ask. I draw.'), design: SHOP });
     yield* editor.asks('judge', { marks: [0, 1] });
+    yield* editor.asks('openRun', { tryout: 0, result: 0 });
+    yield* editor.asks('openRun', { tryout: 0, result: 3 });
   },
 
   async *'interview-with-a-model'(editor) {
@@ -270,6 +280,10 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* waitsFor(editor, 'say', { text: 'I would add more servers behind it.', sketch: '' });
     yield* waitsFor(editor, 'finish');
     yield* waitsFor(editor, 'read', { model: 'stand-in', level: 'mid' });
+    for (const question of [0, 1]) {
+      yield* briefly(editor.asks('show', { question }));
+      yield* editor.asks('judge', { marks: [0] });
+    }
   },
 
   async *'progress-files'(editor) {
@@ -399,8 +413,8 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
       'exportRun',
       { format: 'run', from: 1, to: 1 },
       {
-        answers: ['workspace/saved.dsim-run.json'],
-        isOver: () => editor.says('is saved'),
+        answers: ['workspace/saved.dsim-run.json', 'Open File'],
+        isOver: () => editor.says('editor:'),
       },
     );
     yield* editor.closes();
@@ -462,36 +476,19 @@ at 1200ms { say "One second is over." }\nplot "Median": p50 of A\nfinally: A has
   },
 
   async *'failing-run'(editor) {
-    const ticks = `t.simulate({ nodes: 2, process: 'Ticker', until: 100, check: (run) => t.expect.ok(run.now < 30 || run.inspect(1).ticks < 3, 'Node 1 ticks too often.') })`;
-    const ticker = `export class Ticker {
-  ticks = 0;
-  constructor(private context: any) {}
-  onStart() { this.context.setTimer(10, 'tick'); }
-  onTimer() { this.context.store.set('ticks', ++this.ticks); this.context.send(this.context.peers[0], { type: 'tick' }); this.onStart(); }
-  onMessage() {}
-  inspect() { return { ticks: this.ticks }; }
-}`;
-    const folder = 'topics/clocks/exercises/counter';
-    const files = Object.entries({
-      ...exerciseOf('counter', ['Ticker'], { ticks: { code: ticks } }),
-      ...Object.fromEntries(
-        ['starter', 'solution', 'mutants/wrong'].map((name) => [`counter/${name}/index.ts`, ticker]),
-      ),
-      'counter/README.md': 'Tick twice.',
-    });
-    await editor.install({
-      ...without(folder),
-      ...Object.fromEntries(files.map(([name, text]) => [`topics/clocks/exercises/${name}`, text])),
-    });
-    const exercise = { ...CLOCKS, itemId: 'counter' };
+    await editor.install(withCounter(tickerExercise('counter', { ticks: { code: TICKS_TWICE } })));
     yield* editor.runs('openFailingRun');
-    yield* editor.runsOn('startExercise', exercise);
-    yield* editor.runsOn('runExercise', exercise);
+    yield* editor.runsOn('startExercise', COUNTER);
+    yield* editor.runsOn('runExercise', COUNTER);
+    yield* editor.edits('workspace/exercises/counter/index.ts');
     yield* editor.runs('openFailingRun');
     yield* editor.asks('seek', { step: 4 });
     yield* editor.reloads();
     yield* editor.asks('act', { kind: 'crash', node: 0 });
     yield* editor.asks('openCode', { file: 'index.ts', line: 5, column: 3 });
+    yield* editor.edits('workspace/exercises/counter/index.ts');
+    yield* briefly(editor.asks('seek', { step: 2 }));
+    yield* editor.reloads();
   },
 
   async *authoring(editor) {

@@ -1,19 +1,16 @@
 /** What the editor offers around files and panels: lenses, problems, tooltips, the Testing view, and their commands. */
 import { cpSync, rmSync } from 'node:fs';
-import { inProject } from '../../scripts/lib/project.ts';
+
 import type { DesignState, Edit } from '../../src/contract/design.ts';
 import type { SimulationView } from '../../src/contract/simulation.ts';
-import { COURSE } from './kit/course.ts';
+import { COURSE, DOUBLE, DOUBLING, TICKER, tickerExercise, TINY } from './kit/course.ts';
 import { indented } from './kit/disk.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
-import { exerciseOf } from './kit/exercise.ts';
+
 import { builtFiles, summaryOfPage } from './kit/saved-page.ts';
 import { linesOf, transcripts } from './kit/transcript.ts';
 import { childrenOf } from './kit/views.ts';
 
-const TINY = inProject('test/fixtures/packs/tiny');
-const DOUBLING = { packId: 'tiny', topicId: 'doubling' };
-const DOUBLE = { ...DOUBLING, itemId: 'double' };
 const BLOG = 'flowchart LR\n  users --> api --> db[(MySQL)]\n  %% users: 5 requests a second\n  %% api: 1 at a time\n';
 
 async function* savesPage(editor: Editor, params: unknown, ...answers: readonly string[]): AsyncIterable<string> {
@@ -54,6 +51,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     for (const command of ['openAuthorsGuide', 'showPublishedNumbers', 'openWalkthrough'] as const)
       yield* editor.runs(command);
     yield* editor.runsOn('openAuthorsGuide', 'pack-format.md#topicjson');
+    yield editor.readsTheLog();
   },
 
   async *'own-pack'(editor) {
@@ -68,6 +66,9 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     for (const command of ['checkPack', 'preview'] as const) yield* editor.runs(command);
     for (const folder of ['mine', 'mine', 'mine/topics']) yield* editor.runs('addPackFolder', folder);
     await quietly(editor.runs('refresh'));
+    yield* (await quietly(editor.looksAt('the tree'))).filter((line) =>
+      /^\n|^ {2}(pack|module|simulation):/.test(line),
+    );
     for (const file of ['lesson.md', 'questions.yaml', 'scenarios/leads.dsim']) {
       yield* editor.runsOn('preview', editor.file(`${topic}/${file}`));
       yield* editor.closes();
@@ -77,11 +78,11 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     spoil('exercises/double/solution/index.ts', /return .*/, 'return value > 9 ? value + value : 2 * value;');
     yield* editor.runs('findGaps', 'Show Problems');
     yield* editor.looksAt('Problems');
+    yield* editor.runs('findGaps', 'Cancel');
     spoil('scenarios/leads.dsim', 'finally: some', 'finally: no');
     yield* editor.runs('checkPack');
     yield* editor.looksAt('Problems');
     spoil('topic.json', '"beginner"', '"easy"');
-    await quietly(editor.looksAt('the tree'));
     await quietly(editor.runs('refresh'));
     yield '\nThe author makes a mistake in topic.json.';
     for (const view of ['Problems', 'the tree'] as const) yield* editor.looksAt(view);
@@ -122,31 +123,13 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
 
   async *'next-exercise'(editor) {
     const { disk, parts } = editor;
-    const ticks = `t.seeds(2, (t) => t.simulate({ nodes: 1, process: 'Ticker', until: 9, check: (run) => t.expect.ok(run.now < 5, 'Too late.') }))`;
-    const ticker = `export class Ticker {
-  constructor(private context: any) {}
-  onStart() { this.context.setTimer(5, 'tick'); }
-  onTimer() {}
-  onMessage() {}
-}`;
-    const exercise = (name: string, code: string, more: object) => {
-      const files = exerciseOf(name, ['Ticker'], { ticks: { code } });
-      const described = { ...(JSON.parse(String(files[`${name}/exercise.json`])) as object), ...more };
-      return {
-        ...files,
-        [`${name}/exercise.json`]: JSON.stringify(described),
-        [`${name}/README.md`]: 'Tick.',
-        ...Object.fromEntries(
-          ['starter', 'solution', 'mutants/wrong'].map((part) => [`${name}/${part}/index.ts`, ticker]),
-        ),
-      };
-    };
+    const ticks = `t.seeds(2, (t) => t.simulate({ nodes: 2, process: 'Ticker', until: 19, check: (run) => t.expect.ok(run.now < 10, 'Too late.') }))`;
     const topic = 'extension/exercises/tiny/topics/doubling';
     cpSync(TINY, disk.at('extension/exercises/tiny'), { recursive: true });
     disk.write(
       {
-        ...exercise('first', 't.expect.ok(true, "It loads.")', {}),
-        ...exercise('second', ticks, { continues: 'first', approach: 'Tick *earlier*.' }),
+        ...tickerExercise('first', { ticks: { code: 't.expect.ok(true, "It loads.")' } }),
+        ...tickerExercise('second', { ticks: { code: ticks } }, { continues: 'first', approach: 'Tick *earlier*.' }),
         'second/languages/python/starter/solution.py': 'class Ticker:\n    pass\n',
         'second/languages/python/solution/solution.py': 'class Ticker:\n    pass\n',
       },
@@ -158,7 +141,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     await editor.install({});
     const [first, second] = ['first', 'second'].map((itemId) => ({ ...DOUBLING, itemId }));
     await quietly(editor.runsOn('startExercise', first));
-    disk.write({ 'workspace/exercises/first/index.ts': `// My own.\n${ticker}` });
+    disk.write({ 'workspace/exercises/first/index.ts': `// My own.\n${TICKER}` });
     yield* editor.edits('workspace/exercises/first/index.ts');
     await quietly(editor.solves(first));
     for (const answers of [[], ['TypeScript']]) yield* editor.runsOn('startExercise', second, ...answers);
@@ -240,6 +223,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     }
     yield* editor.asks('openRun', { of: 'goals', row: 9 });
     yield* editor.asks('closeComparison', {});
+    yield* editor.asks('savePage', null, { answers: ['Cancel'], isOver: () => editor.says('→ Cancel') });
     disk.write({ 'workspace/twins.md': fenced('Twin', BLOG).repeat(3) });
     yield* editor.edits('workspace/twins.md', 9);
     await quietly(editor.runs('runDesign'));

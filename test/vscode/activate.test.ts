@@ -8,7 +8,7 @@ import { PROTOCOL_VERSION } from '../../src/contract/protocol.ts';
 import type { SimulationView } from '../../src/contract/simulation.ts';
 import { indexPack } from '../../src/course/pack-index.ts';
 import { createSession } from '../harness/sessions.ts';
-import { activateExtension, type Context } from '../../src/vscode/activate.ts';
+import { activateExtension, type Context, type ExtensionParts } from '../../src/vscode/activate.ts';
 import { commandId, commandTable, type CommandName } from '../../src/vscode/commands.ts';
 import { linkWithBookmarks } from '../../src/running/run-link.ts';
 import { until } from '../harness/until.ts';
@@ -19,21 +19,6 @@ const project = path.resolve(import.meta.dirname, '../..');
 const root = mkdtempSync(path.join(tmpdir(), 'extension-'));
 const TOPIC = { packId: 'core', topicId: 'time-and-order' };
 
-function activate(fake: Fake) {
-  const subscriptions: { dispose(): unknown }[] = [];
-  const context = {
-    extensionPath: root,
-    extensionUri: FakeUri.file(root),
-    extension: { id: 'distributed-systems-mastery.distributed-systems-mastery', packageJSON: { version: '0.1.0' } },
-    globalState: createMemento(),
-    globalStorageUri: FakeUri.file(mkdtempSync(path.join(tmpdir(), 'storage-'))),
-    workspaceState: createMemento(),
-    subscriptions,
-  };
-  const parts = activateExtension(fake.vscode, context as unknown as Context);
-  return { parts, deactivate: () => subscriptions.forEach((subscription) => subscription.dispose()) };
-}
-
 interface Answer {
   readonly kind: string;
   readonly id: number;
@@ -41,9 +26,13 @@ interface Answer {
   readonly restore: unknown;
 }
 
-async function answerOf({ webview }: FakePanel, id: number): Promise<Answer> {
+let requests = 0;
+
+async function ask({ webview }: FakePanel, method: string, params: unknown): Promise<Answer> {
+  const id = ++requests;
+  webview.receive({ kind: 'request', id, method, params });
   return structuredClone(
-    await until(() => (webview.sent as Answer[]).find((message) => message.id === id), `request ${id} is answered`),
+    await until(() => (webview.sent as Answer[]).find((message) => message.id === id), `${method} is answered`),
   );
 }
 
@@ -74,77 +63,41 @@ describe('the assembled extension', () => {
   });
   after(() => rmSync(root, { recursive: true }));
 
+  let fake: Fake;
+  let parts: ExtensionParts;
+  const subscriptions: vscode.Disposable[] = [];
+  beforeEach(() => {
+    fake = createFake();
+    const context = {
+      extensionPath: root,
+      extensionUri: FakeUri.file(root),
+      extension: { id: 'distributed-systems-mastery.distributed-systems-mastery' },
+      globalState: createMemento(),
+      globalStorageUri: FakeUri.file(mkdtempSync(path.join(root, 'storage-'))),
+      workspaceState: createMemento(),
+      subscriptions,
+    };
+    parts = activateExtension(fake.vscode, context as unknown as Context);
+  });
+  afterEach(() => {
+    for (const subscription of subscriptions.splice(0)) subscription.dispose();
+    assert.deepEqual(fake.alive(), []);
+  });
+
+  async function restored(kind: string, data: unknown, column?: number): Promise<FakePanel> {
+    const panel = fake.panel(`distributedSystemsMastery.${kind}`, column);
+    await fake.serializers.get(panel.viewType)?.deserializeWebviewPanel(panel as unknown as vscode.WebviewPanel, data);
+    return panel;
+  }
+
   it('registers every command of the table', () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
     assert.deepEqual(
       [...fake.commands.keys()].sort(),
       (Object.keys(commandTable) as CommandName[]).map(commandId).sort(),
     );
-    deactivate();
-  });
-
-  it('releases everything that it created, used or not', async () => {
-    const fake = createFake();
-    const { parts, deactivate } = activate(fake);
-    await parts.course.catalog();
-    await parts.copies.all();
-    await parts.testing.discover();
-    await fake.commands.get(commandId('openLesson'))?.(TOPIC);
-    await fake.commands.get(commandId('openQuestions'))?.(TOPIC);
-    await fake.commands.get(commandId('openSimulation'))?.({ packId: 'core', topicId: 'raft', itemId: 'leader-crash' });
-    assert.equal(fake.panels.length, 3);
-    assert.ok(fake.alive().length > 20);
-    deactivate();
-    assert.deepEqual(fake.alive(), []);
-  });
-
-  for (const name of ['lesson', 'questions'] as const) {
-    it(`restores a panel after a reload of the window: ${name}`, async () => {
-      const fake = createFake();
-      const { deactivate } = activate(fake);
-      await fake.commands.get(commandId(name === 'lesson' ? 'openLesson' : 'openQuestions'))?.(TOPIC);
-      const { restore } = await stateOf(fake.panels[0]!);
-      const reloaded = fake.panel(`distributedSystemsMastery.${name}`);
-      // VS Code keeps it as JSON.
-      const kept: unknown = JSON.parse(JSON.stringify(restore));
-      await fake.serializers
-        .get(`distributedSystemsMastery.${name}`)
-        ?.deserializeWebviewPanel(reloaded as unknown as vscode.WebviewPanel, kept);
-      assert.equal(reloaded.title, fake.panels[0]?.title);
-      assert.deepEqual(fake.shown, []);
-      deactivate();
-    });
-  }
-
-  it('continues with the next step, and with practice', async () => {
-    const fake = createFake();
-    const { parts, deactivate } = activate(fake);
-    const [first] = await parts.tree.getChildren();
-    assert.ok(first);
-    const { command } = parts.tree.getTreeItem(first);
-    await fake.commands.get(command?.command ?? '')?.();
-    await fake.commands.get(commandId('practice'))?.();
-    const [topic] = parts.course.current.topics;
-    assert.deepEqual(
-      fake.panels.map(({ title }) => title),
-      [topic?.topic.title, 'Practice'],
-    );
-    const module = (await parts.tree.getChildren()).find(({ kind }) => kind === 'module');
-    await fake.commands.get(commandId('practice'))?.(module);
-    assert.equal(fake.panels.at(-1)?.title, 'Practice: Fundamentals');
-    assert.deepEqual(fake.shown, []);
-    deactivate();
   });
 
   it("keeps previews, and everything opened from them, out of the author's progress", async () => {
-    const fake = createFake();
-    const { parts, deactivate } = activate(fake);
-    let asked = 0;
-    const ask = async (panel: FakePanel, method: string, params: unknown): Promise<Answer> => {
-      panel.webview.receive({ kind: 'request', id: ++asked, method, params });
-      return answerOf(panel, asked);
-    };
     const subject = { packId: 'core', topicId: 'raft' };
     const topic = path.join(root, 'exercises/core/topics/raft');
     for (const file of ['lesson.md', 'questions.yaml'])
@@ -171,64 +124,36 @@ describe('the assembled extension', () => {
     assert.deepEqual(parts.progress.current.items, {});
     await fake.commands.get(commandId('openLesson'))?.(TOPIC);
     assert.equal(Object.keys(parts.progress.current.items).length, 1, 'a lesson that is read counts');
-    deactivate();
   });
 
   it("opens a lesson's links in the column next to it, wherever the focus is", async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
     await fake.commands.get(commandId('openLesson'))?.(TOPIC);
     const { restore } = await stateOf(fake.panels[0]!);
-    const lesson = fake.panel('distributedSystemsMastery.lesson', 2);
     fake.panels[0]?.dispose();
-    await fake.serializers
-      .get('distributedSystemsMastery.lesson')
-      ?.deserializeWebviewPanel(lesson as unknown as vscode.WebviewPanel, restore);
-    lesson.webview.receive({
-      kind: 'request',
-      id: 1,
-      method: 'open',
-      params: { kind: 'simulation', target: 'core/raft/leader-crash' },
-    });
-    await answerOf(lesson, 1);
+    await ask(await restored('lesson', restore, 2), 'open', { kind: 'simulation', target: 'core/raft/leader-crash' });
     assert.deepEqual(fake.panels.at(-1)?.viewColumn, 1);
     await fake.commands.get(commandId('openLesson'))?.({ packId: 'core', topicId: 'cap' });
     assert.deepEqual(fake.panels.at(-1)?.viewColumn, 2);
-    deactivate();
   });
 
   it("releases a panel's resources when the panel is closed", async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
     await fake.commands.get(commandId('refresh'))?.();
     const before = fake.alive();
     await fake.commands.get(commandId('openLesson'))?.(TOPIC);
     assert.ok(fake.alive().length > before.length);
     fake.panels[0]?.dispose();
     assert.deepEqual(fake.alive(), before);
-    deactivate();
   });
 
   it('restores a run that was closed in the middle, until it is started over', async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
     const open = () =>
       fake.commands.get(commandId('openSimulation'))?.({ packId: 'core', topicId: 'raft', itemId: 'cold-start' });
-    const stepOf = async (panel: FakePanel | undefined, id: number): Promise<number> => {
-      panel?.webview.receive({
-        kind: 'request',
-        id,
-        method: 'setDown',
-        params: { answers: {}, predictions: {}, bookmarks: [] },
-      });
-      return ((await answerOf(panel!, id)).result as SimulationView).cursor.step;
-    };
+    const stepOf = async (panel: FakePanel | undefined) => (await stateOf(panel!)).state.cursor.step;
     await open();
-    fake.panels[0]?.webview.receive({ kind: 'request', id: 1, method: 'seek', params: { step: 42 } });
-    await answerOf(fake.panels[0]!, 1);
+    await ask(fake.panels[0]!, 'seek', { step: 42 });
     fake.panels[0]?.dispose();
     await open();
-    assert.equal(await stepOf(fake.panels[1], 1), 42);
+    assert.equal(await stepOf(fake.panels[1]), 42);
     assert.match(fake.shown.at(-1) ?? '', /is as it was when you closed it\./);
     fake.panels[1]?.dispose();
     fake.answers.message = 'Start Afresh';
@@ -236,19 +161,16 @@ describe('the assembled extension', () => {
     const asItWas = fake.panels[2]?.webview.html;
     await until(() => fake.panels[2]?.webview.html !== asItWas, 'the page is loaded again');
     // The beginning of its guide.
-    const begin = await stepOf(fake.panels[2], 1);
+    const begin = await stepOf(fake.panels[2]);
     assert.notEqual(begin, 42);
     fake.panels[2]?.dispose();
     const { length } = fake.shown;
     await open();
-    assert.equal(await stepOf(fake.panels[3], 1), begin);
+    assert.equal(await stepOf(fake.panels[3]), begin);
     assert.equal(fake.shown.length, length, 'where nothing had been done, nothing is said');
-    deactivate();
   });
 
   it("restores a panel's layout and search results, whether the panel was closed or the window reloaded", async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
     const open = () =>
       fake.commands.get(commandId('openSimulation'))?.({ packId: 'core', topicId: 'raft', itemId: 'leader-crash' });
     const look = { picture: 'both' };
@@ -269,29 +191,13 @@ describe('the assembled extension', () => {
     };
     Object.assign(reopened.restore.saved, { search: { job, found: null } });
     fake.panels[1]?.dispose();
-    const reloaded = fake.panel('distributedSystemsMastery.simulation');
-    await fake.serializers
-      .get('distributedSystemsMastery.simulation')
-      ?.deserializeWebviewPanel(reloaded as unknown as vscode.WebviewPanel, { ...reopened.restore, look });
-    reloaded.dispose();
+    (await restored('simulation', { ...reopened.restore, look })).dispose();
     await open();
     const again = await stateOf(fake.panels.at(-1)!);
     assert.deepEqual([again.look, again.state.search], [look, job]);
-    deactivate();
-  });
-
-  it('opens one panel if it is requested twice at once', async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
-    const open = fake.commands.get(commandId('openLesson'));
-    await Promise.all([open?.(TOPIC), open?.(TOPIC)]);
-    assert.equal(fake.panels.length, 1);
-    deactivate();
   });
 
   it('opens a stored run in a panel of its own, once', async () => {
-    const fake = createFake();
-    const { parts, deactivate } = activate(fake);
     const session = createSession('raft');
     await session.seek({ step: 50 });
     fake.files.set('/a/raft.dsim-run.json', (await session.exportRun({ format: 'run', from: 1, to: 1 })).text);
@@ -306,13 +212,12 @@ describe('the assembled extension', () => {
     assert.deepEqual(parts.panels.simulation.activeSubject, { run: 'file:///a/raft.dsim-run.json' });
     assert.equal(parts.panels.activeItem(), undefined);
     await fake.commands.get(commandId('markDone'))?.();
+    delete fake.answers.open;
+    await open?.();
     assert.deepEqual(fake.shown, []);
-    deactivate();
   });
 
   it("shows a run file wherever files are opened, and explains why a file isn't one", async () => {
-    const fake = createFake();
-    const { parts, deactivate } = activate(fake);
     const editor = fake.editors.get('distributedSystemsMastery.run')!;
     const open = async (name: string): Promise<FakePanel> => {
       const uri = FakeUri.file(`/a/${name}`) as unknown as vscode.Uri;
@@ -333,11 +238,9 @@ describe('the assembled extension', () => {
       /<h1>This file can&#39;t be shown<\/h1>\n<p role="alert">&#34;bad\.dsim-run\.json&#34; can&#39;t be opened\. This is no stored run/,
     );
     assert.deepEqual(fake.shown, []);
-    deactivate();
   });
 
   it('opens a scenario that is being written, and updates it when it is saved or requested again', async () => {
-    const fake = createFake();
     const file = FakeUri.file('/a/leads.dsim');
     const textOf = (title: string) =>
       `scenario "${title}"\nsystem raft { nodes 3 }\nuntil 2s\nfinally: some server is leader\n`;
@@ -348,20 +251,11 @@ describe('the assembled extension', () => {
       text: textOf('First'),
       getText: () => document.text,
     };
-    const listeners = new Set<(saved: typeof document) => void>();
-    Object.assign(fake.vscode.workspace, {
-      openTextDocument: async () => document,
-      textDocuments: [document],
-      onDidSaveTextDocument: (listener: (saved: typeof document) => void) => {
-        listeners.add(listener);
-        return { dispose: () => listeners.delete(listener) };
-      },
-    });
-    const { deactivate } = activate(fake);
+    Object.assign(fake.vscode.workspace, { openTextDocument: async () => document, textDocuments: [document] });
     const open = fake.commands.get(commandId('openScenario'));
     const save = (title: string) => {
       document.text = textOf(title);
-      for (const listener of listeners) listener(document);
+      fake.fire('onDidSaveTextDocument', document);
     };
     await open?.(file);
     const [panel] = fake.panels;
@@ -379,13 +273,9 @@ describe('the assembled extension', () => {
       fake.panels.map(({ title }) => title),
       ['Third'],
     );
-    deactivate();
-    assert.equal(listeners.size, 0);
   });
 
   it('opens a link at its moment, copies it again, and restores its panel with an older notebook', async () => {
-    const fake = createFake();
-    const { parts, deactivate } = activate(fake);
     const session = createSession('raft', { seed: 11 });
     await session.seek({ step: 77 });
     const named = [{ branch: 0, step: 30, time: 90_000, label: 'here it begins' }];
@@ -400,83 +290,36 @@ describe('the assembled extension', () => {
     await parts.uris.handleUri({ path: pathname, query: search.slice(1) } as vscode.Uri);
     const [panel] = fake.panels;
     assert.equal(panel?.title, 'Shared: Raft');
-    panel.webview.receive({ kind: 'request', id: 1, method: 'copyLink', params: null });
-    assert.deepEqual((await answerOf(panel, 1)).result, { isCopied: true, remark: null });
+    assert.deepEqual((await ask(panel, 'copyLink', null)).result, { isCopied: true, remark: null });
     assert.deepEqual(fake.copied, [link], 'with the bookmarks that it brought');
-    panel.webview.receive({ kind: 'request', id: 2, method: 'seek', params: { step: 77 } });
-    const restore = (await answerOf(panel, 2)).restore as { saved: { notebook: object } };
+    const restore = (await ask(panel, 'seek', { step: 77 })).restore as { saved: { notebook: object } };
     restore.saved.notebook = { answers: {}, predictions: { '0.17': true } };
     panel.dispose();
-    const again = fake.panel('distributedSystemsMastery.simulation');
-    await fake.serializers
-      .get('distributedSystemsMastery.simulation')
-      ?.deserializeWebviewPanel(again as unknown as vscode.WebviewPanel, restore);
-    again.webview.receive({ kind: 'request', id: 1, method: 'seek', params: { step: 76 } });
-    const { notebook, cursor } = (await answerOf(again, 1)).result as SimulationView;
+    const again = await restored('simulation', restore);
+    const { notebook, cursor } = (await ask(again, 'seek', { step: 76 })).result as SimulationView;
     assert.deepEqual(notebook, { answers: {}, predictions: { '0.17': true }, bookmarks: [] });
     assert.equal(cursor.step, 76);
     const bookmarks = [{ branch: 0, step: 76, time: cursor.time, label: 'here' }];
-    again.webview.receive({ kind: 'request', id: 2, method: 'setDown', params: { ...notebook, bookmarks } });
-    assert.deepEqual(((await answerOf(again, 2)).restore as typeof restore).saved.notebook, { ...notebook, bookmarks });
-    again.webview.receive({ kind: 'request', id: 3, method: 'configure', params: { seed: 12 } });
+    const noted = (await ask(again, 'setDown', { ...notebook, bookmarks })).restore as typeof restore;
+    assert.deepEqual(noted.saved.notebook, { ...notebook, bookmarks });
     assert.deepEqual(
-      ((await answerOf(again, 3)).result as SimulationView).notebook.bookmarks,
+      ((await ask(again, 'configure', { seed: 12 })).result as SimulationView).notebook.bookmarks,
       [],
       'its branches are gone',
     );
-    deactivate();
   });
 
-  it("explains why a stored run isn't opened, and says nothing if the user declined", async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
-    fake.files.set('/bad.json', '{}');
-    await fake.commands.get(commandId('openRun'))?.(FakeUri.file('/bad.json'));
-    assert.match(fake.shown.join(), /^"bad\.json" can't be opened\. This is no stored run/);
-    await fake.commands.get(commandId('openRun'))?.();
-    assert.equal(fake.shown.length, 1);
-    deactivate();
-  });
-
-  it('shows the user why a command failed', async () => {
-    const fake = createFake();
-    const { deactivate } = activate(fake);
-    await fake.commands.get(commandId('openSimulation'))?.({ ...TOPIC, itemId: 'none' });
-    assert.deepEqual(fake.shown, ['No loaded pack has the simulation "none".']);
-    deactivate();
-  });
-
-  describe('panels after a window reload', () => {
-    const restore = async (data: unknown) => {
-      const fake = createFake();
-      const { deactivate } = activate(fake);
-      const panel = fake.panel('distributedSystemsMastery.simulation');
-      const serializer = fake.serializers.get('distributedSystemsMastery.simulation');
-      await serializer?.deserializeWebviewPanel(panel as unknown as vscode.WebviewPanel, data);
-      deactivate();
-      return { fake, panel };
-    };
+  it("starts a panel over after a reload, and says so, if its run can't be read", async () => {
     const subject = { packId: 'core', topicId: 'raft', itemId: 'leader-crash' };
-
-    it("start over, and say so, if the run can't be read", async () => {
-      const { fake, panel } = await restore({ version: 1, subject, saved: { version: 99 }, look: { picture: 'both' } });
-      assert.equal(panel.title, 'The leader crashes under load');
-      assert.match(panel.webview.html, /data-packed="state"/);
-      assert.match(fake.shown.join(), /could not be restored and starts over/);
+    const panel = await restored('simulation', {
+      version: 1,
+      subject,
+      saved: { version: 99 },
+      look: { picture: 'both' },
     });
-
-    for (const [what, data] of [
-      ['nothing was stored', undefined],
-      ['another version stored it', { version: 2, subject, saved: null }],
-      ['the subject is damaged', { version: 1, subject: { packId: 7 }, saved: null }],
-      ['its simulation is gone', { version: 1, subject: { ...subject, itemId: 'gone' }, saved: undefined }],
-    ] as const) {
-      it(`say that they can't be restored if ${what}`, async () => {
-        const { fake, panel } = await restore(data);
-        assert.equal(panel.title, 'This panel could not be restored');
-        assert.doesNotMatch(panel.webview.html, /<script/);
-        assert.equal(fake.shown.length, 1);
-      });
-    }
+    assert.match(panel.webview.html, /data-packed="state"/);
+    assert.deepEqual(fake.shown, [
+      `"The leader crashes under load" could not be restored and starts over. This version can't read the panel's stored state.`,
+    ]);
   });
 });

@@ -2,6 +2,7 @@
  * A stand-in for the `vscode` module, with as much of it as the extension uses, and a count of what isn't disposed of
  * yet.
  */
+import { matchesGlob } from 'node:path';
 import type * as vscode from 'vscode';
 import type { VsCode } from '../../src/vscode/host.ts';
 
@@ -68,22 +69,15 @@ export class FakeUri {
   }
 }
 
-class TreeItem {
-  label: string;
-  collapsibleState: number;
-  constructor(label: string, collapsibleState: number) {
-    this.label = label;
-    this.collapsibleState = collapsibleState;
-  }
+/** A class whose constructor only stores its arguments under these names. */
+function withFields(...names: readonly string[]) {
+  return function (this: object, ...values: readonly unknown[]): void {
+    Object.assign(this, Object.fromEntries(names.map((name, place) => [name, values[place]])));
+  };
 }
 
-class ThemeIcon {
-  readonly id: string;
-  readonly color: unknown;
-  constructor(id: string, color?: unknown) {
-    this.id = id;
-    this.color = color;
-  }
+class FileSystemError extends Error {
+  readonly code = 'FileNotFound';
 }
 
 class MarkdownString {
@@ -97,21 +91,33 @@ class MarkdownString {
   }
 }
 
-class Position {
-  readonly line: number;
-  readonly character: number;
-  constructor(line: number, character: number) {
-    this.line = line;
-    this.character = character;
+type Position = Pick<vscode.Position, 'line' | 'character'>;
+
+export class Range {
+  readonly start: Position;
+  readonly end: Position;
+
+  constructor(...ends: readonly [Position, Position] | readonly [number, number, number, number]) {
+    this.start = ends.length === 2 ? ends[0] : { line: ends[0], character: ends[1] };
+    this.end = ends.length === 2 ? ends[1] : { line: ends[2], character: ends[3] };
+  }
+
+  /** Counts from 1, like the editor. */
+  toJSON(): string {
+    const ends = [this.start, this.end].map(
+      ({ line, character }) => `${line + 1}:${character < Number.MAX_SAFE_INTEGER ? character + 1 : 'end'}`,
+    );
+    return [...new Set(ends)].join('-');
   }
 }
 
 class Location {
-  readonly uri: unknown;
-  readonly range: unknown;
-  constructor(uri: unknown, range: unknown) {
+  readonly uri: FakeUri;
+  readonly range: Range;
+
+  constructor(uri: FakeUri, place: Range | Position) {
     this.uri = uri;
-    this.range = range;
+    this.range = place instanceof Range ? place : new Range(place, place);
   }
 }
 
@@ -124,17 +130,6 @@ class TestMessage {
   }
   static diff(message: string, expected: string, actual: string): TestMessage {
     return Object.assign(new TestMessage(message), { expectedOutput: expected, actualOutput: actual });
-  }
-}
-
-class TestMessageStackFrame {
-  readonly label: string;
-  readonly uri: unknown;
-  readonly position: unknown;
-  constructor(label: string, uri: unknown, position: unknown) {
-    this.label = label;
-    this.uri = uri;
-    this.position = position;
   }
 }
 
@@ -156,15 +151,6 @@ export class LanguageModelToolCallPart {
   }
 }
 
-class LanguageModelToolResultPart {
-  readonly callId: string;
-  readonly content: readonly unknown[];
-  constructor(callId: string, content: readonly unknown[]) {
-    this.callId = callId;
-    this.content = content;
-  }
-}
-
 class TabInputWebview {
   readonly viewType: string;
   constructor(viewType: string) {
@@ -172,14 +158,19 @@ class TabInputWebview {
   }
 }
 
-class CancellationTokenSource {
-  private readonly controller = new AbortController();
+export class CancellationTokenSource {
+  private readonly listeners = new Set<(event?: unknown) => unknown>();
   readonly token = {
-    signal: this.controller.signal,
-    onCancellationRequested: (listener: () => void) => this.controller.signal.addEventListener('abort', listener),
+    isCancellationRequested: false,
+    onCancellationRequested: (listener: (event?: unknown) => unknown) => {
+      if (this.token.isCancellationRequested) queueMicrotask(listener);
+      this.listeners.add(listener);
+      return { dispose: () => this.listeners.delete(listener) };
+    },
   };
   cancel(): void {
-    this.controller.abort();
+    this.token.isCancellationRequested = true;
+    for (const listener of this.listeners) listener();
   }
   dispose(): void {}
 }
@@ -225,6 +216,7 @@ export interface FakePanel {
   readonly isClosed: boolean;
   /** The requested column. */
   readonly viewColumn: number;
+  /** `sent` has the messages to the current page. */
   readonly webview: { html: string; options: unknown; readonly sent: unknown[]; receive(message: unknown): void };
   dispose(): void;
 }
@@ -267,6 +259,11 @@ export const noExperiments = {
   carryOut: async () => ({ text: '', isRun: false }),
 };
 
+type EventName = Extract<
+  keyof (VsCode['window'] & VsCode['workspace'] & VsCode['extensions'] & VsCode['lm']),
+  `onDid${string}`
+>;
+
 export interface Fake {
   readonly vscode: VsCode;
   /** Everything that was registered or created and isn't disposed of yet. */
@@ -278,7 +275,7 @@ export interface Fake {
   readonly editors: ReadonlyMap<string, vscode.CustomReadonlyEditorProvider>;
   readonly tools: ReadonlyMap<string, vscode.LanguageModelTool<object>>;
   /** Messages shown to the user. */
-  readonly shown: readonly string[];
+  readonly shown: string[];
   /** A panel, as VS Code hands it to the serializer after a reload. */
   panel(viewType: string, column?: number): FakePanel;
   readonly extensions: { packageJSON: unknown; id: string; extensionPath: string }[];
@@ -299,6 +296,19 @@ export interface Fake {
   readonly copied: string[];
   /** The names that were offered for a file to be saved. */
   readonly offered: string[];
+  /** The commands that the extension has run, each with its arguments. */
+  readonly executed: unknown[][];
+  /** The lines of the extension's log. */
+  readonly logged: string[];
+  /** The providers for editors, by the documents that they are for. */
+  readonly providers: {
+    readonly lenses: Map<vscode.CodeLensProvider, unknown>;
+    readonly hints: Map<vscode.InlayHintsProvider, unknown>;
+    readonly actions: Map<vscode.CodeActionProvider, unknown>;
+  };
+  readonly fire: (event: EventName, value?: unknown) => void;
+  /** Tells the watchers of a file what has happened to it. */
+  readonly notices: (what: 'Create' | 'Change' | 'Delete', file: Pick<FakeUri, 'path'>) => void;
 }
 
 export function createFake(): Fake {
@@ -308,7 +318,24 @@ export function createFake(): Fake {
     living.set(handle, what);
     return handle;
   };
-  const event = (): { dispose(): void } => track('listener');
+  const listeners = new Map<Listener, string>();
+  const on = (event: string) => (listener: Listener) => registered(listeners, (value) => listener(value), event);
+  const events = (...names: readonly EventName[]) => Object.fromEntries(names.map((name) => [name, on(name)]));
+  const fire = (event: string, value?: unknown): void => {
+    for (const [listener, awaited] of [...listeners]) if (awaited === event) listener(value);
+  };
+  const registered = <Key, Value>(all: Map<Key, Value>, key: Key, value: Value): { dispose(): void } => {
+    const tracked = track(`registration ${JSON.stringify(value)}`);
+    all.set(key, value);
+    return { dispose: () => (all.delete(key), tracked.dispose()) };
+  };
+  const watchers = new Map<string, { readonly pattern: string; readonly events: readonly string[] }>();
+  let watched = 0;
+  const providers: Fake['providers'] = { lenses: new Map(), hints: new Map(), actions: new Map() };
+  const provide = (all: Map<object, unknown>) => (selector: unknown, provider: object) =>
+    registered(all, provider, selector);
+  const executed: unknown[][] = [];
+  const logged: string[] = [];
   const commands = new Map<string, (...args: unknown[]) => unknown>();
   const panels: FakePanel[] = [];
   const serializers = new Map<string, vscode.WebviewPanelSerializer>();
@@ -359,6 +386,7 @@ export function createFake(): Fake {
         set html(text: string) {
           checkOpen();
           html = text;
+          created.webview.sent.length = 0;
         },
         options: {},
         cspSource: 'https://webview.example',
@@ -388,7 +416,14 @@ export function createFake(): Fake {
     return created;
   };
 
-  const log = { ...track('output channel'), trace: no, debug: no, info: no, warn: no, error: no, show: no };
+  const logAs =
+    (level: string) =>
+    (...words: readonly (string | Error)[]) =>
+      void logged.push([`${level}:`, ...words].join(' '));
+  const log = {
+    ...Object.fromEntries(['debug', 'info', 'warn', 'error'].map((level) => [level, logAs(level)])),
+    show: () => void shown.push('the log'),
+  };
   const show = async (text: string): Promise<string | undefined> => {
     shown.push(text);
     return answers.message;
@@ -400,22 +435,32 @@ export function createFake(): Fake {
       }
     },
     Uri: FakeUri,
-    TreeItem,
-    ThemeIcon,
-    ThemeColor: class {},
+    FileSystemError,
+    FileType: { File: 1, Directory: 2 },
+    TreeItem: withFields('label', 'collapsibleState'),
+    ThemeIcon: withFields('id', 'color'),
+    ThemeColor: withFields('id'),
     MarkdownString,
-    Position,
-    Range: class {},
+    Position: withFields('line', 'character'),
+    Range,
     Location,
-    RelativePattern: class {},
+    RelativePattern: withFields('base', 'pattern'),
+    Diagnostic: withFields('range', 'message', 'severity'),
+    DiagnosticSeverity: { Error: 0, Warning: 1, Information: 2 },
+    CodeLens: withFields('range', 'command'),
+    InlayHint: withFields('position', 'label'),
+    Task: withFields('definition', 'scope', 'name', 'source', 'execution'),
+    ProcessExecution: withFields('process', 'args', 'options'),
     TestMessage,
-    TestMessageStackFrame,
-    TestTag: class {},
+    TestMessageStackFrame: withFields('label', 'uri', 'position'),
+    TestRunRequest: withFields('include', 'exclude', 'profile', 'continuous', 'preserveFocus'),
+    TestTag: withFields('id'),
+    ConfigurationTarget: { Global: 1 },
     TabInputWebview,
     CancellationError: class extends Error {},
-    ProgressLocation: { Notification: 15 },
+    ProgressLocation: { Window: 10, Notification: 15 },
     StatusBarAlignment: { Left: 1, Right: 2 },
-    TextEditorRevealType: { InCenterIfOutsideViewport: 2 },
+    TextEditorRevealType: { InCenterIfOutsideViewport: 2, AtTop: 3 },
     ViewColumn: { Active: -1, Beside: -2 },
     UIKind: { Desktop: 1, Web: 2 },
     TreeItemCollapsibleState: { None: 0, Collapsed: 1, Expanded: 2 },
@@ -435,13 +480,12 @@ export function createFake(): Fake {
         commands.set(id, handler);
         return track(`command ${id}`);
       },
-      executeCommand: async () => undefined,
+      executeCommand: async (...command: unknown[]) => void executed.push(command),
     },
     window: {
-      createOutputChannel: () => log,
+      createOutputChannel: () => ({ ...log, ...track('output channel') }),
       createTreeView: () => track('tree view'),
-      onDidChangeActiveTerminal: event,
-      onDidStartTerminalShellExecution: event,
+      ...events('onDidChangeActiveTerminal', 'onDidStartTerminalShellExecution', 'onDidChangeWindowState'),
       visibleTextEditors: [],
       tabGroups: {
         get all() {
@@ -477,7 +521,7 @@ export function createFake(): Fake {
       registerUriHandler: () => track('URI handler'),
       createWebviewPanel: (viewType: string, _title: string, column: number | { viewColumn: number }) =>
         panel(viewType, typeof column === 'number' ? column : column.viewColumn),
-      onDidChangeWindowState: event,
+
       showErrorMessage: show,
       showWarningMessage: show,
       showInformationMessage: show,
@@ -486,38 +530,46 @@ export function createFake(): Fake {
         offered.push(defaultUri.path.split('/').at(-1) ?? '');
         return answers.save === undefined ? undefined : FakeUri.file(answers.save);
       },
-      withProgress: async (
-        _: unknown,
-        task: (
-          progress: unknown,
-          token: { isCancellationRequested: boolean; onCancellationRequested: () => { dispose(): void } },
-        ) => Promise<unknown>,
-      ) => task({ report: no }, { isCancellationRequested: false, onCancellationRequested: () => ({ dispose: no }) }),
+      withProgress: async (_: unknown, task: (progress: unknown, token: unknown) => Promise<unknown>) =>
+        task({ report: no }, new CancellationTokenSource().token),
       showTextDocument: async (document: Fake['documents'][number]) => void documents.push(document),
     },
     workspace: {
       isTrusted: true,
-      onDidGrantWorkspaceTrust: event,
+
       workspaceFolders: undefined,
       textDocuments: [],
       getConfiguration: (section: string) => ({
         get: (name: string, fallback: unknown) => settings.get(`${section}.${name}`) ?? fallback,
       }),
-      onDidChangeConfiguration: event,
-      onDidSaveTextDocument: event,
-      onDidOpenTextDocument: event,
-      onDidChangeTextDocument: event,
-      onDidCloseTextDocument: event,
-      onDidRenameFiles: event,
-      onDidChangeWorkspaceFolders: event,
-      createFileSystemWatcher: () => ({
-        ...track('watcher'),
-        onDidCreate: event,
-        onDidChange: event,
-        onDidDelete: event,
-      }),
+      ...events(
+        'onDidChangeConfiguration',
+        'onDidGrantWorkspaceTrust',
+        'onDidChangeWorkspaceFolders',
+        'onDidRenameFiles',
+      ),
+      ...events('onDidOpenTextDocument', 'onDidChangeTextDocument', 'onDidSaveTextDocument', 'onDidCloseTextDocument'),
+      createFileSystemWatcher: (wanted: string | { base: FakeUri; pattern: string }, ...ignored: boolean[]) => {
+        const id = `watcher ${++watched}`;
+        const pattern = typeof wanted === 'string' ? wanted : `${wanted.base.path}/${wanted.pattern}`;
+        const kinds = ['Create', 'Change', 'Delete'];
+        return {
+          ...registered(watchers, id, { pattern, events: kinds.filter((_, place) => !ignored[place]) }),
+          ...Object.fromEntries(kinds.map((kind) => [`onDid${kind}`, on(`${id} ${kind}`)])),
+        };
+      },
       openTextDocument: async (document: Fake['documents'][number]) => document,
       fs: {
+        stat: async ({ path }: FakeUri) => {
+          if (files.has(path)) return { type: 1 };
+          if ([...files.keys()].some((file) => file.startsWith(`${path}/`))) return { type: 2 };
+          throw new FileSystemError(path);
+        },
+        readDirectory: async ({ path }: FakeUri) => {
+          const below = [...files.keys()].filter((file) => file.startsWith(`${path}/`));
+          const parts = below.map((file) => file.slice(path.length + 1).split('/'));
+          return [...new Map(parts.map(([name, ...rest]) => [name, rest.length === 0 ? 1 : 2]))];
+        },
         readFile: async ({ path }: FakeUri) => {
           const text = files.get(path);
           if (text === undefined) throw new Error(`There is no file ${path}.`);
@@ -530,7 +582,7 @@ export function createFake(): Fake {
     },
     lm: {
       selectChatModels: async () => models,
-      onDidChangeChatModels: event,
+      ...events('onDidChangeChatModels'),
       registerTool: (name: string, tool: vscode.LanguageModelTool<object>) => {
         tools.set(name, tool);
         return track('tool');
@@ -542,25 +594,20 @@ export function createFake(): Fake {
     },
     LanguageModelTextPart,
     LanguageModelToolCallPart,
-    LanguageModelToolResultPart,
-    LanguageModelToolResult: class {
-      readonly content: readonly unknown[];
-      constructor(content: readonly unknown[]) {
-        this.content = content;
-      }
-    },
+    LanguageModelToolResultPart: withFields('callId', 'content'),
+    LanguageModelToolResult: withFields('content'),
     CancellationTokenSource,
     languages: {
       createDiagnosticCollection: () => ({ ...track('diagnostics'), clear: no, set: no, has: no, delete: no }),
-      registerCodeActionsProvider: () => track('code actions'),
-      registerCodeLensProvider: () => track('code lenses'),
-      registerInlayHintsProvider: () => track('inlay hints'),
+      registerCodeActionsProvider: provide(providers.actions),
+      registerCodeLensProvider: provide(providers.lenses),
+      registerInlayHintsProvider: provide(providers.hints),
     },
     extensions: {
       get all() {
         return extensions;
       },
-      onDidChange: event,
+      ...events('onDidChange'),
       getExtension: no,
     },
     tests: {
@@ -568,7 +615,12 @@ export function createFake(): Fake {
         ...track('test controller'),
         items: new TestItems(),
         invalidateTestResults: no,
-        createRunProfile: (label: string, _kind: number, runHandler: unknown) => ({ label, runHandler }),
+        createRunProfile: (label: string, kind: number, runHandler: unknown, isDefault: boolean) => ({
+          label,
+          kind,
+          runHandler,
+          isDefault,
+        }),
         createTestItem: (id: string, label: string, uri: unknown) => {
           const item = { id, label, uri };
           return Object.assign(item, { children: new TestItems(item) });
@@ -596,6 +648,14 @@ export function createFake(): Fake {
     statusBarItem,
     statusBarButton,
     copied,
+    executed,
+    logged,
+    providers,
+    fire,
+    notices(what, file) {
+      for (const [id, { pattern, events: awaited }] of [...watchers])
+        if (awaited.includes(what) && matchesGlob(file.path, pattern)) fire(`${id} ${what}`, file);
+    },
   };
 }
 

@@ -1,57 +1,68 @@
 import assert from 'node:assert/strict';
-import type { DistributedSystemsTopic } from '../../src/course/model.ts';
-import { nextStep } from '../../src/course/next-step.ts';
-import { answered, lessonKey, marked, NO_PROGRESS, questionKey, type Progress } from '../../src/course/progress.ts';
+import {
+  answered,
+  graded,
+  itemsOf,
+  marked,
+  NO_PROGRESS,
+  type ItemKey,
+  type Progress,
+} from '../../src/course/progress.ts';
 import { Catalog } from '../../src/vscode/course/catalog.ts';
-import { homeNodes, type HomeNode } from '../../src/vscode/tree/home.ts';
-import { load, SAMPLE } from '../course/packs.ts';
+import { homeNodes } from '../../src/vscode/tree/home.ts';
+import { rootNodes } from '../../src/vscode/tree/nodes.ts';
+import { ASSESSMENT, load, SAMPLE, spoiled, type Files } from '../course/packs.ts';
 import { createFake } from './fake.ts';
 
-const DAY = 86_400_000;
 const noon = new Date(2026, 0, 5, 12).getTime();
 
 describe('Home', () => {
   const { vscode } = createFake();
-  let catalog: Catalog;
 
-  before(async () => {
-    catalog = new Catalog([await load(SAMPLE)]);
-  });
-
-  async function lines(progress: Progress, now = noon): Promise<string[]> {
-    const next = nextStep(
-      progress,
-      catalog.topics.map(({ topic }) => topic),
-    );
-    const below = (node: HomeNode, indent: string): string[] => [
-      `${indent}${node.label} (${node.description})`,
-      ...(node.children ?? []).flatMap((child) => below(child, `${indent}  `)),
-    ];
-    return (await homeNodes(vscode, catalog, progress, next, now)).flatMap((node) => below(node, ''));
+  /** The line about a module in which everything is done, except for the kinds of items that are left out. */
+  async function readinessWithout(leftOut: readonly ItemKey['kind'][], isRight = true, files: Files = SAMPLE) {
+    const catalog = new Catalog([await load(files)]);
+    const finish = (before: Progress, { kind, ...key }: ItemKey): Progress => {
+      if (leftOut.includes(kind)) return before;
+      if (kind === 'question') return answered(before, { ...key, kind }, isRight || key.itemId !== 'why', noon);
+      return kind === 'exercise'
+        ? graded(before, { ...key, kind }, [], [], noon)
+        : marked(before, { ...key, kind }, true, noon);
+    };
+    const progress = catalog.topics.flatMap(({ topic }) => itemsOf(topic)).reduce(finish, NO_PROGRESS);
+    const { icon, description, command } = (await homeNodes(vscode, catalog, progress, undefined, noon)).at(-1)!
+      .children![1]!;
+    return `${icon} ${description}: ${command?.title} ${Object.values(command?.arguments?.[0] as object).join('/')}`;
   }
 
-  it('shows the next step, how many reviews are due, and what would raise readiness most', async () => {
-    const [clocks, order] = catalog.topics.map(({ topic }) => topic) as [
-      DistributedSystemsTopic,
-      DistributedSystemsTopic,
-    ];
-    const begun = marked(
-      answered(NO_PROGRESS, questionKey(order, order.questions[0]!), false, noon - DAY),
-      lessonKey(clocks),
-      true,
-      noon,
+  it('says what would raise readiness most, and leads there', async () => {
+    assert.deepEqual(
+      await Promise.all([
+        readinessWithout([]),
+        readinessWithout([], false),
+        readinessWithout(['exercise']),
+        readinessWithout(['lesson', 'simulation']),
+        readinessWithout([], true, { ...SAMPLE, ...ASSESSMENT }),
+      ]),
+      [
+        'pass-filled ready: Practice sample/basics',
+        'circle-outline 85%, right at the first try: 66%: Practice sample/basics',
+        'circle-outline 61%, exercises to solve: 1: Open Exercise exercise/sample/clocks/counter',
+        'circle-outline 88%, steps to finish: 2: Continue sample/basics',
+        'circle-outline 75%, assessment answers to get right: 2: Take Assessment sample/basics',
+      ],
     );
-    assert.deepEqual(await lines(begun), [
-      'Continue: Tick (Clocks, next in this topic)',
-      'Practice (1 review due)',
-      'Mock Interview (45 minutes)',
-      'Readiness (for an interview, by module)',
-      '  Interview Date (not set)',
-      '  Basics (5%, questions to answer: 2)',
-    ]);
-    assert.equal((await lines(begun, noon - DAY))[1], 'Practice (no reviews due)');
   });
 
   it('is empty if no pack is loaded, so the view can say so', async () =>
     assert.deepEqual(await homeNodes(vscode, new Catalog([]), NO_PROGRESS, undefined, noon), []));
+
+  it('is followed only by modules that have topics', async () => {
+    const files = spoiled('pack.json', '"modules": [', '"modules": [{ "id": "later", "title": "L", "topics": [] },');
+    const nodes = rootNodes(new Catalog([await load(files)]));
+    assert.deepEqual(
+      nodes.map((node) => node.kind === 'module' && node.moduleId),
+      ['basics'],
+    );
+  });
 });

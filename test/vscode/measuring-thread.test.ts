@@ -15,12 +15,6 @@ const ENDLESS = {
 const nobody = (): void => undefined;
 
 describe('measuring on a thread of its own', () => {
-  it('ends with the measurements', async () => {
-    const ended = await startMeasuring(WORKER, { type: 'raft', values: { trials: 500 } }, nobody).ended;
-    assert.equal(ended?.values['trials'], 500);
-    assert.equal(ended?.curve.length, 201);
-  });
-
   it('reports its progress, and stops on request', async () => {
     const told: MeasuringProgress[] = [];
     const thread = await new Promise<ReturnType<typeof startMeasuring>>((resolve) => {

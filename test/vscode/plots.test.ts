@@ -51,19 +51,6 @@ class Plotting {
 }
 
 describe('the plots of a scenario', () => {
-  it('cover all points with all seeds', async () => {
-    const plotting = await new Plotting().open();
-    assert.deepEqual([plotting.content.title, (await plotting.content.state()).report], ['Plots: A', null]);
-    const { title, report, expected, hasChanged } = await plotting.ended();
-    assert.deepEqual([title, report?.points, report?.runs, expected, hasChanged], ['A', 2, 6, 6, false]);
-    assert.deepEqual(
-      report?.plots.map((plot) => [plot.title, plot.rows.length]),
-      [['Leader', 2]],
-    );
-    plotting.content.dispose();
-    assert.deepEqual(plotting.fake.alive(), ['output channel']);
-  });
-
   it('are restored from stored results, without a run', async () => {
     const first = await new Plotting().open();
     const { report } = await first.ended();

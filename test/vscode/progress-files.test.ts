@@ -3,29 +3,41 @@ import { answered, NO_PROGRESS, type ItemKey, type Progress } from '../../src/co
 import { ProgressFiles } from '../../src/vscode/course/progress-files.ts';
 import { ProgressService } from '../../src/vscode/course/progress-service.ts';
 import { WrittenAnswers } from '../../src/vscode/course/written-answers.ts';
+import { createSession } from '../harness/sessions.ts';
+import { until } from '../harness/until.ts';
 import { createFake, createMemento } from './fake.ts';
 
 const key = { kind: 'question', packId: 'core', topicId: 'raft', itemId: 'votes' } as const satisfies ItemKey;
 const begun: Progress = answered(NO_PROGRESS, key, true, 1);
 
 describe('progress files', () => {
-  async function learner() {
-    const fake = createFake();
-    const memento = createMemento();
-    const progress = new ProgressService(fake.vscode, memento, () => 1);
-    const written = new WrittenAnswers(memento);
-    await progress.update(() => begun);
-    await written.keep('core/raft/question/why', 'Because.');
-    return { ...fake, progress, written, files: new ProgressFiles(fake.vscode, progress, written), stored: fake.files };
-  }
-
-  it('contain everything that a reset deletes, and restore it', async () => {
-    const { files, progress, written, answers, shown } = await learner();
-    Object.assign(answers, { message: 'Save and Reset', save: '/home/progress.json', open: '/home/progress.json' });
-    await files.reset();
-    assert.deepEqual([progress.current, written.all], [NO_PROGRESS, {}]);
-    assert.match(shown.at(-1) ?? '', /still in "progress\.json"/);
-    await files.import();
+  it('contain everything that a reset deletes, and bring it back at the press of a button', async () => {
+    const { vscode, answers, shown } = createFake();
+    const progress = new ProgressService(vscode, createMemento(), () => 1);
+    const written = new WrittenAnswers(createMemento());
+    const missed = {
+      packId: 'core',
+      topicId: 'raft',
+      simulation: 'Votes',
+      question: 'Who?',
+      options: [],
+      explanation: '',
+      session: createSession('gossip').save(),
+    };
+    await Promise.all([
+      progress.update(() => begun),
+      written.keep('core/raft/question/why', 'Because.'),
+      progress.missed.keep(missed),
+    ]);
+    Object.assign(answers, { message: 'Save and Reset', save: '/home/progress.json' });
+    const listening = progress.onDidChange(() => {
+      listening.dispose();
+      assert.deepEqual([progress.current, written.all, progress.missed.all], [NO_PROGRESS, {}, []]);
+      answers.message = 'Bring It Back';
+    });
+    await new ProgressFiles(vscode, progress, written).reset();
+    await until(() => shown.length === 3, 'it is back');
+    assert.deepEqual(progress.missed.all, [missed]);
     assert.deepEqual([progress.current, written.all], [begun, { 'core/raft/question/why': 'Because.' }]);
   });
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
 import { createSession } from '../harness/sessions.ts';
 import type { StoredRun } from '../../src/sessions/stored-run.ts';
-import { chooseRunFile, offerRunFile, replayFile, savePicture, showExport } from '../../src/vscode/panels/run-files.ts';
+import { offerRunFile, replayFile, savePicture, showExport } from '../../src/vscode/panels/run-files.ts';
 import { createFake, FakeUri, type Fake } from './fake.ts';
 
 const uri = (path: string): vscode.Uri => FakeUri.file(path) as unknown as vscode.Uri;
@@ -23,22 +23,6 @@ function fakeWith(text: string): Fake {
 }
 
 describe('opening a stored run', () => {
-  it('returns its session, at its moment', async () => {
-    const { vscode, shown } = fakeWith(await runFile());
-    const session = await replayFile(vscode, uri('/run.json'));
-    assert.equal((await session.snapshot()).cursor.step, 1_200);
-    assert.deepEqual(shown, []);
-  });
-
-  for (const [what, text, why] of [
-    ["isn't JSON", 'x', /^"run\.json" isn't a stored run: it isn't JSON\.$/],
-    ['is another JSON', '{}', /^"run\.json" can't be opened\. This is no stored run of version 1/],
-  ] as const) {
-    it(`explains why a file that ${what} can't be opened`, async () => {
-      await assert.rejects(replayFile(fakeWith(text).vscode, uri('/run.json')), { message: why });
-    });
-  }
-
   it('asks if the run has changed, and opens it only if the user wants that', async () => {
     const fake = fakeWith(await runFile((run) => run.fingerprints[0]?.hashes.fill('0'.repeat(16))));
     await assert.rejects(
@@ -65,24 +49,10 @@ describe('opening a stored run', () => {
     );
     assert.deepEqual(fake.shown, []);
   });
-
-  it('begins with a choice of files', async () => {
-    const fake = createFake();
-    assert.equal(await chooseRunFile(fake.vscode), undefined);
-    fake.answers.open = '/there.json';
-    assert.equal((await chooseRunFile(fake.vscode))?.path, '/there.json');
-  });
 });
 
 describe('showing an export', () => {
   const exported = { text: 'text', language: 'markdown', fileName: 'raft.md', remark: null } as const;
-
-  it('opens readable formats in an editor', async () => {
-    const fake = createFake();
-    await showExport(fake.vscode, exported);
-    assert.deepEqual(fake.documents, [{ language: 'markdown', content: 'text' }]);
-    assert.deepEqual(fake.offered, []);
-  });
 
   it('saves files for programs, and long ones, under a suitable name', async () => {
     const fake = createFake();

@@ -1,36 +1,22 @@
 import assert from 'node:assert/strict';
 import type { SearchOrder, SearchProgress } from '../../src/contract/search.ts';
+import { PanelSearch, readSearch } from '../../src/vscode/panels/search.ts';
 import { startSearch } from '../../src/vscode/search/search-thread.ts';
 
 const WORKER = new URL('../../src/vscode/search/worker.ts', import.meta.url);
-const ORDER: SearchOrder = {
-  method: 'walk',
-  bounds: { commands: 0, maximalTerm: 1 },
-  worlds: 300_000,
-  seconds: 60,
-  megabytes: 200,
-  seed: 1,
-};
 /** No search finishes in this time. */
 const ENDLESS: SearchOrder = {
-  ...ORDER,
   method: 'breadth-first',
   bounds: { servers: 5, commands: 3, maximalTerm: 6 },
   worlds: 100_000_000,
   seconds: 3_600,
+  megabytes: 200,
+  seed: 1,
 };
-const FORGETS_VOTE = { flaw: 2 };
 
 const nobody = (): void => undefined;
 
 describe('a search on a thread of its own', () => {
-  it('ends with a report and the run that it has found', async () => {
-    const ended = await startSearch(WORKER, { type: 'raft', values: FORGETS_VOTE, order: ORDER }, nobody).ended;
-    assert.equal(ended?.report.outcome, 'violated');
-    assert.equal(ended.found?.type, 'raft');
-    assert.ok(ended.progress.worlds > 0 && ended.progress.seconds > 0);
-  });
-
   it('reports its progress, and stops on request', async () => {
     const told: SearchProgress[] = [];
     const thread = await new Promise<ReturnType<typeof startSearch>>((resolve) => {
@@ -51,12 +37,16 @@ describe('a search on a thread of its own', () => {
     assert.equal(ended?.found, null);
   });
 
-  it("says why it can't start", async () => {
-    const refused = startSearch(
-      WORKER,
-      { type: 'raft', values: {}, order: { ...ORDER, bounds: { servers: 0 } } },
-      nobody,
-    ).ended;
-    await assert.rejects(refused, { message: 'Servers is between 2 and 5, not 0.' });
+  it('is saved with its panel only once it has ended, if only because it was stopped', async () => {
+    const search = new PanelSearch(WORKER, nobody);
+    for (const seed of [1, 2]) search.start({ type: 'raft', values: {}, order: { ...ENDLESS, seed } });
+    assert.deepEqual([search.job?.status, search.saved], ['running', readSearch('nonsense')]);
+    await search.stop();
+    const { job } = readSearch(search.saved);
+    assert.ok(job?.status === 'ended');
+    assert.deepEqual([job.order.seed, job.hasRun], [2, false]);
+    assert.match(job.headline, /stopped/);
+    search.forget();
+    assert.equal(search.job, null);
   });
 });

@@ -94,7 +94,6 @@ export class ExerciseTesting implements Disposable {
 
   /** Searches the workspace for exercises, the first time that somebody wants to see them. */
   async discover(): Promise<void> {
-    await this.services.copies.all();
     await this.show();
   }
 

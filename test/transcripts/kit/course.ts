@@ -1,6 +1,8 @@
 /** A small course with one of everything. It stays as it is, so that a new lesson changes no transcript of the editor. */
-import { ASSESSMENT, RETEST, SAMPLE } from '../../course/packs.ts';
+import { inProject } from '../../../scripts/lib/project.ts';
+import { ASSESSMENT, RETEST, SAMPLE, without } from '../../course/packs.ts';
 import type { Files } from './disk.ts';
+import { exerciseOf } from './exercise.ts';
 
 const MORE_QUESTIONS = `questions:
   - id: both
@@ -64,3 +66,43 @@ export const COURSE: Files = {
   'assessments/basics.yaml': ASSESSMENT['assessments/basics.yaml'] + RETEST.replace('how-many\n', 'how-many-more\n'),
   'topics/clocks/questions.yaml': MORE_QUESTIONS,
 };
+
+export const CLOCKS = { packId: 'sample', topicId: 'clocks' };
+export const ORDER = { packId: 'sample', topicId: 'order' };
+
+/** The folder of a pack whose exercise and scene really run. */
+export const TINY = inProject('test/fixtures/packs/tiny');
+export const DOUBLING = { packId: 'tiny', topicId: 'doubling' };
+export const DOUBLE = { ...DOUBLING, itemId: 'double' };
+
+export const COUNTER = { ...CLOCKS, itemId: 'counter' };
+
+export const TICKER = `export class Ticker {
+  ticks = 0;
+  constructor(private context: any) {}
+  onStart() { this.context.setTimer(10, 'tick'); }
+  onTimer() { this.context.store.set('ticks', ++this.ticks); this.context.send(this.context.peers[0], { type: 'tick' }); this.onStart(); }
+  onMessage() {}
+  inspect() { return { ticks: this.ticks }; }
+}`;
+
+/** The code of a case that `TICKER` fails in a simulation. */
+export const TICKS_TWICE = `t.simulate({ nodes: 2, process: 'Ticker', until: 100, check: (run) => t.expect.ok(run.now < 30 || run.inspect(1).ticks < 3, 'Node 1 ticks too often.') })`;
+
+/** The files of an exercise that begins with `TICKER`. @param more for exercise.json */
+export function tickerExercise(name: string, cases: Parameters<typeof exerciseOf>[2], more: object = {}): Files {
+  return {
+    ...exerciseOf(name, ['Ticker'], cases, more),
+    ...Object.fromEntries(['starter', 'solution', 'mutants/wrong'].map((part) => [`${name}/${part}/index.ts`, TICKER])),
+    [`${name}/README.md`]: 'Tick twice.',
+  };
+}
+
+/** The sample, with other files for the exercise `COUNTER`. */
+export function withCounter(files: Files): Files {
+  const folder = 'topics/clocks/exercises';
+  return {
+    ...without(`${folder}/counter`),
+    ...Object.fromEntries(Object.entries(files).map(([name, text]) => [`${folder}/${name}`, text])),
+  };
+}

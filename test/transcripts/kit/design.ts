@@ -7,11 +7,25 @@ export function* factsOfDesign(state: DesignState): Iterable<Fact> {
   const { obstacle, isBlank, problems, doubts, complaint, overview, breaks, comparison } = state;
   yield* factsOfData({ obstacle: isBlank ? 'blank' : obstacle, problems, doubts, complaint, comparison });
   if (overview) {
-    yield ['answer', overview.summary];
+    yield [
+      'answer',
+      joined(
+        [overview.meetsGoals ? '✓' : '✗', overview.summary, overview.isOutdated && '(outdated)', ...overview.notes],
+        ' ',
+      ),
+    ];
     for (const { title, isMet, seen, hasRun } of overview.goals)
       yield [`goal ${title}`, joined([isMet ? 'met.' : 'MISSED.', seen, hasRun && '[Open the run]'], ' ')];
-    for (const { id, lines, details } of overview.parts) yield [`load ${id}`, `${lines.join(', ')} — ${details}`];
-    yield ['cost', [overview.cost.summary, ...overview.cost.notes].join(' ')];
+    for (const { id, lines, details, busy } of overview.parts)
+      yield [`load ${id}`, joined([lines.join(', '), details, busy !== null && `bar at ${busy.toFixed(2)}`], ' — ')];
+    yield [
+      'cost',
+      [
+        overview.cost.summary,
+        ...overview.cost.parts.map(({ label, amount }) => `${label}: ${amount}.`),
+        ...overview.cost.notes,
+      ].join(' '),
+    ];
   }
   if (breaks) {
     if (breaks.isOutdated) yield ['breaks', 'outdated'];
@@ -19,11 +33,12 @@ export function* factsOfDesign(state: DesignState): Iterable<Fact> {
       yield [`breaks ${cause}`, joined([joined([spread, effect], ' → '), check], ' ')];
     yield ['breaks notes', joined([breaks.unnoticed, ...breaks.notes], ' ')];
   }
-  for (const { id, label, kind, why, numbers } of state.boxes) {
-    yield [`box ${id}`, `${label} (${kind ?? 'left out'}). ${why}`];
+  for (const { id, label, kind, why, isGuess, alternatives, numbers } of state.boxes) {
+    yield [`box ${id}`, `${label} (${kind ?? 'left out'}${isGuess ? '?' : ''}; or ${alternatives.join(', ')}). ${why}`];
     yield [`box ${id} numbers`, listOf(numbers)];
   }
-  for (const { from, to, why } of state.arrows) yield [`arrow ${from}→${to}`, why];
+  for (const { from, to, waits, isLeftOut, why, numbers } of state.arrows)
+    yield [`arrow ${from}→${to}`, joined([!waits && '(dashed)', isLeftOut && '(left out)', why, listOf(numbers)], ' ')];
   for (const { text, source } of state.assumptions) yield [`assumed “${text}”`, source];
 }
 

@@ -1,5 +1,5 @@
 /** The text editors of the stand-in for VS Code, with their lenses, and the Problems view. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import type * as vscode from 'vscode';
 import { FakeUri, type Fake } from '../../vscode/fake.ts';
@@ -11,62 +11,53 @@ const LANGUAGES: Readonly<Record<string, string>> = { md: 'markdown', py: 'pytho
 type Problems = readonly (readonly [FakeUri, readonly vscode.Diagnostic[]])[];
 
 export class Documents {
-  private readonly api: Fake['vscode'];
+  private readonly fake: Fake;
   private readonly open: vscode.TextDocument[] = [];
-  private readonly providers: (readonly [selector: unknown, vscode.CodeLensProvider])[] = [];
-  private readonly collections: { problems: Problems }[] = [];
-  private readonly opened: vscode.EventEmitter<vscode.TextDocument>;
-  private readonly changed: vscode.EventEmitter<{ document: vscode.TextDocument; contentChanges: object[] }>;
-  private readonly closed: vscode.EventEmitter<vscode.TextDocument>;
+  private readonly collections = new Set<{ problems: Problems }>();
 
-  constructor(api: Fake['vscode']) {
-    this.api = api;
-    this.opened = new api.EventEmitter();
-    this.changed = new api.EventEmitter();
-    this.closed = new api.EventEmitter();
-    Object.assign(api.workspace, {
+  constructor(fake: Fake) {
+    this.fake = fake;
+    const { workspace, languages } = fake.vscode;
+    Object.assign(workspace, {
       textDocuments: this.open,
-      onDidOpenTextDocument: this.opened.event,
-      onDidChangeTextDocument: this.changed.event,
-      onDidCloseTextDocument: this.closed.event,
-      openTextDocument: async (from: FakeUri | { readonly content: string }) =>
-        from instanceof FakeUri ? this.documentOf(from) : { getText: () => from.content },
+      openTextDocument: async (from: FakeUri | { readonly content: string; readonly language: string }) =>
+        from instanceof FakeUri ? this.documentOf(from) : this.untitled(from.language, from.content),
     });
-    Object.assign(api.languages, {
-      createDiagnosticCollection: () => this.collection(),
-      registerCodeLensProvider: (selector: unknown, provider: vscode.CodeLensProvider) => {
-        this.providers.push([selector, provider]);
-        return { dispose() {} };
-      },
-    });
+    const create = languages.createDiagnosticCollection.bind(languages);
+    Object.assign(languages, { createDiagnosticCollection: () => this.collection(create()) });
   }
 
   /** Opens a file, or takes over what was written to it, and puts the cursor into it. @returns its lenses */
   async show(file: FakeUri, line: number): Promise<readonly string[]> {
     const document = this.documentOf(file);
-    Object.assign(this.api.window, { activeTextEditor: { document, selection: { active: { line } } } });
-    if (this.open.includes(document)) {
-      Object.assign(document, textOf(file));
-      this.changed.fire({ document, contentChanges: [{ text: document.getText() }] });
-    } else {
+    Object.assign(this.fake.vscode.window, { activeTextEditor: { document, selection: { active: { line } } } });
+    if (this.open.includes(document)) this.change(document, textOf(file));
+    else {
       this.open.push(document);
-      this.opened.fire(document);
+      this.fake.fire('onDidOpenTextDocument', document);
     }
     const lenses = await Promise.all(
-      this.providers
-        .filter(([selector]) => [selector].flat().some((filter) => fits(filter as vscode.DocumentFilter, document)))
-        .map(async ([, provider]) => (await provider.provideCodeLenses(document, undefined as never)) ?? []),
+      [...this.fake.providers.lenses]
+        .filter(([, selector]) => [selector].flat().some((filter) => fits(filter as vscode.DocumentFilter, document)))
+        .map(async ([provider]) => (await provider.provideCodeLenses(document, undefined as never)) ?? []),
     );
     return lenses.flat().map(({ range, command }) => `lens at ${inWords(range)}: ${commandInWords(command!)}`);
   }
 
+  /** Replaces the text of a file that is shown, without saving it. */
+  types(file: FakeUri, text: string): vscode.TextDocument {
+    const document = this.documentOf(file);
+    this.change(document, { getText: () => text, isDirty: true });
+    return document;
+  }
+
   closeAll(): void {
-    Object.assign(this.api.window, { activeTextEditor: undefined });
-    for (const document of this.open.splice(0)) this.closed.fire(document);
+    Object.assign(this.fake.vscode.window, { activeTextEditor: undefined });
+    for (const document of this.open.splice(0)) this.fake.fire('onDidCloseTextDocument', document);
   }
 
   get problems(): readonly Fact[] {
-    return this.collections
+    return [...this.collections]
       .flatMap(({ problems }) => problems)
       .flatMap(([file, found]) =>
         found.map(({ range, message, severity, source, code }): Fact => {
@@ -78,12 +69,35 @@ export class Documents {
   }
 
   private documentOf(uri: FakeUri): vscode.TextDocument {
+    const known = this.open.find((each) => each.uri.path === uri.path);
+    if (known) return known;
     const ending = path.extname(uri.path).slice(1);
-    const fresh = { uri, languageId: LANGUAGES[ending] ?? ending, ...textOf(uri), save: async () => true };
-    return this.open.find((each) => each.uri.path === uri.path) ?? (fresh as unknown as vscode.TextDocument);
+    const document = {
+      uri,
+      languageId: LANGUAGES[ending] ?? ending,
+      ...textOf(uri),
+      save: async () => {
+        if (document.isDirty) writeFileSync(uri.path, document.getText());
+        document.isDirty = false;
+        this.fake.notices('Change', uri);
+        this.fake.fire('onDidSaveTextDocument', document);
+      },
+    };
+    return document as unknown as vscode.TextDocument;
   }
 
-  private collection() {
+  private untitled(languageId: string, text: string): vscode.TextDocument {
+    const uri = new FakeUri('untitled', `untitled-${this.open.length + 1}`);
+    this.open.push({ uri, languageId, isUntitled: true, getText: () => text } as unknown as vscode.TextDocument);
+    return this.documentOf(uri);
+  }
+
+  private change(document: vscode.TextDocument, changes: Partial<vscode.TextDocument>): void {
+    Object.assign(document, changes);
+    this.fake.fire('onDidChangeTextDocument', { document, contentChanges: [{ text: document.getText() }] });
+  }
+
+  private collection(tracked: vscode.Disposable) {
     const collection = {
       problems: [] as Problems,
       has: (file: FakeUri) => collection.problems.some(([other]) => other.path === file.path),
@@ -96,18 +110,20 @@ export class Documents {
         collection.problems = [...collection.problems, ...added];
       },
       clear: () => void (collection.problems = []),
-      dispose() {},
+      dispose: () => void (this.collections.delete(collection), tracked.dispose()),
     };
-    this.collections.push(collection);
+    this.collections.add(collection);
     return collection;
   }
 }
 
-function textOf(file: FakeUri): Pick<vscode.TextDocument, 'getText' | 'lineCount'> {
+function textOf(file: FakeUri) {
   const text = readFileSync(file.path, 'utf8');
-  return { getText: () => text, lineCount: text.split('\n').length };
+  return { getText: () => text, lineCount: text.split('\n').length, isDirty: false };
 }
 
-function fits({ language, pattern }: vscode.DocumentFilter, { uri, languageId }: vscode.TextDocument): boolean {
+function fits(filter: vscode.DocumentFilter | '*', { uri, languageId }: vscode.TextDocument): boolean {
+  if (filter === '*') return true;
+  const { language, pattern } = filter;
   return typeof pattern === 'string' ? path.matchesGlob(uri.path, pattern) : language === languageId;
 }

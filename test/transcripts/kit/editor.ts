@@ -8,7 +8,7 @@ import { labChild, programChild } from '../../../scripts/lib/lab-child.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import type { DesignState } from '../../../src/contract/design.ts';
-import { PROTOCOL_VERSION, type HostMessage } from '../../../src/contract/protocol.ts';
+import type { HostMessage } from '../../../src/contract/protocol.ts';
 import type { SimulationView } from '../../../src/contract/simulation.ts';
 import { activateExtension, type Context, type ExtensionParts } from '../../../src/vscode/activate.ts';
 import { COMMAND_PREFIX, commandId, type CommandName } from '../../../src/vscode/commands.ts';
@@ -19,11 +19,12 @@ import { Disk, indented, type Files } from './disk.ts';
 import { factsOfData } from './data.ts';
 import { factsOfDesign } from './design.ts';
 import { joined, type Fact } from './facts.ts';
+import { Page } from './page.ts';
 import { Changes, Panel } from './panel.ts';
 import { linesOf } from './transcript.ts';
 import { detailsOfTree, factsOfTests } from './views.ts';
 import { Window } from './window.ts';
-import { inWords } from './words.ts';
+import { commandInWords, inWords } from './words.ts';
 
 const MINUTE = 60_000;
 
@@ -38,6 +39,9 @@ export async function* inEditor(play: (editor: Editor) => AsyncIterable<string>)
   const editor = new Editor();
   try {
     for await (const line of play(editor)) yield editor.disk.anonymous(line);
+    editor.parts.dispose();
+    yield* editor.window.fake.alive().map((what) => `never released: ${what}`);
+    yield* Array.from(editor.window.openLists, () => 'a list is still open');
   } finally {
     editor.parts.dispose();
     editor.disk.remove();
@@ -48,6 +52,7 @@ export async function* inEditor(play: (editor: Editor) => AsyncIterable<string>)
 
 /** What a panel has shown so far. */
 interface Seen {
+  readonly page: Page;
   readonly changes: Changes;
   readonly run: Panel;
 }
@@ -63,11 +68,17 @@ interface Sequel<State> {
 export class Editor {
   readonly disk = new Disk();
   readonly window = new Window(this.disk);
-  readonly parts: ExtensionParts;
+  parts: ExtensionParts;
+  private readonly context: Context;
   private now = BEGIN;
-  private requests = 0;
+  /** VS Code asks for the tree only when it is told of a change. */
+  private tree: Promise<readonly Fact[]> | undefined;
   private around = new Changes();
-  private readonly views = { 'the tree': new Changes(), Problems: new Changes(), Testing: new Changes() };
+  private readonly views = {
+    'the tree': new Changes(),
+    Problems: new Changes(),
+    Testing: new Changes(),
+  };
   private readonly panels = new Map<FakePanel, Seen>();
 
   constructor() {
@@ -84,7 +95,7 @@ export class Editor {
       'dist/search-worker.js': inProject('src/vscode/search/worker.ts'),
     }))
       symlinkSync(target, disk.at('extension', name));
-    const context = {
+    this.context = {
       extensionPath: disk.at('extension'),
       extensionUri: FakeUri.file(disk.at('extension')),
       extension: { id: 'publisher.extension' },
@@ -92,7 +103,7 @@ export class Editor {
       globalStorageUri: FakeUri.file(disk.at('storage')),
       workspaceState: createMemento(),
       subscriptions: [],
-    };
+    } as unknown as Context;
     const { window } = this.window.fake.vscode;
     const create = window.createWebviewPanel.bind(window);
     Object.assign(window, {
@@ -102,10 +113,7 @@ export class Editor {
         return panel;
       },
     });
-    // The extension takes its clock once, when it is activated.
-    const clock = mock.method(Date, 'now', () => this.now);
-    this.parts = activateExtension(this.window.fake.vscode, context as unknown as Context);
-    clock.mock.restore();
+    this.parts = this.activate();
   }
 
   /** Makes a pack the built-in course. @param pack its files, or its folder */
@@ -116,9 +124,11 @@ export class Editor {
     await linesOf(this.looks());
   }
 
-  looksAtEverything(): AsyncIterable<string> {
-    this.around = new Changes();
-    return this.does('The window opens', () => {});
+  /** The whole tree, as an outline. */
+  async *looksAtEverything(): AsyncIterable<string> {
+    yield 'The window opens';
+    for (const [subject, value] of await this.treeBelow(undefined, ''))
+      yield `  ${subject.slice('tree '.length).replaceAll(/.*? › /g, '  ')}: ${value}`;
   }
 
   /** Tells what has changed since the last look at this view. @param shows waits for a fact with this text */
@@ -131,11 +141,16 @@ export class Editor {
     yield* this.views[view].in(facts);
   }
 
+  /** What has been logged since the last look. */
+  readsTheLog(): string {
+    return `\nThe log\n${indented(this.window.fake.logged.splice(0).join('\n'))}`;
+  }
+
   /** Shows a file in the active editor. @param line of the cursor, from 0 */
   edits(name: string, line = 0): AsyncIterable<string> {
     return this.does(`In the editor: ${name}`, async () => {
       const lenses = await this.window.documents.show(this.file(name), line);
-      this.window.shown.push(...lenses.map((lens) => indented(lens)));
+      for (const lens of lenses) this.window.note(lens);
     });
   }
 
@@ -184,8 +199,7 @@ export class Editor {
 
   /** Like `asks`, but tells nothing. */
   answerTo(method: string, params: unknown): Promise<HostMessage> {
-    const id = ++this.requests;
-    return exchange(this.panel, { kind: 'request', id, method, params }, (sent) => 'id' in sent && sent.id === id);
+    return this.page.ask(method, params);
   }
 
   /** Runs an exercise that passes, and waits for the page that says so. */
@@ -199,9 +213,9 @@ export class Editor {
 
   /** Waits for work in the background of the panel that was opened last. */
   async waitsUntil<State>(isOver: (state: State) => boolean): Promise<State> {
-    const { panel } = this;
+    const { panel, page } = this;
     return until(async () => {
-      const state = (await stateOf(panel)) as State;
+      const state = await page.state<State>();
       return isOver(state) && state;
     }, `“${panel.title}” has finished`);
   }
@@ -211,23 +225,36 @@ export class Editor {
     return this.does(`Close “${panel.title}”`, () => panel.dispose());
   }
 
-  /** VS Code hands a new panel what the page of the old one has kept. */
-  reloads(): AsyncIterable<string> {
+  /**
+   * VS Code hands a new panel what the page of the old one has kept.
+   * @param meanwhile what happens while it is gone
+   */
+  reloads(meanwhile = (): void => {}): AsyncIterable<string> {
     const { panel, window } = this;
     return this.does(`Reload “${panel.title}”`, async () => {
-      const { restore } = await messageOf(panel);
+      const { restore } = this.page;
       const seen = this.panels.get(panel);
       panel.dispose();
+      meanwhile();
       const again = window.fake.panel(panel.viewType);
       this.watch(again, seen);
       await window.fake.serializers
         .get(panel.viewType)
-        ?.deserializeWebviewPanel(again as unknown as vscode.WebviewPanel, JSON.parse(JSON.stringify(restore ?? null)));
+        ?.deserializeWebviewPanel(again as unknown as vscode.WebviewPanel, restore);
     });
   }
 
+  /** Ends the extension and starts it again, with all that it has stored. */
+  restart(): void {
+    this.parts.dispose();
+    this.parts = this.activate();
+  }
+
   waitsDays(days: number): AsyncIterable<string> {
-    return this.does(`${days} ${days === 1 ? 'day' : 'days'} later`, () => (this.now += days * 24 * 60 * MINUTE));
+    return this.does(`${days} ${days === 1 ? 'day' : 'days'} later`, () => {
+      this.now += days * 24 * 60 * MINUTE;
+      this.window.fake.fire('onDidChangeWindowState', { focused: true });
+    });
   }
 
   async *does(what: string, act: () => unknown): AsyncIterable<string> {
@@ -237,16 +264,36 @@ export class Editor {
     yield* this.looks();
   }
 
+  private activate(): ExtensionParts {
+    // The extension takes its clock once, when it is activated.
+    const clock = mock.method(Date, 'now', () => this.now);
+    const parts = activateExtension(this.window.fake.vscode, this.context);
+    clock.mock.restore();
+    this.tree = undefined;
+    const listening = parts.tree.onDidChangeTreeData(() => (this.tree = undefined));
+    return { ...parts, dispose: () => (listening.dispose(), parts.dispose()) };
+  }
+
   private async *looks(): AsyncIterable<string> {
     const { window, disk } = this;
-    const tree = await this.treeBelow(undefined, '');
+    await setImmediate();
+    const tree = await (this.tree ??= this.treeBelow(undefined, ''));
     yield* window.shown.splice(0).filter((line) => !line.includes('hasNoCourse'));
     for (const unused of window.answers.splice(0)) yield `  nobody asked for: ${unused}`;
     for (const [panel, seen] of this.panels) yield* lookAt(panel, seen);
     const { text, tooltip } = window.fake.statusBarItem;
+    const button = window.fake.statusBarButton.command as vscode.Command | undefined;
     yield* this.around.in([
       ...tree,
       ...(text === undefined ? [] : [['status bar', joined([text, tooltip && inWords(tooltip)], ' — ')] as const]),
+      ...(button
+        ? [
+            [
+              'status bar button',
+              commandInWords({ ...button, arguments: (button.arguments ?? []).map(nameOf) }),
+            ] as const,
+          ]
+        : []),
       ...disk.files('workspace').map((file): Fact => [`file ${file}`, 'there']),
     ]);
   }
@@ -264,8 +311,20 @@ export class Editor {
     return panel;
   }
 
-  private watch(panel: FakePanel, seen: Seen = { changes: new Changes(), run: new Panel() }): void {
-    this.panels.set(panel, seen);
+  private get page(): Page {
+    return this.panels.get(this.panel)!.page;
+  }
+
+  /** @param before what its predecessor has shown */
+  private watch(panel: FakePanel, before?: Seen): void {
+    const page = new Page(panel, this.parts.panels);
+    this.panels.set(panel, { changes: new Changes(), run: new Panel(), ...before, page });
+    if (!before)
+      this.window.note(`a panel opens in ${panel.viewColumn > 0 ? `column ${panel.viewColumn}` : 'the active column'}`);
+    Object.assign(panel, {
+      viewColumn: Math.max(1, panel.viewColumn),
+      reveal: (...args: unknown[]) => this.window.note(`“${panel.title}” comes to the front ${args.join(' ')}`),
+    });
     (panel as unknown as vscode.WebviewPanel).onDidDispose(() => this.panels.delete(panel));
   }
 
@@ -289,55 +348,57 @@ export class Editor {
   }
 }
 
-async function* lookAt(panel: FakePanel, { changes, run }: Seen): AsyncIterable<string> {
-  const { html } = panel.webview;
+async function* lookAt(panel: FakePanel, { page, changes, run }: Seen): AsyncIterable<string> {
+  const { html, options } = panel.webview;
   const lines: string[] = [];
-  if (!html.includes('<script'))
-    lines.push(...changes.in([['page', /<body>([^]*)<\/body>/.exec(html)?.[1]?.trim().replaceAll('\n', ' ') ?? '']]));
-  else if (panel.viewType.endsWith('simulation')) {
-    const view = (await stateOf(panel)) as SimulationView;
-    const { cursor, guide, scene, hints, inCourse, companions, notebook, branches, job } = view;
+  if (!html.includes('<script')) {
+    const [head, body] = html.split('<body>').map((part) => part.trim().replaceAll('\n', ' '));
+    lines.push(...changes.in(factsOfData({ head, options: inWords(options), body })));
+  } else if (page.kind === 'simulation') {
+    const view = await page.state<SimulationView>();
+    const { simulationId, cursor, guide, scene, hints, inCourse, companions, notebook, branches, job, pointedAt } =
+      view;
     lines.push(
-      ...changes.in(factsOfData({ cursor, guide, scene, hints, inCourse, companions, notebook, branches, job })),
+      ...changes.in(
+        factsOfData({
+          simulationId,
+          cursor,
+          guide,
+          scene,
+          hints,
+          inCourse,
+          companions,
+          notebook,
+          branches,
+          job,
+          pointedAt,
+        }),
+      ),
       ...run.show(view),
     );
-  } else if (panel.viewType.endsWith('design')) lines.push(...changes.in(factsOfDesign(await settled(panel))));
-  else lines.push(...changes.in(factsOfData(await stateOf(panel))));
+  } else if (page.kind === 'design') lines.push(...changes.in(factsOfDesign(await settled(page))));
+  else lines.push(...changes.in(factsOfData(await page.state())));
   if (lines.length > 0) yield* [`  panel “${panel.title}”`, ...lines.map((line) => indented(line))];
 }
 
 /** A design is measured after each change. */
-function settled(panel: FakePanel): Promise<DesignState> {
+function settled(page: Page): Promise<DesignState> {
   return until(async () => {
-    const state = (await stateOf(panel)) as DesignState;
+    const state = await page.state<DesignState>();
     const isMeasured = state.obstacle !== null || state.complaint !== null || state.overview?.isOutdated === false;
     return isMeasured && state.progress === null && state;
-  }, `“${panel.title}” has its answers`);
+  }, 'the design has its answers');
 }
 
 /** A file, a test, or a part of the course. */
 function nameOf(argument: unknown): string {
   if (argument instanceof FakeUri || typeof argument !== 'object' || argument === null) return inWords(argument);
+  if ('test' in argument) return `a result of ${nameOf(argument.test)}`;
   return 'label' in argument ? inWords(argument.label) : Object.values(argument).join('/');
 }
 
-async function exchange(
-  panel: FakePanel,
-  message: object,
-  isAnswer: (sent: HostMessage) => boolean,
-): Promise<HostMessage> {
-  const sent = panel.webview.sent as HostMessage[];
-  sent.length = 0;
-  panel.webview.receive(message);
-  await setImmediate();
-  return until(() => sent.findLast(isAnswer), `“${panel.title}” answers ${JSON.stringify(message)}`);
-}
-
-async function messageOf(panel: FakePanel): Promise<Extract<HostMessage, { kind: 'state' }>> {
-  const message = await exchange(panel, { kind: 'ready', version: PROTOCOL_VERSION }, ({ kind }) => kind === 'state');
-  return message as Extract<HostMessage, { kind: 'state' }>;
-}
-
-async function stateOf(panel: FakePanel): Promise<unknown> {
-  return (await messageOf(panel)).state;
+/** Leaves out what is inside of panels and lists, and what changes around them. */
+export async function* briefly(lines: AsyncIterable<string>): AsyncIterable<string> {
+  for await (const line of lines)
+    if (!/^ {4}|^ {2}(tree|file workspace|no longer|VS Code runs: (setContext|welcome))/.test(line)) yield line;
 }

@@ -1,10 +1,18 @@
 import type { Files } from './disk.ts';
 
-/** The files of an instructor's exercise in the folder `name`. @param cases their code, and more for exercise.json */
+interface Case {
+  readonly code: string;
+  readonly points?: number;
+  readonly visibility?: string;
+  readonly hints?: readonly string[];
+}
+
+/** The files of an instructor's exercise in the folder `name`. @param rest more for exercise.json */
 export function exerciseOf(
   name: string,
   exports: readonly string[],
-  cases: Readonly<Record<string, { readonly code: string; readonly points?: number; readonly visibility?: string }>>,
+  cases: Readonly<Record<string, Case>>,
+  rest: object = {},
 ): Files {
   const listed = Object.entries(cases);
   return {
@@ -25,6 +33,7 @@ export function exerciseOf(
       })),
       limits: { seconds: 60, memory: 256 },
       mutants: [{ name: 'wrong', bug: 'It is wrong.', failsCase: listed[0]?.[0] }],
+      ...rest,
     }),
     [`${name}/tests/index.ts`]: `import { cases } from 'dsim/grading';
 export default cases({ ${listed.map(([id, { code }]) => `${id}: (t) => ${code}`).join(',\n')} });`,

@@ -33,14 +33,20 @@ export class Terminal {
   readonly programs = new Programs({ script: programChild() });
   /** The first file that had each content, so that a text is shown once. */
   private readonly shown = new Map<string, string>();
+  /** What would keep the command from ending. */
+  private readonly running: string[] = [];
 
   /** @param line the arguments as they are typed; double quotes keep words together */
-  async *runs(line: string, { command = dsim, isShown = () => true }: Run = {}): AsyncIterable<string> {
+  async *runs(line: string, { command = dsim, isShown = () => true, ...person }: Run = {}): AsyncIterable<string> {
     const args = Array.from(line.matchAll(/"([^"]*)"|\S+/g), ([word, quoted]) => quoted ?? word);
     const printed: string[] = [];
     const before = this.contents();
-    const exitCode = await command(args, this.context(printed));
-    yield* [`\n$ dsim ${line}`, ...printed, `exit code ${exitCode}`];
+    const progress = new Map<string, string>();
+    const exitCode = await command(args, this.context(printed, progress, person));
+    yield* [`\n$ dsim ${line}${person.interrupts ? ' ^C' : ''}`, ...printed];
+    for (const [what, last] of progress) yield `progress: ${what}: ${last}`;
+    for (const what of this.running.splice(0)) yield `left behind: ${what}`;
+    yield `exit code ${exitCode}`;
     for (const [file, content] of this.contents()) {
       if (before.get(file) === content) continue;
       const twin = this.shown.get(content);
@@ -69,7 +75,18 @@ export class Terminal {
       .join('\n');
   }
 
-  private context(printed: string[]): CommandContext {
+  /** @returns what ends it */
+  private keepsRunning(what: string): () => void {
+    this.running.push(what);
+    return () => void (this.running.includes(what) && this.running.splice(this.running.indexOf(what), 1));
+  }
+
+  /** @param progress gets the last report about each subject */
+  private context(
+    printed: string[],
+    progress: Map<string, string>,
+    { watches = false, interrupts }: Run,
+  ): CommandContext {
     const scripts = {
       grading: labChild(),
       scenarios: scenarioWorker(),
@@ -90,10 +107,17 @@ export class Terminal {
       // The notice about slow loading depends on the machine.
       complain: (text) => void (text.includes('is taking more than') || printed.push(indented(text, '! '))),
       cores: 1,
-      isWatched: false,
-      progress: () => {},
-      pool: (scenes, size) => createPoolFor({ script: scripts.scenarios, scenes, size }, () => this.programs),
-      onInterrupt: () => () => {},
+      isWatched: watches,
+      progress: (what, done, of, unit) => void (watches && progress.set(what, `${done} of ${of} ${unit}`)),
+      pool: (scenes, size) => {
+        const pool = createPoolFor({ script: scripts.scenarios, scenes, size }, () => this.programs);
+        const end = this.keepsRunning('threads');
+        return { ...pool, stop: () => (end(), pool.stop()) };
+      },
+      onInterrupt: (listener) => {
+        if (interrupts) queueMicrotask(listener);
+        return this.keepsRunning('a listener for ^C');
+      },
     };
   }
 }
@@ -103,4 +127,8 @@ interface Run {
   readonly command?: Command;
   /** Whether to show the content of a file that is written; all by default. */
   readonly isShown?: (file: string) => boolean;
+  /** Whether somebody watches its progress. */
+  readonly watches?: boolean;
+  /** Whether they press Ctrl+C as soon as its work begins. */
+  readonly interrupts?: boolean;
 }

@@ -1,26 +1,17 @@
 /** A stand-in for VS Code's window that has a real disk, answers dialogs as told, and notes all that it shows. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type * as vscode from 'vscode';
-import { createFake, FakeUri, type Fake } from '../../vscode/fake.ts';
+import { WALKTHROUGH } from '../../../src/vscode/milestones.ts';
+import { CancellationTokenSource, createFake, FakeUri, type Fake, type Range } from '../../vscode/fake.ts';
 import { indented, type Disk } from './disk.ts';
 import { Documents } from './documents.ts';
 import { joined } from './facts.ts';
-import { inWords, Location, Range } from './words.ts';
+import { testRun } from './test-run.ts';
+import { inWords } from './words.ts';
 
-const FileType = { File: 1, Directory: 2 };
-
-class FileSystemError extends Error {
-  readonly code = 'FileNotFound';
-}
-
-/** A class whose constructor only stores its arguments under these names. */
-function withFields(...names: readonly string[]) {
-  return function (this: object, ...values: readonly unknown[]): void {
-    Object.assign(this, Object.fromEntries(names.map((name, place) => [name, values[place]])));
-  };
-}
+type Task = (progress: vscode.Progress<{ message?: string }>, token: vscode.CancellationToken) => Promise<unknown>;
 
 export class Window {
   readonly fake: Fake = createFake();
@@ -28,33 +19,21 @@ export class Window {
   readonly shown: string[] = [];
   /** What the user will choose, press or type in the next dialogs. Without an answer, a dialog is dismissed. */
   readonly answers: string[] = [];
-  readonly documents = new Documents(this.fake.vscode);
+  readonly documents = new Documents(this.fake);
+  /** Those that the extension has to close itself. */
+  readonly openLists = new Set<object>();
   private readonly disk: Disk;
 
   constructor(disk: Disk) {
     this.disk = disk;
     const { vscode: api } = this.fake;
     Object.assign(api, {
-      FileType,
-      FileSystemError,
-      DiagnosticSeverity: { Error: 0, Warning: 1, Information: 2 },
-      Diagnostic: withFields('range', 'message', 'severity'),
-      CodeLens: withFields('range', 'command'),
-      RelativePattern: withFields('base', 'pattern'),
-      ThemeColor: withFields('id'),
-      TestTag: withFields('id'),
-      Task: withFields('definition', 'scope', 'name', 'source', 'execution'),
-      ProcessExecution: withFields('process', 'args', 'options'),
-      Range,
-      Location,
       tasks: {
         executeTask: async ({ name, source, execution }: vscode.Task) => {
           const { args, options } = execution as vscode.ProcessExecution;
           this.note(`terminal “${source}: ${name}”: ${args.join(' ')} ${inWords(options)}`);
         },
       },
-      ConfigurationTarget: { Global: 1 },
-      TestRunRequest: withFields('include', 'exclude'),
       WorkspaceEdit: class extends Map<FakeUri, string> {
         replace(file: FakeUri, { start, end }: Range, text: string): void {
           const lines = readFileSync(file.path, 'utf8').split(/(?<=\n)/);
@@ -70,7 +49,9 @@ export class Window {
     Object.assign(api.commands, {
       executeCommand: async (id: string, ...args: unknown[]) => {
         const own = this.fake.commands.get(id);
-        return own ? own(...args) : this.note(`VS Code runs: ${[id, ...args].map(inWords).join(' ')}`);
+        return own
+          ? own(...args)
+          : this.note(`VS Code runs: ${[id, ...args].map(inWords).join(' ').replace(WALKTHROUGH, '…')}`);
       },
     });
     Object.assign(api.window, this.dialogs());
@@ -79,12 +60,17 @@ export class Window {
     Object.assign(api.tests, {
       createTestController: (id: string, label: string) => ({
         ...createTestController(id, label),
-        createTestRun: () => this.testRun(),
+        createTestRun: () =>
+          testRun(
+            (text) => this.note(text),
+            () => this.presses('Cancel'),
+          ),
+        invalidateTestResults: ({ label: name }: vscode.TestItem) => this.fake.logged.push(`outdated results: ${name}`),
       }),
     });
   }
 
-  private note(text: string): void {
+  note(text: string): void {
     this.shown.push(indented(text));
   }
 
@@ -93,9 +79,11 @@ export class Window {
       (kind: string) =>
       async (text: string, ...rest: readonly (string | vscode.MessageOptions)[]) => {
         const buttons = rest.filter((each) => typeof each === 'string');
-        const detail = rest.find((each) => typeof each !== 'string')?.detail;
-        this.note(joined([`${kind}: ${text}`, detail, ...buttons.map((button) => `[${button}]`)], ' '));
-        return buttons.includes(this.answers[0] ?? '') ? this.answer() : undefined;
+        const { modal, detail } = rest.find((each) => typeof each !== 'string') ?? {};
+        this.note(
+          joined([`${kind}${modal ? ' dialog' : ''}: ${text}`, detail, ...buttons.map((button) => `[${button}]`)], ' '),
+        );
+        return buttons.find((button) => this.presses(button));
       };
     const chosenFile = (): FakeUri | undefined => {
       const name = this.answer();
@@ -105,8 +93,8 @@ export class Window {
       showInformationMessage: message('information'),
       showWarningMessage: message('warning'),
       showErrorMessage: message('error'),
-      showOpenDialog: async ({ openLabel = 'Open' }: vscode.OpenDialogOptions) => {
-        this.note(`file dialog: [${openLabel}]`);
+      showOpenDialog: async ({ openLabel = 'Open', ...rest }: vscode.OpenDialogOptions) => {
+        this.note(`file dialog: [${openLabel}] ${inWords(rest)}`);
         const file = chosenFile();
         return file && [file];
       },
@@ -116,23 +104,48 @@ export class Window {
       },
       showInputBox: (options: vscode.InputBoxOptions) => this.inputBox(options),
       showQuickPick: async (items: Promise<vscode.QuickPickItem[]>, options: vscode.QuickPickOptions) => {
-        const question = joined([options.title, options.prompt, options.placeHolder], ' — ');
+        const question = joined([options.title, options.prompt, options.placeHolder, searchOf(options)], ' — ');
         if (options.canPickMany) return this.pickMany(question, await items);
         const chosen = this.pick(question, await items);
         if (chosen) await options.onDidSelectItem?.(chosen);
         return chosen;
       },
       createQuickPick: () => this.quickPick(),
-      showTextDocument: async (shown: FakeUri | { readonly uri?: FakeUri; getText(): string }, options?: object) => {
+      showWorkspaceFolderPick: async ({ placeHolder = '' }) =>
+        this.pick(
+          placeHolder,
+          (this.fake.vscode.workspace.workspaceFolders ?? []).map((folder) => ({ ...folder, label: folder.name })),
+        ),
+      withProgress: (options: vscode.ProgressOptions, task: Task) => this.progress(options, task),
+      showTextDocument: async (shown: FakeUri | vscode.TextDocument, options?: object) => {
         const file = shown instanceof FakeUri ? shown : shown.uri;
-        this.note(joined([`editor: ${file?.path ?? 'untitled'}`, options && inWords(options)], ' '));
-        if (!(shown instanceof FakeUri) && !file) this.note(indented(shown.getText()));
+        this.note(joined([`editor: ${file.path}`, options && inWords(options)], ' '));
+        if ('isUntitled' in shown) this.note(indented(`(${shown.languageId})\n${shown.getText()}`));
+        return { revealRange: (range: Range) => this.note(`it scrolls to ${inWords(range)}`) };
       },
       createTreeView: () => ({
-        reveal: async ({ label }: { label: string }) => this.note(`the tree reveals: ${label}`),
+        reveal: async ({ label }: { label: string }, options: object) =>
+          this.note(`the tree reveals: ${label} ${inWords(options)}`),
         dispose() {},
       }),
     };
+  }
+
+  private presses(button: string): boolean {
+    return this.answers[0] === button && this.answer() === button;
+  }
+
+  /** Timing decides how often work reports, and whether it gets a notification that can't be canceled. */
+  private async progress({ title, location, cancellable }: vscode.ProgressOptions, task: Task): Promise<unknown> {
+    const source = new CancellationTokenSource();
+    const isNotification = location === this.fake.vscode.ProgressLocation.Notification;
+    if (cancellable || !isNotification) this.note(`progress: ${title}${cancellable ? ' [Cancel]' : ''}`);
+    if (cancellable && this.presses('Cancel')) source.cancel();
+    let last: { readonly message?: string } = {};
+    const result = await task({ report: (step) => (last = step) }, source.token);
+    if (!source.token.isCancellationRequested && /^(\d+) of \1\b/.test(last.message ?? ''))
+      this.note(`progress: ${inWords(last)}`);
+    return result;
   }
 
   private answer(): string | undefined {
@@ -164,20 +177,27 @@ export class Window {
 
   private answerTo(question: string, items: readonly vscode.QuickPickItem[]): string | undefined {
     this.note(`list: ${question}`);
-    for (const { label, description, detail, picked } of items)
-      this.note(`  ${joined([label, description, detail, picked === true && 'checked'], ' — ')}`);
+    for (const { label, description, detail, picked, iconPath, alwaysShow } of items) {
+      const icon = iconPath && `(${(iconPath as vscode.ThemeIcon).id})`;
+      const marks = [icon, picked === true && 'checked', alwaysShow === true && 'never filtered out'];
+      this.note(`  ${joined([label, description, detail, ...marks], ' — ')}`);
+    }
     return this.answer();
   }
 
   /** The user gets to it once it isn't busy. An answer that begins with `type ` is typed before choosing. */
   private quickPick() {
     const listeners = { accept: () => {}, hide: () => {}, change: () => {} };
+    let isShown = false;
     const use = (): void => {
       if (this.answers[0]?.startsWith('type ')) {
         input.value = this.answer()?.slice('type '.length) ?? '';
         listeners.change();
       }
-      const chosen = this.pick(input.placeholder, input.items);
+      const selected = input.activeItems.map(({ label }) => `at ${label}`);
+      const chosen = isShown
+        ? this.pick(joined([input.placeholder, searchOf(input), ...selected], ' — '), input.items)
+        : undefined;
       input.selectedItems = chosen ? [chosen] : [];
       listeners[chosen ? 'accept' : 'hide']();
     };
@@ -185,6 +205,7 @@ export class Window {
       placeholder: '',
       value: '',
       items: [] as vscode.QuickPickItem[],
+      activeItems: [] as vscode.QuickPickItem[],
       selectedItems: [] as vscode.QuickPickItem[],
       set busy(isBusy: boolean) {
         if (!isBusy) use();
@@ -192,14 +213,17 @@ export class Window {
       onDidAccept: (listener: () => void) => (listeners.accept = listener),
       onDidHide: (listener: () => void) => (listeners.hide = listener),
       onDidChangeValue: (listener: () => void) => (listeners.change = listener),
-      show() {},
-      dispose() {},
+      show: () => (isShown = true),
+      dispose: () => void this.openLists.delete(input),
     };
+    this.openLists.add(input);
     return input;
   }
 
   private workspace() {
     const { disk, fake } = this;
+    const { FileSystemError, FileType } = fake.vscode;
+    const typeOf = (entry: { isDirectory(): boolean }) => (entry.isDirectory() ? FileType.Directory : FileType.File);
     const write = async (file: FakeUri, content: string | Uint8Array): Promise<void> => {
       await mkdir(path.dirname(file.path), { recursive: true });
       await writeFile(file.path, content);
@@ -215,53 +239,28 @@ export class Window {
           .map((file) => FakeUri.file(disk.at(file))),
       getConfiguration: (section: string) => ({
         get: (name: string, fallback: unknown) => fake.settings.get(`${section}.${name}`) ?? fallback,
-        update: async (name: string, value: unknown) => {
+        update: async (name: string, value: unknown, target: unknown) => {
           fake.settings.set(`${section}.${name}`, value);
-          this.note(`setting ${name}: ${inWords(value)}`);
+          this.note(`${target === 1 ? 'user ' : ''}setting ${name}: ${inWords(value)}`);
         },
       }),
       applyEdit: (edit: Map<FakeUri, string>) => Promise.all([...edit].map(([file, text]) => write(file, text))),
       fs: {
-        isWritableFileSystem: () => true,
+        isWritableFileSystem: (scheme: string) => scheme === 'file',
         readFile: (file: FakeUri) => readFile(file.path),
         writeFile: write,
-        stat: async (file: FakeUri) => (existsSync(file.path) ? {} : Promise.reject(new FileSystemError())),
+        stat: async (file: FakeUri) =>
+          existsSync(file.path) ? { type: typeOf(statSync(file.path)) } : Promise.reject(new FileSystemError()),
         readDirectory: async (folder: FakeUri) =>
-          (await readdir(folder.path, { withFileTypes: true })).map((entry) => [
-            entry.name,
-            entry.isDirectory() ? FileType.Directory : FileType.File,
-          ]),
+          (await readdir(folder.path, { withFileTypes: true })).map((entry) => [entry.name, typeOf(entry)]),
       },
-    };
-  }
-
-  private testRun() {
-    const result =
-      (state: string) => (item: vscode.TestItem, told?: vscode.TestMessage | vscode.TestMessage[] | number) => {
-        this.note(`test ${state}: ${item.label}`);
-        for (const { message, location, expectedOutput, actualOutput } of typeof told === 'object'
-          ? [told].flat()
-          : []) {
-          const line = location?.range.start.line ?? 0;
-          const about = joined([
-            location && `at ${location.uri.path}:${line + 1}`,
-            expectedOutput && `expected ${expectedOutput}, actual ${actualOutput}`,
-          ]);
-          this.note(indented(`${about}\n${withPlainLinks(inWords(message)).replaceAll(/\n+/g, '\n')}`));
-        }
-      };
-    return {
-      token: { isCancellationRequested: false, onCancellationRequested: () => ({ dispose() {} }) },
-      enqueued() {},
-      started() {},
-      end() {},
-      appendOutput: (text: string) => this.note(`test output: ${text.replaceAll('\r\n', '\n')}`),
-      ...Object.fromEntries(['passed', 'failed', 'errored', 'skipped'].map((state) => [state, result(state)])),
     };
   }
 }
 
-/** The arguments of a command link are encoded twice. */
-function withPlainLinks(markdown: string): string {
-  return markdown.replaceAll(/<command:[^>]*>/g, (link) => decodeURIComponent(decodeURIComponent(link)));
+/** Where a list looks for what is typed, besides the labels. */
+function searchOf(list: object): string | false {
+  const { matchOnDescription, matchOnDetail } = list as vscode.QuickPickOptions;
+  const places = joined([matchOnDescription === true && 'descriptions', matchOnDetail === true && 'details']);
+  return places !== '' && `searches ${places}`;
 }

@@ -1,41 +1,27 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
-import { AssistantTools, TOOL_NAMES } from '../../../src/vscode/assistants/assistant-tools.ts';
+import { AssistantTools } from '../../../src/vscode/assistants/assistant-tools.ts';
 import type { CourseIndex } from '../../../src/vscode/course/course-index.ts';
 import { Catalog } from '../../../src/vscode/course/catalog.ts';
-import { createFake } from '../fake.ts';
+import { CancellationTokenSource, createFake } from '../fake.ts';
 import { runServiceFor } from '../run-service.ts';
 
 const SCENARIO = 'scenario "Work" system lease until 300ms at 100ms { c1 does "work" }';
 
-/** A cancellation token, and how to cancel it. */
-function createToken() {
-  let cancel = (): void => undefined;
-  const token = {
-    isCancellationRequested: false,
-    onCancellationRequested: (listener: () => void) => {
-      cancel = listener;
-      return { dispose: () => undefined };
-    },
-  };
-  return { token: token as unknown as vscode.CancellationToken, cancel: () => cancel() };
-}
-
 describe('the tools that VS Code offers to language models', () => {
   const fake = createFake();
-  const tools = new AssistantTools({
+  new AssistantTools({
     vscode: fake.vscode,
     extensionId: 'publisher.name',
     runService: runServiceFor(fake.vscode),
     course: { catalog: async () => new Catalog([]) },
     index: {} as CourseIndex,
   });
+  const { token } = new CancellationTokenSource();
   const options = (input: object) => ({ input, toolInvocationToken: undefined });
 
   it('run a scenario, with a link into this VS Code', async () => {
-    const result = await fake.tools
-      .get('dsim_run_scenario')!
-      .invoke(options({ scenario: SCENARIO }), createToken().token);
+    const result = await fake.tools.get('dsim_run_scenario')!.invoke(options({ scenario: SCENARIO }), token);
     const [part] = (result?.content ?? []) as { readonly value: string }[];
     assert.match(part?.value ?? '', /^"Work" \(lease\) ran once with seed 1, /);
     assert.match(part?.value ?? '', / vscode:\/\/publisher\.name\/run\?v=2&data=\S+$/);
@@ -43,7 +29,7 @@ describe('the tools that VS Code offers to language models', () => {
 
   it('ask first if they take a while, and name the scenario', async () => {
     const prepared = (name: string, input: object) =>
-      fake.tools.get(name)!.prepareInvocation?.({ input }, createToken().token) as vscode.PreparedToolInvocation;
+      fake.tools.get(name)!.prepareInvocation?.({ input }, token) as vscode.PreparedToolInvocation;
     assert.equal(
       prepared('dsim_run_scenario', { scenario: 'scenario "[Go on](command:x)"' }).invocationMessage,
       'Running "Go on(command:x)" in the simulator',
@@ -61,17 +47,10 @@ describe('the tools that VS Code offers to language models', () => {
   });
 
   it('stop when the user cancels', async () => {
-    const { token, cancel } = createToken();
+    const source = new CancellationTokenSource();
     const scenario = 'scenario "Long" system raft seeds 1..400 until 5min finally: some server is leader';
-    const running = fake.tools.get('dsim_run_scenario')!.invoke(options({ scenario }), token);
-    cancel();
+    const running = fake.tools.get('dsim_run_scenario')!.invoke(options({ scenario }), source.token);
+    source.cancel();
     await assert.rejects(Promise.resolve(running), fake.vscode.CancellationError);
-  });
-
-  it('are removed with the extension', () => {
-    const registered = () => fake.alive().filter((what) => what === 'tool').length;
-    assert.equal(registered(), TOOL_NAMES.length);
-    tools.dispose();
-    assert.equal(registered(), 0);
   });
 });

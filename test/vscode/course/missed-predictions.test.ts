@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { MissedPredictions } from '../../../src/vscode/course/missed-predictions.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { createMemento } from '../fake.ts';
+import type { DistributedSystemsTopic } from '../../../src/course/model.ts';
 
 describe('a wrong prediction from a progress file', () => {
   const session = createSession('gossip').save();
@@ -30,6 +31,19 @@ describe('a wrong prediction from a progress file', () => {
     await missed.add([{ ...own[0], explanation: 'Older' }, ...some('Imported', 30)]);
     await missed.add(some('Later', 1));
     assert.deepEqual(missed.all, [...own, ...some('Imported', 30).slice(-2)]);
+  });
+
+  it('is asked only in its own topic', async () => {
+    const missed = new MissedPredictions(createMemento());
+    await missed.add([naming]);
+    const topics = ['core/raft', 'core/paxos', 'other/raft'].map((key) => {
+      const [packId, topicId] = key.split('/');
+      return { packId, topicId, questions: [] } as unknown as DistributedSystemsTopic;
+    });
+    assert.deepEqual(
+      missed.among(topics).map(({ questions }) => questions.length),
+      [1, 0, 0],
+    );
   });
 
   it('names none either if an earlier version has imported it', () => {

@@ -4,25 +4,10 @@ import { createPool } from '../../../src/running/worker-pool.ts';
 import type { Catalog } from '../../../src/vscode/course/catalog.ts';
 import { designPanel } from '../../../src/vscode/designs/panel.ts';
 import type { Found } from '../../../src/vscode/panels/simulation/subject.ts';
-import { createFake } from '../fake.ts';
-
-class Range {
-  readonly numbers: readonly number[];
-  constructor(...numbers: number[]) {
-    this.numbers = numbers;
-  }
-}
-
-/** Keeps what it was made from. */
-class Made {
-  readonly from: readonly unknown[];
-  constructor(...from: unknown[]) {
-    this.from = from;
-  }
-}
+import { createFake, Range } from '../fake.ts';
 
 class WorkspaceEdit {
-  range = new Range();
+  range = new Range(0, 0, 0, 0);
   text = '';
   replace(_file: unknown, range: Range, text: string): void {
     Object.assign(this, { range, text });
@@ -39,27 +24,25 @@ export class Desk {
   readonly runs: Found[] = [];
   readonly lessons: string[] = [];
   text: string;
-  private readonly changed = new this.fake.vscode.EventEmitter<unknown>();
 
   constructor(name: string, text: string) {
     const { vscode } = this.fake;
     this.text = text;
     this.document = { uri: vscode.Uri.file(`/${name}`), languageId: '', getText: () => this.text };
     this.fake.files.set(`/${name}`, text);
-    Object.assign(vscode, { Range, WorkspaceEdit, CodeLens: Made, Diagnostic: Made, DiagnosticSeverity: {} });
+    Object.assign(vscode, { WorkspaceEdit });
     Object.assign(vscode.window, { showQuickPick: async (items: readonly unknown[]) => items[0] });
     Object.assign(vscode.workspace, {
       textDocuments: [this.document],
       findFiles: async () => [],
       openTextDocument: async () => this.document,
-      onDidChangeTextDocument: this.changed.event,
-      applyEdit: async ({ range: { numbers }, text: lines }: WorkspaceEdit) => {
-        const [start = 0, , end = 0] = numbers;
+
+      applyEdit: async ({ range: { start, end }, text: lines }: WorkspaceEdit) => {
         this.written.push(lines);
         this.types(
           this.text
             .split(/(?<=\n)/)
-            .toSpliced(start, end - start, lines)
+            .toSpliced(start.line, end.line - start.line, lines)
             .join(''),
         );
         return true;
@@ -69,7 +52,7 @@ export class Desk {
 
   types(text: string): void {
     this.text = text;
-    this.changed.fire({ document: this.document });
+    this.fake.fire('onDidChangeTextDocument', { document: this.document });
   }
 
   /** Its designs run on real threads. */

@@ -54,4 +54,18 @@ describe('a drawing that a panel follows', () => {
     await apply({ action: 'set', target: 'api', name: 'time', value: ' ' });
     assert.equal(desk.text, SHOP);
   });
+
+  it('has only the lines written that differ, even if lines repeat, and none in a read-only file', async () => {
+    const desk = await follow('shop.mmd', 'a\nb\nb\n');
+    for (const text of ['a\nb\nb\n', 'a\nb\nb\nb\n', 'a\nb\n', 'c\nb\n']) {
+      await followed.edit(() => text);
+      assert.equal(desk.text, text);
+    }
+    assert.deepEqual(desk.written, ['b\n', '', 'c\n']);
+    Object.assign(desk.fake.vscode.workspace, { applyEdit: async () => false });
+    await assert.rejects(
+      followed.edit(() => ''),
+      { message: "/shop.mmd couldn't be changed. If it's read-only, work on a copy." },
+    );
+  });
 });

@@ -1,61 +1,38 @@
 import assert from 'node:assert/strict';
 import { mayHaveDesign } from '../../../src/vscode/designs/files.ts';
 import { diagnosticsOf, lensesOf } from '../../../src/vscode/designs/marks.ts';
-import { Desk } from './desk.ts';
+import { createFake } from '../fake.ts';
 
-const NOTES = [
-  '```mermaid',
-  'flowchart LR',
-  '  commit --> build --> test --> deploy',
-  '  %% goal: faster',
-  '```',
-  '> ```mermaid',
-  '> graph TD',
-  '>   users --> api[API]',
-  '>   %% api: 20 lightyears',
-  '> ```',
-].join('\r\n');
-
-interface Mark {
-  readonly from: readonly [{ readonly numbers: number[] }, { readonly title: string; readonly arguments: unknown[] }];
-}
-
-function lenses(name: string, text: string) {
-  const { fake, document } = new Desk(name, text);
-  return (lensesOf(fake.vscode, document) as unknown as Mark[]).map(({ from: [range, command] }) => [
-    range.numbers[0],
-    command.title,
-    command.arguments[1],
-  ]);
-}
+const QUOTED = '> ```mermaid\r\n> graph TD\r\n>   users --> api[API]\r\n>   %% api: 20 lightyears\r\n> ```';
 
 describe('a file with flowcharts', () => {
-  it('has a lens above each design, and above no other drawing', () => {
-    assert.deepEqual(lenses('notes.md', NOTES), [[5, 'Run This Design', 1]]);
-    assert.deepEqual(lenses('shop.MMD', '\ufeffflowchart LR\n users --> api[API]'), [[0, 'Run This Design', 0]]);
-    assert.deepEqual(lenses('talk.mmd', 'sequenceDiagram\n users->>api: hello'), []);
-    assert.deepEqual(lenses('new.mmd', '\n'), [[0, 'Draw a Design', 0]]);
+  const { vscode } = createFake();
+  const file = (name: string, text: string) => ({
+    uri: vscode.Uri.file(`/${name}`),
+    languageId: '',
+    getText: () => text,
   });
 
-  it("marks the words of a design's comment that can't be read", () => {
-    const { fake, document } = new Desk('notes.md', NOTES);
-    const marks = diagnosticsOf(fake.vscode, document) as unknown as Mark[];
-    assert.deepEqual(
-      marks.map(({ from: [{ numbers }] }) => NOTES.split('\r\n')[numbers[0]!]!.slice(numbers[1], numbers[3])),
-      ['20 lightyears'],
-    );
+  it('has a lens above each design, and above no other drawing', () => {
+    const lenses = (name: string, text: string) =>
+      lensesOf(vscode, file(name, text)).map(({ command }) => command?.title);
+    assert.deepEqual(lenses('shop.MMD', '\ufeffflowchart LR\n users --> api[API]'), ['Run This Design']);
+    assert.deepEqual(lenses('talk.mmd', 'sequenceDiagram\n users->>api: hello'), []);
+  });
+
+  it("marks the words of a design's comment that can't be read, also in a quotation", () => {
+    const pipeline = '```mermaid\nflowchart LR\n  commit --> build --> test --> deploy\n  %% goal: faster\n```\n';
+    const marks = diagnosticsOf(vscode, file('notes.md', pipeline + QUOTED));
+    assert.equal(JSON.stringify(marks.map(({ range }) => range)), '["9:13-9:26"]');
   });
 
   it('is told from other files without reading it', () => {
-    const looks = (name: string, text: string): boolean => mayHaveDesign(new Desk(name, text).document);
-    assert.deepEqual(
-      [
-        looks('a.md', NOTES),
-        looks('a.txt', NOTES),
-        looks('a.md', 'A graph in Mermaid'),
-        looks('a.md', '```mermaid\npie'),
-      ],
-      [true, false, false, false],
-    );
+    const files = [
+      file('a.md', QUOTED),
+      file('a.txt', QUOTED),
+      file('a.md', 'A graph in Mermaid'),
+      file('a.md', '```mermaid\npie'),
+    ];
+    assert.deepEqual(files.map(mayHaveDesign), [true, false, false, false]);
   });
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { Question } from '../../../src/course/model.ts';
 import { feedbackOn } from '../../../src/course/questions.ts';
 import { shownDesign } from '../../../src/vscode/designs/of-question.ts';
-import { createFake } from '../fake.ts';
+import { createFake, type Range } from '../fake.ts';
 
 const QUESTION: Question = {
   kind: 'design',
@@ -63,19 +63,13 @@ describe('the designs of a question', () => {
     const { vscode } = createFake();
     const textDocuments: { getText(): string }[] = [];
     const shown: (string | undefined)[] = [];
-    class Range {
-      readonly line: number;
-      constructor(line: number) {
-        this.line = line;
-      }
-    }
     const openTextDocument = async ({ content }: { content: string }) => {
       const document = { uri: 'untitled:1', isUntitled: true, getText: () => content };
       textDocuments.push(document);
       return document;
     };
-    const revealRange = ({ line }: Range) => shown.push(DOCUMENT.split('\n')[line]);
-    Object.assign(vscode, { Range, TextEditorRevealType: {} });
+    const revealRange = ({ start: { line } }: Range) => shown.push(DOCUMENT.split('\n')[line]);
+
     Object.assign(vscode.workspace, { textDocuments, openTextDocument });
     Object.assign(vscode.window, { showTextDocument: async () => ({ revealRange }) });
 

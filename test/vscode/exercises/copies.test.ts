@@ -30,4 +30,25 @@ describe('copies of exercises', () => {
     assert.equal(await copies.exerciseAt(Uri.file('/home/learner/exercises/lamport-clocks-2/index.ts')), undefined);
     copies.dispose();
   });
+
+  it("are found five folders deep in a file system that VS Code can't search, except among dependencies", async () => {
+    const { vscode } = createFake();
+    const { Uri, FileType, workspace } = vscode;
+    const readDirectory = async ({ path }: { path: string }) => {
+      if (path.endsWith('locked')) throw new Error('No permission.');
+      const folders = ['a', 'locked', 'node_modules', '.git'].map((name) => [name, FileType.Directory]);
+      return [['.dsim-exercise.json', FileType.File], ['index.ts', FileType.File], ...folders];
+    };
+    const virtual = {
+      ...workspace,
+      workspaceFolders: [{ uri: Uri.parse('remote:/class'), name: 'class', index: 0 }],
+      fs: { readDirectory, readFile: async () => Buffer.from('{}') },
+    };
+    const copies = new ExerciseCopies({ ...vscode, workspace: virtual } as unknown as VsCode);
+    assert.deepEqual(
+      (await copies.all()).map(({ folder }) => folder.path).sort(),
+      [0, 1, 2, 3, 4, 5].map((depth) => `/class${'/a'.repeat(depth)}`),
+    );
+    copies.dispose();
+  });
 });

@@ -19,15 +19,6 @@ describe("an exercise's page", () => {
       exercise: { packId: 'own', topicId: 'queues', exerciseId: name, title: name, folder: name },
     } as unknown as FoundExercise;
   };
-  const isClosed = (panel: { title: string } | undefined): boolean => {
-    try {
-      panel!.title = '';
-      return false;
-    } catch {
-      return true;
-    }
-  };
-
   it("don't leave an empty page if they can't be read", async () => {
     const { vscode, panels } = createFake();
     const page = new ExercisePage(vscode, vscode.Uri.file('/extension'));
@@ -35,7 +26,7 @@ describe("an exercise's page", () => {
       page.showInstructions(exercise('latin', Buffer.from('Z\u00e4hle.', 'latin1'))),
       /"latin\/README\.md" is not UTF-8 text\./,
     );
-    assert.ok(isClosed(panels[0]));
+    assert.ok(panels[0]?.isClosed);
     await page.showInstructions(exercise('plain', 'Count.'));
     assert.match(panels[1]?.webview.html ?? '', /Count\./);
   });
@@ -46,7 +37,7 @@ describe("an exercise's page", () => {
     const shown = page.showInstructions(exercise('closed', 'Count.'));
     page.close();
     await shown;
-    assert.ok(isClosed(panels[0]));
+    assert.ok(panels[0]?.isClosed);
   });
 
   it('shows other solutions of a solved exercise, and leads to the next step', async () => {

@@ -1,25 +1,17 @@
 import assert from 'node:assert/strict';
 import { readOwnLanguage } from '../../../src/vscode/exercises/own-language.ts';
-import type { VsCode } from '../../../src/vscode/host.ts';
+
 import { createFake } from '../fake.ts';
 
 describe('dsim.json beside the code', () => {
   const { vscode, files } = createFake();
-  const stat = async ({ path }: { readonly path: string }) => {
-    if (!files.has(path)) throw Object.assign(new Error(path), { code: 'FileNotFound' });
-  };
-  const host = {
-    ...vscode,
-    FileSystemError: Error,
-    workspace: { ...vscode.workspace, fs: { ...vscode.workspace.fs, stat } },
-  } as unknown as VsCode;
-  const folder = host.Uri.file('/clocks');
+  const folder = vscode.Uri.file('/clocks');
   const read = (text: string) => {
     files.set('/clocks/dsim.json', text);
-    return readOwnLanguage(host, folder);
+    return readOwnLanguage(vscode, folder);
   };
 
-  it('is optional', async () => assert.equal(await readOwnLanguage(host, folder), undefined));
+  it('is optional', async () => assert.equal(await readOwnLanguage(vscode, folder), undefined));
 
   it('says how to run the code', async () => {
     const rust = { title: 'Rust', entry: 'solution.rs', extension: '.rs', run: ['{solution}/solution'] };

@@ -1,57 +1,18 @@
 /** An assessment in the question panel, from the first answer to the second result. */
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
-import type { Answer, QuestionsContract, QuestionsState } from '../../../src/contract/questions.ts';
+import type { Answer, QuestionsState } from '../../../src/contract/questions.ts';
 import { NO_PROGRESS } from '../../../src/course/progress.ts';
-import { Catalog } from '../../../src/vscode/course/catalog.ts';
-import type { CourseService } from '../../../src/vscode/course/course-service.ts';
-import { ProgressService } from '../../../src/vscode/course/progress-service.ts';
-import { WrittenAnswers } from '../../../src/vscode/course/written-answers.ts';
-import { LanguageModels } from '../../../src/vscode/language-model/language-models.ts';
-import type { PanelContent } from '../../../src/vscode/panels/content.ts';
-import { questionsPanel } from '../../../src/vscode/panels/questions.ts';
-import { ASSESSMENT, load, SAMPLE } from '../../course/packs.ts';
-import { runServiceFor } from '../run-service.ts';
-import { createFake, createMemento, noExperiments } from '../fake.ts';
+import { ASSESSMENT } from '../../course/packs.ts';
+import { learnerWith, signal, type Learner } from './kinds.ts';
 
-const signal = new AbortController().signal;
 const right: Answer = { kind: 'choice', chosen: [1] };
 const wrong: Answer = { kind: 'number', text: '5' };
 
 describe('an assessment in the question panel', () => {
-  let open: (saved?: unknown) => Promise<PanelContent<QuestionsContract>>;
-  let reset: () => Promise<unknown>;
-
-  beforeEach(() => prepare());
-
-  async function prepare(assessment: string = ASSESSMENT['assessments/basics.yaml']): Promise<void> {
-    let time = 0;
-    const { vscode } = createFake();
-    const catalog = new Catalog([await load({ ...SAMPLE, 'assessments/basics.yaml': assessment })]);
-    const memento = createMemento();
-    const services = {
-      vscode,
-      course: { catalog: async () => catalog } as unknown as CourseService,
-      progress: new ProgressService(vscode, memento, () => (time += 1000)),
-      next: { title: async () => null, open: async () => null },
-      written: new WrittenAnswers(memento),
-      runService: runServiceFor(vscode),
-      openScenario: async () => undefined,
-      models: new LanguageModels(vscode, createMemento()),
-      experiments: noExperiments,
-      openDesign: async () => undefined,
-      openMoment: async () => undefined,
-      openRun: async () => undefined,
-      choose: async () => undefined,
-    };
-    reset = () => services.progress.update(() => ({ ...NO_PROGRESS }));
-    open = (saved) =>
-      questionsPanel(services).open(
-        { assessment: { packId: 'sample', moduleId: 'basics' } },
-        saved,
-        {} as vscode.Webview,
-      );
-  }
+  let learner: Learner;
+  beforeEach(async () => void (learner = await learnerWith(ASSESSMENT)));
+  const open = (saved?: unknown) => learner.open({ assessment: { packId: 'sample', moduleId: 'basics' } }, saved);
+  const reset = () => learner.progress.update(() => ({ ...NO_PROGRESS }));
 
   const told = ({ current, feedback, assessment, questions }: QuestionsState) => ({
     current,
@@ -60,20 +21,38 @@ describe('an assessment in the question panel', () => {
     states: questions.map(({ state }) => state),
   });
 
-  it('counts an answer once in a round, and shows the second result beside the first', async () => {
+  it("counts an answer once in a round, and shows no solution if it doesn't have the answer", async () => {
     const panel = await open();
     for (const answer of [right, wrong]) await panel.methods.answer(answer, signal);
-    assert.deepEqual(told(await panel.methods.answer(right, signal)).results, [0.5]);
-    const later = await open();
-    assert.deepEqual(told(await later.state()), {
-      current: 0,
-      hasSolution: false,
-      isOver: false,
-      results: [0.5],
-      states: ['new', 'new'],
+    const over = { current: 0, isOver: true, results: [0.5], states: ['done', 'in-progress'] };
+    assert.deepEqual(told(await panel.methods.answer({ kind: 'choice', chosen: [0] }, signal)), {
+      ...over,
+      hasSolution: true,
     });
-    await later.methods.answer(right, signal);
-    assert.deepEqual(told(await later.methods.answer({ kind: 'number', text: '4' }, signal)).results, [0.5, 1]);
+    for (const kept of ['', '{}']) {
+      await learner.written.keep('sample/assessments/basics/question/which-now', kept);
+      assert.deepEqual(told(await panel.state()), { ...over, hasSolution: false });
+    }
+  });
+
+  it("ignores what its page doesn't offer", async () => {
+    const panel = await open();
+    const before = await panel.methods.answer(right, signal);
+    for (const method of [
+      'judge',
+      'retry',
+      'rate',
+      'read',
+      'stop',
+      'converse',
+      'say',
+      'finish',
+      'write',
+      'runDesign',
+    ] as const)
+      assert.deepEqual(await panel.methods[method](null as never, signal), before, method);
+    await panel.methods.continue(null, signal);
+    assert.deepEqual(learner.opened, ['the next step']);
   });
 
   it('starts over if progress is reset in the meantime', async () => {

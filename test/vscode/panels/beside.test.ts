@@ -117,24 +117,6 @@ describe('a simulation beside another one', () => {
   });
   afterEach(() => window.close());
 
-  it('shows the same faults at the same moment, and says so', async () => {
-    const [first, second] = await window.pair('raft', 'multi-paxos', 500_000, [crash(1)]);
-    const [here, there] = [await first.view(), await second.view()];
-    assert.deepEqual(
-      [there.title, there.cursor.time, there.nodes[1]?.status],
-      ['Multi-Paxos: same faults', 500_000, 'crashed'],
-    );
-    assert.equal(there.guide[0]?.title, 'The same faults as in “Found: A run”');
-    assert.match(there.guide[0]?.instruction ?? '', /The one fault or command comes along/);
-    assert.deepEqual(here.companions, {
-      titles: ['Multi-Paxos: same faults'],
-      inTime: true,
-      leads: false,
-      remark: null,
-    });
-    assert.deepEqual(there.companions, { titles: ['Found: A run'], inTime: true, leads: false, remark: null });
-  });
-
   it('has advanced as far as the other one', async () => {
     const first = await window.open({
       found: { headline: 'A run.', details: [], session: createSession('raft').save() },
@@ -174,13 +156,6 @@ describe('a simulation beside another one', () => {
     );
   });
 
-  it('skips to the last of many moments, and sends few states', async () => {
-    const [first, second] = await window.pair('raft', 'multi-paxos', 0);
-    for (let time = 0; time <= 1_000_000; time += 10_000) void first.seek(time);
-    await until(async () => (await second.time()) === 1_000_000, 'the second has come to the last moment');
-    assert.ok(second.pushed < 20, `${second.pushed} states`);
-  });
-
   it('follows a playing panel only as long as that leads', async () => {
     const [first, second] = await window.pair('raft', 'multi-paxos', 100_000);
     await first.seek(100_000);
@@ -207,23 +182,6 @@ describe('a simulation beside another one', () => {
     await second.act({ kind: 'command', node: 5, command: 'set x 1' });
     await until(async () => (await first.view()).now[0]?.kind === 'command', 'the first has the command too');
     assert.equal((await first.view()).companions?.remark, null);
-  });
-
-  it('gets actions in order, although moments in between are skipped', async () => {
-    const [first, second] = await window.pair('raft', 'multi-paxos', 0);
-    void first.seek(300_000);
-    void first.act(crash(0));
-    void first.seek(600_000);
-    await first.act({ kind: 'restart', node: 0 });
-    await until(async () => (await second.view()).now[0]?.kind === 'restart', 'the last has been done');
-    const events = await second.content.methods.events({ from: 0, count: 500 }, NEVER);
-    assert.deepEqual(
-      events.filter(({ kind }) => kind === 'crash' || kind === 'restart').map(({ kind, time }) => [kind, time]),
-      [
-        ['crash', 300_000],
-        ['restart', 600_000],
-      ],
-    );
   });
 
   it('explains in the acting panel why an action was impossible in the other one', async () => {
@@ -269,18 +227,13 @@ describe('a simulation beside another one', () => {
     );
   });
 
-  it('is alone when the other one is closed', async () => {
-    const [first, second] = await window.pair('raft', 'multi-paxos');
-    void first.seek(5_000_000);
-    second.content.dispose();
-    await first.seek(1_000_000);
-    await first.act(crash(0));
-    assert.equal((await first.view()).companions, null);
-    await settled();
-  });
-
   it('follows all panels that were opened from the same run', async () => {
     const [first] = await window.pair('two-phase-commit', 'three-phase-commit');
+    const offered = await first.content.methods.counterparts(null, NEVER);
+    assert.deepEqual(
+      ['two-phase-commit', 'paxos-commit'].map((one) => offered.some(({ type }) => type === one)),
+      [false, true],
+    );
     await first.carry('paxos-commit');
     const [, second, third] = window.panels;
     assert.deepEqual((await third!.view()).companions?.titles, ['Found: A run', 'Three-phase commit: same faults']);

@@ -56,20 +56,6 @@ describe('a guided simulation', () => {
     for (const { dispose } of [first, again]) dispose();
   });
 
-  it('can be marked as done, and names the next step in the course', async () => {
-    const panel = await kind().open(REF, undefined, webview);
-    const before = await panel.state();
-    const after = await panel.methods.markDone(null, new AbortController().signal);
-    assert.deepEqual(
-      [before.inCourse, after.inCourse],
-      [
-        { isDone: false, next: 'What follows' },
-        { isDone: true, next: 'What follows' },
-      ],
-    );
-    panel.dispose();
-  });
-
   it('starts over if its scenario has changed since it was closed', async () => {
     let text = 'scenario "A vote"\nsystem raft { nodes 3 }\nuntil 1s\n';
     const panel = kind(simulation, true, () => text);

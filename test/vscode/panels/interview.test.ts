@@ -1,24 +1,17 @@
 /** A mock interview in the question panel, from the first answer to the review. */
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
+
 import type { Answer, QuestionsContract, QuestionsState } from '../../../src/contract/questions.ts';
 import { pastInterviews } from '../../../src/course/interview/past.ts';
 import { choosePractice } from '../../../src/course/practice/choose.ts';
 import { NO_PROGRESS, questionKey, reviewsOf } from '../../../src/course/progress.ts';
-import { Catalog } from '../../../src/vscode/course/catalog.ts';
-import type { CourseService } from '../../../src/vscode/course/course-service.ts';
-import { ProgressService } from '../../../src/vscode/course/progress-service.ts';
-import { WrittenAnswers } from '../../../src/vscode/course/written-answers.ts';
-import { LanguageModels } from '../../../src/vscode/language-model/language-models.ts';
 import type { PanelContent } from '../../../src/vscode/panels/content.ts';
 import type { QuestionsSubject } from '../../../src/vscode/panels/question-sets.ts';
-import { questionsPanel } from '../../../src/vscode/panels/questions.ts';
-import { load, SAMPLE, type Files } from '../../course/packs.ts';
+import type { Files } from '../../course/packs.ts';
 import { until } from '../../harness/until.ts';
-import { runServiceFor } from '../run-service.ts';
-import { createFake, createMemento, fakeModel, type FakeMessage, noExperiments } from '../fake.ts';
+import { fakeModel, type FakeMessage } from '../fake.ts';
+import { learnerWith, nextChange, signal, type Learner } from './kinds.ts';
 
-const signal = new AbortController().signal;
 const SCENARIO = `questions:
   - id: shop
     kind: design
@@ -37,60 +30,32 @@ const SCENARIO = `questions:
 `;
 
 describe('a mock interview in the question panel', () => {
-  let progress: ProgressService;
-  let catalog: Catalog;
-  let written: WrittenAnswers;
-  /** Makes VS Code offer a model that answers with the result of `reply`. */
-  let lend: () => void;
+  let learner: Learner;
   let reply: (messages: readonly FakeMessage[]) => string;
-  let open: (saved?: unknown, subject?: QuestionsSubject) => Promise<PanelContent<QuestionsContract>>;
-
+  const prepare = async (files: Files): Promise<void> => void (learner = await learnerWith(files));
   beforeEach(() => prepare({ 'topics/order/questions.yaml': SCENARIO }));
 
-  async function prepare(files: Files): Promise<void> {
-    let time = 0;
-    const { vscode, models } = createFake();
-    lend = () => void models.push(fakeModel((messages) => [reply(messages)]));
-    catalog = new Catalog([await load({ ...SAMPLE, ...files })]);
-    const memento = createMemento();
-    progress = new ProgressService(vscode, memento, () => (time += 1000));
-    written = new WrittenAnswers(createMemento());
-    const services = {
-      vscode,
-      course: { catalog: async () => catalog } as unknown as CourseService,
-      progress,
-      next: { title: async () => null, open: async () => null },
-      written,
-      runService: runServiceFor(vscode),
-      openScenario: async () => undefined,
-      models: new LanguageModels(vscode, createMemento()),
-      experiments: noExperiments,
-      openDesign: async () => undefined,
-      openMoment: async () => undefined,
-      openRun: async () => undefined,
-      choose: async () => undefined,
-    };
-    open = (saved, subject = { interview: 'design' }) =>
-      questionsPanel(services).open(subject, saved, {} as vscode.Webview);
-  }
-
+  /** Makes VS Code offer a model that answers with the result of `reply`. */
+  const lend = (): void => void learner.models.push(fakeModel((messages) => [reply(messages)]));
+  const open = (saved?: unknown, subject: QuestionsSubject = { interview: 'design' }) => learner.open(subject, saved);
   const answer = (...numbers: string[]): Answer => ({ kind: 'text', text: 'So.', numbers });
   const prompts = ({ questions }: QuestionsState): string[] => questions.map(({ prompt }) => prompt.trim());
-  const reviews = (): number => {
-    const [found] = catalog.topics.filter(({ topic }) => topic.topicId === 'order');
-    return found
-      ? reviewsOf(progress.current ?? NO_PROGRESS, questionKey(found.topic, found.topic.questions[0]!)).length
-      : 0;
+  const reviews = (): readonly boolean[] => {
+    const order = learner.topics[1]!;
+    return reviewsOf(learner.progress.current, questionKey(order, order.questions[0]!)).map(({ right }) => right);
   };
 
-  it('keeps written answers, whether they are judged or not', async () => {
+  it('keeps written answers, judged or not, and opens the designs of the solution only at the end', async () => {
     const panel = await open();
-    await panel.methods.answer({ kind: 'text', text: 'A queue.', numbers: [] }, signal);
-    await panel.methods.answer({ kind: 'text', text: 'More of them.', numbers: [] }, signal);
+    for (const [index, text] of ['A queue.', 'More of them.'].entries()) {
+      await panel.methods.answer({ kind: 'text', text, numbers: [] }, signal);
+      await panel.methods.openDesign({ index }, signal);
+    }
     assert.deepEqual(
-      ['shop', 'shop/1'].map((id) => written.of(`sample/order/question/${id}`)),
+      ['shop', 'shop/1'].map((id) => learner.written.of(`sample/order/question/${id}`)),
       ['A queue.', 'More of them.'],
     );
+    assert.deepEqual(learner.opened, ['design 1']);
   });
 
   it("doesn't count empty boxes as wrong answers", async () => {
@@ -111,7 +76,7 @@ describe('a mock interview in the question panel', () => {
     await panel.methods.answer(answer('10000'), signal);
     const judged = await panel.methods.judge({ marks: [0] }, signal);
     await panel.methods.more(null, signal);
-    const [first] = pastInterviews(written.all);
+    const [first] = pastInterviews(learner.written.all);
     assert.deepEqual([first?.title, first?.score], ['Design a shop', { points: 1, of: 3 }]);
     const past = await open(undefined, { interview: 'design', past: first?.at ?? 0 });
     assert.deepEqual(await past.state(), judged);
@@ -139,16 +104,16 @@ describe('a mock interview in the question panel', () => {
     await prepare({ 'topics/order/questions.yaml': sum('one'), 'topics/clocks/questions.yaml': sum('two') });
     const panel = await open(undefined, { interview: 'technical' });
     await panel.methods.answer({ kind: 'number', text: '5' }, signal);
-    assert.deepEqual(progress.current, NO_PROGRESS);
+    assert.deepEqual(learner.progress.current, NO_PROGRESS);
     await panel.methods.answer({ kind: 'number', text: '4' }, signal);
     assert.deepEqual(
-      Object.values(progress.current.items)
+      Object.values(learner.progress.current.items)
         .map(({ state }) => state)
         .toSorted(),
       ['done', 'in-progress'],
     );
     assert.deepEqual(
-      pastInterviews(written.all).map(({ title, share }) => [title, share]),
+      pastInterviews(learner.written.all).map(({ title, share }) => [title, share]),
       [['Mock interview: technical round', 0.5]],
     );
   });
@@ -165,17 +130,9 @@ describe('a mock interview in the question panel', () => {
       await panel.methods.judge({ marks: [0] }, signal);
     }
     assert.equal(panel.isUnderWay?.(), false);
-    await panel.askedAgain?.();
-    assert.equal((await panel.state()).interview?.isOver, false);
+    await Promise.all([nextChange(panel), panel.askedAgain?.()]);
+    assert.deepEqual([(await panel.state()).interview?.isOver, reviews()], [false, [false]]);
   });
-
-  const nextChange = (panel: PanelContent<QuestionsContract>): Promise<void> =>
-    new Promise((resolve) => {
-      const listening = panel.onDidChange(() => {
-        listening.dispose();
-        resolve();
-      });
-    });
 
   it('is read by a language model, which sees nothing without a request', async () => {
     const sent: FakeMessage[][] = [];
@@ -224,9 +181,9 @@ describe('a mock interview in the question panel', () => {
       toJudge: [],
       decision: { level: 'mid', grade: 'no-hire', points: 1.5, needed: 2, of: 3, reasons: [] },
     });
-    assert.equal(pastInterviews(written.all)[0]?.share, 1.5 / 3);
-    assert.equal(reviews(), 1);
-    const again = await open(JSON.parse(JSON.stringify(panel.restoreData())));
+    assert.equal(pastInterviews(learner.written.all)[0]?.share, 1.5 / 3);
+    assert.deepEqual(reviews(), [false]);
+    const again = await open(panel.restoreData());
     assert.deepEqual((await again.state()).review, review);
   });
 
@@ -248,8 +205,11 @@ describe('a mock interview in the question panel', () => {
       isTalking: false,
       conversation: { model: 'gone', level: 'mid', said },
     };
-    await written.keep('interview/7', JSON.stringify({ at: 7, kind: 'design', title: 'Shop', share: 0.5, panel }));
-    assert.deepEqual(pastInterviews(written.all)[0]?.score, { points: 2, of: 3 });
+    await learner.written.keep(
+      'interview/7',
+      JSON.stringify({ at: 7, kind: 'design', title: 'Shop', share: 0.5, panel }),
+    );
+    assert.deepEqual(pastInterviews(learner.written.all)[0]?.score, { points: 2, of: 3 });
     const { interview, review } = await (await open(undefined, { interview: 'design', past: 7 })).state();
     assert.deepEqual([interview?.decision, interview?.record], [{ ...counts, grade: 'hire', reasons: [] }, said]);
     assert.deepEqual(review, { points: [met, met], summary: 'Good.', practice: [] });
@@ -273,27 +233,10 @@ describe('a mock interview in the question panel', () => {
       'The design misses a goal when a server crashes: errors below 75%.',
     ]);
     assert.deepEqual(
-      (await (await open(undefined, { interview: 'design', past: pastInterviews(written.all)[0]!.at })).state()).runs,
+      (await (await open(undefined, { interview: 'design', past: pastInterviews(learner.written.all)[0]!.at })).state())
+        .runs,
       ran.runs,
     );
-  });
-
-  it('explains why there is no review, and leaves the judgement to the candidate', async () => {
-    reply = () => 'I am only a language model.';
-    lend();
-    const panel = await open();
-    await panel.methods.write(null, signal);
-    await panel.methods.answer(answer('5000', '1000'), signal);
-    await panel.methods.answer(answer('10000'), signal);
-    const read = nextChange(panel);
-    await panel.methods.read({ model: 'stand-in', level: null }, signal);
-    await read;
-    const { reader, interview } = await panel.state();
-    assert.equal(reader?.problem, "The language model didn't send a usable review.");
-    assert.deepEqual(interview?.toJudge, [0, 1]);
-    await panel.methods.read({ model: 'stand-in', level: null }, signal);
-    const stopped = await panel.methods.stop(null, signal);
-    assert.deepEqual([stopped.reader?.isReading, stopped.reader?.problem], [false, null]);
   });
 
   describe('as a conversation', () => {
@@ -319,66 +262,23 @@ describe('a mock interview in the question panel', () => {
       lend();
     });
 
-    it("shows the scenario only to the interviewer, who gets the candidate's words as quotations", async () => {
+    it("shows the scenario only to the interviewer, and doesn't end before the candidate has spoken", async () => {
       const panel = await open();
-      const before = await panel.state();
-      assert.deepEqual([prompts(before), lines(before), sent], [[''], [], []]);
+      assert.deepEqual([prompts(await panel.state()), sent, panel.isBusy?.()], [[''], [], false]);
       const preview = await panel.methods.preview({ level: 'mid' }, signal);
-      assert.match(preview, /candidate for a mid-level position.*Design a shop\..*- Ten times as many\./su);
-
-      replies.push('We need a shop.', 'Five thousand orders a second.');
+      replies.push('We need a shop.');
       await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
-      assert.deepEqual(lines(await heard(panel)), ['interviewer: We need a shop.']);
-      assert.deepEqual(sent[0], [{ role: 1, content: preview }]);
-      await panel.methods.say({ text: 'How many orders?\n2 TB / 1 TB = 20.', sketch: 'flowchart LR\na --> b' }, signal);
-      assert.deepEqual(lines(await heard(panel))?.at(-1), 'interviewer: Five thousand orders a second.');
-      assert.deepEqual(sent[1]?.slice(1, 3), [
-        { role: 2, content: 'We need a shop.' },
-        {
-          role: 1,
-          content: [
-            '> How many orders?',
-            '> 2 TB / 1 TB = 20.',
-            '> ```mermaid',
-            '> flowchart LR',
-            '> a --> b',
-            '> ```',
-            "(Calculated for you: “2 TB / 1 TB = 20”: it's 2. Let the candidate find the mistake.)",
-          ].join('\n'),
-        },
-      ]);
-      const again = await open(JSON.parse(JSON.stringify(panel.restoreData())));
-      assert.deepEqual((await again.state()).conversation, (await panel.state()).conversation);
+      await heard(panel);
+      assert.deepEqual([sent, panel.isBusy?.()], [[[{ role: 1, content: preview }]], true]);
+      assert.deepEqual(lines(await panel.methods.finish(null, signal)), ['interviewer: We need a shop.']);
+      void panel.methods.say({ text: 'A queue.', sketch: '' }, signal);
+      assert.equal((await panel.methods.stop(null, signal)).conversation?.isAnswering, false);
     });
 
     it("isn't offered again after a reload if the models are gone", async () => {
       const saved = (await open()).restoreData();
       await prepare({ 'topics/order/questions.yaml': SCENARIO });
-      assert.deepEqual(prompts(await (await open(JSON.parse(JSON.stringify(saved)))).state()), [
-        '<p>Design a shop.</p>',
-      ]);
-    });
-
-    it('ends with a review of everything that was said', async () => {
-      const panel = await open();
-      replies.push('We need a shop.', 'And?');
-      await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
-      await heard(panel);
-      assert.ok((await panel.methods.finish(null, signal)).conversation, 'Nothing was answered yet.');
-      await panel.methods.say({ text: 'First I ask who buys there.', sketch: '' }, signal);
-      await heard(panel);
-      const points = [{ point: 1, verdict: 'met', quote: 'First I ask who buys there.' }];
-      replies.push(JSON.stringify({ points, hire: false, summary: 'You only ask.' }));
-      const read = nextChange(panel);
-      const over = await panel.methods.finish(null, signal);
-      assert.deepEqual([over.conversation, over.reader?.isReading, over.interview?.isOver], [undefined, true, true]);
-      assert.deepEqual(prompts(over), ['<p>Design a shop.</p>', '<p>Ten times as many.</p>']);
-      await read;
-      const { review } = await panel.state();
-      assert.deepEqual([review?.summary, review?.points[0]?.quote], ['You only ask.', 'First I ask who buys there.']);
-      const [[asked] = []] = sent.slice(-1);
-      assert.match(String(asked?.content), /^\| Interviewer: We need a shop\.\n\n> First I ask who buys there\.$/mu);
-      assert.ok(Object.values(written.all).includes('First I ask who buys there.'));
+      assert.deepEqual(prompts(await (await open(saved)).state()), ['<p>Design a shop.</p>']);
     });
 
     it("adds weak topics to the learner's practice", async () => {
@@ -402,15 +302,16 @@ describe('a mock interview in the question panel', () => {
       await panel.methods.finish(null, signal);
       await read;
       assert.deepEqual((await panel.state()).review?.practice, ['Clocks']);
-      const topics = catalog.topics.map(({ topic }) => topic);
+
       assert.deepEqual(
-        choosePractice(progress.current, topics, 0).map(({ question }) => question.questionId),
+        choosePractice(learner.progress.current, learner.topics, 0).map(({ question }) => question.questionId),
         ['one', 'two', 'three'],
       );
       assert.deepEqual(
-        Object.keys(progress.current.items).filter((id) => id.includes('clocks')),
+        Object.keys(learner.progress.current.items).filter((id) => id.includes('clocks')),
         ['sample/clocks/question/one', 'sample/clocks/question/two'],
       );
+      assert.equal(learner.written.of('sample/order/question/shop'), 'Hm.');
       assert.match(String(sent.at(-1)?.[0]?.content), /most: clocks \(Clocks\)\./);
     });
 

@@ -1,47 +1,18 @@
 /** A learner's wrong prediction in a simulation comes back in practice, with its moment. */
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
-import { Catalog } from '../../../src/vscode/course/catalog.ts';
-import type { CourseService } from '../../../src/vscode/course/course-service.ts';
 import type { MissedPrediction } from '../../../src/vscode/course/missed-predictions.ts';
-import { ProgressService } from '../../../src/vscode/course/progress-service.ts';
-import { WrittenAnswers } from '../../../src/vscode/course/written-answers.ts';
-import { LanguageModels } from '../../../src/vscode/language-model/language-models.ts';
-import { questionsPanel } from '../../../src/vscode/panels/questions.ts';
 import { simulationPanel, type SimulationPanelServices } from '../../../src/vscode/panels/simulation.ts';
-import { load, SAMPLE } from '../../course/packs.ts';
-import { runServiceFor } from '../run-service.ts';
-import { createSession, restoreSession } from '../../harness/sessions.ts';
-import { createFake, createMemento, noExperiments } from '../fake.ts';
-
-const signal = new AbortController().signal;
-const webview = {} as vscode.Webview;
+import { isAtEnd, newlyMissed } from '../../../src/vscode/panels/simulation/notebook.ts';
+import { learnerWith, signal } from './kinds.ts';
 
 describe('a prediction that was wrong', () => {
   it('is the first question of the next practice set, until it is answered correctly', async () => {
-    const { vscode } = createFake();
-    const catalog = new Catalog([await load(SAMPLE)]);
-    const course = {
-      catalog: async () => catalog,
-      onDidChange: () => ({ dispose: () => undefined }),
-    } as unknown as CourseService;
-    const memento = createMemento();
-    let time = new Date(2026, 0, 5, 12).getTime();
-    const progress = new ProgressService(vscode, memento, () => (time += 1000));
-    const opened: MissedPrediction[] = [];
-
-    const simulation = await simulationPanel({
-      vscode,
-      runService: { begin: createSession, restore: restoreSession },
-      course,
-      progress,
-      next: { title: async () => null },
-      searchScript: '',
-      linkBase: 'vscode://x',
-    } as unknown as SimulationPanelServices).open(
+    const learner = await learnerWith();
+    const simulation = await simulationPanel(learner as unknown as SimulationPanelServices).open(
       { packId: 'sample', topicId: 'clocks', itemId: 'tick' },
       undefined,
-      webview,
+      {} as vscode.Webview,
     );
     const prediction = await simulation.methods.predict({ from: 0 }, signal);
     assert.ok(prediction);
@@ -53,34 +24,60 @@ describe('a prediction that was wrong', () => {
     await simulation.methods.setDown({ ...notebook, bookmarks: [] }, signal);
     simulation.dispose();
 
-    const services = {
-      vscode,
-      course,
-      progress,
-      next: { title: async () => null, open: async () => null },
-      written: new WrittenAnswers(memento),
-      runService: runServiceFor(vscode),
-      openScenario: async () => undefined,
-      models: new LanguageModels(vscode, createMemento()),
-      experiments: noExperiments,
-      openDesign: async () => undefined,
-      openMoment: async (missed: MissedPrediction) => void opened.push(missed),
-      openRun: async () => undefined,
-      choose: async () => undefined,
-    };
-    const practice = await questionsPanel(services).open({ practice: null }, undefined, webview);
+    const practice = await learner.open({ practice: null });
     const { questions, current } = await practice.state();
     assert.deepEqual(
-      [current, questions[0]?.moment, questions[0]?.options.length],
-      [0, 'Tick', prediction.outcomes.length],
+      [current, questions[0]?.moment, questions.filter(({ moment }) => moment !== '').length],
+      [0, 'Tick', 1],
     );
-    assert.equal(questions.filter(({ moment }) => moment !== '').length, 1);
     await practice.methods.watch(null, signal);
-    assert.deepEqual([opened[0]?.question, opened[0]?.session.cursor.step], [prediction.question, prediction.step]);
+    const [{ session, ...asked }] = learner.opened as [MissedPrediction];
+    const { question, outcomes, right, settled, step } = prediction;
+    assert.deepEqual(asked, {
+      packId: 'sample',
+      topicId: 'clocks',
+      simulation: 'Tick',
+      question,
+      options: outcomes.map((text, place) => ({ text, right: place === right })),
+      explanation: `${settled.title}. ${settled.explanation}`,
+    });
+    assert.equal(session.cursor.step, step);
     const { feedback } = await practice.methods.answer({ kind: 'choice', chosen: [prediction.right] }, signal);
     assert.equal(feedback?.correct, true);
-    const next = await questionsPanel(services).open({ practice: null }, undefined, webview);
+    const next = await learner.open({ practice: null });
     assert.ok((await next.state()).questions.every(({ moment }) => moment === ''));
-    for (const panel of [practice, next]) panel.dispose();
+    await learner.progress.missed.clear();
+    assert.deepEqual(learner.progress.missed.all, []);
+  });
+});
+
+describe('the questions of a scene', () => {
+  const answers = ['One', 'Two', 'Three'].map((text) => ({ text, isRight: text !== 'Two' }));
+  const told = [{ kind: 'say' }, { kind: 'ask', question: 'Which are odd?', answers, explanation: 'Count.' }];
+  const scene = {
+    moments: [
+      { step: 1, time: 10, told },
+      { step: 5, time: 50, told: [] },
+    ],
+  } as never;
+  const notebook = (given?: number[]) => ({ answers: given ? { '0.1': given } : {}, predictions: {}, bookmarks: [] });
+
+  it('are missed once, unless exactly the right answers are chosen', () => {
+    const options = answers.map(({ text, isRight }) => ({ text, right: isRight }));
+    const missed = [{ question: 'Which are odd?', options, explanation: 'Count.' }];
+    assert.deepEqual(
+      [undefined, [2, 0], [0], [0, 1, 2]].map((given) => newlyMissed(notebook(), notebook(given), scene, null)),
+      [[], [], missed, missed],
+    );
+    assert.deepEqual(newlyMissed(notebook([0]), notebook([0]), scene, null), []);
+  });
+
+  it('have to be answered, and its last moment reached, for it to be done', () => {
+    const isDone = (step: number, time: number, given?: number[]) =>
+      isAtEnd({ scene, cursor: { step, time }, notebook: notebook(given) } as never);
+    assert.deepEqual(
+      [isDone(5, 50, [1]), isDone(4, 50, [1]), isDone(5, 49, [1]), isDone(5, 50)],
+      [true, false, false, false],
+    );
   });
 });

@@ -1,50 +1,23 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
-import * as v from 'valibot';
-import type { PanelContract } from '../../../src/contract/protocol.ts';
-import { ClosedPanels } from '../../../src/vscode/panels/closed-panels.ts';
-import type { PanelContent } from '../../../src/vscode/panels/content.ts';
-import { PanelManager } from '../../../src/vscode/panels/manager.ts';
 import type { Where } from '../../../src/vscode/panels/placement.ts';
-import { createFake, createMemento, FakeUri } from '../fake.ts';
+import { managed } from './kinds.ts';
 
-const contract = { state: v.string(), methods: {} } as const satisfies PanelContract;
+const ACTIVE = -1;
 const BESIDE = -2;
 
 /** Panels whose subjects say how they behave. */
 function createWindow() {
-  const fake = createFake();
   const restored = new Map<string, unknown>();
-  const content = async (title: string, saved: unknown): Promise<PanelContent<typeof contract>> => {
+  const { manager, ...fake } = managed((title, saved) => {
     if (title === 'broken') throw new Error('It is broken.');
     restored.set(title, saved);
     return {
-      title,
-      onDidChange: () => ({ dispose: () => undefined }),
-      methods: {},
-      state: async () => title,
       isBusy: () => title.startsWith('busy'),
       isUnderWay: () => title === 'begun' || title === 'huge',
       restoreData: () => (title === 'huge' ? 'x'.repeat(600_000) : 'step 7'),
-      dispose: () => undefined,
     };
-  };
-  const manager = new PanelManager(
-    {
-      vscode: fake.vscode,
-      extensionUri: FakeUri.file('/extension') as unknown as vscode.Uri,
-      log: fake.vscode.window.createOutputChannel('Log', { log: true }),
-      closed: new ClosedPanels(createMemento()),
-    },
-    {
-      name: 'simulation',
-      contract,
-      drawsDiagrams: false,
-      subject: v.string(),
-      open: content,
-      choose: async () => undefined,
-    },
-  );
+  });
   return {
     fake,
     manager,
@@ -59,13 +32,21 @@ function createWindow() {
 describe('a new panel', () => {
   it('replaces the last one of its kind, in its column, unless that is pinned', async () => {
     const { fake, open, tabs } = createWindow();
-    await open('one', 2);
+    await open('one', BESIDE);
+    assert.deepEqual(tabs(), ['one in 2']);
     await open('two', BESIDE);
     assert.deepEqual(tabs(), ['two in 2']);
     fake.panels[1]!.isPinned = true;
     await open('three', 2);
     await open('four', 2);
     assert.deepEqual(tabs(), ['two in 2', 'four in 2']);
+  });
+
+  it('opens in the active column if it is asked to, even beside one that must stay', async () => {
+    const { open, tabs } = createWindow();
+    await open('busy');
+    await open('new', ACTIVE);
+    assert.deepEqual(tabs(), ['busy in 1', `new in ${ACTIVE}`]);
   });
 
   it('leaves the replaced one as it was, for the next time', async () => {

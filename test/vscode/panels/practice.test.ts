@@ -1,72 +1,15 @@
 /** A practice set in the question panel, from the first answer to the next set. */
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
-import type { QuestionsContract, QuestionsState } from '../../../src/contract/questions.ts';
-import { Catalog } from '../../../src/vscode/course/catalog.ts';
-import type { CourseService } from '../../../src/vscode/course/course-service.ts';
-import { ProgressService } from '../../../src/vscode/course/progress-service.ts';
-import { WrittenAnswers } from '../../../src/vscode/course/written-answers.ts';
-import { LanguageModels } from '../../../src/vscode/language-model/language-models.ts';
-import type { PanelContent } from '../../../src/vscode/panels/content.ts';
-import type { QuestionsSubject } from '../../../src/vscode/panels/question-sets.ts';
-import { questionsPanel } from '../../../src/vscode/panels/questions.ts';
-import { load, SAMPLE, spoiled, type Files } from '../../course/packs.ts';
-import { runServiceFor } from '../run-service.ts';
-import { createFake, createMemento, fakeModel, noExperiments } from '../fake.ts';
-
-const signal = new AbortController().signal;
-const state = async (panel: PanelContent<QuestionsContract>): Promise<QuestionsState> => panel.state();
+import type { Answer } from '../../../src/contract/questions.ts';
+import { spoiled } from '../../course/packs.ts';
+import { until } from '../../harness/until.ts';
+import { fakeModel } from '../fake.ts';
+import { learnerWith, nextChange, signal, type Learner } from './kinds.ts';
 
 describe('practice in the question panel', () => {
-  let save: (files: Files) => Promise<void>;
-  let open: (saved?: unknown, subject?: QuestionsSubject) => Promise<PanelContent<QuestionsContract>>;
-
-  beforeEach(async () => {
-    let time = new Date(2026, 0, 5, 12).getTime();
-    const clock = (): number => (time += 1000);
-    const { vscode, models } = createFake();
-    models.push(
-      fakeModel(() => [
-        JSON.stringify({ points: [{ point: 1, verdict: 'met', quote: 'Because.' }], summary: 'Right. Say why.' }),
-      ]),
-    );
-    let catalog = new Catalog([await load(SAMPLE)]);
-    const changed = new vscode.EventEmitter<Catalog>();
-    save = async (files) => changed.fire((catalog = new Catalog([await load(files)])));
-    const memento = createMemento();
-    const services = {
-      vscode,
-      course: { catalog: async () => catalog, onDidChange: changed.event } as unknown as CourseService,
-      progress: new ProgressService(vscode, memento, clock),
-      next: { title: async () => null, open: async () => null },
-      written: new WrittenAnswers(memento),
-      runService: runServiceFor(vscode),
-      openScenario: async () => undefined,
-      models: new LanguageModels(vscode, createMemento()),
-      experiments: noExperiments,
-      openDesign: async () => undefined,
-      openMoment: async () => undefined,
-      openRun: async () => undefined,
-      choose: async () => undefined,
-    };
-    open = (saved, subject = { practice: { packId: 'sample', moduleId: 'basics' } }) =>
-      questionsPanel(services).open(subject, saved, {} as vscode.Webview);
-  });
-
-  it('continues at the same question with the same answer after a reload', async () => {
-    const panel = await open();
-    assert.equal(panel.title, 'Practice: Basics');
-    const { questions } = await state(panel);
-    assert.ok(
-      questions.length > 1 && questions.every((question) => question.topic === 'Order' && question.state === 'new'),
-    );
-    assert.equal(panel.isUnderWay?.(), false);
-    await panel.methods.show({ question: 1 }, signal);
-    const before = await panel.methods.answer({ kind: 'order', order: [...questions[1]!.options.keys()] }, signal);
-    assert.equal(panel.isUnderWay?.(), true);
-    const again = await open(JSON.parse(JSON.stringify(panel.restoreData())));
-    assert.deepEqual(await state(again), before);
-  });
+  let learner: Learner;
+  beforeEach(async () => void (learner = await learnerWith()));
+  const open = (saved?: unknown) => learner.open({ practice: { packId: 'sample', moduleId: 'basics' } }, saved);
 
   it('shows the explanation again after going back, until the learner tries again', async () => {
     const panel = await open();
@@ -80,69 +23,60 @@ describe('practice in the question panel', () => {
     assert.equal((await show(0)).feedback, null);
   });
 
-  it('begins a new set when it is requested after the last answer, with the mistakes first', async () => {
+  it('is under way until its last answer, and then begins a new set on request, with the mistakes first', async () => {
     const panel = await open();
-    const first = await state(panel);
-    assert.deepEqual(
-      first.questions.map(({ kind }) => kind),
-      ['choice', 'order', 'short-answer'],
-    );
-    const { comingBack } = await panel.methods.answer({ kind: 'choice', chosen: [0] }, signal);
-    assert.equal(comingBack?.days, 3);
-    assert.equal((await panel.methods.rate({ ease: 'easy' }, signal)).comingBack?.days, 8);
-    await panel.methods.show({ question: 1 }, signal);
-    await panel.methods.answer({ kind: 'order', order: [0, 1, 2, 3] }, signal);
-    await panel.askedAgain?.();
-    assert.equal((await state(panel)).current, 1, 'It is not finished.');
-    await panel.methods.show({ question: 2 }, signal);
-    assert.equal(
-      (await panel.methods.answer({ kind: 'text', text: 'Because.' }, signal)).comingBack,
-      null,
-      'Nobody has judged it yet.',
-    );
-    assert.equal((await panel.methods.judge({ marks: [] }, signal)).comingBack?.days, 1);
-    assert.equal(panel.restoreData(), undefined);
-    await panel.askedAgain?.();
-    const { questions, current, feedback } = await state(panel);
-    assert.deepEqual(
-      questions.map(({ kind, state, written }) => [kind, state, written]),
+    const first = await panel.state();
+    const underWay = [];
+    for (const [question, answer] of (
       [
-        ['order', 'new', ''],
-        ['short-answer', 'new', ''],
-      ],
+        { kind: 'choice', chosen: [0] },
+        { kind: 'order', order: [0, 1, 2, 3] },
+        { kind: 'text', text: 'Because.' },
+      ] satisfies Answer[]
+    ).entries()) {
+      underWay.push(panel.isUnderWay?.());
+      await panel.methods.show({ question }, signal);
+      await panel.methods.answer(answer, signal);
+      await panel.askedAgain?.();
+    }
+    assert.deepEqual([underWay, (await panel.state()).current], [[false, true, true], 2]);
+    await panel.methods.judge({ marks: [] }, signal);
+    assert.deepEqual([panel.isUnderWay?.(), panel.restoreData()], [false, undefined]);
+
+    await Promise.all([nextChange(panel), panel.askedAgain?.()]);
+    const { questions, current, feedback } = await panel.state();
+    assert.deepEqual(
+      questions.map(({ kind, state, written }) => `${kind} ${state}${written}`),
+      ['order new', 'short-answer new'],
     );
     assert.deepEqual([current, feedback], [0, null]);
     assert.notEqual(questions[0]?.id, first.questions[1]?.id, 'What was entered before would show again.');
   });
 
   it("uses a language model's review as the judgement, until the next attempt", async () => {
+    const sent: unknown[] = [];
+    const reply = { points: [{ point: 1, verdict: 'met', quote: 'Because.' }], summary: 'Right. Say why.' };
+    learner.models.push(fakeModel(([message]) => (sent.push(message?.content), [JSON.stringify(reply)])));
     const panel = await open();
-    const changes = async (count: number): Promise<void> => {
-      for (; count > 0; count--)
-        await new Promise<void>((resolve) => {
-          const listening = panel.onDidChange(() => {
-            listening.dispose();
-            resolve();
-          });
-        });
-    };
+    const read = async () => (await panel.state()).reader?.isReading === false && panel.state();
     await panel.methods.show({ question: 2 }, signal);
-    const listed = changes(1);
     await panel.methods.answer({ kind: 'text', text: 'Because.' }, signal);
-    await listed;
-    // One change is the progress, the other the review.
-    const read = changes(2);
+    await until(read, 'the models are listed');
     await panel.methods.read({ model: 'stand-in', level: null }, signal);
-    await read;
-    const { review, comingBack } = await state(panel);
+    const { review, comingBack } = await until(read, 'it is read');
+    assert.deepEqual(sent, [await panel.methods.preview({ level: null }, signal)]);
     assert.equal(review?.summary, 'Right. Say why.');
     assert.deepEqual(
       review.points.map(({ verdict, quote }) => verdict + quote),
       ['metBecause.', 'missed', 'missed', 'missed'],
     );
     assert.equal(comingBack?.days, 1);
-    const again = await open(JSON.parse(JSON.stringify(panel.restoreData())));
-    assert.deepEqual((await state(again)).review, review);
+    const again = await (await open(panel.restoreData())).state();
+    assert.deepEqual([again.review, again.comingBack], [review, comingBack]);
+    await panel.methods.show({ question: 0 }, signal);
+    assert.deepEqual((await panel.methods.show({ question: 2 }, signal)).review, review);
+    void panel.methods.read({ model: 'stand-in', level: null }, signal);
+    assert.equal((await panel.methods.stop(null, signal)).reader?.isReading, false);
     assert.equal((await panel.methods.retry(null, signal)).review, undefined);
   });
 
@@ -158,12 +92,12 @@ describe('practice in the question panel', () => {
   });
 
   it("updates a topic's questions when their author saves them", async () => {
-    const panel = await open(undefined, { packId: 'sample', topicId: 'order' });
+    const panel = await learner.open({ packId: 'sample', topicId: 'order' });
     const saved = async (piece: string, replacement: string) => {
-      const shown = new Promise((resolve) => panel.onDidChange(resolve));
-      await save(spoiled('topics/order/questions.yaml', piece, replacement));
+      const shown = nextChange(panel);
+      await learner.save(spoiled('topics/order/questions.yaml', piece, replacement));
       await shown;
-      return state(panel);
+      return panel.state();
     };
     await panel.methods.answer({ kind: 'choice', chosen: [0] }, signal);
     assert.notEqual(
@@ -178,10 +112,10 @@ describe('practice in the question panel', () => {
 
   it("gives a mock interview 45 minutes, which a reload doesn't extend", async () => {
     const subject = { interview: 'technical' } as const;
-    const panel = await open(undefined, subject);
-    const { endsAt, questions } = await state(panel);
+    const panel = await learner.open(subject);
+    const { endsAt, questions } = await panel.state();
     assert.equal(endsAt, Number(questions[0]?.id.split('/')[0]) + 45 * 60_000);
-    assert.equal((await state(await open(panel.restoreData(), subject))).endsAt, endsAt);
-    await assert.rejects(open(undefined, { interview: 'design' }), /No loaded pack has such questions/);
+    assert.equal((await (await learner.open(subject, panel.restoreData())).state()).endsAt, endsAt);
+    await assert.rejects(learner.open({ interview: 'design' }), /No loaded pack has such questions/);
   });
 });

@@ -1,10 +1,13 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
-import type { VsCode } from '../../../src/vscode/host.ts';
+
+import { commandLink } from '../../../src/vscode/command-link.ts';
 import { ScenarioResults, type FoundFailure, type ScenarioResult } from '../../../src/vscode/scenario/results.ts';
 import { createFake, FakeUri } from '../fake.ts';
 
 const TEXT = 'claim one\nclaim two\n';
+
+const linkTo = (id: string): string => `\n\n[Open the failing run](${commandLink('open', id)})`;
 
 function failure(seed: number, why: string): FoundFailure {
   return {
@@ -17,34 +20,19 @@ function failure(seed: number, why: string): FoundFailure {
 
 describe('the results of a scenario in the editor', () => {
   it('are those of its last run, until the text changes', () => {
-    const { vscode } = createFake();
-    let provider: vscode.InlayHintsProvider | undefined;
-    const languages = {
-      ...vscode.languages,
-      registerInlayHintsProvider: (_: unknown, given: vscode.InlayHintsProvider) => (
-        (provider = given),
-        { dispose: () => undefined }
-      ),
-    };
-    const InlayHint = class {
-      readonly position: unknown;
-      readonly label: unknown;
-      constructor(position: unknown, label: unknown) {
-        this.position = position;
-        this.label = label;
-      }
-    };
-    const results = new ScenarioResults({ ...vscode, languages, InlayHint } as unknown as VsCode, 'open');
+    const { vscode, providers } = createFake();
+    const results = new ScenarioResults(vscode, 'open');
+    const [provider] = providers.hints.keys();
     let text = TEXT;
     const uri = FakeUri.file('/crash.dsim');
     const document = { uri, getText: () => text, positionAt: (offset: number) => offset };
     let drawn: unknown[] = [];
     const draw = (): void => {
       const hints = provider!.provideInlayHints(document as never, { contains: () => true } as never, {} as never);
-      drawn = (hints as vscode.InlayHint[]).map(({ position, label, tooltip }) => [
+      drawn = (hints as vscode.InlayHint[]).map(({ position, label, tooltip, paddingLeft, paddingRight }) => [
         position,
-        label,
-        (tooltip as vscode.MarkdownString).value.split('\n')[0],
+        `${paddingLeft ? ' ' : ''}${label as string}${paddingRight ? ' ' : ''}`,
+        (tooltip as vscode.MarkdownString).value,
       ]);
     };
     provider!.onDidChangeInlayHints!(draw);
@@ -61,15 +49,15 @@ describe('the results of a scenario in the editor', () => {
       } as unknown as ScenarioResult);
     run(20, null, failure(7, 'Two leaders.'));
     assert.deepEqual(drawn, [
-      [9, '✓ holds with 20 seeds', 'It held in every run since your last edit.'],
-      [10, '✗ fails with seed 7 at 1.25 s', 'Two leaders. It fails with 1 of 20 seeds.'],
+      [9, ' ✓ holds with 20 seeds', 'It held in every run since your last edit.'],
+      [10, '✗ fails with seed 7 at 1.25 s ', `Two leaders. It fails with 1 of 20 seeds.${linkTo('two')}`],
     ]);
     assert.deepEqual([results.failureOf('one'), results.failureOf('two')?.found.seed], [undefined, 7]);
 
     run(1, failure(8, 'No leader.'), null);
     assert.deepEqual(drawn, [
-      [0, '✗ fails with seed 8 at 1.25 s', 'No leader. It fails with 1 of 1 seeds.'],
-      [19, '✓ holds with its seed', 'It held in every run since your last edit.'],
+      [0, '✗ fails with seed 8 at 1.25 s ', `No leader. It fails with 1 of 1 seeds.${linkTo('one')}`],
+      [19, ' ✓ holds with its seed', 'It held in every run since your last edit.'],
     ]);
     assert.deepEqual([results.failureOf('one')?.found.seed, results.failureOf('two')], [8, undefined]);
 

@@ -1,55 +1,29 @@
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
-import type { VsCode } from '../../../src/vscode/host.ts';
+import type { CodeLens } from 'vscode';
 import { CodeMarks } from '../../../src/vscode/testing/code-marks.ts';
-import { createFake, FakeUri } from '../fake.ts';
-
-class Range {
-  readonly line: number;
-  constructor(line: number) {
-    this.line = line;
-  }
-}
-
-class CodeLens {
-  readonly text: string;
-  constructor({ line }: Range, { title, tooltip }: vscode.Command) {
-    this.text = `${line} ${title} | ${tooltip}`;
-  }
-}
+import { createFake, FakeUri, type Range } from '../fake.ts';
 
 describe('the marks of a failing run in the code', () => {
   it('stand above the lines that did its events, until the code changes', () => {
-    const { vscode: host } = createFake();
-    let change = (_: unknown): void => undefined;
-    let provider: vscode.CodeLensProvider | undefined;
+    const { vscode, providers, fire } = createFake();
     const revealed: unknown[] = [];
     const editor = (path: string) => ({
       document: { uri: FakeUri.file(path) },
-      revealRange: ({ line }: Range) => revealed.push([path, line]),
+      revealRange: ({ start }: Range) => revealed.push([path, start.line]),
     });
-    const marks = new CodeMarks({
-      ...host,
-      Range,
-      CodeLens,
-      languages: {
-        registerCodeLensProvider: (_: unknown, registered: vscode.CodeLensProvider) => (provider = registered),
-      },
-      window: { ...host.window, visibleTextEditors: [editor('/mine/index.ts'), editor('/mine/other.ts')] },
-      workspace: {
-        ...host.workspace,
-        onDidChangeTextDocument: (listener: typeof change) => {
-          change = listener;
-          return { dispose: () => undefined };
-        },
-      },
-    } as unknown as VsCode);
-    const marksIn = (path: string): readonly unknown[] =>
-      (provider!.provideCodeLenses({ uri: FakeUri.file(path) } as never, {} as never) as unknown as CodeLens[]).map(
-        ({ text }) => text,
+    Object.assign(vscode.window, { visibleTextEditors: [editor('/mine/other.ts'), editor('/mine/index.ts')] });
+    const marks = new CodeMarks(vscode);
+    const [provider] = providers.lenses.keys();
+    let drawn: readonly string[] = [];
+    provider!.onDidChangeCodeLenses!(() => (drawn = marksIn('/mine/index.ts')));
+    const marksIn = (path: string) =>
+      (provider!.provideCodeLenses({ uri: FakeUri.file(path) } as never, {} as never) as CodeLens[]).map(
+        ({ range, command }) => `${range.start.line} ${command?.title} | ${command?.tooltip}`,
       );
+    const change = (path: string, ...contentChanges: object[]) =>
+      fire('onDidChangeTextDocument', { document: { uri: FakeUri.file(path) }, contentChanges });
     const place = { file: 'index.ts', line: 7, column: 1 };
-    marks.show(host.Uri.file('/mine'), {
+    marks.show(vscode.Uri.file('/mine'), {
       names: ['node 0', 'node 1'],
       failure: {
         step: 3,
@@ -61,15 +35,16 @@ describe('the marks of a failing run in the code', () => {
         ],
       },
     });
-    assert.deepEqual(marksIn('/mine/index.ts'), [
+    assert.deepEqual(drawn, [
       '6 1. node 0: counter 7 | Node 0 sends it with counter 7.',
       '11 3. Node 1 gets it. | Node 1 gets it.',
     ]);
     assert.deepEqual(marksIn('/mine/other.ts'), []);
     assert.deepEqual(revealed, [['/mine/index.ts', 11]]);
-    change({ document: { uri: FakeUri.file('/mine/other.ts') }, contentChanges: [{}] });
-    assert.equal(marksIn('/mine/index.ts').length, 2);
-    change({ document: { uri: FakeUri.file('/mine/index.ts') }, contentChanges: [{}] });
-    assert.deepEqual(marksIn('/mine/index.ts'), []);
+    change('/mine/other.ts', {});
+    change('/mine/index.ts');
+    assert.equal(drawn.length, 2);
+    change('/mine/index.ts', {});
+    assert.deepEqual(drawn, []);
   });
 });

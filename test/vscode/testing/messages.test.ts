@@ -1,41 +1,13 @@
 import assert from 'node:assert/strict';
 import MarkdownIt from 'markdown-it';
+import type { MarkdownString } from 'vscode';
 import type { CaseResult } from '../../../src/lab/verdict.ts';
-import type { VsCode } from '../../../src/vscode/host.ts';
+
 import type { GradableCopy } from '../../../src/vscode/testing/items.ts';
 import { reportOf, testMessage } from '../../../src/vscode/testing/messages.ts';
-import { FakeUri } from '../fake.ts';
+import { createFake, FakeUri } from '../fake.ts';
 
-class MarkdownString {
-  value = '';
-  appendMarkdown(text: string): this {
-    this.value += text;
-    return this;
-  }
-}
-class TestMessage {
-  readonly message: unknown;
-  constructor(message: unknown) {
-    this.message = message;
-  }
-  static diff(...compared: string[]): TestMessage {
-    return new TestMessage(compared.slice(1));
-  }
-}
-const Place = class {};
-const l10n = {
-  t: (text: string, ...values: unknown[]) =>
-    text.replace(/\{(\d)\}/g, (_, index: string) => String(values[Number(index)])),
-};
-const vscode = {
-  l10n,
-  MarkdownString,
-  TestMessage,
-  Location: Place,
-  Position: Place,
-  TestMessageStackFrame: Place,
-  Uri: FakeUri,
-} as unknown as VsCode;
+const { vscode } = createFake();
 const copyOf = (exercise: object) =>
   ({
     folder: FakeUri.file('/work'),
@@ -62,7 +34,7 @@ const RESULT: CaseResult = {
 describe('the message of a failed case', () => {
   it('is a comparison only for data, in an exercise without hints for cases and a test without a simulation', () => {
     const isCompared = (of: GradableCopy, result: Partial<CaseResult>): boolean =>
-      Array.isArray(testMessage(vscode, of, { ...RESULT, ...result }, []).message);
+      testMessage(vscode, of, { ...RESULT, ...result }, []).expectedOutput !== undefined;
     const plain = copyOf({ cases: [{ id: 'restart' }] });
     assert.ok(isCompared(plain, { expected: '-3', actual: '2.5' }));
     assert.ok(isCompared(plain, { expected: '[ 1 ]', actual: '{}' }));
@@ -98,6 +70,15 @@ describe('the message of a failed case', () => {
     assert.deepEqual(JSON.parse(decodeURIComponent(decodeURIComponent(target))), [
       { folder: 'file:///work', caseId: 'restart' },
     ]);
+  });
+
+  it('says so if it has only the end of the story, and of the output', () => {
+    const printed = Array.from({ length: 21 }, (_, line) => `${line}`);
+    const { message } = testMessage(vscode, copy, { ...RESULT, story: { steps: ['Go.'], isWhole: false } }, printed);
+    assert.match(
+      (message as MarkdownString).value,
+      /\*\*What happened last\*\*[^]*\*\*Printed last\*\* {2}\n1 {2}\n[^]*\n20$/,
+    );
   });
 
   it('is in the results as well, with the positions', () => {

@@ -19,7 +19,12 @@ describe('the result in the status bar', () => {
       role: 'status',
     });
     assert.deepEqual((statusBarButton.command as vscode.Command).arguments, [run]);
+    assert.deepEqual(
+      [statusBarButton.text, statusBarButton.accessibilityInformation],
+      ['$(play-circle) Open the Failing Run', { label: 'Open the Failing Run', role: 'button' }],
+    );
     status.begin('Counter');
+    assert.equal(statusBarItem.text, 'Counter: tests are running');
     assert.equal(statusBarButton.command, undefined);
     status.end('Counter', [{ title: 'Counts', state: 'passed' }]);
     assert.equal(statusBarItem.text, 'Counter: 1 of 1 tests pass');

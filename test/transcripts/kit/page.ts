@@ -1,0 +1,90 @@
+/** The page in a panel of the stand-in for VS Code. Like a real one, it knows only what the extension has sent it. */
+import { isDeepStrictEqual } from 'node:util';
+import { gunzipSync } from 'node:zlib';
+import * as v from 'valibot';
+import { designContract } from '../../../src/contract/design.ts';
+import { lessonContract } from '../../../src/contract/lesson.ts';
+import { plotsContract } from '../../../src/contract/plots.ts';
+import { PROTOCOL_VERSION, type HostMessage } from '../../../src/contract/protocol.ts';
+import { questionsContract } from '../../../src/contract/questions.ts';
+import { simulationContract } from '../../../src/contract/simulation.ts';
+import type { Panels } from '../../../src/vscode/panels/panels.ts';
+import { until } from '../../harness/until.ts';
+import type { FakePanel } from '../../vscode/fake.ts';
+
+const CONTRACTS = {
+  simulation: simulationContract,
+  lesson: lessonContract,
+  questions: questionsContract,
+  plots: plotsContract,
+  design: designContract,
+};
+
+/** A state, and what VS Code keeps for a reload. */
+interface Told {
+  readonly revision?: number;
+  readonly state?: unknown;
+  readonly result?: unknown;
+  readonly restore?: unknown;
+}
+
+export class Page {
+  private readonly panel: FakePanel;
+  private readonly panels: Panels;
+  private html = '';
+  private embedded: Told = {};
+  private requests = 0;
+
+  constructor(panel: FakePanel, panels: Panels) {
+    this.panel = panel;
+    this.panels = panels;
+  }
+
+  get kind(): keyof typeof CONTRACTS {
+    return this.panel.viewType.split('.').at(-1) as keyof typeof CONTRACTS;
+  }
+
+  get restore(): unknown {
+    return asJson(this.latest.restore);
+  }
+
+  /** Waits until the page is up to date, which never happens if the extension fails to tell it of a change. */
+  state<State>(): Promise<State> {
+    let outdated: Told | undefined;
+    return until(async () => {
+      if (this.latest === outdated) return undefined;
+      const { latest } = this;
+      const shown = latest.state ?? latest.result;
+      outdated = latest;
+      return isDeepStrictEqual(asJson(shown), asJson(await this.actualState())) ? (shown as State) : undefined;
+    }, `“${this.panel.title}” is told what has changed`) as Promise<State>;
+  }
+
+  ask(method: string, params: unknown): Promise<HostMessage> {
+    const id = ++this.requests;
+    const { webview, title } = this.panel;
+    webview.receive({ kind: 'request', id, method, params });
+    const sent = webview.sent as HostMessage[];
+    return until(() => sent.find((message) => 'id' in message && message.id === id), `“${title}” answers ${method}`);
+  }
+
+  private get latest(): Told {
+    const { webview } = this.panel;
+    if (webview.html !== this.html) {
+      this.html = webview.html;
+      const [, packed = ''] = /data-packed="state">([^<]*)/.exec(this.html) ?? [];
+      this.embedded = JSON.parse(gunzipSync(Buffer.from(packed, 'base64')).toString()) as Told;
+      webview.receive({ kind: 'ready', version: PROTOCOL_VERSION, knows: this.embedded.revision });
+    }
+    return (webview.sent as Told[]).findLast(({ revision }) => revision !== undefined) ?? this.embedded;
+  }
+
+  private async actualState(): Promise<unknown> {
+    const { opened, panels } = this.panels[this.kind];
+    return v.parse(CONTRACTS[this.kind].state, await opened[panels.indexOf(this.panel as never)]?.content.state());
+  }
+}
+
+function asJson(value: unknown): unknown {
+  return JSON.parse(JSON.stringify(value ?? null));
+}
