@@ -25,8 +25,13 @@ export const means: Means = {
     ]),
 };
 
-export function call(name: string, input: unknown, signal = new AbortController().signal): Promise<Answer> {
+export function call(
+  name: string,
+  input: unknown,
+  signal = new AbortController().signal,
+  others: Partial<Means> = {},
+): Promise<Answer> {
   const tool = tools.find((each) => each.name === name);
   if (!tool) throw new Error(`There is no tool "${name}".`);
-  return tool.call(input, means, signal);
+  return tool.call(input, { ...means, ...others }, signal);
 }

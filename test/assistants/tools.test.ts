@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { exampleOf } from '../../src/assistants/examples.ts';
+import type { Means } from '../../src/assistants/tool.ts';
 import { tools } from '../../src/assistants/tools.ts';
+import { SearchIndex } from '../../src/course/search.ts';
 import { runOfLink } from '../../src/running/run-link.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { trialOf } from '../../src/scenario/trial.ts';
@@ -82,12 +84,15 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
     const { text } = await call('dsim_run_scenario', {
       scenario: `scenario "Sizes" system raft { clients 1, think-time 20ms } seeds 1..2 until 3s
         sweep nodes 3, 5
-        plot "First leader": time of first leader`,
+        plot "First leader": time of first leader finally: number of servers = 3`,
     });
-    assert.match(text, /^"Sizes" \(raft\) ran 4 times with seeds 1 to 2, for 3 s of simulated time\.\nEvery run goes/);
+    assert.match(
+      text,
+      /^"Sizes" \(raft\) ran 4 times with seeds 1 to 2, for 3 s of simulated time\.\n2 of them do not go/,
+    );
     assert.match(text, /\n {2}0\.\d{3} s {2}n\d appends index 1 \(and \d+ more of this kind\)\n/);
     assert.match(text, /\nMeasured:\nFirst leader\n +nodes +runs +failed +lowest +median +highest\n +3 +2 +0 /);
-    assert.match(text, /\nWhat happened with nodes 3 and seed 1:\n/);
+    assert.match(text, /\n- BROKEN in 2 of 2 runs with nodes 5: [^]*\nWhat happened with nodes 5 and seed 1:\n/);
   });
 
   it('say how to correct a mistake', async () => {
@@ -125,6 +130,15 @@ Mend them, and call the tool again. dsim_describe_simulation with "lease" lists 
       await refused('dsim_judge_history', { history: ' '.repeat(1_000_001) }),
       'history: A history may have 1,000,000 characters here. For a longer one, the user can run "dsim check-history FILE".',
     );
+    assert.equal(
+      await refused('dsim_find_failing_run', { scenario: `${WORK} sweep pieces 1, 2` }),
+      'A search takes one system. Leave out "sweep", and set the parameter.',
+    );
+    assert.equal(
+      await refused('dsim_describe_simulation', { simulation: 'rift' }),
+      `There is no simulation "rift". There are ${[...simulations.keys()].join(', ')}.`,
+    );
+    assert.equal(await refused('dsim_search_course', 7), 'Invalid type: Expected Object but received 7');
     assert.equal(
       await refused('dsim_search_course', { query: ' ' }),
       'query: Say what to look for, such as "fencing token".',
@@ -229,6 +243,48 @@ The history holds if 0 is there at first: set "initial" to 0 if that is so.`,
     );
   });
 
+  it('give the best three of eight hits in full, up to a limit', async () => {
+    const text = `Begin. A lease ends. ${'More. '.repeat(250)}`;
+    const lesson = {
+      kind: 'lesson',
+      packId: 'core',
+      topicId: 'leases',
+      itemId: null,
+      title: 'A',
+      topic: 'B',
+      text,
+    } as const;
+    const index = await SearchIndex.of(Array.from({ length: 9 }, (_, place) => ({ ...lesson, topicId: `${place}` })));
+    const answer = await call('dsim_search_course', { query: 'lease' }, undefined, { course: async () => index });
+    const [full, short] = [`${text.slice(0, 1_500)}…`, index.find('lease')[0]!.excerpt];
+    assert.equal(
+      answer.text,
+      Array.from({ length: 8 }, (_, place) => `Lesson "A" (topic: B)\n${place < 3 ? full : short}`).join('\n\n'),
+    );
+  });
+
+  it('say what to do if their time is up', async () => {
+    const stopped: Pick<Means, 'pool'> = {
+      async pool(scenes, size) {
+        const pool = await means.pool(scenes, size);
+        pool.stop();
+        return pool;
+      },
+    };
+    const timeIsUp = 'The time of 45 s is up. Let less happen in the scenario, end it sooner, or take fewer seeds.';
+    const { text } = await call('dsim_run_scenario', { scenario: WORK }, undefined, stopped);
+    assert.deepEqual(
+      [text.split('\n')[1], text.split('\n').at(-1)],
+      [`That is only a part of 3 runs. ${timeIsUp}`, timeIsUp],
+    );
+    assert.deepEqual(await call('dsim_judge_history', { history: '' }, undefined, stopped), {
+      isError: true,
+      text: 'The history is too hard to decide in time. Take fewer operations, or one key at a time.',
+    });
+    const search = await call('dsim_find_failing_run', { scenario: 'scenario "A" system lease' }, undefined, stopped);
+    assert.match(search.text, /^No run of "A" fails: the properties of the simulation held in 0 runs with/);
+  });
+
   it('stop at once when they are cancelled', async () => {
     const stopping = new AbortController();
     const scenario = 'scenario "Long" system raft seeds 1..400 until 5min finally: some server is leader';
@@ -269,11 +325,7 @@ The history holds if 0 is there at first: set "initial" to 0 if that is so.`,
   });
 
   it('start no threads for a scenario with mistakes', async () => {
-    const answer = await tools[0]!.call(
-      { scenario: 'scenario' },
-      { ...means, pool: () => assert.fail('It starts threads.') },
-      new AbortController().signal,
-    );
+    const answer = await call('dsim_run_scenario', { scenario: 'scenario' }, undefined, { pool: () => assert.fail() });
     assert.match(answer.text, /^The scenario has mistakes/);
   });
 });

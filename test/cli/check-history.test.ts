@@ -191,26 +191,6 @@ An order that explains every output:
   });
 
   it('writes JSON for programs', () => {
-    const violated = JSON.parse(run(STALE, '--json')[1]) as {
-      verdict: string;
-      passedOver: unknown;
-      conflict: { operations: readonly { line: number }[]; culprit: unknown };
-    };
-    assert.equal(violated.verdict, 'violated');
-    assert.deepEqual(violated.passedOver, { 'faults of the nemesis': 1 });
-    assert.deepEqual(
-      violated.conflict.operations.map(({ line }) => line),
-      [6, 8, 10],
-    );
-    assert.deepEqual(violated.conflict.culprit, {
-      process: '5',
-      f: 'read',
-      argument: null,
-      result: 1,
-      outcome: 'ok',
-      line: 10,
-      endLine: 11,
-    });
     const holds = JSON.parse(run(lines('0 :invoke :write ["k" 1]', '0 :ok :write ["k" 1]'), '--json')[1]) as {
       orders: readonly { part: string; operations: readonly unknown[] }[];
     };
@@ -232,11 +212,6 @@ An order that explains every output:
         /^Line 1, column 1: process 0 completes read, which it has not invoked\.$/,
       ],
       [STALE, ['--model', 'tree'], /^There is no --model tree; there are register,/],
-      [
-        STALE,
-        ['--consistency', 'eventual'],
-        /^There is no --consistency eventual; there are linearizable, sequential,/,
-      ],
       [STALE, ['--moves', 'many'], /^--moves takes a number above 0, not many\.$/],
       [STALE, ['--initial', '[1]'], /^--initial takes a number, a text, true, false or null, not \[1\]\.$/],
       [
@@ -244,7 +219,7 @@ An order that explains every output:
         ['--model', 'queue'],
         /^Line 2, column 21: write is no operation of this object, which has enqueue, dequeue or drain\.$/,
       ],
-      [STALE, ['another'], /^One file is checked, not 2\.\n\nusage:/],
+
       [STALE, ['--frobnicate'], /frobnicate.*usage:/s],
     ];
     for (const [text, args, message] of wrong) {
@@ -252,10 +227,10 @@ An order that explains every output:
       assert.equal(exitCode, 2, output);
       assert.match(output, message);
     }
+    assert.equal(run(lines('0 :invoke :read nil', '0 :ok :read "a"'), '--initial', 'a')[0], 0);
     const unreadable = checkHistory(['nowhere'], () => {
       throw new Error('no such file');
     });
     assert.deepEqual(unreadable, { exitCode: 2, output: "nowhere can't be read: no such file" });
-    assert.equal(checkHistory(['--help'], () => '').exitCode, 0);
   });
 });

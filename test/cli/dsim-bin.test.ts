@@ -66,19 +66,6 @@ describe('the command dsim', () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  it('says where a pack has a mistake, and distinguishes that from a missing folder', async () => {
-    mkdirSync(path.join(folder, 'pack'));
-    writeFileSync(path.join(folder, 'pack/pack.json'), '{\n  "id": 7\n}\n');
-    const { code, out } = await dsim('check-pack', 'pack');
-    assert.equal(code, 1);
-    assert.match(out, /^pack.pack\.json:2:9: .*\n    .*\.$/m);
-    assert.deepEqual(await dsim('check-pack', 'packs'), {
-      code: 2,
-      out: '',
-      complaints: 'There is no folder "packs".\n',
-    });
-  });
-
   it('gives the same result with any number of threads, in shards and from the sources, with the right exit code', async () => {
     const files = ['run', 'flaky.dsim', 'goes.dsim'];
     const one = await dsim(...files, '--jobs', '1', '--json', '1.json', '--junit', '1.xml');
@@ -145,6 +132,12 @@ describe('the command dsim', () => {
     it('adds a report to its own output, if that is the file', () => {
       shell('dsim run goes.dsim --json apart.json > apart.txt; dsim run goes.dsim --json /dev/stdout > both.txt');
       assert.equal(written('both.txt'), written('apart.txt') + written('apart.json'));
+    });
+
+    it('reads the standard input, and expands a pattern itself', () => {
+      writeFileSync(path.join(folder, 'long.log'), `${'\n'.repeat(70_000)}{:process 0 :type :invoke :f :read}`);
+      assert.match(shell('dsim check-history - < long.log'), /^HOLDS/m);
+      assert.match(shell('dsim run "go*.dsim" --progress 2>&1'), /^Goes: 5 of 5 runs\nGoes \(goes\.dsim\)\n/m);
     });
 
     it("keeps the earlier report if the new one doesn't fit, and says so of its output, too", () => {

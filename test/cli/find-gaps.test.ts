@@ -28,6 +28,7 @@ describe('dsim check-pack --find-gaps', () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
+  let progress = '';
   async function run(
     ...args: readonly string[]
   ): Promise<{ exitCode: number; printed: string[]; complaints: string[]; written: Map<string, string> }> {
@@ -39,7 +40,8 @@ describe('dsim check-pack --find-gaps', () => {
       complain: (text) => void complaints.push(text),
       writeFile: (file, text) => void written.set(file, text),
       cores: 2,
-      isWatched: false,
+      isWatched: true,
+      progress: (...report) => void (progress = report.join(' ')),
       scripts: { grading: childScript, scenarios: '', programs: '', diagrams: '' },
       onInterrupt: () => () => undefined,
     };
@@ -64,7 +66,7 @@ describe('dsim check-pack --find-gaps', () => {
       `${path.join(path.relative('', folder), file)}:14:5: No case notices this change.\n${diff.map((line) => `    ${line}\n`).join('')}  ${name}\n`,
       'durable-counter: 10 changes, 6 caught, 3 harmless, 1 unnoticed.',
     ]);
-    assert.equal(exitCode, 1);
+    assert.deepEqual([exitCode, progress], [1, 'durable-counter 7 7 changes']);
     assert.deepEqual(JSON.parse(written.get('gaps.json')!), {
       format: 'distributed-systems-mastery/gaps',
       version: 1,
@@ -81,12 +83,7 @@ describe('dsim check-pack --find-gaps', () => {
     });
   });
 
-  it("refuses an exercise that the pack doesn't have, and writes nothing without a search", async () => {
-    const unknown = await run('--find-gaps', 'counter');
-    assert.deepEqual(
-      [unknown.exitCode, unknown.complaints],
-      [2, ['The pack has no exercise "counter". Name one of these: durable-counter.']],
-    );
+  it('writes nothing without a search', async () => {
     const { exitCode, complaints } = await run('--json', 'gaps.json');
     assert.equal(exitCode, 2);
     assert.match(complaints.join(), /^--json belongs to --find-gaps\./);

@@ -1,42 +1,25 @@
 import assert from 'node:assert/strict';
 import { inProject } from '../../scripts/lib/project.ts';
+import { LogFiles } from '../../src/cli/maelstrom/log-files.ts';
 import { runMaelstrom } from '../../src/cli/maelstrom/maelstrom.ts';
+import { optionsIn, orderOf } from '../../src/cli/maelstrom/options.ts';
 import { replayRun } from '../../src/sessions/opening.ts';
+import { Disk } from '../transcripts/kit/disk.ts';
 
 const program = inProject('test/fixtures/maelstrom/unique-ids.mjs');
 
-async function run(...args: readonly string[]) {
-  const written: Record<string, string> = {};
-  let printed = '';
-  const exitCode = await runMaelstrom(args, {
-    complain: (text) => assert.fail(text),
-    print: (text) => void (printed += `${text}\n`),
-    writeFile: (file, text) => void (written[file] = text),
-    progress: () => undefined,
-    onInterrupt: () => () => undefined,
-  });
-  return { exitCode, printed, written };
-}
-
 describe('dsim maelstrom', () => {
   it('runs a program once for each node, reports the violation, and writes the run', async () => {
-    const { exitCode, printed, written } = await run(
-      ...[
-        '-w',
-        'unique-ids',
-        '--nodes',
-        '2',
-        '--time',
-        '0.3',
-        '--rate',
-        '100',
-        '--run',
-        'run.json',
-        '--json',
-        'it.json',
-      ],
-      ...['--', process.execPath, program, 'wrong'],
-    );
+    const written: Record<string, string> = {};
+    let printed = '';
+    const options = '-w unique-ids --nodes 2 --time 0.3 --rate 100 --run run.json --json it.json'.split(' ');
+    const exitCode = await runMaelstrom([...options, '--', process.execPath, program, 'wrong'], {
+      complain: (text) => assert.fail(text),
+      print: (text) => void (printed += `${text}\n`),
+      writeFile: (file, text) => void (written[file] = text),
+      progress: () => undefined,
+      onInterrupt: () => () => undefined,
+    });
     assert.equal(exitCode, 1);
     const [verdict] = printed.split('\n');
     assert.match(verdict!, /^VIOLATED: n[01] and n[01] both generated the id \d+\.$/);
@@ -45,5 +28,40 @@ describe('dsim maelstrom', () => {
     assert.equal(deviation, null);
     const { properties } = await session.snapshot();
     assert.ok(verdict!.endsWith(properties[0]!.violation!.message), 'it opens where the run goes wrong');
+  });
+
+  it("takes Maelstrom's flags, but leaves the program's own alone", () => {
+    const line =
+      'test -w broadcast --bin bin/node --concurrency 3 --topology tree --latency 1.5 --availability 0.9 -- --time-limit';
+    const { values, command } = optionsIn(line.split(' '));
+    const { workload: _, ...order } = orderOf(values);
+    assert.deepEqual(command, ['bin/node', '--time-limit']);
+    assert.deepEqual(order, {
+      seed: 1,
+      nodes: 5,
+      clients: 3,
+      consistency: 'strict-serializable',
+      rate: 5,
+      time: 10_000_000,
+      recovery: 10_000_000,
+      latency: { kind: 'constant', mean: 1_500 },
+      loss: 0,
+      topology: 'tree2',
+      availability: 0.9,
+      schedule: [],
+    });
+  });
+
+  it("ends the logs, but not the run, if one can't be written", () => {
+    const disk = new Disk();
+    disk.write({ 'n1.log/in the way': '' });
+    const logs = new LogFiles(disk.folder);
+    for (const node of ['n0', 'n0', 'n1', 'n0']) logs.add(node, 'Hello.');
+    assert.match(
+      logs.close() ?? '',
+      /^The nodes' standard error wasn't saved completely: E.*n1\.log'\. Choose another folder with --logs\.$/,
+    );
+    assert.equal(disk.read('n0.log'), 'Hello.\nHello.\n');
+    disk.remove();
   });
 });

@@ -42,6 +42,33 @@ describe("a pack's edition for students", () => {
     assert.match(text('tests/index.ts'), /'A new counter starts at 0\.'/);
   });
 
+  it('has the helpers that the remaining cases import, and needs such a case', async () => {
+    const own = await sample('hidden');
+    const exercise = JSON.parse(own[`${FOLDER}/exercise.json`]!) as { cases: [object, object] };
+    const [shown, hidden] = exercise.cases;
+    const editionWith = (...cases: readonly object[]) =>
+      studentsEdition(
+        memoryFiles({
+          ...own,
+          [`${FOLDER}/exercise.json`]: JSON.stringify({ ...exercise, cases }),
+          [`${FOLDER}/tests/index.ts`]:
+            "import { a } from './lib/a.ts';\nimport { s } from './secret.ts';\nexport default cases({ counts: a, 'survives-a-crash': s, more: s });",
+          [`${FOLDER}/tests/lib/a.ts`]: "export { a } from '../b';",
+          [`${FOLDER}/tests/b.ts`]: '',
+        }),
+      );
+    const { files } = await editionWith(shown, hidden, { ...hidden, id: 'more' });
+    assert.deepEqual([...files.keys()].flatMap((path) => path.split('/tests/')[1] ?? []).sort(), [
+      'b.ts',
+      'index.ts',
+      'lib/a.ts',
+    ]);
+    assert.match(new TextDecoder().decode(files.get(`${FOLDER}/README.md`)), /runs 2 more tests on/);
+    await assert.rejects(editionWith(hidden), {
+      message: `${FOLDER}/exercise.json: Students need at least one case that is visible.`,
+    });
+  });
+
   it('has none of the other files in the folder, and no solution in another language', async () => {
     const own = await sample('hidden');
     const lesson = 'topics/my-topic/lesson.md';

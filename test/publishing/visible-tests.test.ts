@@ -8,11 +8,15 @@ import { storm } from './storm.ts';
 
 const LIMIT = 3;
 
+interface Storm {}
+type Calm = Storm;
+class Sea {}
+
 /** Only for the secret. */
 const SECRET = LIMIT + 1;
 
 function hard(t: Test): void {
-  storm(t, SECRET);
+  storm<Calm>(t, SECRET, Sea);
 }
 
 export default cases({

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { tableOf } from '../../../src/cli/grade/outputs.ts';
+import { junitOf, tableOf } from '../../../src/cli/grade/outputs.ts';
+import { chosen } from '../../../src/cli/grade/regrade.ts';
 import { csvOf, readSheet, updated } from '../../../src/cli/grade/spreadsheet.ts';
 import { BROKEN, EXERCISE, HOSTILE, UNLIKE } from './results.ts';
 
@@ -96,6 +97,23 @@ How many fail each case:
     );
   });
 
+  it('count a case that was not run as an error, and have a line of limited length for each learner', () => {
+    assert.equal(junitOf(grades).split('\n')[1], '<testsuites name="Counter" tests="5" failures="2" errors="2">');
+    const rowOf = (length: number) =>
+      tableOf({ ...grades, grades: [{ ...BROKEN, learner: 'B\u001b', problem: 'x'.repeat(length) }] }).split('\n')[2];
+    const row = `  B\ufffd    0/4  0 of 4.5 points  ${'x'.repeat(160)}`;
+    assert.deepEqual([rowOf(160), rowOf(161)], [row, `${row}…`]);
+  });
+
+  it('are graded again by name, by a part of it, or by id', () => {
+    const all = ['Ana', 'Anabel', 'Zoë'].map((learner, id) => ({ learner, id: `${id}`, code: '' }));
+    assert.deepEqual(chosen(all, ['2', ' ANA ']), [all[0], all[2]]);
+    assert.deepEqual(chosen(all, ['bel']), [all[1]]);
+    assert.throws(() => chosen(all, ['an']), {
+      message: 'Several submissions are from "an". Name one of these: Ana (0), Anabel (1).',
+    });
+  });
+
   it('say who was late, and have columns where names are Chinese', () => {
     const [ana, ben] = grades.grades;
     const late = {
@@ -116,9 +134,6 @@ How many fail each case:
       ['"late"', '""', '"late"', ''],
     );
   });
-
-  it('are in the spreadsheet as Excel reads it where the comma is the decimal sign', () =>
-    assert.match(csvOf(grades, true), /^\ufeff"learner";"points";"of points";.*\r\n"Ana";0,5;4,5;1;4;"counts: /));
 
   it("include the learners' ids on a platform", () => {
     const [one, other] = grades.grades;

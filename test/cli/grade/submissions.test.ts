@@ -7,6 +7,7 @@ import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
 import { findExercise, type Exercise } from '../../../src/cli/grade/exercise.ts';
 import { readSubmissions } from '../../../src/cli/grade/submissions.ts';
+import { MOST_FILES } from '../../../src/lab/learner-files.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 
 const typed = (file: string): string =>
@@ -132,8 +133,7 @@ describe('the submissions of a class', () => {
     files: Readonly<Record<string, string | Uint8Array>>,
   ): Promise<Readonly<Record<string, string>>> {
     const archive = path.join(folder, 'awkward.zip');
-    const bytes = Object.entries(files).map(([name, file]) => [name, typeof file === 'string' ? strToU8(file) : file]);
-    writeFileSync(archive, zipSync(Object.fromEntries(bytes) as Record<string, Uint8Array>));
+    writeFileSync(archive, packed(files));
     return read(archive);
   }
 
@@ -152,6 +152,12 @@ describe('the submissions of a class', () => {
         'LATE_anon_Zz2_2_INDEX.TS': SOLUTION,
         'Default group_assignsubmission_file/index.ts': SOLUTION,
         'deep_11_3_all.zip': packed({ 'all/mine.zip': packed({ 'src/index.ts': SOLUTION }) }),
+        'deeper_18_1_a.zip': packed({
+          'b.zip': packed({ 'c.zip': packed({ 'd.zip': packed({ 'index.ts': SOLUTION }) }) }),
+        }),
+        'huge_19_1_all.zip': packed(
+          Object.fromEntries(Array.from({ length: MOST_FILES + 1 }, (_, name) => [`${name}.ts`, ''])),
+        ),
         'empty_12_4_index.ts': ' \r\n',
         'modules_13_5_all.zip': packed({ 'node_modules/a/index.js': SOLUTION }),
         'notes_14_6_answer.md': SOLUTION,
@@ -165,6 +171,8 @@ describe('the submissions of a class', () => {
         anon_Zz2: 'index.ts',
         'Default group': 'index.ts',
         deep: 'index.ts',
+        deeper: 'd.zip is one of too many archives within each other: unpack them.',
+        huge: `The folder holds more than ${MOST_FILES} folders or source files: leave only the solution in it.`,
         empty: 'index.ts is empty. Hand in the file that holds your solution.',
         modules: "There are no files here that count: hidden ones and node_modules don't. Hand in index.ts.",
         notes: 'answer.md is a document, not source code. Hand in index.ts, or code in Python, Java or Go.',
