@@ -135,8 +135,9 @@ function chosenIn(account: Account, { acceptors }: Ensemble): readonly Chosen[] 
   return accepted(account).filter((proposal) => proposal.acceptors.length >= majority(acceptors.length));
 }
 
+/** For proposals that differ. */
 function inOrder(one: Proposal, other: Proposal): number {
-  return one.ballot - other.ballot || (one.value < other.value ? -1 : Number(one.value !== other.value));
+  return one.ballot - other.ballot || (one.value < other.value ? -1 : 1);
 }
 
 /** For each property, a check that says what is wrong; undefined if the property holds. */
