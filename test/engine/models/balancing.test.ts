@@ -6,7 +6,7 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 
-const [BALANCER, S3, S4] = [0, 3, 4];
+const [BALANCER, S1, S3, S4] = [0, 1, 3, 4];
 /** Its number comes after the six servers, if there is one. */
 const HELPER = 7;
 
@@ -98,6 +98,15 @@ describe('a balancer with a server that fails fast', () => {
 });
 
 describe('a balancer', () => {
+  it('uses a server again that is put back into DNS, and sends nothing without a load', () => {
+    const setting = { policy: 'round robin', addressLifetime: SECOND } as const;
+    const removed = tell(1, HELPER, 'remove s1');
+    const requestsAfter = (...schedule: Schedule) => outcomeOf(setting, schedule, [6, 7]).requestsOf(S1);
+    assert.equal(requestsAfter(removed), 0);
+    assertBetween(requestsAfter(removed, tell(3, HELPER, 'add s1')), 10, 25);
+    assert.equal(requestsAfter(tell(1, BALANCER, 'load 0')), 0);
+  });
+
   it('loses all servers if deep checks test a shared dependency, unless it panics', () => {
     const outage = [befall(3, 'crash', HELPER)];
     assert.equal(outcomeOf({ checks: 'deep' }, outage).answered, 0);

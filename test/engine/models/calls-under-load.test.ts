@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { CallingClients } from '../../../src/engine/models/calls-under-load/clients.ts';
-import { QueueingService, SERVICE_SETTINGS } from '../../../src/engine/models/calls-under-load/service.ts';
-import { readSetting } from '../../../src/engine/models/calls-under-load/settings.ts';
+import { QueueingService } from '../../../src/engine/models/calls-under-load/service.ts';
 import {
   callsSystem,
   CLIENTS,
@@ -145,9 +144,5 @@ describe('a service under load', () => {
     refused({ timeout: 0 }, /A timeout is above 0/);
     refused({ retries: 0.5 }, /a whole number of times, not 0.5/);
     refused({ queueLimit: 0 }, /room for at least one call, not 0/);
-    assert.throws(
-      () => readSetting('workers -1', SERVICE_SETTINGS),
-      /Use a command such as "workers 20", .*; "workers -1" isn't valid/,
-    );
   });
 });

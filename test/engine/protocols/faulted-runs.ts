@@ -5,6 +5,7 @@ import { Random } from '../../../src/engine/sim/random.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
 import { MINUTE, SECOND, type Micros } from '../../../src/engine/sim/time.ts';
+import type { Values } from '../../../src/simulations/kit/definition.ts';
 import { valuesOf } from '../../../src/simulations/parameters.ts';
 import { simulationOfType } from '../../../src/simulations/registry.ts';
 import * as overGroups from './commit-over-groups/campaign.ts';
@@ -40,15 +41,19 @@ interface Series {
   readonly until: Micros;
 }
 
-/** For a simulation without a campaign: any of its choices, and the commands that its panel suggests. */
-function ofSimulation(type: string, seeds: number, until: Micros): Series {
+/**
+ * Draws any of a simulation's choices, and the commands that its panel suggests.
+ * @param numbers that switch on something which is off by default; each is used in half of the runs
+ */
+function ofSimulation(type: string, seeds: number, until: Micros, numbers: Values = {}): Series {
   const definition = simulationOfType(type);
   const draw = (seed: number): FaultedRun => {
     const random = Random.fromSeed(seed);
     const choices = definition.parameters.flatMap((parameter) =>
       parameter.unit === 'choice' ? [[parameter.name, random.integer(parameter.choices.length)] as const] : [],
     );
-    const values = valuesOf(definition.parameters, Object.fromEntries(choices));
+    const switched = Object.entries(numbers).filter(() => random.chance(0.5));
+    const values = valuesOf(definition.parameters, Object.fromEntries([...choices, ...switched]));
     const system = definition.build(values);
     const nodes = system.nodes.map((_, node) => node);
     const commands = nodes.flatMap((node): Schedule => {
@@ -65,11 +70,17 @@ function ofSimulation(type: string, seeds: number, until: Micros): Series {
 }
 
 export const FAULTED_RUNS: Readonly<Record<string, Series>> = {
-  balancing: ofSimulation('balancing', 12, 15 * SECOND),
-  caching: ofSimulation('caching', 12, 12 * SECOND),
-  'calls-under-load': ofSimulation('calls-under-load', 16, 20 * SECOND),
+  balancing: ofSimulation('balancing', 12, 15 * SECOND, { balancers: 2, addressLifetime: 3 * SECOND, memory: 20 }),
+  caching: ofSimulation('caching', 12, 12 * SECOND, { updates: 10, keys: 3, lifetime: 2 * SECOND }),
+  'calls-under-load': ofSimulation('calls-under-load', 16, 20 * SECOND, { queueLimit: 50, bulkhead: 2 }),
   'commit-over-groups': { draw: overGroups.faultedTransactions, seeds: 20, until: 2 * SECOND },
   dynamodb: { draw: faultedTable, seeds: 4, interrupted: 2, until: 400 * SECOND },
+  'dynamodb, any options': ofSimulation('dynamodb', 24, 40 * SECOND, {
+    indexCapacity: 400,
+    writeCapacity: 1_000,
+    tables: 20_000,
+    clients: 2,
+  }),
   'dynamodb-transactions': { draw: faultedSales, seeds: 3, until: 12 * SECOND },
   'event-sourcing': { draw: faultedBank, seeds: 20, until: 2 * SECOND },
   'failure-detectors': { draw: faultedMembers, seeds: 12, interrupted: 6, until: 30 * SECOND },
@@ -78,7 +89,14 @@ export const FAULTED_RUNS: Readonly<Record<string, Series>> = {
   isolation: ofSimulation('isolation', 30, 2 * SECOND),
   kafka: ofSimulation('kafka', 12, 20 * SECOND),
   kinesis: { draw: faultedStream, seeds: 12, interrupted: 5, until: 40 * SECOND },
+  'kinesis, any options': ofSimulation('kinesis', 8, 150 * SECOND, { rate: 3_000, applications: 3, frontEnds: 40 }),
   lambda: { draw: faultedAccount, seeds: 12, interrupted: 5, until: 20 * SECOND },
+  'lambda, any options': ofSimulation('lambda', 12, 15 * SECOND, {
+    reserved: 100,
+    provisioned: 20,
+    tenants: 50,
+    parallelization: 2,
+  }),
   lease: { draw: faultedClients, seeds: 20, until: 2 * SECOND },
   messaging: { draw: messaging.faultedOrders, seeds: 12, until: 3 * SECOND },
   migration: ofSimulation('migration', 12, 15 * SECOND),
@@ -93,10 +111,11 @@ export const FAULTED_RUNS: Readonly<Record<string, Series>> = {
     until: 10 * SECOND,
   },
   s3: { draw: faultedBucket, seeds: 6, until: 12 * SECOND },
+  's3, any options': ofSimulation('s3', 12, 10 * SECOND, { traffic: 7_000, prefixes: 3 }),
   saga: { draw: saga.faultedOrders, seeds: 20, until: 2 * SECOND },
   'sharded-sql': ofSimulation('sharded-sql', 12, 10 * SECOND),
-  'storage-engines': ofSimulation('storage-engines', 12, 6 * SECOND),
-  'stream-processing': ofSimulation('stream-processing', 16, 2 * MINUTE),
+  'storage-engines': ofSimulation('storage-engines', 12, 6 * SECOND, { writes: 400 }),
+  'stream-processing': ofSimulation('stream-processing', 16, 2 * MINUTE, { partitions: 3, lateness: 20 * SECOND }),
   'three-phase-commit': { draw: threePhase.faultedTransactions, seeds: 20, until: 2 * SECOND },
   'two-phase-commit': { draw: twoPhase.faultedTransactions, seeds: 20, until: 2 * SECOND },
 };

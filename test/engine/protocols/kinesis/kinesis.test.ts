@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { KEYS } from '../../../../src/engine/protocols/dynamodb/key-space.ts';
-import type { FrontEnd } from '../../../../src/engine/protocols/kinesis/front-end.ts';
+import { readFleetChange, type FrontEnd } from '../../../../src/engine/protocols/kinesis/front-end.ts';
 import { endOf, read } from '../../../../src/engine/protocols/kinesis/shard.ts';
 import { readResharding } from '../../../../src/engine/protocols/kinesis/resharding.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
@@ -147,6 +147,11 @@ describe('the front end', () => {
     const { threads, withoutMap, rateOf } = at(100, [10, 'add 1']);
     assert.deepEqual([threads, withoutMap], [40, 0]);
     assertAbout(rateOf('accepted', 80, 100), 800);
+  });
+
+  it('lists its valid commands', () => {
+    for (const command of ['add', 'add 0', 'remove 2 3', 'restart 2', 'stop 2'])
+      assert.throws(() => readFleetChange(command), /^SyntaxError: The front end understands "add 2"/, command);
   });
 
   it('recovers server by server after a restart, but not by removing servers alone', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { LambdaClient, readCommand } from '../../../../src/engine/protocols/lambda/client.ts';
 import { EventQueue } from '../../../../src/engine/protocols/lambda/event-queue.ts';
 import { MessageQueue } from '../../../../src/engine/protocols/lambda/message-queue.ts';
-import { SharedQueues, type Isolation } from '../../../../src/engine/protocols/lambda/shared-queues.ts';
+import { readFlood, SharedQueues, type Isolation } from '../../../../src/engine/protocols/lambda/shared-queues.ts';
 import { Stream } from '../../../../src/engine/protocols/lambda/stream.ts';
 import { lambdaSystem, type LambdaParameters } from '../../../../src/engine/protocols/lambda/system.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
@@ -315,6 +315,8 @@ describe('the model of Lambda', () => {
   it('understands commands, and lists the valid ones otherwise', () => {
     assert.deepEqual(readCommand(' send bad '), { verb: 'send', count: 1, isBad: true });
     assert.throws(() => readCommand('load bad'), /An application understands "load 2000"/);
+    for (const command of ['flood', 'flood 1 2', 'load 1'])
+      assert.throws(() => readFlood(command), /The shared queues understand "flood 200000"/, command);
     assert.equal(
       accountRun({ rate: 0 }, 5, { schedule: [tell(1_000, 0, 'send 10')] }).lifeOf(LambdaClient).state.succeeded,
       10,

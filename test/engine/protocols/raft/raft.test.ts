@@ -29,18 +29,16 @@ describe('Raft', () => {
     assert.equal(notes(run, 'recovered').length, 5);
   });
 
-  describe('sessions', () => {
-    it('number commands so that a crashed client never reuses a number', () => {
-      const run = cluster([ask(1000, 'add x 1'), crash(1500, CLIENT), restart(1600, CLIENT), ask(1700, 'add x 1')]);
-      run.advanceUntil(3 * SECOND);
-      assert.deepEqual(
-        completions(run).map(({ serial, value }) => [serial, value]),
-        [
-          [1, 1],
-          [2, 2],
-        ],
-      );
-    });
+  it('numbers commands so that a crashed client never reuses a number', () => {
+    const run = cluster([ask(1000, 'add x 1'), crash(1500, CLIENT), restart(1600, CLIENT), ask(1700, 'add x 1')]);
+    run.advanceUntil(3 * SECOND);
+    assert.deepEqual(
+      completions(run).map(({ serial, value }) => [serial, value]),
+      [
+        [1, 1],
+        [2, 2],
+      ],
+    );
   });
 
   it('refuses invalid parameters, and says why', () => {

@@ -52,10 +52,11 @@ describe('a global table with strong consistency', () => {
   });
 
   it('lets writes to different items go on', () => {
-    assert.deepEqual(
-      answers(run(GLOBAL_TABLE_STRONG, [tell(100, C1, 'write x 1'), tell(101, C2, 'write y 2')])).length,
-      2,
-    );
+    const of = run(GLOBAL_TABLE_STRONG, [tell(100, C1, 'write x 1'), tell(101, C2, 'write y 2')]);
+    assert.deepEqual(answers(of).sort(), [
+      ['c1', 1],
+      ['c2', 2],
+    ]);
   });
 });
 
