@@ -67,7 +67,7 @@ const OTHER_UNIT = /[\d\s]([kmgtp]i?b|[nµum]?s|sec\w*|min\w*|h|hours?)(\/s)?$/i
 function readEstimate(ask: string, typed: string, unit: string): number {
   const other = OTHER_UNIT.exec(typed)?.slice(1).join('');
   if (unit !== '/s' && other !== undefined && other.toLowerCase() !== unit.toLowerCase())
-    throw new RangeError(`${ask}: write it in ${unit === '' ? 'a plain number' : unit}.`);
+    throw new RangeError(`${ask}: write it ${unit === '' ? 'as a plain number' : `in ${unit}`}.`);
   try {
     return readNumber(typed, unit);
   } catch (error) {

@@ -111,13 +111,11 @@ export class Loading {
   /** Reports duplicate ids. */
   unique(file: ValidFile<unknown>, what: string, ids: readonly string[], pathOf: (index: number) => DataPath): void {
     for (const [index, id] of ids.entries()) {
-      if (ids.indexOf(id) < index)
-        this.reportAt(
-          file,
-          pathOf(index),
-          `The ${what} "${id}" is given twice.`,
-          `Give each ${what} an id of its own.`,
-        );
+      if (ids.indexOf(id) === index) continue;
+      const path = pathOf(index);
+      // A plain entry of a list has no id to change.
+      const remedy = typeof path.at(-1) === 'number' ? 'Remove one of the two.' : `Give each ${what} an id of its own.`;
+      this.reportAt(file, path, `The ${what} "${id}" is given twice.`, remedy);
     }
   }
 

@@ -34,6 +34,22 @@ function wrongDesign(changes: string): string {
 
 const PACKS: Readonly<Record<string, Files>> = {
   'a folder without pack.json': without('pack.json'),
+  'a pack.json with capital letters': { ...without('pack.json'), 'Pack.json': SAMPLE['pack.json'] },
+  'a long value that does not fit': spoiled(TOPIC, '"beginner"', `"${'very '.repeat(12)}easy"`),
+  'a file, an exercise and a simulation that are listed twice': {
+    ...spoiled(EXERCISE, '["counter.ts"]', '["counter.ts", "counter.ts"]'),
+    [TOPIC]: SAMPLE[TOPIC].replace('"counter"', '$&, $&').replace(/\{\s+"id": "tick".*?\n {4}\}/s, '$&,\n$&'),
+  },
+  'a term that is explained twice': {
+    ...SAMPLE,
+    'glossary.yaml': `${SAMPLE['glossary.yaml']}  - { term: Time of Day, meaning: Again., topic: clocks }\n`,
+  },
+  'a term of a topic that does not exist, with its own name as another': {
+    ...SAMPLE,
+    'glossary.yaml': SAMPLE['glossary.yaml']
+      .replace('time of day', 'Wall-Clock')
+      .replace('topic: clocks', 'topic: clock'),
+  },
   'a comment in JSON': spoiled('pack.json', '  "title"', '  // the title\n  "title"'),
   'a trailing comma': spoiled('pack.json', '"license": "MIT",', '"license": "MIT",,'),
   'a key that is given twice': spoiled('pack.json', '"license": "MIT"', '"license": "MIT", "title": "B"'),
