@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { symlinkSync, writeFileSync } from 'node:fs';
-import { besideFile } from '../../src/course/files-beside.ts';
+import { besideFile, entriesIn } from '../../src/course/files-beside.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
 
 describe('the files beside a scenario', () => {
@@ -29,6 +29,17 @@ describe('the files beside a scenario', () => {
     for (const name of ['../../secret.md', '../../none.md', '../link/secret.md'])
       assert.throws(() => read(name), { message: `"${name}" is outside the pack. Move it into the pack.` });
     assert.throws(() => read(disk.at('pack/shop.mmd')), /as a path from the scenario's folder/);
+  });
+
+  it("are listed, and a folder that doesn't exist has none", () => {
+    assert.deepEqual(
+      entriesIn(disk.folder).toSorted((left, right) => left.name.localeCompare(right.name)),
+      [
+        { name: 'pack', isFolder: true },
+        { name: 'secret.md', isFolder: false },
+      ],
+    );
+    assert.deepEqual(entriesIn(disk.at('none')), []);
   });
 
   it('are refused if they are large, or no files', () => {

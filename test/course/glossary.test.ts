@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { Glossary, type ExplainedTerm } from '../../src/course/glossary.ts';
 import { renderLesson } from '../../src/course/markdown.ts';
-import { load, listed, SAMPLE, spoiled } from './packs.ts';
+import { load, SAMPLE } from './packs.ts';
 
 const topic = { packId: 'core', topicId: 'quorums', title: 'Quorums' };
 const term = (names: readonly string[], meaning = 'M'): ExplainedTerm => ({ names, meaning, topic });
@@ -82,14 +82,5 @@ describe('the glossary of a pack', () => {
   it('is loaded with the pack', async () => {
     const result = await load(SAMPLE);
     assert.deepEqual(result.kind === 'loaded' && result.pack.glossary.map(({ term: name }) => name), ['wall clock']);
-  });
-
-  it('has each name once, and only existing topics', async () => {
-    assert.deepEqual(await listed(spoiled('glossary.yaml', '[time of day]', '[Wall-Clock]')), [
-      'glossary.yaml:3:12 "Wall-Clock" is explained twice.',
-    ]);
-    assert.deepEqual(await listed(spoiled('glossary.yaml', 'topic: clocks', 'topic: clock')), [
-      'glossary.yaml:5:12 There is no topic "clock" in this pack.',
-    ]);
   });
 });

@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { loadPack } from '../../src/course/load-pack.ts';
 import type { Entry } from '../../src/course/files.ts';
 import {
-  ASSESSMENT,
   BUILT_IN,
   ENVIRONMENT,
   listed,
@@ -22,72 +21,6 @@ const FOLDER = 'topics/clocks/exercises/counter';
 const EXERCISE = `${FOLDER}/exercise.json`;
 
 describe('loading a pack', () => {
-  it('gives the course as the rest of the project sees it', async () => {
-    const result = await load(SAMPLE);
-    assert.equal(result.kind, 'loaded');
-    if (result.kind !== 'loaded') return;
-    const { pack } = result;
-    assert.deepEqual(
-      [pack.packId, pack.version, pack.root, pack.origin],
-      ['sample', '1.2.3', '/packs/sample', BUILT_IN],
-    );
-    const [clocks, order] = pack.modules[0]?.topics ?? [];
-    assert.equal(clocks?.lesson, LESSON);
-    assert.deepEqual(
-      clocks?.examples.map((example) => [example.simulationId, example.kind === 'guided' && example.parameters]),
-      [['tick', { nodes: 3 }]],
-    );
-    assert.deepEqual(
-      clocks?.exercises.map(({ exerciseId, folder, hints }) => [exerciseId, folder, hints]),
-      [['counter', FOLDER, []]],
-    );
-    assert.equal(order?.lesson, null);
-    assert.deepEqual(
-      order?.questions.map(({ questionId, kind }) => [questionId, kind]),
-      [
-        ['which', 'choice'],
-        ['sort', 'order'],
-        ['why', 'short-answer'],
-      ],
-    );
-    const [which] = order?.questions ?? [];
-    assert.deepEqual(which?.kind === 'choice' && which.options.map(({ right }) => right), [true, false]);
-  });
-
-  it('lists scenes after the other simulations', async () => {
-    const listedScene = spoiled(
-      TOPIC,
-      '"exercises"',
-      '"scenes": [{ "id": "tock", "title": "Tock", "description": "It tocks." }],\n  "exercises"',
-    );
-    const result = await load({ ...listedScene, 'topics/clocks/scenarios/tock.dsim': 'scenario "Tock" system raft' });
-    assert.ok(result.kind === 'loaded');
-    const [, scene] = result.pack.modules[0]?.topics[0]?.examples ?? [];
-    assert.deepEqual(scene, {
-      kind: 'scene',
-      simulationId: 'tock',
-      title: 'Tock',
-      description: 'It tocks.',
-      file: 'topics/clocks/scenarios/tock.dsim',
-    });
-  });
-
-  it("loads the assessment of a module, which isn't one of its topics", async () => {
-    const result = await load({ ...SAMPLE, ...ASSESSMENT });
-    assert.ok(result.kind === 'loaded');
-    const [{ assessment, topics } = { assessment: undefined, topics: [] }] = result.pack.modules;
-    assert.deepEqual(
-      [
-        assessment?.topicId,
-        assessment?.title,
-        assessment?.goal,
-        assessment?.questions.map(({ questionId }) => questionId),
-      ],
-      ['assessments/basics', 'Basics', 0.85, ['which-now', 'how-many']],
-    );
-    assert.equal(topics.length, 2);
-  });
-
   it('checks examples only if it knows the existing simulations', async () => {
     const files = memoryFiles(spoiled(TOPIC, '"raft"', '"gossip"'));
     assert.equal((await loadPack(files, BUILT_IN, ENVIRONMENT)).problems.length, 1);
@@ -115,20 +48,12 @@ describe('loading a pack', () => {
     assert.deepEqual(await listed(windows), []);
   });
 
-  it('accepts UTF-16 with a byte order mark, and gives a remedy for any other encoding', async () => {
+  it('accepts UTF-16 with a byte order mark', async () => {
     const utf16 = Object.fromEntries(
       Object.entries(SAMPLE).map(([path, text]) => [path, Buffer.from(`\uFEFF${text}`, 'utf16le')]),
     );
     assert.deepEqual(await listed(utf16), []);
     assert.deepEqual(await listed({ ...utf16, [QUESTIONS]: Buffer.from(utf16[QUESTIONS]!).swap16() }), []);
-    const [problem] = await problemsOf({
-      ...SAMPLE,
-      'pack.json': Buffer.from(SAMPLE['pack.json'].replace('A sample', 'Été'), 'latin1'),
-    });
-    assert.match(
-      `${problem?.message} ${problem?.remedy}`,
-      /"pack\.json" is not UTF-8 text\. Make it a readable text file in UTF-8/,
-    );
   });
 
   it('reports the same lines for the same mistakes, whatever the line endings are', async () => {

@@ -35,8 +35,8 @@ describe('a lesson as HTML', () => {
 
   it('has headings from the second level on, with unique ids', () => {
     assert.equal(
-      html('# Über time & "order"\n\n## Twice\n\n## Twice\n\n### !').replaceAll('\n', ''),
-      '<h2 id="section-über-time-order">Über time &amp; &quot;order&quot;</h2><h2 id="section-twice">Twice</h2><h2 id="section-twice-2">Twice</h2><h3 id="section-">!</h3>',
+      html('# Über time & "order"\n\n## Twice\n\n## Twice\n\n## Twice\n\n### !').replaceAll('\n', ''),
+      '<h2 id="section-über-time-order">Über time &amp; &quot;order&quot;</h2><h2 id="section-twice">Twice</h2><h2 id="section-twice-2">Twice</h2><h2 id="section-twice-3">Twice</h2><h3 id="section-">!</h3>',
     );
   });
 

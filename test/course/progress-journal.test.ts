@@ -154,6 +154,19 @@ describe('progress that several windows record', () => {
     assert.deepEqual(reviewsOf(open().current, question('a')), reviewsOf(before, question('a')));
   });
 
+  it('stays reset after old files were merged, even if a window still has a copy from before', async () => {
+    for (let index = 0; index < 25; index++)
+      await open().update((before, now) => answered(before, question('a'), true, now));
+    const outdated = state.saved;
+    await open().update(() => NO_PROGRESS);
+    for (const name of readdirSync(folder)) utimesSync(path.join(folder, name), 0, 0);
+    time = 2 * 86_400_000;
+    await open().update((before, now) => answered(before, question('b'), true, now));
+    assert.equal(readdirSync(folder).length, 2);
+    state.saved = outdated;
+    assert.deepEqual(Object.keys(open().current.items), ['core/clocks/question/b']);
+  });
+
   it("leaves today's files alone, however many there are", async () => {
     for (let index = 0; index < 25; index++)
       await open().update((before, now) => answered(before, question('a'), true, now));

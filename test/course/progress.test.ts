@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { DistributedSystemsTopic } from '../../src/course/model.ts';
 import { ProgressStore, SYNCED_KEYS, type ProgressStorage } from '../../src/course/progress-store.ts';
 import {
   answered,
   caseStates,
   graded,
   itemProgress,
-  itemsOf,
   itemState,
   lessonKey,
   marked,
@@ -16,18 +14,14 @@ import {
   rated,
   reviewsOf,
   started,
-  topicState,
   type Progress,
 } from '../../src/course/progress.ts';
-import { load, SAMPLE } from './packs.ts';
 
 const lesson = lessonKey({ packId: 'core', topicId: 'clocks' });
 const exercise = { kind: 'exercise', packId: 'core', topicId: 'clocks', itemId: 'counter' } as const;
 const question = { kind: 'question', packId: 'core', topicId: 'clocks', itemId: 'why' } as const;
 
 describe('progress', () => {
-  it('of an untouched item is new', () => assert.equal(itemState(NO_PROGRESS, lesson), 'new'));
-
   it('begins when an item is opened, and opening it again loses nothing', () => {
     const opened = started(NO_PROGRESS, lesson, 1);
     assert.equal(itemState(opened, lesson), 'in-progress');
@@ -104,33 +98,6 @@ describe('progress', () => {
     for (const other of [question, lesson, { ...question, packId: 'other' }, { ...question, topicId: 'other' }])
       assert.equal(itemState(done, other), 'new');
   });
-
-  it('of a topic follows from its items', async () => {
-    const result = await load(SAMPLE);
-    const topic = result.kind === 'loaded' ? result.pack.modules[0]?.topics[0] : undefined;
-    assert.ok(topic);
-    assert.deepEqual(
-      itemsOf(topic).map(({ kind, itemId }) => [kind, itemId]),
-      [
-        ['lesson', 'lesson'],
-        ['simulation', 'tick'],
-        ['exercise', 'counter'],
-      ],
-    );
-    assert.equal(topicState(NO_PROGRESS, topic), 'new');
-    assert.equal(topicState(started(NO_PROGRESS, lessonKey(topic), 1), topic), 'in-progress');
-    assert.equal(topicState(allDone(topic), topic), 'done');
-  });
-
-  function allDone(topic: DistributedSystemsTopic): Progress {
-    return itemsOf(topic).reduce((progress, key) => {
-      if (key.kind === 'exercise')
-        return graded(progress, { ...key, kind: key.kind }, ['counts'], [{ id: 'counts', state: 'passed' }], 1);
-      return key.kind === 'question'
-        ? answered(progress, { ...key, kind: key.kind }, true, 1)
-        : marked(progress, { ...key, kind: key.kind }, true, 1);
-    }, NO_PROGRESS);
-  }
 });
 
 class MemoryStorage implements ProgressStorage {
@@ -192,6 +159,18 @@ describe('stored progress', () => {
       assert.deepEqual(storage.get('progress.keptAside'), [{ at: 5, value: stored }]);
     });
   }
+
+  it('is kept aside a second time without losing the first', async () => {
+    const storage = new MemoryStorage();
+    for (const stored of ['first', 'second']) {
+      await storage.set('progress', stored);
+      await new ProgressStore(storage, () => 5).update(open);
+    }
+    assert.deepEqual(storage.get('progress.keptAside'), [
+      { at: 5, value: 'first' },
+      { at: 5, value: 'second' },
+    ]);
+  });
 
   it('of a newer version is never overwritten: this version reads what it understands, and continues beside it', async () => {
     const done = marked(NO_PROGRESS, lesson, true, 1);

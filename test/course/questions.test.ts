@@ -98,6 +98,13 @@ describe('a question', () => {
     );
   });
 
+  it('of order is not shown in the right order even if shuffling leaves it so', () => {
+    for (let id = 0; id < 30; id++) {
+      const question: Question = { ...order, questionId: `${id}`, items: ['a', 'b', 'c'] };
+      assert.equal(feedbackOn(question, { kind: 'order', order: [0, 1, 2] }).correct, false);
+    }
+  });
+
   it('in writing is judged by the learner against its rubric', () => {
     const feedback = feedbackOn(design, { kind: 'text', text: 'Because.' });
     assert.ok(v.is(Feedback, feedback));

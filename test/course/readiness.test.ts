@@ -41,6 +41,11 @@ describe('readiness', () => {
     return progress;
   }
 
+  it('is complete without questions if a module has none', () => {
+    const bare = topics.map((each) => ({ ...each, questions: [] }));
+    assert.equal(readiness(allDone(noon), { topics: bare }, noon).share, 1);
+  });
+
   it('is zero before the first answer, which is also the first advice', () =>
     assert.deepEqual(readiness(NO_PROGRESS, { topics }, noon), { share: 0, advice: { kind: 'answer', missing: 3 } }));
 

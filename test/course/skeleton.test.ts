@@ -105,6 +105,10 @@ describe('a new topic and a new exercise', () => {
       withExercise('{\r\n  "exercises": [\r\n    "a",\r\n    "b"\r\n  ]\r\n}', 'c'),
       /\r\n {4}"b",\r\n {4}"c"\r\n {2}\]/,
     );
+    assert.equal(
+      withExercise('{\r\n\t"id": "a"\r\n}', 'c'),
+      '{\r\n\t"id": "a",\r\n\t"exercises": [\r\n\t\t"c"\r\n\t]\r\n}',
+    );
     assert.deepEqual(JSON.parse(withExercise(withoutExercises(text('topics/my-topic/topic.json')), 'c')), {
       ...(JSON.parse(text('topics/my-topic/topic.json')) as object),
       exercises: ['c'],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { comingBack, dueAt } from '../../../src/course/practice/schedule.ts';
+import { comingBack, dueAt, inTimeFor } from '../../../src/course/practice/schedule.ts';
 import type { Review } from '../../../src/course/progress.ts';
 
 const DAY = 86_400_000;
@@ -87,5 +87,16 @@ describe('reviews', () => {
     assert.match(days, /^1,4,\d+,\d+,\d+$/);
     for (const zone of ['Europe/London', 'America/Los_Angeles', 'Pacific/Auckland', 'Asia/Kolkata'])
       assert.equal(daysIn(zone), days, zone);
+  });
+});
+
+describe('a review before an interview', () => {
+  it('is due on the day before at the latest, unless it was answered on that day', () => {
+    const eve = new Date(2026, 0, 4).getTime();
+    const later = noon + DAY;
+    assert.deepEqual(
+      [inTimeFor(noon, later, eve - 1), inTimeFor(noon, later, eve), inTimeFor(noon, eve - 1, 0)],
+      [eve, later, eve - 1],
+    );
   });
 });
