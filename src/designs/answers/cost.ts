@@ -73,9 +73,9 @@ function callsOf({ parts, requests }: Plan, factor: number): readonly Calls[] {
       for (const part of parts) {
         const rate = wave[part.node]! * missed(part);
         let misses = 1;
-        for (const { purpose, options, onMiss } of part.routes[kind]!) {
+        for (const { purpose, options, onMiss, only } of part.routes[kind]!) {
           for (const { to, share, isLast } of options) {
-            const sent = rate * share * (onMiss ? misses : 1);
+            const sent = rate * share * (only?.share ?? 1) * (onMiss ? misses : 1);
             calls[to]![writes ? 'writes' : 'reads'] += sent;
             if (purpose === 'call' && !isLast) next[to]! += sent;
             if (purpose === 'lookup') misses *= missed(parts[to]!);

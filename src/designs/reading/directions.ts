@@ -9,6 +9,8 @@ export interface Guess {
   readonly remedy: string;
   /** Whether comments settle it by listing the arrows of each kind of request. */
   readonly isAboutWays?: true;
+  /** The share of requests that we let make the call. */
+  readonly share?: number;
 }
 
 /** The calls that an arrow stands for, unless it is simply the one that is drawn. */

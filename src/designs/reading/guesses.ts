@@ -3,6 +3,8 @@ import type { Guess } from './directions.ts';
 import type { Edge } from './flowchart.ts';
 import type { Graph } from './graph.ts';
 import { isCheck, isOnward, oneLine, withoutNumber, wordsOf } from './labels.ts';
+import { PARALLEL, settingsUsedBy } from './numbers.ts';
+import { formatPhrase, formatValue } from './values.ts';
 
 /** A condition, a path, or one of several conversions. */
 const CASE = /^(?:(?:if|when|else|otherwise|unless)\b|\/\w|\S+ ?→ ?\S+$)/i;
@@ -10,25 +12,16 @@ const NOW_AND_THEN = /\b(?:aggregates|batche[sd]|periodic|hourly|nightly|disable
 const OPTIONAL = /\boptional\b/i;
 const METHOD = /^(?:GET|POST|PUT|PATCH|DELETE)\b/;
 
-const LIST_THEM = 'list the arrows of each kind of request in a "%% request" comment.';
+/** The shares that we assume for a call that only some requests make, and for one that stands for many. */
+const [SOME, FEW] = [0.1, 0.01];
 
 const READ_THROUGH: Guess = {
   takenFor: 'the call after a cache miss',
   remedy: 'If the service reads the cache, turn the arrow around. Otherwise, label it "miss".',
 };
-const ONLY_SOME: Guess = {
-  takenFor: 'part of every request',
-  remedy: `To leave out a rare call, draw it as --x. To choose between calls, ${LIST_THEM}`,
-  isAboutWays: true,
-};
 const SAME_REQUESTS: Guess = {
   takenFor: 'one kind of request, which makes all calls of that service',
-  remedy: `To tell your requests apart, ${LIST_THEM}`,
-  isAboutWays: true,
-};
-const EVERY_COPY: Guess = {
-  takenFor: 'calls that each request makes',
-  remedy: 'If a request goes to only one of the copies, draw them as one box, such as "Worker x3".',
+  remedy: 'To tell your requests apart, list the arrows of each in a "%% request" comment.',
   isAboutWays: true,
 };
 const JOIN: Guess = {
@@ -58,13 +51,33 @@ function guessAtRouter(edge: Edge, graph: Graph): Guess | undefined {
 }
 
 function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
-  const { to, link } = edge;
-  const others = besides(edge, graph);
-  if (NOW_AND_THEN.test(link.label) || (others.length > 0 && isAlternative(edge, graph))) return ONLY_SOME;
-  if (graph.behavior(to) !== 'server') return undefined;
-  if (others.some((other) => areCopies(graph.label(other), graph.label(to)))) return EVERY_COPY;
-  return isJoin(to, graph) ? JOIN : undefined;
+  const share = shareOf(edge, graph);
+  if (share === undefined) return isJoin(edge.to, graph) ? JOIN : undefined;
+  const [first = edge] = graph.outOf(edge.from).filter((other) => shareOf(other, graph) === share);
+  return {
+    takenFor: `something that only ${formatValue('callShare', share)} of requests do`,
+    remedy: `Correct that with a comment such as: %% ${first.from} -> ${first.to}: ${formatPhrase('callShare', 1)}`,
+    isAboutWays: true,
+    share,
+  };
 }
+
+/** Undefined if nothing says that only some requests make the call. Alternatives split the requests between them. */
+function shareOf(edge: Edge, graph: Graph): number | undefined {
+  const { from, to, link } = edge;
+  if (!settingsUsedBy(graph.kind(from)).includes('callShare')) return undefined;
+  if (NOW_AND_THEN.test(link.label)) return FEW;
+  const count = (is: (other: Edge) => boolean): number =>
+    new Set(graph.outOf(from).flatMap((other) => (is(other) ? other.to : []))).size;
+  const copies =
+    graph.behavior(to) === 'server' ? count((other) => areCopies(graph.label(other.to), graph.label(to))) : 0;
+  if (copies > 0) return PARALLEL.test(graph.label(from)) ? undefined : oneOf(copies + 1);
+  if (besides(edge, graph).length === 0 || !isAlternative(edge, graph)) return undefined;
+  const cases = CASE.test(link.label) ? count((other) => CASE.test(other.link.label)) : 1;
+  return cases > 1 ? oneOf(cases) : SOME;
+}
+
+const oneOf = (count: number): number => Math.ceil(100 / count) / 100;
 
 function isAlternative({ to, link }: Edge, graph: Graph): boolean {
   const target = oneLine(graph.label(to));
@@ -72,8 +85,11 @@ function isAlternative({ to, link }: Edge, graph: Graph): boolean {
   return CASE.test(link.label) || isOptional || (graph.kind(to) === 'service' && / endpoint$/i.test(target));
 }
 
+/** "Service A" and "Service B" do different things, and a write goes to both "Replica 1" and "Replica 2". */
 const areCopies = (one: string, other: string): boolean =>
-  one !== other && withoutNumber(wordsOf(one)) === withoutNumber(wordsOf(other));
+  one !== other &&
+  /\b(?:worker|agent|server|instance|pod)\b/i.test(one) &&
+  withoutNumber(wordsOf(one)) === withoutNumber(wordsOf(other));
 
 /** Whether a GET and a POST, for example, both lead to a service that has a choice of calls. */
 function hasSeveralMethods({ from, to, link }: Edge, graph: Graph): boolean {

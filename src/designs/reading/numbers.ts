@@ -30,18 +30,28 @@ export function countedBy(kind: Kind): { readonly name: SettingName; readonly be
   return kind === 'database' ? { name: 'replicas', besides: 1 } : { name: 'servers', besides: 0 };
 }
 
+const SHARDED: NumberReading = {
+  name: 'servers',
+  value: 4,
+  isStated: false,
+  source: 'Our assumption: its label says "sharded", but not into how many.',
+};
+
+export const PARALLEL = /\b(?:parallel|fan[- ]?out|scatter[- ]gather)\b/i;
+
 /** @param arrows the labels of the arrows that leave the box */
 export function numbersInLabel(label: string, kind: Kind, arrows: readonly string[]): readonly NumberReading[] {
   if (kind === 'users') return loadIn(label, arrows);
   const stated = (name: SettingName, value: NumberReading['value'], words: string): NumberReading[] =>
     outOfRange(name, value) ? [] : [{ name, value, isStated: true, source: `Its label says "${words}".` }];
-  const parallel = arrows.length > 1 && /\b(?:parallel|fan[- ]?out|scatter[- ]gather)\b/i.exec(label)?.[0];
+  const parallel = arrows.length > 1 && PARALLEL.exec(label)?.[0];
   const times = TIMES.exec(label)?.[0];
   const { name, besides } = countedBy(kind);
   const counts = label.matchAll(
     /\b(\d+) (?:read )?(servers|instances|nodes|pods|tasks|workers|brokers|replicas?|shards|partitions)\b/gi,
   );
   return [
+    ...(kind === 'database' && /\bsharded\b/i.test(label) ? [SHARDED] : []),
     ...(parallel ? stated('parallel', true, parallel) : []),
     ...(times ? stated(name, Number(times) - besides, `x${times}`) : []),
     ...[...counts].flatMap(([words, count, what = '']) => {
@@ -50,6 +60,16 @@ export function numbersInLabel(label: string, kind: Kind, arrows: readonly strin
       return KINDS[kind].behavior === 'queue' ? [] : stated(name, Number(count) - besides, words);
     }),
   ];
+}
+
+/** For an arrow that only some requests seem to take. */
+export function assumedShare(value: number): NumberReading {
+  return {
+    name: 'callShare',
+    value,
+    isStated: false,
+    source: 'Our assumption: its labels sound as if only some requests make this call.',
+  };
 }
 
 /** How many users make one request a second between them. */

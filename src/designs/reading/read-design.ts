@@ -5,17 +5,18 @@ import { KINDS } from '../../engine/designs/kinds.ts';
 import { CALL_SETTINGS, type SettingName } from '../../engine/designs/settings.ts';
 import { callsOf, type Call } from './arrows.ts';
 import { rolesOf, type Role, type Roles } from './boxes.ts';
-import { commentsOf, kindNamed, resolverOf, type Comment, type Item, type Report } from './comments.ts';
+import { commentsOf, kindNamed, resolverOf, stopsOf, type Comment, type Item, type Report } from './comments.ts';
 import { onDevices } from './devices.ts';
 import { doubtsAbout } from './doubts.ts';
 import { FlowchartError, type Edge, type Flowchart, type FlowNode, type Span } from './flowchart.ts';
 import { isOperations, oneLine } from './labels.ts';
 import { missingUsers, withUsersAssumed } from './missing-users.ts';
-import { assumedNumbers, numbersInItems, numbersInLabel, overridden, settingsIn } from './numbers.ts';
+import { assumedNumbers, assumedShare, numbersInItems, numbersInLabel, overridden, settingsIn } from './numbers.ts';
 import { parseFlowchart } from './parser.ts';
 import type { ArrowReading, BoxReading, Problem, Reading } from './reading.ts';
 import { goalsIn, requestsIn } from './requests.ts';
 import { edgesBetweenBoxes, placeOf } from './subgraphs.ts';
+import { parsePhrase } from './values.ts';
 import { reachedIn, whyNoDesign } from './verdict.ts';
 import { beliefsAbout } from './weighing.ts';
 
@@ -74,7 +75,7 @@ class Reader {
   reading(): Reading {
     const { chart, comments, report } = this;
     const { edges, roles } = this.roles();
-    const calls = callsOf(edges, roles);
+    const calls = callsOf(edges, roles).map((call) => (this.settles(call) ? { ...call, guess: undefined } : call));
     const drawn = [...chart.nodes.values()].map((node) => this.box(node, roles.get(node.id)!));
     const readings = onDevices(drawn, calls);
     const arrowReadings = this.arrows(calls, readings);
@@ -94,14 +95,13 @@ class Reader {
     const problems = this.problems.toSorted((one, other) => one.line - other.line || one.column - other.column);
     if (why !== undefined) return { isDesign: false, why, boxes: readings, arrows: arrowReadings, problems };
     const reached = reachedIn(design);
-    const hasWays = requests.some(({ way }) => way.length > 0);
     const noted = readings.map((box) =>
       box.kind && !reached.has(box.id) ? { ...box, why: `${box.why} No request reaches it.` } : box,
     );
     return {
       isDesign: true,
       design,
-      doubts: doubtsAbout(readings, hasWays ? calls.filter(({ guess }) => !guess?.isAboutWays) : calls, reached),
+      doubts: doubtsAbout(readings, calls, reached),
       boxes: noted,
       arrows: arrowReadings,
       problems,
@@ -119,6 +119,15 @@ class Reader {
     const edges = edgesBetweenBoxes(chart, beliefs);
     const carrying = edges.filter(({ link }) => !isOperations(link));
     return { edges, roles: rolesOf({ chart, stated, beliefs, edges: carrying }) };
+  }
+
+  /** Whether comments say which requests take an arrow, so that we needn't guess. */
+  private settles({ edge, guess }: Call): boolean {
+    const isWay = ({ text }: Item): boolean => stopsOf(text).length > 1;
+    const isShare = ({ text }: Item): boolean => parsePhrase(text, ['callShare'])?.name === 'callShare';
+    const says = (comment: Comment): boolean =>
+      comment.about === 'request' ? comment.items.some(isWay) : isAbout(comment, edge) && comment.items.some(isShare);
+    return guess?.isAboutWays === true && (this.comments.some(says) || this.itemsOf(edge.from).some(isShare));
   }
 
   private itemsOf(id: string): readonly Item[] {
@@ -147,7 +156,9 @@ class Reader {
       const items = this.comments.flatMap((comment) =>
         same.some((call) => isAbout(comment, call.edge) || isAbout(comment, call.arrow!)) ? comment.items : [],
       );
-      const stated = numbersInItems(items, usual, `the arrow ${from} -> ${to}`, this.report);
+      const shares = same.map(({ guess }) => guess?.share ?? 1);
+      const guessed = shares.includes(1) ? [] : [assumedShare(Math.max(...shares))];
+      const stated = [...guessed, ...numbersInItems(items, usual, `the arrow ${from} -> ${to}`, this.report)];
       const arrow: Arrow = {
         from,
         to,

@@ -38,6 +38,7 @@ const PHRASES: Readonly<Record<SettingName, readonly [written: string, understoo
   pool: ['pool #', '(connection )?pool( size)?|connections?'],
   idempotencyKey: ['idempotency key', 'idempotency( keys?)?|idempotent'],
   fanOut: ['fan-out #', 'fans? ?out'],
+  callShare: ['for # of requests', 'for|only( for)?|share|(for )?(calls|traffic)'],
 };
 
 const NAMES = Object.keys(PHRASES) as SettingName[];

@@ -72,6 +72,7 @@ const PROXY = {
 
 const THREADS = ours(true, 'one thread for each request');
 const IN_TURN = ours(false, 'plain code waits for one call before it makes the next');
+const EVERY_CALL = ours(1, 'a service makes all of its calls for each request');
 
 const KIND_TABLE = {
   users: {
@@ -126,6 +127,7 @@ const KIND_TABLE = {
       blocking: THREADS,
       parallel: IN_TURN,
       ...FLEET,
+      callShare: EVERY_CALL,
     },
   },
   worker: {
@@ -141,6 +143,7 @@ const KIND_TABLE = {
       blocking: THREADS,
       parallel: IN_TURN,
       ...FLEET,
+      callShare: EVERY_CALL,
     },
   },
   function: {
@@ -161,6 +164,7 @@ const KIND_TABLE = {
       variation: QUEUEING.variation,
       queueLimit: documented(0, 'Lambda throttles what exceeds the concurrency: "Lambda scaling behavior"'),
       ...CALLS,
+      callShare: EVERY_CALL,
     },
   },
   'connection-server': {
@@ -176,6 +180,7 @@ const KIND_TABLE = {
       blocking: ours(false, 'an event loop goes on while a call is under way'),
       parallel: IN_TURN,
       ...FLEET,
+      callShare: EVERY_CALL,
     },
   },
   'outside-service': {

@@ -9,6 +9,7 @@ import { messagesOn } from './components/queue.ts';
 import type { Goal } from './design.ts';
 import type { DesignMessage, DesignNote, Request } from './messages.ts';
 import type { Plan } from './plan.ts';
+import { isTaken } from './routes.ts';
 
 interface Sighting {
   readonly request: Request;
@@ -143,9 +144,9 @@ export class RequestMonitor extends Stateful implements Monitor<DesignMessage> {
     // What a store passes on can be rebuilt from it.
     if (this.isStore(node)) return has('stored') ? undefined : node;
     if (charges[request.kind] && !has('charged')) return node;
-    for (const { purpose, options, standbys } of routes[request.kind]!) {
-      if (purpose !== 'call') continue;
-      const missing = [...options, ...standbys].map(({ to, isLast }) =>
+    for (const step of routes[request.kind]!) {
+      if (step.purpose !== 'call' || !isTaken(step, node, request)) continue;
+      const missing = [...step.options, ...step.standbys].map(({ to, isLast }) =>
         isLast ? undefined : this.missingFrom(to, request, seen),
       );
       if (!missing.includes(undefined)) return missing[0];

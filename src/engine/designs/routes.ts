@@ -2,8 +2,8 @@
 import type { NodeId } from '../sim/process.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Arrow, Box, Design, RequestKind } from './design.ts';
-import { KINDS, settingsOf, type Behavior } from './kinds.ts';
-import type { Purpose } from './messages.ts';
+import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
+import type { Purpose, Request } from './messages.ts';
 
 export interface Hop {
   readonly to: NodeId;
@@ -27,6 +27,22 @@ export interface Step {
   readonly onMiss: boolean;
   /** Whether the request goes on if the call fails. */
   readonly isOptional: boolean;
+  /** Missing if every request makes the call. */
+  readonly only?: Lots;
+}
+
+/** At each box, a request draws a lot between 0 and 1. These are the lots that make a call, wrapping around at 1. */
+interface Lots {
+  readonly from: number;
+  readonly share: number;
+}
+
+/** The lot follows from the request's id, so a retry takes the same way, and a monitor can tell which way that is. */
+export function isTaken({ only }: Step, node: NodeId, { id }: Request): boolean {
+  if (!only) return true;
+  const mixed = Math.imul(id + Math.imul(node, 0x9e3779b1), 0x85ebca6b);
+  const lot = (Math.imul(mixed ^ (mixed >>> 15), 0xc2b2ae35) >>> 0) / 0x1_0000_0000;
+  return (lot + 1 - only.from) % 1 < only.share;
 }
 
 /** The steps of each box that the request can reach, in the order in which it first reaches them. */
@@ -83,8 +99,9 @@ class Router {
       box,
       arrows.filter((arrow) => !caches.includes(arrow)),
     );
+    const steps = this.withLots(box, calls);
     const put = (arrow: Arrow): Step => ({ ...this.step([arrow]), purpose: 'put', isOptional: calls.length > 0 });
-    if (this.request.writes) return [...calls.map((group) => this.step(group)), ...caches.map(put)];
+    if (this.request.writes) return [...steps, ...caches.map(put)];
 
     // A cache stands in for the stores beside it, and if there are none, for whatever the box waits for.
     const hasStore = calls.some(([first]) => this.behavior(first!.to) === 'store');
@@ -92,9 +109,21 @@ class Router {
       caches.length > 0 && (hasStore ? this.behavior(to) === 'store' : waits);
     return [
       ...caches.map((arrow): Step => ({ ...put({ ...arrow, waits: true }), purpose: 'lookup', onMiss: true })),
-      ...calls.map((group) => ({ ...this.step(group), onMiss: isCached(group[0]!) })),
+      ...steps.map((step, place) => ({ ...step, onMiss: isCached(calls[place]![0]!) })),
       ...caches.map((arrow) => ({ ...put({ ...arrow, waits: false }), onMiss: true })),
     ];
+  }
+
+  /** Calls that only some requests make get lots beside each other, so two calls with 50% are a choice. */
+  private withLots(box: Box, calls: readonly (readonly Arrow[])[]): readonly Step[] {
+    let next = 0;
+    return calls.map((group) => {
+      const { callShare: share } = callSettingsOf(box, group[0]!);
+      if (share === 1) return this.step(group);
+      const only = { from: next, share };
+      next = (next + share) % 1;
+      return { ...this.step(group), only };
+    });
   }
 
   /** The arrows that the kinds of the boxes suggest. */

@@ -15,6 +15,8 @@ export interface CallSettings {
   readonly idempotencyKey: boolean;
   /** How many calls it makes at once for each request, such as one for each shard. It waits for the slowest. */
   readonly fanOut: number;
+  /** The share of requests that make the call. The shares of one box's calls don't overlap until they add up to 1. */
+  readonly callShare: number;
 }
 
 export interface Settings extends CallSettings {
@@ -120,6 +122,7 @@ export const SETTINGS: Readonly<Record<SettingName, Setting>> = {
   pool: limit('Connections per server', 1),
   idempotencyKey: toggle('Idempotency key'),
   fanOut: { label: 'Fan-out', unit: 'count', neutral: 1, least: 1, most: 10_000 },
+  callShare: share('Share of requests that make the call', 1),
 };
 
 export const CALL_SETTINGS = [
@@ -131,6 +134,7 @@ export const CALL_SETTINGS = [
   'pool',
   'idempotencyKey',
   'fanOut',
+  'callShare',
 ] as const satisfies readonly (keyof CallSettings)[];
 
 function duration(label: string, neutral: Micros): Setting {

@@ -766,7 +766,7 @@ describe('Reading a design', () => {
         'api --> o[Optional API]',
       ],
       'arrow from "api" to "sqs" for a way that only failures take. If every request goes there, give it a label that names no failure.',
-      'arrows from "api" to "stripe" and from "api" to "Optional API" for part of every request. To leave out a rare call, draw it as --x. To choose between calls, list the arrows of each kind of request in a "%% request" comment.',
+      'arrows from "api" to "stripe" and from "api" to "Optional API" for something that only 10% of requests do. Correct that with a comment such as: %% api -> stripe: for 100% of requests',
     ],
     [
       ['users --> api --> x & y & z --> e[Merge service] --> db'],
@@ -774,12 +774,13 @@ describe('Reading a design', () => {
     ],
     [
       ['users --> api --> a[Agent 1] & b[Agent N] & c[Critic service]'],
-      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for calls that each request makes. If a request goes to only one of the copies, draw them as one box, such as "Worker x3".',
+      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for something that only 50% of requests do. Correct that with a comment such as: %% api -> a: for 100% of requests',
     ],
     [
       ['users -->|GET /a| api --> db & s3 & stripe', 'users -->|POST /b| api'],
-      'arrow from "users" to "api" for one kind of request, which makes all calls of that service. To tell your requests apart, list the arrows of each kind of request in a "%% request" comment.',
+      'arrow from "users" to "api" for one kind of request, which makes all calls of that service. To tell your requests apart, list the arrows of each in a "%% request" comment.',
     ],
+    [['users --> api --> db', 'api -->|if new| stripe', '%% api -> stripe: for 100% of requests']],
     [['users --> api --> db', 'api -->|if new| stripe', '%% request "look": 90%, api -> db']],
     [['users --> api --> x & y & b[B service] --> e[Merge service] --> db']],
   ] as const)
@@ -801,6 +802,26 @@ describe('Reading a design', () => {
     assert.deepEqual(
       boxes.filter(({ isGuess }) => isGuess).map(({ id }) => id),
       ['a', 'b', 'c', 'e'],
+    );
+  });
+
+  it('lets only some requests take an arrow that sounds like it, unless a comment knows better', () => {
+    const shares = (...lines: readonly string[]) =>
+      designOf(chart('users --> api --> db', ...lines))
+        .arrows.slice(2)
+        .map(({ settings }) => settings.callShare);
+    assert.deepEqual(
+      [
+        shares('api -->|/a| a[A service]', 'api -->|/b| b[B service]', 'api -.->|hourly| kafka'),
+        shares(
+          'api --> e[Cancel endpoint] & s[Service A] & t[Service B]',
+          'api -->|if new| stripe',
+          '%% api -> stripe: for 3% of requests',
+        ),
+        shares('api --> f[Fan-out service] --> a[Leaf server 1] & b[Leaf server 2]'),
+        shares('api -->|when asked| stripe', 'api -->|always| stripe'),
+      ],
+      [[0.5, 0.5, 0.01], [0.1, undefined, undefined, 0.03], [undefined, undefined, undefined], [undefined]],
     );
   });
 
@@ -828,6 +849,11 @@ describe('Reading a design', () => {
       { parallel: true },
       {},
       {},
+    ]);
+    assert.deepEqual(settings('users --> a[Sharded MySQL] & b[MySQL, sharded, 9 shards]'), [
+      {},
+      { servers: 4 },
+      { servers: 9 },
     ]);
     assert.deepEqual(settings('users[300 rps] -->|2k rps| api')[0], { rate: 300 });
   });

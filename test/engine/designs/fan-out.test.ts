@@ -82,3 +82,38 @@ describe('calls in parallel', () => {
     assert.equal(result.users(5).errors, 0);
   });
 });
+
+describe('a call that only some requests make', () => {
+  const arrivals = (result: ReturnType<typeof run>, ...ids: readonly string[]): readonly number[] =>
+    ids.map((id) => result.mean(id, 'arrivals', 1) / result.mean('root', 'arrivals', 1));
+
+  for (const parallel of [false, true])
+    it(`is a choice between two with 50% each, ${parallel ? 'in parallel' : 'in turn'}`, () => {
+      const result = run(rooted({ callShare: 0.5, parallel }, services(2, { time: MEAN, variation: 0 })), 4);
+      const [one = 0, other = 0] = arrivals(result, 'leaf0', 'leaf1');
+      assertBetween(one, 0.45, 0.55);
+      assertBetween(one + other, 0.99, 1.01);
+      assertBetween((result.users().percentile(99) - travel()) / MEAN, 0.9, 1.2);
+    });
+
+  it("is drawn anew at each box, and a write that doesn't make it isn't lost", () => {
+    const [root, middle] = [0.5, 0.2].map((callShare) => ['service', { callShare, time: 0 }] as const);
+    const subject = design(
+      { users: ['users', { rate: 400 }], root: root!, middle: middle!, db: 'database' },
+      'users -> root -> middle -> db',
+      { requests: [ORDER], goals: [{ kind: 'nothing-lost' }] },
+    );
+    const result = run(subject, 6);
+    assertBetween(arrivals(result, 'db')[0]!, 0.08, 0.12);
+    assert.deepEqual(
+      [
+        result.missed,
+        run(subject, 2, [
+          [1, 'db', 'crash'],
+          [1.5, 'db', 'lose-disk'],
+        ]).missed,
+      ],
+      [[], ['nothing-lost']],
+    );
+  });
+});

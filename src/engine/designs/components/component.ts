@@ -6,7 +6,7 @@ import { SECOND, type Micros } from '../../sim/time.ts';
 import { commandsOf, readCommand, type Command } from '../commands.ts';
 import { recordSecond, type Second } from '../measurements.ts';
 import { NO_DATA, type Call, type DesignMessage, type DesignNote, type Outcome, type Request } from '../messages.ts';
-import type { Step } from '../routes.ts';
+import { isTaken, type Step } from '../routes.ts';
 import type { Settings } from '../settings.ts';
 import { Caller } from './caller.ts';
 import type { Progress } from './job.ts';
@@ -101,9 +101,9 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
     const route = this.routeOf(progress.job.call);
     const step = route[progress.step];
     if (!step) this.finish(progress, 'yes');
-    else if (step.onMiss && progress.isHit) this.proceed(advanced(progress, NO_DATA, true));
+    else if (!this.makes(step, progress)) this.proceed(advanced(progress, NO_DATA, progress.isHit));
     else if (this.settings.parallel && step.purpose === 'call')
-      this.caller.callInParallel(progress, callsLeft(route, progress));
+      this.caller.callInParallel(progress, this.callsLeft(route, progress));
     else this.caller.call(progress);
   }
 
@@ -114,6 +114,17 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
       this.proceed(advanced(progress, version, progress.isHit || (purpose === 'lookup' && version !== NO_DATA)));
     // The earlier steps of a write have had their effect.
     else this.finish(progress, progress.step > 0 && this.writes(call.request) ? 'unknown' : outcome);
+  }
+
+  private makes(step: Step, { job, isHit }: Progress): boolean {
+    return !(step.onMiss && isHit) && isTaken(step, this.site.part.node, job.call.request);
+  }
+
+  /** On a route, the lookups in caches come first, then all calls, then what is put into the caches. */
+  private callsLeft(route: readonly Step[], progress: Progress): readonly number[] {
+    return route.flatMap((step, at) =>
+      at >= progress.step && step.purpose === 'call' && this.makes(step, progress) ? at : [],
+    );
   }
 
   private routeOf({ request, purpose, isLast }: Call): readonly Step[] {
@@ -137,11 +148,6 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
   private awaitSecond(): void {
     this.context.setTimer('second', SECOND - (Math.max(0, this.context.now()) % SECOND));
   }
-}
-
-/** On a route, the lookups in caches come first, then all calls, then what is put into the caches. */
-function callsLeft(route: readonly Step[], { step, isHit }: Progress): readonly number[] {
-  return route.flatMap(({ purpose, onMiss }, at) => (at >= step && purpose === 'call' && !(onMiss && isHit) ? at : []));
 }
 
 function advanced({ job, workerSince, step, version }: Progress, found: number, isHit: boolean): Progress {
