@@ -103,7 +103,10 @@ function callsFor(edge: Edge, graph: Graph): readonly Call[] {
 
 function handlesFailure({ from, link }: Edge, graph: Graph): boolean {
   const isOneOfSeveral = graph.behavior(from) === 'server' && graph.outOf(from).length > 1;
-  return isOneOfSeveral && FAILURE.test(link.label) && !LIST.test(link.label);
+  // A real balancer needs its standby, but a choice in the code is made once.
+  const isSecondChoice =
+    graph.kind(from) === 'balancer' && graph.roles.get(from)!.isGuess && /fall ?back/i.test(link.label);
+  return isOneOfSeveral && (isSecondChoice || (FAILURE.test(link.label) && !LIST.test(link.label)));
 }
 
 function callOf(edge: Edge, graph: Graph): Call {

@@ -10,6 +10,7 @@ import { formatPhrase, formatValue } from './values.ts';
 const CASE = /^(?:(?:if|when|else|otherwise|unless)\b|\/\w|\S+ ?→ ?\S+$)/i;
 const NOW_AND_THEN = /\b(?:aggregates|batche[sd]|periodic|hourly|nightly|disable)/i;
 const OPTIONAL = /\boptional\b/i;
+const NUMBERED = /^\d+[.):] /;
 const METHOD = /^(?:GET|POST|PUT|PATCH|DELETE)\b/;
 
 /** The shares that we assume for a call that only some requests make, and for one that stands for many. */
@@ -51,6 +52,11 @@ function guessAtRouter(edge: Edge, graph: Graph): Guess | undefined {
 }
 
 function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
+  const steps = labelsBeside(edge, graph).filter((label) => NUMBERED.test(label)).length;
+  if (steps > 1 && graph.behavior(edge.to) !== 'cache') {
+    const remedy = `If each request makes all of them, add: %% ${edge.from} -> ${edge.to}: fan-out ${steps}`;
+    return { takenFor: `one call, although it is drawn as ${steps} steps`, remedy };
+  }
   const share = shareOf(edge, graph);
   if (share === undefined) return isJoin(edge.to, graph) ? JOIN : undefined;
   const [first = edge] = graph.outOf(edge.from).filter((other) => shareOf(other, graph) === share);
@@ -91,11 +97,14 @@ const areCopies = (one: string, other: string): boolean =>
   /\b(?:worker|agent|server|instance|pod)\b/i.test(one) &&
   withoutNumber(wordsOf(one)) === withoutNumber(wordsOf(other));
 
-/** Whether a GET and a POST, for example, both lead to a service that has a choice of calls. */
-function hasSeveralMethods({ from, to, link }: Edge, graph: Graph): boolean {
-  const methodOf = (label: string): string | undefined => METHOD.exec(label)?.[0];
-  const methods = new Set(graph.into(to).flatMap((other) => (other.from === from && methodOf(other.link.label)) || []));
-  return METHOD.test(link.label) && methods.size > 1 && graph.kind(to) === 'service' && graph.outOf(to).length > 2;
+/** The labels of all arrows between the same two boxes. */
+const labelsBeside = ({ from, to }: Edge, graph: Graph): readonly string[] =>
+  graph.outOf(from).flatMap((other) => (other.to === to ? other.link.label : []));
+
+/** Whether a GET and a POST, for example, both lead to a server that makes calls. */
+function hasSeveralMethods(edge: Edge, graph: Graph): boolean {
+  const requests = new Set(labelsBeside(edge, graph).filter((label) => METHOD.test(label)));
+  return requests.size > 1 && graph.behavior(edge.to) === 'server' && graph.outOf(edge.to).length > 0;
 }
 
 /** Whether several boxes that may be mere steps lead to a service. */

@@ -556,6 +556,11 @@ describe('Reading a design', () => {
       ['user --> api', 'subgraph Care', 'r[Recovery manager] --> api', 'h[Health monitor]', 'm[Metrics]', 'end'],
       'user:users api:service | user>api',
     ],
+    [
+      'a fallback in the code, and data that comes with the app',
+      ['user --> api --> c{Engine} --> a[Fast model]', 'c -->|fallback| b[Slow model]', 'api --> d[Offline dataset]'],
+      'user:users api:service c:balancer a:service b:service | user>api api>c c>a',
+    ],
     ['a health check', ['user --> api --> h["/healthz"]'], 'user:users api:service | user>api'],
     ['a note', ['user --> api', 'note[Only on mobile]'], 'user:users api:service | user>api'],
     [
@@ -782,6 +787,10 @@ describe('Reading a design', () => {
     ],
     [['users --> api --> db', 'api -->|if new| stripe', '%% api -> stripe: for 100% of requests']],
     [['users --> api --> db', 'api -->|if new| stripe', '%% request "look": 90%, api -> db']],
+    [
+      ['users --> api -->|1. reserve| stripe', 'api -->|3. capture| stripe'],
+      'arrow from "api" to "stripe" for one call, although it is drawn as 2 steps. If each request makes all of them, add: %% api -> stripe: fan-out 2',
+    ],
     [['users --> api --> x & y & b[B service] --> e[Merge service] --> db']],
   ] as const)
     it(`says which arrows it had to guess at in ${lines.join('; ')}`, () => {

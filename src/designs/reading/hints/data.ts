@@ -20,6 +20,12 @@ export const DATA: readonly Hint[] = [
     applies: (box) => isLeaf(box) && box.weight <= 7 && arrowSays(box, /^cache[sd]?\b/),
   },
   {
+    of: ['database'],
+    senses: { 'device-storage': 6 },
+    because: 'it comes with the app.',
+    applies: (box) => isLeaf(box) && /^(?:offline|bundled|static) .*\bdata(?:set)?$/.test(box.name),
+  },
+  {
     of: ['device-storage', 'database'],
     senses: { 'object-store': 3 },
     because: 'a server keeps files there.',
