@@ -12,11 +12,14 @@ export function executedIn(
   folders = ['src', 'webviews'],
 ): Record<string, readonly Range[]> {
   const top = `${pathToFileURL(root).href.replace(/\/$/, '')}/`;
-  return Object.fromEntries(
-    scripts
-      .filter(({ url }) => folders.some((folder) => url.startsWith(`${top}${folder}/`)))
-      .map(({ url, functions }) => [url.slice(top.length), flattened(functions.flatMap(({ ranges }) => ranges))]),
-  );
+  const executed: Record<string, readonly Range[]> = {};
+  for (const { url, functions } of scripts) {
+    if (!folders.some((folder) => url.startsWith(`${top}${folder}/`))) continue;
+    // With a query, a test loads a module a second time.
+    const file = url.slice(top.length).replace(/\?.*/, '');
+    executed[file] = [...(executed[file] ?? []), ...flattened(functions.flatMap(({ ranges }) => ranges))];
+  }
+  return executed;
 }
 
 /** V8's ranges are nested, and the innermost one counts. */
