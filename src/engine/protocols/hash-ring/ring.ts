@@ -58,8 +58,13 @@ export function ownersOf(ring: Ring, key: number): readonly NodeId[] {
   return ring[firstFrom(ring, POSITIONS[key]!, ({ to }) => to)]?.owners ?? [];
 }
 
+/** Servers ask for their keys at almost every step, and a ring never changes. */
+const knownKeys = new WeakMap<Ring, (readonly number[])[]>();
+
 export function keysOf(ring: Ring, node: NodeId): readonly number[] {
-  return POSITIONS.flatMap((_, key) => (ownersOf(ring, key).includes(node) ? [key] : []));
+  const known = knownKeys.get(ring) ?? [];
+  knownKeys.set(ring, known);
+  return (known[node] ??= [...POSITIONS.keys()].filter((key) => ownersOf(ring, key).includes(node)));
 }
 
 /** The share of the ring of which each node keeps a copy. */
