@@ -52,7 +52,10 @@ type RunView = Pick<
   | 'stuck'
 >;
 
-/** @param told the commands so far */
+/**
+ * @param told the commands so far
+ * @param now the time by which deadlines have passed; that of the step by default
+ */
 export function describeRun(
   definition: SimulationDefinition<unknown>,
   values: Values,
@@ -60,6 +63,7 @@ export function describeRun(
   run: Run<unknown>,
   step: number,
   told: readonly Command[],
+  now?: Micros,
 ): RunView {
   const { trace } = run;
   const nameOf = namesOf(system);
@@ -105,7 +109,7 @@ export function describeRun(
       .map(({ from, to }) => ({ from, to, label: describeQuality(simulator.network.link(from, to).quality) })),
     majorities: definition.majorities?.(moment) ?? null,
     now: describeStep(definition, system, trace, events, moment),
-    properties: viewProperties(definition.watched(values), run, step, simulator.now),
+    properties: viewProperties(definition.watched(values), run, step, now ?? simulator.now),
     violations: violationsOf(definition.watched(values), run),
     stuck: definition.stuck?.(moment) ?? null,
   };

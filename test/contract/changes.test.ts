@@ -22,6 +22,23 @@ describe('the change from one state to the next', () => {
     );
   });
 
+  it('is refused if it has another shape', () => {
+    const malformed = [
+      7,
+      null,
+      {},
+      { items: 1 },
+      { items: ['a'] },
+      { items: [[0, 1]] },
+      { items: [['a', { to: 1 }]] },
+      { parts: [[1, { to: 1 }]] },
+    ];
+    assert.deepEqual(
+      malformed.filter((each) => v.is(Change, each)),
+      [],
+    );
+  });
+
   it('contains only the parts that have changed', () => {
     const log = Array.from({ length: 100 }, (_, index) => ({ index }));
     const before = {

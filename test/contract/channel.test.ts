@@ -202,6 +202,18 @@ describe("a panel's channel", () => {
     ]);
   });
 
+  it('ignores a request with the id of one that is under way', async () => {
+    const { say, sent, waits, warnings, settle } = open();
+    for (let times = 0; times < 2; times++) say({ kind: 'request', id: 1, method: 'wait', params: null });
+    await settle();
+    waits[0]?.resolve();
+    await settle();
+    assert.deepEqual(
+      [sent.length, waits.length, warnings],
+      [1, 1, ['A panel used the request id 1 while it was under way.']],
+    );
+  });
+
   it('is silent once it is disposed of', async () => {
     const { channel, say, sent, waits, settle } = open();
     say({ kind: 'request', id: 1, method: 'wait', params: null });

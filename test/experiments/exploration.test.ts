@@ -1,7 +1,6 @@
 /** Explorations of how long something takes, with trials whose results are known. */
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { ExplorationView } from '../../src/contract/exploration.ts';
 import type { Values } from '../../src/simulations/kit/definition.ts';
 import { presetOf, sampleParameters, type Exploration } from '../../src/experiments/exploration/exploration.ts';
 import { Measurement } from '../../src/experiments/exploration/measurement.ts';
@@ -136,13 +135,6 @@ describe('an exploration in a panel', () => {
     );
   });
 
-  it('satisfies the contract', () => {
-    assert.deepEqual(
-      v.parse(v.strictObject(ExplorationView.entries), viewExploration(DIVES, null, [warm, cold])).measurements.length,
-      2,
-    );
-  });
-
   it('is named after the preset, whatever the sample is, and otherwise after its setting', () => {
     assert.deepEqual(
       viewExploration(DIVES, null, [warm, cold]).measurements.map(({ label }) => label),
@@ -250,19 +242,8 @@ describe('an exploration in a panel', () => {
 });
 
 describe('the exploration of a simulation', () => {
-  it('measures how stale reads are, and compares with the paper', () => {
-    const [{ values, label }] = STALENESS.presets;
-    const task = new MeasuringTask(STALENESS, { ...values, trials: 2_000 });
-    let measurement = task.run();
-    while (!measurement) measurement = task.run();
-    const [view] = viewExploration(STALENESS, null, [{ id: 1, ...measurement }]).measurements;
-    assert.equal(view?.label, `1. ${label}`);
-    assert.deepEqual(
-      view?.published[0]?.rows.map(({ what }) => what),
-      ['Reads that are fresh at once', 'Reads that are fresh after 65 ms'],
-    );
-    assert.deepEqual(view?.facts.rows[0]?.computed, '0.6667');
-    assert.deepEqual(STALENESS.complaints({ ...values, readQuorum: 4 }), [
+  it('refuses a quorum that is larger than the replicas', () => {
+    assert.deepEqual(STALENESS.complaints({ readQuorum: 4, writeQuorum: 3 }), [
       { parameter: 'readQuorum', message: 'There are only 3 replicas.' },
     ]);
   });

@@ -125,6 +125,13 @@ describe('a run that is carried over to another simulation', () => {
   it("ignores values that the other one couldn't have", () => {
     const { values } = carryOver(recorded('multi-paxos', { nodes: 5, flaw: 6, window: 9, batch: 7 }, []), 'raft');
     assert.deepEqual([values['flaw'], values['batch'], values['nodes']], [0, 7, 5]);
+    for (const outOfRange of [{ nodes: 2 }, { clients: 4 }])
+      assert.throws(
+        () => carryOver(recorded('multi-paxos', outOfRange, []), 'raft'),
+        /Raft has 5 servers and 1 client\./,
+      );
+    const atTheLimits = carryOver(recorded('multi-paxos', { nodes: 3, clients: 3 }, []), 'raft').values;
+    assert.deepEqual([atTheLimits['nodes'], atTheLimits['clients']], [3, 3]);
   });
 
   it('takes Raft and Multi-Paxos through the same faults, with answers to the same commands', async () => {

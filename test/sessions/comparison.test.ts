@@ -69,6 +69,8 @@ describe('comparing branches', () => {
     );
     assert.equal(here, null);
     assert.equal(there?.step, 51);
+    await restored.selectBranch(0);
+    assert.equal((await restored.compare(1)).text, text);
   });
 
   it('names the differing field if the events look the same', async () => {
@@ -85,6 +87,17 @@ describe('comparing branches', () => {
     assert.match(
       (await restored.compare(0)).text,
       /In “first run”: n1 slows down at 0\.001 s\. They differ in payload\.perInput \(700 and 500\)\.$/,
+    );
+  });
+
+  it('says so if they have nothing in common', async () => {
+    const session = createSession('raft');
+    await session.seek({ step: 3 });
+    await session.seek({ step: 0 });
+    await session.act({ kind: 'cut', from: 0, to: 1 });
+    assert.equal(
+      (await session.compare(0)).text,
+      'They differ from the start. Then in “cut n1 → n2 at 0.000 s”: Link n1 → n2 is cut at 0.000 s. In “first run”: n1 starts at 0.000 s.',
     );
   });
 

@@ -159,23 +159,19 @@ describe('the explanation of a carried-over run', () => {
     const run = recorded('raft', {}, [...drops, at(20_000, { kind: 'command', node: 5, command: 'add n4' })]);
     const { title, instruction } = tellCarriedOver(run, carryToCounterpart(run, 'multi-paxos'), 'My Raft');
     assert.equal(title, 'The same faults as in “My Raft”');
-    assert.match(
-      instruction,
-      /^It has 5 servers and 1 client, as in that run, .* 0 of 8 faults and commands come along/,
-    );
-    assert.match(
-      instruction,
-      /Left behind: drop a message at 0\.000 s, (drop a message at 0\.00\d s, ){4}2 more\. It is about one message/,
-    );
-    assert.match(instruction, /Left behind: c1: add n4 at 0\.020 s\. A command is/);
+    const size = (nodes: string) =>
+      `It has ${nodes}, as in that run, and the same values for all parameters that both have, such as the seed.`;
+    assert.deepEqual(instruction.split(/(?<=\.) (?=Each|0 of|Left)/), [
+      size('5 servers and 1 client'),
+      'Each node stands for the one in the same position: s1 for n1, s2 for n2, s3 for n3, s4 for n4, s5 for n5.',
+      '0 of 8 faults and commands come along, at the same times.',
+      'Left behind: drop a message at 0.000 s, drop a message at 0.001 s, drop a message at 0.002 s, drop a message at 0.003 s, drop a message at 0.004 s, 2 more. It is about one message of that run, and another run has other messages.',
+      'Left behind: c1: add n4 at 0.020 s. A command is "set KEY NUMBER", "add KEY NUMBER" or "get KEY"; "add n4" is none of them.',
+    ]);
     const commit = recorded('two-phase-commit');
-    assert.match(
-      tellCarriedOver(commit, carryToCounterpart(commit, 'paxos-commit'), 'x').instruction,
-      /Each node stands for the one in the same position: s1 for c, r1 for p1, r2 for p2/,
-    );
-    assert.doesNotMatch(
+    assert.equal(
       tellCarriedOver(commit, carryToCounterpart(commit, 'three-phase-commit'), 'x').instruction,
-      /stand for/,
+      `${size('4 servers and 0 clients')} Nothing has been done to the run yet.`,
     );
   });
 });

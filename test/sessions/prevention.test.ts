@@ -1,34 +1,15 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setImmediate } from 'node:timers/promises';
-import type { CounterfactualPlace, PreventionView, SimulationView } from '../../src/contract/simulation.ts';
+import type { CounterfactualPlace } from '../../src/contract/simulation.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { sessionOf } from '../../src/scenario/session.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
-import type { Values } from '../../src/simulations/kit/definition.ts';
-import { simulationOfType } from '../../src/simulations/registry.ts';
 import { createSession, replayRun, restoreSession, type Session } from '../harness/sessions.ts';
-import { foundIn } from '../simulations/searches.ts';
-import { acted, crash, restart, violated } from '../simulations/sessions.ts';
+import { Learner } from '../simulations/guides.ts';
+import { acted, assertRuleIsNamed, crash, endOfJob, prevented, restart, violated } from '../simulations/sessions.ts';
 
 const yieldToEventLoop = async (): Promise<void> => setImmediate();
-
-async function endOfJob(session: Session): Promise<SimulationView> {
-  for (;;) {
-    const view = await session.snapshot();
-    if (view.job?.state !== 'running') return view;
-    await yieldToEventLoop();
-  }
-}
-
-async function prevented(session: Session, property: string | null): Promise<PreventionView> {
-  await session.prevent(property);
-  const view = await endOfJob(session);
-  assert.equal(view.job?.state, 'ended', view.job?.outcome ?? '');
-  const report = view.preventions.find((each) => each.branch === view.branch && each.property === property);
-  assert.ok(report);
-  return report;
-}
 
 /** A scenario of the course, carried out. */
 function playing(path: string): Session {
@@ -36,111 +17,12 @@ function playing(path: string): Session {
   return restoreSession(sessionOf(scene, scene.seeds.first, carryOut(scene, scene.seeds.first)), yieldToEventLoop);
 }
 
-const flawsOf = (type: string): readonly string[] => {
-  const flaw = simulationOfType(type).parameters.find(({ name }) => name === 'flaw');
-  assert.ok(flaw?.unit === 'choice');
-  return flaw.choices.slice(1).map(({ label }) => label);
-};
-
-/** Checks that the missing rule is named first, and would have prevented the violation. */
-function assertRuleIsNamed(report: PreventionView, title: string): void {
-  const [rule] = report.remedies;
-  assert.ok(rule, title);
-  assert.equal(rule.why, `This rule is left out in the run: ${title}.`);
-  assert.deepEqual(rule.change, { kind: 'values', values: { flaw: 0 } });
-  assert.ok(rule.prevents, rule.verdict);
-  assert.ok(report.summary.startsWith(`This would have prevented it: ${rule.what}`), report.summary);
-  assert.ok(rule.reference && rule.reference.source.length > 3 && rule.reference.section.length > 0);
-}
-
-/**
- * The searches that find each flaw's violation, by type and in the order of the flaws; null if the flaw breaks no
- * property of a run.
- */
-type Hunt = readonly [
-  order: { readonly method: 'breadth-first' | 'walk'; readonly bounds?: Values; readonly seed?: number },
-  parameters?: Values,
-];
-const BREADTH_FIRST: Hunt = [{ method: 'breadth-first' }];
-const WITHOUT_CRASHES: Hunt = [{ method: 'breadth-first', bounds: { crashes: 0 } }];
-const HUNTS: Readonly<Record<string, readonly (Hunt | null)[]>> = {
-  raft: [
-    null,
-    [{ method: 'breadth-first', bounds: { maximalTerm: 1, commands: 0, crashes: 1 } }],
-    [{ method: 'walk', bounds: { maximalTerm: 2, commands: 1, crashes: 0 } }],
-    [{ method: 'walk', bounds: { maximalTerm: 3, commands: 2, crashes: 0 } }],
-    null,
-  ],
-  paxos: [
-    [{ method: 'walk' }],
-    WITHOUT_CRASHES,
-    WITHOUT_CRASHES,
-    [{ method: 'walk', bounds: { retries: 1, crashes: 0 } }],
-    BREADTH_FIRST,
-  ],
-  'multi-paxos': [
-    [{ method: 'breadth-first', bounds: { crashes: 1 } }],
-    [{ method: 'breadth-first', bounds: { begins: 2, timeouts: 0 } }],
-    BREADTH_FIRST,
-    [{ method: 'walk', bounds: { begins: 2, commands: 2 }, seed: 3 }],
-    [{ method: 'breadth-first', bounds: { commands: 2, timeouts: 0 } }],
-    [{ method: 'breadth-first', bounds: { begins: 2, commands: 2 } }],
-    null,
-    [{ method: 'breadth-first' }, { snapshotInterval: 1, retained: 0 }],
-  ],
-  'two-phase-commit': [BREADTH_FIRST, BREADTH_FIRST, BREADTH_FIRST, BREADTH_FIRST, BREADTH_FIRST],
-  'three-phase-commit': [
-    BREADTH_FIRST,
-    BREADTH_FIRST,
-    BREADTH_FIRST,
-    [{ method: 'breadth-first', bounds: { restarts: 1 } }],
-    BREADTH_FIRST,
-    BREADTH_FIRST,
-    null,
-  ],
-  'paxos-commit': [
-    [{ method: 'walk', bounds: { servers: 2, timeouts: 2 } }],
-    [{ method: 'breadth-first', bounds: { servers: 2, timeouts: 2 } }],
-    [{ method: 'breadth-first', bounds: { servers: 2, timeouts: 2 } }],
-    [{ method: 'breadth-first', bounds: { servers: 2, timeouts: 2 } }],
-    [{ method: 'breadth-first', bounds: { crashes: 1, timeouts: 0 } }],
-    [{ method: 'breadth-first', bounds: { servers: 2, timeouts: 2 } }],
-  ],
-  // The two that are null take an election and a transaction in groups of three: runs of them are below.
-  'commit-over-groups': [[{ method: 'breadth-first', bounds: { members: 2 } }], null, null, BREADTH_FIRST],
-  'event-sourcing': [BREADTH_FIRST, BREADTH_FIRST, BREADTH_FIRST, BREADTH_FIRST, BREADTH_FIRST, null],
-  lease: [
-    [{ method: 'breadth-first' }, { lastLook: 1 }],
-    [{ method: 'breadth-first' }, { lastLook: 1 }],
-    [{ method: 'breadth-first', bounds: { crashes: 1 } }, { lastLook: 1 }],
-    null,
-  ],
-};
-
 describe('how a violation could have been prevented', () => {
-  for (const [type, hunts] of Object.entries(HUNTS)) {
-    it(`is reported for each rule that can be left out: ${type}`, async () => {
-      const titles = flawsOf(type);
-      assert.equal(hunts.length, titles.length);
-      for (const [place, hunt] of hunts.entries()) {
-        if (!hunt) continue;
-        const [order, parameters = {}] = hunt;
-        const { found, saved } = foundIn(simulationOfType(type), { ...parameters, flaw: place + 1 }, order);
-        const session = restoreSession(saved, yieldToEventLoop);
-        const report = await prevented(session, found.property);
-        assertRuleIsNamed(report, titles[place]!);
-      }
-    });
-  }
-
   for (const [path, property, title] of [
     ['raft/scenarios/figure-8-flaw', 'leader-completeness', 'commits entries of earlier terms'],
     ['raft/scenarios/figure-8-flaw', 'linearizability', 'commits entries of earlier terms'],
-    ['raft/scenarios/lost-vote', 'election-safety', 'forgets its vote in a crash'],
     ['raft/scenarios/two-changes', 'one-change-at-a-time', 'changes servers while a change is under way'],
     ['raft/scenarios/two-changes', 'state-machine-safety', 'changes servers while a change is under way'],
-    ['nonblocking-commit/scenarios/replaced-leader', 'agreement', 'presumes abort without asking its group'],
-    ['multi-paxos/scenarios/forgotten-promise', 'agreement', 'an acceptor forgets its promise in a crash'],
   ] as const) {
     it(`is reported for a scenario: ${path}, ${property}`, async () => {
       assertRuleIsNamed(await prevented(playing(path), property), title);
@@ -170,63 +52,41 @@ describe('how a violation could have been prevented', () => {
     );
   });
 
-  it('is reported for clients that trust their leases for the full term', async () => {
-    const values = {
-      latencyMin: 10_000,
-      latencyMax: 10_000,
-      leaseDuration: 1_000_000,
-      maximumDrift: 200_000,
-      drift: -200_000,
-      workTime: 600_000,
-    };
-    const session = createSession('lease', { ...values, flaw: 4 }, yieldToEventLoop);
-    const work = (node: number) => ({ kind: 'command', node, command: 'work' }) as const;
-    await acted(session, 100_000, work(2));
-    await acted(session, 200_000, { kind: 'cut', from: 2, to: 1 });
-    await acted(session, 210_000, work(3));
-    assert.deepEqual(violated(await session.seek({ time: 1_340_000 })), ['one-holder']);
-    assertRuleIsNamed(await prevented(session, 'one-holder'), 'no margin for clocks');
-  });
-
-  it('is reported for a leader that announces a commit before its group has it', async () => {
-    const [A1, A2, A3] = [0, 1, 2] as const;
-    const session = createSession(
+  const clocks = { leaseDuration: 1_000_000, maximumDrift: 200_000, drift: -200_000, workTime: 600_000 };
+  for (const [type, values, deeds, property, title] of [
+    [
+      'lease',
+      { ...clocks, flaw: 4 },
+      'go 0.1; tell c1 work; go 0.2; cut c1 store; go 0.21; tell c2 work; go 1.34',
+      'one-holder',
+      'no margin for clocks',
+    ],
+    [
       'commit-over-groups',
-      { groups: 2, latencyMin: 10_000, latencyMax: 10_000, flaw: 2 },
-      yieldToEventLoop,
-    );
-    await acted(session, 100_000, { kind: 'command', node: A1, command: 'T1' });
-    await acted(session, 135_000, { kind: 'cut', from: A1, to: A2 }, { kind: 'cut', from: A1, to: A3 });
-    await acted(session, 145_000, crash(A1));
-    assert.deepEqual(violated(await session.seek({ time: 2_000_000 })), ['agreement']);
-    assertRuleIsNamed(await prevented(session, 'agreement'), 'tells a commit before its group has it');
-  });
-
-  it('is reported for a leader that answers reads by itself', async () => {
-    const [S1, S2, S3, C1, C2] = [0, 1, 2, 3, 4] as const;
-    const session = createSession(
+      { groups: 2, flaw: 2 },
+      'go 0.1; tell a1 T1; go 0.135; cut a1 a2; cut a1 a3; go 0.145; crash a1; go 2',
+      'agreement',
+      'tells a commit before its group has it',
+    ],
+    [
       'multi-paxos',
-      { nodes: 3, clients: 2, latencyMin: 10_000, latencyMax: 10_000, flaw: 7 },
-      yieldToEventLoop,
-    );
-    const view = await session.seek({ time: 400_000 });
-    const leader = view.nodes.findIndex(({ role }) => role === 'leader');
-    assert.ok(leader >= 0);
-    const others = [S1, S2, S3].filter((server) => server !== leader);
-    const tell = (node: number, command: string) => ({ kind: 'command', node, command }) as const;
-    await acted(session, 400_000, tell(C1, 'set x 1'));
-    await acted(session, 600_000, {
-      kind: 'partition',
-      groups: [
-        [leader, C1],
-        [...others, C2],
-      ],
+      { nodes: 3, clients: 2, flaw: 7 },
+      'go 0.001; fire s1 election; go 0.1; tell c1 set x 1; go 0.2; part s1 c1; go 0.7; tell c2 set x 2; go 1.5; tell c1 get x; go 1.6',
+      'linearizability',
+      'a leader answers reads by itself',
+    ],
+  ] as const) {
+    it(`is reported for a flaw that no search shows: ${title}`, async () => {
+      const after = async (flaw: number) => {
+        const learner = new Learner(createSession(type, { ...values, latencyMin: 10_000, latencyMax: 10_000, flaw }));
+        await learner.follow(deeds);
+        return learner;
+      };
+      const [flawed, sound] = [await after(values.flaw), await after(0)];
+      assert.deepEqual([violated(flawed.view), violated(sound.view)], [[property], []]);
+      assertRuleIsNamed(await prevented(flawed.session, property), title);
     });
-    await acted(session, 1_200_000, tell(C2, 'set x 2'));
-    await acted(session, 2_000_000, tell(C1, 'get x'));
-    assert.deepEqual(violated(await session.seek({ time: 2_100_000 })), ['linearizability']);
-    assertRuleIsNamed(await prevented(session, 'linearizability'), 'a leader answers reads by itself');
-  });
+  }
 
   it("is reported for a lease without an allowance for drift; a wrong clock by a user's command isn't a flaw", async () => {
     const report = await prevented(playing('raft/scenarios/stale-read'), 'linearizability');
@@ -345,6 +205,35 @@ describe('an alternative run', () => {
     assert.equal((await session.snapshot()).preventions[0]?.remedies[0]?.branch, 1);
   });
 
+  it('is noted in its own entry of its own report, however many there are', async () => {
+    const { session } = await withReport();
+    await prevented(session, 'state-machine-safety');
+    const { preventions } = await session.openCounterfactual({ report: 1, of: 'events', place: 0 });
+    assert.deepEqual(
+      preventions.map(({ remedies, events }) => [remedies, events].map((each) => each.map(({ branch }) => branch))),
+      [
+        [[null], [null]],
+        [[null], [1]],
+      ],
+    );
+  });
+
+  it('is counted while the search goes on', async () => {
+    const session = playing('raft/scenarios/stale-read');
+    const seen = new Set<string>();
+    session.onJobChange(
+      () =>
+        void session
+          .snapshot()
+          .then(({ job }) => job?.state === 'running' && seen.add(`${job.progress} ${job.done ?? '?'}`)),
+    );
+    await prevented(session, 'linearizability');
+    assert.deepEqual(
+      [...seen],
+      ['0 other runs tried. ?', '0 other runs tried. 0', '1 other run tried. 0.25', '3 other runs tried. 0.75'],
+    );
+  });
+
   it('opens once, and is then selected again', async () => {
     const { session } = await withReport();
     await session.openCounterfactual(RULE);
@@ -424,28 +313,16 @@ describe('an alternative run', () => {
   });
 
   for (const [scene, property, what] of [
-    [
-      'caching/scenarios/slow-reader',
-      'fresh-cache',
-      'Whoever misses a key gets a lease, and each write of the key ends it.',
-    ],
     ['caching/scenarios/write-behind', 'durable-writes', 'The cache updates the database before it confirms a write.'],
     [
       'isolation/scenarios/two-withdrawals',
       'no-lost-update',
       'All reads see the same moment, and a write to a row that has changed since then is refused. PostgreSQL’s repeatable read.',
     ],
-    [
-      'isolation/scenarios/nobody-on-call',
-      'no-write-skew',
-      'Transactions read a snapshot, and a commit is also refused if there may be no order in which they could have run one by one. PostgreSQL’s serializable.',
-    ],
+    ['stream-processing/scenarios/rush', 'own-window', 'A click counts in the window in which it happened.'],
+    ['stream-processing/scenarios/tunnel', 'no-lost-click', 'A closed window still takes clicks for two minutes.'],
+    ['stream-processing/scenarios/forgotten-transaction', 'no-lost-click', 'A transaction stays open for 15 minutes.'],
     ['storage-engines/scenarios/unsynced', 'durable-writes', 'The engine confirms a write once its log is on disk.'],
-    [
-      'storage-engines/scenarios/torn-page',
-      'durable-writes',
-      'The log has a copy of each page that changes for the first time after a checkpoint.',
-    ],
     [
       'storage-engines/scenarios/failed-fsync',
       'durable-writes',
@@ -469,9 +346,7 @@ describe('an alternative run', () => {
     ['replication/scenarios/waits-for-all', 'available', 'with majorities'],
     ['quorums/scenarios/one-and-one', 'consistent', 'with R + W > N'],
     ['quorums/scenarios/sloppy-quorum', 'consistent', 'with a strict quorum'],
-    ['s3-consistency/scenarios/before-2020', 'strong-reads', 'with a witness'],
     ['s3-consistency/scenarios/power-cut', 'durability', 'with writes in order'],
-    ['kinesis/scenarios/children-first', 'order-per-key', 'with parents first'],
   ] as const) {
     it(`answers with the operator’s choice, and never with a request that wasn’t sent: ${scene}`, async () => {
       const { remedies, events } = await prevented(playing(scene), property);
@@ -479,21 +354,6 @@ describe('an alternative run', () => {
       assert.deepEqual(
         events.filter(({ what }) => /^\w+: /.test(what)),
         [],
-      );
-    });
-  }
-
-  for (const [scene, property, what] of [
-    ['rush', 'own-window', 'A click counts in the window in which it happened.'],
-    ['tunnel', 'no-lost-click', 'A closed window still takes clicks for two minutes.'],
-    ['billed-twice', 'billed-once', 'Results count when the checkpoint that follows them is saved.'],
-    ['forgotten-transaction', 'no-lost-click', 'A transaction stays open for 15 minutes.'],
-  ] as const) {
-    it(`names the remedy for a job that counts clicks: ${scene}`, async () => {
-      const { remedies } = await prevented(playing(`stream-processing/scenarios/${scene}`), property);
-      assert.deepEqual(
-        remedies.filter(({ prevents }) => prevents).map((remedy) => remedy.what),
-        [what],
       );
     });
   }

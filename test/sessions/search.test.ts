@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
-import type { SearchOrder } from '../../src/contract/search.ts';
+import type { SearchOrder, SearchProgress } from '../../src/contract/search.ts';
+import { reportOf } from '../../src/sessions/search/report.ts';
+import type { SearchEnd } from '../../src/sessions/search/task.ts';
 import type { Values } from '../../src/simulations/kit/definition.ts';
 import { raftSimulation } from '../../src/simulations/raft/definition.ts';
 import { replayRun, restoreSession } from '../harness/sessions.ts';
@@ -18,36 +20,25 @@ const foundBy = (changes: Values, order: Partial<SearchOrder>) => foundIn(raftSi
 const shortest = foundBy({ flaw: FORGETS_VOTE }, { method: 'breadth-first', bounds: VOTES_TWICE });
 
 describe("a search through a simulation's worlds", () => {
-  for (const [flaw, crashes, property] of [
-    [FORGETS_VOTE, 1, 'election-safety'],
-    [VOTES_FOR_ALL, 0, 'leader-completeness'],
-    [KEEPS_CONFLICTS, 0, 'log-matching'],
-  ] as const) {
-    it(`finds on random walks what a rule of Raft prevents: ${property}`, async () => {
-      const { found, saved } = foundBy(
-        { flaw },
-        { bounds: { commands: flaw === FORGETS_VOTE ? 0 : 2, crashes, maximalTerm: flaw === FORGETS_VOTE ? 1 : 3 } },
-      );
-      assert.equal(found.property, property);
-      assert.equal(found.brevity, 'minimal');
-      assert.ok(found.length <= found.metAfter);
-      const view = await restoreSession(saved).snapshot();
-      assert.equal(view.properties.find(({ id }) => id === property)?.violation?.step, view.cursor.step);
-    });
-  }
-
   it('finds what each rule prevents breadth first, if the panel says so', () => {
     const found = (flaw: number, bounds: Values) => foundBy({ flaw }, { method: 'breadth-first', bounds }).found;
-    assert.equal(found(FORGETS_VOTE, { maximalTerm: 1, commands: 0, crashes: 1 }).length, 8);
     assert.equal(found(VOTES_FOR_ALL, { maximalTerm: 2, commands: 1, crashes: 0 }).length, 9);
     assert.equal(found(KEEPS_CONFLICTS, { maximalTerm: 2, maximalLength: 2, commands: 1, crashes: 0 }).length, 10);
   });
 
   it('finds a shortest path breadth first, which no walk beats', () => {
     const walked = foundBy({ flaw: FORGETS_VOTE }, { bounds: VOTES_TWICE });
-    assert.equal(shortest.found.brevity, 'shortest');
-    assert.ok(walked.found.length >= shortest.found.length);
-    assert.equal(shortest.report.headline, `“Election Safety” is violated after ${shortest.found.length} steps.`);
+    assert.deepEqual(
+      [shortest.report, walked.report],
+      [
+        'No shorter run within these bounds violates a property.',
+        'The walk found it after 11 steps. Only 8 of them are needed: without any one of these, nothing goes wrong.',
+      ].map((brevity) => ({
+        outcome: 'violated',
+        headline: '“Election Safety” is violated after 8 steps.',
+        details: ['n1 and n3 are both leader of term 1.', brevity],
+      })),
+    );
   });
 
   it('finds the same again', () => {
@@ -57,33 +48,60 @@ describe("a search through a simulation's worlds", () => {
     );
   });
 
-  it('says whether it has seen everything, and which bounds matter', () => {
-    const { end, report } = search({}, { method: 'breadth-first', bounds: SMALLEST });
-    assert.equal(end.kind, 'exhausted');
-    assert.equal(report.outcome, 'clear');
-    assert.match(
-      report.details.join(' '),
-      /^The search looked at every state that can be reached: [\d,]+, at most \d+ steps from the first\. Larger bounds may still contain a violation\.$/,
+  it('says what it has covered, and promises no more', () => {
+    const orders: readonly Partial<SearchOrder>[] = [
+      { method: 'breadth-first', bounds: SMALLEST },
+      { method: 'breadth-first', worlds: 500 },
+      { worlds: 2_000 },
+    ];
+    assert.deepEqual(
+      orders.map((order) => search({}, order).report),
+      [
+        {
+          outcome: 'clear',
+          headline: 'Nothing is violated within these bounds.',
+          details: [
+            'The search looked at every state that can be reached: 207, at most 14 steps from the first.',
+            'Larger bounds may still contain a violation.',
+          ],
+        },
+        {
+          outcome: 'undecided',
+          headline: 'The search reached its limit of states before it found anything.',
+          details: [
+            'The search looked at every state fewer than 5 steps from the first, and at some beyond: 502 in all. None of them violates a property.',
+            'It did not go on from 377 of them, so it is unknown what comes after these.',
+          ],
+        },
+        {
+          outcome: 'undecided',
+          headline: 'The walks found no violation.',
+          details: [
+            'The search took 2,000 steps in 88 walks of up to 80 steps.',
+            'This proves nothing, because random walks can miss a violation. Try another seed, or search breadth first, which leaves nothing out.',
+          ],
+        },
+      ],
     );
   });
 
-  it('reports what it has covered when it is cut short', () => {
-    const { end, report, counts } = search({}, { method: 'breadth-first', worlds: 500 });
-    assert.deepEqual(end, { kind: 'cut short', by: 'worlds' });
-    assert.equal(report.outcome, 'undecided');
-    assert.ok(counts.worlds >= 500 && counts.frontier > 0);
-    assert.ok(
-      report.details[0]?.startsWith(`The search looked at every state fewer than ${counts.depth} steps from the first`),
-      report.details[0],
+  it('says what has cut it short', () => {
+    const report = (end: SearchEnd) =>
+      reportOf(end, { method: 'walk' } as SearchOrder, { worlds: 1_500, walks: 20 } as SearchProgress, {
+        watched: [],
+        searched: [],
+      });
+    const { headline, details } = report({ kind: 'cut short', by: 'time' });
+    assert.deepEqual(
+      [headline, details[0]],
+      [
+        'The search ran out of time before it found anything.',
+        'The search took 1,500 steps in 20 walks of up to 80 steps.',
+      ],
     );
-  });
-
-  it('makes no claims for walks that found nothing', () => {
-    const { report } = search({}, { worlds: 2_000 });
-    assert.equal(report.outcome, 'undecided');
-    assert.match(
-      report.details.join(' '),
-      /^The search took 2,000 steps in \d+ walks of up to 80 steps\. This proves nothing/,
+    assert.equal(
+      report({ kind: 'violated', found: { ...shortest.found, brevity: 'unknown', metAfter: 30 } }).details[1],
+      'The walk found it after 30 steps. The search then shortened the run until its time was up, so some of the 8 left may not be needed.',
     );
   });
 

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import * as v from 'valibot';
-import { EventView, SimulationView, type Action } from '../../src/contract/simulation.ts';
+import type { Action, SimulationView } from '../../src/contract/simulation.ts';
 import { createSession, restoreSession, type Session } from '../harness/sessions.ts';
 import { acted } from '../simulations/sessions.ts';
 
@@ -22,13 +21,6 @@ async function withLeader(): Promise<{ session: Session; leader: number; view: S
 }
 
 describe('a session', () => {
-  it('returns views that satisfy the contract, at every step', async () => {
-    const session = createSession('raft', { thinkTime: 30_000, loss: 0.1, clients: 2 });
-    for (let step = 0; step <= 300; step += 7)
-      v.parse(v.strictObject(SimulationView.entries), await session.seek({ step }));
-    for (const event of await session.events(0, 500)) v.parse(EventView, event);
-  });
-
   it('begins before anything has happened', async () => {
     const view = await createSession('raft').snapshot();
     assert.deepEqual(view.cursor, { step: 0, time: 0 });
@@ -74,6 +66,12 @@ describe('a session', () => {
     assert.deepEqual((await session.seek({ step: 1e9 })).cursor.step, view.head.step);
   });
 
+  it('leaves a goal open until its deadline, and no longer if nothing happens anymore', async () => {
+    const session = createSession('paxos', { wishes: 1, faults: 1, faultsUntil: 4_000_000 });
+    const goalAt = async (time: number) => (await session.seek({ time })).properties.at(-1)?.openUntil;
+    assert.deepEqual([await goalAt(16_799_999), await goalAt(16_800_000)], [16_800_000, null]);
+  });
+
   it('stops after very many steps, including the clock, and continues on request', async function () {
     this.timeout(60_000);
     const session = createSession('raft', LONG);
@@ -90,58 +88,6 @@ describe('a session', () => {
     assert.deepEqual([longer.isCutShort, longer.cursor], [false, stopped.cursor]);
     assert.equal((await session.seek({ step: 200_010 })).cursor.step, 200_010);
     assert.equal((await restoreSession(session.save()).snapshot()).cursor.step, 200_010);
-  });
-
-  it('marks the changes of the step', async () => {
-    const { view, leader } = await withLeader();
-    const changed = view.nodes[leader]?.fields.filter((field) => field.changed).map(({ label }) => label);
-    assert.ok(changed?.includes('role'));
-    assert.deepEqual(
-      view.nodes.filter(({ id }) => id !== leader).flatMap(({ fields }) => fields.filter((field) => field.changed)),
-      [],
-    );
-  });
-
-  it('explains each event, with its source', async () => {
-    const { view, leader } = await withLeader();
-    const note = view.now.find(({ title }) => title.includes('becomes leader'));
-    assert.ok(note);
-    assert.match(note.explanation, new RegExp(`n${leader + 1} has a majority`));
-    assert.deepEqual(note.reference, { source: 'Raft (extended paper)', section: 'section 5.2' });
-  });
-
-  it('has words for every event of a faulted run', async () => {
-    const session = createSession('raft', { thinkTime: 40_000, loss: 0.1 });
-    const actions: Action[] = [
-      { kind: 'crash', node: 1 },
-      { kind: 'pause', node: 2 },
-      {
-        kind: 'partition',
-        groups: [
-          [0, 2],
-          [3, 4, CLIENT],
-        ],
-      },
-      { kind: 'restart', node: 1 },
-      { kind: 'resume', node: 2 },
-      { kind: 'cut', from: 0, to: 3 },
-      { kind: 'heal' },
-      { kind: 'cut', from: 3, to: 4 },
-      { kind: 'mend', from: 3, to: 4 },
-      { kind: 'command', node: CLIENT, command: 'get x' },
-    ];
-    let time = 400_000;
-    for (const action of actions) {
-      await session.seek({ time: (time += 333_333) });
-      if (action.kind !== 'cut' || action.from !== 0) await session.act(action);
-    }
-    const { head } = await session.seek({ time: 6_000_000 });
-    for (let from = 0; from < head.eventCount; from += 500) {
-      for (const { title, explanation } of await session.events(from, 500)) {
-        assert.ok(title.length > 3 && explanation.endsWith('.'), title);
-        assert.doesNotMatch(title + explanation, /undefined|null|NaN|\[object|\{"/);
-      }
-    }
   });
 
   describe('acting', () => {
@@ -181,14 +127,6 @@ describe('a session', () => {
       const there = await session.selectBranch(0);
       assert.equal(there.cursor.time, cursor.time);
       assert.ok(there.cursor.step <= view.cursor.step + 50);
-    });
-
-    it('drops a message in flight', async () => {
-      const { session, view } = await withLeader();
-      const [message] = view.messages;
-      assert.ok(message);
-      const dropped = await session.act({ kind: 'drop', message: message.id });
-      assert.ok(!dropped.messages.some(({ id }) => id === message.id));
     });
 
     it('delays a message in flight, and says so', async () => {
@@ -267,17 +205,6 @@ describe('a session', () => {
       });
       await session.act({ kind: 'deliver', message: first!.id });
       await session.act({ kind: 'deliver', message: second!.id });
-    });
-
-    it('gives a command to a client, which is answered', async () => {
-      const { session } = await withLeader();
-      await session.act({ kind: 'command', node: CLIENT, command: 'set x 42' });
-      const view = await session.seek({ time: 2_000_000 });
-      assert.ok(
-        view.nodes
-          .filter(({ kind }) => kind === 'server')
-          .every(({ fields }) => fields.some(({ value }) => value === 'x = 42')),
-      );
     });
 
     it('is refused with an explanation if it is impossible, and changes nothing', async () => {

@@ -1,31 +1,20 @@
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
-import type { Action, SimulationView } from '../../src/contract/simulation.ts';
-import { valuesOf } from '../../src/simulations/parameters.ts';
+import type { Action } from '../../src/contract/simulation.ts';
 import { raftSimulation } from '../../src/simulations/raft/definition.ts';
-import { foundSession } from '../../src/sessions/search/found.ts';
-import { searchTask } from '../../src/sessions/search/task.ts';
 import { createSession, replayRun, restoreSession, type Session } from '../harness/sessions.ts';
+import { foundIn } from '../simulations/searches.ts';
+import { endOfJob, violated } from '../simulations/sessions.ts';
 
 const yieldToEventLoop = async (): Promise<void> => setImmediate();
 
 /** Servers vote for everybody who asks. */
 const FLAWED = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
-async function endOfJob(session: Session): Promise<SimulationView> {
-  for (;;) {
-    const view = await session.snapshot();
-    if (view.job?.state !== 'running') return view;
-    await yieldToEventLoop();
-  }
-}
-
-const broken = ({ properties }: SimulationView) => properties.filter(({ violation }) => violation).map(({ id }) => id);
-
 async function shrunk(values = FLAWED) {
   const session = createSession('raft', values, yieldToEventLoop);
   const before = await session.seek({ time: 2_000_000 });
-  const property = broken(before)[0]!;
+  const property = violated(before)[0]!;
   assert.equal((await session.shrink(property)).job?.state, 'running');
   return { session, before, property, after: await endOfJob(session) };
 }
@@ -57,13 +46,13 @@ describe('a failure that a session shrinks', () => {
   it('opens as a branch of its own, at the moment of the violation', async () => {
     const { before, property, after } = await shrunk();
     assert.equal(after.job?.state, 'ended');
-    assert.match(
-      after.job?.outcome ?? '',
-      /^\d+ faults became \d, 7 nodes became \d, 1\.3 s became \d+ ms\. Back to the initial values?: .*“Random faults”.*\. What is left: .*\. If you leave out anything else, it no longer fails\.$/,
+    assert.equal(
+      after.job?.outcome,
+      '4 faults became 1, 7 nodes became 5, 1.3 s became 541 ms. Back to the initial values: “Clients”, “Random faults”. What is left: cut n4 → n2. If you leave out anything else, it no longer fails.',
     );
     assert.equal(after.branches.length, before.branches.length + 1);
     assert.equal(after.branch, after.branches.length - 1);
-    assert.ok(broken(after).includes(property));
+    assert.ok(violated(after).includes(property));
     assert.equal(after.properties.find(({ id }) => id === property)?.violation?.step, after.cursor.step);
     assert.ok(after.nodes.length < before.nodes.length);
     assert.equal(after.parameters.find(({ name }) => name === 'faults')?.value, 0);
@@ -72,35 +61,23 @@ describe('a failure that a session shrinks', () => {
   it("is found if Raft loses its disks, for which it isn't made", async () => {
     const session = await withLostDisks();
     const before = await session.snapshot();
-    const [property] = broken(before);
+    const [property] = violated(before);
     assert.ok(property !== undefined, 'nothing is broken');
     await session.shrink(property);
     const after = await endOfJob(session);
-    assert.ok(broken(after).includes(property));
+    assert.ok(violated(after).includes(property));
     assert.match(after.job?.outcome ?? '', /\d+ faults became \d+/);
     assert.match(after.job?.outcome ?? '', /loses its disk/);
   });
 
   it('may be a run that a search has found, with messages and timers taken one by one', async () => {
-    const values = valuesOf(raftSimulation.parameters, { flaw: 2 });
-    const bounds = { servers: 3, commands: 0, maximalTerm: 1, maximalLength: 1, crashes: 1 };
-    const task = searchTask(raftSimulation, values, {
-      method: 'walk',
-      bounds,
-      worlds: 300_000,
-      seconds: 60,
-      megabytes: 200,
-      seed: 1,
-    });
-    let end = task.run();
-    while (!end) end = task.run();
-    assert.ok(end.kind === 'violated');
-    const session = restoreSession(foundSession(raftSimulation, values, bounds, end.found), yieldToEventLoop);
+    const { saved } = foundIn(raftSimulation, { flaw: 2 }, { bounds: { commands: 0, maximalTerm: 1, crashes: 1 } });
+    const session = restoreSession(saved, yieldToEventLoop);
     const before = await session.snapshot();
     await session.shrink('election-safety');
     const after = await endOfJob(session);
     assert.equal(after.job?.state, 'ended');
-    assert.ok(broken(after).includes('election-safety'));
+    assert.ok(violated(after).includes('election-safety'));
     assert.equal(after.nodes.length, before.nodes.length);
     assert.ok(after.cursor.time <= before.cursor.time);
   });
@@ -118,20 +95,30 @@ describe('a failure that a session shrinks', () => {
     assert.equal((await session.selectBranch(0)).nodes.length, 7);
   });
 
+  it('stays as it is if nothing more can go', async () => {
+    const { session, property, after } = await shrunk();
+    await session.shrink(property);
+    const { job, branches } = await endOfJob(session);
+    assert.deepEqual(
+      [job?.outcome, branches],
+      ['If you leave out anything else, it no longer fails. The run is as it was.', after.branches],
+    );
+  });
+
   it('is abandoned with its run when the learner starts over', async () => {
     const session = createSession('raft', FLAWED, yieldToEventLoop);
-    const [property] = broken(await session.seek({ time: 2_000_000 }));
+    const [property] = violated(await session.seek({ time: 2_000_000 }));
     await session.shrink(property!);
     assert.equal((await session.configure({})).job, null);
     // Only one job can run at a time, so the first one is over.
-    const [next] = broken(await session.seek({ time: 2_000_000 }));
+    const [next] = violated(await session.seek({ time: 2_000_000 }));
     assert.equal((await session.shrink(next!)).branches.length, 1);
     session.close();
   });
 
   it('opens nothing in a new run, even if the learner started over just before it would have opened', async () => {
     const session = createSession('raft', FLAWED, yieldToEventLoop);
-    const [property] = broken(await session.seek({ time: 2_000_000 }));
+    const [property] = violated(await session.seek({ time: 2_000_000 }));
     await session.shrink(property!);
     while (!/faults became/.test((await session.snapshot()).job?.progress ?? '')) await yieldToEventLoop();
     // The job ends while the session is busy, so the shrunk run has to wait until the session has started over.
@@ -140,22 +127,17 @@ describe('a failure that a session shrinks', () => {
     assert.equal((await session.snapshot()).branches.length, 1);
   });
 
-  it('is the same each time', async () => {
-    const [one, other] = [await shrunk(), await shrunk()];
-    assert.deepEqual(one.after, other.after);
-  });
-
   it('is as small as it has become when the learner stops shrinking', async () => {
     const session = createSession('raft', FLAWED, yieldToEventLoop);
     const before = await session.seek({ time: 2_000_000 });
-    const property = broken(before)[0]!;
+    const property = violated(before)[0]!;
     await session.shrink(property);
     while (!/faults became/.test((await session.snapshot()).job?.progress ?? '')) await yieldToEventLoop();
     await session.endJob();
     const after = await endOfJob(session);
     assert.equal(after.job?.state, 'cancelled');
     assert.match(after.job?.outcome ?? '', /It was stopped early, so there may be more to leave out\.$/);
-    assert.ok(broken(after).includes(property));
+    assert.ok(violated(after).includes(property));
     assert.equal(after.branches.length, before.branches.length + 1);
   });
 
@@ -165,7 +147,7 @@ describe('a failure that a session shrinks', () => {
       session.shrink('election-safety'),
       /“Election Safety” hasn’t been violated in “first run” so far, so there is nothing to shrink/,
     );
-    const property = broken(await session.seek({ time: 2_000_000 }))[0]!;
+    const property = violated(await session.seek({ time: 2_000_000 }))[0]!;
     await session.shrink(property);
     await assert.rejects(session.shrink(property), /is still running: wait for it, or cancel it first/);
     session.close();

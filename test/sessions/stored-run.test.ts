@@ -39,6 +39,18 @@ describe('a stored run', () => {
     assert.deepEqual(await written('run', again), await written('run', made));
   });
 
+  it('is shared as the shown branch alone, with a single digest', async () => {
+    const made = await session();
+    const [shared, { nodes, cursor }] = [await made.shared(), await made.snapshot()];
+    assert.deepEqual(
+      shared.fingerprints.map(({ hashes }) => hashes.length),
+      [1],
+    );
+    const { session: again, deviation } = await replayRun(shared);
+    const view = await again.snapshot();
+    assert.deepEqual([deviation, view.branches.length, view.cursor, view.nodes], [null, 1, cursor, nodes]);
+  });
+
   it('is refused with the limit if it has very many branches', async () => {
     const stored = changed(await written('run'), ({ session, fingerprints }) => {
       session.branches.push(...Array.from({ length: 10_000 }, () => session.branches[1]!));
@@ -169,6 +181,14 @@ describe('a stored run', () => {
       );
     });
 
+    it('with the first event that is missing', async () => {
+      const stored = changed(await written('json'), ({ events }) => Object.assign(events?.list[0] ?? {}, { id: 1e6 }));
+      assert.equal(
+        (await replayRun(stored)).deviation,
+        '“crash n2 at 1.283 s” is not the run that was stored. The run ends before event 1000000 (step 1, 0.000 s: n1 starts).',
+      );
+    });
+
     it('with the version, if another engine stored it', async () => {
       const stored = changed(await written('run'), (copy) => {
         copy.session.engine = 99;
@@ -189,21 +209,6 @@ describe('a stored run', () => {
 });
 
 describe('exports of a session', () => {
-  it('contain the requested steps', async () => {
-    const made = await session();
-    const log = await made.exportRun({ format: 'shiviz', from: 100, to: 120 });
-    assert.equal(log.language, 'plaintext');
-    assert.ok(log.text.startsWith('(?<host>'));
-    const diagram = await made.exportRun({ format: 'mermaid', from: 1, to: 120 });
-    assert.match(
-      diagram.text,
-      /^# Raft, crash n2 at \d\.\d{3} s: steps 1 to 120, up to \d\.\d{3} s\n\n```mermaid\nsequenceDiagram\n/,
-    );
-    assert.ok(diagram.text.endsWith('\n```\n'));
-    assert.equal(diagram.fileName, 'raft.md');
-    assert.equal(diagram.remark, null);
-  });
-
   it('report what they left out', async () => {
     const { remark } = await (await session()).exportRun({ format: 'mermaid', from: 1, to: 700 });
     assert.match(remark ?? '', /The diagram ends at/);

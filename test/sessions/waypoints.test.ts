@@ -40,4 +40,18 @@ describe('the steps worth seeing on the way to a moment', () => {
       );
     }
   });
+
+  it('are faults and what nodes note down, if no client is involved', async () => {
+    const session = createSession('raft', { nodes: 3, start: 1 });
+    await session.seek({ time: SECOND });
+    await session.act({ kind: 'crash', node: 0 });
+    await session.seek({ time: 3 * SECOND });
+    await session.seek({ time: SECOND / 2 });
+    assert.deepEqual(await titlesOnTheWay(session, 3 * SECOND), [
+      'n1 crashes',
+      'n3: election timeout',
+      'n2 receives RequestVote (term 2) from n3',
+      'n3 receives vote granted (term 2) from n2',
+    ]);
+  });
 });

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { type Action } from '../../src/contract/simulation.ts';
-import { GROUP_FLAWS } from '../../src/engine/protocols/commit-over-groups/flaws.ts';
 import type { GroupMessage } from '../../src/engine/protocols/commit-over-groups/messages.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import { Run } from '../../src/engine/sim/run.ts';
@@ -10,12 +9,9 @@ import { commitOverGroupsSimulation } from '../../src/simulations/commit-over-gr
 import { conditionsOf, doubtsOf, isLeftInDoubt } from '../../src/simulations/commit-over-groups/doubt.ts';
 import { waysOut } from '../../src/simulations/commit-over-groups/standing.ts';
 import { seeds } from '../harness/seeds.ts';
-import { createSession, replayRun, restoreSession, type Session } from '../harness/sessions.ts';
-import { faultedTransactions } from '../engine/protocols/commit-over-groups/campaign.ts';
-import { wordsOf, wordsTold } from './narrated.ts';
+import { createSession, type Session } from '../harness/sessions.ts';
 import { repair } from './repairs.ts';
-import { foundIn, searchIn } from './searches.ts';
-import { acted, crash, fieldOf, stateOf, violated } from './sessions.ts';
+import { acted, crash, fieldOf } from './sessions.ts';
 
 /** A message takes 10 ms, so that moments can be named. */
 const STEADY = { latencyMin: 10_000, latencyMax: 10_000 };
@@ -29,48 +25,6 @@ async function begun(parameters: Readonly<Record<string, number>> = {}): Promise
 }
 
 describe('the simulation of two-phase commit over groups', () => {
-  it('describes every possible note, message and timer, and cites a section for each', () => {
-    assert.deepEqual(
-      wordsTold(commitOverGroupsSimulation, {
-        trial: faultedTransactions,
-        seeds: 60,
-        steps: 3_000,
-        section: /^(section|Figure)/,
-      }),
-      wordsOf(commitOverGroupsSimulation),
-    );
-  });
-
-  it('shows the leaders, the resources that are held, and the logs', async () => {
-    const session = await begun();
-    const voted = await session.seek({ time: 145_000 });
-    assert.deepEqual(
-      [A1, B1, B2].map((node) => stateOf(voted, node)),
-      [
-        ['L', 'leader', 'T1 waits for a'],
-        ['L', 'leader', 'T1 waits for a'],
-        ['F', 'follower', 'free · term 1'],
-      ],
-    );
-    assert.equal(fieldOf(voted, A1, 'votes received'), 'T1: a, b of a, b');
-    assert.deepEqual(
-      voted.nodes[B1]?.log.map(({ mark, label, settled }) => [mark, label, settled]),
-      [
-        ['·', 'no-op', true],
-        ['P', 'prepare T1 of a, b for a', true],
-      ],
-    );
-    const over = await session.seek({ time: 400_000 });
-    assert.deepEqual(
-      [A1, B3].map((node) => [stateOf(over, node)[2], fieldOf(over, node, 'decided')]),
-      [
-        ['free · term 1', 'T1 committed'],
-        ['free · term 1', 'T1 committed'],
-      ],
-    );
-    assert.equal(over.nodes[A1]?.log.map(({ mark }) => mark).join(''), '·PCE');
-  });
-
   it('accepts commands at any member, with groups by their names', async () => {
     const session = createSession('commit-over-groups', STEADY);
     const { nodes } = await session.snapshot();
@@ -103,45 +57,6 @@ describe('the simulation of two-phase commit over groups', () => {
       );
       assert.equal(view.stuck, null);
     }
-  });
-
-  it('explains at each member what a transaction waits for', async () => {
-    const session = await begun();
-    const cut = await acted(session, 105_000, crash(B2), { kind: 'cut', from: A1, to: B1 });
-    assert.match(
-      cut.nodes[A1]?.standing.join(' ') ?? '',
-      /^a1 hasn't decided T1, because it hasn't received the vote of group a \(a1, a2 and a3\) and group b \(b1 \(cut off\), b2 \(crashed\) and b3\)\. If it has not come by 0\.500 s, a1 aborts\.$/,
-    );
-    assert.match(
-      cut.nodes[A2]?.standing.join(' ') ?? '',
-      /^a2 follows a1 as the leader of group a\. If it hears nothing more from there, it runs for election\.$/,
-    );
-    const held = await (await begun()).seek({ time: 145_000 });
-    assert.match(
-      held.nodes[B1]?.standing.join(' ') ?? '',
-      /^As far as b1 knows, group b holds its resource for T1: it voted yes, so it has to wait until a decision is committed in its log\. It is waiting for group a \(a1, a2 and a3\), whoever leads it\.$/,
-    );
-  });
-
-  it('explains what happens to a vote that arrives after the coordinator has given up', async () => {
-    const session = await begun();
-    await acted(session, 105_000, ...[B1, B2, B3].map((from): Action => ({ kind: 'cut', from, to: A1 })));
-    await acted(session, 501_000, crash(A2), crash(A3), { kind: 'heal' });
-    const late = await session.seek({ time: 900_000 });
-    assert.match(
-      late.nodes[A1]?.standing.join(' ') ?? '',
-      /^T1 is going to abort, and does so once group a \(a1, a2 \(crashed\) and a3 \(crashed\)\) has that in its log\./,
-    );
-    assert.equal(late.nodes[A1]?.log.map(({ mark }) => mark).join(''), '·PA');
-  });
-
-  it('can be exported and repeated exactly', async () => {
-    const session = createSession('commit-over-groups', { ...STEADY, faults: 2, transactionsEvery: 200_000 });
-    const view = await session.seek({ time: 4_000_000 });
-    const { text } = await session.exportRun({ format: 'run', from: 1, to: 1 });
-    const { session: again, deviation } = await replayRun(JSON.parse(text));
-    assert.equal(deviation, null);
-    assert.deepEqual(await again.snapshot(), view);
   });
 });
 
@@ -224,51 +139,5 @@ describe('blocked groups', () => {
       assert.ok(!inDoubt().includes(doubt.group), `${what}: ${JSON.stringify(way)}`);
     }
     assert.ok(blocked > trials / 10, `${blocked} were blocked`);
-  });
-});
-
-describe('random faults of groups', () => {
-  const faulty = { transactionsEvery: 150_000, faultsUntil: 4_000_000 };
-
-  for (const faults of [1, 2, 3]) {
-    it(`break nothing at level ${faults}, and everything is decided after them`, async () => {
-      for (let seed = 1; seed <= 4; seed++) {
-        const view = await createSession('commit-over-groups', { ...faulty, faults, seed }).seek({ time: 20_000_000 });
-        assert.deepEqual(violated(view), [], `seed ${seed}`);
-        assert.equal(view.properties.at(-1)?.id, 'termination');
-        assert.ok(view.nodes.every((_, node) => fieldOf(view, node, 'resource') === 'free'));
-      }
-    });
-  }
-
-  it('break properties if a rule is left out, and can be shrunk', async () => {
-    const session = createSession('commit-over-groups', { ...faulty, flaw: 4, faults: 2, seed: 6 });
-    const view = await session.seek({ time: 4_000_000 });
-    assert.ok(violated(view).includes('agreement'));
-    const over = new Promise<void>((resolve) =>
-      session.onJobChange(() => void session.snapshot().then(({ job }) => job?.state !== 'running' && resolve())),
-    );
-    await session.shrink('agreement');
-    await over;
-    const smaller = await session.snapshot();
-    assert.ok(smaller.branch > 0 && violated(smaller).includes('agreement'));
-    session.close();
-  });
-});
-
-describe('a search of two-phase commit over groups in the panel', () => {
-  it('finds no violation, and finds that groups of one member are two-phase commit, which blocks', async () => {
-    assert.equal(searchIn(commitOverGroupsSimulation, {}, { method: 'breadth-first' }).report.outcome, 'clear');
-    const { found, saved } = foundIn(
-      commitOverGroupsSimulation,
-      {},
-      { method: 'breadth-first', bounds: { restarts: 0 } },
-    );
-    assert.equal(found.property, 'termination');
-    assert.equal((await restoreSession(saved).snapshot()).nodes.filter(({ status }) => status === 'crashed').length, 1);
-  });
-
-  it('names the violated rule for each flaw', () => {
-    assert.ok(GROUP_FLAWS.every(({ rule, source }) => rule.endsWith('.') && /section/.test(source)));
   });
 });

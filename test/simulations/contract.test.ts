@@ -12,10 +12,9 @@ import { crash, restart } from './sessions.ts';
 const SETTINGS = 4;
 const DEEDS = 20;
 
-const View = v.strictObject(SimulationView.entries);
-
 function assertShowable(view: SimulationView): void {
-  v.parse(View, view);
+  // The schema would drop a field that it doesn't name.
+  assert.equal(JSON.stringify(v.parse(SimulationView, view)).length, JSON.stringify(view).length);
   // Sentences are built from the values in nodes and messages.
   assert.doesNotMatch(JSON.stringify(view), /undefined|\bNaN\b|\[object /);
 }

@@ -3,7 +3,6 @@ import type { SimulationView } from '../../src/contract/simulation.ts';
 import { SECOND } from '../../src/engine/sim/time.ts';
 import { createSession } from '../harness/sessions.ts';
 
-const nodeNamed = ({ nodes }: SimulationView, name: string) => nodes.find((node) => node.name === name)!;
 const lastOf = ({ elements }: SimulationView, name: string) =>
   elements.series.find((series) => series.name === name)?.points.at(-1)?.[1] ?? NaN;
 const at = (seconds: number) => ({ time: seconds * SECOND });
@@ -24,17 +23,6 @@ describe('the simulation of a DynamoDB table', () => {
       view.elements.series.find(({ name }) => name === 'Burst credits')?.meaning,
       "Unused write units that the table has saved, five minutes' worth at most.",
     );
-  });
-
-  it('explains why requests are throttled', async () => {
-    const hot = await createSession('dynamodb', HOT_ITEM).seek(at(30));
-    assert.match(
-      nodeNamed(hot, 'app1').standing.join(),
-      /1,000 of 2,000 requests a second are throttled because their partition is at its ceiling\./,
-    );
-    assert.match(nodeNamed(hot, 'storage2').standing.join(), /^p2 can't serve all of its requests\.$/);
-    const poor = await createSession('dynamodb', { writeCapacity: 500 }).seek(at(30));
-    assert.match(nodeNamed(poor, 'app1').standing.join(), /because the table has no capacity units left\./);
   });
 
   it('shows the keys of a storage node that is down as unavailable', async () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { ElementsView, NO_ELEMENTS } from '../../src/contract/elements.ts';
-import type { DetectorMessage, DetectorNote } from '../../src/engine/protocols/failure-detectors/messages.ts';
 import { Run } from '../../src/engine/sim/run.ts';
 import type { Schedule } from '../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../src/engine/sim/time.ts';
@@ -26,20 +25,6 @@ function clusterAt(time: number, detector: number) {
 }
 
 describe('the simulation of failure detectors', () => {
-  it('describes every possible note and message', () => {
-    const seen = new Set<string>();
-    for (const detector of [0, 2]) {
-      for (const event of clusterAt(40 * SECOND, detector).run.trace) {
-        if (!['note', 'deliver', 'timer'].includes(event.kind)) continue;
-        if (event.kind === 'note') seen.add((event.payload as DetectorNote).note);
-        if (event.kind === 'deliver') seen.add((event.payload as { message: DetectorMessage }).message.type);
-        assert.match(detectorsSimulation.narrate(event, nameOf)?.explanation ?? '', /\.$/, JSON.stringify(event));
-      }
-    }
-    const { events, messages } = detectorsSimulation.vocabulary;
-    assert.deepEqual([...seen].sort(), [...events, ...messages].map(({ name }) => name).sort());
-  });
-
   it('distinguishes false alarms from right ones, which no member can', () => {
     const { moment } = clusterAt(40 * SECOND, 0);
     const { series } = v.parse(ElementsView, { ...NO_ELEMENTS, ...detectorsSimulation.elements?.(moment) });

@@ -91,7 +91,15 @@ export class Learner {
       case 'restart':
       case 'pause':
       case 'resume':
+      case 'corrupt-disk':
+      case 'lose-disk':
         return this.act({ kind: verb, node });
+      case 'stall':
+        return this.act({ kind: 'slow', node, perInput: 60_000_000 });
+      case 'advance':
+        return this.act({ kind: 'clock', node, offset: 1_000_000, drift: 0 });
+      case 'fire':
+        return this.act({ kind: 'fire', node, timer: names[1] ?? '' });
       case 'cut':
       case 'mend':
         return this.act({ kind: verb, from: node, to });

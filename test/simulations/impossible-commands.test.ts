@@ -78,7 +78,14 @@ const IMPOSSIBLE: Readonly<Record<string, readonly Impossible[]>> = {
       answer: 'p1 was told to propose x and sticks to it. Tell another proposer, or go back to an earlier moment.',
     },
   ],
-  'multi-paxos': [DAMAGED_CLIENT],
+  'multi-paxos': [
+    {
+      node: 'c1',
+      command: 'set x y',
+      answer: 'A command is "set KEY NUMBER", "add KEY NUMBER" or "get KEY"; "y" is not a whole number.',
+    },
+    DAMAGED_CLIENT,
+  ],
   'two-phase-commit': [
     ...COMMITMENT('c', 'p1'),
     {
@@ -89,7 +96,14 @@ const IMPOSSIBLE: Readonly<Record<string, readonly Impossible[]>> = {
     },
   ],
   'three-phase-commit': COMMITMENT('c', 'p1').slice(0, 3),
-  'paxos-commit': COMMITMENT('s1', 'r1').slice(0, 3),
+  'paxos-commit': [
+    ...COMMITMENT('s1', 'r1').slice(0, 3),
+    {
+      node: 's1',
+      command: 'T2 p1',
+      answer: `A command is a new transaction's name, and its participants where not all have a part in it, such as "T1 r1 r2"; "p1" is none of the participants, which are r1 to r3.`,
+    },
+  ],
   'commit-over-groups': COMMITMENT('a1', 'a1').slice(0, 1),
   lease: [
     {
@@ -224,15 +238,30 @@ const IMPOSSIBLE: Readonly<Record<string, readonly Impossible[]>> = {
     { node: 's1', command: 'workers 3000', answer: 'This number is at most 1,000, not 3,000.' },
   ],
   caching: [
+    {
+      node: 'c1',
+      command: 'read x',
+      answer: '"read x" names no key. Keys are called k1, k2 and so on, as in "read k1".',
+    },
     { with: 'keys 1', node: 'c1', command: 'read k2', answer: 'The only key is k1.' },
     { node: 'c1', command: 'write k101', answer: 'The last key is k100.' },
     { node: 'database', command: 'workers 3000', answer: 'This number is at most 1,000, not 3,000.' },
   ],
   migration: [
+    {
+      node: 'customers',
+      command: 'change it',
+      answer: 'Write "change k1", or "change k1 at app1" to choose the server, not "change it".',
+    },
     { node: 'customers', command: 'change k13', answer: 'The last row is k12.' },
     { node: 'customers', command: 'read k1 at app9', answer: 'The application servers are app1, app2, app3.' },
   ],
   'storage-engines': [
+    {
+      node: 'app',
+      command: 'read x',
+      answer: '"read x" names no row. Rows are called k1, k2 and so on, as in "read k1".',
+    },
     { node: 'app', command: 'read k9000', answer: 'The last row is k8000.' },
     { node: 'app', command: 'writes 3000', answer: 'A load is at most 2,000, not 3,000.' },
     { node: 'lsm', command: 'disk 3000', answer: 'This number is at most 1,000, not 3,000.' },

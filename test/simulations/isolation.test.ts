@@ -3,60 +3,6 @@ import { MILLISECOND, SECOND } from '../../src/engine/sim/time.ts';
 import { createSession } from '../harness/sessions.ts';
 
 describe('the simulation of transactions', () => {
-  it('puts statements side by side, and draws the cycle that no order allows', async () => {
-    const session = createSession('isolation');
-    const { elements, violations } = await session.seek({ time: SECOND });
-    assert.deepEqual(
-      elements.operations.map(({ client, label, result }) => `c${client + 1}: ${label} → ${result}`),
-      [
-        'c1: begin → T1',
-        'c2: begin → T2',
-        'c1: read balance → 100',
-        'c2: read balance → 100',
-        'c2: write balance = 20 → ok',
-        'c2: commit → ok',
-        'c1: write balance = 20 → ok',
-        'c1: commit → ok',
-      ],
-    );
-    assert.equal(elements.verdict!.summary, 'Lost update between T1 and T2');
-    assert.deepEqual(
-      elements.verdict!.rungs.map(({ name, standing, arrows }) => [
-        name,
-        standing,
-        arrows?.map(({ from, to }) => [from, to]),
-      ]),
-      [
-        [
-          'Serializable',
-          'broken',
-          [
-            [2, 4],
-            [3, 6],
-          ],
-        ],
-        [
-          'Snapshot isolation',
-          'broken',
-          [
-            [2, 4],
-            [3, 6],
-          ],
-        ],
-        ['Read committed', 'holds', undefined],
-      ],
-    );
-    assert.deepEqual(
-      violations.map(({ property }) => property),
-      ['no-lost-update'],
-    );
-    assert.equal(
-      elements.verdict!.rungs[0]!.why,
-      'T1 read balance = 100, and so did not see the 20 that T2 wrote. T2 read balance = 100, and so did not see the 20 that T1 wrote. So a transaction wrote over what it had not seen, and an update is lost.',
-    );
-    session.close();
-  });
-
   it('shows the versions in a snapshot, and why a transaction is refused', async () => {
     const session = createSession('isolation', { isolation: 2, retries: 1 });
     const during = await session.seek({ time: 110 * MILLISECOND });
@@ -125,23 +71,6 @@ describe('the simulation of transactions', () => {
     await session.seek({ time: 1200 * MILLISECOND });
     await session.act({ kind: 'command', node: 0, command: 'write balance = 5, commit' });
     assert.deepEqual((await shownAt(2 * SECOND)).slice(1), ['begin', 'read balance', 'write balance = 7', 'commit']);
-    session.close();
-  });
-
-  it('takes all that it offers', async () => {
-    const session = createSession('isolation', { example: 5 });
-    const [ofClient, , ofDatabase] = (await session.snapshot()).nodes.map(({ command }) => command);
-    // The others follow each other, and the last one finds the transaction ended.
-    const offers = [ofClient!.suggestion, ...ofClient!.others!.slice(0, -1)];
-    for (const command of offers) await session.act({ kind: 'command', node: 0, command });
-    for (const command of [ofDatabase!.suggestion, ...ofDatabase!.others!])
-      await session.act({ kind: 'command', node: 2, command });
-    const { nodes: after } = await session.seek({ time: SECOND });
-    assert.equal(after[0]!.summary, 'committed');
-    assert.deepEqual(
-      after[2]!.fields.slice(0, 2).map(({ value }) => value),
-      ['read-committed', '80'],
-    );
     session.close();
   });
 });

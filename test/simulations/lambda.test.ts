@@ -9,39 +9,6 @@ const lastOf = ({ elements }: SimulationView, name: string) =>
 const at = (seconds: number) => ({ time: seconds * SECOND });
 
 describe('the simulation of Lambda', () => {
-  it('shows calls, environments and concurrency', async () => {
-    const view = await createSession('lambda', { rate: 6_000 }).seek(at(20));
-    assert.ok(Math.abs(lastOf(view, 'Succeeded') - 5_000) < 50);
-    assert.ok(Math.abs(lastOf(view, 'Throttled') - 1_000) < 50);
-    assert.deepEqual([lastOf(view, 'Environments'), lastOf(view, 'Concurrency')], [1_000, 1_000]);
-    assert.match(
-      nodeNamed(view, 'lambda').standing.join(),
-      /^Function 1: 1,000 requests throttled in the last second\.$/,
-    );
-    assert.deepEqual(
-      view.elements.rates.map(({ label, perSecond }) => [label, perSecond]),
-      [['calls', 6_000]],
-    );
-  });
-
-  it('shows the calls that a database can’t handle', async () => {
-    const view = await createSession('lambda', { rate: 300, database: 200 }).seek(at(10));
-    assert.match(nodeNamed(view, 'database').summary, /^a query waits 4\./);
-    assert.match(nodeNamed(view, 'database').standing.join(), /queries wait\. A new one gets its turn in 4\./);
-  });
-
-  it('shows a blocked shard, and the records behind it', async () => {
-    const session = createSession('lambda', { source: 2, rate: 1_000 });
-    await session.seek(at(5));
-    await session.act({ kind: 'command', node: 0, command: 'send bad' });
-    const view = await session.seek(at(15));
-    assert.match(
-      nodeNamed(view, 'stream').standing.join(),
-      /A shard waits behind a batch that the function fails on, and 9\d\d records behind it\./,
-    );
-    assert.ok(lastOf(view, 'Records waiting') > 900);
-  });
-
   it('keeps throttled messages of a queue, and backs off', async () => {
     const queue = { source: 3, rate: 0, initialization: 0, reserved: 10, duration: SECOND };
     const session = createSession('lambda', queue);

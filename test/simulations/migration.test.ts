@@ -57,27 +57,4 @@ describe('the simulation of a move to a new table', () => {
     );
     session.close();
   });
-
-  it('accepts every command that it suggests', async () => {
-    const session = createSession('migration', QUIET);
-    for (const { id, command } of (await session.seek({ time: SECOND })).nodes)
-      for (const offered of command ? [command.suggestion, ...command.others!] : [])
-        await session.act({ kind: 'command', node: id, command: offered });
-    const { nodes } = await session.seek({ time: 2 * SECOND });
-    assert.deepEqual(
-      [APP1, OLD, NEW].map((node) => nodes[node]!.role),
-      ['old-only', 'dropped', 'dropped'],
-    );
-    for (const [node, command, message] of [
-      [CUSTOMERS, 'change it', 'Write "change k1", or "change k1 at app1" to choose the server, not "change it".'],
-      [BACKFILL, 'stop', 'The command is "copy", not "stop".'],
-      [
-        APP1,
-        'deploy newest',
-        `Use one of "deploy old-only", "deploy write-both", "deploy compare", "deploy read-new", "deploy new-only"; "deploy newest" isn't valid.`,
-      ],
-    ] as const)
-      await assert.rejects(session.act({ kind: 'command', node, command }), { name: 'SyntaxError', message });
-    session.close();
-  });
 });

@@ -32,29 +32,8 @@ async function viewAfter(
 
 const operations = ({ elements }: SimulationView) =>
   elements.operations.map(({ client, label, result, problem }) => [client, label, result, problem?.kind ?? null]);
-const broken = ({ properties }: SimulationView) =>
-  properties.flatMap(({ title, violation }) => (violation ? [title] : []));
 
 describe('the simulation of a replicated store', () => {
-  it('marks the write that a failover has lost', async () => {
-    const view = await viewAfter(
-      [
-        [1, CUT],
-        [1.5, tell(C1, 'write x 1')],
-        [5, tell(C2, 'write x 2')],
-        [6, { kind: 'heal' }],
-        [8, tell(C1, 'read x')],
-      ],
-      9,
-    );
-    assert.deepEqual(operations(view), [
-      [C1, 'write x 1', 'ok', 'lost'],
-      [C2, 'write x 2', 'ok', null],
-      [C1, 'read x', '2', null],
-    ]);
-    assert.deepEqual(broken(view), ['No lost write']);
-  });
-
   it('marks the write that a clock has lost, and accepts new values of R and W', async () => {
     const behind: Action = { kind: 'clock', node: S2, offset: -1_000_000, drift: 0 };
     const view = await viewAfter(
@@ -89,29 +68,6 @@ describe('the simulation of a replicated store', () => {
     assert.equal(view.elements.series.find(({ chart }) => chart === 'Latency')?.points.length, 10);
   });
 
-  it('explains which read is stale, why, and how consistent the run still is', async () => {
-    const view = await viewAfter(
-      [
-        [1, CUT],
-        [1.5, tell(C1, 'write x 1')],
-        [1.6, tell(C3, 'read x')],
-      ],
-      2,
-    );
-    assert.deepEqual(operations(view), [
-      [C1, 'write x 1', 'ok', null],
-      [C3, 'read x', 'nothing', 'wrong'],
-    ]);
-    assert.equal(
-      view.elements.operations[1]!.problem!.why,
-      'c3 read x = nothing, although c1 had already written x = 1.',
-    );
-    assert.equal(
-      view.elements.verdict?.summary,
-      'Sequential, not linearizable: c3 read x = nothing after c1 had written x = 1',
-    );
-  });
-
   it('shows what consistency costs in each region when nothing is broken', async () => {
     const latencies = async (store: number) => {
       const { elements } = await viewAfter(
@@ -142,22 +98,6 @@ describe('the simulation of a replicated store', () => {
     assert.deepEqual(await letters(5, { store: 2 }), ['Neither C nor A', 'A, not C', 'A, not C']);
   });
 
-  it('shows which clients get no service', async () => {
-    const { elements } = await viewAfter(
-      [
-        [1, CUT],
-        [2, tell(C1, 'write x 1')],
-        [2, tell(C2, 'write x 2')],
-      ],
-      4,
-      { store: 1 },
-    );
-    assert.deepEqual(
-      elements.series.filter(({ chart }) => chart === 'Availability').map(({ points }) => points.at(-1)?.[1]),
-      [0, 1],
-    );
-  });
-
   it('compares the sides of a partition, without irrelevant rows', async () => {
     const deeds = [
       [1, CUT],
@@ -183,12 +123,5 @@ describe('the simulation of a replicated store', () => {
       ],
     ]);
     assert.deepEqual((await viewAfter([], 9, { requests: 5 })).elements.tables, []);
-  });
-
-  it('suggests writing a new value, and then reading it', () => {
-    const system = replicatedStoreSimulation.build(valuesOf(replicatedStoreSimulation.parameters, {}));
-    const suggestion = (node: number) =>
-      replicatedStoreSimulation.commandForm(node, system, [{ node: C1, command: 'write x 1' }])?.suggestion;
-    assert.deepEqual([S1, C1, C2].map(suggestion), [undefined, 'read x', 'write x 2']);
   });
 });

@@ -1,5 +1,7 @@
 /** Acts in sessions, and reads their views, for tests. */
-import type { Action, SimulationView } from '../../src/contract/simulation.ts';
+import assert from 'node:assert/strict';
+import { setImmediate } from 'node:timers/promises';
+import type { Action, PreventionView, SimulationView } from '../../src/contract/simulation.ts';
 import type { Session } from '../../src/sessions/session.ts';
 
 export const crash = (node: number): Action => ({ kind: 'crash', node });
@@ -11,12 +13,6 @@ export async function acted(session: Session, time: number, ...actions: readonly
   return view;
 }
 
-/** Badge, role and summary. */
-export function stateOf({ nodes }: SimulationView, node: number): readonly (string | undefined)[] {
-  const described = nodes[node];
-  return [described?.badge, described?.role, described?.summary];
-}
-
 export function fieldOf({ nodes }: SimulationView, node: number, label: string): string | undefined {
   return nodes[node]?.fields.find((field) => field.label === label)?.value;
 }
@@ -24,4 +20,32 @@ export function fieldOf({ nodes }: SimulationView, node: number, label: string):
 /** The ids of the properties. */
 export function violated({ properties }: SimulationView): readonly string[] {
   return properties.flatMap(({ id, violation }) => (violation ? [id] : []));
+}
+
+export async function endOfJob(session: Session): Promise<SimulationView> {
+  for (;;) {
+    const view = await session.snapshot();
+    if (view.job?.state !== 'running') return view;
+    await setImmediate();
+  }
+}
+
+export async function prevented(session: Session, property: string | null): Promise<PreventionView> {
+  await session.prevent(property);
+  const view = await endOfJob(session);
+  assert.equal(view.job?.state, 'ended', view.job?.outcome ?? '');
+  const report = view.preventions.find((each) => each.branch === view.branch && each.property === property);
+  assert.ok(report);
+  return report;
+}
+
+/** Checks that the missing rule is named first, and would have prevented the violation. */
+export function assertRuleIsNamed(report: PreventionView, title: string): void {
+  const [rule] = report.remedies;
+  assert.ok(rule, title);
+  assert.equal(rule.why, `This rule is left out in the run: ${title}.`);
+  assert.deepEqual(rule.change, { kind: 'values', values: { flaw: 0 } });
+  assert.ok(rule.prevents, rule.verdict);
+  assert.ok(report.summary.startsWith(`This would have prevented it: ${rule.what}`), report.summary);
+  assert.ok(rule.reference && rule.reference.source.length > 3 && rule.reference.section.length > 0);
 }

@@ -83,24 +83,4 @@ describe('the simulation of storage engines', () => {
     );
     session.close();
   });
-
-  it('accepts every command that it suggests', async () => {
-    const session = createSession('storage-engines', QUIET);
-    for (const { id, command } of (await session.seek({ time: SECOND })).nodes)
-      for (const offered of command ? [command.suggestion, ...command.others!] : [])
-        await session.act({ kind: 'command', node: id, command: offered });
-    const { nodes } = await session.seek({ time: 2 * SECOND });
-    assert.deepEqual(nodes[CLIENTS]!.fields[0], { ...nodes[CLIENTS]!.fields[0], value: '400' });
-    assert.equal(nodes[LSM]!.fields.at(-1)!.value, 'tiered');
-    for (const [node, command, error] of [
-      [CLIENTS, 'read x', 'SyntaxError: "read x" names no row. Rows are called k1, k2 and so on, as in "read k1".'],
-      [
-        BTREE,
-        'filters off',
-        `SyntaxError: Use a command such as "disk 800", "sync every-second", "full-page-writes off", "after-error retry"; "filters off" isn't valid.`,
-      ],
-    ] as const)
-      await assert.rejects(session.act({ kind: 'command', node, command }), (thrown) => String(thrown) === error);
-    session.close();
-  });
 });

@@ -12,17 +12,25 @@ import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { sessionOf } from '../../src/scenario/session.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
 import type { Session } from '../../src/sessions/session.ts';
+import { designSimulation } from '../../src/simulations/design/definition.ts';
 import { savedDesign } from '../../src/simulations/design/saved.ts';
 import { SEED_PARAMETER } from '../../src/simulations/kit/common-parameters.ts';
+import type { SimulationDefinition } from '../../src/simulations/kit/definition.ts';
 import { FAULT_PARAMETERS } from '../../src/simulations/kit/fault-level.ts';
 import { NETWORK_PARAMETERS } from '../../src/simulations/kit/network-parameters.ts';
-import { simulations } from '../../src/simulations/registry.ts';
+import { simulationOfType, simulations } from '../../src/simulations/registry.ts';
 import { formatMoment } from '../../webviews/simulation/time.ts';
 import { createSession, restoreSession } from '../harness/sessions.ts';
+import { fitting } from '../simulations/fitting.ts';
+import { Learner } from '../simulations/guides.ts';
+import { randomRun, randomValues } from '../simulations/random-runs.ts';
 import { factsOf, joined, namesIn, type Fact } from './kit/facts.ts';
 import { about, charts, describeEvent, describeFields, form, inspector, prevention } from './kit/forms.ts';
-import { Changes, momentOf, Panel } from './kit/panel.ts';
+import { Changes, momentOf, Panel, sharedLines } from './kit/panel.ts';
 import { withoutRepeats } from './kit/repeats.ts';
+import { sightsOfAdvice, sightsOfEvents, sightsOfNodes, sightsOfSystem } from './kit/sights.ts';
+import { SITUATIONS } from './kit/situations.ts';
+import { Survey } from './kit/survey.ts';
 import { linesOf, transcripts } from './kit/transcript.ts';
 import { Visitor } from './kit/visitor.ts';
 
@@ -72,6 +80,14 @@ const SHOP = `flowchart LR
   %% goal: errors below 10%
 `;
 
+/** The same with every protection, and so few workers that it needs them. */
+const CAREFUL_SHOP = `${SHOP}
+  %% api: 1 worker, 2 retries, retry budget 10%, circuit breaker
+  %% api -> pay: idempotency key
+  %% redis: leases
+  %% db: failover 1 s
+`;
+
 /** Most simulations have these parameters, so only the lease's transcript has their help texts. */
 const SHARED_HELP = [...NETWORK_PARAMETERS, ...FAULT_PARAMETERS, ...FAULT_PARAMETERS[0].choices, SEED_PARAMETER].map(
   ({ description }) => description,
@@ -82,6 +98,18 @@ function firstSession(type: string): Session {
 }
 
 async function* playSimulation(type: string): AsyncIterable<string> {
+  const survey = new Survey();
+  const visited = [...(await linesOf(visitSimulation(type))), ...(await linesOf(playSituations(type, survey)))];
+  yield* visited;
+  yield '\n\n## Random parameters, commands and faults';
+  yield* runAtRandom(
+    type === 'design' ? designSimulation(CAREFUL_SHOP) : simulationOfType(type),
+    survey,
+    visited.join('\n'),
+  );
+}
+
+async function* visitSimulation(type: string): AsyncIterable<string> {
   const visitor = await visit(firstSession(type));
   const { view } = visitor;
   yield `# ${view.title}`;
@@ -345,4 +373,53 @@ async function* investigate(visitor: Visitor): AsyncIterable<string> {
   yield* visitor.awaits('What would have prevented it?', () => session.prevent(property));
   for (const report of visitor.view.preventions) yield* prevention(report);
   yield* visitor.awaits('Shrink it', () => session.shrink(property));
+}
+
+/** Writes down what the nodes say. The survey gets the rest. */
+async function* playSituations(type: string, survey: Survey): AsyncIterable<string> {
+  for (const [title, values, script] of SITUATIONS[type] ?? []) {
+    yield `\n\n## ${title}`;
+    const learner = new Learner(
+      createSession(type, fitting(type, { latencyMin: 10_000, latencyMax: 10_000, ...values })),
+    );
+    const changes = new Changes();
+    for (const deeds of script.split(' | ')) {
+      await learner.follow(deeds);
+      yield `The learner does: ${deeds}`;
+      const facts = [...factsOf(learner.view)].filter(([subject]) => !/^(chart|traffic|keys) /.test(subject));
+      yield* changes.in(facts, sharedLines);
+      survey.add([
+        ['nodes', learner.view.nodes],
+        ['elements', learner.view.elements],
+      ]);
+    }
+    for (const { kind, title, explanation } of await learner.session.events(0, MOST_EVENTS))
+      if (kind === 'note' || kind === 'timer' || kind === 'deliver')
+        survey.add([['events', [title, explanation], [explanation]]]);
+  }
+}
+
+const RANDOM_RUNS = 16;
+
+/** Reaches the states that no visit does. Its sentences are written down if the visit had none of their kind. */
+function* runAtRandom(definition: SimulationDefinition<unknown>, survey: Survey, visited: string): Iterable<string> {
+  const names = new Set<string>();
+  survey.add([['words', [definition.vocabulary, definition.answers]]]);
+  for (let seed = 1; seed <= RANDOM_RUNS; seed++) {
+    const values = randomValues(definition, seed);
+    const run = randomRun(definition, values, (run) => {
+      // Primes, so that they don't keep meeting the same step of a cycle.
+      if (run.steps % 29 === 0) survey.add(sightsOfNodes({ definition, values, run }));
+      if (run.steps % 211 === 0) survey.add(sightsOfSystem({ definition, values, run }));
+    });
+    if (run instanceof RangeError) {
+      survey.add([['advice', run.message, [run.message]]]);
+      continue;
+    }
+    for (const sights of [sightsOfNodes, sightsOfSystem, sightsOfEvents, sightsOfAdvice])
+      survey.add(sights({ definition, values, run }));
+    for (const { name } of run.at(run.steps).nodes) names.add(name);
+  }
+  yield* survey.samples(visited, names);
+  yield* survey.digests();
 }

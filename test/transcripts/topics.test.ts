@@ -5,11 +5,13 @@ import type { Told } from '../../src/contract/simulation.ts';
 import { sceneView } from '../../src/scenario/moments.ts';
 import { sessionOf } from '../../src/scenario/session.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
-import { simulations } from '../../src/simulations/registry.ts';
+import { simulationOf, simulations } from '../../src/simulations/registry.ts';
 import { createSession, restoreSession } from '../harness/sessions.ts';
 import { examplesOf, Learner, type Example } from '../simulations/guides.ts';
 import { momentOf, Panel } from './kit/panel.ts';
 import { withoutRepeats } from './kit/repeats.ts';
+import { sightsOfAdvice, sightsOfEvents, sightsOfNodes } from './kit/sights.ts';
+import { Survey } from './kit/survey.ts';
 import { transcripts } from './kit/transcript.ts';
 import { sceneOfFile } from '../harness/scenes.ts';
 
@@ -41,14 +43,27 @@ transcripts(
 async function* playTopic(topic: string): AsyncIterable<string> {
   const { title, scenes = [] } = JSON.parse(read(`${topic}/topic.json`)) as { title: string; scenes?: Listed[] };
   yield `# ${title}`;
-  for (const scene of scenes) yield* playScene(topic, scene);
+  const survey = new Survey();
+  for (const scene of scenes) yield* playScene(topic, scene, survey);
   for (const guide of examplesOf(topic)) yield* followGuide(topic, guide);
+  yield '';
+  yield* survey.digests();
 }
 
-async function* playScene(topic: string, { id, title, description, cards }: Listed): AsyncIterable<string> {
+const UNSEEN = 'the rest of its scenes';
+
+async function* playScene(
+  topic: string,
+  { id, title, description, cards }: Listed,
+  survey: Survey,
+): AsyncIterable<string> {
   const scene = sceneOfFile(new URL(`${topic}/scenarios/${id}.dsim`, topics));
   const run = carryOut(scene, scene.seeds.first);
-  const session = restoreSession(sessionOf(scene, scene.seeds.first, run));
+  const saved = sessionOf(scene, scene.seeds.first, run);
+  const session = restoreSession(saved);
+  const subject = { definition: simulationOf(saved), values: saved.values, run: run.run };
+  for (const sights of [sightsOfEvents, sightsOfNodes, sightsOfAdvice])
+    for (const [, data] of sights(subject)) survey.add([[UNSEEN, data]]);
   const { goal, moments, claims } = sceneView(scene, run);
   yield `\n\n## Scene ${id}: ${title}\n${description}`;
   if (goal !== null) yield `Goal: ${goal}`;
@@ -57,6 +72,7 @@ async function* playScene(topic: string, { id, title, description, cards }: List
     const view = await session.seek(target);
     yield `\n### ${momentOf(view)}`;
     yield* told.flatMap(tell);
+    survey.add([[UNSEEN, [view.nodes, view.elements]]]);
     yield* panel.show(view);
   }
   const end = await session.seek({ step: run.run.steps });

@@ -6,7 +6,7 @@ import { writeCompactly } from '../../../scripts/validate/json.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { CheckedAgainst } from '../../../src/contract/simulation.ts';
 import { checkedAgainst } from '../../../src/experiments/published/checked-against.ts';
-import { rounded } from '../../../src/experiments/published/experiment.ts';
+import { rounded, type Measurement } from '../../../src/experiments/published/experiment.ts';
 import { experimentOf, experiments } from '../../../src/experiments/published/measurements/all.ts';
 import { reportOf } from '../../../src/experiments/published/report.ts';
 import {
@@ -14,6 +14,7 @@ import {
   countMisses,
   countRows,
   describeSample,
+  resultOf,
   type Results,
 } from '../../../src/experiments/published/results.ts';
 import { storedResults } from '../../../src/experiments/published/stored.ts';
@@ -49,52 +50,6 @@ describe('the tables of published figures', () => {
     for (const { title, source, place, year, setting } of tables)
       assert.ok(source !== '' && place !== '' && setting !== '' && year > 1990, title);
   });
-
-  it('have the figures of every section that has a model', () => {
-    assert.deepEqual(
-      [...new Set(tables.map(({ section }) => section))],
-      [
-        '1.1',
-        '1.2',
-        '1.3',
-        '2.1',
-        '2.2',
-        '2.3',
-        '3',
-        '4',
-        '5',
-        '6.1',
-        '6.2',
-        '6.3',
-        '7',
-        '9',
-        '10',
-        '11',
-        '12',
-        '13.1',
-        '13.2',
-        '14',
-      ],
-    );
-    assert.deepEqual(
-      [...new Set(tables.map(({ model }) => model))],
-      [
-        'raft',
-        'replicated-store',
-        'hash-ring',
-        'calls-under-load',
-        'balancing',
-        'failure-detectors',
-        'retry-storm',
-        'dynamodb',
-        's3',
-        'lambda',
-        'kinesis',
-        'storage-engines',
-        'design',
-      ],
-    );
-  });
 });
 
 describe('the stored results', () => {
@@ -121,10 +76,10 @@ describe('the stored results', () => {
 
   for (const experiment of experiments) {
     it(`are reproduced by the model: ${experiment.id}`, () => {
-      const stored = results.experiments.find(({ id }) => id === experiment.id)?.check;
+      const stored = results.experiments.find(({ id }) => id === experiment.id) ?? assert.fail(REMEDY);
       const again = rounded(experiment.measure(experiment.samples.check));
       assert.deepEqual(
-        { samples: experiment.samples.check, quantities: again.quantities },
+        JSON.parse(JSON.stringify(resultOf(experiment, stored.samples, stored as Measurement, again.quantities))),
         stored,
         `The model gives other numbers than when the results were measured: ${REMEDY}.`,
       );

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { FieldWord } from '../../../src/engine/scene/vocabulary.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
@@ -8,6 +9,7 @@ import { valuesOf } from '../../../src/simulations/parameters.ts';
 import { simulations } from '../../../src/simulations/registry.ts';
 import { faultedCluster } from '../../engine/protocols/raft/campaign.ts';
 import { fitting } from '../fitting.ts';
+import { randomRun, randomValues } from '../random-runs.ts';
 
 /** Names of the timers that fire in a run. */
 function timersOf(run: Run<unknown>, until: number): readonly string[] {
@@ -100,6 +102,44 @@ describe('the words of simulations', () => {
             (findTimer(name, vocabulary)!.of === undefined) === vocabulary.timers.some((timer) => timer.name === name),
         ),
       );
+    });
+  }
+});
+
+const TYPES: Readonly<Record<FieldWord['type'], RegExp>> = {
+  number: /number/,
+  text: /string/,
+  'number or text': /number|string/,
+  flag: /boolean/,
+  'any value': /./,
+};
+
+describe('the fields of nodes and events', () => {
+  for (const definition of simulations.values()) {
+    it(`have the types that scenarios are told, and nodes the roles: ${definition.type}`, () => {
+      const { roles, roleOf, fields, valueOf, events } = definition.vocabulary;
+      const wrong = new Set<string>();
+      const check = ({ name, type }: FieldWord, value: unknown): void => {
+        if (value !== undefined && value !== null && !TYPES[type].test(typeof value))
+          wrong.add(`${name}: ${typeof value}`);
+      };
+      for (let seed = 1; seed <= 3; seed++)
+        randomRun(definition, randomValues(definition, seed), (run) => {
+          for (const { kind, payload } of run.trace.eventsOf(run.steps)) {
+            if (kind !== 'note') continue;
+            const note = payload as Readonly<Record<string, unknown>>;
+            for (const field of events.find(({ name }) => name === note['note'])!.fields) {
+              if (!(field.name in note)) wrong.add(`${String(note['note'])} has no ${field.name}`);
+              check(field, note[field.name]);
+            }
+          }
+          for (const node of run.steps % 50 === 0 ? run.at(run.steps).nodes : []) {
+            for (const field of fields) check(field, valueOf(node, field.name));
+            const role = node.status === 'up' ? roleOf(node) : undefined;
+            if (role !== undefined && !roles.some(({ name }) => name === role)) wrong.add(`role ${role}`);
+          }
+        });
+      assert.deepEqual([...wrong], []);
     });
   }
 });

@@ -29,7 +29,7 @@ function ownLines(facts: readonly Fact[]): Iterable<string> {
 }
 
 /** Nodes of which the same is said share a line, in which `each` stands for their own names. */
-function* sharedLines(facts: readonly Fact[]): Iterable<string> {
+export function* sharedLines(facts: readonly Fact[]): Iterable<string> {
   const alike = Map.groupBy(facts, ([subject, value]) => {
     const name = firstWord(subject);
     const said = value.replaceAll(/[\w-]+/g, (word) => (word === name ? 'each' : word));

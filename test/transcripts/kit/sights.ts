@@ -1,0 +1,90 @@
+/** All that a simulation can say about a run, whether or not a learner happens to look. */
+import type { Run } from '../../../src/engine/sim/run.ts';
+import type { Envelope, TraceEvent } from '../../../src/engine/sim/trace.ts';
+import { commandsIn } from '../../../src/sessions/commands.ts';
+import { namesOf } from '../../../src/sessions/view.ts';
+import type { RunMoment, SimulationDefinition, Values } from '../../../src/simulations/kit/definition.ts';
+import { remediesFor } from '../../../src/simulations/kit/remedies.ts';
+
+export interface Subject {
+  readonly definition: SimulationDefinition<unknown>;
+  readonly values: Values;
+  readonly run: Run<unknown>;
+}
+
+/** @param sentences those in it that explain something */
+export type Sight = readonly [part: string, data: unknown, sentences?: readonly (string | undefined)[] | undefined];
+
+function headOf({ values, run }: Subject): RunMoment<unknown> {
+  const simulator = run.at(run.steps);
+  return { simulator, values, nameOf: namesOf(simulator.system) };
+}
+
+export function* sightsOfNodes(subject: Subject): Iterable<Sight> {
+  const { definition } = subject;
+  const { roleOf, fields, valueOf } = definition.vocabulary;
+  const moment = headOf(subject);
+  for (const node of moment.simulator.nodes) {
+    const standing = definition.standing?.(node, moment);
+    yield ['nodes', definition.describeNode(node, moment.nameOf)];
+    yield ['nodes', standing, standing];
+    yield ['words', [node.status === 'up' && roleOf(node), ...fields.map(({ name }) => valueOf(node, name))]];
+  }
+}
+
+/** These take longer to work out. */
+export function* sightsOfSystem(subject: Subject): Iterable<Sight> {
+  const { definition, run } = subject;
+  const moment = headOf(subject);
+  const [stuck, situation] = [definition.stuck?.(moment), definition.routine?.situation(moment)];
+  yield ['nodes', stuck, [stuck?.why]];
+  yield ['nodes', definition.majorities?.(moment)];
+  yield ['events', situation, [situation?.explanation]];
+  for (const element of Object.entries(definition.elements?.({ ...moment, trace: run.trace, step: run.steps }) ?? {}))
+    yield ['elements', element];
+}
+
+/** Heartbeats would be most of the work otherwise. */
+const MOST_OF_A_KIND = 100;
+/** The outcome of a prediction is looked for in so many events. */
+const FORESIGHT = 300;
+
+export function* sightsOfEvents(subject: Subject): Iterable<Sight> {
+  const { definition, run } = subject;
+  const { nameOf } = headOf(subject);
+  const events = [...run.trace];
+  for (const event of [...Map.groupBy(events, kindOf).values()].flatMap((alike) => alike.slice(0, MOST_OF_A_KIND))) {
+    if (event.kind === 'send')
+      yield ['events', definition.describeMessage((event.payload as Envelope).message, nameOf)];
+    const told = definition.narrate(event, nameOf);
+    if (told) yield ['events', { ...told, isRoutine: definition.routine?.has(event) }, [told.explanation]];
+    const { question, outcomes } = definition.predict?.(event, nameOf) ?? {};
+    if (!outcomes) continue;
+    const later = events.slice(event.id + 1, event.id + FORESIGHT);
+    yield ['events', [question, ...outcomes.map(({ text, decides }) => [text, later.findIndex(decides)])], [question]];
+  }
+}
+
+function kindOf({ kind, payload }: TraceEvent): string {
+  const { note, message } = (payload ?? {}) as { note?: string; message?: { type?: string } };
+  return `${kind} ${note ?? message?.type ?? (kind === 'timer' && String(payload).split(' ')[0])}`;
+}
+
+/** What is checked, what was violated, and what is suggested then. */
+export function* sightsOfAdvice(subject: Subject): Iterable<Sight> {
+  const { definition, values, run } = subject;
+  const { system } = headOf(subject).simulator;
+  const watched = definition.watched(values);
+  yield ['advice', watched];
+  for (const { property, message } of run.violations) yield ['advice', [property, message]];
+  for (const property of [...watched.map(({ id }) => id), null]) {
+    const broken = { values, property, schedule: run.schedule };
+    const beyond = definition.prevention?.beyond?.(broken);
+    yield ['advice', { property, beyond }, [beyond?.text]];
+    for (const remedy of remediesFor(definition.prevention, broken)) yield ['advice', { property, remedy }];
+  }
+  const told = commandsIn(run.schedule);
+  for (const node of system.nodes.keys()) yield ['advice', definition.commandForm(node, system, told)];
+  yield ['advice', definition.sizedAs({ servers: system.nodes.length - 2, clients: 2 }, values)];
+  yield ['advice', definition.shrinking?.simpler?.(values)];
+}
