@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { mock } from 'node:test';
 import { pathToFileURL } from 'node:url';
 import esbuild from 'esbuild';
 import { inProject } from '../../scripts/lib/project.ts';
@@ -124,6 +125,7 @@ describe('the measurement of the tests', () => {
 
   it("doesn't count a test that always fails, and continues from its journal", async () => {
     const folder = mkdtempSync(path.join(tmpdir(), 'journal-'));
+    const warned = mock.method(console, 'error', () => undefined).mock;
     let [isChanged, runs] = [false, 0];
     const copy = {
       async with<Result>(_: Change, act: () => Promise<Result>) {
@@ -145,7 +147,9 @@ describe('the measurement of the tests', () => {
       assert.deepEqual([await verdictOf('blunt', 'broken'), await verdictOf('broken', 'sharp')], ['nobody', 'tests']);
       runs = 0;
       assert.deepEqual([await verdictOf('blunt'), await verdictOf('blunt', 'sharp'), runs], ['nobody', 'tests', 0]);
+      assert.equal(warned.callCount(), 2);
     } finally {
+      warned.restore();
       rmSync(folder, { recursive: true });
     }
   });
