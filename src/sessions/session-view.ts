@@ -20,10 +20,9 @@ export function sessionViewer(
   return () => {
     const { position, nextTime, isCutShort } = cursor;
     const { system, values, run } = branches.current;
-    // A goal is judged at the first step after its deadline. If no step follows, it would stay open forever.
-    const now = nextTime === Infinity ? position.time : undefined;
+    const quietUntil = nextTime === Infinity ? position.time : undefined;
     return {
-      ...describeRun(definition, values, system, run, position.step, cursor.told, now),
+      ...describeRun(definition, values, system, run, position.step, cursor.told, quietUntil),
       guide: [],
       scene: null,
       notebook: { answers: {}, predictions: {}, bookmarks: [] },

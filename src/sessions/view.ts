@@ -54,7 +54,7 @@ type RunView = Pick<
 
 /**
  * @param told the commands so far
- * @param now the time by which deadlines have passed; that of the step by default
+ * @param quietUntil the time that is shown, if nothing happens after the step
  */
 export function describeRun(
   definition: SimulationDefinition<unknown>,
@@ -63,7 +63,7 @@ export function describeRun(
   run: Run<unknown>,
   step: number,
   told: readonly Command[],
-  now?: Micros,
+  quietUntil?: Micros,
 ): RunView {
   const { trace } = run;
   const nameOf = namesOf(system);
@@ -109,7 +109,7 @@ export function describeRun(
       .map(({ from, to }) => ({ from, to, label: describeQuality(simulator.network.link(from, to).quality) })),
     majorities: definition.majorities?.(moment) ?? null,
     now: describeStep(definition, system, trace, events, moment),
-    properties: viewProperties(definition.watched(values), run, step, now ?? simulator.now),
+    properties: viewProperties(definition.watched(values), run, step, simulator.now, quietUntil),
     violations: violationsOf(definition.watched(values), run),
     stuck: definition.stuck?.(moment) ?? null,
   };
@@ -191,10 +191,18 @@ function isNew({ label, value }: Field, before: NodeDescription | undefined): Fi
   return before.fields.find((field) => field.label === label)?.value !== value;
 }
 
-function viewProperties(properties: readonly Property[], run: Run<unknown>, step: number, now: Micros): PropertyView[] {
+function viewProperties(
+  properties: readonly Property[],
+  run: Run<unknown>,
+  step: number,
+  stepTime: Micros,
+  quietUntil = stepTime,
+): PropertyView[] {
   return properties.map(({ id, title, meaning, source, section, due = 0, isCumulative }) => {
     const isSoFar = (found: Violation) => found.property === id && found.step <= step;
     const violation = run.violations.find(isSoFar);
+    // Only a step after its deadline judges a goal. Without one, a goal that wasn't reached must not seem to hold.
+    const now = run.hasReached(id) ? quietUntil : stepTime;
     const shown = isCumulative ? run.violations.findLast(isSoFar) : violation;
     return {
       id,

@@ -72,6 +72,13 @@ describe('a session', () => {
     assert.deepEqual([await goalAt(16_799_999), await goalAt(16_800_000)], [16_800_000, null]);
   });
 
+  it("doesn't let a goal hold because everything has crashed before it was reached", async () => {
+    const session = createSession('raft', { thinkTime: 100_000, faults: 1, faultsUntil: 2_000_000 });
+    const { nodes } = await session.seek({ time: 2_000_001 });
+    for (const node of nodes.keys()) await session.act({ kind: 'crash', node, torn: false });
+    assert.equal((await session.seek({ time: 20_000_000 })).properties.at(-1)?.openUntil, 7_000_000);
+  });
+
   it('stops after very many steps, including the clock, and continues on request', async function () {
     this.timeout(60_000);
     const session = createSession('raft', LONG);

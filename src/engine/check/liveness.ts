@@ -60,6 +60,10 @@ export class Progress<Message> extends Stateful implements Monitor<Message> {
     return [];
   }
 
+  hasReached(goal: string): boolean {
+    return goal === this.goal.property.id && this.isReached;
+  }
+
   get isReached(): boolean {
     return this.state.phase.kind === 'reached';
   }

@@ -30,6 +30,10 @@ export class Monitors<Message> implements Monitor<Message> {
     return this.all.flatMap((monitor) => monitor.afterStep(simulator));
   }
 
+  hasReached(goal: string): boolean {
+    return this.all.some((monitor) => monitor.hasReached?.(goal));
+  }
+
   capture(): unknown {
     return this.all.map((monitor) => monitor.capture());
   }

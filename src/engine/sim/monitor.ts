@@ -38,6 +38,8 @@ export interface CodePlace {
 export interface Monitor<Message> {
   /** Called after each step. @returns the properties that the step violated */
   afterStep(simulator: Simulator<Message>): readonly Violation[];
+  /** Whether the run has reached the goal with this id. Monitors without goals leave it out. */
+  hasReached?(goal: string): boolean;
   /** The monitor's memory, so another monitor can continue the same run from here. */
   capture(): unknown;
   restore(state: unknown): void;

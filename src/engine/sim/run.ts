@@ -72,6 +72,11 @@ export class Run<Message> {
     return this.found;
   }
 
+  /** By the head. */
+  hasReached(goal: string): boolean {
+    return this.monitor?.hasReached?.(goal) ?? false;
+  }
+
   /** When the next step after the head happens; infinity if the run has ended. */
   get nextTime(): Micros {
     return this.head.nextTime;
