@@ -40,8 +40,8 @@ const REPLICATION: Guess = {
   remedy: 'If the second store is no copy of the first, label it "CDC".',
 };
 const AFTER_A_FAILURE: Guess = {
-  takenFor: 'a way that only failures take',
-  remedy: 'If every request goes there, give it a label that names no failure.',
+  takenFor: 'an error path, which we leave out',
+  remedy: 'If every request goes there, change its label.',
 };
 
 export function callsOf(edges: readonly Edge[], roles: Roles): readonly Call[] {

@@ -39,7 +39,9 @@ export function doubtsAbout(
   reached: ReadonlySet<string>,
 ): readonly string[] {
   const guessed = boxes.filter(({ isGuess }) => isGuess);
-  const idle = boxes.filter(({ id, kind }) => kind && !reached.has(id));
+  // The message about an arrow that we left out already explains the box behind it.
+  const explained = new Set(calls.flatMap(({ edge, arrow, guess }) => (guess && !arrow ? edge.to : [])));
+  const idle = boxes.filter(({ id, kind }) => kind && !reached.has(id) && !explained.has(id));
   const doubts: string[] = [];
   if (guessed[0]) {
     const { id, kind } = guessed[0];

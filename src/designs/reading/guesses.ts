@@ -61,7 +61,7 @@ function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
   if (share === undefined) return isJoin(edge.to, graph) ? JOIN : undefined;
   const [first = edge] = graph.outOf(edge.from).filter((other) => shareOf(other, graph) === share);
   return {
-    takenFor: `something that only ${formatValue('callShare', share)} of requests do`,
+    takenFor: `a path that only ${formatValue('callShare', share)} of requests follow`,
     remedy: `Correct that with a comment such as: %% ${first.from} -> ${first.to}: ${formatPhrase('callShare', 1)}`,
     isAboutWays: true,
     share,

@@ -770,8 +770,8 @@ describe('Reading a design', () => {
         'api -->|if new| stripe',
         'api --> o[Optional API]',
       ],
-      'arrow from "api" to "sqs" for a way that only failures take. If every request goes there, give it a label that names no failure.',
-      'arrows from "api" to "stripe" and from "api" to "Optional API" for something that only 10% of requests do. Correct that with a comment such as: %% api -> stripe: for 100% of requests',
+      'arrow from "api" to "sqs" for an error path, which we leave out. If every request goes there, change its label.',
+      'arrows from "api" to "stripe" and from "api" to "Optional API" for a path that only 10% of requests follow. Correct that with a comment such as: %% api -> stripe: for 100% of requests',
     ],
     [
       ['users --> api --> x & y & z --> e[Merge service] --> db'],
@@ -779,7 +779,7 @@ describe('Reading a design', () => {
     ],
     [
       ['users --> api --> a[Agent 1] & b[Agent N] & c[Critic service]'],
-      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for something that only 50% of requests do. Correct that with a comment such as: %% api -> a: for 100% of requests',
+      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for a path that only 50% of requests follow. Correct that with a comment such as: %% api -> a: for 100% of requests',
     ],
     [
       ['users -->|GET /a| api --> db & s3 & stripe', 'users -->|POST /b| api'],
@@ -796,7 +796,7 @@ describe('Reading a design', () => {
     it(`says which arrows it had to guess at in ${lines.join('; ')}`, () => {
       const reading = readDesign(chart(...lines));
       assert.deepEqual(
-        reading.isDesign && reading.doubts.filter((text) => text.startsWith('We took')),
+        reading.isDesign && reading.doubts.filter((text) => !text.startsWith('We had to guess')),
         doubts.map((doubt) => `We took the ${doubt}`),
       );
     });
