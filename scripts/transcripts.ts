@@ -9,14 +9,16 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { inProject } from './lib/project.ts';
 import { run, runQuietly } from './lib/run.ts';
-import { PAGES } from './test/panel-tests.ts';
+import { PAGES, PICTURES, VISITS } from './test/panel-tests.ts';
 import { runSuites } from './test/run-suites.ts';
 import { filesSuite, testFiles } from './test/suites.ts';
 
 const names = process.argv.slice(2).map((name) => name.replace(/^test\/transcripts\/|\.txt$|\/$/g, ''));
 
+const IN_A_BROWSER: Readonly<Record<string, string>> = { pages: PAGES, panels: VISITS, pictures: PICTURES };
+
 function playerOf(folder: string): string {
-  return folder === 'pages' ? PAGES : `test/transcripts/${folder}.test.ts`;
+  return IN_A_BROWSER[folder] ?? `test/transcripts/${folder}.test.ts`;
 }
 
 /** Loading the other players would take longer than playing. */
@@ -28,8 +30,9 @@ function playersOf(name: string): readonly string[] {
   return texts.map((text) => playerOf(path.basename(path.dirname(text))));
 }
 
-const players = [...new Set((names.length === 0 ? ['*'] : names).flatMap(playersOf))];
-if (players.includes(PAGES)) await runQuietly(process.execPath, [inProject('scripts/build.ts'), 'webviews']);
+const players = [...new Set((names.length === 0 ? ['*', 'pictures'] : names).flatMap(playersOf))];
+if (players.includes(PAGES) || players.includes(VISITS))
+  await runQuietly(process.execPath, [inProject('scripts/build.ts'), 'webviews']);
 const grep = names.length === 0 ? undefined : `[ /](${names.join('|')})( has|/|$)`;
 process.env['DSM_ACCEPT_TRANSCRIPTS'] = 'yes';
 const { total } = await runSuites([filesSuite(players, { grep })]);

@@ -14,6 +14,12 @@ export const overviews: readonly string[] = [
 /** Plays the transcripts of the simulation panel's page. */
 export const PAGES = 'test/webviews/pages.test.ts';
 
+/** Plays the scripted visits to all panels. */
+export const VISITS = 'test/webviews/panels.test.ts';
+
+/** Compares whole drawings with their files. */
+export const PICTURES = 'test/webviews/pictures.test.ts';
+
 /** Compares the whole stage with that of a new panel. */
 const REDRAWING = 'test/webviews/simulation/redrawing.test.ts';
 
@@ -27,6 +33,7 @@ export function panelTestsFor(changed: readonly string[], tests: readonly string
   // Every panel uses the kit.
   const isConcerned = (test: string): boolean =>
     (test === PAGES && (names.has('simulation') || names.has('kit'))) ||
+    (test === VISITS && names.size > 0) ||
     (test === REDRAWING && own.some((file) => file.startsWith('webviews/simulation/stage/'))) ||
     names.has(path.posix.basename(test, '.test.ts')) ||
     (names.has('kit') && overviews.includes(test));

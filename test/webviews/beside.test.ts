@@ -71,19 +71,6 @@ describe('a simulation beside another one, in its panel', () => {
 
   const time = async ({ page }: PanelPage) => Number.parseFloat((await page.locator('.moment').textContent()) ?? '');
 
-  it("is chosen from those that fit, by mouse; the others explain why they don't", async () => {
-    const opened: unknown[] = [];
-    const { page } = await show({ opened });
-    await page.getByRole('button', { name: 'Same faults in…' }).click();
-    const dialog = page.getByRole('dialog', { name: 'The same faults in another simulation' });
-    await dialog.getByRole('button', { name: 'Multi-Paxos Nothing has been done to the run yet.' }).waitFor();
-    await dialog.getByText("It can't have 5 servers and 1 client, as this run has.").first().waitFor();
-    await dialog.getByRole('button', { name: /^Multi-Paxos/ }).click();
-    await dialog.waitFor({ state: 'detached' });
-    await until(async () => opened.length > 0, 'it is opened');
-    assert.deepEqual(opened, ['multi-paxos']);
-  });
-
   it('is chosen by keyboard alone, and the focus returns', async () => {
     const opened: unknown[] = [];
     const { page } = await show({ session: createSession('two-phase-commit'), opened });
@@ -100,23 +87,6 @@ describe('a simulation beside another one, in its panel', () => {
     await page.keyboard.press('Escape');
     await page.getByRole('dialog').waitFor({ state: 'detached' });
     assert.equal(opened.length, 1);
-  });
-
-  it('turns syncing off and on with one button, which explains the effect', async () => {
-    const { page } = await show({ companions: BESIDE });
-    const toggle = page.getByRole('button', { name: 'Keep in time with “Multi-Paxos: same faults”' });
-    await page.getByText('Time, faults and commands are in sync.').waitFor();
-    await toggle.click();
-    await page.getByText('The panels are not in sync.').waitFor();
-    assert.equal(await toggle.getAttribute('aria-pressed'), 'false');
-    await toggle.press('Space');
-    await page.getByText('Time, faults and commands are in sync.').waitFor();
-    assert.equal(await toggle.getAttribute('aria-pressed'), 'true');
-  });
-
-  it('reports actions that were impossible in the other one', async () => {
-    const { page } = await show({ companions: { ...BESIDE, remark: 'Not done in "x": It has no such timer.' } });
-    await page.getByRole('status').filter({ hasText: 'It has no such timer.' }).waitFor();
   });
 
   it('follows a playing one, and leads as soon as it plays itself', async () => {

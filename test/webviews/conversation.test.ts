@@ -145,17 +145,6 @@ describe('an interview with a language model', () => {
     assert.equal(await page.getByRole('textbox', { name: 'Your answer' }).inputValue(), 'I ask who buys there.');
   });
 
-  it('lets the interviewer answer later', async () => {
-    await begin('We need a shop.');
-    replies.push([new Promise<string>(() => undefined)]);
-    await page.getByRole('textbox', { name: 'Your answer' }).fill('I ask who buys there.');
-    await button('Send').click();
-    await button('Stop').click();
-    replies.push(['Everybody does.']);
-    await button('Let the interviewer answer').click();
-    await page.getByText('Everybody does.').waitFor();
-  });
-
   it('ends with the review', async () => {
     await begin('We need a shop.');
     await page.getByRole('textbox', { name: 'Your answer' }).fill('I ask who buys there.');

@@ -4,8 +4,8 @@ import type { NodeView } from '../../src/contract/simulation.ts';
 import { createSession } from '../harness/sessions.ts';
 import { captionOf } from '../../webviews/simulation/stage/caption.ts';
 import { boxOf, overlap, placeLabels } from '../../webviews/simulation/stage/rate-labels.ts';
-import { along, crossedAt, wayBetween } from '../../webviews/simulation/stage/ways.ts';
-import { groupsOf, layOut, leastHeight, progress, sidesOf, type Group } from '../../webviews/simulation/layout.ts';
+import { along, wayBetween } from '../../webviews/simulation/stage/ways.ts';
+import { groupsOf, layOut, leastHeight, progress } from '../../webviews/simulation/layout.ts';
 
 function nodesOf(servers: number, clients: number): Pick<NodeView, 'id' | 'kind'>[] {
   return Array.from({ length: servers + clients }, (_, id) => ({ id, kind: id < servers ? 'server' : 'client' }));
@@ -83,23 +83,6 @@ describe('the layout of the stage', () => {
     );
   });
 
-  it('separates the two directions of a link', () => {
-    const layout = layOut(nodesOf(3, 0), 800, 600);
-    const there = along(wayBetween(layout, 0, 1, 6), 0.5);
-    const back = along(wayBetween(layout, 1, 0, 6), 0.5);
-    assert.ok(Math.abs(Math.hypot(there.x - back.x, there.y - back.y) - 12) < 1e-6);
-  });
-
-  it('crosses out a link in its middle, unless it passes a node there', () => {
-    const groups = [0, 1, 2].map((server): Group => ({
-      kind: 'region',
-      name: `Region ${server}`,
-      nodes: [server, server + 3],
-    }));
-    const layout = layOut(nodesOf(3, 3), 430, 260, groups);
-    assert.deepEqual([crossedAt(layout, 0, 1), crossedAt(layout, 0, 2), crossedAt(layout, 2, 0)], [0.5, 0.25, 0.75]);
-  });
-
   it('moves a message from its sender to its receiver, and no further', () => {
     const message = { sentAt: 100, arrivesAt: 300 };
     assert.deepEqual(
@@ -107,24 +90,6 @@ describe('the layout of the stage', () => {
       [0, 0, 0.5, 1, 1],
     );
     assert.equal(progress({ sentAt: 100, arrivesAt: 100 }, 100), 1);
-  });
-
-  it('finds the two sides of a drawn line', () => {
-    const places = [
-      { x: 0, y: 0 },
-      { x: 10, y: 0 },
-      { x: 10, y: 10 },
-      { x: 0, y: 10 },
-    ];
-    const [one, other] = sidesOf(places, { x: 5, y: -5 }, { x: 5, y: 15 });
-    assert.deepEqual(
-      [one, other],
-      [
-        [1, 2],
-        [0, 3],
-      ],
-    );
-    assert.deepEqual(sidesOf(places, { x: 20, y: 0 }, { x: 20, y: 10 })[0], []);
   });
 
   it('recognizes which cuts are a partition', () => {

@@ -80,11 +80,9 @@ function lessonOf(markdown: string, change: Partial<LessonState> = {}): LessonSt
 class LessonHost {
   readonly opened: LessonLink[] = [];
   readonly openedOutside: string[] = [];
-  readonly openedScenarios: number[] = [];
   /** The things that the simulation beside the lesson shows, and those that were pointed at. */
   private readonly things: readonly Thing[];
   readonly pointedAt: string[] = [];
-  hasContinued = false;
   managesTrust = false;
   /** Settles what is being run. */
   finish: (report: ScenarioReport) => void = () => undefined;
@@ -101,7 +99,6 @@ class LessonHost {
   restoreData = (): unknown => ({});
   methods = {
     open: async (link: LessonLink) => {
-      if (this.refusal !== null) throw new Error(this.refusal);
       this.opened.push(link);
       return null;
     },
@@ -127,14 +124,8 @@ class LessonHost {
           reject(new Error('stopped'));
         });
       }),
-    openScenario: async ({ scenario }: { scenario: number }) => {
-      this.openedScenarios.push(scenario);
-      return null;
-    },
-    continue: async () => {
-      this.hasContinued = true;
-      return null;
-    },
+    openScenario: async () => null,
+    continue: async () => null,
     setDone: async ({ done }: { done: boolean }) => {
       this.lesson = { ...this.lesson, state: done ? 'done' : 'new' };
       return this.lesson;
@@ -273,46 +264,6 @@ describe('the lesson panel', () => {
 
   describe('scenarios', () => {
     const SCENARIOS = '```dsim\nscenario "A"\nsystem raft\n```\n\n```dsim\nscenario "B"\nsystem raft\n```\n';
-    const REPORT: ScenarioReport = {
-      title: 'B',
-      points: 1,
-      runs: 20,
-      claims: [
-        { text: 'There is a leader.', broken: null },
-        {
-          text: 'There is one.',
-          broken: { points: 1, at: [{ point: '', failed: 2, runs: 20, seed: 7, why: 'There are two at 0.300 s.' }] },
-        },
-      ],
-      others: [],
-      plots: [],
-    };
-
-    it('are run by keyboard, and show which claims hold', async () => {
-      const { page, host } = await show(lessonOf(SCENARIOS));
-      const block = page.getByRole('figure').nth(1);
-      await block.getByRole('button', { name: 'Run' }).press('Enter');
-      await block.getByText('Running…').waitFor();
-      host.finish(REPORT);
-      await block.getByText('✓ There is a leader. It holds with 20 seeds.').waitFor();
-      await block
-        .getByText('✗ There is one. It fails with 2 of 20, first with seed 7: There are two at 0.300 s.')
-        .waitFor();
-      await block.getByRole('button', { name: 'Open in panel' }).click();
-      await eventually(() => assert.deepEqual(host.openedScenarios, [1]));
-    });
-
-    it('show their measurements below their claims', async () => {
-      const panel = await show(lessonOf(SCENARIOS));
-      const block = panel.page.getByRole('figure').first();
-      await block.getByRole('button', { name: 'Run' }).click();
-      panel.host.finish(sweepReport);
-      await block.getByText('✓ Somebody leads. It holds in all 6 runs at 3 points.').waitFor();
-      await block.getByText('150ms: it fails with 1 of 2, first with seed 2: Two do.').waitFor();
-      assert.equal(await block.locator('svg').getByRole('img').count(), 2);
-      assert.equal(await block.getByRole('table', { name: 'First leader' }).getByRole('row').count(), 4);
-      assert.deepEqual(panel.violations, []);
-    });
 
     it("can be stopped, and explain why they can't be run", async () => {
       const { page, host } = await show(lessonOf(SCENARIOS));
@@ -369,53 +320,12 @@ describe('the lesson panel', () => {
   });
 
   describe('links', () => {
-    it('open things in the pack', async () => {
-      const { page, host } = await show(lessonOf(prose));
-      for (const name of ['a crash', 'the exercise', 'the questions', 'clocks'])
-        await page.getByRole('link', { name }).click();
-      await eventually(() => assert.equal(host.opened.length, 4));
-      assert.deepEqual(host.opened, [
-        { kind: 'simulation', target: 'core/raft/leader-crash' },
-        { kind: 'exercise', target: 'core/time-and-order/lamport-clocks' },
-        { kind: 'questions', target: 'core/raft' },
-        { kind: 'topic', target: 'core/time' },
-      ]);
-    });
-
-    it('open https addresses outside, from the text and from the references', async () => {
-      const { page, host } = await show(lessonOf(prose));
-      await page.getByRole('link', { name: 'the paper' }).press('Enter');
-      await page.getByRole('link', { name: 'In Search of' }).click();
-      await eventually(() =>
-        assert.deepEqual(host.openedOutside, ['https://raft.github.io/raft.pdf', 'https://raft.github.io/raft.pdf']),
-      );
-      assert.equal(page.url().endsWith('/'), true);
-    });
-
     it('handle a click before VS Code does, which would open the link again', async () => {
       const { page } = await show(lessonOf(prose));
       await page.evaluate("window.clicks = 0; document.addEventListener('click', () => window.clicks++)");
       for (const name of ['the paper', 'a crash', 'the end', 'In Search of'])
         await page.getByRole('link', { name }).click();
       assert.equal(await page.evaluate('window.clicks'), 0);
-    });
-
-    it('go to a heading and move the focus there', async () => {
-      const { page } = await show(lessonOf(prose), { width: 1300 });
-      await page.getByRole('link', { name: 'the end' }).press('Enter');
-      assert.equal(await page.locator(':focus').textContent(), 'Second part');
-      await page
-        .getByRole('navigation', { name: 'In this lesson' })
-        .getByRole('link', { name: 'A detail' })
-        .press('Enter');
-      assert.equal(await page.locator(':focus').textContent(), 'A detail');
-    });
-
-    it("explain why a link couldn't be opened", async () => {
-      const { page, host } = await show(lessonOf(prose));
-      host.refusal = 'The simulation "leader-crash" is not part of this pack.';
-      await page.getByRole('link', { name: 'a crash' }).click();
-      await page.getByRole('alert').getByText(host.refusal).waitFor();
     });
   });
 
@@ -425,25 +335,6 @@ describe('the lesson panel', () => {
     assert.deepEqual(await contents.getByRole('link').allTextContents(), ['First part', 'A detail', 'Second part']);
     await page.setViewportSize({ width: 700, height: 800 });
     assert.equal(await contents.isVisible(), false);
-  });
-
-  it('can be marked as done and not done again, and says so', async () => {
-    const { page } = await show(lessonOf(prose));
-    await page.getByRole('button', { name: 'Mark as done' }).click();
-    await page.getByRole('status').getByText('Marked as done.').waitFor();
-    await page.getByRole('button', { name: 'Mark as not done' }).press('Enter');
-    await page.getByRole('status').getByText('No longer marked as done.').waitFor();
-    await page.getByRole('button', { name: 'Mark as done' }).waitFor();
-  });
-
-  it('leads to the next step once it is done', async () => {
-    const { page, host } = await show(lessonOf(prose));
-    const next = page.getByRole('button', { name: 'Next: A crash' });
-    assert.equal(await next.count(), 0);
-    await page.getByRole('button', { name: 'Mark as done' }).press('Enter');
-    await next.waitFor();
-    await page.keyboard.press('Enter');
-    await eventually(() => assert.ok(host.hasContinued));
   });
 
   describe('diagrams', () => {

@@ -1,5 +1,5 @@
 /**
- * Transcripts of the simulation panel in a browser: every text and control as a screen reader finds it, and the signs on
+ * A transcript of the simulation panel with a real session: every text and control as a screen reader finds it, and the signs on
  * the stage. Positions are left out, because they depend on the machine's fonts.
  */
 import { diffLines } from 'diff';
@@ -9,16 +9,8 @@ import { transcripts } from '../transcripts/kit/transcript.ts';
 import { frames } from './panels.ts';
 import { simulationPanels, type Panel } from './simulation/panel.ts';
 
-/** Between them, they have every kind of element. */
-const COMMANDS: Readonly<Record<string, readonly [node: string, command: string]>> = {
-  raft: ['c1', 'set x 1'],
-  'replicated-store': ['c1', 'write x 1'],
-  kinesis: ['stream', 'split 1'],
-  'stream-processing': ['phone1', 'click'],
-};
-
 /** The list of events is left out, because the number of its rows depends on their height. */
-const TABS = ['Messages', 'Branches', 'Properties', 'Parameters'];
+const TABS = ['Messages', 'Branches'];
 
 async function textOf({ page }: Panel): Promise<string> {
   await frames(page, 2);
@@ -29,16 +21,21 @@ async function textOf({ page }: Panel): Promise<string> {
         [node, ...node.querySelectorAll('[class]')].map(({ classList }) => classList.value).join(', '),
       ),
     );
-  return [await page.locator('body').ariaSnapshot(), ...signs.map((sign) => `drawn: ${sign}`), ''].join('\n');
+  // A row's name has the texts of its cells.
+  const aria = (await page.locator('body').ariaSnapshot()).replaceAll(
+    /^ *- '?(cell|rowheader|columnheader)\b.*\n/gm,
+    '',
+  );
+  return [aria, ...signs.map((sign) => `drawn: ${sign}`), ''].join('\n');
 }
 
 describe('the simulation panel', () => {
   const { show } = simulationPanels();
 
-  transcripts('../transcripts/pages', Object.keys(COMMANDS), async function* (type) {
+  transcripts('../transcripts/pages', ['raft'], async function* (type) {
     const session = createSession(type);
     const { nodes, pace } = await session.snapshot();
-    const [told = '', command = ''] = COMMANDS[type] ?? [];
+    const [told, command] = ['c1', 'set x 1'];
     const [first, second] = nodes.filter(({ kind }) => kind === 'server');
     await session.seek({ time: 8 * pace });
     await session.act({ kind: 'command', node: nodes.findIndex(({ name }) => name === told), command });
@@ -72,7 +69,7 @@ describe('the simulation panel', () => {
     await panel.page.getByRole('menuitem').first().waitFor();
     yield* after(`The learner clicks on ${second?.name}`);
     await panel.page.keyboard.press('Escape');
-    for (const name of type === 'raft' ? TABS : []) {
+    for (const name of TABS) {
       await panel.page.getByRole('tab', { name }).click();
       yield* after(`The tab ${name}`);
     }

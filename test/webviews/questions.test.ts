@@ -1,17 +1,12 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
-import {
-  questionsContract,
-  type Answer,
-  type Ease,
-  type Level,
-  type QuestionsState,
-} from '../../src/contract/questions.ts';
+import type { PanelModel } from '../../src/contract/channel.ts';
+import { questionsContract, type Answer, type QuestionsState } from '../../src/contract/questions.ts';
 import type { ItemState, Question } from '../../src/course/model.ts';
 import { coveredBy, feedbackOn, isCovered, questionView } from '../../src/course/questions.ts';
 import { tabTo } from './keyboard.ts';
-import { themeNames, type Kept, type ThemeName, type PanelPage } from './panel-page.ts';
-import { eventually, panelOpener } from './panels.ts';
+import { themeNames, type ThemeName, type PanelPage } from './panel-page.ts';
+import { panelOpener } from './panels.ts';
 
 const common = { references: [], mistakes: [], followUps: [] } as const;
 
@@ -76,45 +71,30 @@ const questions: readonly Question[] = [
   },
 ];
 
-/** The extension's side: the course's own rules, over answers kept in memory. */
+/** The extension's side: the course's own rules, over answers kept in memory. It has only the methods that these tests use. */
 class QuestionsHost {
   private current = 0;
   private readonly given = new Map<number, Answer>();
   readonly states: ItemState[] = questions.map(() => 'new');
   judged: readonly (number | null)[] | null = null;
-  copies = 0;
-  reader: QuestionsState['reader'];
-  review: QuestionsState['review'];
-  readonly reads: [model: string, level: Level | null][] = [];
-  refusal: string | null = null;
   /** How many were given. */
   answers = 0;
-  hasContinued = false;
-  isPractice = false;
-  /** Of two questions, the second of which is asked once the first is answered. */
-  isInterview = false;
-  comingBack: QuestionsState['comingBack'] = null;
 
   state = async (): Promise<QuestionsState> => {
     const answer = this.given.get(this.current) ?? null;
     return {
       topicId: 'raft',
       title: 'Raft',
-      isPractice: this.isPractice,
+      isPractice: false,
       assessment: null,
-      ...(this.isInterview
-        ? { interview: { isOver: this.answers === 2, level: 'senior' as const, missed: [], toJudge: [] } }
-        : {}),
       endsAt: null,
-      questions: questions
-        .slice(0, this.isInterview ? Math.min(2, this.answers + 1) : undefined)
-        .map((question, position) => questionView(question, this.states[position] ?? 'new', { id: 'me', written: '' })),
+      questions: questions.map((question, position) =>
+        questionView(question, this.states[position] ?? 'new', { id: 'me', written: '' }),
+      ),
       current: this.current,
       answer,
       feedback: answer === null ? null : feedbackOn(this.question, answer),
-      ...(answer !== null && this.reader && { reader: this.reader }),
-      ...(answer !== null && this.review && { review: this.review }),
-      comingBack: answer === null ? null : this.comingBack,
+      comingBack: null,
       next: 'The next topic',
     };
   };
@@ -126,11 +106,9 @@ class QuestionsHost {
     },
     answer: async (answer: Answer) => {
       this.answers++;
-      if (this.refusal !== null) throw new Error(this.refusal);
       const { correct } = feedbackOn(this.question, answer);
       this.given.set(this.current, answer);
       this.states[this.current] = correct === true ? 'done' : 'in-progress';
-      if (this.isInterview) this.current = this.answers % 2;
       return this.state();
     },
     judge: async ({ marks }: { marks: readonly (number | null)[] }) => {
@@ -138,47 +116,6 @@ class QuestionsHost {
       const covered = coveredBy(this.question, this.given.get(this.current) ?? null, marks);
       if (isCovered(this.question, covered)) this.states[this.current] = 'done';
       return this.state();
-    },
-    read: async ({ model, level }: { model: string; level: Level | null }) => {
-      this.reads.push([model, level]);
-      this.reader = { models: this.reader?.models ?? [], isReading: true, problem: null };
-      return this.state();
-    },
-    converse: async () => this.state(),
-    say: async () => this.state(),
-    finish: async () => this.state(),
-    write: async () => this.state(),
-    stop: async () => {
-      this.reader = { models: this.reader?.models ?? [], isReading: false, problem: null };
-      return this.state();
-    },
-    draw: async ({ text }: { text: string }) => ({
-      text,
-      obstacle: null,
-      isBlank: true,
-      problems: [],
-      boxes: [],
-      arrows: [],
-      kinds: [],
-    }),
-    runDesign: () => this.state(),
-    openRun: async () => null,
-    preview: async ({ level }: { level: Level | null }) => `The answer, for ${level}.`,
-    copy: async () => {
-      this.copies++;
-      return null;
-    },
-    rate: async ({ ease }: { ease: Ease }) => {
-      const days = this.comingBack?.choice?.days ?? assert.fail('There is nothing to choose.');
-      this.comingBack = { days: days[ease], choice: { ease, days } };
-      return this.state();
-    },
-    more: async () => this.methods.show({ question: 0 }),
-    watch: async () => null,
-    openDesign: async () => null,
-    continue: async () => {
-      this.hasContinued = true;
-      return null;
     },
     retry: async () => {
       this.given.delete(this.current);
@@ -195,14 +132,15 @@ describe('the question panel', () => {
   const open = panelOpener();
   let shown: PanelPage | undefined;
 
-  async function show(
-    question: number,
-    { isInterview = false, ...view }: { theme?: ThemeName; width?: number; kept?: Kept; isInterview?: boolean } = {},
-  ) {
+  async function show(question: number, view: { theme?: ThemeName; width?: number } = {}) {
     const host = new QuestionsHost();
-    host.isInterview = isInterview;
     await host.methods.show({ question });
-    const panel = await open({ panel: 'questions', contract: questionsContract, model: host, ...view });
+    const panel = await open({
+      panel: 'questions',
+      contract: questionsContract,
+      model: host as unknown as PanelModel<typeof questionsContract>,
+      ...view,
+    });
     shown = panel;
     return Object.assign(panel, { host });
   }
@@ -215,18 +153,6 @@ describe('the question panel', () => {
   const items = (): Promise<string[]> => page().locator('.order-text').allInnerTexts();
 
   describe('with one right option', () => {
-    it('is answered by mouse, and explains each option', async () => {
-      await show(0);
-      await page().getByRole('button', { name: 'Check answer', disabled: true }).waitFor();
-      await page().getByText('commitIndex').click();
-      await button('Check answer').click();
-      await says('Not correct.');
-      await page().getByText('This is wrong, and you chose it. The leader tells it again.').waitFor();
-      await page().getByText('This is right. Else a restarted server votes twice.').waitFor();
-      await page().getByText('await store.sync();').waitFor();
-      await page().getByRole('radio', { disabled: true }).first().waitFor();
-    });
-
     it('is answered by keyboard alone', async () => {
       await show(0);
       await tabTo(page().getByRole('radio').first());
@@ -243,29 +169,6 @@ describe('the question panel', () => {
       await says('Question 2 of 5.');
       assert.equal(await focused(), 'Question 2 of 5');
     });
-
-    it('can be tried again, without a selection', async () => {
-      await show(0);
-      await page().getByText('commitIndex').click();
-      await button('Check answer').click();
-      await button('Try again').click();
-      await says('Answer again.');
-      assert.equal(await page().getByRole('radio', { checked: true }).count(), 0);
-      assert.equal(await page().getByRole('region', { name: 'Feedback' }).count(), 0);
-      await page().getByText('votedFor').click();
-      await button('Check answer').click();
-      await says('Correct.');
-    });
-  });
-
-  it('with several right options requires exactly these', async () => {
-    await show(1);
-    await page().getByRole('checkbox', { name: 'Two' }).press('Space');
-    await page().getByRole('checkbox', { name: 'Three' }).press('Space');
-    await page().getByRole('checkbox', { name: 'Four' }).click();
-    await page().getByRole('checkbox', { name: 'Two' }).click();
-    await button('Check answer').click();
-    await says('Correct.');
   });
 
   describe('with items to order', () => {
@@ -288,81 +191,15 @@ describe('the question panel', () => {
       assert.equal(await page().getByText('In its place').count(), 4);
     });
 
-    it('is ordered with Alt and the arrow keys', async () => {
-      await show(2);
-      const [first = '', second = '', ...rest] = await items();
-      await page()
-        .getByRole('button', { name: `Move down: ${first}` })
-        .press('Alt+ArrowDown');
-      await says('Moved to place 2 of 4.');
-      assert.deepEqual(await items(), [second, first, ...rest]);
-      assert.match(await focused(), /Move down/);
-      await page().keyboard.press('Alt+ArrowUp');
-      await says('Moved to place 1 of 4.');
-      assert.deepEqual(await items(), [first, second, ...rest]);
-    });
-
     it('is ordered by dragging', async () => {
       await show(2);
       const [first = '', ...rest] = await items();
       await page().getByRole('listitem').filter({ hasText: first }).dragTo(page().getByRole('listitem').last());
       assert.deepEqual(await items(), [...rest, first]);
     });
-
-    it('shows where each item belongs', async () => {
-      await show(2);
-      const [shown = ''] = await items();
-      await button('Check answer').click();
-      await says('Not correct.');
-      const item = page().getByRole('listitem').filter({ hasText: shown });
-      await item.getByText(`Belongs in place ${right.indexOf(shown) + 1}`).waitFor();
-    });
   });
 
   describe('with an answer in writing', () => {
-    it("shows the solution after the answer and accepts the learner's judgement", async () => {
-      const { host } = await show(4);
-      assert.equal(await page().getByText('fencing tokens').count(), 0);
-      await page().getByRole('button', { name: 'Compare with the solution', disabled: true }).waitFor();
-      await page().getByRole('textbox', { name: 'Your answer' }).fill('With leases. They carry tokens. Clients retry.');
-      await button('Compare with the solution').click();
-      await says('Compare your answer with the solution.');
-      await page().getByText('With fencing tokens.').waitFor();
-      assert.deepEqual(await page().locator('dl dt, dl dd').allInnerTexts(), [
-        ...['Mid-level', 'Takes a lease.', 'Senior', 'Fences it off.'],
-        ...['Principal', 'Asks who needs a lock.'],
-      ]);
-      await choose('Names fencing tokens', 'They carry tokens.');
-      await choose('Handles retries', 'Clients retry.');
-      assert.deepEqual(
-        await point('Does without clocks')
-          .locator('option')
-          .evaluateAll((all) => all.map((one) => [one.textContent, (one as HTMLOptionElement).disabled])),
-        [
-          ['Not in my answer', false],
-          ['With leases.', false],
-          ['They carry tokens.', true],
-          ['Clients retry.', true],
-        ],
-        'A short sentence covers one point.',
-      );
-      await choose('Does without clocks', 'With leases.');
-      await page().getByText('3 of 4 covered').waitFor();
-      await button('Record my judgment').click();
-      await says('Recorded: this question is done.');
-      await page().locator('.rubric').getByText('Recorded: this question is done.').waitFor();
-      assert.deepEqual(host.judged, [1, null, 2, 0]);
-    });
-
-    it('can be copied for another assistant', async () => {
-      const { host } = await show(4);
-      await page().getByRole('textbox').fill('With leases.');
-      await button('Compare with the solution').click();
-      await button('Copy for a chat').click();
-      await page().getByText('Copied. Paste it into any assistant.').waitFor();
-      assert.equal(host.copies, 1);
-    });
-
     it('can be judged again after another attempt', async () => {
       const { host } = await show(4);
       await page().getByRole('textbox').fill('With leases. Clients retry.');
@@ -401,14 +238,6 @@ describe('the question panel', () => {
       assert.ok(y >= 0 && y + height <= 300, `The result is in sight: ${y}`);
     });
 
-    it("keeps text that wasn't submitted when the window is reloaded", async () => {
-      const before = await show(3);
-      await page().getByRole('textbox').fill('A first thought.');
-      await eventually(() => assert.match(JSON.stringify(before.kept()), /A first thought/));
-      await show(3, { kept: before.kept() });
-      assert.equal(await page().getByRole('textbox').inputValue(), 'A first thought.');
-    });
-
     it('keeps text for another attempt, and while another question is shown', async () => {
       await show(3);
       await page().getByRole('textbox').fill('A first thought.');
@@ -425,162 +254,6 @@ describe('the question panel', () => {
     });
   });
 
-  describe('with a language model that reads answers', () => {
-    const models = [
-      { id: 'a', name: 'Ada' },
-      { id: 'b', name: 'Bert' },
-    ];
-    const answered = async () => {
-      const panel = await show(4);
-      panel.host.reader = { models, isReading: false, problem: null };
-      await page().getByRole('textbox').fill('With leases.');
-      await button('Compare with the solution').click();
-      return panel;
-    };
-
-    it('shows the data before it is sent, sends it on request, and can be stopped', async () => {
-      const { host } = await answered();
-      await page().getByText('What is sent').click();
-      await page().getByText('The answer, for null.').waitFor();
-      assert.deepEqual(host.reads, []);
-      await page().getByRole('combobox', { name: 'Model' }).selectOption('Bert');
-      await button('Ask Bert for a review').click();
-      await page().getByText('Your answer is being read…').waitFor();
-      assert.deepEqual(host.reads, [['b', null]]);
-      await button('Stop').click();
-      await button('Ask Bert for a review').waitFor();
-    });
-
-    it('quotes the learner for each point, as plain text', async () => {
-      const { host, pushState, expectAccessible } = await answered();
-      host.review = {
-        points: [
-          { verdict: 'met', quote: 'With leases.', note: '<b>Good</b>' },
-          { verdict: 'partly', quote: 'With leases.', note: '' },
-          ...Array.from({ length: 2 }, () => ({ verdict: 'missed' as const, quote: '', note: '' })),
-        ],
-        summary: '[Run me](command:x) <img src=x>',
-        practice: ['Leases', 'Overload'],
-      };
-      await pushState();
-      await page().getByText('Your next practice begins with Leases, Overload.').waitFor();
-      await page().getByText('[Run me](command:x) <img src=x>', { exact: true }).waitFor();
-      assert.deepEqual(
-        (await page().locator('.reviewed li').allInnerTexts()).map((text) =>
-          text.split('\n').filter((line) => line !== ''),
-        ),
-        [
-          ['✓', 'Met:', 'Names fencing tokens', 'With leases.', '<b>Good</b>'],
-          ['◐', 'Partly met:', 'Handles a crash of the leader', 'With leases.'],
-          ['✗', 'Missed:', 'Handles retries'],
-          ['✗', 'Missed:', 'Does without clocks'],
-        ],
-      );
-      await expectAccessible();
-    });
-
-    it('explains why there is no review, and leaves the judgement to the learner', async () => {
-      const { host, pushState } = await answered();
-      host.reader = { models, isReading: false, problem: 'The quota of the language model is used up.' };
-      await pushState();
-      await page()
-        .getByRole('alert')
-        .getByText('The quota of the language model is used up. You can try again, or judge your answer yourself.')
-        .waitFor();
-      await button('Record my judgment').waitFor();
-      host.reader = { models: [], isReading: false, problem: null };
-      await pushState();
-      await page().getByText('VS Code has no language model that could read this.').waitFor();
-    });
-  });
-
-  describe('among the others', () => {
-    it('is reached by number, with the arrow keys within a single tab stop', async () => {
-      await show(0);
-      await tabTo(page().getByRole('button', { name: 'Question 1, new' }));
-      await page().keyboard.press('ArrowRight');
-      await page().keyboard.press('ArrowRight');
-      await page().keyboard.press('Enter');
-      await page().getByRole('heading', { name: 'Question 3 of 5' }).waitFor();
-      await says('Question 3 of 5.');
-      assert.equal(await page().getByRole('button', { name: 'Question 3' }).getAttribute('aria-current'), 'true');
-      assert.equal(await focused(), 'Question 3 of 5');
-    });
-
-    it('has no previous one at the start, and no next one at the end', async () => {
-      await show(0);
-      await page().getByRole('button', { name: 'Previous question', disabled: true }).waitFor();
-      await page().getByRole('button', { name: 'Question 5' }).click();
-      await page().getByRole('heading', { name: 'Question 5 of 5' }).waitFor();
-      await page().getByRole('button', { name: 'Next question', disabled: true }).waitFor();
-    });
-
-    it('leads from the last one to a skipped question, and then to the next step of the course', async () => {
-      const { host } = await show(4);
-      host.states.fill('done', 1, 4);
-      await page().getByLabel('Your answer').fill('A token.');
-      await button('Compare with the solution').click();
-      await button('Skipped: question 1').click();
-      await page().getByText('votedFor').click();
-      await button('Check answer').click();
-      await says('Correct.');
-      await page()
-        .getByRole('button', { name: /^Question 5/ })
-        .click();
-      await button('Next: The next topic').click();
-      await eventually(() => assert.ok(host.hasContinued));
-    });
-
-    it('shows its feedback again when the learner returns', async () => {
-      await show(0);
-      await page().getByText('votedFor').click();
-      await button('Check answer').click();
-      await says('Correct.');
-      await button('Next question').click();
-      await page().getByRole('heading', { name: 'Question 2 of 5' }).waitFor();
-      await button('Previous question').click();
-      await page().getByText('This is right, and you chose it.').waitFor();
-    });
-  });
-
-  it('lets the learner rate a right answer, and continues with the next set after the last question', async () => {
-    const { host } = await show(0);
-    const days = { hard: 2, good: 3, easy: 8 };
-    Object.assign(host, { isPractice: true, comingBack: { days: 3, choice: { ease: 'good', days } } });
-    await page().getByText('votedFor').click();
-    await button('Check answer').click();
-    await page().getByRole('radio', { name: 'Easy (8 days)' }).click();
-    await says('Comes back in 8 days.');
-    const next = button('Next: The next topic');
-    assert.equal(await next.count(), 0, 'Four questions are left.');
-    await page()
-      .getByRole('button', { name: /^Question 5/ })
-      .click();
-    host.states.fill('done');
-    await page()
-      .getByRole('button', { name: /^Question 4/ })
-      .click();
-    await next.waitFor();
-    await page()
-      .getByRole('button', { name: /^Question 5/ })
-      .click();
-    await button('New set').click();
-    await says('A new set of 5 questions.');
-    assert.equal(await focused(), 'Question 1 of 5');
-  });
-
-  it('gets the focus when an interviewer asks it, and the review gets it in the end', async () => {
-    await show(0, { isInterview: true });
-    await page().getByRole('radio').first().press('Space');
-    await button('Answer').click();
-    await says('Question 2 of 2.');
-    assert.equal(await focused(), 'Question 2');
-    await page().getByRole('checkbox').first().press('Space');
-    await button('Answer').click();
-    await says('All questions are answered.');
-    assert.equal(await focused(), 'Review');
-  });
-
   it('is answered once, however often the button is pressed', async () => {
     const { host } = await show(0);
     await page().getByText('votedFor').click();
@@ -592,15 +265,6 @@ describe('the question panel', () => {
     await button('Try again').click();
     await says('Answer again.');
     assert.equal(host.answers, 1);
-  });
-
-  it('explains why an answer was refused, and keeps it', async () => {
-    const { host } = await show(0);
-    host.refusal = 'The pack "core" was removed.';
-    await page().getByText('votedFor').click();
-    await button('Check answer').click();
-    await page().getByRole('alert').getByText(host.refusal).waitFor();
-    assert.equal(await page().getByRole('radio', { checked: true }).count(), 1);
   });
 
   /** Every kind, before and after the answer. */

@@ -153,32 +153,6 @@ describe('the space-time diagram', () => {
     return session;
   }
 
-  it('has a line for each node, with its roles, its faults, and cuts over all', async () => {
-    const diagram = await show(await troubled());
-    await diagram.button('Fit').click();
-    const svg = await diagram.asSvg();
-    for (const text of [
-      'n1',
-      'n5',
-      'c1',
-      'network',
-      'leader',
-      'follower',
-      'crashed',
-      'paused',
-      'Partitioned: n1 n2 c1 | n3 n4 n5',
-    ])
-      assert.ok(svg.includes(`>${text}</text>`), `${text} is in the picture`);
-    assert.equal((await diagram.marks('triangle')).length, 6, 'every node starts once');
-    assert.equal((await diagram.marks('triangle-hollow')).length, 1, 'one restarts');
-    assert.equal((await diagram.marks('bars')).length, 1, 'one is paused');
-    assert.ok((await diagram.marks('cross')).length > 5, 'messages are lost');
-    const text = (await diagram.page.getByRole('region', { name: 'The diagram as text' }).textContent()) ?? '';
-    assert.match(text, /The network was cut from 0\.\d+ s to 0\.\d+ s/);
-    assert.match(text, /n2.*crashed from 0\.\d+ s to 0\.\d+ s/);
-    assert.match(text, /n5.*paused from 0\.\d+ s/);
-  });
-
   describe('selecting', () => {
     it('by mouse shows the event everywhere', async () => {
       const session = await troubled();
@@ -216,85 +190,9 @@ describe('the space-time diagram', () => {
       await diagram.page.keyboard.press('n');
       await diagram.expectEverywhere(session, last - 4);
     });
-
-    it('by keyboard goes along a line, to the neighboring line, and to the other end of a message', async () => {
-      const session = createSession('raft');
-      await session.seek({ time: 400_000 });
-      const diagram = await show(session);
-      const events = await session.events(0, 90);
-      const delivery = events.findLast(({ kind, node }) => kind === 'deliver' && node === 2)!;
-      await diagram.plot.focus();
-      await diagram.page.locator(`#event-${delivery.id}`).click();
-      await diagram.untilSelected(delivery.id);
-      await diagram.plot.focus();
-      await diagram.page.keyboard.press('m');
-      await diagram.expectEverywhere(session, delivery.cause!);
-      await diagram.page.keyboard.press('m');
-      await diagram.expectEverywhere(session, delivery.id);
-      await diagram.page.keyboard.press('Shift+ArrowLeft');
-      await diagram.untilSelected(events.findLast(({ id, node }) => id < delivery.id && node === 2)!.id);
-      await diagram.page.keyboard.press('Shift+ArrowDown');
-      await diagram.until(async () => events[await diagram.selectedId()]?.node === 3, 'the line beside');
-    });
-
-    it('counts the events in the past and the future like the engine', async () => {
-      const session = createSession('raft');
-      await session.seek({ time: 400_000 });
-      const diagram = await show(session);
-      await diagram.plot.focus();
-      await diagram.page.keyboard.press('0');
-      const [first] = await diagram.marks('clock');
-      await diagram.plot.click({ position: first! });
-      // The first timeout is caused only by the node's start, and causes nearly everything after it.
-      await diagram.until(
-        async () => /past: 1 event; future: \d\d events/.test(await diagram.selected()),
-        'past and future are told',
-      );
-      const faint = /(stroke|fill)-opacity="0\.33"/;
-      assert.match(await diagram.asSvg(), faint);
-      await diagram.button('Past and future').click();
-      assert.doesNotMatch(await diagram.asSvg(), faint);
-    });
   });
 
   describe('moving', () => {
-    it('by keyboard pans, zooms, and goes to the ends', async () => {
-      const diagram = await show(await troubled());
-      await diagram.plot.focus();
-      await diagram.page.keyboard.press('0');
-      assert.deepEqual(await diagram.times(), { first: 0, last: 0.7 });
-      await diagram.plot.focus();
-      for (let press = 0; press < 5; press++) await diagram.page.keyboard.press('+');
-      const zoomed = await diagram.times();
-      assert.ok(zoomed.first > 0.1 && zoomed.last < 0.6, JSON.stringify(zoomed));
-      await diagram.plot.focus();
-      for (let press = 0; press < 3; press++) await diagram.page.keyboard.press('ArrowRight');
-      assert.ok((await diagram.times()).first > zoomed.first);
-      await diagram.plot.focus();
-      await diagram.page.keyboard.press('Home');
-      assert.equal((await diagram.times()).first, 0);
-      await diagram.plot.focus();
-      await diagram.page.keyboard.press('End');
-      assert.ok((await diagram.times()).last > 0.75);
-    });
-
-    it('by wheel zooms at the pointer, by dragging pans, and neither selects', async () => {
-      const diagram = await show(await troubled());
-      const selected = await diagram.selectedId();
-      await diagram.button('Fit').click();
-      const box = (await diagram.plot.boundingBox())!;
-      await diagram.page.mouse.move(box.x + box.width / 2, box.y + box.height / 2);
-      await diagram.page.mouse.wheel(0, -600);
-      const zoomed = await diagram.times();
-      assert.ok(zoomed.first > 0 && zoomed.last < 0.7, JSON.stringify(zoomed));
-      await diagram.page.mouse.move(box.x + 600, box.y + 200);
-      await diagram.page.mouse.down();
-      await diagram.page.mouse.move(box.x + 300, box.y + 210, { steps: 5 });
-      await diagram.page.mouse.up();
-      assert.ok((await diagram.times()).first > zoomed.first);
-      assert.equal(await diagram.selectedId(), selected);
-    });
-
     it('with two fingers zooms', async () => {
       const diagram = await show(await troubled());
       await diagram.button('Fit').click();
@@ -378,14 +276,6 @@ describe('the space-time diagram', () => {
         .click();
       await diagram.page.getByRole('listbox', { name: `Space-time diagram, ${count} events` }).waitFor();
     });
-
-    it('starts empty', async () => {
-      const diagram = await show(createSession('raft'));
-      await diagram.plot.getByText('Nothing has happened yet').waitFor();
-      await diagram.opened.expectAccessible();
-      await diagram.button('Step forward').click();
-      await diagram.untilSelected(0);
-    });
   });
 
   describe('pictures', () => {
@@ -413,18 +303,6 @@ describe('the space-time diagram', () => {
       assert.equal(bytes.subarray(1, 4).toString(), 'PNG');
       const box = (await diagram.plot.boundingBox())!;
       assert.equal(bytes.readUInt32BE(16), Math.ceil(box.width * 2));
-    });
-
-    it('say where they are cut off', async () => {
-      const session = createSession('raft');
-      await session.seek({ time: 40_000_000 });
-      const diagram = await show(session);
-      const { data } = await diagram.save('SVG', 'The whole run, at this size');
-      await diagram.page
-        .getByText(/^The picture ends at [\d.]+ s of 40\.\d+ s/)
-        .first()
-        .waitFor();
-      assert.ok(data.length < 5_000_000);
     });
   });
 
@@ -488,16 +366,6 @@ describe('the space-time diagram', () => {
       const before = await diagram.asSvg();
       await diagram.opened.setTheme('dark');
       await diagram.until(async () => (await diagram.asSvg()) !== before, 'other colors');
-    });
-
-    it('with reduced motion', async () => {
-      const session = await troubled();
-      const diagram = await show(session, { reducedMotion: true });
-      const { step } = (await session.snapshot()).cursor;
-      await diagram.page.getByLabel('Speed').selectOption('10');
-      await diagram.button('Play').click();
-      await diagram.until(async () => (await session.snapshot()).cursor.step > step + 2, 'it plays');
-      await diagram.button('Pause').click();
     });
   });
 });

@@ -2,14 +2,14 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { simulationContract } from '../../src/contract/simulation.ts';
-import { createSession, restoreSession } from '../harness/sessions.ts';
+import { createSession } from '../harness/sessions.ts';
 import { RAFT_TIMING } from '../../src/experiments/exploration/raft-timing/exploration.ts';
 import { PanelExploration, readExploration } from '../../src/vscode/panels/exploration.ts';
 import { linearAxis, logarithmicAxis } from '../../webviews/simulation/timing/axis.ts';
 import { lineOf, marksOf } from '../../webviews/simulation/timing/curve.ts';
 import { looksOf } from '../../webviews/simulation/timing/look.ts';
 import { until } from '../harness/until.ts';
-import { isFocused, tabTo } from './keyboard.ts';
+import { tabTo } from './keyboard.ts';
 import type { PanelOptions } from './panel-page.ts';
 import { panelOpener } from './panels.ts';
 import { MEASURING_WORKER, modelOf } from './simulation-model.ts';
@@ -57,10 +57,6 @@ describe('the part Timing of the simulation panel', function () {
       openFields,
       plot: page.getByRole('img', { name: /^Share of elections finished by a given time\./ }),
     };
-  }
-
-  async function untilFocused(target: Locator): Promise<void> {
-    await until(() => isFocused(target), 'it gets the focus');
   }
 
   /** With measurements that were made before, so they show at once. */
@@ -137,90 +133,6 @@ describe('the part Timing of the simulation panel', function () {
     assert.equal(opened.length, 1);
     await keyboard.press('Enter');
     await page.locator('.timing-plot').waitFor({ state: 'detached' });
-  });
-
-  it('reports its progress, and can be cancelled', async () => {
-    const { page, button, field, openFields, exploration } = await show();
-    await openFields();
-    await field('Number of elections').fill('1000000');
-    await button('Measure').click();
-    await page.getByRole('progressbar', { name: 'Progress: elections' }).waitFor();
-    await page.getByText(/^[1-9][\d,]* of 1,000,000 elections$/).waitFor();
-    assert.equal(await button('Measure').getAttribute('aria-disabled'), 'true');
-    await button('Cancel').press('Enter');
-    await page.getByRole('progressbar', { name: 'Progress: elections' }).waitFor({ state: 'detached' });
-    assert.deepEqual([exploration.saved.measurements.length, await page.locator('.timing-plot').count()], [0, 0]);
-    await untilFocused(button('Measure'));
-  });
-
-  it('reports values in the form that are out of range or contradictory', async () => {
-    const { page, button, field, openFields, exploration } = await show();
-    await openFields();
-    await field('Servers').fill('99');
-    await page.getByText('Out of range: 3 to 50.', { exact: true }).waitFor();
-    await page.getByRole('alert').getByText('Servers: Out of range: 3 to 50.').waitFor();
-    assert.equal(await button('Measure').getAttribute('aria-disabled'), 'true');
-    await field('Servers').fill('5');
-    await field('Servers down').fill('3');
-    assert.equal(await field('Setting').locator('option:checked').textContent(), 'custom');
-    await page.getByText('Settings', { exact: true }).click();
-    await button('Measure').click();
-    await page
-      .getByRole('alert')
-      .getByText(/Servers down: Nobody can win\. A leader needs 3 of 5 votes/)
-      .waitFor();
-    await untilFocused(field('Servers down'));
-    assert.equal(await field('Servers down').getAttribute('aria-invalid'), 'true');
-    assert.equal(exploration.job?.running, null);
-    await field('Servers down').fill('1');
-    await page.getByRole('alert').waitFor({ state: 'detached' });
-    assert.equal(await field('Setting').locator('option:checked').textContent(), 'WAN, one of five failed');
-  });
-
-  it('compares measurements, distinguished by dash and shape, and keeps typed values when another tab is shown', async () => {
-    const { page, field, openFields, plot } = await show({}, measured);
-    await plot.waitFor();
-    const curves = plot.locator('.timing-curve');
-    const dashes = await curves.evaluateAll((paths) => paths.map((path) => path.getAttribute('stroke-dasharray')));
-    assert.equal(new Set(dashes).size, 5);
-    const marks = await plot
-      .locator('g:has(.timing-curve)')
-      .evaluateAll((lines) => lines.map((line) => line.querySelector('.timing-mark')?.getAttribute('d')));
-    assert.equal(new Set(marks).size, dashes.length);
-    assert.equal(await page.getByRole('table', { name: 'Measured times' }).getByRole('row').count(), dashes.length + 1);
-    await page.getByText(/^The slowest ones are beyond the edge/).waitFor();
-    await openFields();
-    await field('Number of elections').fill('321');
-    await page.getByRole('tab', { name: 'Events' }).click();
-    await page.getByRole('tab', { name: 'Timing' }).click();
-    await openFields();
-    assert.equal(await field('Number of elections').inputValue(), '321');
-  });
-
-  it('opens a trial as a run if the panel supports the settings, and otherwise says why not', async () => {
-    const { page, button, opened } = await show({}, measured);
-    await page.locator('summary', { hasText: '1. WAN' }).click();
-    await button(/^Open a median election \(4[01]\d ms\)$/).click();
-    await until(() => opened.length > 0, 'a run is opened');
-    assert.deepEqual(
-      (await restoreSession(opened[0]).snapshot()).nodes.map(({ kind }) => kind),
-      Array.from({ length: 5 }, () => 'server'),
-    );
-    await page.locator('summary', { hasText: 'Figure 16' }).click();
-    await page
-      .getByText(/In runs, votes take no time to write/)
-      .first()
-      .waitFor();
-  });
-
-  it('is missing if a simulation has nothing to measure', async () => {
-    const { page } = await open({
-      panel: 'simulation',
-      contract: simulationContract,
-      model: modelOf(createSession('paxos')),
-    });
-    await page.getByRole('tab', { name: 'Search' }).waitFor();
-    assert.equal(await page.getByRole('tab', { name: 'Timing' }).count(), 0);
   });
 
   it('is accessible in every theme, and fits a narrow panel', async () => {

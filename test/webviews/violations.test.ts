@@ -75,34 +75,6 @@ describe('violations in the simulation panel', () => {
   }
 
   describe('lights', () => {
-    it('show for each property whether it holds, and its meaning under the pointer', async () => {
-      const { panel } = await showTwoChanges();
-      assert.equal(await lights(panel).getByRole('button').count(), 7);
-      assert.equal(await lights(panel).getByRole('button', { name: 'Election Safety : holds' }).count(), 1);
-      const broken = lights(panel).getByRole('button', { name: 'One Change at a Time : violated' });
-      const meaning = panel.page.locator(`#${await broken.getAttribute('aria-describedby')}`);
-      assert.ok(((await meaning.boundingBox())?.width ?? 0) <= 1);
-      await broken.hover();
-      await panel.page.getByRole('tooltip').getByText('Violated in step 59:', { exact: false }).waitFor();
-      assert.ok(((await meaning.boundingBox())?.width ?? 0) > 100);
-      await panel.page.keyboard.press('Escape');
-      await panel.page.mouse.move(5, 5);
-      assert.ok(((await meaning.boundingBox())?.width ?? 0) <= 1);
-    });
-
-    it('can be read by keyboard, have descriptions, and lead to the property', async () => {
-      const { panel } = await showTwoChanges();
-      const broken = lights(panel).getByRole('button', { name: 'One Change at a Time : violated' });
-      await broken.focus();
-      const meaning = panel.page.locator(`#${await broken.getAttribute('aria-describedby')}`);
-      assert.ok(((await meaning.boundingBox())?.width ?? 0) > 100);
-      await panel.page.keyboard.press('Escape');
-      assert.ok(((await meaning.boundingBox())?.width ?? 0) <= 1);
-      await panel.page.keyboard.press('Enter');
-      await panel.page.getByRole('tab', { name: 'Properties', selected: true }).waitFor();
-      assert.match((await panel.page.locator(':focus').textContent()) ?? '', /^✗ One Change at a Time violated/);
-    });
-
     for (const [width, theme] of [
       [320, 'light'],
       [320, 'hc-light'],
@@ -146,12 +118,6 @@ describe('violations in the simulation panel', () => {
       assert.equal(await stepOf(panel), step);
     }
 
-    it('stops at a violation: the button', async () => {
-      const { panel, step } = await showBefore();
-      await panel.page.getByRole('button', { name: 'Play', exact: true }).click();
-      await assertStopped(panel, step);
-    });
-
     it('stops at a violation however fast it is: the space bar, at 100 times the speed', async () => {
       const { panel, step } = await showBefore();
       await panel.page.getByLabel('Speed').selectOption('100');
@@ -170,13 +136,6 @@ describe('violations in the simulation panel', () => {
       await assertStopped(panel, violations[1]!.step);
     });
 
-    it('stops at a violation with reduced motion, too', async () => {
-      const { panel, step } = await showBefore({ reducedMotion: true });
-      await panel.page.getByLabel('Speed').selectOption('10');
-      await panel.page.getByRole('button', { name: 'Play', exact: true }).click();
-      await assertStopped(panel, step);
-    });
-
     it("stops in a scenario that doesn't stop at explanations", async () => {
       const { session, scene } = twoChanges();
       const { violations } = await session.snapshot();
@@ -190,48 +149,6 @@ describe('violations in the simulation panel', () => {
   });
 
   describe('the card', () => {
-    it('describes the violation, its time and its cause, once for a screen reader, and leads to the moment', async () => {
-      const { panel, violations } = await showTwoChanges({}, 3);
-      await card(panel).getByText('Violated: Linearizability').waitFor();
-      await card(panel).getByText('c2 was told that "get x" gives 1', { exact: false }).waitFor();
-      await card(panel)
-        .getByText(/^What it says: Each command takes effect once/)
-        .waitFor();
-      await panel.page
-        .getByRole('alert')
-        .filter({ hasText: /^“Linearizability” is violated in step \d+\. c2 was told/ })
-        .waitFor({ state: 'attached' });
-      await panel.page.getByRole('button', { name: 'Step forward' }).click();
-      await untilStep(panel, violations[3]!.step + 1);
-      await card(panel).getByRole('button', { name: 'Go to the moment' }).click();
-      await untilStep(panel, violations[3]!.step);
-      await card(panel)
-        .getByRole('button', { name: /^Leader Completeness, step/ })
-        .click();
-      await untilStep(panel, violations[1]!.step);
-      await card(panel).getByText('Violated: Leader Completeness').waitFor();
-    });
-
-    it('is missing before the moment, which is nevertheless marked over the slider and in the diagram', async () => {
-      const { session } = twoChanges();
-      await session.seek({ step: 10 });
-      const panel = await show(session);
-      assert.equal(await card(panel).count(), 0);
-      assert.deepEqual(
-        await panel.page
-          .locator('.scrubber-violation')
-          .evaluateAll((marks) => marks.map((mark) => mark.getAttribute('title'))),
-        ['One Change at a Time', 'Leader Completeness', 'State Machine Safety', 'Linearizability'].map(
-          (title) => `${title} is violated`,
-        ),
-      );
-      await panel.page.getByRole('button', { name: 'Space-time' }).click();
-      await panel.page
-        .getByRole('region', { name: 'The diagram as text' })
-        .getByText('One Change at a Time is violated at 0.197 s.', { exact: false })
-        .waitFor({ state: 'attached' });
-    });
-
     for (const width of [320, 1280]) {
       it(`is accessible with its report in every theme at ${width} pixels`, async () => {
         const { panel } = await showTwoChanges({ width });
@@ -273,37 +190,6 @@ describe('violations in the simulation panel', () => {
       assert.equal((await session.snapshot()).branches.length, 2);
     });
 
-    it('has the focus, and lists on request the faults that it took, by keyboard alone', async () => {
-      const { panel } = await showTwoChanges();
-      const { page } = panel;
-      await card(panel).getByRole('button', { name: 'What would have prevented it?' }).focus();
-      await page.keyboard.press('Enter');
-      await page.locator('.prevention:focus').waitFor();
-      await report(panel).getByText('What else was tried').press('Enter');
-      await report(panel)
-        .getByText(/^There w.* all goes well\.$/)
-        .waitFor();
-      await page
-        .getByRole('status')
-        .filter({ hasText: /^This would have prevented it/ })
-        .waitFor({ state: 'attached' });
-      const events = report(panel)
-        .getByRole('list', { name: 'Without any one of these, the run goes well' })
-        .getByRole('listitem');
-      assert.equal(await events.count(), 1);
-      const second = events.first().getByRole('button');
-      await second.focus();
-      assert.match(
-        (await second.getAttribute('aria-label')) ?? '',
-        /^Open as a branch: without partition \{n1, n4, n5, c1, c3\} and \{n2, n3, c2\} at 0\.074 s$/,
-      );
-      await page.keyboard.press('Enter');
-      await page.getByRole('button', { name: /^Branch: without partition/ }).waitFor();
-      await card(panel).waitFor({ state: 'detached' });
-      assert.ok(await second.evaluate((element) => element === document.activeElement), 'the focus stays');
-      await page.keyboard.press('Shift+Tab');
-    });
-
     it('appears below the violation, without tools or banners, and closes again', async () => {
       const { panel } = await showTwoChanges({ width: 430, height: 700, kept: { look: { tools: false } } });
       const ask = card(panel).getByRole('button', { name: 'What would have prevented it?' });
@@ -328,26 +214,6 @@ describe('violations in the simulation panel', () => {
       await report(panel).getByRole('button', { name: 'Shown: with the rule kept' }).waitFor();
       const again = await show(restoreSession(session.save(), yieldToEventLoop), { kept: panel.kept() });
       await report(again).getByRole('button', { name: 'Shown: with the rule kept' }).waitFor();
-    });
-
-    it('is also available for a stuck run', async () => {
-      const session = createSession(
-        'two-phase-commit',
-        { latencyMin: 10_000, latencyMax: 10_000, participants: 2 },
-        yieldToEventLoop,
-      );
-      await session.seek({ time: 100_000 });
-      await session.act({ kind: 'command', node: 0, command: 'T1' });
-      await session.seek({ time: 115_000 });
-      await session.act({ kind: 'crash', node: 0 });
-      await session.seek({ time: 1_000_000 });
-      const panel = await show(session, { width: 320 });
-      await panel.page.getByRole('button', { name: 'What would have prevented it?' }).click();
-      const answer = panel.page.getByRole('region', { name: 'What would have prevented it' });
-      await answer.getByText(/^p1 and p2 can't finish T1/).waitFor();
-      await answer.getByText('See the simulation “Paxos Commit”.').waitFor();
-      await panel.expectNoSidewaysScroll();
-      await panel.expectAccessible();
     });
   });
 });

@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { simulationContract } from '../../../src/contract/simulation.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { panelOpener } from '../panels.ts';
@@ -30,22 +29,5 @@ describe('a timeline that learners arrange', function () {
     await page.getByText('Linearizable so far.').waitFor();
     await panel.expectAccessibleInThemes();
     await panel.expectNoSidewaysScroll();
-  });
-
-  it('can also be arranged by keyboard, and an operation keeps the focus wherever it moves', async () => {
-    const { page } = await show();
-    await page.getByRole('button', { name: 'read x → 1 by c2' }).focus();
-    for (const key of ['ArrowLeft', 'ArrowLeft', 'ArrowLeft']) await page.keyboard.press(key);
-    await page.getByText('Linearizable so far.').waitFor();
-    await page.keyboard.press('ArrowDown');
-    await page.getByRole('button', { name: 'read x → 1 by c3, from 8 to 11' }).waitFor();
-    await page.keyboard.press('Shift+ArrowRight');
-    await page.getByRole('button', { name: 'read x → 1 by c3, from 8 to 12' }).waitFor();
-    await page.getByRole('combobox', { name: 'Value' }).selectOption('nothing');
-    await page.getByText(/not linearizable: c3 read x = nothing/).waitFor();
-    await page.getByRole('button', { name: 'Remove' }).click();
-    assert.equal(await page.locator('.arrangement .operation').count(), 2);
-    await page.getByRole('button', { name: 'Add operation' }).click();
-    await page.getByRole('button', { name: 'write x 3 by c1' }).waitFor();
   });
 });

@@ -39,16 +39,6 @@ describe('the simulation panel: by keyboard alone', () => {
     assert.equal(pressed, 19);
   });
 
-  it('reads out the new text of a guide', async () => {
-    const { steps } = guideOf('cap');
-    const panel = await show(createSession('replicated-store'), {}, { guide: steps });
-    await panel.page.keyboard.press('n');
-    await panel.page
-      .getByRole('status')
-      .filter({ hasText: `${steps[1]!.title}. ${steps[1]!.instruction}` })
-      .waitFor();
-  });
-
   it("moves to a node's state, and reads it out", async () => {
     const panel = await showLeader({ kept: { look: { tools: false } } });
     await tabTo(panel.node('n1'));

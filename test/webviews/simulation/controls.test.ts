@@ -1,9 +1,7 @@
 /** Every control of the panel that other tests don't use both by mouse and by keyboard. */
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
-import { createSession } from '../../harness/sessions.ts';
 import { isFocused } from '../keyboard.ts';
-import { busySession } from './busy.ts';
 import { simulationPanels, type Panel } from './panel.ts';
 
 const WAYS = {
@@ -89,7 +87,7 @@ const DIAGRAM: readonly Sequence[] = [
 ];
 
 describe('the simulation panel: its controls', () => {
-  const { show, showLeader } = simulationPanels();
+  const { showLeader } = simulationPanels();
 
   async function work(panel: Panel, way: Way, sequences: readonly Sequence[]): Promise<void> {
     for (const { buttons, seen } of sequences) {
@@ -154,12 +152,6 @@ describe('the simulation panel: its controls', () => {
     }
   });
 
-  it('lead to each violation, by mouse and by keyboard', async () => {
-    const panel = await show(await busySession('a lock with leases'));
-    const buttons = ['Go to the moment', 'Go to the latest step', /^No lost update, step/, 'Go to the latest step'];
-    for (const way of Object.keys(WAYS) as Way[]) await work(panel, way, [{ buttons, seen: () => panel.step() }]);
-  });
-
   it('submit a form once by Enter, and not if it is canceled', async () => {
     const panel = await showLeader();
     await panel.page.evaluate(() => document.addEventListener('submit', () => (document.title += '!')));
@@ -181,22 +173,6 @@ describe('the simulation panel: its controls', () => {
     await mouse.move(x + width / 2, y + height / 2, { steps: 4 });
     await mouse.up();
     await panel.until(async () => Math.abs((await panel.time()) - 0.2) < 0.02, 'the middle of the run');
-  });
-
-  it('dismiss a notice, and lead back to a branch, by mouse and by keyboard', async () => {
-    const panel = await showLeader();
-    for (const way of Object.values(WAYS)) {
-      await panel.button('Add a bookmark').click();
-      await way(panel.button('Dismiss the notice'));
-      await panel.button('Dismiss the notice').waitFor({ state: 'detached' });
-      await panel.stepBack(3);
-      await panel.choose('n1', 'Crash n1');
-      await panel.untilNow('n1 crashes');
-      await panel.page.getByRole('tab', { name: 'Events' }).click();
-      await way(panel.page.getByRole('button', { name: /^Branch: / }));
-      await way(panel.page.getByRole('button', { name: /^○?first run/ }));
-      await panel.until(async () => !(await panel.asText()).includes('crashed'), 'the first run');
-    }
   });
 
   it("leave Space and the arrow keys to the panel once a node's menu was clicked", async () => {
@@ -277,33 +253,5 @@ describe('the simulation panel: its controls', () => {
     await page.evaluate('window.heard = []; window.addEventListener("keydown", ({ key }) => window.heard.push(key))');
     for (const key of ['F1', 'Control+p', 't']) await page.keyboard.press(key);
     assert.deepEqual(await page.evaluate('window.heard'), ['F1', 'Control', 'p']);
-  });
-
-  it("cut a node off from its menu, and show a message's content", async () => {
-    const panel = await showLeader();
-    await panel.choose('n3', 'Cut n3 off from all');
-    await panel.until(async () => (await panel.asText()).includes('Partitioned: n1 n2 n4 n5 c1 | n3'), 'n3 is alone');
-    await panel.stepUntil(/heartbeat/);
-    // The last one drawn isn't the first one to arrive, so the list scrolls to it.
-    const drawn = panel.messages.last();
-    const [, label = '', from, to] =
-      /^Message: (.*), (\w+) to (\w+)$/.exec((await drawn.getAttribute('aria-label')) ?? '') ?? [];
-    const message = panel.page.getByRole('tabpanel').locator('details', { hasText: `${from} → ${to} ${label}` });
-    for (const way of Object.values(WAYS)) {
-      await way(drawn);
-      await way(panel.page.getByRole('menuitem', { name: 'Show its content' }));
-      await message.getByRole('row', { name: /^term/ }).waitFor();
-      assert.equal(await message.locator('summary').evaluate((summary) => summary === document.activeElement), true);
-      await way(message.locator('summary'));
-      await message.getByRole('row', { name: /^term/ }).waitFor({ state: 'hidden' });
-    }
-  });
-
-  it("don't trap the focus before a run has begun", async () => {
-    const panel = await show(createSession('raft'));
-    for (const name of ['Go to the start', 'Step back', 'Heal']) await WAYS.keyboard(panel.button(name));
-    assert.equal(await panel.step(), 0);
-    await WAYS.keyboard(panel.button('Step forward'));
-    await panel.untilStep(1);
   });
 });

@@ -8,70 +8,8 @@ import { tabTo } from '../keyboard.ts';
 import { modelOf } from '../simulation-model.ts';
 import { simulationPanels, type Panel, type View } from './panel.ts';
 
-const GUIDE = [
-  { title: 'Nobody leads', instruction: 'Look at the terms.' },
-  { title: 'Somebody stands', instruction: 'Step to the first timeout.' },
-];
-
 describe('the simulation panel: guides and scenes', () => {
   const { show, showModel } = simulationPanels();
-
-  it("follows the topic's steps, and keeps the focus at either end", async () => {
-    const panel = await show(createSession('raft'), {}, { guide: GUIDE });
-    const guide = panel.page.getByRole('region', { name: 'Nobody leads' });
-    await guide.getByText('Guide · 1 of 2').waitFor();
-    await panel.button('Next').click();
-    await panel.button('Back').press('Enter');
-    await guide.waitFor();
-    await panel.button('Next').press('Enter');
-    await panel.page.getByRole('region', { name: 'Somebody stands' }).getByText('Step to the first timeout.').waitFor();
-    await panel.page.keyboard.press('Enter');
-    await panel.page.getByText('Guide · 2 of 2').waitFor();
-    assert.ok(await panel.button('Next').evaluate((element) => element.matches(':focus')));
-  });
-
-  it('takes the learner to the moment that a step explains, and back', async () => {
-    const guide = [
-      { title: 'Nobody leads', instruction: 'Look at the terms.', time: 0 },
-      { title: 'Somebody stands', instruction: 'It votes for itself.', event: 'election' },
-      { title: 'Somebody leads', instruction: 'Now crash it.', event: 'leader' },
-      { title: 'Somebody else stands', instruction: 'The others miss their leader.', event: 'election' },
-    ];
-    const panel = await show(createSession('raft'), {}, { guide });
-    const stepOf = async (name: string, button: string): Promise<number> => {
-      const before = await panel.step();
-      await panel.button(button).click();
-      await panel.page.getByRole('region', { name, exact: true }).waitFor();
-      await panel.until(
-        async () =>
-          (await panel.button('Play').isVisible()) &&
-          (await panel.step()) !== before &&
-          (await panel.now.textContent())?.includes(name === 'Somebody leads' ? 'leader' : 'election') === true,
-        name,
-      );
-      return panel.step();
-    };
-    const stands = await stepOf('Somebody stands', 'Next');
-    const leads = await stepOf('Somebody leads', 'Next');
-    assert.ok(leads > stands);
-    await panel.button('Next').click();
-    await panel.page.locator('.banner-text', { hasText: 'First do what this step asks for.' }).waitFor();
-    assert.equal(await panel.step(), leads);
-    await panel.page.getByRole('region', { name: 'Somebody leads', exact: true }).waitFor();
-    assert.equal(await stepOf('Somebody stands', 'Back'), stands);
-  });
-
-  it('is marked as done after its last step, and leads to the next step of the course', async () => {
-    const opened: unknown[] = [];
-    const panel = await show(createSession('raft'), {}, { guide: GUIDE, next: 'Two leaders', opened });
-    const done = panel.button('Mark as done');
-    assert.equal(await done.count(), 0);
-    await panel.button('Next').click();
-    await done.click();
-    await panel.button('Next: Two leaders').click();
-    await panel.until(async () => opened.length > 0, 'The next step opens.');
-    assert.deepEqual(opened, ['Two leaders']);
-  });
 
   for (const reducedMotion of [false, true]) {
     it(`shows the events on the way to a later step${reducedMotion ? ', in a few still pictures' : ''}`, async () => {
@@ -137,48 +75,6 @@ describe('the simulation panel: guides and scenes', () => {
         .waitFor();
     });
 
-    it('shows no explanations if the scenario has none, and no moments', async () => {
-      const silent = 'scenario "A cut" system raft { nodes 3 } until 1s at 500ms { partition n1 from the rest }';
-      assert.equal(await (await showScene({}, silent)).page.getByRole('region', { name: 'Scene' }).count(), 0);
-      const region = (await showScene({}, `${silent} finally "Somebody leads.": some server is leader`)).page.getByRole(
-        'region',
-        { name: 'Scene' },
-      );
-      await region.getByText('Somebody leads.').waitFor();
-      assert.equal(await region.getByText('Press Play').count(), 0);
-    });
-
-    it('shows its goal first, then each of its moments, and accepts an answer by mouse', async () => {
-      const panel = await showScene();
-      const region = panel.page.getByRole('region', { name: 'Scene' });
-      const goal = async () =>
-        assert.equal(await region.locator('p').first().innerText(), 'Goal: See what it takes to lead.');
-      await region.getByText('Nobody leads.').waitFor();
-      await goal();
-      await panel.button('Next').click();
-      await region.getByText('By which majority?').waitFor();
-      await goal();
-      await region.getByLabel('By two.').click();
-      await region.getByRole('button', { name: 'Answer' }).click();
-      await region.getByText('right, your choice').waitFor();
-    });
-
-    it('shows at its end which question is still open', async () => {
-      const text = TEXT.replace('finally', 'at 900ms { say "It stays." } finally');
-      const panel = await showScene({}, text);
-      const region = panel.page.getByRole('region', { name: 'Scene' });
-      await panel.button('Next').click();
-      await region.getByText('By which majority?').waitFor();
-      await panel.button('Next').click();
-      await region.getByText('You skipped a question, so this scene isn’t done yet.').waitFor();
-      await region.getByRole('button', { name: 'Go to the question' }).click();
-      await region.getByLabel('By two.').click();
-      await region.getByRole('button', { name: 'Answer' }).click();
-      await panel.button('Next').click();
-      await region.getByText('It stays.').waitFor();
-      assert.equal(await region.getByText('You skipped').count(), 0);
-    });
-
     it('keeps an answer that is given while the previous one is still being sent', async () => {
       const ask = (question: string, right: string): string =>
         `ask "${question}" { wrong "No." right "${right}" because "${question} ${right}" }`;
@@ -223,16 +119,6 @@ describe('the simulation panel: guides and scenes', () => {
       await panel.stepForward(1);
       await panel.button('Back').click();
       await region.getByText('Nobody leads.').waitFor();
-    });
-
-    it('says when a branch has left it, and leads back', async () => {
-      const panel = await showScene();
-      const region = panel.page.getByRole('region', { name: 'Scene' });
-      await panel.choose('n1', 'Crash n1');
-      await region.getByText('You changed this run, so it no longer follows the scene.').waitFor();
-      await panel.button('Back to the scene').click();
-      await region.getByText('Nobody leads.').waitFor();
-      await region.getByText('You changed this run').waitFor({ state: 'detached' });
     });
 
     it('is accessible in every theme, and fits a narrow panel', async () => {

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { createSession, restoreSession } from '../../harness/sessions.ts';
 import { PanelSearch } from '../../../src/vscode/panels/search.ts';
-import { tabTo } from '../keyboard.ts';
 import { SEARCH_WORKER } from '../simulation-model.ts';
 import { simulationPanels, type Panel, type View } from './panel.ts';
 
@@ -54,23 +53,6 @@ describe('the simulation panel: searching for a violation', () => {
     await panel.opened.expectAccessible();
   });
 
-  it('reports its progress, and stops on request, with its coverage so far', async () => {
-    const { panel } = await showSearch({});
-    await panel.page.getByLabel('Terms', { exact: true }).fill('4');
-    await panel.button('Search for a violation').click();
-    const region = panel.page.getByRole('region', { name: 'Search' });
-    await panel.until(
-      async () => /States[1-9][\d,]* of 1,000,000 at most/.test((await region.textContent()) ?? ''),
-      'states are counted',
-    );
-    for (const what of ['Rate', 'Depth', 'Frontier', 'Memory', 'Time'])
-      await region.getByText(what, { exact: true }).waitFor();
-    await panel.stepForward(3);
-    await panel.button('Stop the search').click();
-    await panel.page.getByRole('heading', { name: 'You stopped the search before it found anything.' }).waitFor();
-    await region.getByText(/it is unknown what comes after these/).waitFor();
-  });
-
   it('moves the focus to its report when the form disappears, and scrolls there', async () => {
     const { panel } = await showSearch({}, { height: 500 });
     const report = panel.page.locator('.search-report');
@@ -81,30 +63,6 @@ describe('the simulation panel: searching for a violation', () => {
     await panel.until(hasFocus, 'the report has the focus');
     await panel.button('Stop the search').click();
     await panel.until(hasFocus, 'it has it again');
-  });
-
-  it('works by keyboard alone, and keeps its settings', async () => {
-    const { panel } = await showSearch(FORGETS_VOTE);
-    await tabTo(panel.page.getByLabel('Method', { exact: true }));
-    await panel.page.keyboard.press('ArrowDown');
-    await panel.page.getByLabel('Seed of the walks').waitFor();
-    await setSmallBounds(panel);
-    await tabTo(panel.button('Search for a violation'));
-    await panel.page.keyboard.press('Enter');
-    await panel.page.getByRole('heading', { name: /“Election Safety” is violated/ }).waitFor();
-    await tabTo(panel.button('Open the run'));
-    assert.equal(await panel.page.getByLabel('Method', { exact: true }).inputValue(), '1');
-    assert.equal(await panel.page.getByLabel('Commands', { exact: true }).inputValue(), '0');
-  });
-
-  it('refuses values out of range before they are sent', async () => {
-    const { panel } = await showSearch({});
-    await panel.page.getByLabel('Servers', { exact: true }).fill('60');
-    await panel.page.getByText('Out of range: 2 to 5.').waitFor();
-    await panel.until(
-      async () => (await panel.button('Search for a violation').getAttribute('aria-disabled')) === 'true',
-      'it can not be begun',
-    );
   });
 
   it('is accessible in every theme, and fits a narrow panel', async () => {

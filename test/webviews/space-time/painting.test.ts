@@ -7,11 +7,11 @@ import type { History } from '../../../webviews/simulation/space-time/history.ts
 import { markCodeOf, MARKS } from '../../../webviews/simulation/space-time/marks.ts';
 import { paint } from '../../../webviews/simulation/space-time/painter.ts';
 import { fitText, INKS, type Palette } from '../../../webviews/simulation/space-time/pen.ts';
-import { svgOf, wholeRun } from '../../../webviews/simulation/space-time/picture.ts';
+import { svgOf } from '../../../webviews/simulation/space-time/picture.ts';
 import { placeMarks } from '../../../webviews/simulation/space-time/placing.ts';
 import { OF_SCREEN, type Scene } from '../../../webviews/simulation/space-time/scene.ts';
 import { SvgPen } from '../../../webviews/simulation/space-time/svg-pen.ts';
-import { acrossOf, alongOf, fitted, plotOf, type Viewport } from '../../../webviews/simulation/space-time/viewport.ts';
+import { acrossOf, alongOf, fitted, type Viewport } from '../../../webviews/simulation/space-time/viewport.ts';
 import { Marks } from '../../../webviews/simulation/vocabulary.ts';
 import { faultyHistory, historyOf, type MadeEvent } from './histories.ts';
 
@@ -66,44 +66,6 @@ describe('the painting of a space-time diagram', () => {
   const history = historyOf(2, EVENTS, CHANGES);
   const { columns } = history;
 
-  it('labels lines, roles, notes, messages, times without life and cuts', () => {
-    const text = svg(sceneOf(history));
-    for (const word of ['a', 'b', 'leader', 'becomes &#60;leader&#62;', 'ping', 'now'])
-      assert.ok(text.includes(`>${word}</text>`), word);
-    assert.match(text, /<title>A &#38; B<\/title>/);
-    const later = svg(sceneOf(history, { present: 500_000, view: fitted(VIEW, 500_000) }));
-    for (const word of ['crashed', 'Partitioned: a | b']) assert.ok(later.includes(`>${word}</text>`), word);
-  });
-
-  it('has a dashed line with a flag for each visible bookmark', () => {
-    const purple = (bookmarks: readonly number[]): number =>
-      svg(sceneOf(history, { bookmarks })).split(PALETTE.purple).length - 1;
-    const without = purple([]);
-    assert.equal(purple([100_000]) - without, 2);
-    assert.equal(purple([100_000, 250_000, 9_000_000]) - without, 4);
-  });
-
-  it('has a line with a cross for each visible violation, and its name if there is room', () => {
-    const text = (violations: Scene['violations']): string => svg(sceneOf(history, { violations }));
-    const red = (violations: Scene['violations']): number => text(violations).split(PALETTE.red).length - 1;
-    const one = { time: 100_000, title: 'Agreement' };
-    assert.ok(red([one]) > red([]));
-    assert.ok(text([one]).includes('>Agreement</text>'));
-    assert.ok(!text([one, { time: 100_500, title: 'Validity' }]).includes('>Validity</text>'));
-    assert.equal(red([{ time: 9_000_000, title: 'Agreement' }]), red([]));
-  });
-
-  it('has the values of the events that show a violation', () => {
-    const event = { step: 1, time: 100_000, node: 0, text: 'a ticks.', value: 'counter 7' };
-    const violated = { time: 300_000, title: 'Agreement', story: { events: [event], message: 'Two values.' } };
-    const text = svg(sceneOf(history, { violations: [violated] }));
-    assert.ok(text.includes('>counter 7</text>'));
-  });
-
-  it('is the same text each time', () => {
-    assert.equal(svg(sceneOf(history)), svg(sceneOf(history)));
-  });
-
   it('draws a message up to where it arrived, was lost, or is now', () => {
     const [a, b] = [acrossOf(VIEW, 0), acrossOf(VIEW, 1)];
     assert.deepEqual(arrowOf(columns, VIEW, 4, 400_000), {
@@ -119,14 +81,6 @@ describe('the painting of a space-time diagram', () => {
     assert.equal(flying.fate, 'flying');
     assert.ok(Math.abs(flying.to[0] - alongOf(VIEW, 400_000)) < 1e-6);
     assert.ok(Math.abs(flying.to[1] - (a + b) / 2) < 1e-6);
-  });
-
-  it('dims exactly the items that are unrelated to the selected event', () => {
-    const reach = history.causality.reachOf(7);
-    const faint = (text: string): number => text.match(/opacity="0\.33"/g)?.length ?? 0;
-    // The way and the cross of the message that was lost: all else led to the delivery, or follows from it.
-    assert.equal(faint(svg(sceneOf(history, { reach, selected: 7 }))), 2);
-    assert.equal(faint(svg(sceneOf(history))), 0);
   });
 
   it('puts simultaneous marks side by side, and leaves out those without room', () => {
@@ -179,17 +133,6 @@ describe('the painting of a space-time diagram', () => {
     const at = { x: alongOf(view, long.columns.until / 2), y: acrossOf(view, 1) };
     const found = eventAt(long.columns, view, { ...drawn, marks: [] }, at.x, at.y);
     assert.equal(found, long.columns.nearestOn(1, long.columns.until / 2));
-  });
-
-  it('makes a picture of a whole run as long as necessary, or says where it ends', () => {
-    const zoomed = { ...VIEW, scale: VIEW.scale * 3 };
-    const whole = wholeRun(columns, zoomed, 400_000);
-    assert.equal(whole.remark, null);
-    assert.ok(plotOf(whole.view).length >= 400_000 * zoomed.scale);
-    assert.match(
-      wholeRun(columns, { ...VIEW, scale: 1 }, 400_000).remark ?? '',
-      /^The picture ends at 0\.01\d s of 0\.400 s/,
-    );
   });
 
   it('has a mark for every kind of event, including unknown ones', () => {

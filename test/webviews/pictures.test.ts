@@ -1,0 +1,187 @@
+/** Whole drawings that need no browser. A change that is meant is accepted as `pictures.ts` says. */
+import { signal } from '@preact/signals';
+import { layOut as layOutDesign } from '../../webviews/drawing/layout.ts';
+import { layOut, leastHeight, type Group, type Member } from '../../webviews/simulation/layout.ts';
+import { CanvasPen } from '../../webviews/simulation/space-time/canvas-pen.ts';
+import { paint } from '../../webviews/simulation/space-time/painter.ts';
+import { INKS, type Palette } from '../../webviews/simulation/space-time/pen.ts';
+import { svgOf, wholeRun } from '../../webviews/simulation/space-time/picture.ts';
+import { OF_SCREEN, type Scene } from '../../webviews/simulation/space-time/scene.ts';
+import { SvgPen } from '../../webviews/simulation/space-time/svg-pen.ts';
+import { spanning, type Viewport } from '../../webviews/simulation/space-time/viewport.ts';
+import { placeLabels } from '../../webviews/simulation/stage/rate-labels.ts';
+import { crossedAt, pathOf, wayBetween } from '../../webviews/simulation/stage/ways.ts';
+import { Marks } from '../../webviews/simulation/vocabulary.ts';
+import { expectPicture } from './pictures.ts';
+import { historyOf } from './space-time/histories.ts';
+
+const COLORS = ['white', 'snow', 'black', 'gray', 'silver', 'teal', 'blue', 'green', 'orange', 'purple', 'red'];
+const PALETTE = { ...Object.fromEntries(INKS.map((ink, place) => [ink, COLORS[place]])), font: 'serif' } as Palette;
+
+/** One of everything. */
+const history = historyOf(
+  3,
+  [
+    { time: 0, kind: 'start', node: 0 },
+    { time: 0, kind: 'start', node: 1 },
+    { time: 100_000, kind: 'timer', node: 0 },
+    { time: 100_000, kind: 'note', node: 0, cause: 2, label: 'a becomes <leader> of a long term' },
+    { time: 100_000, kind: 'send', node: 0, cause: 2, to: 1, arrives: 300_000, label: 'ping' },
+    { time: 100_000, kind: 'send', node: 0, cause: 2, to: 2, arrives: 400_000, label: 'ping' },
+    { time: 100_000, kind: 'lose', node: 0, cause: 5 },
+    { time: 200_000, kind: 'note', node: 0, label: 'syncs' },
+    { time: 200_000, kind: 'send', node: 0, cause: 7, to: 0, arrives: 260_000, label: 'self' },
+    { time: 260_000, kind: 'deliver', node: 0, cause: 8 },
+    { time: 300_000, kind: 'deliver', node: 1, cause: 4 },
+    { time: 300_000, kind: 'send', node: 1, cause: 10, to: 0, arrives: 380_000, label: 'pong' },
+    { time: 320_000, kind: 'pause', node: 2 },
+    { time: 380_000, kind: 'deliver', node: 0, cause: 11 },
+    { time: 380_000, kind: 'send', node: 0, cause: 13, to: 2, arrives: 800_000, label: 'ping' },
+    { time: 400_000, kind: 'crash', node: 1 },
+    { time: 420_000, kind: 'partition', node: -1 },
+    { time: 460_000, kind: 'resume', node: 2 },
+    { time: 520_000, kind: 'heal', node: -1 },
+    { time: 540_000, kind: 'restart', node: 1 },
+  ],
+  {
+    roles: [
+      { event: 0, node: 0, role: 'candidate', badge: 'C' },
+      { event: 1, node: 1, role: 'follower', badge: '' },
+      { event: 3, node: 0, role: 'leader', badge: 'L' },
+      { event: 15, node: 1, role: '', badge: '' },
+    ],
+    cuts: [
+      { event: 16, links: [{ from: 0, to: 1 }] },
+      { event: 18, links: [] },
+    ],
+  },
+);
+
+function sceneOf(size: Pick<Viewport, 'orientation' | 'width' | 'height'>, from: number, to: number): Scene {
+  const marks = new Marks(() => ({ pong: 'ping' }), signal([]));
+  const told = (time: number, node: number) => ({ step: 1, time, node, text: '', value: `x ${node}` });
+  return {
+    history,
+    view: spanning({ ...size, lines: 4, start: 0, scale: 1 }, { from, to }),
+    limits: OF_SCREEN,
+    names: ['a', 'b', 'a long name of a node'],
+    now: 300_000,
+    present: 600_000,
+    bookmarks: [150_000, 9_000_000],
+    violations: [
+      { time: 250_000, title: 'Agreement' },
+      { time: 252_000, title: 'Too close' },
+      { time: 590_000, title: 'Validity', story: { events: [told(200_000, 1), told(590_000, 2)], message: '' } },
+    ],
+    selected: 10,
+    hovered: 6,
+    reach: history.causality.reachOf(10),
+    markOf: (type) => marks.of(type),
+    describeCut: () => ({ label: 'Partitioned: a | b c', groups: [[0], [1, 2]] }),
+  };
+}
+
+/** Numbers with one decimal, and no quotes. */
+const lineOf = (...parts: readonly unknown[]): string =>
+  `${JSON.stringify(parts, (_, part: unknown) => (typeof part === 'number' ? Number(part.toFixed(1)) : part))
+    .replaceAll('"', '')
+    .slice(1, -1)}\n`;
+
+function members(servers: number, clients: number): Member[] {
+  return Array.from({ length: servers + clients }, (_, id) => ({ id, kind: id < servers ? 'server' : 'client' }));
+}
+
+const groups = (...all: number[][]): Group[] =>
+  all.map((nodes, place) => ({ kind: 'zone', name: `Zone ${place}`, nodes }));
+
+describe('the files in pictures/', () => {
+  const wide = { orientation: 'right', width: 900, height: 320 } as const;
+  const narrow = { orientation: 'down', width: 340, height: 500 } as const;
+
+  it('show time running to the right, down, and in part', () => {
+    expectPicture('time-right.svg', svgOf(sceneOf(wide, -10_000, 610_000), PALETTE, 'A & B'));
+    expectPicture('time-down.svg', svgOf(sceneOf(narrow, -10_000, 610_000), PALETTE, 'A & B'));
+    expectPicture('time-zoomed.svg', svgOf({ ...sceneOf(wide, 298_000, 440_000), reach: null }, PALETTE, 'A & B'));
+  });
+
+  it('show bars where there are too many events', () => {
+    const pen = new SvgPen(PALETTE);
+    const { marks } = paint(pen, { ...sceneOf(wide, -10_000, 4_000_000), limits: { marks: 19, arrows: 4 } });
+    expectPicture('time-in-bars.svg', pen.finish(wide.width, wide.height, marks.map(({ id }) => id).join()));
+  });
+
+  it('show on a canvas what they show as SVG', () => {
+    const calls: string[] = [];
+    const context = new Proxy({} as CanvasRenderingContext2D, {
+      get: (_, name) => (name === 'font' ? '' : (...args: unknown[]) => calls.push(lineOf(name, ...args))),
+      set: (_, name, value) => calls.push(lineOf(name, value)) > 0,
+    });
+    Object.assign(globalThis, { Path2D: String });
+    const pen = new CanvasPen(context, PALETTE);
+    pen.clip(1, 2, 3, 4, () => pen.rect(5, 6, 7, 8, { ink: 'red' }, { ink: 'blue', width: 2, dash: [3], alpha: 0.5 }));
+    for (const segments of [[], [1, 2, 3, 4, 5, 6, 7, 8]]) pen.lines(segments, { ink: 'line' });
+    for (const hollow of [true, false]) pen.triangles([1, 2, 3, 4, 5, 6], { ink: 'green' }, hollow);
+    for (const shape of ['dot', 'cross'] as const) pen.shape(shape, 1, 2, 'amber', 0.3);
+    pen.text('plain', 1, 2, { ink: 'text' });
+    pen.text('loud', 1, 2, { ink: 'red', size: 9, bold: true, anchor: 'middle', halo: true, alpha: 0.5 });
+    Reflect.deleteProperty(globalThis, 'Path2D');
+    expectPicture('canvas.txt', calls.join(''));
+  });
+
+  it('place nodes, captions, links and traffic on stages of every size', () => {
+    const stages: [Member[], Group[]][] = [
+      ...[
+        [1, 0],
+        [2, 0],
+        [1, 1],
+        [3, 0],
+        [5, 2],
+        [9, 0],
+        [9, 1],
+        [19, 1],
+        [48, 2],
+      ].map(([servers, clients]): [Member[], Group[]] => [members(servers!, clients!), []]),
+      [members(3, 3), groups([0, 3], [1, 4], [2, 5])],
+      [members(6, 1), groups([0, 1, 2, 3, 4], [5], [])],
+      [members(7, 4), groups([0, 1, 2], [3])],
+    ];
+    const lines = stages.flatMap(([nodes, zones]) =>
+      [300, 430, 700, 1500].map((width) => {
+        const layout = layOut(nodes, width, Math.max(leastHeight(nodes, zones), width * 0.6), zones);
+        const { places, freeRooms, frames, ...size } = layout;
+        const others = nodes.slice(1, 6).map(({ id }) => id);
+        const rates = others.map((to) => ({
+          from: 0,
+          to,
+          perSecond: to - 1,
+          latency: to === 2 ? 4_000 : null,
+          label: 'reads',
+        }));
+        return [
+          lineOf(`${nodes.length} nodes`, size),
+          lineOf(...places.slice(0, 12).map(Object.values), ...frames.map(Object.values)),
+          lineOf(...freeRooms.slice(0, 7).map(Object.values)),
+          lineOf(...others.map((to) => `${pathOf(wayBetween(layout, to, 0, 6))} at ${crossedAt(layout, to, 0)}`)),
+          lineOf(...[...placeLabels(rates, layout).values()].map(Object.values)),
+        ].join('');
+      }),
+    );
+    expectPicture('layouts.txt', lines.join('\n'));
+  });
+
+  it('place the boxes and arrows of a design', () => {
+    const arrows = 'ug ga gb gc gd ge ax bx cy dx ux xg'.split(' ').map(([from, to]) => ({ from: from!, to: to! }));
+    const lines = [260, 410, 1200].map((room) => {
+      const { corners, routes, ...size } = layOutDesign([...'lxyugedcba'], arrows, room);
+      return lineOf(size, ...corners) + routes.map((points) => lineOf(...points.map(Object.values))).join('');
+    });
+    expectPicture('design-layouts.txt', lines.join('\n'));
+  });
+
+  it('are as long as the whole run, up to a limit', () => {
+    const sections = [wide, narrow].flatMap((size) =>
+      [2_000, 200_000, 9_000_000].map((to) => wholeRun(history.columns, sceneOf(size, 0, to).view, 600_000)),
+    );
+    expectPicture('whole-runs.txt', sections.map((section) => lineOf(section)).join(''));
+  });
+});

@@ -1,0 +1,140 @@
+/** The design panel and its editor. */
+import { designContract, type BoxView, type DrawingView, type OverviewView } from '../../../src/contract/design.ts';
+import type { Script } from './visit.ts';
+
+const setting = (name: string, value: string | boolean, isStated = false) => ({
+  name,
+  label: name,
+  value,
+  isStated,
+  source: 'Usual.',
+});
+const box = (id: string, label: string, kind: string | null, changes: Partial<BoxView> = {}): BoxView => ({
+  id,
+  label,
+  kind,
+  why: `Why ${id}.`,
+  isGuess: false,
+  alternatives: [],
+  numbers: [],
+  ...changes,
+});
+const arrow = (from: string, to: string) => ({ from, to, waits: true, isLeftOut: false, why: 'Calls.', numbers: [] });
+
+export const DRAWING: DrawingView = {
+  obstacle: null,
+  isBlank: false,
+  problems: [],
+  boxes: [box('users', 'Users', 'users', { numbers: [setting('rate', '10', true)] }), box('api', 'API', 'service')],
+  arrows: [arrow('users', 'api')],
+  kinds: [
+    { kind: 'users', title: 'People', topic: null },
+    { kind: 'service', title: 'Service', topic: 'Scaling' },
+  ],
+};
+
+const boxes = [
+  DRAWING.boxes[0]!,
+  box('api', 'API', 'service', {
+    isGuess: true,
+    alternatives: ['users', null],
+    numbers: [
+      setting('servers', '2', true),
+      setting('retries', false),
+      ...[...'abcde'].map((name) => setting(name, '1')),
+    ],
+  }),
+  box('db', 'Store', 'service'),
+  box('note', 'Store', null),
+];
+const arrows = [
+  ...DRAWING.arrows,
+  { ...arrow('api', 'db'), waits: false, numbers: [setting('timeout', '1 s')] },
+  arrow('users', 'db'),
+  arrow('db', 'api'),
+  { ...arrow('db', 'note'), isLeftOut: true },
+];
+const overview: OverviewView = {
+  meetsGoals: false,
+  summary: 'It misses one.',
+  goals: [true, false].map((isMet) => ({ title: `Goal ${isMet}`, isMet, seen: 'Seen.', hasRun: !isMet })),
+  parts: [
+    { id: 'api', lines: ['80% busy'], details: 'It copes.', busy: 0.8 },
+    { id: 'db', lines: [], details: 'It drowns.', busy: 1.2 },
+  ],
+  cost: {
+    summary: '$9.',
+    parts: [{ id: 'api', label: 'API', amount: '$9', basis: 'Two.', source: 'List.' }],
+    notes: [],
+  },
+  notes: ['One.', 'Two.'],
+  isOutdated: false,
+};
+const rows = [...'012345'].map((place) => ({
+  cause: `Cause ${place}`,
+  spread: place === '1' ? 'spreads' : '',
+  effect: 'down',
+  ...(place === '0' && { check: 'Sure.' }),
+}));
+const breaks = { rows, unnoticed: 'Two pass.', notes: ['Note.'], isOutdated: false };
+const cells = [true, false].map((isBetter) => ({ text: `Is ${isBetter}`, isBetter, hasRun: !isBetter }));
+const comparison = { names: ['Old', 'New'], rows: [{ subject: 'Limit', cells }], notes: [], isOutdated: false };
+
+export const design: Script<typeof designContract> = {
+  panel: 'design',
+  contract: designContract,
+  width: 450,
+  state: {
+    ...DRAWING,
+    name: 'shop.mmd',
+    obstacle: 'Empty.',
+    isBlank: true,
+    boxes: [],
+    arrows: [],
+    doubts: [],
+    assumptions: [{ text: 'One region.', source: 'Usual.' }],
+    overview: null,
+    breaks: null,
+    comparison: null,
+    progress: null,
+    complaint: null,
+  },
+  steps: [
+    ['click Start with users', DRAWING],
+    ['click Add a box…; click Service', { boxes: boxes.slice(0, 3) }],
+    'press X Escape',
+    'press Y Enter; click Close',
+    ['then it has run', { boxes, arrows, overview, problems: ['Line 3.'], doubts: ['A cache?'] }],
+    'draw .canvas = design',
+    'click Open the run; click Watch it run; click Save as a Page…',
+    ['click What breaks first?', { progress: { done: 1, total: 4, doing: 'Crash' } }],
+    ['click Cancel', { progress: null, breaks }],
+    'click Cause 1; click Show 2 more',
+    ['click Compare with…', { comparison, breaks: { ...breaks, rows: rows.slice(0, 5) } }],
+    'click Is false; click Close the comparison',
+    'click .assumptions button; press Escape',
+    'click That’s right; click Leave it out; click Other…',
+    'click Service; click .box[data-box=api]',
+    ['fill servers = many; press Enter', new Error('Enter a number.')],
+    'fill servers = 6; press Enter; click retries; click Lesson',
+    'click Connect to…',
+    'click Store (note); click Connect to…; click New: Service; click Kind; click Leave it out',
+    'click Arrow to',
+    'click The caller waits; fill timeout = 2 s; press Enter; click Remove',
+    'press ArrowDown F2',
+    ['click Remove', new Error('It is read-only.')],
+    'click Remove',
+    'focus .box[data-box=db]; press Enter; click Arrow to Store',
+    'press Escape; drag .box[data-box=users] = 0 110; drop',
+    [
+      'then it is edited',
+      {
+        overview: { ...overview, isOutdated: true },
+        breaks: { ...breaks, rows: [], isOutdated: true },
+        comparison: { ...comparison, isOutdated: true },
+      },
+    ],
+    ['then its run fails', { complaint: 'Too large.', overview: null }],
+    ['then it cannot run', { obstacle: 'No users.' }],
+  ],
+};

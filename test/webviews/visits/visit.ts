@@ -1,0 +1,197 @@
+/**
+ * A learner's visit to a panel, as a transcript: what they do, what the panel asks of the extension, and what changes on
+ * the page. The extension's side follows a script, so a few short states reach every corner of a panel.
+ */
+import { setImmediate } from 'node:timers/promises';
+import { diffArrays } from 'diff';
+import type { ElementHandle } from 'playwright-core';
+import type { PanelModel } from '../../../src/contract/channel.ts';
+import type { MethodName, PanelContract, Params, Result, State } from '../../../src/contract/protocol.ts';
+import type { PanelOptions, PanelPage } from '../panel-page.ts';
+import { expectPicture } from '../pictures.ts';
+import { controlNamed, markupOf, outline, prepare } from './in-page.ts';
+
+/**
+ * Actions with semicolons between them, such as `fill Loss: 25; click Apply`; `Visit.act` has the verbs. The changes of
+ * the state are the answer to their first request, or come by themselves after `then`. An error is a refusal.
+ */
+export type Step<C extends PanelContract> = string | readonly [actions: string, answer: Changes<C> | Error];
+
+/** A member that is undefined is removed. */
+type Changes<C extends PanelContract> = { readonly [Name in keyof State<C>]?: State<C>[Name] | undefined };
+
+export interface Script<C extends PanelContract> extends Omit<PanelOptions<C>, 'model'> {
+  readonly state: State<C>;
+  /** For the methods that answer with neither the state nor null. */
+  readonly results?: { readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> };
+  /** Whether another transcript has the first page. */
+  readonly beginsAsUsual?: boolean;
+  readonly steps: readonly Step<C>[];
+}
+
+type Open = <C extends PanelContract>(options: PanelOptions<C>) => Promise<PanelPage>;
+
+/** Short enough to read: `{from:1,to:2}`. */
+const brief = (value: unknown): string =>
+  JSON.stringify(value, (_, part: unknown) => (typeof part === 'number' ? Number(part.toPrecision(7)) : part))
+    .replaceAll(/"(\w+)":/g, '$1:')
+    .slice(0, 240);
+
+export class Visit<C extends PanelContract> {
+  private readonly open: Open;
+  private readonly script: Script<C>;
+  private panel!: PanelPage;
+  private state: State<C>;
+  private answer: Changes<C> | Error | undefined;
+  private readonly requests: string[] = [];
+  private lastOutline: readonly string[] = [];
+  private shown: readonly string[] = [];
+  private readonly kept = new Map<string, string>();
+  private readonly seen = new Set<string>();
+
+  constructor(open: Open, script: Script<C>) {
+    this.open = open;
+    this.script = script;
+    this.state = script.state;
+  }
+
+  async *lines(): AsyncIterable<string> {
+    await this.load(this.script.kept);
+    const first = this.news();
+    if (!this.script.beginsAsUsual) yield* first;
+    for (const step of this.script.steps) {
+      const [actions, answer] = typeof step === 'string' ? [step] : step;
+      this.answer = answer;
+      for (const action of actions.split('; ')) {
+        await this.act(action);
+        await this.rest();
+      }
+      yield actions;
+      yield* this.news().map((line) => `  ${line}`);
+    }
+  }
+
+  private async load(kept: PanelOptions<C>['kept']): Promise<void> {
+    const { contract, results } = this.script;
+    const methods = Object.entries(contract.methods).map(
+      ([name, { result }]) =>
+        [
+          name,
+          async (params: never) => {
+            this.requests.push(`asks: ${name}${params === null ? '' : ` ${brief(params)}`}`);
+            this.takeAnswer();
+            return (
+              results?.[name as MethodName<C>]?.(params, this.state) ?? (result === contract.state ? this.state : null)
+            );
+          },
+        ] as const,
+    );
+    const model = { state: async () => this.state, restoreData: () => ({}), methods: Object.fromEntries(methods) };
+    this.panel = await this.open({ ...this.script, ...(kept && { kept }), model: model as unknown as PanelModel<C> });
+    await this.panel.page.evaluate(prepare);
+    await this.rest();
+  }
+
+  private takeAnswer(): void {
+    const { answer } = this;
+    this.answer = undefined;
+    if (answer instanceof Error) throw answer;
+    const members = Object.entries({ ...(this.state as object), ...answer });
+    this.state = Object.fromEntries(members.filter(([, value]) => value !== undefined)) as State<C>;
+  }
+
+  private async act(action: string): Promise<void> {
+    const { page } = this.panel;
+    const [, verb, name = '', value = ''] = /^(\w+) ?(.*?)(?: = ?(.*))?$/s.exec(action) ?? [];
+    const [x = 0, y = 0] = value.split(' ').map(Number);
+    const control = async () => (await page.evaluateHandle(controlNamed, name)) as ElementHandle<HTMLElement>;
+    switch (verb) {
+      case 'then':
+        this.takeAnswer();
+        return this.panel.pushState();
+      case 'reload':
+        return this.load(this.panel.kept());
+      case 'click':
+        await (await control()).click();
+        // What would end up under the pointer depends on fonts.
+        return page.mouse.move(0, 0);
+      case 'hover':
+        return (await control()).hover();
+      case 'focus':
+        return (await control()).focus();
+      case 'enter':
+        return (await control()).press('Enter');
+      case 'press':
+        for (const key of name.split(' ')) await page.keyboard.press(key);
+        return;
+      case 'fill':
+        return (await control()).fill(value);
+      case 'choose':
+        return void (await (await control()).selectOption({ label: value }));
+      case 'wheel':
+        await (await control()).hover();
+        return page.mouse.wheel(x, y);
+      case 'drag':
+      case 'stretch': {
+        const box = (await (await control()).boundingBox())!;
+        const [left, top] = [box.x + (verb === 'drag' ? box.width / 2 : box.width - 4), box.y + box.height / 2];
+        await page.mouse.move(left, top);
+        await page.mouse.down();
+        return page.mouse.move(left + x, top + y);
+      }
+      case 'drop':
+        await page.mouse.up();
+        return page.mouse.move(0, 0);
+      case 'resize':
+        return (await control()).evaluate(
+          ({ style }, [width, height]) => void Object.assign(style, { flex: 'none', width, height }),
+          [`${x}px`, `${y}px`],
+        );
+      case 'draw':
+        return expectPicture(`${value}.txt`, await (await control()).evaluate(markupOf));
+      case 'audit':
+        await this.panel.expectAccessibleInThemes(name || 'html');
+        return this.panel.expectNoSidewaysScroll();
+      default:
+        throw new Error(`Nobody knows how to "${action}".`);
+    }
+  }
+
+  /** An answer may lead to the next request. */
+  private async rest(): Promise<void> {
+    for (let known = -1; known !== this.requests.length;) {
+      known = this.requests.length;
+      this.lastOutline = await this.panel.page.evaluate(outline);
+      await setImmediate();
+    }
+  }
+
+  /** Lines that have been there before are only hinted at. */
+  private news(): readonly string[] {
+    const changes = diffArrays([...this.shown], [...this.lastOutline]);
+    const added = changes.flatMap(({ added, value }) => (added ? value : []));
+    const gone = changes.flatMap(({ removed, value }) => (removed ? value : [])).length;
+    const again = added.filter((line) => this.seen.has(line));
+    const hints = again.map((line) => line.replace(/^\W+/, '').slice(0, 9).trim());
+    const news = [
+      ...this.requests.splice(0),
+      ...new Set(added.filter((line) => !this.seen.has(line))),
+      ...(again.length > 0
+        ? [`again: ${hints.slice(0, 6).join(', ')}${hints.length > 6 ? ` and ${hints.length - 6} more` : ''}`]
+        : []),
+      ...(gone > 0 ? [`${gone} gone`] : []),
+    ];
+    this.shown = this.lastOutline;
+    for (const line of this.shown) this.seen.add(line);
+    return [...news, ...this.newlyKept()];
+  }
+
+  /** What a panel keeps for a reload. It starts with all of its defaults at once, which aren't news. */
+  private newlyKept(): readonly string[] {
+    return Object.entries(this.panel.kept().look ?? {}).flatMap(([name, value]) => {
+      const [before, now] = [this.kept.get(name), brief(value).slice(0, 80)];
+      this.kept.set(name, now);
+      return before === undefined || before === now ? [] : [`keeps: ${name} ${now}`];
+    });
+  }
+}
