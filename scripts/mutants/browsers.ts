@@ -2,6 +2,9 @@
 import { subscribe } from 'node:diagnostics_channel';
 import type { Browser, Page } from 'playwright-core';
 
+// Playwright would only close its browser, and the next test would start another one.
+process.once('SIGTERM', () => process.exit(1));
+
 /** `launchChromium` announces each browser. */
 export function onBrowser(listen: (browser: Browser) => void): void {
   subscribe('chromium', (browser) => listen(browser as Browser));
