@@ -47,14 +47,14 @@ export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
     ]),
   ),
   PRAM: (workload, limits) =>
-    findingOf(workload, 'a history of PRAM', checkPram(registersOf(workload), limits.budget), limits),
+    findingOf(workload, 'consistent with PRAM', checkPram(registersOf(workload), limits.budget), limits),
   ...Object.fromEntries(
     SESSION_GUARANTEES.map((guarantee): [string, Check] => [
       guarantee,
       (workload, limits) =>
         findingOf(
           workload,
-          `a history of ${guarantee}`,
+          `consistent with ${guarantee}`,
           checkSession(registersOf(workload), guarantee, limits.budget),
           limits,
         ),

@@ -125,7 +125,7 @@ An order that explains every output:
     );
     const [exitCode, output] = run(backwards, '--consistency', 'monotonic-reads');
     assert.equal(exitCode, 1);
-    assert.match(output, /VIOLATED: the history is not a history of monotonic-reads\.\n\n.*process 1 {2}read → 1/s);
+    assert.match(output, /VIOLATED: the history is not consistent with monotonic-reads\.\n\n.*process 1 {2}read → 1/s);
     assert.deepEqual(run(lines('0 :invoke :cas [1 2]', '0 :fail :cas [1 2]'), '--consistency', 'CC'), [
       2,
       'Line 1, column 21: this model is decided on reads and writes of numbers and texts; this is cas.',
