@@ -36,11 +36,11 @@ function announceStep({ now: [event, ...caused], cursor }: SimulationView): stri
 /** What the guide or the scene says now. */
 function announceText(view: SimulationView, guideStep: number): string {
   const step = view.guide[guideStep];
-  if (step !== undefined) return `${step.title}. ${step.instruction}`;
+  if (step !== undefined) return `${step.title}. ${step.instruction}`.replaceAll('`', '');
   if (view.scene === null) return '';
   const said = momentsOf(view)[placeIn(view).at]?.told.map((told) => {
     if (told.kind === 'say') return told.text;
     return told.kind === 'ask' ? `Question: ${told.question}` : `Differs from the scenario. ${told.what} ${told.why}`;
   });
-  return said?.join(' ') ?? '';
+  return said?.join(' ').replaceAll('`', '') ?? '';
 }

@@ -47,7 +47,11 @@ function Row({ model, bookmark, onRemove }: RowProps) {
         type="text"
         value={label}
         aria-label={`Name of the bookmark at ${formatMoment(time)}`}
-        onChange={(event) => renameBookmark(model, bookmark, event.currentTarget.value)}
+        onChange={({ currentTarget: field }) => {
+          // If the name stays, nothing is drawn again, and the field would stay empty.
+          field.value = field.value.trim() || label;
+          renameBookmark(model, bookmark, field.value);
+        }}
       />
       <span class="small muted">
         {formatMoment(time)}, step {step} of “{model.branchLabel(branch)}”

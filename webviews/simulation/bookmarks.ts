@@ -26,8 +26,7 @@ export function addBookmark(model: SimulationModel): void {
 }
 
 /** An empty name changes nothing. */
-export function renameBookmark(model: SimulationModel, renamed: Bookmark, name: string): void {
-  const label = name.trim() || renamed.label;
+export function renameBookmark(model: SimulationModel, renamed: Bookmark, label: string): void {
   void model.amend(({ notebook }) =>
     changed(notebook, (bookmark) => (isSameMoment(bookmark, renamed) ? [{ ...bookmark, label }] : [bookmark])),
   );
