@@ -25,6 +25,9 @@ interface Candidate {
 /** Roughly what it costs to load one more test file. */
 const SECONDS_TO_LOAD = 0.2;
 
+/** Seconds. A slower batch never goes before quicker ones. */
+const QUICK = 2;
+
 /** We can only guess which tests reach code in another thread or process, so they get this many times the limit. */
 const WITHOUT_A_RECORDING = 4;
 
@@ -80,7 +83,25 @@ function candidatesFor(change: Change, recordings: readonly Recording[]): readon
       return rank === undefined ? [] : [{ recording, batch, rank }];
     });
   });
-  return candidates.sort((one, other) => one.rank - other.rank || one.batch.seconds - other.batch.seconds);
+  candidates.sort((one, other) => one.rank - other.rank || one.batch.seconds - other.batch.seconds);
+  return variedFirst(candidates, change);
+}
+
+/**
+ * Hundreds of tests pass through some code, and the one that tries its rare branches may not be among the quickest. So
+ * those come first that execute a part of the file which none before them has.
+ */
+function variedFirst(candidates: readonly Candidate[], { file, original }: Change): readonly Candidate[] {
+  const seen = new Uint8Array(original.length);
+  const addsAny = ({ batch }: Candidate): boolean => {
+    const added = (batch.executed[file] ?? []).filter(([from, to]) => seen.subarray(from, to).includes(0));
+    for (const [from, to] of added) seen.fill(1, from, to);
+    return added.length > 0;
+  };
+  const varied = candidates.filter(
+    (candidate) => candidate.rank === 0 && candidate.batch.seconds < QUICK && addsAny(candidate),
+  );
+  return [...new Set([...varied, ...candidates])];
 }
 
 function runsOnlyElsewhere({ file }: Change, recordings: readonly Recording[]): boolean {

@@ -110,6 +110,22 @@ describe('the measurement of the tests', () => {
     );
   });
 
+  it('prefers a test that executes more of the file to a quicker one that repeats another', () => {
+    const batches = [10, 10, 20].map((end, place) => ({
+      titles: [`test ${place}`],
+      isSetup: false,
+      seconds: 0.5 + place / 10,
+      startsOthers: false,
+      executed: { [FILE]: [[0, end] as const] },
+    }));
+    const [step] = stepsFor(
+      changeAt(5),
+      [{ file: 'test/os/write-whole.test.ts', batches, fingerprint: '', failed: [] }],
+      1.5,
+    );
+    assert.deepEqual(step?.titles, ['test 0', 'test 2']);
+  });
+
   it('leaves out only the very change that is listed, and only with a reason', () => {
     const entry = `${FILE}\n-  a < b\n+  a <= b`;
     const isListed = listedIn(`${entry}\nThey are never equal.\n`);
