@@ -39,6 +39,27 @@ describe('the way of a request', () => {
       assert.deepEqual(way(subject, request), ['users: api', 'api: cache', 'cache: db']);
   });
 
+  it('writes past a cache that loads from the store only if it has an arrow to that store itself', () => {
+    const boxes = { users: 'users', api: 'service', cache: 'cache', db: 'database', mail: 'service' } as const;
+    const ofApi = (arrows: string) =>
+      [READ, ORDER].map((request) => way(design(boxes, `users -> api -> cache, ${arrows}`), request)[1]);
+    assert.deepEqual(['cache -> db, api -> db', 'cache -> db, api -> mail', 'cache -> mail'].map(ofApi), [
+      ['api: lookup cache, db?, put ~cache?', 'api: db, put cache'],
+      ['api: lookup cache, mail?, put ~cache?', 'api: mail, cache'],
+      ['api: lookup cache, put ~cache?', 'api: cache'],
+    ]);
+  });
+
+  it('replicates a write whose way is stated, and takes no other arrow of the store', () => {
+    const boxes = { users: 'users', api: 'service', db: 'database', copy: 'database', index: 'search-index' } as const;
+    const subject = design(boxes, 'users -> api -> db -> copy, db -> index');
+    const stated = (request: RequestKind) => way(subject, { ...request, way: arrowsIn('api -> db') });
+    assert.deepEqual([READ, ORDER].map(stated), [
+      ['users: api', 'api: db else copy'],
+      ['users: api', 'api: db else copy', 'db: ~copy'],
+    ]);
+  });
+
   it('reads a cache that is drawn with dots', () => {
     const boxes = { users: 'users', api: 'service', cache: 'cache', db: 'database' } as const;
     assert.equal(
