@@ -59,8 +59,13 @@ export class Copy {
     return JSON.parse(readFileSync(progress, 'utf8')) as Progress;
   }
 
+  /** Outside of functions, a change can alter a type that other files use, as it does in a schema. */
+  async compiles({ file, isStatic }: Change): Promise<boolean> {
+    return (await this.compilesAlone(file)) && (!isStatic || this.succeeds(process.execPath, 'scripts/typecheck.ts'));
+  }
+
   /** Checks only this file and what it imports, which takes less than a second. */
-  compiles(file: string): Promise<boolean> {
+  private compilesAlone(file: string): Promise<boolean> {
     const project = this.at(file.startsWith('webviews/') ? 'webviews' : '.', 'tsconfig.json');
     const single = path.join(path.dirname(project), 'tsconfig.single.json');
     writeFileSync(single, JSON.stringify({ extends: project, include: [], files: [this.at(file)] }));

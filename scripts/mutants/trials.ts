@@ -54,12 +54,9 @@ export class Trials {
   }
 
   private async compiles(change: Change): Promise<boolean> {
-    const text = hash('sha1', textOf(change));
+    const text = hash('sha1', `${change.isStatic ? 'everywhere' : ''}${textOf(change)}`);
     if (!this.knows('compiles', text) && !this.knows('is rejected', text))
-      this.note(
-        (await this.copy.with(change, () => this.copy.compiles(change.file))) ? 'compiles' : 'is rejected',
-        text,
-      );
+      this.note((await this.copy.with(change, () => this.copy.compiles(change))) ? 'compiles' : 'is rejected', text);
     return this.knows('compiles', text);
   }
 
