@@ -1,9 +1,8 @@
 /** Reads the files that a scenario names, such as its design. A scenario in a pack reads nothing outside that pack. */
 import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { missing, reading, relativePath, requireSmall } from './beside-rules.ts';
 import { decodeExactly } from './files.ts';
-
-const MOST_MEGABYTES = 1;
 
 /**
  * The origin of a scenario that is in a file.
@@ -24,29 +23,6 @@ export function besideFile(file: string, unsaved: (file: string) => string | und
       return reading(name, () => unsaved(place) ?? textOf(place));
     },
   };
-}
-
-/** @throws RangeError for an absolute path. On Windows, merely looking at one can contact another computer */
-export function relativePath(name: string): string {
-  if (/^[\\/]|^\w+:/.test(name)) throw new RangeError(`Write "${name}" as a path from the scenario's folder.`);
-  return name.replaceAll('\\', '/');
-}
-
-export function missing(name: string): RangeError {
-  return new RangeError(`There is no "${name}" beside this scenario.`);
-}
-
-/** @throws RangeError that names the file, if `read` fails */
-export function reading<Result>(name: string, read: () => Result): Result {
-  try {
-    return read();
-  } catch (error) {
-    throw new RangeError(`"${name}" can't be read. ${(error as Error).message}`, { cause: error });
-  }
-}
-
-export function requireSmall(bytes: number): void {
-  if (bytes > 1e6 * MOST_MEGABYTES) throw new Error(`It has more than ${MOST_MEGABYTES} MB.`);
 }
 
 function textOf(file: string): string {

@@ -1,6 +1,6 @@
 /** Reads the design that a scenario names through VS Code, for scenarios that aren't on a disk. */
 import type * as vscode from 'vscode';
-import { missing, reading, relativePath, requireSmall } from '../../course/files-beside.ts';
+import { missing, reading, relativePath, requireSmall } from '../../course/beside-rules.ts';
 import { decodeExactly } from '../../course/files.ts';
 import type { VsCode } from '../host.ts';
 
