@@ -59,7 +59,7 @@ function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
   }
   const share = shareOf(edge, graph);
   if (share === undefined) return isJoin(edge.to, graph) ? JOIN : undefined;
-  const [first = edge] = graph.outOf(edge.from).filter((other) => shareOf(other, graph) === share);
+  const first = graph.outOf(edge.from).find((other) => shareOf(other, graph) === share) ?? edge;
   return {
     takenFor: `a path that only ${formatValue('callShare', share)} of requests follow`,
     remedy: `Correct that with a comment such as: %% ${first.from} -> ${first.to}: ${formatPhrase('callShare', 1)}`,
