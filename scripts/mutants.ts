@@ -40,10 +40,10 @@ function testsFor(place: string): readonly string[] {
 
 async function recordingsFor(place: string): Promise<readonly Recording[]> {
   const tests = testsFor(place).filter((test) => path.matchesGlob(test, values.tests));
-  const known = new Map(tests.map((test) => [test, recordingOf(test)]));
+  const known = new Map(tests.map((test) => [test, recordingOf(test, place)]));
   const missing = [...known.keys()].filter((test) => !known.get(test));
   if (missing.length > 0) await copy.record(missing);
-  return [...known].flatMap(([test, recording]) => recording ?? recordingOf(test) ?? []);
+  return [...known].flatMap(([test, recording]) => recording ?? recordingOf(test, place) ?? []);
 }
 
 function sampleOf(place: string): readonly Change[] {

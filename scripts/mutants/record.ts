@@ -6,7 +6,7 @@ import path from 'node:path';
 import { BrowserCoverage } from './browser-coverage.ts';
 import { isOfPanels } from './changes.ts';
 import { executedIn } from './ranges.ts';
-import { fingerprintOf, type Batch, type Recording } from './recordings.ts';
+import { fingerprintOf, sourcesOf, type Batch, type Recording } from './recordings.ts';
 import { loadTests, processorSeconds, runTests, titlesIn } from './tests.ts';
 
 /** Asking V8 takes some milliseconds, so quicker tests than this share a batch. */
@@ -65,7 +65,8 @@ async function record(file: string): Promise<Recording> {
     runner.on('test end', (test) => titles.push(test.fullTitle()));
   });
   closeBatch();
-  return { file, fingerprint: fingerprintOf(file, batches), batches, failed };
+  const sources = sourcesOf(batches);
+  return { file, fingerprint: fingerprintOf(file, sources), sources, batches, failed };
 }
 
 const [folder = '.', ...files] = process.argv.slice(2);

@@ -1,8 +1,8 @@
-/** Which code the tests execute. A recording is kept until its test, or code that the test executes, changes. */
+/** Which code the tests execute. A recording is kept until its test changes, or the code that is being measured. */
 import { hash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { cacheFolder, inProject } from '../lib/project.ts';
+import { cacheFolder, inProject, root } from '../lib/project.ts';
 import { dependenciesOf } from '../test/dependencies.ts';
 import type { Change } from './changes.ts';
 import type { Range } from './ranges.ts';
@@ -23,6 +23,8 @@ export interface Recording {
   /** The test file. */
   readonly file: string;
   readonly fingerprint: string;
+  /** The hash of each file that it executed. */
+  readonly sources: Readonly<Record<string, string>>;
   readonly batches: readonly Batch[];
   /** Tests that failed without any change. */
   readonly failed: readonly string[];
@@ -34,18 +36,31 @@ export function executes({ executed }: Batch, { file, edits }: Change): boolean 
 
 export const recordingsFolder = path.join(cacheFolder, 'mutants/recordings');
 
-/** Undefined if there is none, or if it is outdated. */
-export function recordingOf(test: string): Recording | undefined {
+/**
+ * Undefined if there is none, or if it is outdated for this place. Code elsewhere may have changed since, which at worst
+ * makes it suggest the wrong tests.
+ */
+export function recordingOf(test: string, place: string): Recording | undefined {
   const file = path.join(recordingsFolder, `${test}.json`);
   if (!existsSync(file)) return undefined;
   const recording = JSON.parse(readFileSync(file, 'utf8')) as Recording;
-  return recording.fingerprint === fingerprintOf(test, recording.batches) ? recording : undefined;
+  const { fingerprint, sources } = recording;
+  const hasMoved = Object.keys(sources).some(
+    (source) => source.startsWith(place) && sources[source] !== hashOf(source),
+  );
+  return !hasMoved && fingerprint === fingerprintOf(test, sources) ? recording : undefined;
 }
 
-export function fingerprintOf(test: string, batches: readonly Batch[]): string {
+export function sourcesOf(batches: readonly Batch[]): Recording['sources'] {
+  const files = batches.flatMap(({ executed }) => Object.keys(executed));
+  return Object.fromEntries(files.map((file) => [file, hashOf(file)]));
+}
+
+export function fingerprintOf(test: string, sources: Recording['sources']): string {
   const own = [...dependenciesOf(test)].filter((file) => /^test\/.*\.ts$/.test(file));
-  const files = new Set([...own, ...batches.flatMap(({ executed }) => Object.keys(executed))]);
-  return hash('sha1', [...files].map(hashOf).join());
+  // Some transcripts hold their own input.
+  const texts = globSync(test.replace(/\.test\.ts$/, '/**/*.txt'), { cwd: root }).sort();
+  return hash('sha1', [...[...own, ...texts].map(hashOf), ...Object.values(sources)].join());
 }
 
 const hashes = new Map<string, string>();

@@ -86,7 +86,11 @@ describe('the measurement of the tests', () => {
       startsOthers: false,
       executed: { [change.file]: [[0, end]] },
     }));
-    const [step] = stepsFor(change, [{ file: 'test/webviews/a.test.ts', fingerprint: '', batches, failed: [] }], 10);
+    const [step] = stepsFor(
+      change,
+      [{ file: 'test/webviews/a.test.ts', fingerprint: '', sources: {}, batches, failed: [] }],
+      10,
+    );
     assert.deepEqual(step?.titles, ['in Node of it', 'a transcript of it', 'rare of it', 'common of it']);
   });
 
@@ -101,7 +105,7 @@ describe('the measurement of the tests', () => {
     const recordings = [
       { file: 'test/tooling/counts.test.ts', batches: [batch('far', 1, 20), batch('broken', 1, 20)] },
       { file: 'test/os/write-whole.test.ts', batches: [batch('slow', 9, 20), batch('near', 2, 10)] },
-    ].map((recording) => ({ ...recording, fingerprint: '', failed: ['broken'] }));
+    ].map((recording) => ({ ...recording, fingerprint: '', sources: {}, failed: ['broken'] }));
     const chosen = (place: number, limit: number) =>
       stepsFor(changeAt(place), recordings, limit).flatMap(({ titles }) => titles);
     assert.deepEqual(
@@ -120,7 +124,7 @@ describe('the measurement of the tests', () => {
     }));
     const [step] = stepsFor(
       changeAt(5),
-      [{ file: 'test/os/write-whole.test.ts', batches, fingerprint: '', failed: [] }],
+      [{ file: 'test/os/write-whole.test.ts', batches, fingerprint: '', sources: {}, failed: [] }],
       1.5,
     );
     assert.deepEqual(step?.titles, ['test 0', 'test 2']);
