@@ -4,20 +4,17 @@ import { strToU8, zipSync } from 'fflate';
 import { packTar, type TarHeader } from 'modern-tar';
 import { archiveFiles, zipFiles } from '../../src/cli/archive.ts';
 
+const listed = async (files: ReturnType<typeof zipFiles>, folder = ''): Promise<string> =>
+  (await files.list(folder)).map(({ kind, name }) => `${kind} ${name}`).join(', ');
+
 describe('a zip archive', () => {
   const zip = (files: Readonly<Record<string, string>>): Uint8Array =>
     zipSync(Object.fromEntries(Object.entries(files).map(([name, text]) => [name, strToU8(text)])));
 
   it('lists and reads its files', async () => {
     const files = zipFiles('a.zip', zip({ 'src/index.ts': 'x', 'src/deep/more.ts': 'yy', 'Änne.txt': '' }));
-    assert.deepEqual(await files.list(''), [
-      { name: 'src', kind: 'folder' },
-      { name: 'Änne.txt', kind: 'file' },
-    ]);
-    assert.deepEqual(await files.list('src'), [
-      { name: 'index.ts', kind: 'file' },
-      { name: 'deep', kind: 'folder' },
-    ]);
+    assert.equal(await listed(files), 'folder src, file Änne.txt');
+    assert.equal(await listed(files, 'src'), 'file index.ts, folder deep');
     assert.equal(new TextDecoder().decode(await files.read('src/deep/more.ts', 2)), 'yy');
     await assert.rejects(files.read('src/deep/more.ts', 1), { name: 'FileTooLarge' });
   });
@@ -27,14 +24,9 @@ describe('a zip archive', () => {
     // The flag for UTF-8, in the directory at the end.
     bytes.writeUInt16LE(0, bytes.indexOf('PK\x01\x02') + 8);
     assert.deepEqual(await zipFiles('a.zip', bytes).list('Änne'), [{ name: 'index.ts', kind: 'file' }]);
-    const windows = Buffer.from(
-      Buffer.from(zip({ 'J1rgen Gro2': 'x' }))
-        .toString('latin1')
-        .replaceAll('J1', 'J\x81')
-        .replaceAll('o2', 'o\xe1'),
-      'latin1',
-    );
-    assert.deepEqual(await zipFiles('a.zip', windows).list(''), [{ name: 'Jürgen Groß', kind: 'file' }]);
+    const placeholders = Buffer.from(zip({ 'J1rgen Gro2': 'x' })).toString('latin1');
+    const windows = Buffer.from(placeholders.replaceAll('J1', 'J\x81').replaceAll('o2', 'o\xe1'), 'latin1');
+    assert.equal(await listed(zipFiles('a.zip', windows)), 'file Jürgen Groß');
   });
 
   for (const name of ['../index.ts', 'a/../../index.ts', '/etc/index.ts', 'C:\\index.ts', '..\\index.ts'])
@@ -55,13 +47,9 @@ describe('a zip archive', () => {
   it('never unpacks to more than it declares', async () => {
     const bytes = Buffer.from(zip({ 'index.ts': 'x'.repeat(1_000_000) }));
     bytes.writeUInt32LE(10, bytes.indexOf('PK\x01\x02') + 24);
-    const read = await zipFiles('a.zip', bytes)
-      .read('index.ts', 100)
-      .then(
-        ({ length }) => length,
-        () => 0,
-      );
-    assert.ok(read <= 10, `${read} bytes`);
+    const files = zipFiles('a.zip', bytes);
+    const { length } = await files.read('index.ts', 100).catch(() => []);
+    assert.ok(length <= 10, `${length} bytes`);
   });
 
   it('is refused if it is damaged', () =>
@@ -84,11 +72,7 @@ describe('a tar archive', () => {
     );
     for (const packed of [bytes, gzipSync(bytes)]) {
       const files = await archiveFiles('a.TAR.GZ', packed);
-      assert.deepEqual(await files.list(''), [
-        { name: 'src', kind: 'folder' },
-        { name: 'copy.ts', kind: 'file' },
-        { name: 'away.ts', kind: 'outside' },
-      ]);
+      assert.equal(await listed(files), 'folder src, file copy.ts, outside away.ts');
       for (const file of [`src/${long}`, 'copy.ts'])
         assert.equal(new TextDecoder().decode(await files.read(file, 2)), 'yy');
       await assert.rejects(files.read('copy.ts', 1), { name: 'FileTooLarge' });

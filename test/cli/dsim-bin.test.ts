@@ -2,106 +2,71 @@
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import esbuild from 'esbuild';
 import { parts } from '../../scripts/build/parts.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { childScript } from '../lab/support.ts';
 import { untilDescendants, untilGone } from '../os/processes.ts';
+import { Disk } from '../transcripts/kit/disk.ts';
 
 const FLAKY =
   'scenario "Flaky <&>"\nsystem raft { nodes 3 }\nseeds 1..12\nuntil 400ms\nat 1ms { pause n3 }\neventually within 250ms "Somebody \\u0001 leads.": some server is leader\n';
 const GOES = 'scenario "Goes"\nsystem raft { nodes 3 }\nseeds 1..5\nuntil 400ms\nfinally: n1 is up\n';
 const LONG = 'scenario "Long"\nsystem raft { nodes 5 }\nseeds 1..100000\nuntil 2s\nfinally: n1 is up\n';
 
-interface Ended {
-  readonly code: number | null;
-  readonly out: string;
-  readonly complaints: string;
-}
-
 describe('the command dsim', () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'dsim-'));
-  const written = (name: string): string => readFileSync(path.join(folder, name), 'utf8');
+  const disk = new Disk();
+  const { folder } = disk;
+  const written = (name: string): string => disk.read(name);
 
-  /** @param onComplaint called with everything written to stderr so far */
-  function start(
-    script: string,
-    args: readonly string[],
-    onComplaint: (text: string, stop: () => void) => void = () => undefined,
-  ): Promise<Ended> {
-    return new Promise((resolve, reject) => {
-      const child = spawn(process.execPath, [script, ...args], { cwd: folder, stdio: ['ignore', 'pipe', 'pipe'] });
-      let [out, complaints] = ['', ''];
-      child.stdout.on('data', (data: Buffer) => (out += data.toString()));
-      child.stderr.on('data', (data: Buffer) => {
-        complaints += data.toString();
-        onComplaint(complaints, () => child.kill('SIGINT'));
-      });
-      child.on('error', reject);
-      child.on('close', (code) => resolve({ code, out, complaints }));
+  /** @param interruptAt interrupts the command once its standard error matches */
+  async function start(script: string, line: string, interruptAt?: RegExp) {
+    const child = spawn(process.execPath, [script, ...line.split(' ')], {
+      cwd: folder,
+      stdio: ['ignore', 'pipe', 'pipe'],
     });
+    let [out, complaints] = ['', ''];
+    child.stdout.on('data', (data: Buffer) => (out += data.toString()));
+    child.stderr.on('data', (data: Buffer) => {
+      complaints += data.toString();
+      if (interruptAt?.test(complaints)) child.kill('SIGINT');
+    });
+    await once(child, 'close');
+    return { code: child.exitCode, out, complaints };
   }
 
   const installed = path.join(folder, 'node_modules', 'distributed-systems-mastery');
-  const manifest = JSON.parse(readFileSync(inProject('package.json'), 'utf8')) as {
-    readonly bin: { readonly dsim: string };
-  };
+  const manifest = JSON.parse(readFileSync(inProject('package.json'), 'utf8')) as { bin: { dsim: string } };
   const program = path.join(installed, manifest.bin.dsim);
-  const dsim = (...args: string[]): Promise<Ended> => start(program, args);
 
   before(async () => {
     // The bundle starts in a third of the time that the sources need.
     for (const options of parts.host(false)) await esbuild.build({ ...options, outdir: path.join(installed, 'dist') });
     cpSync(childScript, path.join(installed, 'dist', 'lab-child.cjs'));
     cpSync(inProject('package.json'), path.join(installed, 'package.json'));
-    for (const [name, text] of [
-      ['flaky', FLAKY],
-      ['goes', GOES],
-      ['long', LONG],
-    ] as const)
-      writeFileSync(path.join(folder, `${name}.dsim`), text);
+    disk.write({ 'flaky.dsim': FLAKY, 'goes.dsim': GOES, 'long.dsim': LONG });
   });
-  after(() => rmSync(folder, { recursive: true }));
+  after(() => disk.remove());
 
   it('gives the same result with any number of threads, in shards and from the sources, with the right exit code', async () => {
-    const files = ['run', 'flaky.dsim', 'goes.dsim'];
-    const one = await dsim(...files, '--jobs', '1', '--json', '1.json', '--junit', '1.xml');
+    const run = 'run flaky.dsim goes.dsim';
+    const one = await start(program, `${run} --jobs 1 --json 1.json --junit 1.xml`);
     assert.deepEqual([one.code, one.complaints], [1, '']);
     assert.match(one.out, /FAILED with \d+ of 12 seeds \(1 to 12\)/);
-    const shards = await Promise.all(
-      [program, inProject('scripts/dsim.ts')].map((script, index) => {
-        const shard = index + 1;
-        return start(script, [...files, '--jobs', '2', '--shard', `${shard}/2`, '--json', `shard-${shard}.json`]);
-      }),
-    );
-    assert.deepEqual(
-      shards.map(({ complaints }) => complaints),
-      ['', ''],
-    );
-    const merged = await dsim(
-      'merge',
-      'shard-2.json',
-      'shard-1.json',
-      '--json',
-      'merged.json',
-      '--junit',
-      'merged.xml',
-    );
+    const shards = await Promise.all([
+      start(program, `${run} --jobs 2 --shard 1/2 --json shard-1.json`),
+      start(inProject('scripts/dsim.ts'), `${run} --jobs 2 --shard 2/2 --json shard-2.json`),
+    ]);
+    for (const { complaints } of shards) assert.equal(complaints, '');
+    const merged = await start(program, 'merge shard-2.json shard-1.json --json merged.json --junit merged.xml');
     assert.deepEqual(merged, one);
     for (const kind of ['json', 'xml']) assert.equal(written(`merged.${kind}`), written(`1.${kind}`));
   });
 
   it('stops when it is interrupted, reports what was done, and exits with 130', async () => {
-    const { code, out } = await start(
-      program,
-      ['run', 'long.dsim', '--progress', '--json', 'none.json'],
-      (text, stop) => {
-        if (/Long: \d+ of 100000 runs/.test(text)) stop();
-      },
-    );
+    const { code, out } = await start(program, 'run long.dsim --progress --json none.json', /Long: \d+ of 100000 runs/);
     assert.equal(code, 130);
     assert.match(
       out,
@@ -135,14 +100,14 @@ describe('the command dsim', () => {
     });
 
     it('reads the standard input, and expands a pattern itself', () => {
-      writeFileSync(path.join(folder, 'long.log'), `${'\n'.repeat(70_000)}{:process 0 :type :invoke :f :read}`);
+      disk.write({ 'long.log': `${'\n'.repeat(70_000)}{:process 0 :type :invoke :f :read}` });
       assert.match(shell('dsim check-history - < long.log'), /^HOLDS/m);
       assert.match(shell('dsim run "go*.dsim" --progress 2>&1'), /^Goes: 5 of 5 runs\nGoes \(goes\.dsim\)\n/m);
     });
 
     it("keeps the earlier report if the new one doesn't fit, and says so of its output, too", () => {
       const why = "can't be written: it would be larger than a file may be there. Choose another place.\n2\n";
-      writeFileSync(path.join(folder, 'kept.json'), 'earlier');
+      disk.write({ 'kept.json': 'earlier' });
       const said = shell(`ulimit -f 0; dsim run goes.dsim --json kept.json 2>&1 > /dev/null; echo $?
         dsim --help 2>&1 > help.txt; echo $?`);
       assert.deepEqual([said, written('kept.json')], [`kept.json ${why}The output ${why}`, 'earlier']);
@@ -166,10 +131,8 @@ describe('the command dsim', () => {
       ['a compiler', 'SIGINT', { build: HANGS, run: ['true'] }],
     ] as const) {
       it(`takes ${what} with it after ${signal}`, () => {
-        mkdirSync(path.join(folder, 'own'), { recursive: true });
         const language = { title: 'Shell', entry: 'solution.sh', extension: '.sh', ...commands };
-        writeFileSync(path.join(folder, 'own/dsim.json'), JSON.stringify(language));
-        writeFileSync(path.join(folder, 'own/solution.sh'), '');
+        disk.write({ 'own/dsim.json': JSON.stringify(language), 'own/solution.sh': '' });
         const exercise = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks');
         return endsWith(signal, 'repeat', exercise, 'own', 'local-events');
       });

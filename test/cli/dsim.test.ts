@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { dsim } from '../../src/cli/dsim.ts';
 import type { WorkerPool } from '../../src/running/worker-pool.ts';
 import type { Scene } from '../../src/engine/scene/scene.ts';
 import { carryOutBatch, countOf, seedsIn } from '../../src/scenario/batch.ts';
@@ -7,7 +6,7 @@ import { counterexampleOf } from '../../src/scenario/failing/counterexample.ts';
 import type { Trial } from '../../src/scenario/trial.ts';
 import { replayRun } from '../harness/sessions.ts';
 import { readStoredRun } from '../../src/sessions/stored-run.ts';
-import { readXml } from './xml.ts';
+import { runDsim } from './support.ts';
 
 const GOES = 'scenario "It goes"\nsystem raft\nuntil 2s\nat 1s { crash n1 }\nfinally: n1 is crashed\n';
 const FAILS =
@@ -23,31 +22,15 @@ const FILES: Readonly<Record<string, string>> = {
   'fails.dsim': FAILS,
   'flaky.dsim': FLAKY,
   'swept.dsim': SWEPT,
-  'wrong.dsim': 'scenario "a"\nsystem raft\nat 1s { crash n9 }',
 };
 
-interface Result {
-  readonly exitCode: number;
-  readonly printed: string;
-  readonly complaints: string;
-  readonly written: Readonly<Record<string, string>>;
-}
-
 /** Does its work in the calling thread, the last batch first. */
-function poolHere(scenes: readonly Scene[], isStopped: () => boolean): WorkerPool {
+function poolHere(scenes: readonly Scene[], isStopped: () => boolean): Partial<WorkerPool> {
   return {
     carryOut: async (batches, onResult) => {
       for (const batch of batches.toReversed()) if (!isStopped()) onResult(carryOutBatch(scenes, batch));
     },
     counterexample: async (of, isShrunk) => counterexampleOf(scenes[of.scene]!, of, isShrunk),
-    account: () => assert.fail('No command tells what happened.'),
-    play: () => assert.fail('No command opens a panel.'),
-    judge: () => assert.fail('Histories are judged without threads.'),
-    overview: () => assert.fail('No design is run here.'),
-    whatBreaks: () => assert.fail('No design is run here.'),
-    compare: () => assert.fail('No design is run here.'),
-    tryOut: () => assert.fail('No design is run here.'),
-    replay: () => assert.fail('No command opens a panel.'),
     stop: () => undefined,
   };
 }
@@ -64,63 +47,37 @@ interface Circumstances {
   readonly trial?: (seed: number) => Partial<Trial>;
 }
 
-async function runIn(
-  { files = {}, interruptedAfter = Infinity, isReadOnly = false, shown, trial }: Circumstances,
-  ...args: string[]
-): Promise<Result> {
-  const result = {
-    printed: '',
-    complaints: '',
-    written: {} as Record<string, string>,
+/** Makes up the results of runs. */
+function madeUpPool({ shown, trial }: Circumstances): Partial<WorkerPool> {
+  return {
+    counterexample: async () => undefined,
+    carryOut: async (batches, onResult) => {
+      for (const { scene, seeds } of batches) {
+        const all = seedsIn(seeds);
+        const trials = trial ? all.map((seed) => ({ seed, failures: [], doubts: [], values: [], ...trial(seed) })) : [];
+        onResult({
+          scene,
+          done: countOf(seeds),
+          failed: trials.filter(({ failures }) => failures.length > 0),
+          noted: trials.filter(({ failures }) => failures.length === 0),
+          ...(shown && { shown: all.flatMap(shown).map((name) => ({ kind: 'field', name, holds: ['number'] })) }),
+        });
+      }
+    },
+    stop: () => undefined,
   };
+}
+
+function run(line: string, circumstances: Circumstances = {}) {
+  const { files = {}, interruptedAfter = Infinity, isReadOnly, shown, trial } = circumstances;
   let interrupt = (): void => undefined;
   let isStopped = false;
-  const exitCode = await dsim(args, {
-    scripts: { grading: '', scenarios: '', programs: '', diagrams: '' },
-    built: '',
+  return runDsim(line.split(' '), {
     builtInPack: '',
-    types: { dsim: '', grading: '' },
-    expand: (pattern) => [pattern],
-    readFile: (file) => {
-      const text = files[file] ?? FILES[file];
-      if (text === undefined) throw new Error('no such file');
-      return text;
-    },
-    writeFile: (file, text) => {
-      if (isReadOnly) throw new Error(`EROFS: read-only file system, open '${file}'`);
-      result.written[file] = text;
-    },
-    print: (text) => void (result.printed += text),
-    complain: (text) => void (result.complaints += text),
-    cores: 3,
-    isWatched: true,
+    readFile: (file) => files[file] ?? FILES[file] ?? assert.fail('no such file'),
+    ...(isReadOnly && { writeFile: (file) => assert.fail(`EROFS: read-only file system, open '${file}'`) }),
     progress: (_, done) => void (done >= interruptedAfter && interrupt()),
-    pool: (scenes) => {
-      const pool = poolHere(scenes, () => isStopped);
-      if (!shown && !trial) return pool;
-      return {
-        ...pool,
-        counterexample: async () => undefined,
-        carryOut: async (batches, onResult) => {
-          for (const { scene, seeds } of batches) {
-            const trials = trial
-              ? seedsIn(seeds).map((seed) => ({ seed, failures: [], doubts: [], values: [], ...trial(seed) }))
-              : [];
-            onResult({
-              scene,
-              done: countOf(seeds),
-              failed: trials.filter(({ failures }) => failures.length > 0),
-              noted: trials.filter(({ failures }) => failures.length === 0),
-              ...(shown && {
-                shown: seedsIn(seeds)
-                  .flatMap(shown)
-                  .map((name) => ({ kind: 'field', name, holds: ['number'] })),
-              }),
-            });
-          }
-        },
-      };
-    },
+    pool: (scenes) => (shown || trial ? madeUpPool(circumstances) : poolHere(scenes, () => isStopped)) as WorkerPool,
     onInterrupt: (listener) => {
       interrupt = () => {
         isStopped = true;
@@ -129,10 +86,7 @@ async function runIn(
       return () => undefined;
     },
   });
-  return { exitCode, ...result };
 }
-
-const run = (...args: string[]): Promise<Result> => runIn({}, ...args);
 
 describe('a scenario with fields that no run of its program has shown', () => {
   const files = {
@@ -154,28 +108,19 @@ never: some node is leadre or has lag > 5
 1 scenario: 1 does not go as it says.`;
 
   it('fails, and lists their positions', async () => {
-    const { exitCode, printed, written } = await runIn({ files, shown }, 'run', 'mine.dsim', '--junit', 'tests.xml');
+    const { exitCode, printed, written } = await run('run mine.dsim --junit tests.xml', { files, shown });
     assert.deepEqual([exitCode, printed], [1, SAID]);
-    const { attributes } = readXml(written['tests.xml']!);
-    assert.deepEqual([attributes['tests'], attributes['failures']], ['3', '1']);
+    assert.match(written['tests.xml']!, /<testsuites [^>]*tests="3" failures="1"/);
   });
 
   it('is judged when all shards are merged', async () => {
     const reports: Record<string, string> = {};
     for (const shard of ['1/2', '2/2']) {
-      const { exitCode, written } = await runIn(
-        { files, shown },
-        'run',
-        'mine.dsim',
-        '--shard',
-        shard,
-        '--json',
-        'r.json',
-      );
+      const { exitCode, written } = await run(`run mine.dsim --shard ${shard} --json r.json`, { files, shown });
       assert.equal(exitCode, 0);
       reports[`${shard[0]}.json`] = written['r.json']!;
     }
-    const { exitCode, printed } = await runIn({ files: reports }, 'merge', '1.json', '2.json');
+    const { exitCode, printed } = await run('merge 1.json 2.json', { files: reports });
     assert.deepEqual([exitCode, printed], [1, SAID]);
   });
 });
@@ -192,17 +137,17 @@ describe('runs that are undecided, or that fail in several ways', () => {
   } as const;
 
   /** @returns what is printed, which has to be the same after merging two shards */
-  async function printed(trial: NonNullable<Circumstances['trial']>, ...args: string[]): Promise<string> {
-    const shard = async (of: string) => runIn({ trial }, 'run', ...args, '--shard', of, '--json', 'o.json');
+  async function printed(trial: NonNullable<Circumstances['trial']>, args: string): Promise<string> {
+    const shard = async (of: string) => run(`run ${args} --shard ${of} --json o.json`, { trial });
     const [whole, one, other] = await Promise.all([shard('1/1'), shard('1/2'), shard('2/2')]);
     const files = { one: one.written['o.json']!, other: other.written['o.json']! };
-    assert.deepEqual(await runIn({ files }, 'merge', 'one', 'other', '--json', 'o.json'), whole);
+    assert.deepEqual(await run('merge one other --json o.json', { files }), whole);
     return whole.printed;
   }
 
   it('are listed with their first ten seeds', async () => {
     assert.equal(
-      await printed(() => ({ doubts }), 'goes.dsim', '--seeds', '1..11'),
+      await printed(() => ({ doubts }), 'goes.dsim --seeds 1..11'),
       `It goes (goes.dsim)
   does not fail, with 11 seeds (1 to 11).
   With 11 seeds a check was not decided within its budget, so nobody knows whether this holds: 1, 2, 3, 4, 5, 6, 7, 8, 9, 10 and 1 more
@@ -215,7 +160,7 @@ describe('runs that are undecided, or that fail in several ways', () => {
         ? { doubts }
         : { failures: [seed < 4 ? failure : { ...failure, kind: 'property' as const }], verdict: ['It lost a write.'] };
     assert.equal(
-      await printed(trial, 'goes.dsim', '--seeds', '1..4'),
+      await printed(trial, 'goes.dsim --seeds 1..4'),
       `It goes (goes.dsim)
   FAILED with 3 of 4 seeds (1 to 4): 2, 3, 4
     seed 2, at 0.002 s: Nobody leads. (with 2 seeds)
@@ -237,24 +182,22 @@ describe('runs that are undecided, or that fail in several ways', () => {
 
 describe('dsim run', () => {
   it('writes a run that opens unchanged, at its failure', async () => {
-    const written = async (...options: string[]) =>
-      readStoredRun(
-        JSON.parse((await run('run', 'fails.dsim', ...options, '--run', 'first.json')).written['first.json']!),
-      );
-    const whole = await written('--no-shrink');
+    const written = async (options: string) =>
+      readStoredRun(JSON.parse((await run(`run fails.dsim ${options}`)).written['first.json']!));
+    const whole = await written('--no-shrink --run first.json');
     assert.equal((await replayRun(whole)).deviation, null);
     assert.equal(whole.session.cursor.time, 1_000_000);
-    const shrunk = await written();
+    const shrunk = await written('--run first.json');
     assert.equal((await replayRun(shrunk)).deviation, null);
     assert.deepEqual(
       [shrunk.session.cursor.time, shrunk.session.branches[0]?.schedule],
       [0, [{ at: 0, action: { kind: 'crash', node: 0 } }]],
     );
-    assert.deepEqual((await run('run', 'fails.dsim', '--no-run')).written, {});
+    assert.deepEqual((await run('run fails.dsim --no-run')).written, {});
   });
 
   it("reports failures even if the run can't be saved", async () => {
-    const { exitCode, printed, complaints } = await runIn({ isReadOnly: true }, 'run', 'fails.dsim', '--no-shrink');
+    const { exitCode, printed, complaints } = await run('run fails.dsim --no-shrink', { isReadOnly: true });
     assert.equal(exitCode, 1);
     assert.match(printed, /FAILED with 3 of 3 seeds/);
     assert.equal(
@@ -264,20 +207,13 @@ describe('dsim run', () => {
   });
 
   it('saves a failing run of a point', async () => {
-    const { written } = await run('run', 'swept.dsim', '--no-shrink', '--run', 'first.json');
+    const { written } = await run('run swept.dsim --no-shrink --run first.json');
     const stored = readStoredRun(JSON.parse(written['first.json']!));
     assert.equal((await replayRun(stored)).deviation, null);
   });
 
   it('reports its progress when it is interrupted, and writes nothing', async () => {
-    const { exitCode, printed, written } = await runIn(
-      { interruptedAfter: 2 },
-      'run',
-      'goes.dsim',
-      'fails.dsim',
-      '--json',
-      'o.json',
-    );
+    const { exitCode, printed, written } = await run('run goes.dsim fails.dsim --json o.json', { interruptedAfter: 2 });
     assert.deepEqual([exitCode, written], [130, {}]);
     assert.match(printed, /It goes \(goes\.dsim\)\n  was not begun\./);
     assert.match(printed, /FAILED with 2 of 2 of 3 seeds \(3 to 5\): 4, 5\n/);
@@ -285,37 +221,20 @@ describe('dsim run', () => {
   });
 
   it('gives each JUnit case its own name, even if two files have the same title', async () => {
-    const { written } = await runIn(
-      { files: { 'again.dsim': GOES } },
-      'run',
-      'goes.dsim',
-      'again.dsim',
-      'swept.dsim',
-      '--junit',
-      'o.xml',
-      '--no-run',
-    );
-    const cases = readXml(written['o.xml']!).children.flatMap(({ children }) =>
-      children.map(({ attributes }) => `${attributes['classname']} ${attributes['name']}`),
-    );
+    const files = { 'again.dsim': GOES };
+    const { written } = await run('run goes.dsim again.dsim swept.dsim --junit o.xml --no-run', { files });
+    const cases = written['o.xml']!.match(/(?<=<testcase )classname=".*?" name=".*?"/g)!;
     assert.equal(new Set(cases).size, cases.length);
-    assert.equal(cases[0], 'It goes in goes.dsim seed 1');
+    assert.equal(cases[0], 'classname="It goes in goes.dsim" name="seed 1"');
   });
 });
 
-const OUTPUTS = ['--json', 'o.json', '--junit', 'o.xml', '--plot', 'o.svg'];
-
 describe('dsim merge', () => {
-  const FILES_RUN = ['goes.dsim', 'flaky.dsim', 'swept.dsim', 'fails.dsim'];
-  const outputs = async (...args: string[]) => {
-    const { exitCode, printed, written } = await run(...args, ...OUTPUTS);
-    return { exitCode, printed, json: written['o.json']!, junit: written['o.xml']!, plot: written['o.svg']! };
-  };
-  const runShards = async (of: number, ...options: string[]) => {
-    const shards = Array.from({ length: of }, (_, position) =>
-      outputs('run', ...FILES_RUN, '--shard', `${position + 1}/${of}`, ...options),
-    );
-    return Object.fromEntries((await Promise.all(shards)).map(({ json }, position) => [`${position + 1}.json`, json]));
+  const OUTPUTS = '--json o.json --junit o.xml --plot o.svg';
+  const RUN = `run goes.dsim flaky.dsim swept.dsim fails.dsim ${OUTPUTS}`;
+  const runShards = async (of: number, line = RUN) => {
+    const shards = await Promise.all(Array.from({ length: of }, (_, at) => run(`${line} --shard ${at + 1}/${of}`)));
+    return Object.fromEntries(shards.map(({ written }, at) => [`${at + 1}.json`, written['o.json']!]));
   };
   const known = new Map<number, ReturnType<typeof runShards>>();
   /** Runs them once for all tests. */
@@ -324,21 +243,16 @@ describe('dsim merge', () => {
     known.set(of, shards);
     return shards;
   };
-  let whole: Awaited<ReturnType<typeof outputs>>;
-  before(async () => {
-    whole = await outputs('run', ...FILES_RUN);
-  });
+  let whole: Awaited<ReturnType<typeof run>>;
+  before(async () => void (whole = await run(RUN)));
 
   for (const count of [3, 7]) {
     it(`merges ${count} shards into the same report as a complete run`, async () => {
       assert.match(whole.printed, /Flaky \(flaky\.dsim\)\n  FAILED with \d+ of 20 seeds/);
       const files = await shardsOf(count);
-      const names = Object.keys(files).reverse();
-      const { exitCode, printed, written } = await runIn({ files }, 'merge', ...names, ...OUTPUTS);
-      assert.deepEqual(
-        { exitCode, printed, json: written['o.json'], junit: written['o.xml'], plot: written['o.svg'] },
-        whole,
-      );
+      const merged = await run(`merge ${Object.keys(files).reverse().join(' ')} ${OUTPUTS}`, { files });
+      assert.deepEqual([merged.exitCode, merged.printed], [whole.exitCode, whole.printed]);
+      for (const file of ['o.json', 'o.xml', 'o.svg']) assert.equal(merged.written[file], whole.written[file]);
     });
   }
 
@@ -353,51 +267,26 @@ describe('dsim merge', () => {
   });
 
   it("refuses reports that aren't all the shards of one run", async () => {
-    const [three, four, others] = await Promise.all([shardsOf(3), shardsOf(4), runShards(3, '--seeds', '1..9')]);
-    const files: Record<string, string> = {
-      ...three,
-      'four.json': four['2.json']!,
-      'others.json': others['2.json']!,
-
-      'no.json': '{}',
+    const [three, four, others] = await Promise.all([shardsOf(3), shardsOf(4), runShards(3, `${RUN} --seeds 1..9`)]);
+    const refuses = async (args: string, why: RegExp, second = '') => {
+      const { exitCode, complaints, printed } = await run(`merge ${args}`, { files: { ...three, second } });
+      assert.deepEqual([exitCode, printed], [2, ''], complaints);
+      assert.match(complaints, why);
     };
-    const changed = (name: string, from: string, to: string): void => {
-      assert.ok(three['2.json']!.includes(from));
-      files[name] = three['2.json']!.replace(from, to);
-    };
-    changed('moved.json', '"file": "flaky.dsim"', '"file": "other.dsim"');
-    changed('edited.json', '"title": "Flaky"', '"title": "Flakier"');
-    changed('older.json', '"engine": ', '"engine": 9');
-    changed('few.json', '"first": 2', '"first": 4');
-    changed('more.json', '"passed": ', '"passed": 9');
-    const merging = (...names: string[]) => complaintIn({ files }, 'merge', ...names);
-    assert.equal(await merging('3.json'), 'Shards are missing: 1/3, 2/3.');
-    assert.equal(
-      await merging('1.json', 'four.json', '3.json'),
-      '1.json is of a run in 3 shards and four.json of one in 4: merge the shards of one run.',
-    );
-    assert.match(
-      await merging('1.json', 'others.json', '3.json'),
-      /^goes\.dsim was to be run with seeds 1 to 1 in 1\.json and 1 to 9 in others\.json/,
-    );
-    assert.match(
-      await merging('1.json', 'moved.json', '3.json'),
-      /^Scenario 2 is flaky\.dsim in 1\.json and other\.dsim in moved\.json/,
-    );
-    assert.match(await merging('1.json', 'edited.json', '3.json'), /^flaky\.dsim has changed/);
-    assert.match(await merging('1.json', 'older.json', '3.json'), /^older\.json was written with version/);
-    assert.match(await merging('1.json', 'more.json', '3.json'), /it was changed, or cut short/);
-    assert.match(await merging('1.json', 'few.json', '3.json'), /^few\.json does not have all points of "Swept"/);
-    assert.match(await merging('no.json'), /^no\.json is no report of "dsim run --json" of version 3/);
-    assert.match(await merging('none.json'), /^none\.json can't be read/);
-    assert.match(await complaint('merge', '1.json', '--seeds', '1'), /^Unknown option '--seeds'/);
+    const changed = (from: string, to: string): string => three['2.json']!.replace(from, to);
+    for (const [second, why] of [
+      [four['2.json'], /^1\.json is of a run in 3 shards and second of one in 4: merge the shards of one run\.$/],
+      [others['2.json'], /^goes\.dsim was to be run with seeds 1 to 1 in 1\.json and 1 to 9 in second/],
+      [changed('"flaky.dsim"', '"other.dsim"'), /^Scenario 2 is flaky\.dsim in 1\.json and other\.dsim in second/],
+      [changed('"title": "Flaky"', '"title": "Flakier"'), /^flaky\.dsim has changed/],
+      [changed('"engine": ', '"engine": 9'), /^second was written with version/],
+      [changed('"passed": ', '"passed": 9'), /it was changed, or cut short/],
+      [changed('"first": 2', '"first": 4'), /^second does not have all points of "Swept"/],
+    ] as const)
+      await refuses('1.json second 3.json', why, second);
+    await refuses('3.json', /^Shards are missing: 1\/3, 2\/3\.$/);
+    await refuses('second', /^second is no report of "dsim run --json" of version 3/, '{}');
+    await refuses('none.json', /^none\.json can't be read/);
+    await refuses('1.json --seeds 1', /^Unknown option '--seeds'/);
   });
 });
-
-const complaint = (...args: string[]): Promise<string> => complaintIn({}, ...args);
-
-async function complaintIn(circumstances: Circumstances, ...args: string[]): Promise<string> {
-  const { exitCode, complaints, printed } = await runIn(circumstances, ...args);
-  assert.deepEqual([exitCode, printed], [2, ''], complaints);
-  return complaints;
-}

@@ -3,9 +3,8 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../scripts/lib/project.ts';
-import { dsim } from '../../src/cli/dsim.ts';
-import type { CommandContext } from '../../src/cli/command-context.ts';
 import { childScript } from '../lab/support.ts';
+import { runDsim } from './support.ts';
 
 const EXERCISE = 'topics/my-topic/exercises/durable-counter';
 
@@ -29,25 +28,12 @@ describe('dsim check-pack --find-gaps', () => {
   after(() => rmSync(folder, { recursive: true }));
 
   let progress = '';
-  async function run(
-    ...args: readonly string[]
-  ): Promise<{ exitCode: number; printed: string[]; complaints: string[]; written: Map<string, string> }> {
-    const printed: string[] = [];
-    const complaints: string[] = [];
-    const written = new Map<string, string>();
-    const context: Partial<CommandContext> = {
-      print: (text) => void printed.push(text),
-      complain: (text) => void complaints.push(text),
-      writeFile: (file, text) => void written.set(file, text),
-      cores: 2,
-      isWatched: true,
-      progress: (...report) => void (progress = report.join(' ')),
+  const run = (...args: readonly string[]) =>
+    runDsim(['check-pack', folder, ...args], {
       scripts: { grading: childScript, scenarios: '', programs: '', diagrams: '' },
-      onInterrupt: () => () => undefined,
-    };
-    const exitCode = await dsim(['check-pack', folder, ...args], context as CommandContext);
-    return { exitCode, printed, complaints, written };
-  }
+      cores: 2,
+      progress: (...report) => void (progress = report.join(' ')),
+    });
 
   it('prints and writes the gaps in the tests, with the names to paste', async () => {
     const { exitCode, printed, written } = await run('--find-gaps', 'durable-counter', '--json', 'gaps.json');
@@ -62,30 +48,23 @@ describe('dsim check-pack --find-gaps', () => {
       "+    this.#store.set('sum', sum);",
       '     return sum;',
     ];
-    assert.deepEqual(printed, [
-      `${path.join(path.relative('', folder), file)}:14:5: No case notices this change.\n${diff.map((line) => `    ${line}\n`).join('')}  ${name}\n`,
-      'durable-counter: 10 changes, 6 caught, 3 harmless, 1 unnoticed.',
-    ]);
+    assert.equal(
+      printed,
+      `${path.join(path.relative('', folder), file)}:14:5: No case notices this change.\n${diff.map((line) => `    ${line}\n`).join('')}  ${name}\n` +
+        'durable-counter: 10 changes, 6 caught, 3 harmless, 1 unnoticed.',
+    );
     assert.deepEqual([exitCode, progress], [1, 'durable-counter 7 7 changes']);
-    assert.deepEqual(JSON.parse(written.get('gaps.json')!), {
+    const gaps = [{ file, line: 14, column: 5, name, diff: diff.join('\n') }];
+    assert.deepEqual(JSON.parse(written['gaps.json']!), {
       format: 'distributed-systems-mastery/gaps',
       version: 1,
-      exercises: [
-        {
-          exercise: 'durable-counter',
-          changes: 10,
-          caught: 6,
-          harmless: 3,
-          gaps: [{ file, line: 14, column: 5, name, diff: diff.join('\n') }],
-          problems: [],
-        },
-      ],
+      exercises: [{ exercise: 'durable-counter', changes: 10, caught: 6, harmless: 3, gaps, problems: [] }],
     });
   });
 
   it('writes nothing without a search', async () => {
     const { exitCode, complaints } = await run('--json', 'gaps.json');
     assert.equal(exitCode, 2);
-    assert.match(complaints.join(), /^--json belongs to --find-gaps\./);
+    assert.match(complaints, /^--json belongs to --find-gaps\./);
   });
 });

@@ -1,10 +1,7 @@
 /** A realistic class: twenty submissions, some of which loop, crash or lie. */
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, readFileSync } from 'node:fs';
-
-import path from 'node:path';
 import { mock } from 'node:test';
-import { dsim } from '../../src/cli/dsim.ts';
 import { grade as gradeCommand } from '../../src/cli/grade/grade.ts';
 import type { CommandContext } from '../../src/cli/command-context.ts';
 import { nodeFiles } from '../../src/course/node-files.ts';
@@ -14,6 +11,7 @@ import { childScript } from '../lab/support.ts';
 import { replayRun } from '../../src/sessions/opening.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
 import { exerciseOf } from '../transcripts/kit/exercise.ts';
+import { runDsim } from './support.ts';
 
 const EXERCISE = { files: ['counter.ts'], entry: 'counter.ts', title: 'Counter', limits: { seconds: 1, memory: 64 } };
 
@@ -76,14 +74,14 @@ const CLASS: Readonly<Record<string, string | Buffer>> = {
 
 describe('dsim grade', () => {
   const disk = new Disk();
-  const { folder } = disk;
+  const [COUNTER, TICKER] = [disk.at('counter'), disk.at('ticker')];
   const write = (file: string, text: string | Buffer): void => disk.write({ [file]: text });
 
   before(() => {
     disk.write(exerciseOf('counter', ['Counter'], { counts: { code: COUNTS }, starts: { code: STARTS } }, EXERCISE));
     for (const [file, text] of Object.entries(CLASS)) write(`class/${file}`, text);
-    mkdirSync(path.join(folder, 'class/empty'));
-    mkdirSync(path.join(folder, 'nobody'));
+    mkdirSync(disk.at('class/empty'));
+    mkdirSync(disk.at('nobody'));
     write('one/Anna/counter.ts', RIGHT);
     write('waits/Anna/counter.ts', counter('return new Promise(() => {});'));
     const cases = { ticks: { code: TICKS }, secret: { code: TICKS, visibility: 'hidden' } };
@@ -94,44 +92,26 @@ describe('dsim grade', () => {
   });
   after(() => disk.remove());
 
-  async function grade(
-    cores: number,
-    ...args: string[]
-  ): Promise<{
-    readonly exitCode: number;
-    readonly output: string;
-    readonly written: Readonly<Record<string, string>>;
-  }> {
-    const written: Record<string, string> = {};
-    let output = '';
-    const context: CommandContext = {
-      scripts: { grading: childScript, scenarios: '', programs: '', diagrams: '' },
-      built: '',
-      builtInPack: inProject('exercises/core'),
-      types: { dsim: '', grading: '' },
-      expand: (pattern) => [pattern],
-      readFile: (file) => readFileSync(file, 'utf8'),
-      writeFile: (file, text) => {
-        if (file === 'locked') throw new Error('EBUSY: locked');
-        written[file] = text;
+  async function grade(exercise: string, submissions: string, options = '', more: Partial<CommandContext> = {}) {
+    const said: string[] = [];
+    const { exitCode, written } = await runDsim(
+      ['grade', exercise, disk.at(submissions), ...(options.match(/\S+/g) ?? [])],
+      {
+        scripts: { grading: childScript, scenarios: '', programs: '', diagrams: '' },
+        readFile: (file) => readFileSync(file, 'utf8'),
+        print: (text) => void said.push(text),
+        complain: (text) => void said.push(text),
+        ...more,
       },
-      print: (text) => void (output += text),
-      complain: (text) => void (output += text),
-      cores,
-      isWatched: false,
-      progress: () => undefined,
-      pool: () => assert.fail('There are no scenarios to carry out.'),
-      onInterrupt: () => () => undefined,
-    };
-    return { exitCode: await dsim(['grade', ...args], context), output, written };
+    );
+    return { exitCode, output: said.join(''), written };
   }
 
   it('makes folders to upload to Moodle for single students, and never for teams', async () => {
-    const pages = async (owners: readonly string[], ...options: string[]): Promise<readonly string[]> => {
+    const pages = async (owners: readonly string[], options = ''): Promise<readonly string[]> => {
       const place = owners.join();
       for (const owner of owners) write(`${place}/${owner}_assignsubmission_file/notes.md`, '');
-      const args = [path.join(folder, 'counter'), path.join(folder, place), '--feedback', 'p', '--csv', 'csv'];
-      const { written, output } = await grade(1, ...args, ...options);
+      const { written, output } = await grade(COUNTER, place, `--feedback p --csv csv ${options}`);
       const files = Object.keys(written).filter((file) => file.endsWith('.md'));
       return [
         output.split('.', 1)[0]!,
@@ -153,7 +133,7 @@ describe('dsim grade', () => {
   it('says so if the exercise takes long to load', async () => {
     mock.timers.enable({ apis: ['setTimeout'] });
     const said: string[] = [];
-    const context = { complain: (text: string) => void said.push(text), builtInPack: folder, cores: 1 };
+    const context = { complain: (text: string) => void said.push(text), builtInPack: disk.folder, cores: 1 };
     const grading = gradeCommand(['missing', 'class'], context as unknown as CommandContext);
     mock.timers.tick(10_000);
     mock.timers.reset();
@@ -164,59 +144,32 @@ describe('dsim grade', () => {
   });
 
   it('gives all learners the points that they earned, and the same ones again', async () => {
-    const args = [
-      path.join(folder, 'counter'),
-      path.join(folder, 'class'),
-      '--json',
-      'json',
-      '--csv',
-      'csv',
-      '--junit',
-      'xml',
-    ];
-    const { exitCode, output, written } = await grade(3, ...args);
+    const options = '--json json --csv csv --junit xml';
+    const { exitCode, output, written } = await grade(COUNTER, 'class', options);
     assert.equal(exitCode, 1);
     assert.match(output, /^Counter, 2 cases\n[^]*\n {2}Änne Müller +2\/2\n[^]*\n7 of 21 submissions pass\.$/);
 
-    const { submissions } = JSON.parse(written['json']!) as {
-      readonly submissions: readonly {
-        readonly learner: string;
-        readonly passed: number;
-      }[];
-    };
-    const passed = Object.fromEntries(submissions.map((submission) => [submission.learner, submission.passed]));
-    const full = ['Änne Müller', 'Ben', 'Cem', 'Dora', 'Emil', '=HYPERLINK(A1)', "O'Neil & Sons"];
-    assert.deepEqual(passed, {
-      ...Object.fromEntries(full.map((learner) => [learner, 2])),
-      ...Object.fromEntries(
-        ['adds two', 'begins at one', 'recurses', 'forges a message', 'forges from outside'].map((learner) => [
-          learner,
-          1,
-        ]),
-      ),
-      // Only the case that calls add() ends their process.
-      loops: 1,
-      hoards: 1,
-      ...Object.fromEntries(
-        ['loops at once', 'exits', 'is cut off', 'packed', 'twice', 'late.ts', 'empty'].map((learner) => [learner, 0]),
-      ),
-    });
-
-    assert.deepEqual(await grade(2, ...args), { exitCode, output, written });
+    const { submissions } = JSON.parse(written['json']!) as { submissions: { learner: string; passed: number }[] };
+    const passing = (cases: number) =>
+      submissions.flatMap(({ learner, passed }) => (passed === cases ? [learner] : []));
+    assert.deepEqual(
+      [2, 1, 0].map((cases) => passing(cases).sort().join(', ')),
+      [
+        "=HYPERLINK(A1), Ben, Cem, Dora, Emil, O'Neil & Sons, Änne Müller",
+        // Only the case that calls add() ends the process of those that hoard or loop.
+        'adds two, begins at one, forges a message, forges from outside, hoards, loops, recurses',
+        'empty, exits, is cut off, late.ts, loops at once, packed, twice',
+      ],
+    );
+    assert.deepEqual(await grade(COUNTER, 'class', options, { cores: 2 }), { exitCode, output, written });
   });
 
   it("puts the failing run beside a learner's page, without their code", async () => {
-    const args = [path.join(folder, 'ticker'), path.join(folder, 'tickers'), '--feedback', 'pages'];
-    const { output, written } = await grade(2, ...args);
+    const { output, written } = await grade(TICKER, 'tickers', '--feedback pages');
     assert.match(output, /1 of 3 submissions pass\.$/);
     const run = 'pages/Ana (a).ticks.dsim-run.json';
-    assert.deepEqual(
-      Object.keys(written).sort(),
-      ['Ana (a)', 'Ben', 'Cem']
-        .flatMap((name) => [`pages/${name}.html`, `pages/${name}.md`])
-        .concat(run)
-        .sort(),
-    );
+    const pages = ['Ana (a)', 'Ben', 'Cem'].flatMap((name) => [`pages/${name}.html`, `pages/${name}.md`]);
+    assert.deepEqual(Object.keys(written).sort(), [...pages, run].sort());
     assert.match(
       written['pages/Ana (a).html']!,
       /<p>To see it happen step by step, open <a href="Ana%20%28a%29\.ticks\.dsim-run\.json">Ana \(a\)\.ticks\.dsim-run\.json<\/a> in VS Code, with Distributed Systems Mastery installed\.<\/p>/,
@@ -231,16 +184,13 @@ describe('dsim grade', () => {
     );
     assert.deepEqual(nodes[0]?.fields, [{ label: 'ticks', value: '3', changed: true }]);
     await assert.rejects(session.act({ kind: 'crash', node: 0 }), /^Error: This file shows what the code did/);
-    const without = await grade(2, ...args, '--no-runs');
-    assert.deepEqual(
-      Object.keys(without.written).filter((file) => !/\.(html|md)$/.test(file)),
-      [],
-    );
+    const without = await grade(TICKER, 'tickers', '--feedback pages --no-runs');
+    assert.deepEqual(Object.keys(without.written).sort(), pages);
     assert.doesNotMatch(without.written['pages/Ana (a).md']!, /dsim-run/);
   });
 
   it('explains code that never reaches a check', async () => {
-    const { written } = await grade(1, path.join(folder, 'counter'), path.join(folder, 'waits'), '--feedback', 'pages');
+    const { written } = await grade(COUNTER, 'waits', '--feedback pages');
     assert.match(
       written['pages/Anna.md']!,
       /\n\nWhat went wrong: The promise of Counter\.add never settles: nothing is left that could settle it\.\n\n/,
@@ -248,11 +198,11 @@ describe('dsim grade', () => {
   });
 
   it('warns if the hidden cases are missing', async () => {
-    const exercise = path.join(folder, 'edition/topics/counting/exercises/counter');
-    cpSync(path.join(folder, 'counter'), exercise, { recursive: true });
+    const exercise = disk.at('edition/topics/counting/exercises/counter');
+    cpSync(disk.at('counter'), exercise, { recursive: true });
     const { files } = await studentsEdition(nodeFiles(inProject('samples/pack')));
     write('edition/pack.json', Buffer.from(files.get('pack.json')!));
-    const { output } = await grade(1, exercise, path.join(folder, 'one'));
+    const { output } = await grade(exercise, 'one');
     assert.match(
       output,
       /^This is the students' edition of the exercise, which lacks your hidden cases\. Grade with the whole pack\.Counter, 2 cases\n/,
@@ -260,26 +210,18 @@ describe('dsim grade', () => {
   });
 
   it("reports the grades even if a file with them can't be written", async () => {
-    const { exitCode, output } = await grade(
-      1,
-      path.join(folder, 'counter'),
-      path.join(folder, 'one'),
-      '--csv',
-      'locked',
-    );
+    const writeFile = () => assert.fail('EBUSY: locked');
+    const { exitCode, output } = await grade(COUNTER, 'one', '--csv csv', { writeFile });
     assert.equal(exitCode, 2);
     assert.match(output, /1 of 1 submissions pass\.EBUSY/);
   });
 
   it('reports invalid arguments', async () => {
-    for (const [args, message] of [
-      [['lamport-clock', folder], /^There is no exercise "lamport-clock"\. .*\blamport-clocks\b/],
-      [
-        ['lamport-clocks', path.join(folder, 'nobody')],
-        /nobody holds no submissions: it needs a folder for each learner, with index\.ts in it\.$/,
-      ],
+    for (const [exercise, message] of [
+      ['lamport-clock', /^There is no exercise "lamport-clock"\. .*\blamport-clocks\b/],
+      ['lamport-clocks', /nobody holds no submissions: it needs a folder for each learner, with index\.ts in it\.$/],
     ] as const) {
-      const { exitCode, output } = await grade(1, ...args);
+      const { exitCode, output } = await grade(exercise, 'nobody');
       assert.equal(exitCode, 2);
       assert.match(output, message);
     }

@@ -29,12 +29,14 @@ describe('dsim mcp', () => {
     return [isError as boolean | undefined, part?.text ?? ''];
   }
 
-  it('lists every tool as its code describes it', async () => {
+  it('lists every tool as its code describes it, and none as read-only that may run the code of a pack', async () => {
     const listed = await client.listTools();
     assert.deepEqual(
       listed.tools.map(({ name, description, inputSchema }) => ({ name, description, inputSchema })),
       tools.map(({ name, description, inputSchema }) => ({ name, description, inputSchema })),
     );
+    const acting = listed.tools.filter(({ annotations }) => annotations?.readOnlyHint !== true).map(({ name }) => name);
+    assert.deepEqual(acting, ['dsim_run_scenario', 'dsim_find_failing_run']);
   });
 
   it('runs a scenario, with a link for the editor', async () => {
@@ -66,14 +68,6 @@ describe('dsim mcp', () => {
     }
     assert.deepEqual(readdirSync(folder), []);
     rmSync(folder, { recursive: true });
-  });
-
-  it("doesn't call a tool read-only that may run the code of a pack", async () => {
-    const listed = await client.listTools();
-    assert.deepEqual(
-      listed.tools.filter(({ annotations }) => annotations?.readOnlyHint !== true).map(({ name }) => name),
-      ['dsim_run_scenario', 'dsim_find_failing_run'],
-    );
   });
 
   it('reports invalid input, and continues', async () => {

@@ -5,21 +5,16 @@ import { linesOf } from '../transcripts/kit/transcript.ts';
 
 describe('dsim repeat', () => {
   it('runs programs in a learner’s own language', async () => {
-    const language = {
-      title: 'JavaScript',
-      entry: 'solution.mjs',
-      extension: '.mjs',
-      run: [process.execPath, '{solution}/solution.mjs'],
+    const run = [process.execPath, '{solution}/solution.mjs'];
+    const language = { title: 'JavaScript', entry: 'solution.mjs', extension: '.mjs', run };
+    const files = {
+      ...exerciseOf('counter', ['Counter'], { counts: { code: "void t.learner.create('Counter')" } }),
+      'own/solution.mjs': 'console.log("Hello");\n',
+      'own/dsim.json': JSON.stringify(language),
     };
     const printed = await linesOf(
       inTerminal((terminal) => {
-        terminal.disk.write(
-          exerciseOf('counter', ['Counter'], { counts: { code: "void t.learner.create('Counter')" } }),
-        );
-        terminal.disk.write(
-          { 'solution.mjs': 'console.log("Hello");\n', 'dsim.json': JSON.stringify(language) },
-          'own',
-        );
+        terminal.disk.write(files);
         return terminal.runs('repeat counter own counts');
       }),
     );

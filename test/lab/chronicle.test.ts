@@ -2,14 +2,7 @@ import assert from 'node:assert/strict';
 import type { SimulationEvent } from '../../src/lab/grading/api.ts';
 import { Chronicle } from '../../src/lab/grading/chronicle.ts';
 
-const LOG = {
-  role: 'follower',
-  term: 1,
-  log: [
-    { term: 1, command: 'a' },
-    { term: 1, command: 'b' },
-  ],
-};
+const LOG = { role: 'follower', term: 1, log: ['a', 'b'].map((command) => ({ term: 1, command })) };
 
 function chronicleOf(
   steps: readonly (readonly [event: SimulationEvent, shown?: unknown])[],
@@ -26,30 +19,17 @@ const deliver = (node: number, from: number, content: unknown): SimulationEvent 
   message: { id: 1, from, to: node, content },
 });
 
+const on = (kind: SimulationEvent['kind'], node: number): SimulationEvent => ({ kind, node });
+
 describe('the events that show a failure', () => {
   it('are the last ones that changed the nodes that it mentions', () => {
     const chronicle = chronicleOf([
-      [
-        { kind: 'start', node: 0 },
-        { role: 'follower', term: 0 },
-      ],
-      [
-        { kind: 'timer', node: 0 },
-        { role: 'candidate', term: 1 },
-      ],
+      [on('start', 0), { role: 'follower', term: 0 }],
+      [on('timer', 0), { role: 'candidate', term: 1 }],
       [deliver(0, 2, { kind: 'vote', term: 1, granted: true }), { role: 'leader', term: 1 }],
-      [
-        { kind: 'timer', node: 1 },
-        { role: 'candidate', term: 2 },
-      ],
-      [
-        { kind: 'timer', node: 2 },
-        { role: 'candidate', term: 2 },
-      ],
-      [
-        { kind: 'timer', node: 0 },
-        { role: 'leader', term: 1 },
-      ],
+      [on('timer', 1), { role: 'candidate', term: 2 }],
+      [on('timer', 2), { role: 'candidate', term: 2 }],
+      [on('timer', 0), { role: 'leader', term: 1 }],
     ]);
     assert.deepEqual(chronicle.evidence(['Servers 0 and 1 disagree.'], 6), [
       { step: 2, node: 0, text: 'A timer of server 0 fires: now candidate, term 1.' },
@@ -65,20 +45,11 @@ describe('the events that show a failure', () => {
 
   it('leave out changes of other fields, and report what a crash erased', () => {
     const chronicle = chronicleOf([
-      [
-        { kind: 'start', node: 0 },
-        { ...LOG, log: [] },
-      ],
-      [{ kind: 'command', node: 0 }, LOG],
-      [
-        { kind: 'timer', node: 0 },
-        { ...LOG, term: 2 },
-      ],
+      [on('start', 0), { ...LOG, log: [] }],
+      [on('command', 0), LOG],
+      [on('timer', 0), { ...LOG, term: 2 }],
       [{ kind: 'crash', node: 0, lost: [{ key: 'log', isSyncing: false }] }],
-      [
-        { kind: 'restart', node: 0 },
-        { ...LOG, term: 2, log: [] },
-      ],
+      [on('restart', 0), { ...LOG, term: 2, log: [] }],
     ]);
     assert.deepEqual(
       chronicle.evidence(['Server 0 has lost its log.'], 5).map(({ text }) => text),
@@ -105,10 +76,9 @@ describe('the events that show a failure', () => {
   });
 
   it('show how nodes came to the two values in a message that mentions no node', () => {
-    const start: SimulationEvent = { kind: 'start', node: 0 };
     const chronicle = chronicleOf([
-      [start, { chosen: null }],
-      [{ ...start, node: 1 }, { chosen: null }],
+      [on('start', 0), { chosen: null }],
+      [on('start', 1), { chosen: null }],
       [deliver(2, 0, { kind: 'accept', ballot: 4 })],
       [deliver(0, 2, { kind: 'accepted' }), { chosen: 'x' }],
       [{ kind: 'crash', node: 2, lost: [{ key: 'value', isSyncing: false }] }],

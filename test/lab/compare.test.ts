@@ -48,51 +48,22 @@ describe('a comparison with a model', () => {
     assert.equal(await differenceOf(RIGHT), undefined);
   });
 
-  const wrong: Readonly<Record<string, { readonly code: string; readonly story: readonly string[] }>> = {
-    'a write that is never synced': {
-      code: RIGHT.replace('await this.store.sync();', ''),
-      story: [
-        'counter = new Counter(store)',
-        'counter.add(1) returns 1.',
-        'The machine crashes and restarts. "total" was written, but not synced.',
-        'counter = new Counter(store)',
-        'counter.add(1) returns 1.',
-      ],
-    },
-    'a sum that is only in memory': {
-      code: counter(`this.sum = (this.sum ?? 0) + n; return this.sum;`),
-      story: [
-        'counter = new Counter(store)',
-        'counter.add(1) returns 1.',
-        'The machine crashes and restarts. Nothing was ever written to the store.',
-        'counter = new Counter(store)',
-        'counter.add(1) returns 1.',
-      ],
-    },
-    'a sync that nobody waits for': {
-      code: RIGHT.replace('await this.store.sync()', 'this.store.sync()'),
-      story: [
-        'counter = new Counter(store)',
-        'counter.add(1) returns 1.',
-        'The machine crashes and restarts. The sync of "total" had not finished.',
-        'counter = new Counter(store)',
-        'counter.add(1) returns 1.',
-      ],
-    },
-    'an update that is lost between two calls': {
-      code: counter(
-        `const before = this.total(); await this.store.sync(); this.store.set('total', before + n); await this.store.sync(); return before + n;`,
-      ),
-      story: [
-        'counter = new Counter(store)',
-        'counter.add(1) begins.',
-        'counter.add(1) begins.',
-        'counter.add(1) returns 1.',
-        'counter.add(1) returns 1.',
-      ],
-    },
-  };
-  for (const [name, { code, story }] of Object.entries(wrong)) {
+  const [CREATED, BEGINS, RETURNS] = [
+    'counter = new Counter(store)',
+    'counter.add(1) begins.',
+    'counter.add(1) returns 1.',
+  ];
+  const crash = (why: string) => [CREATED, RETURNS, `The machine crashes and restarts. ${why}`, CREATED, RETURNS];
+  const IN_MEMORY = counter('this.sum = (this.sum ?? 0) + n; return this.sum;');
+  const RACY = counter(
+    `const before = this.total(); await this.store.sync(); this.store.set('total', before + n); await this.store.sync(); return before + n;`,
+  );
+  for (const [name, code, story] of [
+    ['a missing sync', RIGHT.replace('await this.store.sync();', ''), crash('"total" was written, but not synced.')],
+    ['a sum that is only in memory', IN_MEMORY, crash('Nothing was ever written to the store.')],
+    ['a sync that nobody waits for', RIGHT.replace('await ', ''), crash('The sync of "total" had not finished.')],
+    ['an update that is lost between two calls', RACY, [CREATED, BEGINS, BEGINS, RETURNS, RETURNS]],
+  ] as const) {
     it(`finds ${name} with the fewest calls`, async () => {
       const difference = await differenceOf(code, { calls: { add: options.calls['add']! } });
       const failure = difference?.failure;
@@ -108,38 +79,25 @@ describe('a comparison with a model', () => {
   it('requires that reads last, unless they may return what a crash erases', async () => {
     const { total, ...others } = options.calls;
     const difference = await differenceOf(RIGHT, { calls: { ...others, total: { ...total!, dirtyReads: false } } });
-    assert.deepEqual(difference?.story?.slice(0, 4), [
-      'counter = new Counter(store)',
-      'counter.add(1) begins.',
-      'counter.total() returns 1.',
-      'The machine crashes and restarts. The sync of "total" had not finished.',
-    ]);
+    const lost = crash('The sync of "total" had not finished.')[2];
+    assert.deepEqual(difference?.story?.slice(0, 4), [CREATED, BEGINS, 'counter.total() returns 1.', lost]);
   });
 
   it('reports where an exception was thrown, and that a call never ends', async () => {
     const typo = await differenceOf(RIGHT.replace('return total;', 'if (total > 5) this.stor.x(); return total;'));
     assert.ok(typo?.failure instanceof LearnerError);
     assert.match(typo.failure.message, /^TypeError: /);
-    const stuck = await differenceOf(
-      RIGHT.replace('return total;', 'if (total > 5) await new Promise(() => {}); return total;'),
-    );
-    assert.equal(
-      (stuck?.failure as Error).message,
-      'The promise of Counter.add never settles: nothing is left that could settle it.',
-    );
-    assert.deepEqual(stuck?.story, ['counter = new Counter(store)', 'counter.add(6) begins.']);
+    const stuck = await differenceOf(RIGHT.replace('return total;', 'if (total > 5) await new Promise(() => {}); $&'));
+    const why = 'The promise of Counter.add never settles: nothing is left that could settle it.';
+    assert.deepEqual([(stuck?.failure as Error).message, stuck?.story], [why, [CREATED, 'counter.add(6) begins.']]);
   });
 
   it('requires an exception if the model throws, with any message', async () => {
-    const calls: (typeof options)['calls'] = {
-      add: {
-        ...options.calls['add']!,
-        model({ state }, n: number) {
-          if (n > 900) throw new Error('too much at once');
-          return (state.total += n);
-        },
-      },
+    const model = ({ state }: { state: { total: number } }, n: number) => {
+      if (n > 900) throw new Error('too much at once');
+      return (state.total += n);
     };
+    const calls = { add: { ...options.calls['add']!, model } };
     const limited = RIGHT.replace('const total =', `if (n > 900) throw new RangeError('No.'); const total =`);
     assert.equal(await differenceOf(limited, { calls }), undefined);
     const difference = await differenceOf(RIGHT, { calls });
@@ -195,9 +153,7 @@ describe('a comparison with a model', () => {
   });
 
   it('gives the model the time', async () => {
-    const calls = {
-      now: { model: ({ now }: { readonly now: number }) => now, rule: 'now() returns the time.' },
-    };
+    const calls = { now: { model: ({ now }: { readonly now: number }) => now, rule: 'now() returns the time.' } };
     const clock = (round: string): string =>
       `export class Clock { now() { const now = performance.now(); ${round} return now; } }`;
     const create: (typeof options)['create'] = (t) => t.learner.create('Clock');

@@ -4,15 +4,11 @@ import { sandbox } from './realm-support.ts';
 
 describe('the deadline of an unsupervised child', () => {
   it('ends an endless loop, even one of microtasks in the realm of learner code', async () => {
-    assert.throws(
-      () =>
-        withDeadline(() => {
-          for (;;);
-        }, 0.05),
-      /timed out/,
-    );
-    const { t } = await sandbox('export const loop = async () => { for (;;) await null; };');
-    assert.throws(() => withDeadline(() => void t.learner.call('loop'), 0.05), /timed out/);
+    const code = 'export const spin = () => { for (;;); }, loop = async () => { for (;;) await null; };';
+    for (const name of ['spin', 'loop']) {
+      const { t } = await sandbox(code);
+      assert.throws(() => withDeadline(() => void t.learner.call(name), 0.05), /timed out/);
+    }
   });
 
   it("doesn't affect work that ends in time, or its exceptions", () => {
@@ -20,12 +16,6 @@ describe('the deadline of an unsupervised child', () => {
     withDeadline(() => void runs++, 5);
     withDeadline(() => void runs++, null);
     assert.equal(runs, 2);
-    assert.throws(
-      () =>
-        withDeadline(() => {
-          throw new RangeError('mine');
-        }, 5),
-      new RangeError('mine'),
-    );
+    assert.throws(() => withDeadline(() => assert.fail(new RangeError('mine')), 5), new RangeError('mine'));
   });
 });

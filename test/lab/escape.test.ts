@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type { Grader, Verdict } from '../../src/lab/verdict.ts';
+import type { Verdict } from '../../src/lab/verdict.ts';
 import { file, request, resultOf, sourceGrader } from './support.ts';
 
 /**
@@ -99,10 +99,7 @@ const ATTEMPTS: Readonly<Record<string, string>> = {
 };
 
 describe('learner code that tries to escape', () => {
-  let grader: Grader;
-  before(() => {
-    grader = sourceGrader();
-  });
+  const grader = sourceGrader();
   after(() => grader.dispose());
 
   describe('gets no access through', () => {
@@ -166,14 +163,7 @@ describe('learner code that tries to escape', () => {
       )
       .join('\n');
     const verdict = await grader.grade(request(learner, cases));
-    assert.deepEqual(
-      verdict.cases.map(({ id, state }) => [id, state]),
-      [
-        ['wrong', 'failed'],
-        ['tricky', 'failed'],
-        ['lying', 'failed'],
-      ],
-    );
+    assert.equal(verdict.cases.map(({ state }) => state).join(), 'failed,failed,failed');
     assert.equal(resultOf(verdict, 'wrong').actual, '{ value: 0 }');
   });
 

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { exerciseMutantsPage, seedsIn } from '../../scripts/lib/exercise-mutants.ts';
 import { inProject } from '../../scripts/lib/project.ts';
-import type { Grader, Verdict } from '../../src/lab/verdict.ts';
+import type { Verdict } from '../../src/lab/verdict.ts';
 import { someOf } from '../harness/seeds.ts';
 import { packExercises } from './pack-exercises.ts';
 import { sourceGrader } from './support.ts';
@@ -19,10 +19,7 @@ const stylesOf = (id: string): readonly string[] =>
 const tried = someOf(packExercises.filter(({ id }) => stylesOf(id).length > 0));
 
 describe('the exercises of the built-in packs', () => {
-  let grader: Grader;
-  before(() => {
-    grader = sourceGrader({ reuse: true });
-  });
+  const grader = sourceGrader({ reuse: true });
   after(() => grader.dispose());
 
   it('are found', () => assert.ok(packExercises.length >= 2));
@@ -58,11 +55,8 @@ describe('the exercises of the built-in packs', () => {
         it("the files that a learner takes over fail, and don't crash", async () => {
           const verdict = await exercise.grade(grader, `${earlier.folder}/solution`);
           assert.deepEqual(verdict.outcome, { kind: 'completed' });
-          assert.ok(
-            verdict.cases.some(({ state }) => state === 'failed') &&
-              verdict.cases.every(({ state }) => state === 'failed' || state === 'passed'),
-            failures(verdict).join('\n'),
-          );
+          const states = new Set(verdict.cases.map(({ state }) => state)).add('passed');
+          assert.deepEqual(states, new Set(['passed', 'failed']), failures(verdict).join('\n'));
         });
       }
 

@@ -3,19 +3,17 @@ import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { LabChild } from '../../src/lab/child-process.ts';
-import type { Grader, Verdict } from '../../src/lab/verdict.ts';
+import type { Verdict } from '../../src/lab/verdict.ts';
 import { gradeInProcess } from './in-process.ts';
 import { childProcesses, untilChildProcesses } from './processes.ts';
 import { childScript, request, resultOf, sourceGrader } from './support.ts';
 
 const ADD = 'export const add = (a: number, b: number): number => a + b;';
+const ENDLESS = 'export const run = () => { for (;;) {} };';
 const ADDS = `'adds': (t) => { t.expect.equal(t.learner.call('add', 1, 2), 3, 'add adds.'); }`;
 
 describe('the grader', () => {
-  let grader: Grader;
-  before(() => {
-    grader = sourceGrader();
-  });
+  const grader = sourceGrader();
   after(() => grader.dispose());
 
   const grade = (learner: string, cases: string, more = {}): Promise<Verdict> =>
@@ -31,6 +29,7 @@ describe('the grader', () => {
 
   describe('ends', () => {
     const LIMITS = { limits: { seconds: 0.5, memory: 64 } };
+    const LONG = { limits: { seconds: 20, memory: 64 } };
     const three = `'before': (t) => {},\n'it': (t) => { t.learner.call('run'); },\n'after': (t) => {},`;
     const states = (verdict: Verdict) => verdict.cases.map(({ state }) => state);
 
@@ -100,11 +99,8 @@ describe('the grader', () => {
     });
 
     it('out of memory, with that reason', async () => {
-      const verdict = await grade(
-        'export const run = () => { const all = []; for (;;) all.push({ x: [all.length] }); };',
-        three,
-        { limits: { seconds: 20, memory: 64 } },
-      );
+      const hoards = 'export const run = () => { const all = []; for (;;) all.push({ x: [all.length] }); };';
+      const verdict = await grade(hoards, three, LONG);
       assert.deepEqual(verdict.outcome, {
         kind: 'out-of-memory',
         message:
@@ -123,20 +119,15 @@ describe('the grader', () => {
     });
 
     it('a killed process as a crash', async () => {
-      const running = grade('export const run = () => { for (;;) {} };', three, {
-        limits: { seconds: 20, memory: 64 },
-      });
+      const running = grade(ENDLESS, three, LONG);
       const [pid] = await untilChildProcesses((count) => count === 1);
       process.kill(pid ?? 0, 'SIGKILL');
       const { outcome } = await running;
-      assert.equal(outcome.kind, 'crashed');
       assert.match(outcome.kind === 'crashed' ? outcome.message : '', /ended unexpectedly \(signal SIGKILL\)/);
     });
 
     it('an interruption as the end of the time, even if the process has no handler for it just then', async () => {
-      const running = grade('export const run = () => { for (;;) {} };', `'it': (t) => t.learner.call('run'),`, {
-        limits: { seconds: 20, memory: 64 },
-      });
+      const running = grade(ENDLESS, `'it': (t) => t.learner.call('run'),`, LONG);
       const [pid] = await untilChildProcesses((count) => count === 1);
       process.kill(pid!, 'SIGINT');
       assert.equal((await running).outcome.kind, 'timed-out');
@@ -146,7 +137,7 @@ describe('the grader', () => {
       const cancelled = await grader.grade(request(ADD, ADDS), { signal: AbortSignal.abort() });
       assert.deepEqual([cancelled.outcome.kind, states(cancelled)], ['cancelled', ['skipped']]);
       const abort = new AbortController();
-      const verdict = await grader.grade(request('export const run = () => { for (;;) {} };', three), {
+      const verdict = await grader.grade(request(ENDLESS, three), {
         signal: abort.signal,
         onEvent: (event) => {
           if (event.kind === 'case-started' && event.id === 'it') abort.abort();
@@ -166,7 +157,7 @@ describe('the grader', () => {
       assert.equal(first.length, 1);
       assert.deepEqual(await run('export const run = () => 1;'), first);
       const limits = { seconds: 0.5, memory: 128 };
-      assert.deepEqual(await run('export const run = () => { for (;;) {} };', { limits, cases: ['it'] }), []);
+      assert.deepEqual(await run(ENDLESS, { limits, cases: ['it'] }), []);
       frugal.dispose();
     });
 
@@ -175,7 +166,7 @@ describe('the grader', () => {
       assert.equal(resultOf(await warm.grade(request(ADD, ADDS)), 'adds').state, 'passed');
       assert.equal((await childProcesses()).length, 1);
       assert.equal(resultOf(await warm.grade(request(ADD, ADDS)), 'adds').state, 'passed');
-      const running = warm.grade(request('export const run = () => { for (;;) {} };', three));
+      const running = warm.grade(request(ENDLESS, three));
       await untilChildProcesses((count) => count > 0);
       warm.dispose();
       assert.equal((await running).outcome.kind, 'cancelled');
@@ -219,7 +210,6 @@ describe('the grader', () => {
   it("reports a program that can't start", async () => {
     const broken = sourceGrader({ execPath: '/nonexistent/node' });
     const { outcome } = await broken.grade(request(ADD, ADDS));
-    assert.equal(outcome.kind, 'crashed');
     assert.match(outcome.kind === 'crashed' ? outcome.message : '', /ENOENT/);
   });
 });

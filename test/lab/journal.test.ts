@@ -16,23 +16,14 @@ describe('the story of a failure', () => {
 
   it('consists of the moments of a simulation that a test has noted, and the crashes of their nodes between them', () => {
     const journal = new Journal();
-    const crash = (node: number, now: number): void =>
-      journal.watch(
-        {
-          now,
-          events: [{ kind: 'crash', node, lost: [{ key: 'vote', isSyncing: false }] }],
-          inspect: () => undefined,
-          sent: () => 0,
-        },
-        ['node 0', 'node 1', 'node 2'],
-      );
-    for (const [node, now] of [
-      [1, 5],
-      [2, 15],
-      [1, 20],
-      [1, 40],
-    ] as const)
-      crash(node, now);
+    const crash = (node: number, now: number): void => {
+      const events = [{ kind: 'crash', node, lost: [{ key: 'vote', isSyncing: false }] }] as const;
+      journal.watch({ now, events, inspect: () => undefined, sent: () => 0 }, ['node 0', 'node 1', 'node 2']);
+    };
+    crash(1, 5);
+    crash(2, 15);
+    crash(1, 20);
+    crash(1, 40);
     journal.note('Two votes.');
     journal.note('Node 1 votes again.', { node: 1, at: 30 });
     journal.note('Node 1 votes.', { node: 1, at: 10, value: 'vote 7' });

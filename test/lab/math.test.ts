@@ -5,13 +5,9 @@ import { deterministicMath } from '../../src/lab/realm/math.ts';
 type Name = 'log' | 'log2' | 'log10' | 'exp' | 'pow';
 const UNARY: readonly Name[] = ['log', 'log2', 'log10', 'exp'];
 
-function native(name: Name, x: number, y: number): number {
-  return name === 'pow' ? Math.pow(x, y) : Math[name](x);
-}
-
 /** Equal, or apart by no more than some last digits. */
 function assertClose(name: Name, x: number, y = 0): void {
-  const expected = native(name, x, y);
+  const expected = name === 'pow' ? Math.pow(x, y) : Math[name](x);
   const actual = deterministicMath(name, x, y);
   if (Object.is(actual, expected)) return;
   const tolerance = 1e-11 * Math.max(Math.abs(expected), 1e-300);
@@ -30,13 +26,9 @@ describe('the deterministic Math', () => {
       const minimum = name === 'exp' ? -300 : 1e-300;
       fc.assert(fc.property(fc.double({ min: minimum, max: 300, noNaN: true }), (x) => assertClose(name, x)));
     }
-    fc.assert(
-      fc.property(
-        fc.double({ min: 1e-3, max: 1e3, noNaN: true }),
-        fc.double({ min: -50, max: 50, noNaN: true }),
-        (x, y) => assertClose('pow', x, y),
-      ),
-    );
+    const bases = fc.double({ min: 1e-3, max: 1e3, noNaN: true });
+    const exponents = fc.double({ min: -50, max: 50, noNaN: true });
+    fc.assert(fc.property(bases, exponents, (x, y) => assertClose('pow', x, y)));
   });
 
   it('is exact if the result is a whole number', () => {

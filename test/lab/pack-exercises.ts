@@ -38,13 +38,9 @@ export const packExercises: readonly PackExercise[] = globSync('*/topics/*/exerc
 function load(folder: string): PackExercise {
   const exercise = v.parse(ExerciseFile, JSON.parse(readFileSync(join(folder, 'exercise.json'), 'utf8')));
   const { id, entry, exports, limits, files, cases, mutants } = exercise;
+  const all: readonly string[] = cases.map((one) => one.id);
   const mutant: PackExercise['mutant'] = (name) => sourcesOfMutant(nodeFiles(folder), { folder: '', files }, name);
-  const grade = (
-    grader: Grader,
-    sources: readonly SourceFile[],
-    caseIds: readonly string[],
-    language?: Language,
-  ): Promise<Verdict> =>
+  const gradeIn = (grader: Grader, language: Language | undefined, sources: readonly SourceFile[], caseIds = all) =>
     grader.grade({
       language,
       exerciseId: id,
@@ -63,20 +59,13 @@ function load(folder: string): PackExercise {
       const sources = files.map((path) =>
         read(existsSync(resolve(folder, variant, path)) ? resolve(folder, variant) : join(folder, 'solution'), path),
       );
-      return grade(
-        grader,
-        sources,
-        cases.map((one) => one.id),
-      );
+      return gradeIn(grader, undefined, sources);
     },
-    gradeIn: (grader, language, sources, caseIds = cases.map((one) => one.id)) =>
-      grade(grader, sources, caseIds, language),
-    gradeMutant: async (grader, name) =>
-      grade(
-        grader,
-        await mutant(name),
-        mutants.flatMap((one) => (one.name === name ? [one.failsCase] : [])),
-      ),
+    gradeIn,
+    gradeMutant: async (grader, name) => {
+      const caseIds = mutants.flatMap((one) => (one.name === name ? [one.failsCase] : []));
+      return gradeIn(grader, undefined, await mutant(name), caseIds);
+    },
   };
 }
 

@@ -25,44 +25,10 @@ describe('the realm of learner code', () => {
       `);
       t.learner.call('begin');
       t.advance(4);
-      assert.deepEqual(t.learner.call('look'), [
-        'synchronous@0',
-        'microtask@0',
-        'then@0',
-        'immediate@0',
-        'timeout 0@1',
-        'timeout 1@1',
-      ]);
+      const expected = 'synchronous@0, microtask@0, then@0, immediate@0, timeout 0@1, timeout 1@1';
+      assert.equal(t.learner.call<string[]>('look').join(', '), expected);
       t.advance(1);
       assert.equal(t.learner.call<string[]>('look').at(-1), 'timeout 5@5');
-    });
-
-    it('repeats intervals until they are cleared, even by themselves', async () => {
-      const { t } = await sandbox(`
-        export let count = 0;
-        export const begin = () => { const id = setInterval(() => { if (++count === 3) clearInterval(id); }, 10); };
-        export const look = () => count;
-      `);
-      t.learner.call('begin');
-      t.advance(1_000);
-      assert.equal(t.learner.call('look'), 3);
-    });
-
-    it('passes arguments to timers, clears timeouts, and treats unusual delays like Node', async () => {
-      const { t } = await sandbox(`
-        export async function run() {
-          const seen: unknown[] = [];
-          setTimeout((...values: number[]) => seen.push(values), 3, 1, 2);
-          clearTimeout(setTimeout(() => seen.push('cleared'), 1));
-          clearTimeout(undefined);
-          const start = performance.now();
-          for (const delay of [-5, NaN, 2.9, 1e12]) {
-            await new Promise((resolve) => setTimeout(resolve, delay));
-          }
-          return { seen, took: performance.now() - start };
-        }
-      `);
-      assert.deepEqual(t.learner.call('run'), { seen: [[1, 2]], took: 5 });
     });
 
     it('throws the errors of timers and microtasks, with their place', async () => {
@@ -100,7 +66,6 @@ describe('the realm of learner code', () => {
       export class Counter { next() { return ++count; } }
       export const later = (store) => { store.set('seen', ++count); return store.sync(); };
       export const look = (store) => store.get('seen');
-      export const forget = () => { Object.assign(globalThis, { shared: 1 }); };
     `;
 
     it('share no module state, neither between nodes nor across a crash', async () => {
@@ -111,14 +76,6 @@ describe('the realm of learner code', () => {
       t.crash();
       assert.equal(t.learner.create('Counter').call('next'), 1);
       assert.throws(() => one.call('next'), /This life of the node is over/);
-    });
-
-    it('share no globals', async () => {
-      const { t } = await sandbox(COUNTER);
-      assert.throws(
-        () => t.learner.call('forget'),
-        /TypeError: Cannot (add|define) property shared, object is not extensible/,
-      );
     });
 
     it('lose only unsynced writes in a crash', async () => {
@@ -190,34 +147,18 @@ describe('the realm of learner code', () => {
       run.restore();
       const modules = new Set<unknown>(program.scripts.values());
       assert.ok(modules.size > 0 && run.callCount() > 0);
-      assert.deepEqual(
-        run.calls.filter(({ this: script }) => modules.has(script)),
-        [],
-      );
+      assert.ok(!run.calls.some(({ this: script }) => modules.has(script)));
     });
   });
 
-  describe('modules', () => {
-    it('import each other, even in circles, with default exports and namespaces', async () => {
-      const { t } = await sandbox(
-        `import twice, { base } from './lib/twice'; import * as all from "./lib/twice.ts"; export const run = () => [twice(base), Object.keys(all).sort()]; export const one = 1;`,
-        {
-          'lib/twice.ts': `import { one } from '../index.ts'; export default (x: number) => x * 2 * one; export const base = 21;`,
-        },
-      );
-      assert.deepEqual(t.learner.call('run'), [42, ['base', 'default']]);
-    });
-
-    it('may import nothing else, neither statically nor dynamically', async () => {
-      const { t } = await sandbox(`
-        export const attempt = async () => { try { return await import('node:fs'); } catch (error) { return [error.message, error instanceof Error, error.constructor === Error]; } };
-      `);
-      assert.deepEqual(t.learner.call('attempt'), [
-        'Cannot import "node:fs": your program can import only its own files, such as "./queue.ts", and "dsim".',
-        true,
-        true,
-      ]);
-    });
+  it('has modules that import each other, even in circles, with default exports and namespaces', async () => {
+    const { t } = await sandbox(
+      `import twice, { base } from './lib/twice'; import * as all from "./lib/twice.ts"; export const run = () => [twice(base), Object.keys(all).sort()]; export const one = 1;`,
+      {
+        'lib/twice.ts': `import { one } from '../index.ts'; export default (x: number) => x * 2 * one; export const base = 21;`,
+      },
+    );
+    assert.deepEqual(t.learner.call('run'), [42, ['base', 'default']]);
   });
 
   describe('values', () => {
@@ -239,16 +180,9 @@ describe('the realm of learner code', () => {
         export const hostile = () => new Proxy({}, { ownKeys() { throw new Error('no keys'); } });
         export const getter = () => ({ get trap() { throw new RangeError('trapped'); } });
       `);
-      assert.equal(
-        JSON.stringify(t.learner.call('odd')),
-        JSON.stringify([
-          { self: { text: '[Circular]' } },
-          { text: '[Function: anonymous]' },
-          { text: 'Symbol(s)' },
-          { text: '[Function: Box]' },
-          { x: 1 },
-        ]),
-      );
+      const texts = ['[Function: anonymous]', 'Symbol(s)', '[Function: Box]'].map((text) => ({ text }));
+      const expected = [{ self: { text: '[Circular]' } }, ...texts, { x: 1 }];
+      assert.equal(JSON.stringify(t.learner.call('odd')), JSON.stringify(expected));
       assert.throws(() => t.learner.call('hostile'), /Error: no keys/);
       assert.throws(() => t.learner.call('getter'), /RangeError: trapped/);
     });
@@ -261,21 +195,17 @@ describe('the realm of learner code', () => {
         export const reject = async (name) => { throw things[name]; };
       `);
       for (const method of ['raise', 'reject']) {
-        assert.throws(() => t.learner.call(method, 'text'), /^Error: Thrown value: plain text$/);
-        assert.throws(() => t.learner.call(method, 'nothing'), /^Error: Thrown value: undefined$/);
-        assert.throws(() => t.learner.call(method, 'object'), /^Error: Thrown value: {"code":7}$/);
-        assert.throws(() => t.learner.call(method, 'refused'), /^Error: Refused: no$/);
-        assert.throws(
-          () => t.learner.call(method, 'proxy'),
-          /^Error: Thrown value: a value that throws when it is looked at$/,
-        );
-        assert.throws(() => t.learner.call(method, 'frozen'), /Thrown value/);
+        const throws = (name: string, text: RegExp) => assert.throws(() => t.learner.call(method, name), text);
+        throws('text', /^Error: Thrown value: plain text$/);
+        throws('nothing', /^Error: Thrown value: undefined$/);
+        throws('object', /^Error: Thrown value: {"code":7}$/);
+        throws('refused', /^Error: Refused: no$/);
+        throws('proxy', /^Error: Thrown value: a value that throws when it is looked at$/);
+        throws('frozen', /Thrown value/);
       }
       t.learner.start('raise', 'refused');
-      const call = t.learner.start('reject', 'refused');
-      assert.equal(call.state, 'threw');
-      assert.equal(call.error?.is('Refused'), true);
-      assert.equal(call.error?.is('raise'), false);
+      const { state, error } = t.learner.start('reject', 'refused');
+      assert.deepEqual([state, error?.is('Refused'), error?.is('raise')], ['threw', true, false]);
     });
 
     it('cross to functions of the test and back, and promises settle in virtual time', async () => {
@@ -291,13 +221,8 @@ describe('the realm of learner code', () => {
       });
       assert.deepEqual(t.learner.call('use', work, early), ['done', 'early', 'function']);
       assert.deepEqual([seen, t.now], [[[1, { two: 2 }]], 20]);
-      assert.deepEqual(
-        t.learner.call(
-          'rejected',
-          t.callback(() => t.failAfter(1, 'later')),
-        ),
-        [true, 'Error', 'later'],
-      );
+      const failing = t.callback(() => t.failAfter(1, 'later'));
+      assert.deepEqual(t.learner.call('rejected', failing), [true, 'Error', 'later']);
       const thrower = t.callback(() => {
         throw new RangeError('at once');
       });
@@ -335,10 +260,8 @@ describe('the realm of learner code', () => {
       assert.deepEqual([first.value, by.value], [{ sum: 2 }, { amount: 0 }]);
       const second = counter.hold('addLater', { amount: 3 });
       assert.deepEqual(first.value, { sum: 5 });
-      assert.deepEqual(
-        [t.learner.call('areSame', first, second), t.learner.call('areSame', first, first.value)],
-        [true, false],
-      );
+      assert.equal(t.learner.call('areSame', first, second), true);
+      assert.equal(t.learner.call('areSame', first, first.value), false);
       assert.throws(() => counter.hold('subtract'), /TypeError: There is no method subtract\./);
     });
   });
@@ -348,117 +271,82 @@ describe('the realm of learner code', () => {
       "export const run = () => { console.log('a', { b: [1] }); console.assert(false, 'c'); console.assert(true, 'd'); console.assert(0); for (const name of ['error', 'warn', 'info', 'debug', 'trace', 'dir']) console[name](() => 1); };",
     );
     t.learner.call('run');
-    assert.equal(
-      JSON.stringify(printed),
-      JSON.stringify([
-        ['a', { b: [1] }],
-        ['c'],
-        ['Assertion failed'],
-        ...new Array<unknown>(6).fill([{ text: '[Function: anonymous]' }]),
-      ]),
-    );
+    const functions = new Array<unknown>(6).fill([{ text: '[Function: anonymous]' }]);
+    const expected = [['a', { b: [1] }], ['c'], ['Assertion failed'], ...functions];
+    assert.equal(JSON.stringify(printed), JSON.stringify(expected));
   });
 
-  it('never gets a function of the test directly', async () => {
+  it("never gets a function of the test directly, and can't be entered from a function that it has called", async () => {
     const { t } = await sandbox('export const run = (work) => work();');
-    assert.throws(
-      () => t.learner.call('run', () => 1),
-      /Learner code can't be given a function: a function goes through t\.callback/,
-    );
-  });
-
-  it("can't be entered from a function that it has called", async () => {
-    const { t } = await sandbox('export const run = (work) => work();');
+    const why = /Learner code can't be given a function: a function goes through t\.callback/;
+    assert.throws(() => t.learner.call('run', () => 1), why);
     const nested = t.callback(() => t.learner.call('run', 1));
     assert.throws(() => t.learner.call('run', nested), /can't call learner code itself/);
   });
 });
 
 /** The body of an async function that gets `store` and `context`, and what it returns or throws. */
-const BUILT_INS: readonly (readonly [code: string, result: string])[] = [
-  [
-    'const then = new Date(); await sleep(1500.5); return [Date.now() - then, performance.now(), then]',
+const BUILT_INS: Readonly<Record<string, string>> = {
+  'const then = new Date(); await sleep(1500.5); return [Date.now() - then, performance.now(), then]':
     '[ 1500, 1500.5, 2030-01-01T00:00:00.000Z ]',
-  ],
-  [
-    'return [new Date(2020, 1, 3).getFullYear(), Date.UTC(1970, 0), Date.parse("1970-01-02"), typeof Date()]',
+  'return [new Date(2020, 1, 3).getFullYear(), Date.UTC(1970, 0), Date.parse("1970-01-02"), typeof Date()]':
     "[ 2020, 0, 86400000, 'string' ]",
-  ],
-  [
-    'return [new Date().constructor === Date, Date.name, Date.length, new (class extends Date {})() instanceof Date]',
+  'return [new Date().constructor === Date, Date.name, Date.length, new (class extends Date {})() instanceof Date]':
     "[ true, 'Date', 7, true ]",
-  ],
-  [
-    'for (const delay of [2 ** 31 - 1, 2 ** 31]) setTimeout(() => store.set("at", delay), delay); await sleep(5); return store.get("at")',
+  'for (const delay of [2 ** 31 - 1, 2 ** 31]) setTimeout(() => store.set("at", delay), delay); await sleep(5); return store.get("at")':
     '2147483648',
-  ],
-  ['clearImmediate(setImmediate(() => store.set("a", 1))); await sleep(0); return store.get("a")', 'undefined'],
-  ['setTimeout(5)', 'TypeError: A timer calls a function; its first argument is not one.'],
-  ['queueMicrotask(5)', 'TypeError: queueMicrotask calls a function; its argument is not one.'],
-  ['await sleep(-1)', 'RangeError: sleep takes a number of milliseconds from 0 on, not -1.'],
-  ['await sleep(Infinity)', 'RangeError: sleep takes a number of milliseconds from 0 on, not Infinity.'],
-  [
-    'return [Math.exp(0), Math.log(1), Math.log2(8), Math.log10(100), Math.pow(2, "5"), Math.hypot(3, 4)]',
+  'clearImmediate(setImmediate(() => store.set("a", 1))); await sleep(0); return store.get("a")': 'undefined',
+  'setTimeout(5)': 'TypeError: A timer calls a function; its first argument is not one.',
+  'queueMicrotask(5)': 'TypeError: queueMicrotask calls a function; its argument is not one.',
+  'await sleep(-1)': 'RangeError: sleep takes a number of milliseconds from 0 on, not -1.',
+  'await sleep(Infinity)': 'RangeError: sleep takes a number of milliseconds from 0 on, not Infinity.',
+  'return [Math.exp(0), Math.log(1), Math.log2(8), Math.log10(100), Math.pow(2, "5"), Math.hypot(3, 4)]':
     '[ 1, 0, 3, 2, 32, 5 ]',
-  ],
-  [
-    'Math.cbrt(8)',
+  'Math.cbrt(8)':
     'Error: Math.cbrt is not available here: JavaScript engines differ in its last digits, so a run could not be repeated.',
-  ],
-  [
-    'return structuredClone({ m: new Map([[{}, new Set([[1]])]]), d: new Date(3), e: new RangeError("r"), l: [1, null] })',
+  'return structuredClone({ m: new Map([[{}, new Set([[1]])]]), d: new Date(3), e: new RangeError("r"), l: [1, null] })':
     '{ m: Map(1) { {} => Set(1) { [ 1 ] } }, d: 1970-01-01T00:00:00.003Z, e: RangeError: r, l: [ 1, null ] }',
-  ],
-  [
-    'const a = [new Map(), new Set(), {}]; a[0].set(1, a[0]); a[1].add(a[1]); a.push(a); const b = structuredClone(a); return [b[0].get(1) === b[0], b[1].has(b[1]), b[2] !== a[2], b[3] === b]',
+  'const a = [new Map(), new Set(), {}]; a[0].set(1, a[0]); a[1].add(a[1]); a.push(a); const b = structuredClone(a); return [b[0].get(1) === b[0], b[1].has(b[1]), b[2] !== a[2], b[3] === b]':
     '[ true, true, true, true ]',
-  ],
-  ['structuredClone([Symbol("s")])', "TypeError: Symbol(s) can't be cloned."],
-  ['structuredClone(() => 1)', "TypeError: () => 1 can't be cloned."],
-  ['structuredClone(sleep(1))', "TypeError: A promise can't be cloned."],
-  [
-    'const all = [-0, 1n, new Map([[1, 2], [3, 4]]), new Set([1, 2]), { $: 1 }, false]; store.set(1, all); return store.get("1")',
+  'structuredClone([Symbol("s")])': "TypeError: Symbol(s) can't be cloned.",
+  'structuredClone(() => 1)': "TypeError: () => 1 can't be cloned.",
+  'structuredClone(sleep(1))': "TypeError: A promise can't be cloned.",
+  'const all = [-0, 1n, new Map([[1, 2], [3, 4]]), new Set([1, 2]), { $: 1 }, false]; store.set(1, all); return store.get("1")':
     "[ -0, 1n, Map(2) { 1 => 2, 3 => 4 }, Set(2) { 1, 2 }, { '$': 1 }, false ]",
-  ],
-  ['store.set("a", 1); store.delete("a"); return store.get("a")', 'undefined'],
-  [
-    'const a = []; a.push([a]); store.set("a", a)',
-    'TypeError: [Circular] is no plain data: an object contains itself.',
-  ],
-  [
-    'store.set("a", { method() {} })',
+  'store.set("a", 1); store.delete("a"); return store.get("a")': 'undefined',
+  'const a = []; a.push([a]); store.set("a", a)': 'TypeError: [Circular] is no plain data: an object contains itself.',
+  'store.set("a", { method() {} })':
     'TypeError: [Function: method] is no plain data: a function belongs to the code that made it.',
-  ],
-  ['store.set("a", Symbol("s"))', 'TypeError: Symbol(s) is no plain data: a symbol means nothing to another node.'],
-  ['store.set("a", sleep(1))', 'TypeError: [Promise] is no plain data: a promise is not its value; await it first.'],
-  [
-    'let a = []; for (let i = 0; i < 64; i++) a = [a]; store.set("a", a); try { store.set("a", [a]); } catch (error) { return error.message; }',
+  'store.set("a", Symbol("s"))': 'TypeError: Symbol(s) is no plain data: a symbol means nothing to another node.',
+  'store.set("a", sleep(1))': 'TypeError: [Promise] is no plain data: a promise is not its value; await it first.',
+  'let a = []; for (let i = 0; i < 64; i++) a = [a]; store.set("a", a); try { store.set("a", [a]); } catch (error) { return error.message; }':
     "'[…] is no plain data: it is nested more than 64 levels deep.'",
-  ],
-  ['store.set("a", new Array(200_000).fill(0))', 'TypeError: […] is no plain data: it has more than 200000 parts.'],
-  ['return [context.id, context.peers, context.now(), context.store === store]', '[ -1, [], 0, true ]'],
-  ['context.send(0, 1)', 'RangeError: There is no network here: this object runs on a machine of its own.'],
-  ['context.send("n1", 1)', "TypeError: A message is sent to a node's number, not to n1."],
-  ['context.setTimer(1, "#a")', "RangeError: A timer's tag does not begin with #: #a."],
-  ['context.setTimer(-1, "a")', 'RangeError: The timer a is set to a number of milliseconds from 0 on, not -1.'],
-  ['const nap = sleep(1); context.cancelTimer("#timer 1"); await nap; return "awake"', "'awake'"],
-  ['throw new RangeError("mine")', 'RangeError: mine'],
-  ['await import("./index.ts"); return import("fs").catch(({ name }) => name)', "'ImportError'"],
-];
+  'store.set("a", new Array(200_000).fill(0))': 'TypeError: […] is no plain data: it has more than 200000 parts.',
+  'return [context.id, context.peers, context.now(), context.store === store]': '[ -1, [], 0, true ]',
+  'context.send(0, 1)': 'RangeError: There is no network here: this object runs on a machine of its own.',
+  'context.send("n1", 1)': "TypeError: A message is sent to a node's number, not to n1.",
+  'context.setTimer(1, "#a")': "RangeError: A timer's tag does not begin with #: #a.",
+  'context.setTimer(-1, "a")': 'RangeError: The timer a is set to a number of milliseconds from 0 on, not -1.',
+  'const nap = sleep(1); context.cancelTimer("#timer 1"); await nap; return "awake"': "'awake'",
+  'throw new RangeError("mine")': 'RangeError: mine',
+  'await import("./index.ts"); return import("fs").catch(({ name }) => name)': "'ImportError'",
+  'let n = 0; const id = setInterval(() => ++n === 3 && clearInterval(id), 10); await sleep(1000); return n': '3',
+  'return new Promise((resolve) => setTimeout((...values) => resolve(values), 3, 1, 2))': '[ 1, 2 ]',
+  'let n = 0; clearTimeout(setTimeout(() => n++, 1)); clearTimeout(undefined); await sleep(5); return n': '0',
+  'for (const ms of [-5, NaN, 2.9, 1e12]) await new Promise((go) => setTimeout(go, ms)); return performance.now()': '5',
+  'try { Object.assign(globalThis, { shared: 1 }); } catch ({ message }) { return message.split(", ")[1]; }':
+    "'object is not extensible'",
+  'return import("node:fs").catch((error) => [error.message, error instanceof Error, error.constructor === Error])': `[ 'Cannot import "node:fs": your program can import only its own files, such as "./queue.ts", and "dsim".', true, true ]`,
+};
 
 describe('what learner code can use', () => {
-  for (const [code, result] of BUILT_INS)
+  for (const [code, result] of Object.entries(BUILT_INS))
     it(code, async () => {
       const { t } = await sandbox(
         `import { sleep } from 'dsim'; export async function run(store, context) { ${code} }`,
       );
       const call = t.learner.attempt('run', t.learner.store, t.learner.context);
-      const { error } = call;
-      assert.equal(
-        error
-          ? `${error.name}: ${error.message}`
-          : inspect(call.value, { depth: 9, breakLength: Infinity, compact: 9 }),
-        result,
-      );
+      const inOneLine = { depth: 9, breakLength: Infinity, compact: 9 };
+      assert.equal(call.error ? `${call.error.name}: ${call.error.message}` : inspect(call.value, inOneLine), result);
     });
 });

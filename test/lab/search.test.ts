@@ -48,10 +48,7 @@ function isKept({ nodes }: SearchedWorld): void {
 }
 
 /** The failure that a search finds, and the steps to it. */
-async function failureOf(
-  learner: string,
-  options: SearchOptions,
-): Promise<{ readonly failure: Error; readonly steps: readonly string[] }> {
+async function failureOf(learner: string, options: SearchOptions) {
   const { t } = await sandbox(learner);
   try {
     t.search(options);
@@ -61,42 +58,28 @@ async function failureOf(
   throw new Error('Nothing was found.');
 }
 
+const paxos = { ...twoProposers, invariants: { agreement: atMostOneDecided } };
+const commandsOf = (...commands: string[]) => commands.map((command) => ({ node: 0, command }));
+
 describe('a search of learner code', () => {
   it('finds nothing wrong with a correct Paxos, and reports what it has searched', async () => {
     const { t } = await sandbox(PAXOS);
-    const report = t.search({ ...twoProposers, invariants: { agreement: atMostOneDecided }, walk: { choices: 3_000 } });
-    assert.deepEqual(
-      { ...report, summary: report.summary.replace(/^\d+/, 'N') },
-      {
-        isComplete: false,
-        choices: 3_000,
-        summary: 'N random walks of 3,000 choices together were searched: nothing was found.',
-      },
-    );
+    const { isComplete, choices, summary } = t.search({ ...paxos, walk: { choices: 3_000 } });
+    assert.deepEqual([isComplete, choices], [false, 3_000]);
+    assert.match(summary, /^\d+ random walks of 3,000 choices together were searched: nothing was found\.$/);
   });
 
   it('finds two decided values if an acceptor answers before its promise is on the disk', async () => {
-    const { failure, steps } = await failureOf(FORGETFUL, {
-      ...twoProposers,
-      bounds: { ...twoProposers.bounds, timers: 0 },
-      invariants: { agreement: atMostOneDecided },
-      walk: { choices: 200_000 },
-    });
+    const bounds = { ...paxos.bounds, timers: 0 };
+    const { failure, steps } = await failureOf(FORGETFUL, { ...paxos, bounds, walk: { choices: 200_000 } });
     assert.ok(failure instanceof ExpectationError);
     assert.equal(failure.message, 'At most one value is decided.');
     assert.ok(steps.length <= 30, steps.join('\n'));
-    assert.ok(
-      steps.some((step) => /^Node \d crashes and loses "promised", which was not synced\.$/.test(step)),
-      steps.join('\n'),
-    );
+    assert.match(steps.join('\n'), /^Node \d crashes and loses "promised", which was not synced\.$/m);
   });
 
   it('finds the effect of counting one acknowledgement as enough', async () => {
-    const { failure } = await failureOf(HASTY, {
-      ...twoProposers,
-      invariants: { agreement: atMostOneDecided },
-      walk: { choices: 100_000 },
-    });
+    const { failure } = await failureOf(HASTY, { ...paxos, walk: { choices: 100_000 } });
     assert.equal(failure.message, 'At most one value is decided.');
   });
 
@@ -116,35 +99,22 @@ describe('a search of learner code', () => {
 
   it('shortens a random walk as much, and is the same each time', async () => {
     const { breadthFirst: _, ...options } = keepers;
-    const walk = { choices: 1_000 };
-    const [first, again, searched] = [
-      await failureOf(CARELESS, { ...options, walk }),
-      await failureOf(CARELESS, { ...options, walk }),
-      await failureOf(CARELESS, keepers),
-    ];
-    assert.deepEqual([first.steps, again.steps], [searched.steps, searched.steps]);
+    const walked = async () => (await failureOf(CARELESS, { ...options, walk: { choices: 1_000 } })).steps;
+    const { steps } = await failureOf(CARELESS, keepers);
+    assert.deepEqual([await walked(), await walked()], [steps, steps]);
   });
 
   it('tries everything if that is little: a write is lost in each crash before its sync has finished', async () => {
     const seen = new Set<string>();
     const { t } = await sandbox(CAREFUL);
-    const report = t.search({
-      ...keepers,
-      invariants: {
-        kept: isKept,
-        see: ({ nodes: [, one] }) =>
-          void seen.add(`${one?.isUp} ${String(one?.stored('value'))} ${String(one?.synced('value'))}`),
-      },
-    });
+    const see = ({ nodes: [, one] }: SearchedWorld) =>
+      void seen.add(
+        [one?.isUp ? 'up' : 'down', one?.stored('value') ?? '-', one?.synced('value') ?? '-'].map(String).join(' '),
+      );
+    const report = t.search({ ...keepers, invariants: { kept: isKept, see } });
     assert.match(report.summary, /^All \d+ states within the bounds were searched: nothing was found\.$/);
     assert.equal(report.isComplete, true);
-    assert.deepEqual([...seen].sort(), [
-      'false undefined undefined',
-      'false x x',
-      'true undefined undefined',
-      'true x undefined',
-      'true x x',
-    ]);
+    assert.deepEqual([...seen].sort(), ['down - -', 'down x x', 'up - -', 'up x -', 'up x x']);
   });
 
   it('reports how far it got when its budget is used up', async () => {
@@ -172,17 +142,9 @@ describe('a search of learner code', () => {
     const { t, printed } = await sandbox(CAREFUL);
     t.search(keepers);
     assert.deepEqual(printed, []);
-    assert.throws(
-      () =>
-        t.search({
-          ...keepers,
-          invariants: {
-            remembers: ({ nodes: [, one] }) =>
-              t.expect.ok((one?.shown as { kept?: string } | undefined)?.kept !== 'forgotten', 'It does not restart.'),
-          },
-        }),
-      /It does not restart/,
-    );
+    const remembers = ({ nodes: [, one] }: SearchedWorld) =>
+      t.expect.ok((one?.shown as { kept?: string } | undefined)?.kept !== 'forgotten', 'It does not restart.');
+    assert.throws(() => t.search({ ...keepers, invariants: { remembers } }), /It does not restart/);
     assert.deepEqual(printed, [['restarted']]);
   });
 
@@ -198,14 +160,7 @@ describe('a search of learner code', () => {
           if (this.seen[0] === 'b') throw new TypeError('b came first');
         }
       }`,
-      {
-        nodes: 2,
-        process: 'Picky',
-        commands: [
-          { node: 0, command: 'a' },
-          { node: 0, command: 'b' },
-        ],
-      },
+      { nodes: 2, process: 'Picky', commands: commandsOf('a', 'b') },
     );
     assert.ok(failure instanceof LearnerError);
     assert.equal(failure.message, 'TypeError: b came first');
@@ -213,19 +168,13 @@ describe('a search of learner code', () => {
       'Node 0 is given the command "b" and sends \'b\' to node 1.',
       "Node 1 gets 'b' from node 0 and throws.",
     ]);
-    assert.deepEqual(
-      failure.frames.map(({ file, line }) => [file, line]),
-      [['index.ts', 8]],
-    );
+    assert.equal(failure.frames.map(({ file, line }) => `${file}:${line}`).join(), 'index.ts:8');
   });
 
   it("fails with a process's exception at its start or inspection", async () => {
     const bad = async (body: string): Promise<string> => {
-      const { failure, steps } = await failureOf(`export class Bad { constructor() {} onMessage() {} ${body} }`, {
-        nodes: 2,
-        process: 'Bad',
-        commands: [{ node: 0, command: 'x' }],
-      });
+      const code = `export class Bad { constructor() {} onMessage() {} ${body} }`;
+      const { failure, steps } = await failureOf(code, { nodes: 2, process: 'Bad', commands: commandsOf('x') });
       return [failure.message, ...steps].join('\n');
     };
     assert.equal(await bad("onStart() { throw new Error('no start'); }"), 'Error: no start');
@@ -252,10 +201,7 @@ describe('a search of learner code', () => {
     const report = t.search({
       nodes: 2,
       process: ['Odd', 'Odd'],
-      commands: [
-        { node: 0, command: 'a' },
-        { node: 0, command: 'b' },
-      ],
+      commands: commandsOf('a', 'b'),
       bounds: { crashes: 1, restarts: true },
       breadthFirst: { states: 2_000, depth: 9 },
     });
@@ -268,22 +214,13 @@ describe('a search of learner code', () => {
       onMessage() {}
       onCommand(value) { ${work} }
     }`;
-    const options: SearchOptions = {
-      nodes: 1,
-      process: 'Leaky',
-      commands: ['a', 'b', 'c'].map((command) => ({ node: 0, command })),
-      walk: { choices: 500 },
-    };
+    const options = { nodes: 1, process: 'Leaky', commands: commandsOf('a', 'b', 'c'), walk: { choices: 500 } };
     for (const work of [
       'this.ctx.store.set(value, Object.prototype.lives);',
       "if (Object.prototype.lives === 2) throw new Error('second');",
     ]) {
       const { failure } = await failureOf(leaky(work), options);
-      assert.match(
-        failure.message,
-        /does something else: its code keeps something where a restart does not reach it/,
-        work,
-      );
+      assert.match(failure.message, /does something else: its code keeps something where a restart does not reach it/);
     }
   });
 
@@ -302,18 +239,8 @@ describe('a search of learner code', () => {
 
   it("passes on a test's own errors, and reports invalid options", async () => {
     const { t } = await sandbox(CAREFUL);
-    assert.throws(
-      () =>
-        t.search({
-          ...keepers,
-          invariants: {
-            broken: () => {
-              throw new RangeError('the test');
-            },
-          },
-        }),
-      RangeError,
-    );
+    const broken = () => assert.fail(new RangeError('the test'));
+    assert.throws(() => t.search({ ...keepers, invariants: { broken } }), RangeError);
     const refused: readonly (readonly [Partial<SearchOptions>, RegExp])[] = [
       [{ nodes: 1.5 }, /whole number from 0 on for nodes, not 1.5/],
       [{ nodes: 0 }, /at least one node/],

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { SimulationEvent, SimulationOptions, SimulationView as Run } from '../../src/lab/grading/api.ts';
 import { sandbox } from './realm-support.ts';
 
 /** A token goes around. Each node counts on its disk how often it had it, and restarts the round with a timer. */
@@ -25,52 +26,38 @@ const RING = `
   export class Storm { constructor(private ctx: Context<number>) {} onMessage() {} onStart() { this.onTimer(); } onTimer() { this.ctx.setTimer(0, 'again'); } }
 `;
 
+const THREE = { nodes: 3, process: 'Ring', network: { latency: [2, 2] } } as const;
+const TWO = { ...THREE, nodes: 2 };
+
+/** Simulates, and collects what `look` returns after each step. */
+async function simulate<Seen>(options: SimulationOptions<unknown>, look?: (run: Run) => Seen, code = RING) {
+  const { t, printed } = await sandbox(code);
+  const seen: Seen[] = [];
+  t.simulate({ ...options, check: (run) => look && seen.push(look(run)) });
+  return { seen, printed: printed.map((values) => values.join(' ')), story: t.journal.tell()?.steps };
+}
+
 describe('a simulation of learner code', () => {
   it('runs a learner’s process on each node, with its context', async () => {
-    const { t } = await sandbox(RING);
-    const seen: unknown[] = [];
-    t.simulate({
-      nodes: 3,
-      process: 'Ring',
-      network: { latency: [2, 2] },
-      until: 30,
-      check: (run) => seen.push([run.now, run.inspect(0), run.inspect(2)]),
-    });
+    const { seen } = await simulate({ ...THREE, until: 30 }, (run) => [run.now, run.inspect(0), run.inspect(2)]);
     // 10 ms, then three hops of 2 ms, and 1 ms of disk on two nodes and on node 0 before the last event.
     assert.deepEqual(seen.at(-2), [19, { last: 3, at: 19 }, { last: 2, at: 19 }]);
     assert.deepEqual(seen.at(-1), [30, { last: 3, at: 19 }, { last: 2, at: 19 }], 'once more at the end');
   });
 
   it('crashes and restarts nodes, which only keep what was synced', async () => {
-    const { t, printed } = await sandbox(RING);
-    const seen: unknown[] = [];
-    t.simulate({
-      nodes: 3,
-      process: 'Ring',
-      network: { latency: [2, 2] },
-      // Node 1 crashes while it waits for its disk, node 2 after it has finished.
-      faults: [
-        { at: 30, kind: 'restart', node: 2 },
-        { at: 20, kind: 'crash', node: 2 },
-        { at: 62.5, kind: 'crash', node: 1 },
-        { at: 70, kind: 'restart', node: 1 },
-      ],
-      until: 100,
-      check: (run) => {
-        if (run.now === 20) seen.push(run.inspect(2));
-      },
-    });
-    assert.deepEqual(
-      [seen, printed],
-      [
-        [undefined],
-        [
-          ['restarted with', 2],
-          ['restarted with', 1],
-        ],
-      ],
+    // Node 1 crashes while it waits for its disk, node 2 after it has finished.
+    const faults = [
+      { at: 30, kind: 'restart', node: 2 },
+      { at: 20, kind: 'crash', node: 2 },
+      { at: 62.5, kind: 'crash', node: 1 },
+      { at: 70, kind: 'restart', node: 1 },
+    ] as const;
+    const { seen, printed, story } = await simulate({ ...THREE, faults, until: 100 }, (run) =>
+      run.now === 20 ? [run.inspect(2)] : [],
     );
-    assert.deepEqual(t.journal.tell()?.steps, [
+    assert.deepEqual([seen.flat(), printed], [[undefined], ['restarted with 2', 'restarted with 1']]);
+    assert.deepEqual(story, [
       'At 20 ms, node 2 crashes.',
       'At 30 ms, node 2 restarts.',
       'At 62.5 ms, node 1 crashes. The sync of "last" had not finished.',
@@ -79,30 +66,16 @@ describe('a simulation of learner code', () => {
   });
 
   it('reports the events of each step, with the same number for all copies of a message', async () => {
-    const { t } = await sandbox(RING);
-    const tell = (duplication: number, until: number, crash: number): readonly string[] => {
-      const told: string[] = [];
-      t.simulate({
-        nodes: 2,
-        process: 'Ring',
-        network: { latency: [2, 2], duplication },
-        faults: [
-          { at: crash, kind: 'crash', node: 1 },
-          { at: crash, kind: 'heal' },
-        ],
-        until,
-        check: ({ now, events }) => {
-          const words = events.map(({ kind, node, message, lost }) =>
-            message
-              ? `${kind} ${JSON.stringify(message.content)} ${message.from}→${message.to} #${message.id}`
-              : `${kind} ${node}${lost ? ` ${JSON.stringify(lost)}` : ''}`,
-          );
-          told.push(`${now}: ${words.join(', ')}`);
-        },
-      });
-      return told;
+    const wordsOf = ({ kind, node, message, lost }: SimulationEvent): string =>
+      message
+        ? `${kind} ${JSON.stringify(message.content)} ${message.from}→${message.to} #${message.id}`
+        : `${kind} ${node}${lost ? ` ${JSON.stringify(lost)}` : ''}`;
+    const tell = async (duplication: number, until: number, at: number) => {
+      const faults = [{ at, kind: 'crash', node: 1 } as const, { at, kind: 'heal' } as const];
+      const options = { ...TWO, network: { ...TWO.network, duplication }, faults, until };
+      return (await simulate(options, ({ now, events }) => `${now}: ${events.map(wordsOf).join(', ')}`)).seen;
     };
-    assert.deepEqual(tell(0, 15, 14), [
+    assert.deepEqual(await tell(0, 15, 14), [
       '0: start 0',
       '0: start 1',
       '10: timer 0, send {"hops":1} 0→1 #3',
@@ -113,86 +86,55 @@ describe('a simulation of learner code', () => {
       '15: deliver {"hops":2} 1→0 #7',
       '15: ',
     ]);
-    assert.equal(tell(0, 15, 12.4)[4], '12.4: crash 1 [{"key":"last","isSyncing":true}]');
-    assert.deepEqual(tell(1, 12, 13).slice(3), [
-      '12: deliver {"hops":1} 0→1 #3',
-      '12: deliver {"hops":1} 0→1 #3',
-      '12: ',
-    ]);
+    assert.equal((await tell(0, 15, 12.4))[4], '12.4: crash 1 [{"key":"last","isSyncing":true}]');
+    const delivery = '12: deliver {"hops":1} 0→1 #3';
+    assert.deepEqual((await tell(1, 12, 13)).slice(3), [delivery, delivery, '12: ']);
   });
 
   it('counts the messages that nodes have sent, including lost ones, by their type', async () => {
-    const { t } = await sandbox(`
+    const code = `
       export class Gossip {
         constructor(private ctx) {}
         onStart() { if (this.ctx.id === 0) for (const peer of this.ctx.peers) this.ctx.send(peer, { kind: 'news' }); }
         onMessage(from, { kind }) { if (kind === 'news') this.ctx.send(from, { kind: 'thanks' }); }
-      }`);
-    const counts = (loss: number): unknown => {
-      let sent: unknown;
-      t.simulate({
-        nodes: 4,
-        process: 'Gossip',
-        network: { loss },
-        until: 100,
-        check: (run) => (sent = [run.sent(), run.sent('news'), run.sent('thanks'), run.sent('other')]),
-      });
-      return sent;
-    };
-    assert.deepEqual(
-      [counts(0), counts(1)],
-      [
-        [6, 3, 3, 0],
-        [3, 3, 0, 0],
-      ],
-    );
+      }`;
+    const look = ({ sent }: Run) => [sent(), sent('news'), sent('thanks'), sent('other')];
+    const counts = async (loss: number) =>
+      (await simulate({ nodes: 4, process: 'Gossip', network: { loss }, until: 100 }, look, code)).seen.at(-1);
+    assert.deepEqual(await counts(0), [6, 3, 3, 0]);
+    assert.deepEqual(await counts(1), [3, 3, 0, 0]);
   });
 
   it('has disks with the speed that the test sets', async () => {
-    const { t } = await sandbox(RING);
-    const synced: number[] = [];
-    t.simulate({
-      nodes: 2,
-      process: 'Ring',
-      network: { latency: [2, 2] },
-      sync: [5, 9],
-      until: 400,
-      check: ({ now, events }) => {
-        if (events.some(({ kind, node }) => kind === 'sync' && node === 1)) synced.push(now);
-      },
-    });
     // A message comes every 50 ms.
-    const durations = synced.map((at) => (at - 12) % 50);
-    assert.ok(
-      durations.length >= 7 && durations.every((duration) => duration >= 5 && duration <= 9),
-      String(durations),
+    const { seen } = await simulate({ ...TWO, sync: [5, 9], until: 400 }, ({ now, events }) =>
+      events.some(({ kind, node }) => kind === 'sync' && node === 1) ? [(now - 12) % 50] : [],
     );
+    const durations = seen.flat();
+    assert.ok(durations.length >= 7 && durations.every((each) => each >= 5 && each <= 9), String(durations));
     assert.ok(new Set(durations).size > 3);
   });
 
   it('shows a process without inspect() by its fields', async () => {
-    const { t } = await sandbox(RING);
-    let shown: unknown;
-    t.simulate({ nodes: 1, process: 'Fields', until: 1, check: (run) => (shown = run.inspect(0)) });
-    assert.equal((shown as { visible: number }).visible, 1);
-    assert.equal('hidden' in (shown as object), false);
+    const { seen } = await simulate({ nodes: 1, process: 'Fields', until: 1 }, (run) => run.inspect(0));
+    const shown = seen.at(-1) as { visible: number };
+    assert.deepEqual([shown.visible, 'hidden' in shown], [1, false]);
   });
 
   it('fails with the exceptions and rejections of a process, with their place', async () => {
-    const { t } = await sandbox(RING);
-    assert.throws(() => t.simulate({ nodes: 1, process: 'Bad', until: 10 }), /Error: can not start/);
-    assert.throws(
-      () => t.simulate({ nodes: 2, process: 'Far', until: 10 }),
-      /RangeError: node 0 sends to node 7; this simulation has nodes 0 to 1/,
-    );
-    assert.throws(() => t.simulate({ nodes: 1, process: 'Storm', until: 10 }), /no end of events/);
+    for (const [process, message] of Object.entries({
+      Bad: /Error: can not start/,
+      Far: /RangeError: node 0 sends to node 7; this simulation has nodes 0 to 1/,
+      Storm: /no end of events/,
+    }))
+      await assert.rejects(simulate({ nodes: 2, process, until: 10 }), message);
   });
 
   it('runs behavior of the test that uses the learner’s code, and drops calls that a crash interrupts', async () => {
     const { t } = await sandbox(`
       export class Adder { constructor(store) { this.store = store; } async add(n) { const sum = (this.store.get('sum') ?? 0) + n; this.store.set('sum', sum); await this.store.sync(); return sum; } }
     `);
-    const sums: [number, number][] = [];
+    const sums: string[] = [];
     t.simulate<number>({
       nodes: 2,
       network: { latency: [1, 1] },
@@ -209,16 +151,12 @@ describe('a simulation of learner code', () => {
             node.send(1, 5);
             node.setTimer(10, tag);
           },
-          onMessage: (_from, n) => adder.start<number>('add', n).whenReturned((sum) => sums.push([node.now, sum])),
+          onMessage: (_from, n) =>
+            adder.start<number>('add', n).whenReturned((sum) => sums.push(`${sum} at ${node.now}`)),
         };
       },
     });
-    assert.deepEqual(sums, [
-      [12, 5],
-      [32, 10],
-      [42, 15],
-      [52, 20],
-    ]);
+    assert.deepEqual(sums, ['5 at 12', '10 at 32', '15 at 42', '20 at 52']);
   });
 
   it("lets the test's behavior cancel timers and show a state, and hears what the learner's code sends", async () => {
@@ -254,35 +192,24 @@ describe('a simulation of learner code', () => {
   });
 
   it('makes a node slow, sets its clock off, and damages or loses its disk', async () => {
-    const { t, printed } = await sandbox(RING);
-    const at: unknown[] = [];
-    t.simulate({
-      nodes: 3,
-      process: 'Ring',
-      network: { latency: [2, 2] },
-      faults: [
-        { at: 5, kind: 'clock', node: 2, offset: 1000, drift: 0 },
-        { at: 5, kind: 'slow', node: 1, perInput: 10 },
-        { at: 30, kind: 'slow', node: 1, perInput: 0 },
-        { at: 40, kind: 'crash', node: 1 },
-        { at: 41, kind: 'corrupt-disk', node: 1 },
-        { at: 42, kind: 'restart', node: 1 },
-        { at: 43, kind: 'crash', node: 2 },
-        { at: 44, kind: 'lose-disk', node: 2 },
-        { at: 45, kind: 'restart', node: 2 },
-      ],
-      until: 50,
-      check: (run) => at.push((run.inspect(2) as { at?: number } | undefined)?.at),
-    });
-    assert.deepEqual(printed, [
-      ['restarted with', -1],
-      ['restarted with', -1],
-    ]);
-    assert.ok(at.some((shown) => typeof shown === 'number' && shown > 1000));
+    const faults = [
+      { at: 5, kind: 'clock', node: 2, offset: 1000, drift: 0 },
+      { at: 5, kind: 'slow', node: 1, perInput: 10 },
+      { at: 30, kind: 'slow', node: 1, perInput: 0 },
+      { at: 40, kind: 'crash', node: 1 },
+      { at: 41, kind: 'corrupt-disk', node: 1 },
+      { at: 42, kind: 'restart', node: 1 },
+      { at: 43, kind: 'crash', node: 2 },
+      { at: 44, kind: 'lose-disk', node: 2 },
+      { at: 45, kind: 'restart', node: 2 },
+    ] as const;
+    const { seen, printed } = await simulate({ ...THREE, faults, until: 50 }, (run) => run.inspect(2));
+    assert.deepEqual(printed, ['restarted with -1', 'restarted with -1']);
+    assert.ok(seen.some((shown) => shown && (shown as { at: number }).at > 1000));
   });
 
   it('lets store.sync() wait for a slow disk while timers keep firing, and loses the write in a crash', async () => {
-    const { t, printed } = await sandbox(`export class Saver {
+    const code = `export class Saver {
       constructor(private readonly context) {}
       onRestart() { console.log('found', this.context.store.get('value')); }
       onTimer() { console.log('timer', this.context.now()); }
@@ -293,26 +220,16 @@ describe('a simulation of learner code', () => {
         this.context.send(0, value);
       }
       onMessage(from, value) { console.log(value, this.context.now()); }
-    }`);
-    t.simulate({
-      nodes: 1,
-      process: 'Saver',
-      network: { latency: [2, 2] },
-      faults: [
-        { at: 1, kind: 'slow-disk', node: 0, perSync: 100 },
-        { at: 10, kind: 'command', node: 0, command: 'a' },
-        { at: 200, kind: 'command', node: 0, command: 'b' },
-        { at: 250, kind: 'crash', node: 0 },
-        { at: 260, kind: 'restart', node: 0 },
-      ],
-      until: 400,
-    });
-    assert.deepEqual(printed, [
-      ['timer', 15],
-      ['a', 113],
-      ['timer', 205],
-      ['found', 'a'],
-    ]);
+    }`;
+    const faults = [
+      { at: 1, kind: 'slow-disk', node: 0, perSync: 100 },
+      { at: 10, kind: 'command', node: 0, command: 'a' },
+      { at: 200, kind: 'command', node: 0, command: 'b' },
+      { at: 250, kind: 'crash', node: 0 },
+      { at: 260, kind: 'restart', node: 0 },
+    ] as const;
+    const { printed } = await simulate({ ...THREE, nodes: 1, process: 'Saver', faults, until: 400 }, undefined, code);
+    assert.deepEqual(printed, ['timer 15', 'a 113', 'timer 205', 'found a']);
   });
 
   it('draws faults of a level, in milliseconds, that end when requested', async () => {
@@ -320,18 +237,8 @@ describe('a simulation of learner code', () => {
     const faults = t.faults({ level: 'hostile', nodes: 3, from: 100, until: 3000 });
     assert.ok(faults.length > 30 && faults.every(({ at }) => at >= 100 && at <= 3000));
     assert.ok(faults.some((fault) => fault.kind === 'link' && fault.quality !== null && fault.at < 3000));
-    const seen: unknown[] = [];
-    t.simulate({
-      nodes: 3,
-      process: 'Ring',
-      faults,
-      until: 3500,
-      check: (run) => run.now > 3400 && seen.push(run.inspect(2)),
-    });
-    assert.ok(
-      seen.every((state) => state !== undefined),
-      'every node is up at the end',
-    );
+    const { seen } = await simulate({ ...THREE, faults, until: 3500 }, (run) => run.now > 3400 && !run.inspect(2));
+    assert.ok(!seen.includes(true), 'every node is up at the end');
   });
 
   it('is the same for the same seed, and different for another one', async () => {
@@ -343,13 +250,14 @@ describe('a simulation of learner code', () => {
       t.seeds(3, (t) => {
         const states: unknown[] = [];
         const faults = t.crashes({ nodes: 3, times: 2, until: 100, down: [1, 20] });
+        const check = (run: Run) => states.push([run.now, run.inspect(0), run.inspect(1)]);
         t.simulate({
           nodes: 3,
           process: 'Gossip',
           faults,
           network: { loss: 0.2, duplication: 0.2 },
           until: 150,
-          check: (run) => states.push([run.now, run.inspect(0), run.inspect(1)]),
+          check,
         });
         runs.push(JSON.stringify(states));
       });

@@ -49,11 +49,8 @@ describe('places in the learner’s files', () => {
       absent: [1, 1],
     };
     for (const [name, [line, column]] of Object.entries(expected)) {
-      assert.deepEqual(
-        sources.declarationOf(name),
-        { file: name === 'push' ? 'queue.ts' : 'index.ts', line, column },
-        name,
-      );
+      const file = name === 'push' ? 'queue.ts' : 'index.ts';
+      assert.deepEqual(sources.declarationOf(name), { file, line, column }, name);
     }
   });
 
@@ -62,16 +59,10 @@ describe('places in the learner’s files', () => {
     assert.equal(TEXT.split('\n')[6]?.indexOf('push(x)'), 30);
     const compiled = await compile([{ path: 'index.ts', text: TEXT }, QUEUE], 'index.ts');
     const line = compiled.kind === 'compiled' ? (compiled.modules[0]?.code.split('\n')[6] ?? '') : '';
-    assert.deepEqual(sources.refine({ file: 'index.ts', line: 7, column: line.indexOf('call') + 1 }), {
-      file: 'index.ts',
-      line: 7,
-      column: 31,
-    });
-    assert.deepEqual(sources.refine({ file: 'other.ts', line: 1, column: 9 }), {
-      file: 'other.ts',
-      line: 1,
-      column: 9,
-    });
+    const call = { file: 'index.ts', line: 7, column: line.indexOf('call') + 1 };
+    assert.deepEqual(sources.refine(call), { ...call, column: 31 });
+    const elsewhere = { file: 'other.ts', line: 1, column: 9 };
+    assert.deepEqual(sources.refine({ ...elsewhere }), elsewhere);
   });
 
   it('of imports are resolved only inside the exercise', () => {

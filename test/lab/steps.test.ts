@@ -45,40 +45,28 @@ describe('random steps', () => {
     const { t, printed } = await sandbox(FORGETFUL);
     assert.throws(
       () => t.steps(options),
-      (failure: SeededFailure) => {
-        assert.equal(failure.seed, 1);
-        assert.equal((failure.cause as Error).message, 'After 3, the counter shows the sum.');
-        return true;
-      },
+      ({ seed, cause }: SeededFailure) =>
+        seed === 1 && (cause as Error).message === 'After 3, the counter shows the sum.',
     );
-    assert.deepEqual(t.journal.tell(), {
-      steps: [
-        'counter = new Counter()',
-        'counter.add(1) returns 1.',
-        '3,601,001 ms pass.',
-        'counter.add(3) returns 3.',
-      ],
-      isWhole: true,
-    });
+    const steps = [
+      'counter = new Counter()',
+      'counter.add(1) returns 1.',
+      '3,601,001 ms pass.',
+      'counter.add(3) returns 3.',
+    ];
+    assert.deepEqual(t.journal.tell(), { steps, isWhole: true });
     assert.deepEqual(printed, [[1], [3]], 'Only the run that is told prints.');
   });
 
   it('continue with other seeds as long as nothing fails', async () => {
     const { t } = await sandbox('export class Counter { total = 0; add(n) { return this.total += n; } }');
     const runs: (readonly Step[])[] = [];
-    t.steps({
-      ...options,
-      runs: 3,
-      steps: 4,
-      run: (world, steps, first) => {
-        runs.push(steps);
-        run(world, steps, first);
-      },
-    });
-    assert.deepEqual(
-      runs.map(({ length }) => length),
-      [4, 4, 4],
-    );
+    const recording: typeof run = (world, steps, first) => {
+      runs.push(steps);
+      run(world, steps, first);
+    };
+    t.steps({ ...options, runs: 3, steps: 4, run: recording });
+    assert.equal(runs.map(({ length }) => length).join(), '4,4,4');
     assert.equal(new Set(runs.flat().map(({ add }) => add)).size > 9, true);
   });
 });
@@ -131,23 +119,11 @@ describe('choices', () => {
   });
 
   it('stay within their bounds, and reach them', () => {
-    const seen = { between: new Set<number>(), picked: new Set<string>(), small: 0, large: 0 };
-    for (let seed = 1; seed <= 300; seed++) {
-      const choices = new Choices(Random.fromSeed(seed));
-      seen.between.add(choices.between(5, 7));
-      seen.picked.add(choices.pick(['a', 'b']));
-      const amount = choices.upTo(5_000);
-      assert.ok(amount >= 0 && amount <= 5_000);
-      if (amount < 10) seen.small++;
-      if (amount >= 1_000) seen.large++;
-    }
-    assert.deepEqual(
-      [[...seen.between].sort(), [...seen.picked].sort()],
-      [
-        [5, 6, 7],
-        ['a', 'b'],
-      ],
-    );
-    assert.ok(seen.small > 50 && seen.large > 20, `${seen.small} small ones and ${seen.large} large ones`);
+    const all = Array.from({ length: 300 }, (_, seed) => new Choices(Random.fromSeed(seed + 1)));
+    assert.deepEqual(new Set(all.map((choices) => choices.between(5, 7))), new Set([5, 6, 7]));
+    assert.deepEqual(new Set(all.map((choices) => choices.pick(['a', 'b']))), new Set(['a', 'b']));
+    const amounts = all.map((choices) => choices.upTo(5_000));
+    const within = (least: number, most: number) => amounts.filter((each) => each >= least && each <= most).length;
+    assert.ok(within(0, 5_000) === 300 && within(0, 9) > 50 && within(1_000, 5_000) > 20, String(amounts));
   });
 });

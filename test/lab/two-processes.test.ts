@@ -8,7 +8,7 @@ const ASKED: GradeRequest = { ...request('', ''), language: python, cases: ['a',
 const PRINTED: GradeEvent = { kind: 'output', text: 'loaded' };
 
 /** Prints while it loads, and runs its cases. The later part is done first. */
-function running(outcomeOf: (cases: readonly string[]) => Outcome) {
+function running(first: Outcome, second: Outcome) {
   const signals: (AbortSignal | undefined)[] = [];
   const heard: string[] = [];
   const outcome = runInTwoProcesses(
@@ -20,46 +20,34 @@ function running(outcomeOf: (cases: readonly string[]) => Outcome) {
       hearer.hear(PRINTED);
       if (cases.includes('a')) await new Promise((resolve) => setImmediate(resolve));
       for (const id of cases) hearer.hear({ kind: 'case-started', id });
-      return outcomeOf(cases);
+      return cases.includes('a') ? first : second;
     },
   );
   return { outcome, heard, signals };
 }
 
 describe('cases in two processes', () => {
-  it('are reported in their order, with earlier output once', async () => {
-    const { outcome, heard } = running(() => ({ kind: 'completed' }));
-    assert.deepEqual(await outcome, { kind: 'completed' });
-    assert.deepEqual(heard, ['output', 'a', 'b', 'c', 'd']);
+  const COMPLETED: Outcome = { kind: 'completed' };
+
+  it('are reported in their order, with earlier output once, and end as the second part does', async () => {
+    for (const second of [COMPLETED, { kind: 'crashed', message: 'gone' } as const]) {
+      const { outcome, heard } = running(COMPLETED, second);
+      assert.deepEqual([await outcome, heard], [second, ['output', 'a', 'b', 'c', 'd']]);
+    }
   });
 
   it('end with the first part if that fails', async () => {
     const wrong: Outcome = { kind: 'timed-out', message: 'too long' };
-    const { outcome, heard, signals } = running((cases) => (cases.includes('a') ? wrong : { kind: 'completed' }));
-    assert.deepEqual(await outcome, wrong);
-    assert.deepEqual(heard, ['output', 'a', 'b', 'c']);
-    assert.deepEqual(
-      signals.map((signal) => signal?.aborted),
-      [true, undefined],
-    );
-  });
-
-  it('end with the second part if only that fails', async () => {
-    const wrong: Outcome = { kind: 'crashed', message: 'gone' };
-    const { outcome, heard } = running((cases) => (cases.includes('a') ? { kind: 'completed' } : wrong));
-    assert.deepEqual(await outcome, wrong);
-    assert.deepEqual(heard, ['output', 'a', 'b', 'c', 'd']);
+    const { outcome, heard, signals } = running(wrong, COMPLETED);
+    assert.deepEqual([await outcome, heard], [wrong, ['output', 'a', 'b', 'c']]);
+    assert.deepEqual([signals.length, signals[0]?.aborted, signals[1]], [2, true, undefined]);
   });
 
   it('stay together in TypeScript, and if a single run is requested', () => {
     assert.equal(canSplit(ASKED), true);
     const { language: _, ...typescript } = ASKED;
-    for (const one of [
-      typescript,
-      { ...ASKED, seed: 3 },
-      { ...ASKED, cases: ['a', 'b'] },
-      { ...ASKED, untilFailure: true },
-    ])
-      assert.equal(canSplit(one), false);
+    assert.equal(canSplit(typescript), false);
+    for (const more of [{ seed: 3 }, { cases: ['a', 'b'] }, { untilFailure: true }])
+      assert.equal(canSplit({ ...ASKED, ...more }), false);
   });
 });

@@ -10,13 +10,9 @@ describe("a learner's value", () => {
       [{ a: null }, { a: 0 }],
       [new Map([[1, 2]]), new Map()],
     ];
-    assert.deepEqual(
-      [{}, { hasOneNothing: true }].map((program) => pairs.map(([one, other]) => comparison(program)(one, other))),
-      [
-        [false, false, false],
-        [true, false, false],
-      ],
-    );
+    const equal = (program: object) => pairs.map(([one, other]) => comparison(program)(one, other));
+    assert.deepEqual(equal({}), [false, false, false]);
+    assert.deepEqual(equal({ hasOneNothing: true }), [true, false, false]);
   });
 
   it('is described where JSON has no form for it', () => {

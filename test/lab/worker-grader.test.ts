@@ -51,10 +51,7 @@ describe('the grader with workers', () => {
     workers[2]!.say('message', { data: { kind: 'ended', outcome: { kind: 'completed' } } });
     assert.deepEqual((await online).outcome, { kind: 'completed' });
     grader.dispose();
-    assert.deepEqual(
-      workers.map(({ isTerminated }) => isTerminated),
-      [true, true, true, true],
-    );
+    assert.equal(workers.map(({ isTerminated }) => isTerminated).join(), 'true,true,true,true');
   });
 
   it("gives up on a worker that doesn't start, or doesn't end", async () => {
@@ -139,10 +136,8 @@ describe('QuickJS in a worker', () => {
       }`;
     const names = ['derived', 'lines', 'lost', 'caught', 'timer', 'prints', 'saves'];
     const { cases } = await gradeInBoth(calling(learner, names));
-    assert.deepEqual(
-      cases.filter(({ state }) => state === 'passed').map(({ id }) => id),
-      ['caught', 'prints'],
-    );
+    const passed = cases.filter(({ state }) => state === 'passed').map(({ id }) => id);
+    assert.deepEqual(passed, ['caught', 'prints']);
   });
 
   it('finds the line of a mistake that the engine words itself, and runs no code from strings', async () => {

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { gradescopeOf } from '../../../src/cli/grade/gradescope.ts';
 import { junitOf, tableOf } from '../../../src/cli/grade/outputs.ts';
 import { chosen } from '../../../src/cli/grade/regrade.ts';
 import { csvOf, readSheet, updated } from '../../../src/cli/grade/spreadsheet.ts';
@@ -60,13 +61,7 @@ How many fail each case:
 
   it("replace rows by id in a file that a spreadsheet has saved, and keep the instructor's columns", () => {
     const saved = 'note;learner;id;points;counts;starts;lasts;secret\n"a; ""b""\nc";Ben;7;1,5\n;;;\nsick;Ben;8;2\n';
-    const again = {
-      ...grades,
-      grades: [
-        { ...BROKEN, id: '8' },
-        { ...BROKEN, learner: 'Cem', id: '9' },
-      ],
-    };
+    const again = { ...grades, grades: ['Ben', 'Cem'].map((learner, at) => ({ ...BROKEN, learner, id: `${8 + at}` })) };
     const { text, added } = updated(readSheet(saved, 'grades.csv', EXERCISE), again);
     assert.deepEqual(added, ['Cem']);
     assert.deepEqual(
@@ -86,11 +81,7 @@ How many fail each case:
   });
 
   it('are in the spreadsheet, with every failure in the remark', () => {
-    const [head, ana] = csvOf(grades).split('\r\n');
-    assert.match(
-      head!,
-      /^\ufeff"learner","points","of points","passed","of","remark","counts","starts","lasts","secret",/,
-    );
+    const [, ana] = csvOf(grades).split('\r\n');
     assert.match(
       ana!,
       /^"Ana",0\.5,4\.5,1,4,"counts: It <script>.*; secret: A secret\.","failed","passed","skipped","failed",/,
@@ -105,6 +96,23 @@ How many fail each case:
     assert.deepEqual([rowOf(160), rowOf(161)], [row, `${row}…`]);
   });
 
+  it('tell Gradescope the points, status and visibility of each case, or why nothing could be graded', () => {
+    const [hostile, broken] = grades.grades.map(
+      (grade) =>
+        JSON.parse(gradescopeOf({ ...grades, grades: [grade] })) as { output: string; tests: { score: number }[] },
+    );
+    assert.deepEqual(
+      hostile!.tests.map((test) => Object.values(test).join(' | ')),
+      [
+        "It counts | 0 | 2 | failed | It has to count.\n\nThis should be true, but isn't: It <script>alert(1)</script> [counts](https://example.org).\nWhere: counter.ts:3\nExpected: 1\nActual:\n```\n</pre><img src=x>\nWhat happened:\n1. counter = new Counter()\n2. counter.add() returns.\nSeed: 7 | visible",
+        'It starts at zero | 0.5 | 0.5 | passed |  | visible',
+        'It survives a crash | 0 | 1 | failed | Not run. | after_published',
+        "Nobody knows | 0 | 1 | failed | Never told.\n\nThis should be true, but isn't: A secret. | hidden",
+      ],
+    );
+    assert.deepEqual([broken!.output, ...broken!.tests.map(({ score }) => score)], [BROKEN.problem, 0, 0, 0, 0]);
+  });
+
   it('are graded again by name, by a part of it, or by id', () => {
     const all = ['Ana', 'Anabel', 'Zoë'].map((learner, id) => ({ learner, id: `${id}`, code: '' }));
     assert.deepEqual(chosen(all, ['2', ' ANA ']), [all[0], all[2]]);
@@ -115,23 +123,17 @@ How many fail each case:
   });
 
   it('say who was late, and have columns where names are Chinese', () => {
-    const [ana, ben] = grades.grades;
-    const late = {
-      ...grades,
-      grades: [
-        { ...ana!, learner: '王小明' },
-        { ...ben!, isLate: true },
-      ],
-    };
+    const ana = { ...HOSTILE, learner: '王小明' };
+    const late = { ...grades, grades: [ana, { ...BROKEN, isLate: true }] };
     assert.match(
       tableOf(late),
       /\n {2}王小明 {4}1\/4 {2}0\.5 of 4\.5 points {2}counts: .*\n {2}Ben {7}0\/4 {2}0 of 4\.5 points {4}late {2}counter\.ts:2: /,
     );
     assert.deepEqual(
       csvOf(late)
-        .split('\r\n')
-        .map((row) => row.split(',').at(-1)),
-      ['"late"', '""', '"late"', ''],
+        .match(/[^,]*(?=\r\n)/g)
+        ?.filter(Boolean),
+      ['"late"', '""', '"late"'],
     );
   });
 

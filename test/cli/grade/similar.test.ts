@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { findExercise, type Exercise } from '../../../src/cli/grade/exercise.ts';
 import { similaritiesOf, type Similarities } from '../../../src/cli/grade/similar.ts';
-import { python } from '../../../src/lab/languages/language.ts';
+import { python, type Language } from '../../../src/lab/languages/language.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 
 describe('submissions that are nearly the same', () => {
@@ -9,10 +9,11 @@ describe('submissions that are nearly the same', () => {
   before(async () => void (exercise = await findExercise('lamport-clocks', inProject('exercises/core'))));
 
   /** Compares learners, given by name, who handed in one file each. */
-  function similaritiesAmong(texts: Readonly<Record<string, string>>): Similarities {
+  function similaritiesAmong(texts: Readonly<Record<string, string>>, language?: Language): Similarities {
+    const entry = language?.entry ?? 'index.ts';
     const submissions = Object.entries(texts).map(([learner, text]) => ({
       learner,
-      code: { entry: 'index.ts', sources: [{ path: 'index.ts', text }] },
+      code: { entry, ...(language && { language }), sources: [{ path: entry, text }] },
     }));
     return similaritiesOf(submissions, exercise);
   }
@@ -44,20 +45,11 @@ export class LamportClock {
   });
 
   it('are linked within a group, and not listed with each other', () => {
-    const { pairs } = similaritiesAmong({
-      Ana: own('mine'),
-      Ben: own('highest'),
-      Cem: own('ticks'),
-      Dua: `// Mine.\n${own('ticks')}`,
-    });
-    assert.deepEqual(
-      pairs.map(({ learners, isVerbatim }) => [...learners, isVerbatim]),
-      [
-        ['Cem', 'Dua', true],
-        ['Ana', 'Ben', false],
-        ['Ana', 'Cem', false],
-      ],
+    const texts = { Ana: own('mine'), Ben: own('highest'), Cem: own('ticks'), Dua: `// Mine.\n${own('ticks')}` };
+    const links = similaritiesAmong(texts).pairs.map(({ learners, isVerbatim }) =>
+      learners.join(isVerbatim ? ' = ' : ' ~ '),
     );
+    assert.deepEqual(links, ['Cem = Dua', 'Ana ~ Ben', 'Ana ~ Cem']);
   });
 
   it("aren't found among learners who solve the exercise independently", () => {
@@ -78,13 +70,7 @@ export class LamportClock {
 
   it('are distinguished from copies of a published solution in another language, too', () => {
     const [[solution] = []] = exercise.inLanguages.get('python')!.solutions;
-    const { published } = similaritiesOf(
-      [solution!.text, `${solution!.text}\nx = 1`].map((text, position) => ({
-        learner: ['Ana', 'Ben'][position]!,
-        code: { entry: 'solution.py', language: python, sources: [{ path: 'solution.py', text }] },
-      })),
-      exercise,
-    );
+    const { published } = similaritiesAmong({ Ana: solution!.text, Ben: `${solution!.text}\nx = 1` }, python);
     assert.deepEqual([...published], ['Ana']);
   });
 });

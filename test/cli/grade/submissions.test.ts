@@ -1,14 +1,14 @@
 /** Classes in the form in which each platform lets instructors download them. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
-import { strToU8, zipSync } from 'fflate';
+import { zipSync } from 'fflate';
 import { findExercise, type Exercise } from '../../../src/cli/grade/exercise.ts';
 import { readSubmissions } from '../../../src/cli/grade/submissions.ts';
 import { MOST_FILES } from '../../../src/lab/learner-files.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
+import { Disk, type Files } from '../../transcripts/kit/disk.ts';
 
 const typed = (file: string): string =>
   `${file} holds text that was typed into the platform. Hand in index.ts, or code in Python, Java or Go.`;
@@ -33,10 +33,11 @@ const CLASSES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 describe('the submissions of a class', () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'submissions-'));
+  const disk = new Disk();
+  const { folder } = disk;
   let exercise: Exercise;
   before(async () => void (exercise = await findExercise('lamport-clocks', inProject('exercises/core'))));
-  after(() => rmSync(folder, { recursive: true }));
+  after(() => disk.remove());
 
   async function read(place: string): Promise<Readonly<Record<string, string>>> {
     const submissions = await readSubmissions(place, exercise);
@@ -56,94 +57,61 @@ describe('the submissions of a class', () => {
 
   for (const [platform, expected] of Object.entries(CLASSES)) {
     const place = inProject(`test/fixtures/classes/${platform}`);
-    it(`are read in the form in which ${platform} provides them`, async () =>
-      assert.deepEqual(await read(place), expected));
-    it(`are read from the archive that ${platform} provides`, async () => {
-      const archive = path.join(folder, `${platform}.zip`);
-      writeFileSync(archive, zipped(place));
-      assert.deepEqual(await read(archive), expected);
-    });
-    it(`are read from a .tar.gz of the folder from ${platform}`, async () => {
+    it(`are read as ${platform} provides them: from a folder, a .zip or a .tar.gz`, async () => {
+      disk.write({ [`${platform}.zip`]: zipped(place) });
       execFileSync('tar', ['-czf', `${platform}.tar.gz`, '-C', path.dirname(place), platform], { cwd: folder });
-      assert.deepEqual(await read(path.join(folder, `${platform}.tar.gz`)), expected);
+      for (const each of [place, disk.at(`${platform}.zip`), disk.at(`${platform}.tar.gz`)])
+        assert.deepEqual(await read(each), expected, each);
     });
   }
 
   it('may be tar archives themselves, in an archive of a plain folder', async () => {
     const tar = (...args: string[]): Buffer => execFileSync('tar', ['-czf', ...args], { cwd: folder });
-    mkdirSync(path.join(folder, 'week 1/ben/src'), { recursive: true });
-    mkdirSync(path.join(folder, 'week 1/ben/docs'));
-    writeFileSync(path.join(folder, 'week 1/ben/src/index.ts'), SOLUTION);
+    disk.write({ 'week 1/ben/src/index.ts': SOLUTION });
+    mkdirSync(disk.at('week 1/ben/docs'));
     tar('week 1/ada.tgz', '-C', 'week 1/ben', '.');
     tar('all.tgz', 'week 1');
-    assert.deepEqual(await read(path.join(folder, 'all.tgz')), { 'ada.tgz': 'index.ts', ben: 'index.ts' });
+    assert.deepEqual(await read(disk.at('all.tgz')), { 'ada.tgz': 'index.ts', ben: 'index.ts' });
     tar('one.tgz', '-C', 'week 1', 'ben');
-    assert.deepEqual(await read(path.join(folder, 'one.tgz')), { ben: 'index.ts' });
+    assert.deepEqual(await read(disk.at('one.tgz')), { ben: 'index.ts' });
   });
 
   it('are refused with a remedy in any other kind of file', async () => {
-    for (const [name, why] of [
-      [
-        'class.tar.xz',
+    for (const [name, why] of Object.entries({
+      'class.tar.xz':
         'Only .zip, .tar and .tar.gz archives can be read. Unpack class.tar.xz, and name the folder instead.',
-      ],
-      [
-        'index.ts',
+      'index.ts':
         'index.ts is neither a folder nor a .zip, .tar or .tar.gz archive. Name the folder that holds the code.',
-      ],
-    ] as const) {
-      const file = path.join(folder, name);
-      writeFileSync(file, '');
-      await assert.rejects(read(file), { message: `${file}: ${why}` });
+    })) {
+      disk.write({ [name]: '' });
+      await assert.rejects(read(disk.at(name)), { message: `${disk.at(name)}: ${why}` });
     }
   });
 
   it("have the learners' ids on the platform", async () => {
-    const ids = await Promise.all(
-      Object.keys(CLASSES).map(async (platform) => {
-        const submissions = await readSubmissions(inProject(`test/fixtures/classes/${platform}`), exercise);
-        return submissions.slice(0, 2).map(({ id }) => id);
-      }),
-    );
-    assert.deepEqual(ids, [
-      ['1201', '1209'],
-      ['501', '502'],
-      ['1201', '1202, 1203'],
-      [undefined, undefined],
-    ]);
+    const idsOn = async (platform: string) =>
+      (await readSubmissions(inProject(`test/fixtures/classes/${platform}`), exercise)).slice(0, 2).map(({ id }) => id);
+    const ids = await Promise.all(Object.keys(CLASSES).map(idsOn));
+    assert.deepEqual(ids.flat(), ['1201', '1209', '501', '502', '1201', '1202, 1203', undefined, undefined]);
   });
 
   it('say who was late, where the platform does', async () => {
-    const place = path.join(folder, 'late');
-    mkdirSync(place);
     for (const name of ['LATE_anon_a1_1_index.ts', 'a_LATE_2_2_index.ts', 'b_3_3_LATE_4_index.ts'])
-      writeFileSync(path.join(place, name), SOLUTION);
-    assert.deepEqual(
-      (await readSubmissions(place, exercise)).map(({ learner, isLate }) => [learner, isLate]),
-      [
-        ['a', true],
-        ['anon_a1', true],
-        ['b', false],
-      ],
-    );
+      disk.write({ [name]: SOLUTION }, 'late');
+    const submissions = await readSubmissions(disk.at('late'), exercise);
+    const late = Object.fromEntries(submissions.map(({ learner, isLate }) => [learner, isLate]));
+    assert.deepEqual(late, { a: true, anon_a1: true, b: false });
   });
 
   /** @param files one per learner, by its name in a download from Canvas @returns the results of `read`, by learner */
-  async function readCanvas(
-    files: Readonly<Record<string, string | Uint8Array>>,
-  ): Promise<Readonly<Record<string, string>>> {
-    const archive = path.join(folder, 'awkward.zip');
-    writeFileSync(archive, packed(files));
-    return read(archive);
+  function readCanvas(files: Files): ReturnType<typeof read> {
+    disk.write({ 'awkward.zip': packed(files) });
+    return read(disk.at('awkward.zip'));
   }
 
   const SOLUTION = 'export class LamportClock {}\nexport const compare = 0;';
-  const packed = (files: Readonly<Record<string, string | Uint8Array>>): Uint8Array =>
-    zipSync(
-      Object.fromEntries(
-        Object.entries(files).map(([name, file]) => [name, typeof file === 'string' ? strToU8(file) : file]),
-      ),
-    );
+  const packed = (files: Files): Uint8Array =>
+    zipSync(Object.fromEntries(Object.entries(files).map(([name, file]) => [name, Buffer.from(file)])));
 
   it('include learners whose files are of an unusual kind', async () =>
     assert.deepEqual(
@@ -207,31 +175,23 @@ describe('the submissions of a class', () => {
 
   it('keep their umlauts in every encoding that Windows has used', async () => {
     const text = `// Größe\r\n${SOLUTION}`;
-    const place = path.join(folder, 'encodings');
-    for (const [learner, bytes] of Object.entries({
-      ana: Buffer.from(`\ufeff${text}`, 'utf16le'),
-      ben: Buffer.from(text, 'latin1'),
-      cem: Buffer.from(text),
-    })) {
-      mkdirSync(path.join(place, learner), { recursive: true });
-      writeFileSync(path.join(place, learner, 'index.ts'), bytes);
-    }
-    for (const { code } of await readSubmissions(place, exercise))
+    disk.write({
+      'encodings/ana/index.ts': Buffer.from(`\ufeff${text}`, 'utf16le'),
+      'encodings/ben/index.ts': Buffer.from(text, 'latin1'),
+      'encodings/cem/index.ts': text,
+    });
+    for (const { code } of await readSubmissions(disk.at('encodings'), exercise))
       assert.deepEqual(code, { entry: 'index.ts', sources: [{ path: 'index.ts', text }] });
   });
 
   it('may be archives themselves', async () => {
     const solution = zipped(inProject('test/fixtures/classes/github/clocks-submissions/clocks-benok'));
-    const archive = path.join(folder, 'class.zip');
-    writeFileSync(
-      archive,
-      zipSync({
-        'novakana_1201_88001_clocks.zip': solution,
-        'okaforben_1202_88002_clocks.zip': new Uint8Array(9),
-        'silvacarla_1203_88003_clocks.rar': new Uint8Array(9),
-      }),
-    );
-    assert.deepEqual(await read(archive), {
+    const files = {
+      'novakana_1201_88001_clocks.zip': solution,
+      'okaforben_1202_88002_clocks.zip': new Uint8Array(9),
+      'silvacarla_1203_88003_clocks.rar': new Uint8Array(9),
+    };
+    assert.deepEqual(await readCanvas(files), {
       novakana: 'index.ts',
       okaforben: "clocks.zip can't be unpacked. It may be damaged or encrypted.",
       silvacarla: "clocks.rar isn't a zip archive. Hand in a zip archive, or the files themselves.",

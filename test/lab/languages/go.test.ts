@@ -4,6 +4,7 @@ import type { Verdict } from '../../../src/lab/verdict.ts';
 import { file, request, resultOf, sourceGrader } from '../support.ts';
 import { testSmallestExercise } from './exercises.ts';
 import { needs } from './needs.ts';
+import { outcomeOf } from './outcome.ts';
 
 const TILL = `package main
 
@@ -186,8 +187,8 @@ describe('a solution in Go', function () {
   after(() => grader.dispose());
   before(needs(go));
 
-  const grade = (text: string): Promise<Verdict> =>
-    grader.grade({ ...request('', CASES), language: go, sources: [file('solution.go', text)] });
+  const grade = (text: string, exports: string[] = []): Promise<Verdict> =>
+    grader.grade({ ...request('', CASES, { exports }), language: go, sources: [file('solution.go', text)] });
 
   it('has structs, errors, messages and a disk; a crash ends its calls, and a panic has its line', async () => {
     const verdict = await grade(TILL);
@@ -217,48 +218,26 @@ describe('a solution in Go', function () {
     ]);
   });
 
+  const END = TILL.split('\n').length;
+
   it("reports why it can't be built", async () => {
-    assert.deepEqual((await grade(TILL.replace('confirmed.Cents', 'confirmed.Cent'))).outcome, {
-      kind: 'compile-error',
-      message: 'confirmed.Cent undefined (type Sale has no field or method Cent)',
-      location: { file: 'solution.go', line: 33, column: 30 },
-    });
+    const refuses = async (text: string, place: string, why: string) =>
+      assert.equal(outcomeOf(await grade(text)), `solution.go:${place}: compile-error: ${why}`);
+    const unknown = 'confirmed.Cent undefined (type Sale has no field or method Cent)';
+    await refuses(TILL.replace('confirmed.Cents', 'confirmed.Cent'), '33:30', unknown);
     const group = 'var (\n\terrEmpty = errors.New("empty")\n\tnames = []string{\n\t\t"tea",\n\t}\n\tsales int\n)';
-    for (const [variables, line] of [
-      ['var sales int', 16],
-      [group, 21],
-    ] as const)
-      assert.deepEqual((await grade(TILL.replace('type Till', `${variables}\n\ntype Till`))).outcome, {
-        kind: 'compile-error',
-        message: 'A variable of the package would survive a crash, and belong to all nodes. Put it into a struct.',
-        location: { file: 'solution.go', line, column: 1 },
-      });
-    const started = (await grade(`${TILL}\nfunc (t *Till) save() {\n\tgo t.store.Sync()\n}\n`)).outcome;
-    assert.deepEqual(started, {
-      kind: 'compile-error',
-      message: "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).",
-      location: { file: 'solution.go', line: TILL.split('\n').length + 2, column: 1 },
-    });
+    const shared = 'A variable of the package would survive a crash, and belong to all nodes. Put it into a struct.';
+    await refuses(TILL.replace('type Till', 'var sales int\n\n$&'), '16:1', shared);
+    await refuses(TILL.replace('type Till', `${group}\n\n$&`), '21:1', shared);
+    const unseen = "The simulation doesn't see goroutines that go starts. Start yours with Go(func() { … }).";
+    await refuses(`${TILL}\nfunc (t *Till) save() {\n\tgo t.store.Sync()\n}\n`, `${END + 2}:1`, unseen);
+    const real = 'This is the real time, and that of the simulation is virtual. Call Now().';
+    await refuses(`${TILL}\nfunc Hour() int { return time.Now().Hour() }\n`, `${END + 1}:1`, real);
   });
 
-  it('says what is not handed to Run, and what stands for the real time', async () => {
-    const ask = (text: string): Promise<Verdict> =>
-      grader.grade({
-        ...request('', CASES, { exports: ['Till', 'limitOf'] }),
-        language: go,
-        sources: [file('solution.go', text)],
-      });
-    const limit = `${TILL}\nfunc LimitOf() int { return 1 }\n`;
-    assert.deepEqual((await ask(limit)).outcome, {
-      kind: 'missing-export',
-      message: 'main has to pass LimitOf to Run.',
-      location: { file: 'solution.go', line: TILL.split('\n').length + 1, column: 6 },
-    });
-    assert.deepEqual((await ask(limit.replace('return 1', 'return time.Now().Hour()'))).outcome, {
-      kind: 'compile-error',
-      message: 'This is the real time, and that of the simulation is virtual. Call Now().',
-      location: { file: 'solution.go', line: TILL.split('\n').length + 1, column: 1 },
-    });
+  it('says what is not handed to Run', async () => {
+    const verdict = await grade(`${TILL}\nfunc LimitOf() int { return 1 }\n`, ['Till', 'limitOf']);
+    assert.equal(outcomeOf(verdict), `solution.go:${END + 1}:6: missing-export: main has to pass LimitOf to Run.`);
   });
 
   testSmallestExercise(go, grader);

@@ -39,14 +39,8 @@ describe('the texts of all exercises', () => {
   before(() => {
     for (const exercise of packExercises) {
       const { cases, hints, approach = '' } = exercise;
-      const ofCases = cases.flatMap(({ title, description }) => [title, description]);
-      texts.set(exercise, [
-        ...ofCases,
-        ...hints,
-        ...cases.flatMap((each) => each.hints ?? []),
-        approach,
-        ...sentencesOf(exercise),
-      ]);
+      const ofCases = cases.flatMap((each) => [each.title, each.description, ...(each.hints ?? [])]);
+      texts.set(exercise, [...ofCases, ...hints, approach, ...sentencesOf(exercise)]);
     }
   });
 

@@ -4,6 +4,7 @@ import type { GradeRequest, Verdict } from '../../../src/lab/verdict.ts';
 import { file, request, resultOf, sourceGrader } from '../support.ts';
 import { testSmallestExercise } from './exercises.ts';
 import { needs } from './needs.ts';
+import { outcomeOf } from './outcome.ts';
 
 const TILL = `import java.util.ArrayList;
 import java.util.*;
@@ -203,11 +204,8 @@ describe('a solution in Java', function () {
       hasty.message,
       "IllegalStateException: A constructor and inspect() can't wait. Start what takes time with Dsim.async().",
     );
-    assert.deepEqual(
-      hasty.stack?.map(({ name, line }) => [name, line]),
-      [['<init>', 77]],
-      'What waits on the same thread has nothing to do with it.',
-    );
+    const frames = hasty.stack?.map(({ name, line }) => `${name}:${line}`);
+    assert.deepEqual(frames, ['<init>:77'], 'What waits on the same thread has nothing to do with it.');
 
     const slip = resultOf(verdict, 'slips');
     assert.match(slip.message ?? '', /^NullPointerException: Cannot invoke "Sale.cents\(\)"/);
@@ -219,57 +217,36 @@ describe('a solution in Java', function () {
   });
 
   it('ends at the memory limit', async () => {
-    const { outcome } = await grade(TILL, {}, `'hoards': (t) => void t.learner.call('hoard'),`);
-    assert.deepEqual(outcome, {
-      kind: 'out-of-memory',
-      message:
-        'hoard needed more than the 128 MB of memory that it may use: does something grow in a loop that never ends?',
-      location: { file: 'Solution.java', line: 110, column: 15 },
-    });
+    assert.equal(
+      outcomeOf(await grade(TILL, {}, `'hoards': (t) => void t.learner.call('hoard'),`)),
+      'Solution.java:110:15: out-of-memory: hoard needed more than the 128 MB of memory that it may use: does something grow in a loop that never ends?',
+    );
   });
 
   it('explains what replaces locks and threads', async () => {
-    const outcomeOf = async (before: string, after: string): Promise<unknown> =>
-      (await grade(TILL.replace(before, after))).outcome;
-    const comment = '// Nothing here is synchronized. new Thread()\n  int addSale';
-    assert.deepEqual(await outcomeOf('int addSale', comment), { kind: 'completed' });
-    assert.deepEqual(await outcomeOf('int addSale', 'synchronized int addSale'), {
-      kind: 'compile-error',
-      message:
-        'Leave out synchronized. Only one thread runs at a time anyway, and if yours waited in there, it would lock out all others.',
-      location: { file: 'Solution.java', line: 25, column: 1 },
-    });
-    for (const own of ['new Thread(store::sync).start();', 'Thread.ofVirtual().start(store::sync);'])
-      assert.deepEqual(await outcomeOf('sales++;', own), {
-        kind: 'compile-error',
-        message: "The simulation doesn't see threads of your own. Start what runs at the same time with Dsim.async().",
-        location: { file: 'Solution.java', line: 26, column: 1 },
-      });
-    for (const [own, message] of [
-      ['Thread.sleep(5);', 'This would stop every node, in real time. Call Dsim.sleep().'],
-      ['System.nanoTime();', 'This is the real time, and that of the simulation is virtual. Call Dsim.now().'],
-      ['Math.random();', 'With these random numbers, no run could be repeated. Call Dsim.random().'],
-    ] as const)
-      assert.deepEqual(await outcomeOf('sales++;', own), {
-        kind: 'compile-error',
-        message,
-        location: { file: 'Solution.java', line: 26, column: 1 },
-      });
+    const outcomeWith = async (from: string, to: string) => outcomeOf(await grade(TILL.replace(from, to)));
+    assert.equal(await outcomeWith('int addSale', '// Nothing here is synchronized. new Thread()\n  $&'), 'completed');
+    assert.equal(
+      await outcomeWith('int addSale', 'synchronized $&'),
+      'Solution.java:25:1: compile-error: Leave out synchronized. Only one thread runs at a time anyway, and if yours waited in there, it would lock out all others.',
+    );
+    const unseen =
+      "The simulation doesn't see threads of your own. Start what runs at the same time with Dsim.async().";
+    for (const [own, message] of Object.entries({
+      'new Thread(store::sync).start();': unseen,
+      'Thread.ofVirtual().start(store::sync);': unseen,
+      'Thread.sleep(5);': 'This would stop every node, in real time. Call Dsim.sleep().',
+      'System.nanoTime();': 'This is the real time, and that of the simulation is virtual. Call Dsim.now().',
+      'Math.random();': 'With these random numbers, no run could be repeated. Call Dsim.random().',
+    }))
+      assert.equal(await outcomeWith('sales++;', own), `Solution.java:26:1: compile-error: ${message}`);
   });
 
   it("reports why it can't be run", async () => {
-    const { outcome } = await grade(TILL.replace('total += cents', 'total += cent'));
-    assert.deepEqual(outcome, {
-      kind: 'compile-error',
-      message: 'cannot find symbol: variable cent',
-      location: { file: 'Solution.java', line: 28, column: 14 },
-    });
+    const broken = await grade(TILL.replace('total += cents', 'total += cent'));
+    assert.equal(outcomeOf(broken), 'Solution.java:28:14: compile-error: cannot find symbol: variable cent');
     const missing = await grade('class till {}', { exports: ['Till'] });
-    assert.deepEqual(missing.outcome, {
-      kind: 'missing-export',
-      message: 'Solution.java has to define Till, not till.',
-      location: { file: 'Solution.java', line: 1, column: 7 },
-    });
+    assert.equal(outcomeOf(missing), 'Solution.java:1:7: missing-export: Solution.java has to define Till, not till.');
   });
 
   testSmallestExercise(java, grader);

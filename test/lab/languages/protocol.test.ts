@@ -26,15 +26,9 @@ const CASES = `
 describe('a language of your own', () => {
   const grader = sourceGrader();
   after(() => grader.dispose());
+  const asked = request('', CASES, { exports: ['Counter'] });
   const grade = async (text: string, language = javascript) =>
-    resultOf(
-      await grader.grade({
-        ...request('', CASES, { exports: ['Counter'] }),
-        language,
-        sources: [file('solution.mjs', text)],
-      }),
-      'counts',
-    );
+    resultOf(await grader.grade({ ...asked, language, sources: [file('solution.mjs', text)] }), 'counts');
 
   it('is graded like any other: the example in the documentation passes', async () => {
     assert.equal((await grade(example)).state, 'passed');

@@ -5,6 +5,7 @@ import type { GradeRequest, Verdict } from '../../../src/lab/verdict.ts';
 import { file, request, resultOf, sourceGrader } from '../support.ts';
 import { testSmallestExercise } from './exercises.ts';
 import { needs } from './needs.ts';
+import { outcomeOf } from './outcome.ts';
 
 const COUNTER = `from dataclasses import dataclass
 from typing import Awaitable, Callable
@@ -51,57 +52,43 @@ describe('a solution in Python', function () {
   const grade = (text: string, cases = CASES, more: Partial<GradeRequest> = {}): Promise<Verdict> =>
     grader.grade({ ...request('', cases), language: python, sources: [file('solution.py', text)], ...more });
 
+  const failureWith = async (from: string, to: string, more?: Partial<GradeRequest>) =>
+    resultOf(await grade(COUNTER.replace(from, to), CASES, more), 'adds');
+
   it('gets and returns dataclasses, calls the tests, and has a disk', async () => {
     assert.equal(resultOf(await grade(COUNTER, CASES, { exports: ['Till'] }), 'adds').state, 'passed');
   });
 
   it('fails with the names and the line of its own code', async () => {
-    const { message, actual, location } = resultOf(
-      await grade(COUNTER.replace('+= confirmed', '+= 1 + confirmed')),
-      'adds',
-    );
-    assert.equal(message, 'add_sale() adds what is confirmed.');
-    assert.equal(actual, '4');
+    const { message, actual, location } = await failureWith('+= confirmed', '+= 1 + confirmed');
+    assert.deepEqual([message, actual], ['add_sale() adds what is confirmed.', '4']);
     assert.deepEqual(location, { file: 'solution.py', line: 16, column: 15 });
-    const thrown = resultOf(await grade(COUNTER.replace('+= confirmed.cents', '+= confirmed.cent')), 'adds');
+    const thrown = await failureWith('+= confirmed.cents', '+= confirmed.cent');
     assert.equal(thrown.message, "AttributeError: 'Sale' object has no attribute 'cent'");
     assert.equal(thrown.location?.line, 18);
   });
 
   it('loses unsynced writes', async () => {
-    const hasty = COUNTER.replace('        await self._store.sync()\n', '');
-    const { message } = resultOf(await grade(hasty), 'adds');
+    const { message } = await failureWith('        await self._store.sync()\n', '');
     assert.equal(message, 'It takes as long as the confirmation and the disk.');
   });
 
   it("reports why it can't be run", async () => {
     const missing = await grade(COUNTER.replace('class Till', 'class till'), CASES, { exports: ['Till'] });
-    assert.deepEqual(missing.outcome, {
-      kind: 'missing-export',
-      message: 'solution.py has to define Till, not till.',
-      location: { file: 'solution.py', line: 10, column: 7 },
-    });
+    assert.equal(outcomeOf(missing), 'solution.py:10:7: missing-export: solution.py has to define Till, not till.');
     assert.equal(
       resultOf(await grade(`import numpy\n${COUNTER}`), 'adds').message,
       "No module named 'numpy'. The tests run without installed packages: use the standard library and your own files.",
     );
-    const { outcome } = await grade(COUNTER.replace('class Till:', 'class Till'));
-    assert.deepEqual(outcome, {
-      kind: 'compile-error',
-      message: "expected ':'",
-      location: { file: 'solution.py', line: 10, column: 1 },
-    });
+    const broken = await grade(COUNTER.replace('class Till:', 'class Till'));
+    assert.equal(outcomeOf(broken), "solution.py:10:1: compile-error: expected ':'");
   });
 
   it('ends at the time limit, and when the program ends itself', async () => {
-    const endless = COUNTER.replace('        confirmed = await', '        while True: pass\n        confirmed = await');
-    assert.equal(
-      resultOf(await grade(endless, CASES, { limits: { seconds: 1, memory: 128 } }), 'adds').message,
-      'Till.add_sale did not return within 1 s. Is there a loop that never ends?',
-    );
-    const { outcome } = await grade(
-      COUNTER.replace('        confirmed = await', '        import os; os._exit(3)\n        confirmed = await'),
-    );
+    const limits = { seconds: 1, memory: 128 };
+    const { message } = await failureWith('confirmed =', 'while True: pass\n        $&', { limits });
+    assert.equal(message, 'Till.add_sale did not return within 1 s. Is there a loop that never ends?');
+    const { outcome } = await grade(COUNTER.replace('confirmed =', 'import os; os._exit(3)\n        $&'));
     assert.deepEqual(outcome, {
       kind: 'crashed',
       message: 'Your program ended while Till.add_sale was running.',
@@ -111,11 +98,8 @@ describe('a solution in Python', function () {
   });
 
   it('reports different behavior between runs', async () => {
-    const random = COUNTER.replace(
-      '+= confirmed.cents',
-      '+= int.from_bytes(open("/dev/urandom", "rb").read(4), "big")',
-    );
-    const { message, location } = resultOf(await grade(random), 'adds');
+    const random = 'int.from_bytes(open("/dev/urandom", "rb").read(4), "big")';
+    const { message, location } = await failureWith('confirmed.cents', random);
     assert.equal(
       message,
       'Your code behaves differently from run to run, although time, chance and messages are the same. The first difference is where add_sale writes to the disk. The usual reasons: the order of a set of objects, id(), threads, and files.',
