@@ -45,6 +45,11 @@ export function seenInRuns<Message, Broken>(
   }));
 }
 
+/** A factory for nodes of a class with a bug. */
+export function nodesOf<Args extends unknown[], Node>(Class: new (...args: Args) => Node): (...args: Args) => Node {
+  return (...args) => new Class(...args);
+}
+
 export interface Catch {
   readonly property: string;
   /** Seeds, choices or worlds that it took to find it. */
@@ -132,6 +137,25 @@ export function assertSafe(hunt: (seed: number) => { readonly violation: Violati
     assert.equal(violation, undefined, `seed ${seed}: ${violation?.message}`);
   }
 }
+
+/** Reductions reach the same verdict: partial order on fewer paths, and symmetry in a share of the states. */
+export function assertReduces<Message>({ model, goals, symmetry }: SearchProblem<Message>, paths = 1, states = 0.6) {
+  const search = (reduction: Partial<SearchModel<Message>>) => {
+    const { kind, coverage } = new BreadthFirst({ ...model, ...reduction }, goals).run();
+    assert.equal(kind, 'exhausted');
+    return coverage;
+  };
+  const [whole, ordered] = [search({}), search({ partialOrder: true })];
+  assert.deepEqual([ordered.states, ordered.depth], [whole.states, whole.depth]);
+  assert.ok(ordered.transitions < paths * whole.transitions, `${ordered.transitions} of ${whole.transitions}`);
+  if (!symmetry) return;
+  const alike = search({ symmetry });
+  assert.equal(alike.depth, whole.depth);
+  assert.ok(alike.states < states * whole.states, `${alike.states} of ${whole.states}`);
+}
+
+export const verdictOf = <Message>({ model, goals }: SearchProblem<Message>, limits: { states?: number } = {}) =>
+  new BreadthFirst(model, goals, limits).run().kind;
 
 const CHOICES = 300_000;
 const STATES = 200_000;

@@ -4,7 +4,7 @@ import type { Random } from '../../../src/engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../src/engine/sim/schedule.ts';
 import type { Micros } from '../../../src/engine/sim/time.ts';
 
-interface Users {
+export interface Users {
   /** The nodes that begin transactions. */
   readonly begin: readonly NodeId[];
   readonly participants: readonly NodeId[];

@@ -11,21 +11,17 @@ import {
   renameParticipants,
 } from '../../../../src/engine/protocols/atomic-commitment/transaction.ts';
 import type { NodeView } from '../../../../src/engine/check/search/model.ts';
-import type { Context, Process } from '../../../../src/engine/sim/process.ts';
 import { Disk } from '../../../../src/engine/sim/storage.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
-import { tell } from '../runs.ts';
+import type { NodeSpec } from '../../../../src/engine/sim/system.ts';
+import { inOrder, STEADY, tell } from '../runs.ts';
 
 const PREPARE: LogRecord = { record: 'prepare', transaction: 'T1', participants: [0, 1] };
 const COMMIT: LogRecord = { record: 'commit', transaction: 'T1' };
 const ABORT: LogRecord = { record: 'abort', transaction: 'T1' };
 
 /** The logs of two participants, and the property that they break. */
-const CASES: readonly {
-  readonly p1: readonly LogRecord[];
-  readonly p2: readonly LogRecord[];
-  readonly breaks?: string;
-}[] = [
+const CASES: readonly { p1: LogRecord[]; p2: LogRecord[]; breaks?: string }[] = [
   { p1: [], p2: [] },
   { p1: [PREPARE], p2: [] },
   { p1: [PREPARE], p2: [ABORT] },
@@ -36,29 +32,18 @@ const CASES: readonly {
   { p1: [PREPARE, COMMIT], p2: [PREPARE, { record: 'abort', transaction: 'T2' }] },
 ];
 
-/** Records what it is told. */
-class Scribe implements Process<never> {
-  private readonly context: Context<never>;
-
-  constructor(context: Context<never>) {
-    this.context = context;
-  }
-
-  onStart(): void {}
-  onRestart(): void {}
-  onMessage(): void {}
-  onTimer(): void {}
-
-  onCommand(record: string): void {
-    this.context.store.log.append(JSON.parse(record));
-  }
-}
+/** A node that records what it is told. */
+const scribe = (name: string): NodeSpec<never> => ({
+  name,
+  kind: 'server',
+  create: ({ store }) => ({ ...IDLE, onCommand: (record: string) => void store.log.append(JSON.parse(record)) }),
+});
+const IDLE = { onStart() {}, onRestart() {}, onMessage() {}, onTimer() {} };
 
 describe('the properties of atomic commitment', () => {
   it('detect violations in logs, in a search', () => {
     for (const { p1, p2, breaks } of CASES) {
-      const logs = [p1, p2];
-      const nodes = logs.map((records, id): NodeView => {
+      const nodes = [p1, p2].map((records, id): NodeView => {
         const disk = new Disk(() => undefined);
         for (const record of records) disk.log.append(record);
         return { id, name: `p${id + 1}`, isUp: true, state: null, disk: disk.capture(), timers: [] };
@@ -72,23 +57,12 @@ describe('the properties of atomic commitment', () => {
 
   it('detect the same in a run, at the step that breaks them', () => {
     for (const { p1, p2, breaks } of CASES) {
-      const logs = [p1, p2];
-      const written = logs.flatMap((records, node) => records.map((record) => ({ node, record })));
-      const votesFirst = [
-        ...written.filter(({ record: { record } }) => record === 'prepare'),
-        ...written.filter(({ record: { record } }) => record !== 'prepare'),
-      ];
-      const nodes = logs.map((_, id) => ({
-        name: `p${id + 1}`,
-        kind: 'server' as const,
-        create: (context: Context<never>) => new Scribe(context),
-      }));
-      const system = { nodes, network: { latency: { kind: 'constant', value: 1 } as const, loss: 0, duplication: 0 } };
-      const simulator = new Simulator<never>({
-        system,
-        seed: 1,
-        schedule: votesFirst.map(({ node, record }, time) => tell(1 + time, node, JSON.stringify(record))),
-      });
+      // Votes are written first.
+      const write = (node: number) => (record: LogRecord, place: number) =>
+        tell((record === PREPARE ? 1 : 10) + 5 * node + place, node, JSON.stringify(record));
+      const schedule = inOrder([...p1.map(write(0)), ...p2.map(write(1))]);
+      const system = { nodes: ['p1', 'p2'].map(scribe), network: { ...STEADY, loss: 0, duplication: 0 } };
+      const simulator = new Simulator<never>({ system, seed: 1, schedule });
       const monitor = new CommitmentSafety<never>();
       const found: string[] = [];
       while (simulator.advance()) {
@@ -104,10 +78,8 @@ describe('the properties of atomic commitment', () => {
 
 describe('a ledger', () => {
   it('ignores damaged records', () => {
-    assert.deepEqual(
-      [...ledgerOf([Symbol('damaged'), undefined, { record: 'end', transaction: 'T1' }]).keys()],
-      ['T1'],
-    );
+    const ledger = ledgerOf([Symbol('damaged'), undefined, { record: 'end', transaction: 'T1' }]);
+    assert.deepEqual([...ledger.keys()], ['T1']);
   });
 });
 

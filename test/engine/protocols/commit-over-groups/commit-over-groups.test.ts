@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
 import {
   recordIn,
   type GroupMessage,
@@ -12,19 +11,15 @@ import { TransactionTable } from '../../../../src/engine/protocols/commit-over-g
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { groupParameters } from '../../../../src/simulations/commit-over-groups/parameters.ts';
-import { itFinds } from '../hunts.ts';
-import { crash, notesIn, restart, runOf, tell } from '../runs.ts';
+import { itFinds, verdictOf } from '../hunts.ts';
+import { crash, inOrder, notesIn, restart, runOf, STEADY, tell } from '../runs.ts';
 import { groupMutants } from './mutants.ts';
 
 const [A1, A2, A3] = [0, 1, 2] as const;
 
-/** Two groups of three, with a message of 10 ms. */
-function run(schedule: Schedule, parameters: Partial<GroupParameters> = {}): Run<GroupMessage> {
-  return runOf(
-    groupSystem({ ...groupParameters({}), groups: 2, latency: { kind: 'constant', value: 10_000 }, ...parameters }),
-    schedule,
-  );
-}
+/** Two groups of three. */
+const run = (schedule: Schedule, parameters: Partial<GroupParameters> = {}) =>
+  runOf(groupSystem({ ...groupParameters({}), groups: 2, ...STEADY, ...parameters }), schedule);
 
 const notes = <Kind extends GroupNote['note']>(of: Run<GroupMessage>, kind: Kind) =>
   notesIn<GroupNote, Kind>(of as Run<never>, kind);
@@ -69,28 +64,18 @@ describe('two-phase commit over groups', () => {
   });
 
   it('follows the log when the leader that counted the votes is gone', () => {
-    const outcomeOf = (time: number) => [
-      ...new Set(notes(run([tell(100, A1, 'T1'), crash(time, A1)]), 'decided').map(({ decision }) => decision)),
-    ];
+    const decided = (time: number) => notes(run([tell(100, A1, 'T1'), crash(time, A1)]), 'decided');
+    const outcomeOf = (time: number) => [...new Set(decided(time).map(({ decision }) => decision))].join();
     // The commit record leaves a1 after 140 ms.
-    assert.deepEqual(
-      [outcomeOf(125), outcomeOf(139), outcomeOf(141), outcomeOf(170)],
-      [['abort'], ['abort'], ['commit'], ['commit']],
-    );
+    assert.deepEqual([125, 139, 141, 170].map(outcomeOf), ['abort', 'abort', 'commit', 'commit']);
   });
 
   it('repeats nothing when a group comes back that had finished everything', () => {
-    const group = [A1, A2, A3] as const;
-    const of = run([
-      tell(100, A1, 'T1'),
-      ...group.map((node) => crash(1000, node)),
-      ...group.map((node) => restart(1100, node)),
-    ]);
+    const outage = [A1, A2, A3].flatMap((node) => [crash(1000, node), restart(1100, node)]);
+    const of = run(inOrder([tell(100, A1, 'T1'), ...outage]));
     assert.deepEqual([notes(of, 'presumed-abort'), notes(of, 'in-doubt')], [[], []]);
-    const kinds = Array.from(
-      { length: of.at(of.steps).nodes[A1]!.disk.log.length },
-      (_, position) => recordIn(of.at(of.steps).nodes[A1]!.disk.log.at(position))?.record ?? 'no-op',
-    );
+    const { log } = of.at(of.steps).nodes[A1]!.disk;
+    const kinds = Array.from({ length: log.length }, (_, position) => recordIn(log.at(position))?.record ?? 'no-op');
     assert.deepEqual(kinds, ['no-op', 'prepare', 'commit', 'end', 'no-op']);
   });
 
@@ -107,28 +92,18 @@ describe('two-phase commit over groups', () => {
 
 describe('a search of two-phase commit over groups', () => {
   const search = (bounds: Partial<GroupBounds>) => {
-    const { model, goals } = groupProblem(groupParameters({}), {
-      groups: 2,
-      members: 1,
-      crashes: 1,
-      timeouts: 2,
-      ...bounds,
-    });
-    return new BreadthFirst(model, goals, { states: 30_000 }).run().kind;
+    const small = { groups: 2, members: 1, crashes: 1, timeouts: 2, ...bounds };
+    return verdictOf(groupProblem(groupParameters({}), small), { states: 30_000 });
   };
 
   it('finds no violation within small bounds', () => {
-    assert.deepEqual(
-      [search({}), search({ groups: 3, crashes: 0 }), search({ members: 2, crashes: 0, timeouts: 0 })],
-      ['exhausted', 'exhausted', 'exhausted'],
-    );
+    for (const bounds of [{}, { groups: 3, crashes: 0 }, { members: 2, crashes: 0, timeouts: 0 }])
+      assert.equal(search(bounds), 'exhausted');
   });
 
   it("finds that a group of one blocks when it is down, and a group of three doesn't", () => {
-    assert.deepEqual(
-      [search({ timeouts: undefined }), search({ members: 3, timeouts: undefined })],
-      ['violated', 'cut short'],
-    );
+    assert.equal(search({ timeouts: undefined }), 'violated');
+    assert.equal(search({ members: 3, timeouts: undefined }), 'cut short');
   });
 
   itFinds(groupMutants);

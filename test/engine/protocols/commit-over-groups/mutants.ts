@@ -11,56 +11,30 @@ import { groupParameters } from '../../../../src/simulations/commit-over-groups/
 import type { Quarry } from '../hunts.ts';
 import { hunt } from './campaign.ts';
 
-interface Mutant extends Pick<GroupFlaw, 'spoil'> {
-  readonly name: string;
-  readonly breaks: readonly string[];
-  /** Null if it takes more worlds than the search visits: an election and a transaction, in groups of three. */
-  readonly bounds?: Partial<GroupBounds> | null;
+/** @param bounds null if it takes more worlds than the search visits: an election and a transaction, in groups of 3 */
+function mutant(name: string, breaks: string[], bounds: Partial<GroupBounds> | null, spoil: GroupFlaw['spoil']) {
+  const flaw = { title: name, rule: '', source: '', spoil };
+  const small = { groups: 2, members: 2, crashes: 1, timeouts: 2, ...bounds };
+  const searched = bounds ? groupProblem(groupParameters({}), small, flaw) : undefined;
+  const monitor = () => new GroupSafety();
+  return { name, breaks, hunt: (seed: number) => hunt(seed, flawedMember(flaw)).violation, monitor, searched };
 }
-
-const SMALL: GroupBounds = { groups: 2, members: 2, crashes: 1, timeouts: 2 };
 
 const [votesEarly, tellsEarly, presumesAlone, abortsInDoubt] = GROUP_FLAWS;
 
-const mutants: readonly Mutant[] = [
-  { name: 'votes before its group has the record', breaks: ['agreement', 'validity'], spoil: votesEarly!.spoil },
-  {
-    name: 'tells a decision before its group has it',
-    breaks: ['agreement', 'validity'],
-    spoil: tellsEarly!.spoil,
-    bounds: null,
-  },
-  { name: 'presumes abort by itself', breaks: ['agreement'], spoil: presumesAlone!.spoil, bounds: null },
-  { name: 'aborts in doubt', breaks: ['agreement'], spoil: abortsInDoubt!.spoil, bounds: { members: 1 } },
-  {
-    name: 'commits with one vote',
-    breaks: ['validity', 'agreement'],
-    spoil: ({ coordinator }) => {
-      const { onVote } = coordinator;
-      coordinator.onVote = (asked, group, yes) => {
-        onVote.call(coordinator, asked, group, yes);
-        if (yes && coordinator.state.voting.has(asked.transaction)) coordinator.decide(asked, 'commit');
-      };
-    },
-    bounds: { members: 1 },
-  },
-  {
-    name: 'votes once, and never asks again',
-    breaks: ['termination'],
-    spoil: ({ participant }) => {
-      participant.stayInDoubt = () => {};
-    },
-    bounds: { members: 3, timeouts: undefined },
-  },
+export const groupMutants: readonly Quarry<GroupMessage>[] = [
+  mutant('votes before its group has the record', ['agreement', 'validity'], {}, votesEarly!.spoil),
+  mutant('tells a decision before its group has it', ['agreement', 'validity'], null, tellsEarly!.spoil),
+  mutant('presumes abort by itself', ['agreement'], null, presumesAlone!.spoil),
+  mutant('aborts in doubt', ['agreement'], { members: 1 }, abortsInDoubt!.spoil),
+  mutant('commits with one vote', ['validity', 'agreement'], { members: 1 }, ({ coordinator }) => {
+    const { onVote } = coordinator;
+    coordinator.onVote = (asked, group, yes) => {
+      onVote.call(coordinator, asked, group, yes);
+      if (yes && coordinator.state.voting.has(asked.transaction)) coordinator.decide(asked, 'commit');
+    };
+  }),
+  mutant('votes once, and never asks again', ['termination'], { members: 3, timeouts: undefined }, (member) => {
+    member.participant.stayInDoubt = () => {};
+  }),
 ];
-
-export const groupMutants: readonly Quarry<GroupMessage>[] = mutants.map(({ name, breaks, spoil, bounds = {} }) => {
-  const flaw = { title: name, rule: '', source: '', spoil };
-  return {
-    name,
-    breaks,
-    hunt: (seed) => hunt(seed, flawedMember(flaw)).violation,
-    monitor: () => new GroupSafety(),
-    searched: bounds ? groupProblem(groupParameters({}), { ...SMALL, ...bounds }, flaw) : undefined,
-  };
-});

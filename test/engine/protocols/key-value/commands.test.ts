@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import {
   formatKeyValue,
   inventCommand,
-  isKeyValue,
   readKeyValue,
   sameCommand,
 } from '../../../../src/engine/protocols/key-value/commands.ts';
@@ -21,25 +20,15 @@ describe("the key-value store's commands", () => {
   });
 
   it('are compared by their meaning', () => {
-    assert.ok(sameCommand({ op: 'set', key: 'x', value: 1 }, { op: 'set', key: 'x', value: 1 }));
-    assert.ok(sameCommand({ op: 'get', key: 'x' }, { op: 'get', key: 'x' }));
-    assert.ok(!sameCommand({ op: 'set', key: 'x', value: 1 }, { op: 'add', key: 'x', value: 1 }));
-    assert.ok(!sameCommand({ op: 'set', key: 'x', value: 1 }, { op: 'set', key: 'x', value: 2 }));
-    assert.ok(!sameCommand({ op: 'get', key: 'x' }, { op: 'get', key: 'y' }));
-    assert.ok(!sameCommand({ op: 'get', key: 'x' }, { op: 'register' }));
-    assert.ok(sameCommand({ op: 'register' }, { op: 'register' }));
+    const commands = ['set x 1', 'set x 2', 'add x 1', 'get x', 'get y'].map((text) => readKeyValue(text, '')!);
+    const all = [...commands, { op: 'register' } as const];
+    for (const one of all) for (const other of all) assert.equal(sameCommand(one, { ...other }), one === other);
   });
 
   it('are generated of all kinds, or only reads', () => {
     const random = Random.fromSeed(1);
-    const kinds = (onlyReads: boolean) =>
-      [
-        ...new Set(
-          Array.from({ length: 50 }, () => inventCommand(random, onlyReads))
-            .filter(isKeyValue)
-            .map(({ op }) => op),
-        ),
-      ].sort();
+    const invented = (onlyReads: boolean) => Array.from({ length: 50 }, () => inventCommand(random, onlyReads).op);
+    const kinds = (onlyReads: boolean) => [...new Set(invented(onlyReads))].sort();
     assert.deepEqual([kinds(false), kinds(true)], [['add', 'get', 'set'], ['get']]);
   });
 });

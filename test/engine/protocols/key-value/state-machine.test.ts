@@ -47,26 +47,19 @@ describe('the state machine', () => {
       assert.deepEqual(machine.apply(request(5, 1, add('x', 1)), 7), { value: 1 });
     });
 
-    it('forgets the least recently used session', () => {
+    it('forgets the least recently used session, also after it was restored from a snapshot', () => {
       const machine = new StateMachine(2);
       register(machine, 1);
       register(machine, 2);
       machine.apply(request(1, 2, add('x', 1)), 3);
-      register(machine, 4);
-      assert.deepEqual(machine.openSessions(), [1, 4]);
-      assert.deepEqual(machine.apply(request(2, 2, add('x', 1)), 5), { refused: 'session-expired' });
-      assert.equal(machine.contents().get('x'), 1);
-    });
-
-    it('forgets the same session after it was restored from a snapshot', () => {
-      const machine = new StateMachine(2);
-      register(machine, 1);
-      register(machine, 2);
-      machine.apply(request(1, 2, add('x', 1)), 3);
-      const other = new StateMachine(2);
-      other.fromRecords(machine.toRecords());
-      for (const each of [machine, other]) register(each, 4);
-      assert.deepEqual(other.openSessions(), machine.openSessions());
+      const restored = new StateMachine(2);
+      restored.fromRecords(machine.toRecords());
+      for (const each of [machine, restored]) {
+        register(each, 4);
+        assert.deepEqual(each.openSessions(), [1, 4]);
+        assert.deepEqual(each.apply(request(2, 2, add('x', 1)), 5), { refused: 'session-expired' });
+        assert.equal(each.contents().get('x'), 1);
+      }
     });
   });
 });

@@ -1,7 +1,4 @@
 /** Faulted runs of a Multi-Paxos cluster, each drawn from its seed. */
-import { checkLinearizability } from '../../../../src/engine/check/linearizability/check.ts';
-import type { Violation } from '../../../../src/engine/check/monitor.ts';
-import { historyOf, keyValueStore } from '../../../../src/engine/protocols/key-value/history.ts';
 import type { MultiPaxosMessage } from '../../../../src/engine/protocols/multi-paxos/messages.ts';
 import { MULTI_PAXOS_PROGRESS } from '../../../../src/engine/protocols/multi-paxos/progress.ts';
 import { MultiPaxosSafety } from '../../../../src/engine/protocols/multi-paxos/safety.ts';
@@ -63,8 +60,6 @@ function hectic(
   };
 }
 
-const BUDGET = { moves: 200_000, bytes: 50_000_000 };
-
 /**
  * A run with faults, watched until it has made progress after them. Then it judges what clients saw, without looking at
  * the servers.
@@ -82,16 +77,5 @@ export function hunt(seed: number, create?: MultiPaxosFactory): ExaminationResul
     monitor: relay(() => new MultiPaxosSafety()),
     trace,
   });
-  return { ...result, violation: result.violation ?? checkHistory(trace.notes, result.simulator.step) };
-}
-
-function checkHistory(notes: ClientNotes['notes'], step: number): Violation | undefined {
-  const found = checkLinearizability(keyValueStore, historyOf(notes), BUDGET);
-  return found.kind === 'violated'
-    ? {
-        property: 'linearizability',
-        step,
-        message: `No order explains what the clients saw: ${JSON.stringify(found.conflict)}`,
-      }
-    : undefined;
+  return { ...result, violation: result.violation ?? trace.violationAt(result.simulator.step) };
 }

@@ -17,13 +17,8 @@ describe('the log of slots', () => {
     log.accept(3, 1, value(1));
     log.accept(1, 1, value(2));
     log.accept(3, 4, value(3));
-    assert.deepEqual(
-      log.from(1).map(({ slot, ballot }) => [slot, ballot]),
-      [
-        [1, 1],
-        [3, 4],
-      ],
-    );
+    const entries = log.from(1).map(({ slot, ballot }) => `slot ${slot}, ballot ${ballot}`);
+    assert.deepEqual(entries, ['slot 1, ballot 1', 'slot 3, ballot 4']);
     assert.deepEqual([log.last, log.at(2), log.isChosen(3)], [3, undefined, false]);
     log.choose(3, value(3));
     assert.deepEqual([log.isChosen(3), log.at(3)?.ballot], [true, 4]);
@@ -62,17 +57,8 @@ describe('the log of slots', () => {
       spoil(disk);
       return new SlotLog(disk).recover();
     };
-    assert.equal(
-      damaged(() => undefined),
-      null,
-    );
-    assert.equal(
-      damaged((disk) => disk.log.damage(0)),
-      'record 1 of its log',
-    );
-    const reasons = new Set(
-      Array.from({ length: 30 }, (_, seed) => damaged((disk) => disk.corrupt(Random.fromSeed(seed)))),
-    );
-    assert.deepEqual([...reasons].sort(), ['its snapshot', 'record 1 of its log']);
+    assert.deepEqual([damaged(() => {}), damaged((disk) => disk.log.damage(0))], [null, 'record 1 of its log']);
+    const reasons = Array.from({ length: 30 }, (_, seed) => damaged((disk) => disk.corrupt(Random.fromSeed(seed))));
+    assert.deepEqual([...new Set(reasons)].sort(), ['its snapshot', 'record 1 of its log']);
   });
 });

@@ -1,42 +1,32 @@
 import assert from 'node:assert/strict';
-import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
 import { MULTI_PAXOS_INVARIANTS } from '../../../../src/engine/protocols/multi-paxos/invariants.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from '../../../../src/engine/protocols/multi-paxos/messages.ts';
 import { MultiPaxosSafety } from '../../../../src/engine/protocols/multi-paxos/safety.ts';
-import { smallCluster, type Reign, type SmallCluster } from '../../../../src/engine/protocols/multi-paxos/search.ts';
+import { smallCluster, type Reign } from '../../../../src/engine/protocols/multi-paxos/search.ts';
 import { MultiPaxosServer } from '../../../../src/engine/protocols/multi-paxos/server.ts';
 import { multiPaxosSystem, type MultiPaxosParameters } from '../../../../src/engine/protocols/multi-paxos/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { multiPaxosParameters } from '../../../../src/simulations/multi-paxos/parameters.ts';
-import { itFinds } from '../hunts.ts';
-import { countOf, crash, ms, notesIn, restart, tell } from '../runs.ts';
+import { itFinds, verdictOf } from '../hunts.ts';
+import { countOf, crash, inOrder, ms, notesIn, restart, STEADY, tell } from '../runs.ts';
 import { multiPaxosMutants } from './mutants.ts';
 
 /** The clients of three servers. */
 const CLIENT = 3;
 
 /** Three servers, the first of which becomes the leader, and two clients, with a message of 10 ms. */
-function run(
-  schedule: Schedule,
-  parameters: Partial<MultiPaxosParameters> = {},
-  until = 5 * SECOND,
-): Run<MultiPaxosMessage> {
-  const lead: Schedule = [ms(1, { kind: 'fire', node: 0, timer: 'election' })];
-  const system = multiPaxosSystem({
-    ...multiPaxosParameters({ nodes: 3 }),
-    clients: 2,
-    latency: { kind: 'constant', value: 10 * MILLISECOND },
-    ...parameters,
-  });
+function run(schedule: Schedule, parameters: Partial<MultiPaxosParameters> = {}): Run<MultiPaxosMessage> {
+  const lead = ms(1, { kind: 'fire', node: 0, timer: 'election' });
+  const system = multiPaxosSystem({ ...multiPaxosParameters({ nodes: 3 }), clients: 2, ...STEADY, ...parameters });
   const whole = new Run({
     system,
     seed: 1,
-    schedule: [...lead, ...schedule].sort((one, other) => one.at - other.at),
+    schedule: inOrder([lead, ...schedule]),
     monitor: () => new MultiPaxosSafety(),
   });
-  whole.advanceUntil(until);
+  whole.advanceUntil(5 * SECOND);
   assert.deepEqual(whole.violations, []);
   return whole;
 }
@@ -56,26 +46,17 @@ const commands = (from: number, count: number, node = CLIENT) =>
 describe('a stable leader of Multi-Paxos', () => {
   it('answers after two message delays besides the client’s own, and forces its promise, accepted values and chosen values', () => {
     const of = run([tell(200, CLIENT, 'set x 7')]);
-    assert.deepEqual(
-      notes(of, 'completed').map(({ time, result }) => [time / MILLISECOND, result]),
-      [[240, { value: 7 }]],
-    );
-    assert.deepEqual(
-      notes(of, 'chosen').map(({ time, slot, acceptors }) => [time / MILLISECOND, slot, acceptors]),
-      [[230, 1, [0, 1]]],
-    );
+    const chosen = notes(of, 'chosen').map(({ time, slot, acceptors }) => [time, slot, acceptors]);
+    assert.deepEqual(chosen, [[230_000, 1, [0, 1]]]);
+    assert.deepEqual([answers(of), notes(of, 'completed')[0]?.time], [[7], 240_000]);
     assert.deepEqual(countOf(of, 'sync'), { s1: 3, s2: 3, s3: 3, c1: 1, c2: 0 });
   });
 
   it('has as many slots in progress as the window allows', () => {
     const crowd = (window: number) => {
-      const of = run(
-        Array.from({ length: 6 }, (_, client) => tell(200, 3 + client, 'add x 1')),
-        { clients: 6, window, retryTimeout: 2 * SECOND },
-      );
-      return notes(of, 'completed')
-        .map(({ time }) => (time - 200 * MILLISECOND) / MILLISECOND)
-        .sort((one, other) => one - other);
+      const six = Array.from({ length: 6 }, (_, client) => tell(200, CLIENT + client, 'add x 1'));
+      const of = run(six, { clients: 6, window, retryTimeout: 2 * SECOND });
+      return notes(of, 'completed').map(({ time }) => time / MILLISECOND - 200);
     };
     // Clients that ask another server first are sent on to the leader, 20 ms later.
     assert.deepEqual(crowd(16), [40, 40, 60, 60, 60, 60]);
@@ -104,49 +85,32 @@ describe('a new leader of Multi-Paxos', () => {
 describe('garbage collection of Multi-Paxos', () => {
   it('forgets slots that all servers have executed and that a snapshot covers', () => {
     const of = run(commands(200, 12), { snapshotInterval: 5, retained: 100 });
-    assert.deepEqual(
-      servers(of).map(({ log }) => [
-        log.state.snapshot?.slot,
-        log.state.collected,
-        log.from(1).map(({ slot }) => slot),
-      ]),
-      Array.from({ length: 3 }, () => [10, 10, [11, 12]]),
-    );
+    assert.equal(servers(of).length, 3);
+    for (const { log } of servers(of)) {
+      const slots = log.from(1).map(({ slot }) => slot);
+      assert.deepEqual([log.state.snapshot?.slot, log.state.collected, slots], [10, 10, [11, 12]]);
+    }
     for (const { disk } of of.at(of.steps).nodes.slice(0, 3))
-      assert.ok(
-        disk.log.start > 0 && disk.log.length - disk.log.start <= 2 * 7,
-        `${disk.log.start} to ${disk.log.length}`,
-      );
+      assert.ok(disk.log.start > 0 && disk.log.length - disk.log.start <= 2 * 7, `${disk.log.length} records`);
     assert.ok(notes(of, 'collected').every(({ executedByAll }) => executedByAll));
   });
 });
 
 describe('a search of Multi-Paxos', () => {
-  const search = (small: SmallCluster) =>
-    new BreadthFirst(
-      smallCluster(multiPaxosParameters({}), small),
-      { invariants: MULTI_PAXOS_INVARIANTS },
-      { states: 200_000 },
-    ).run().kind;
-
   it('finds no violation within small bounds', () => {
-    assert.equal(search({ bounds: { timers: 2 } }), 'exhausted');
-    assert.equal(search({ bounds: { timers: 1, crashes: 1, restarts: true } }), 'exhausted');
     const leader: Reign = { leader: 0, ballot: 1, promises: [0, 1], requests: [[0, 'add x 1']] };
-    assert.equal(
-      search({
-        parameters: { snapshotInterval: 1, retained: 0 },
-        reigns: [leader],
-        commands: [],
-        bounds: { timers: 2, crashes: 1, restarts: true },
-      }),
-      'exhausted',
-    );
     const rival: Reign = { leader: 2, ballot: 3, promises: [1, 2], requests: [[2, 'add x 2']] };
-    assert.equal(
-      search({ parameters: { servers: 3 }, reigns: [leader, rival], commands: [], bounds: { timers: 0 } }),
-      'exhausted',
-    );
+    const collecting = { snapshotInterval: 1, retained: 0 };
+    for (const small of [
+      { bounds: { timers: 2 } },
+      { bounds: { timers: 1, crashes: 1, restarts: true } },
+      { parameters: collecting, reigns: [leader], commands: [], bounds: { timers: 2, crashes: 1, restarts: true } },
+      { parameters: { servers: 3 }, reigns: [leader, rival], commands: [], bounds: { timers: 0 } },
+    ]) {
+      const model = smallCluster(multiPaxosParameters({}), small);
+      const goals = { invariants: MULTI_PAXOS_INVARIANTS };
+      assert.equal(verdictOf({ model, goals }, { states: 200_000 }), 'exhausted');
+    }
   });
 
   itFinds(multiPaxosMutants);
@@ -154,13 +118,8 @@ describe('a search of Multi-Paxos', () => {
 
 describe('Multi-Paxos', () => {
   it('takes no part in anything with an unreadable disk', () => {
-    const of = run([
-      ...commands(200, 2),
-      crash(400, 2),
-      ms(401, { kind: 'corrupt-disk', node: 2 }),
-      restart(402, 2),
-      ...commands(500, 2),
-    ]);
+    const damage = [crash(400, 2), ms(401, { kind: 'corrupt-disk', node: 2 }), restart(402, 2)];
+    const of = run([...commands(200, 2), ...damage, ...commands(500, 2)]);
     assert.equal(notes(of, 'out-of-service').length, 1);
     assert.deepEqual(answers(of), [1, 2, 3, 4]);
   });

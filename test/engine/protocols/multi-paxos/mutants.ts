@@ -42,233 +42,124 @@ class Invariants implements Monitor<MultiPaxosMessage> {
   }
 }
 
+/** A small cluster, and the searches that seldom find the bug in it. */
+type Small = SmallCluster & { readonly seldomBy?: readonly Way[] };
+
 /** @param spoil puts the bug into a server of the reference */
 function mutant(
   name: string,
   breaks: readonly MultiPaxosPropertyId[],
+  { seldomBy = [], ...small }: Small,
   spoil: (server: MultiPaxosServer) => void,
-  small?: SmallCluster,
-  seldomBy: readonly Way[] = [],
 ): Quarry<MultiPaxosMessage> {
   const create = (...[context, options]: Parameters<MultiPaxosFactory>) => {
     const server = new MultiPaxosServer(context, options);
     spoil(server);
     return server;
   };
-  const searched = small && {
-    model: smallCluster(multiPaxosParameters({}), small, create),
-    goals: { invariants: MULTI_PAXOS_INVARIANTS },
-  };
-  return {
-    name,
-    breaks,
-    seldomBy,
-    hunt: (seed) => hunt(seed, create).violation,
-    monitor: () => new Invariants(),
-    searched,
-  };
+  const model = smallCluster(multiPaxosParameters({}), small, create);
+  const searched = { model, goals: { invariants: MULTI_PAXOS_INVARIANTS } };
+  const monitor = () => new Invariants();
+  return { name, breaks, seldomBy, hunt: (seed) => hunt(seed, create).violation, monitor, searched };
 }
 
 const split = ['agreement', 'learning', 'execution', 'linearizability'] as const;
 const forgotten = ['promises', ...split] as const;
+const repeated = ['execution', 'linearizability'] as const;
 
-/**
- * A search needs tens or hundreds of thousands of worlds to find it, which is too slow for a normal run of the tests.
- */
-const deep: readonly Way[] = ['breadth-first'];
+/** A search needs tens or hundreds of thousands of worlds to find it, which is too slow for a normal run. */
+const deep = (small: SmallCluster): Small => ({ ...small, seldomBy: ['breadth-first'] });
 
 /** The first of three servers leads, or believes so although the third does. */
 const first: Reign = { leader: 0, ballot: 1, promises: [0, 1] };
 const third: Reign = { leader: 2, ballot: 3, promises: [1, 2] };
-const rivals = [first, third];
-const rivalling: SmallCluster = {
-  parameters: { servers: 3 },
-  reigns: rivals,
-  bounds: { timers: 1 },
-  commands: [
-    [0, 'add x 1'],
-    [2, 'add x 2'],
-  ],
-};
+const add = (client: number, value: number) => [client, `add x ${value}`] as const;
+const both = [add(0, 1), add(1, 2)];
+const collecting = { retained: 0, snapshotInterval: 1 };
+
+const after = (...reigns: Reign[]): SmallCluster => ({ parameters: { servers: 3 }, reigns, bounds: { timers: 1 } });
+const crashing: SmallCluster = { bounds: { timers: 1, crashes: 1, restarts: true } };
+const rivalling = { ...after(first, third), commands: [add(0, 1), add(2, 2)] };
+const reading = deep({ ...rivalling, commands: [add(2, 1), [2, 'get x']] });
+const twoSlots = deep({ ...after({ ...first, requests: both }), commands: [] });
+const twoValues = deep({
+  ...after({ ...first, requests: [add(0, 1)] }, { ...third, requests: [add(2, 2)] }),
+  commands: [],
+});
+const twoCandidates = { bounds: { timers: 2 }, commands: both };
+const compacting = { parameters: collecting, bounds: { timers: 2 } };
+const compacted = { ...twoSlots, parameters: { servers: 3, ...collecting }, bounds: { timers: 2 } };
+const restoring = { ...crashing, parameters: { snapshotInterval: 1 }, reigns: [first] };
 
 const [forgetsPromise, everyBallot, fillsSlots, adoptsAny, pastHoles, oneAcceptance, ownReads, collectsEarly] =
   MULTI_PAXOS_FLAWS;
 
 export const multiPaxosMutants: readonly Quarry<MultiPaxosMessage>[] = [
-  mutant('holes are executed past', ['execution'], pastHoles.spoil, {
-    bounds: { timers: 1 },
-    commands: [
-      [0, 'add x 1'],
-      [1, 'add x 2'],
-    ],
+  mutant('holes are executed past', ['execution'], { bounds: { timers: 1 }, commands: both }, pastHoles.spoil),
+  mutant('a no-op is put where something may be chosen', split, after(first), fillsSlots.spoil),
+  mutant('phase 1 asks only about slots above the highest of its own', split, twoSlots, (server) => {
+    const { candidacy, leadership, log, replica } = server;
+    const { adopt } = leadership;
+    candidacy.firstSlotAsked = () => log.last + 1;
+    leadership.adopt = (accepted) => {
+      const own = log.from(replica.state.executed + 1).map((entry) => [entry.slot, entry] as const);
+      return adopt.call(leadership, new Map([...own, ...accepted]));
+    };
   }),
-  mutant('a no-op is put where something may be chosen', split, fillsSlots.spoil, {
-    parameters: { servers: 3 },
-    reigns: [first],
-    bounds: { timers: 1 },
+  mutant('a new leader adopts what it sees first, not what has the highest ballot', split, twoValues, adoptsAny.spoil),
+  mutant('a promise is forgotten in a crash', forgotten, crashing, forgetsPromise.spoil),
+  mutant('what was accepted is forgotten in a crash', forgotten, crashing, ({ log }) => {
+    const { recover } = log;
+    log.recover = () => {
+      const damage = recover.call(log);
+      const { entries, ...rest } = log.capture();
+      log.restore({ ...rest, entries: new Map([...entries].filter(([, { chosen }]) => chosen)) });
+      return damage;
+    };
   }),
-  mutant(
-    'phase 1 asks only about slots above the highest of its own',
-    split,
-    ({ candidacy, leadership, log, replica }) => {
-      const { adopt } = leadership;
-      candidacy.firstSlotAsked = () => log.last + 1;
-      leadership.adopt = (accepted) => {
-        const own = log.from(replica.state.executed + 1).map((entry) => [entry.slot, entry] as const);
-        return adopt.call(leadership, new Map([...own, ...accepted]));
-      };
-    },
-    {
-      parameters: { servers: 3 },
-      reigns: [
-        {
-          ...first,
-          requests: [
-            [0, 'add x 1'],
-            [1, 'add x 2'],
-          ],
-        },
-      ],
-      bounds: { timers: 1 },
-      commands: [],
-    },
-    deep,
-  ),
-  mutant(
-    'a new leader adopts what it sees first, not what has the highest ballot',
-    split,
-    adoptsAny.spoil,
-    {
-      parameters: { servers: 3 },
-      reigns: [
-        { ...first, requests: [[0, 'add x 1']] },
-        { ...third, requests: [[2, 'add x 2']] },
-      ],
-      bounds: { timers: 1 },
-      commands: [],
-    },
-    deep,
-  ),
-  mutant('a promise is forgotten in a crash', forgotten, forgetsPromise.spoil, {
-    bounds: { timers: 1, crashes: 1, restarts: true },
+  mutant('answers are given before the disk has what they rest on', [...forgotten, 'progress'], crashing, (server) => {
+    server.force = () => {};
   }),
-  mutant(
-    'what was accepted is forgotten in a crash',
-    forgotten,
-    ({ log }) => {
-      const { recover } = log;
-      log.recover = () => {
-        const damage = recover.call(log);
-        const { entries, ...rest } = log.capture();
-        log.restore({ ...rest, entries: new Map([...entries].filter(([, { chosen }]) => chosen)) });
-        return damage;
-      };
-    },
-    { bounds: { timers: 1, crashes: 1, restarts: true } },
-  ),
-  mutant(
-    'answers are given before the disk has what they rest on',
-    [...forgotten, 'progress'],
-    (server) => {
-      server.force = () => {};
-    },
-    { bounds: { timers: 1, crashes: 1, restarts: true } },
-  ),
-  mutant('an acceptor takes part in every ballot', forgotten, everyBallot.spoil, rivalling),
-  mutant('what one acceptor has accepted is taken for chosen', split, oneAcceptance.spoil, rivalling),
-  mutant(
-    'two servers have the same ballots',
-    forgotten,
-    ({ acceptor, candidacy }) => {
-      candidacy.nextBallot = () => acceptor.state.promised + 1;
-    },
-    {
-      bounds: { timers: 2 },
-      commands: [
-        [0, 'add x 1'],
-        [1, 'add x 2'],
-      ],
-    },
-  ),
+  mutant('an acceptor takes part in every ballot', forgotten, rivalling, everyBallot.spoil),
+  mutant('what one acceptor has accepted is taken for chosen', split, rivalling, oneAcceptance.spoil),
+  mutant('two servers have the same ballots', forgotten, twoCandidates, ({ acceptor, candidacy }) => {
+    candidacy.nextBallot = () => acceptor.state.promised + 1;
+  }),
   mutant(
     'what a leader knows to be chosen is taken to be what was accepted of another',
     split,
+    deep(rivalling),
     ({ replica }) => {
       replica.isOfLeader = () => true;
     },
-    rivalling,
-    deep,
   ),
-  mutant('slots are collected for which no snapshot stands', ['garbage', ...split], collectsEarly.spoil, {
-    parameters: { retained: 0, snapshotInterval: 1 },
-    bounds: { timers: 2 },
+  mutant('slots are collected for which no snapshot stands', ['garbage', ...split], compacting, collectsEarly.spoil),
+  mutant('a promise leaves out what was collected', split, compacted, ({ acceptor, replica, log }) => {
+    const { onPrepare } = acceptor;
+    acceptor.onPrepare = (candidate, message) => {
+      replica.reportFrom = (from) => ({ snapshot: null, entries: log.from(from) });
+      onPrepare.call(acceptor, candidate, message);
+      Reflect.deleteProperty(replica, 'reportFrom');
+    };
   }),
-  mutant(
-    'a promise leaves out what was collected',
-    split,
-    ({ acceptor, replica, log }) => {
-      const { onPrepare } = acceptor;
-      acceptor.onPrepare = (candidate, message) => {
-        replica.reportFrom = (from) => ({ snapshot: null, entries: log.from(from) });
-        onPrepare.call(acceptor, candidate, message);
-        Reflect.deleteProperty(replica, 'reportFrom');
-      };
-    },
-    {
-      parameters: { servers: 3, retained: 0, snapshotInterval: 1 },
-      reigns: [
-        {
-          ...first,
-          requests: [
-            [0, 'add x 1'],
-            [1, 'add x 2'],
-          ],
-        },
-      ],
-      bounds: { timers: 2 },
-      commands: [],
-    },
-    deep,
-  ),
-  mutant(
-    'a snapshot has no sessions',
-    ['execution', 'linearizability'],
-    ({ replica }) => {
-      replica.contents = () => replica.machine.toRecords().filter((record) => 'key' in record);
-    },
-    { parameters: { snapshotInterval: 1 }, reigns: [first], bounds: { timers: 1, crashes: 1, restarts: true } },
-  ),
-  mutant(
-    'a command that is chosen twice is executed twice',
-    ['execution', 'linearizability'],
-    ({ replica: { machine } }) => {
-      const { apply } = machine;
-      machine.apply = (request, slot) => {
-        const records = machine.toRecords();
-        machine.fromRecords(
-          records.map((record) =>
-            'session' in record && record.session === request.session
-              ? { ...record, serial: request.serial - 1 }
-              : record,
-          ),
+  mutant('a snapshot has no sessions', repeated, restoring, ({ replica }) => {
+    replica.contents = () => replica.machine.toRecords().filter((record) => 'key' in record);
+  }),
+  mutant('a command that is chosen twice is executed twice', repeated, { bounds: { timers: 1 } }, ({ replica }) => {
+    const { machine } = replica;
+    const { apply } = machine;
+    machine.apply = (request, slot) => {
+      const rewound = machine
+        .toRecords()
+        .map((record) =>
+          'session' in record && record.session === request.session
+            ? { ...record, serial: request.serial - 1 }
+            : record,
         );
-        return apply.call(machine, request, slot);
-      };
-      machine.resultOf = () => undefined;
-    },
-    { bounds: { timers: 1 } },
-  ),
-  mutant(
-    'a leader answers reads by itself',
-    ['linearizability'],
-    ownReads.spoil,
-    {
-      ...rivalling,
-      commands: [
-        [2, 'add x 1'],
-        [2, 'get x'],
-      ],
-    },
-    deep,
-  ),
+      machine.fromRecords(rewound);
+      return apply.call(machine, request, slot);
+    };
+    machine.resultOf = () => undefined;
+  }),
+  mutant('a leader answers reads by itself', ['linearizability'], reading, ownReads.spoil),
 ];

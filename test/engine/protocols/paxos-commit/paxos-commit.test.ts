@@ -1,17 +1,11 @@
 import assert from 'node:assert/strict';
-import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
-import type { Bounds, SearchModel } from '../../../../src/engine/check/search/model.ts';
-import {
-  COMMITMENT_INVARIANTS,
-  leadsToDecisions,
-} from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
+import type { Bounds } from '../../../../src/engine/check/search/model.ts';
 import {
   outcomeOf,
   proposalFor,
   type Accepted,
   type Value,
 } from '../../../../src/engine/protocols/paxos-commit/ballots.ts';
-import type { PaxosCommitMessage } from '../../../../src/engine/protocols/paxos-commit/messages.ts';
 import { CommitServer } from '../../../../src/engine/protocols/paxos-commit/server.ts';
 import { resourceManagersAlike } from '../../../../src/engine/protocols/paxos-commit/symmetry.ts';
 import {
@@ -19,46 +13,27 @@ import {
   type PaxosCommitFactory,
   type PaxosCommitParameters,
 } from '../../../../src/engine/protocols/paxos-commit/system.ts';
-import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { paxosCommitParameters } from '../../../../src/simulations/paxos-commit/parameters.ts';
-import { itFinds } from '../hunts.ts';
-import { countOf, runOf, tell } from '../runs.ts';
+import { deciding, SAFE } from '../atomic-commitment/campaign.ts';
+import { assertReduces, itFinds, nodesOf, verdictOf } from '../hunts.ts';
+import { countOf, runOf, STEADY, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { paxosCommitMutants } from './mutants.ts';
 
-/** Three servers and two resource managers, with a message of 10 ms. */
-function run(schedule: Schedule, parameters: Partial<PaxosCommitParameters> = {}): Run<PaxosCommitMessage> {
-  return runOf(
-    paxosCommitSystem({
-      ...paxosCommitParameters({}),
-      resourceManagers: 2,
-      latency: { kind: 'constant', value: 10_000 },
-      ...parameters,
-    }),
-    schedule,
-  );
-}
+/** Three servers and two resource managers. */
+const run = (schedule: Schedule, parameters: Partial<PaxosCommitParameters> = {}) =>
+  runOf(paxosCommitSystem({ ...paxosCommitParameters({}), resourceManagers: 2, ...STEADY, ...parameters }), schedule);
 
-function search(
-  bounds: Bounds,
-  parameters: Partial<PaxosCommitParameters> = {},
-  reduction: Partial<SearchModel<PaxosCommitMessage>> = {},
-) {
-  return new BreadthFirst(
-    { ...smallTransaction(undefined, parameters), bounds, ...reduction },
-    { invariants: COMMITMENT_INVARIANTS },
-  ).run();
-}
+const problem = (bounds: Bounds, parameters: Partial<PaxosCommitParameters> = {}) => ({
+  model: { ...smallTransaction(undefined, parameters), bounds },
+  goals: SAFE,
+});
 
 /** In a synchronous network, the nodes that are up decide, even if this many others are down. */
-function decides(down: number, bounds: Bounds, factory?: Partial<PaxosCommitFactory>): string {
-  const model: SearchModel<PaxosCommitMessage> = {
-    ...smallTransaction(factory),
-    network: 'bag',
-    bounds: { synchronous: true, crashes: down, ...bounds },
-  };
-  return new BreadthFirst(model, { leadsTo: [leadsToDecisions(150, down)] }).run().kind;
+function decides(down: number, limits: Bounds, factory?: Partial<PaxosCommitFactory>): string {
+  const bounds = { synchronous: true, crashes: down, ...limits };
+  return verdictOf({ model: { ...smallTransaction(factory), network: 'bag', bounds }, goals: deciding(150, down) });
 }
 
 describe('the arithmetic of Paxos Commit', () => {
@@ -104,14 +79,9 @@ describe('Paxos Commit', () => {
 
 describe('a search of Paxos Commit', () => {
   it('finds no violation within small bounds', () => {
-    for (const result of [
-      search({ timers: 1 }),
-      search({ crashes: 1, restarts: true, timers: 0 }),
-      search({ timers: 2 }, { servers: 2 }),
-      search({ crashes: 1, restarts: true, timers: 1 }, { resourceManagers: 1 }),
-    ]) {
-      assert.equal(result.kind, 'exhausted');
-    }
+    assert.equal(verdictOf(problem({ timers: 1 })), 'exhausted');
+    assert.equal(verdictOf(problem({ crashes: 1, restarts: true, timers: 0 })), 'exhausted');
+    assert.equal(verdictOf(problem({ crashes: 1, restarts: true, timers: 1 }, { resourceManagers: 1 })), 'exhausted');
   });
 
   it("finds that it doesn't block with any one node down, but blocks with two of three servers down", () => {
@@ -125,21 +95,11 @@ describe('a search of Paxos Commit', () => {
         return this.options.servers;
       }
     }
-    assert.equal(decides(1, {}, { server: (...args) => new WaitsForAll(...args) }), 'violated');
+    assert.equal(decides(1, {}, { server: nodesOf(WaitsForAll) }), 'violated');
   });
 
-  it('reaches the same verdict in fewer states with a reduction', () => {
-    const whole = search({ timers: 2 }, { servers: 2 });
-    const reduced = search({ timers: 2 }, { servers: 2 }, { partialOrder: true });
-    const alike = search({ timers: 2 }, { servers: 2 }, { symmetry: resourceManagersAlike([2, 3]) });
-    assert.deepEqual([reduced.kind, reduced.coverage.states], [whole.kind, whole.coverage.states]);
-    assert.ok(reduced.coverage.transitions < whole.coverage.transitions);
-    assert.deepEqual([alike.kind, alike.coverage.depth], [whole.kind, whole.coverage.depth]);
-    assert.ok(
-      alike.coverage.states < 0.6 * whole.coverage.states,
-      `${alike.coverage.states} of ${whole.coverage.states}`,
-    );
-  });
+  it('reaches the same verdict in fewer states with a reduction', () =>
+    assertReduces({ ...problem({ timers: 2 }, { servers: 2 }), symmetry: resourceManagersAlike([2, 3]) }));
 
   itFinds(paxosCommitMutants);
 });

@@ -17,6 +17,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/tim
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
 import { relay } from '../relay.ts';
+import { inOrder } from '../runs.ts';
 
 const FAULTS_END = 2 * SECOND;
 
@@ -42,17 +43,9 @@ export function faultedProposals(seed: number, factory?: Partial<PaxosFactory>) 
   const nodes = layout.map((_, id) => id);
   const level = random.pick([...FAULT_LEVELS, 'hostile', 'hostile'] as const) ?? 'hostile';
   const faults = randomSchedule(random.split('faults'), chaosOf(level, { nodes, from: 0, until: FAULTS_END }));
-  const rush = rushAtRandom(
-    random.split('rush'),
-    nodes,
-    ensembleOf(layout).proposers,
-    random.pick([4, 20] as const) * slowest,
-  );
-  return {
-    system: paxosSystem(parameters, factory),
-    schedule: [...faults, ...rush].sort((one, other) => one.at - other.at),
-    layout,
-  };
+  const { proposers } = ensembleOf(layout);
+  const rush = rushAtRandom(random.split('rush'), nodes, proposers, random.pick([4, 20] as const) * slowest);
+  return { system: paxosSystem(parameters, factory), schedule: inOrder([...faults, ...rush]), layout };
 }
 
 /**
@@ -76,15 +69,8 @@ function rushAtRandom(random: Random, nodes: readonly NodeId[], proposers: reado
 /** A run with faults, watched until a value is chosen and learned after them. */
 export function hunt(seed: number, factory?: Partial<PaxosFactory>): ExaminationResult<PaxosMessage> {
   const { system, schedule, layout } = faultedProposals(seed, factory);
-  return examine({
-    system,
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: 10 * SECOND,
-    goal: chosenAndLearned(layout),
-    monitor: relay(() => new PaxosSafety(layout)),
-  });
+  const progress = { faultsStop: FAULTS_END, within: 10 * SECOND, goal: chosenAndLearned(layout) };
+  return examine({ system, schedule, seed, ...progress, monitor: relay(() => new PaxosSafety(layout)) });
 }
 
 /** The values that proposers want in a small system. */
@@ -97,16 +83,7 @@ export function smallPaxos(
   factory?: Partial<PaxosFactory>,
   parameters: Partial<PaxosParameters> = {},
 ): SearchModel<PaxosMessage> {
-  const system = paxosSystem(
-    {
-      ...paxosParameters({ layout: TOGETHER }),
-      layout: TWO_PROPOSERS,
-      values: VALUES,
-      refusals: false,
-      inquiryTimeout: null,
-      ...parameters,
-    },
-    factory,
-  );
+  const bare = { layout: TWO_PROPOSERS, values: VALUES, refusals: false, inquiryTimeout: null };
+  const system = paxosSystem({ ...paxosParameters({ layout: TOGETHER }), ...bare, ...parameters }, factory);
   return { nodes: system.nodes, bounds: { timers: 0 } };
 }

@@ -1,5 +1,4 @@
 /** Paxos with one bug each: the checks must catch every one of them. */
-import type { SearchGoals } from '../../../../src/engine/check/search/goals.ts';
 import type { Bounds, SearchModel } from '../../../../src/engine/check/search/model.ts';
 import { Acceptor, ACCEPTOR_CELL } from '../../../../src/engine/protocols/paxos/acceptor.ts';
 import type { Ballot, Proposal } from '../../../../src/engine/protocols/paxos/ballots.ts';
@@ -17,11 +16,11 @@ import { PROPOSER_CELL, Proposer } from '../../../../src/engine/protocols/paxos/
 import { acceptorsAlike } from '../../../../src/engine/protocols/paxos/symmetry.ts';
 import type { PaxosFactory } from '../../../../src/engine/protocols/paxos/system.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
-import type { Quarry, Way } from '../hunts.ts';
+import { nodesOf, type Quarry, type Way } from '../hunts.ts';
 import { hunt, smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
 import { leadsToLearning } from './learning.ts';
 
-class ForgetsWhatItAccepted extends Acceptor {
+class ForgetsAccepted extends Acceptor {
   override onRestart(): void {
     this.remember({ ...this.record, accepted: null });
   }
@@ -57,7 +56,7 @@ class LearnsFromOne extends Learner {
   }
 }
 
-class CountsBallotsTogether extends Learner {
+class MixesBallots extends Learner {
   protected override isSame(one: Proposal, other: Proposal): boolean {
     return one.value === other.value;
   }
@@ -81,123 +80,69 @@ class AsksNobody extends Learner {
   }
 }
 
-interface Mutant {
-  readonly name: string;
-  readonly breaks: readonly string[];
-  readonly factory: Partial<PaxosFactory>;
+interface Small {
   readonly layout?: readonly NodeRoles[];
   readonly bounds?: Bounds;
   /** Commands instead of values that are wanted from the start. */
-  readonly commands?: SearchModel<PaxosMessage>['commands'];
+  readonly commands?: NonNullable<SearchModel<PaxosMessage>['commands']>;
   readonly seldomBy?: readonly Way[];
   /** It shows only in what never happens: in a search of a synchronous network, or only in runs. */
   readonly hinders?: 'searched' | 'runs';
 }
 
+function mutant(name: string, breaks: readonly string[], factory: Partial<PaxosFactory>, small: Small = {}) {
+  const { layout = TWO_PROPOSERS, seldomBy = [], hinders, ...limits } = small;
+  const values = limits.commands ? [] : VALUES.slice(0, ensembleOf(layout).proposers.length);
+  const model = { ...smallPaxos(factory, { layout, values }), ...limits, network: hinders ? 'bag' : 'set' } as const;
+  const goals = hinders
+    ? { leadsTo: [leadsToLearning(layout, 100, 0)] }
+    : { invariants: paxosInvariants({ layout, values: VALUES }) };
+  const searched = hinders === 'runs' ? undefined : { model, goals, symmetry: acceptorsAlike(layout) };
+  const monitor = () => new PaxosSafety(layout, CONSENSUS);
+  return { name, breaks, seldomBy, hunt: (seed: number) => hunt(seed, factory).violation, monitor, searched };
+}
+
+const proposer = (Class: typeof Proposer) => ({ proposer: nodesOf(Class) });
+const acceptor = (Class: typeof Acceptor) => ({ acceptor: nodesOf(Class) });
+const learner = (Class: typeof Learner) => ({ learner: nodesOf(Class) });
+
 const unsafe = ['agreement', 'adoption', 'learning'] as const;
 const unkept = [...unsafe, 'promises-are-kept'] as const;
-const crashOfAcceptor: Bounds = { timers: 0, crashes: 1, restarts: true, crashable: [2, 3, 4] };
+const twoValues = [...unsafe, 'one-value-per-ballot'] as const;
+const crashOf = (...crashable: NodeId[]) => ({ bounds: { timers: 0, crashes: 1, restarts: true, crashable } });
 /** Two of the acceptors belong to the proposers and don't crash, so only what the third one forgets can matter. */
-const MIXED: readonly NodeRoles[] = [...combinedRoles(2), { name: 'n3', roles: ['acceptor'] }];
-const crashOfThird: Bounds = { ...crashOfAcceptor, crashable: [2] };
-const withLearner = (proposers: number): readonly NodeRoles[] =>
-  separateRoles({ proposers, acceptors: 3, learners: 1 });
+const mixed: Small = { layout: [...combinedRoles(2), { name: 'n3', roles: ['acceptor'] }], ...crashOf(2) };
+const roles = (proposers: number, learners = 1) => ({ layout: separateRoles({ proposers, acceptors: 3, learners }) });
 
-/** The properties that each flaw of the panel breaks, in order, and whether a search finds it. */
-const FLAWS_BREAK: readonly Omit<Mutant, 'name' | 'factory'>[] = [
-  { breaks: unkept, bounds: crashOfAcceptor },
-  { breaks: unkept },
-  { breaks: unsafe },
-  { breaks: unsafe, bounds: { timers: 1 }, seldomBy: ['breadth-first'] },
-  { breaks: ['learning'] },
+/** The properties that each flaw of the panel breaks, in order, and how a search finds it. */
+const FLAWS_BREAK: readonly [breaks: readonly string[], small: Small][] = [
+  [unkept, crashOf(2, 3, 4)],
+  [unkept, {}],
+  [unsafe, {}],
+  [unsafe, { bounds: { timers: 1 }, seldomBy: ['breadth-first'] }],
+  [['learning'], {}],
 ];
 
-const mutants: readonly Mutant[] = [
-  ...PAXOS_FLAWS.map(({ title, factory }, position) => ({ name: title, factory, ...FLAWS_BREAK[position]! })),
-  {
-    name: 'an acceptor forgets in a crash what it has accepted',
-    breaks: unkept,
-    factory: { acceptor: (...args) => new ForgetsWhatItAccepted(...args) },
-    bounds: crashOfAcceptor,
-  },
-  {
-    name: 'an acceptor answers before its record is forced',
-    breaks: unkept,
-    factory: { acceptor: (...args) => new AnswersBeforeForcing(...args) },
-    layout: MIXED,
-    bounds: crashOfThird,
-  },
-  {
-    name: 'one promise suffices',
-    breaks: unsafe,
-    factory: { proposer: (...args) => new IsContentWithOnePromise(...args) },
-  },
-  {
-    name: 'two proposers share their ballots',
-    breaks: [...unsafe, 'one-value-per-ballot'],
-    factory: { proposer: (...args) => new SharesBallots(...args) },
-  },
-  {
-    name: 'a proposer uses its ballot again after a restart',
-    breaks: [...unsafe, 'one-value-per-ballot', 'progress'],
-    factory: { proposer: (...args) => new UsesBallotsAgain(...args) },
-    layout: separateRoles({ proposers: 1, acceptors: 3, learners: 0 }),
+export const paxosMutants: readonly Quarry<PaxosMessage>[] = [
+  ...PAXOS_FLAWS.map(({ title, factory }, at) => mutant(title, FLAWS_BREAK[at]![0], factory, FLAWS_BREAK[at]![1])),
+  mutant('an acceptor forgets in a crash what it has accepted', unkept, acceptor(ForgetsAccepted), crashOf(2, 3, 4)),
+  mutant('an acceptor answers before its record is forced', unkept, acceptor(AnswersBeforeForcing), mixed),
+  mutant('one promise suffices', unsafe, proposer(IsContentWithOnePromise)),
+  mutant('two proposers share their ballots', twoValues, proposer(SharesBallots)),
+  mutant('a proposer uses its ballot again after a restart', [...twoValues, 'progress'], proposer(UsesBallotsAgain), {
+    ...roles(1, 0),
+    ...crashOf(0),
     commands: VALUES.map((command) => ({ node: 0, command })),
-    bounds: { timers: 0, crashes: 1, restarts: true, crashable: [0] },
-  },
-  {
-    name: 'a learner learns from a single acceptor',
-    breaks: ['learning'],
-    factory: { learner: (...args) => new LearnsFromOne(...args) },
-    layout: withLearner(1),
-  },
-  {
-    name: 'a learner counts acceptors of different ballots together',
-    breaks: ['learning'],
-    factory: { learner: (...args) => new CountsBallotsTogether(...args) },
-    layout: withLearner(2),
-  },
-  {
-    name: 'a learner counts an acceptor twice',
-    breaks: ['learning'],
-    factory: { learner: (...args) => new CountsTwice(...args) },
-    layout: withLearner(1),
-  },
-  {
-    name: 'a proposer gives up in a crash',
-    breaks: ['progress'],
-    factory: { proposer: (...args) => new GivesUpInACrash(...args) },
-    layout: withLearner(1),
+  }),
+  mutant('a learner learns from a single acceptor', ['learning'], learner(LearnsFromOne), roles(1)),
+  mutant('a learner counts acceptors of different ballots together', ['learning'], learner(MixesBallots), roles(2)),
+  mutant('a learner counts an acceptor twice', ['learning'], learner(CountsTwice), roles(1)),
+  mutant('a proposer gives up in a crash', ['progress'], proposer(GivesUpInACrash), {
+    ...roles(1),
     bounds: { crashes: 1, restarts: true, crashable: [0], synchronous: true },
     hinders: 'searched',
-  },
-  {
-    name: 'a learner that has missed what is chosen asks nobody',
-    breaks: ['progress'],
-    factory: { learner: (...args) => new AsksNobody(...args) },
+  }),
+  mutant('a learner that has missed what is chosen asks nobody', ['progress'], learner(AsksNobody), {
     hinders: 'runs',
-  },
+  }),
 ];
-
-export const paxosMutants: readonly Quarry<PaxosMessage>[] = mutants.map(
-  ({ name, breaks, factory, layout = TWO_PROPOSERS, bounds, commands, seldomBy = [], hinders }) => {
-    const values = commands ? [] : VALUES.slice(0, ensembleOf(layout).proposers.length);
-    const model: SearchModel<PaxosMessage> = {
-      ...smallPaxos(factory, { layout, values }),
-      ...(bounds && { bounds }),
-      ...(commands && { commands }),
-      network: hinders ? 'bag' : 'set',
-    };
-    const goals: SearchGoals<PaxosMessage> = hinders
-      ? { leadsTo: [leadsToLearning(layout, 100, 0)] }
-      : { invariants: paxosInvariants({ layout, values: VALUES }) };
-    return {
-      name,
-      breaks,
-      seldomBy,
-      hunt: (seed) => hunt(seed, factory).violation,
-      monitor: () => new PaxosSafety(layout, CONSENSUS),
-      searched: hinders === 'runs' ? undefined : { model, goals, symmetry: acceptorsAlike(layout) },
-    };
-  },
-);

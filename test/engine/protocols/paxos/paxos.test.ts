@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
-import { type Bounds, type SearchModel, type WorldView } from '../../../../src/engine/check/search/model.ts';
+import type { Bounds, WorldView } from '../../../../src/engine/check/search/model.ts';
 import { adopted, majority, nextBallot, type Proposal } from '../../../../src/engine/protocols/paxos/ballots.ts';
 import { separateRoles, combinedRoles, type NodeRoles } from '../../../../src/engine/protocols/paxos/ensemble.ts';
 import type { PaxosMessage, PaxosNote } from '../../../../src/engine/protocols/paxos/messages.ts';
@@ -15,32 +14,32 @@ import { paxosSystem, type PaxosParameters } from '../../../../src/engine/protoc
 import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
-import { itFinds } from '../hunts.ts';
-import { countOf, ms, notesIn, runOf, tell } from '../runs.ts';
+import { assertReduces, itFinds, verdictOf } from '../hunts.ts';
+import { countOf, ms, notesIn, runOf, STEADY, tell } from '../runs.ts';
 import { smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
 import { paxosMutants } from './mutants.ts';
 import { leadsToLearning } from './learning.ts';
 
 const [P1, P2, A1, A2, A3] = [0, 1, 2, 3, 4] as const;
+const roles = (proposers: number, acceptors: number, learners = 0) => separateRoles({ proposers, acceptors, learners });
 
-/** Two proposers, three acceptors and a learner, with a message of 10 ms. */
+/** Two proposers, three acceptors and a learner. */
 function run(schedule: Schedule, parameters: Partial<PaxosParameters> = {}): Run<PaxosMessage> {
-  const layout = separateRoles({ proposers: 2, acceptors: 3, learners: 1 });
-  return runOf(
-    paxosSystem({
-      ...paxosParameters({ layout: TOGETHER }),
-      layout,
-      latency: { kind: 'constant', value: 10_000 },
-      ...parameters,
-    }),
-    schedule,
-  );
+  const usual = { ...paxosParameters({ layout: TOGETHER }), layout: roles(2, 3, 1), ...STEADY };
+  return runOf(paxosSystem({ ...usual, ...parameters }), schedule);
 }
+
+/** Each proposer takes a while for every message. While one reads its promises, the other has prepared. */
+const DUEL: Schedule = [
+  ...[P1, P2].map((node) => ms(0, { kind: 'slow', node, perInput: 5_000 })),
+  tell(100, P1, 'x'),
+  tell(123, P2, 'y'),
+];
 
 const notes = <Kind extends PaxosNote['note']>(of: Run<PaxosMessage>, kind: Kind) =>
   notesIn<PaxosNote, Kind>(of as Run<never>, kind);
 
-const learned = (of: Run<PaxosMessage>) => notes(of, 'learned').map(({ by, value }) => [by, value]);
+const learned = (of: Run<PaxosMessage>) => notes(of, 'learned').map(({ by, value }) => `${by} ${value}`);
 
 describe('the arithmetic of Paxos', () => {
   it('counts majorities', () => {
@@ -48,32 +47,10 @@ describe('the arithmetic of Paxos', () => {
   });
 
   it('gives each proposer increasing ballots of its own', () => {
-    const table = [
-      [0, 0, 3, 1],
-      [0, 1, 3, 2],
-      [0, 2, 3, 3],
-      [1, 0, 3, 4],
-      [1, 1, 3, 2],
-      [2, 1, 3, 5],
-      [3, 0, 3, 4],
-      [7, 0, 3, 10],
-      [7, 1, 3, 8],
-      [7, 2, 3, 9],
-      [0, 0, 1, 1],
-      [5, 0, 1, 6],
-    ] as const;
-    for (const [after, proposer, proposers, next] of table)
-      assert.equal(nextBallot(after, proposer, proposers), next, `proposer ${proposer} of ${proposers} after ${after}`);
-    for (let after = 0; after < 40; after++) {
-      for (const proposers of [1, 2, 3, 5]) {
-        const next = Array.from({ length: proposers }, (_, proposer) => nextBallot(after, proposer, proposers));
-        assert.deepEqual(
-          [...next].sort((one, other) => one - other),
-          Array.from({ length: proposers }, (_, proposer) => after + 1 + proposer),
-          "each of the next ballots is one proposer's",
-        );
-      }
-    }
+    for (let after = 0; after < 40; after++)
+      for (const proposers of [1, 2, 3, 5])
+        for (let ballot = after + 1; ballot <= after + proposers; ballot++)
+          assert.equal(nextBallot(after, (ballot - 1) % proposers, proposers), ballot, `${proposers} after ${after}`);
   });
 
   it('adopts the value of the highest ballot that is reported', () => {
@@ -104,139 +81,63 @@ describe('Paxos', () => {
 
   it('is the same if every node plays every role, and a single node needs no other', () => {
     const three = run([tell(100, 0, 'x')], { layout: combinedRoles(3) });
-    assert.deepEqual(learned(three).sort(), [
-      ['n1', 'x'],
-      ['n2', 'x'],
-      ['n3', 'x'],
-    ]);
-    assert.deepEqual(
-      notes(three, 'promised').map(({ by, time }) => [by, time]),
-      [
-        ['n1', 100_000],
-        ['n2', 110_000],
-        ['n3', 110_000],
-      ],
-    );
+    assert.deepEqual(learned(three).sort(), ['n1 x', 'n2 x', 'n3 x']);
+    const promises = notes(three, 'promised').map(({ by, time }) => `${by} ${time}`);
+    assert.deepEqual(promises, ['n1 100000', 'n2 110000', 'n3 110000']);
     const alone = run([tell(100, 0, 'x')], { layout: combinedRoles(1) });
-    assert.deepEqual(
-      notes(alone, 'learned').map(({ value, time }) => [value, time]),
-      [['x', 100_000]],
-    );
+    assert.deepEqual([learned(alone), notes(alone, 'learned')[0]?.time], [['n1 x'], 100_000]);
   });
 
   it('uses the first value that a proposer gets', () => {
-    assert.deepEqual(
-      notes(run([tell(100, P1, 'x'), tell(105, P1, 'y'), tell(900, P1, 'z')]), 'wishes').map(({ value }) => value),
-      ['x'],
-    );
+    const wishes = notes(run([tell(100, P1, 'x'), tell(105, P1, 'y'), tell(900, P1, 'z')]), 'wishes');
+    assert.equal(wishes.map(({ value }) => value).join(), 'x');
   });
 
-  describe('with two proposers that interfere with each other', () => {
-    // Each takes a while for every message. While one reads its promises, the other has prepared.
-    const rivals: Schedule = [
-      ms(0, { kind: 'slow', node: P1, perInput: 5_000 }),
-      ms(0, { kind: 'slow', node: P2, perInput: 5_000 }),
-      tell(100, P1, 'x'),
-      tell(123, P2, 'y'),
-    ];
-
-    it('chooses the value that the distinguished proposer wants', () => {
-      for (const [distinguished, value] of [
-        [P1, 'x'],
-        [P2, 'y'],
-      ] as const)
-        assert.deepEqual(learned(run(rivals, { backOff: 0, distinguished })), [['l1', value]]);
-    });
+  it('chooses the value of the distinguished proposer in a duel', () => {
+    const outcomes = [P1, P2].map((distinguished) => learned(run(DUEL, { backOff: 0, distinguished })));
+    assert.deepEqual(outcomes, [['l1 x'], ['l1 y']]);
   });
 
   it('reports invalid parameters', () => {
-    assert.throws(
-      () => run([], { layout: separateRoles({ proposers: 0, acceptors: 3, learners: 1 }) }),
-      /no proposer in this layout/,
-    );
-    assert.throws(
-      () => run([], { layout: separateRoles({ proposers: 1, acceptors: 0, learners: 1 }) }),
-      /no acceptor in this layout/,
-    );
+    assert.throws(() => run([], { layout: roles(0, 3, 1) }), /no proposer in this layout/);
+    assert.throws(() => run([], { layout: roles(1, 0, 1) }), /no acceptor in this layout/);
     assert.throws(() => run([], { values: ['x', 'y', 'z'] }), /3 values for 2 proposers/);
     assert.throws(() => run([], { distinguished: A1 }), /one of the nodes 0, 1, not 2/);
     assert.throws(() => run([], { backOff: -1 }), /backOff is a whole number of microseconds from 0 on, not -1/);
-    assert.throws(
-      () => run([], { retryTimeout: 0 }),
-      /retryTimeout is a whole number of microseconds from 1 on, not 0/,
-    );
+    assert.throws(() => run([], { retryTimeout: 0 }), /retryTimeout is a whole number of micro.* from 1 on, not 0/);
     assert.throws(() => run([], { inquiryTimeout: 0.5 }), /inquiryTimeout .* not 0.5/);
   });
 });
 
 describe('a search of Paxos', () => {
-  const twoAcceptors = separateRoles({ proposers: 2, acceptors: 2, learners: 0 });
-
-  function search(
-    layout: readonly NodeRoles[],
-    bounds: Bounds,
-    reduction: Partial<SearchModel<PaxosMessage>> = {},
-    parameters: Partial<PaxosParameters> = {},
-  ) {
-    const model = { ...smallPaxos(undefined, { layout, ...parameters }), bounds, ...reduction };
-    return new BreadthFirst(model, {
-      invariants: paxosInvariants({ layout, values: VALUES }, [...CONSENSUS, ...DISCIPLINE]),
-    }).run();
-  }
+  const problem = (layout: readonly NodeRoles[], bounds: Bounds, parameters: Partial<PaxosParameters> = {}) => ({
+    model: { ...smallPaxos(undefined, { layout, ...parameters }), bounds: { timers: 0, ...bounds } },
+    goals: { invariants: paxosInvariants({ layout, values: VALUES }, [...CONSENSUS, ...DISCIPLINE]) },
+  });
+  const crashOf = (...crashable: number[]) => ({ crashes: 1, restarts: true, crashable });
 
   it('finds no violation within small bounds', () => {
-    for (const result of [
-      search(TWO_PROPOSERS, { timers: 0 }, { symmetry: acceptorsAlike(TWO_PROPOSERS) }),
-      search(twoAcceptors, { timers: 0 }, {}, { refusals: true }),
-      search(
-        separateRoles({ proposers: 1, acceptors: 3, learners: 0 }),
-        { timers: 0, crashes: 1, restarts: true, crashable: [0] },
-        {},
-        { values: ['x'] },
-      ),
-      search(combinedRoles(3), { timers: 0 }),
-      search([...combinedRoles(2), { name: 'n3', roles: ['acceptor'] }], {
-        timers: 0,
-        crashes: 1,
-        restarts: true,
-        crashable: [2],
-      }),
-    ]) {
-      assert.equal(result.kind, 'exhausted');
-    }
+    const { model, goals } = problem(TWO_PROPOSERS, {});
+    assert.equal(verdictOf({ model: { ...model, symmetry: acceptorsAlike(TWO_PROPOSERS) }, goals }), 'exhausted');
+    assert.equal(verdictOf(problem(roles(1, 3), crashOf(0), { values: ['x'] })), 'exhausted');
+    assert.equal(verdictOf(problem(combinedRoles(3), {})), 'exhausted');
+    const mixed = [...combinedRoles(2), { name: 'n3', roles: ['acceptor'] }] as const;
+    assert.equal(verdictOf(problem(mixed, crashOf(2))), 'exhausted');
   });
 
   it('reaches the same verdict in fewer states with a reduction', () => {
-    for (const [bounds, refusals] of [
-      [{ timers: 0 }, true],
-      [{ timers: 1 }, false],
-      [{ timers: 0, crashes: 1, restarts: true, crashable: [2, 3] }, false],
-    ] as const) {
-      const whole = search(twoAcceptors, bounds, {}, { refusals });
-      const reduced = search(twoAcceptors, bounds, { partialOrder: true }, { refusals });
-      const alike = search(twoAcceptors, bounds, { symmetry: acceptorsAlike(twoAcceptors) }, { refusals });
-      assert.deepEqual(
-        [reduced.kind, reduced.coverage.states, whole.kind],
-        ['exhausted', whole.coverage.states, 'exhausted'],
-      );
-      assert.ok(reduced.coverage.transitions < whole.coverage.transitions);
-      assert.deepEqual([alike.kind, alike.coverage.depth], [whole.kind, whole.coverage.depth]);
-      assert.ok(
-        alike.coverage.states < 0.6 * whole.coverage.states,
-        `${alike.coverage.states} of ${whole.coverage.states}`,
-      );
-    }
+    const layout = roles(2, 2);
+    const symmetry = acceptorsAlike(layout);
+    assertReduces({ ...problem(layout, {}, { refusals: true }), symmetry });
+    for (const bounds of [{ timers: 1 }, crashOf(2, 3)]) assertReduces({ ...problem(layout, bounds), symmetry });
   });
 
   it('finds that a value is learned with one acceptor down or a restarted proposer, and none with two acceptors down', () => {
-    const layout = separateRoles({ proposers: 1, acceptors: 3, learners: 1 });
+    const layout = roles(1, 3, 1);
     const learns = (down: number, bounds: Bounds) => {
-      const model: SearchModel<PaxosMessage> = {
-        ...smallPaxos(undefined, { layout, values: ['x'] }),
-        network: 'bag',
-        bounds: { synchronous: true, ...bounds },
-      };
-      return new BreadthFirst(model, { leadsTo: [leadsToLearning(layout, 60, down)] }, { states: 20_000 }).run().kind;
+      const small = smallPaxos(undefined, { layout, values: ['x'] });
+      const model = { ...small, network: 'bag', bounds: { synchronous: true, ...bounds } } as const;
+      return verdictOf({ model, goals: { leadsTo: [leadsToLearning(layout, 60, down)] } }, { states: 20_000 });
     };
     assert.equal(learns(1, { crashes: 1, crashable: [1, 2, 3] }), 'exhausted');
     assert.equal(learns(2, { crashes: 2, crashable: [1, 2, 3] }), 'violated');
@@ -254,38 +155,20 @@ describe('a search of Paxos', () => {
 
 describe('the properties of Paxos', () => {
   it('remember one promise of each acceptor, however long a duel goes on', () => {
-    const of = run(
-      [
-        ms(0, { kind: 'slow', node: P1, perInput: 5_000 }),
-        ms(0, { kind: 'slow', node: P2, perInput: 5_000 }),
-        tell(100, P1, 'x'),
-        tell(123, P2, 'y'),
-      ],
-      { backOff: 0 },
-    );
-    const watching = new PaxosSafety(separateRoles({ proposers: 2, acceptors: 3, learners: 1 }));
+    const of = run(DUEL, { backOff: 0 });
+    const watching = new PaxosSafety(roles(2, 3, 1));
     for (let step = 0; step <= of.steps; step++) assert.deepEqual(watching.afterStep(of.at(step)), []);
-    assert.deepEqual(
-      watching
-        .capture()
-        .account.claims.map(({ by }) => by)
-        .sort(),
-      [A1, A2, A3],
-    );
+    const claimants = watching.capture().account.claims.map(({ by }) => by);
+    assert.deepEqual(claimants.sort(), [A1, A2, A3]);
   });
 
   it('say who has learned different values, and which chosen value nobody has proposed', () => {
-    const layout = separateRoles({ proposers: 1, acceptors: 1, learners: 3 });
+    const invariants = paxosInvariants({ layout: roles(1, 1, 3), values: VALUES }, ['unison', 'validity']);
     const verdicts = (accepted: string, ...learned: readonly string[]) => {
-      const nodes = learned.map((value, place) => ({
-        id: 2 + place,
-        state: { learner: { learned: { ballot: 1, value } } },
-      }));
+      const nodes = learned.map((value, at) => ({ id: 2 + at, state: { learner: { learned: { ballot: 1, value } } } }));
       const messages = [{ from: 1, message: { type: 'accepted', ballot: 1, value: accepted } }];
       const world = { nodes, messages } as unknown as WorldView<PaxosMessage>;
-      return paxosInvariants({ layout, values: VALUES }, ['unison', 'validity']).map(({ violation }) =>
-        violation(world),
-      );
+      return invariants.map(({ violation }) => violation(world));
     };
     assert.deepEqual(verdicts('x', 'x', 'x'), [undefined, undefined]);
     assert.deepEqual(verdicts('z', 'x', 'x', 'y'), [

@@ -1,10 +1,7 @@
 /** Runs of a Raft cluster with faults. Options, faults and the operators' requests are drawn from the seed. */
-import { checkLinearizability } from '../../../../src/engine/check/linearizability/check.ts';
-import type { Monitor, Violation } from '../../../../src/engine/check/monitor.ts';
+import type { Monitor } from '../../../../src/engine/check/monitor.ts';
 import { formatCommand, type UserCommand } from '../../../../src/engine/protocols/raft/commands.ts';
-import { historyOf, keyValueStore } from '../../../../src/engine/protocols/key-value/history.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
-import type { RaftOptions } from '../../../../src/engine/protocols/raft/options.ts';
 import { RAFT_PROGRESS } from '../../../../src/engine/protocols/raft/progress.ts';
 import { RaftSafety } from '../../../../src/engine/protocols/raft/safety.ts';
 import {
@@ -16,7 +13,6 @@ import {
 import { randomSchedule, type ChaosProfile, type FaultKind } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
-import type { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import type { System } from '../../../../src/engine/sim/system.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { drawSieges, type Attack, type Battlefield } from './sieges.ts';
@@ -41,23 +37,11 @@ interface Tempo extends Pick<
   readonly faultsStop: Micros;
 }
 
+type Limit = 'snapshotThreshold' | 'snapshotChunk' | 'sessionLimit' | 'batch';
+type Feature = 'spares' | 'changes' | 'preVote' | 'leaderStickiness' | 'reads' | Limit;
+
 /** The conditions that a campaign draws from its seed, unless they are given. */
-export interface Conditions
-  extends
-    Tempo,
-    Pick<RaftParameters, 'readers' | 'loss' | 'duplication'>,
-    Pick<
-      RaftOptions,
-      | 'spares'
-      | 'changes'
-      | 'preVote'
-      | 'leaderStickiness'
-      | 'reads'
-      | 'snapshotThreshold'
-      | 'snapshotChunk'
-      | 'sessionLimit'
-      | 'batch'
-    > {
+export interface Conditions extends Tempo, Pick<RaftParameters, Feature | 'readers' | 'loss' | 'duplication'> {
   readonly members: number;
   /** How many servers may be down at the same time. */
   readonly maximumDown: number;
@@ -167,20 +151,8 @@ export interface FaultedCluster {
 export function faultedCluster(seed: number, given: Draw = () => ({}), create?: ServerFactory): FaultedCluster {
   const random = Random.fromSeed(seed).split('campaign');
   const conditions = { ...drawConditions(random.split('conditions')), ...given(random.split('given')) };
-  const {
-    members,
-    spares,
-    maximumDown,
-    drift,
-    latency,
-    interval,
-    faultsStop,
-    operators,
-    operations,
-    weights,
-    attacks,
-    ...options
-  } = conditions;
+  const { members, spares, maximumDown, drift, latency, interval, faultsStop, ...rest } = conditions;
+  const { operators, operations, weights, attacks, ...options } = rest;
   const servers = members + spares;
   const clients = WORKERS + (operators > 0 || attacks.length > 0 ? OPERATORS : 0);
   const parameters: RaftParameters = {
@@ -250,23 +222,13 @@ function withDrift(system: System<RaftMessage>, random: Random, servers: number,
   return { ...system, nodes: system.nodes.map((node, id) => (id < servers ? { ...node, clock: clock() } : node)) };
 }
 
-function drawWishes(
-  random: Random,
-  { operators, operations, faultsStop }: Conditions,
-  servers: number,
-): ScheduledAction[] {
+function drawWishes(random: Random, { operators, operations, faultsStop }: Conditions, servers: number): Schedule {
   const wishes: ScheduledAction[] = [];
   for (let at = 100 * MILLISECOND; at < faultsStop; at += 1 + random.integer(2 * operators)) {
     const op = random.pick(operations);
-    if (op)
-      wishes.push({
-        at,
-        action: {
-          kind: 'command',
-          node: servers + WORKERS + random.integer(OPERATORS),
-          command: drawWish(random, op, servers),
-        },
-      });
+    if (!op) continue;
+    const node = servers + WORKERS + random.integer(OPERATORS);
+    wishes.push({ at, action: { kind: 'command', node, command: drawWish(random, op, servers) } });
   }
   return wishes;
 }
@@ -289,65 +251,22 @@ function drawWish(random: Random, op: UserCommand['op'], servers: number): strin
   }
 }
 
-export interface Hunt {
-  readonly violation: Violation | undefined;
-  readonly simulator: Simulator<RaftMessage>;
-  readonly steps: number;
-  readonly conditions: Conditions;
-}
-
 /** @returns the first violation in a run with faults, if there is one */
-export function hunt(seed: number, given?: Draw, create?: ServerFactory): Hunt {
-  return examineCluster(
-    faultedCluster(seed, given, create),
-    seed,
-    relay(() => new RaftSafety()),
-  );
+export function hunt(seed: number, given?: Draw, create?: ServerFactory) {
+  const monitor = relay<RaftMessage>(() => new RaftSafety());
+  return examineCluster(faultedCluster(seed, given, create), seed, monitor);
 }
 
 /** Like `hunt`, but it knows only what the clients saw. */
-export function huntBlindly(seed: number, given?: Draw, create?: ServerFactory): Hunt {
+export function huntBlindly(seed: number, given?: Draw, create?: ServerFactory) {
   return examineCluster({ ...faultedCluster(seed, given, create), mustProgress: false }, seed);
 }
 
-function examineCluster(
-  { system, schedule, conditions, mustProgress }: FaultedCluster,
-  seed: number,
-  monitor?: Monitor<RaftMessage>,
-): Hunt {
+function examineCluster(cluster: FaultedCluster, seed: number, monitor?: Monitor<RaftMessage>) {
+  const { system, schedule, conditions, mustProgress } = cluster;
   const trace = new ClientNotes(conditions.members + conditions.spares);
-  const { violation, simulator } = examine({
-    system,
-    seed,
-    schedule,
-    faultsStop: conditions.faultsStop,
-    within: PROGRESS_WITHIN,
-    trace,
-    ...(monitor ? { monitor } : {}),
-    ...(mustProgress ? { goal: RAFT_PROGRESS } : {}),
-  });
-  return {
-    violation: violation ?? checkHistory(trace.notes, simulator.step),
-    simulator,
-    steps: simulator.step,
-    conditions,
-  };
-}
-
-/**
- * Clients that lose their sessions leave commands with unknown outcomes behind, which can make a history too hard to
- * decide.
- */
-const BUDGET = { moves: 200_000, bytes: 50_000_000 };
-
-/** Judges what the clients saw, without looking at the servers. */
-function checkHistory(notes: ClientNotes['notes'], step: number): Violation | undefined {
-  const found = checkLinearizability(keyValueStore, historyOf(notes), BUDGET);
-  return found.kind === 'violated'
-    ? {
-        property: 'linearizability',
-        step,
-        message: `No order explains what the clients saw: ${JSON.stringify(found.conflict)}`,
-      }
-    : undefined;
+  const deadline = { faultsStop: conditions.faultsStop, within: PROGRESS_WITHIN };
+  const checks = { ...(monitor && { monitor }), ...(mustProgress && { goal: RAFT_PROGRESS }) };
+  const { violation, simulator } = examine({ system, seed, schedule, trace, ...deadline, ...checks });
+  return { violation: violation ?? trace.violationAt(simulator.step), simulator, steps: simulator.step, conditions };
 }

@@ -1,6 +1,5 @@
-/** Small clusters for tests, and functions that read their runs. */
+/** Small clusters for tests, and functions that read their runs. Times are in milliseconds. */
 import assert from 'node:assert/strict';
-import { formatCommand } from '../../../../src/engine/protocols/raft/commands.ts';
 import type { RaftMessage, RaftNote } from '../../../../src/engine/protocols/raft/messages.ts';
 import { RaftSafety } from '../../../../src/engine/protocols/raft/safety.ts';
 import { RaftServer } from '../../../../src/engine/protocols/raft/server.ts';
@@ -12,27 +11,29 @@ import {
 } from '../../../../src/engine/protocols/raft/system.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
-import { tell } from '../runs.ts';
+import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
+import { inOrder, tell } from '../runs.ts';
 
-/** The first client of a cluster of five. */
+export type Options = Partial<RaftParameters> & { readonly seed?: number };
+
+export const SERVERS = [0, 1, 2, 3, 4];
 export const CLIENT = 5;
 
-export function cluster(
-  schedule: Schedule = [],
-  parameters: Partial<RaftParameters> = {},
-  seed = 1,
-  create?: ServerFactory,
-) {
-  return new Run({
-    system: raftSystem({ ...DEFAULT_RAFT, ...parameters }, create),
-    seed,
-    schedule,
-    monitor: () => new RaftSafety(),
-  });
+export function newCluster(schedule: Schedule, { seed = 1, ...parameters }: Options, create?: ServerFactory) {
+  const system = raftSystem({ ...DEFAULT_RAFT, ...parameters }, create);
+  return new Run({ system, seed, schedule: inOrder(schedule), monitor: () => new RaftSafety() });
 }
 
-/** @param time in milliseconds */
+/** Continues a run, which must not violate any property. */
+export function advance(run: Run<RaftMessage>, until: number) {
+  run.advanceUntil(until * MILLISECOND);
+  assert.deepEqual(run.violations, []);
+  return run;
+}
+
+export const cluster = (until: number, schedule: Schedule, options: Options = {}) =>
+  advance(newCluster(schedule, options), until);
+
 export const ask = (time: number, command: string, client = CLIENT) => tell(time, client, command);
 
 export function servers(run: Run<RaftMessage>): RaftServer[] {
@@ -40,20 +41,14 @@ export function servers(run: Run<RaftMessage>): RaftServer[] {
 }
 
 export function leaders(run: Run<RaftMessage>) {
-  return run
-    .at(run.steps)
-    .nodes.flatMap(({ id, life }) =>
-      life instanceof RaftServer && life.state.role === 'leader' ? [{ id, term: life.state.currentTerm }] : [],
-    );
+  const leading = servers(run).filter(({ state }) => state.role === 'leader');
+  return leading.map(({ context, state }) => ({ id: context.node, term: state.currentTerm }));
 }
 
-/** The leader after a second without faults. */
-export function firstLeader(parameters: Partial<RaftParameters> = {}) {
-  const run = cluster([], parameters);
-  run.advanceUntil(SECOND);
-  const [leader] = leaders(run);
-  assert.ok(leader);
-  return leader;
+/** The leader after a second without faults, and the other servers. */
+export function firstLeader(options: Options = {}) {
+  const { id, term } = leaders(cluster(1000, [], options))[0]!;
+  return { id, term, others: SERVERS.filter((server) => server !== id) };
 }
 
 export function notes<Kind extends RaftNote['note']>(run: Run<RaftMessage>, kind: Kind) {
@@ -63,23 +58,8 @@ export function notes<Kind extends RaftNote['note']>(run: Run<RaftMessage>, kind
   );
 }
 
-/** The answers that clients got, in order. For administrative commands, the value is their outcome. */
-export function completions(run: Run<RaftMessage>) {
-  return notes(run, 'completed').map(({ serial, command, result, time, node }) => ({
-    serial,
-    time,
-    node,
-    text: formatCommand(command),
-    value: 'value' in result ? result.value : 'refused' in result ? result.refused : 'done',
-  }));
-}
-
-export const answers = (run: Run<RaftMessage>) => completions(run).map(({ value }) => value);
-
-/** How often each kind of message was sent. */
-export function sends(run: Run<RaftMessage>, type: RaftMessage['type']): number {
-  let count = 0;
-  for (const { kind, payload } of run.trace)
-    if (kind === 'send' && (payload as { message: RaftMessage }).message.type === type) count++;
-  return count;
-}
+/** The answers that clients got, in order. For administrative commands, that is their outcome. */
+export const answers = (run: Run<RaftMessage>) =>
+  notes(run, 'completed').map(({ result }) =>
+    'value' in result ? result.value : 'refused' in result ? result.refused : 'done',
+  );

@@ -14,20 +14,12 @@ const get = { op: 'get' as const, key: 'x' };
 
 describe("clients' history", () => {
   it('has their requests and answers', () => {
-    const run = cluster([ask(1000, 'set x 7'), ask(1001, 'add x 3'), ask(1002, 'get x'), ask(1003, 'transfer n2')]);
-    run.advanceUntil(2 * SECOND);
-    const history = historyOf(run.trace);
-    assert.deepEqual(
-      history.map(({ process, input, output }) => [process, input.op, output]),
-      [
-        [0, 'set', 7],
-        [0, 'add', 10],
-        [0, 'get', 10],
-      ],
-    );
-    assert.ok(
-      history.every(({ invoked, returned }) => invoked >= SECOND && returned > invoked && returned < 2 * SECOND),
-    );
+    const commands = ['set x 7', 'add x 3', 'get x', 'transfer n2'].map((text, place) => ask(1000 + place, text));
+    const history = historyOf(cluster(2000, commands).trace);
+    const operations = history.map(({ process, input, output }) => `${process}: ${input.op} ${output}`);
+    assert.deepEqual(operations, ['0: set 7', '0: add 10', '0: get 10']);
+    for (const { invoked, returned } of history)
+      assert.ok(SECOND <= invoked && invoked < returned && returned < 2 * SECOND);
     assert.equal(checkLinearizability(keyValueStore, history).kind, 'linearizable');
   });
 

@@ -48,6 +48,7 @@ function mutant(
 
 const lostEntries = ['leader-completeness', 'state-machine-safety', 'log-matching'] as const;
 const twoLeaders = ['election-safety', ...lostEntries] as const;
+const wrongChanges = ['one-change-at-a-time', ...twoLeaders] as const;
 const wrongAnswers = ['linearizability'] as const;
 
 /** Faults in quick succession, with some options switched on. */
@@ -88,6 +89,23 @@ const reading: Partial<Conditions> = { readers: 2, thinkTime: 3 * MILLISECOND, r
 const readIndex = underAttack(stale, { ...reading, reads: 'read-index' });
 const leaseAmid = (attacks: readonly Attack[]): Draw => underAttack(attacks, { ...reading, batch: 1, reads: 'lease' });
 const lease = leaseAmid(stale);
+const badDisks = amidFaults({ weights: { ...BASIC.weights, 'corrupt-disk': 1 } });
+const inParts = amidFaults({ snapshotThreshold: 2, snapshotChunk: 1 });
+const compacting = amidFaults({ ...changing, spares: 2, snapshotThreshold: 2 });
+const wholesale = amidFaults({ ...changing, spares: 2, operations: ['members'] });
+const slowSchism = schism(100 * MILLISECOND);
+const fastSchism = schism(30 * MILLISECOND);
+const slowJoint = joint({ thinkTime: 60 * MILLISECOND });
+const blinking = joint({ thinkTime: 10 * MILLISECOND, weights: { blink: 1 }, interval: 20 * MILLISECOND });
+const pair = underAttack(['secession'], { ...changing, members: 2, spares: 1, preVote: true });
+const drifting = underAttack(stale, { ...reading, reads: 'lease', drift: 300_000 });
+const lateCoup = leaseAmid(['late-coup']);
+const handovers = underAttack([], {
+  operators: 10 * MILLISECOND,
+  operations: ['transfer'],
+  interval: 10 * MILLISECOND,
+  weights: { isolate: 2, partition: 2, cut: 1, heal: 4 },
+});
 
 const votesAndTerms: readonly RaftMutant[] = [
   mutant('votes not persisted', basic, twoLeaders, (server) => {
@@ -103,13 +121,9 @@ const votesAndTerms: readonly RaftMutant[] = [
     elections.hasVoteFor = () => true;
   }),
   mutant('votes of an earlier candidacy counted', basic, twoLeaders, (server) => {
-    const { onRequestVoteReply } = server.elections;
+    const count = server.elections.onRequestVoteReply.bind(server.elections);
     server.elections.onRequestVoteReply = (voter, message) =>
-      onRequestVoteReply.call(
-        server.elections,
-        voter,
-        message.voteGranted ? { ...message, term: server.state.currentTerm } : message,
-      );
+      count(voter, message.voteGranted ? { ...message, term: server.state.currentTerm } : message);
   }),
   mutant('a promise before the election taken for a vote', preVote, twoLeaders, (server) => {
     const { start } = server.elections;
@@ -167,21 +181,16 @@ const replication: readonly RaftMutant[] = [
     replication.matched = (follower, index) => matched.call(replication, follower, Math.min(index, log.lastIndex));
   }),
   mutant('entries acknowledged before they are on the disk', basic, lostEntries, () => {}, onForgetfulDisk),
-  mutant(
-    'a damaged log taken to end where it is damaged',
-    amidFaults({ weights: { ...BASIC.weights, 'corrupt-disk': 1 } }),
-    twoLeaders,
-    (server) => {
-      const { recover } = server;
-      server.recover = () => {
-        const { log } = server.context.store;
-        for (let position = log.start; position < log.length; position++)
-          if (log.isDamaged(position)) log.truncate(position);
-        recover.call(server);
-        return null;
-      };
-    },
-  ),
+  mutant('a damaged log taken to end where it is damaged', badDisks, twoLeaders, (server) => {
+    const { recover } = server;
+    server.recover = () => {
+      const { log } = server.context.store;
+      for (let position = log.start; position < log.length; position++)
+        if (log.isDamaged(position)) log.truncate(position);
+      recover.call(server);
+      return null;
+    };
+  }),
 ];
 
 const sessions: readonly RaftMutant[] = [
@@ -215,28 +224,18 @@ const snapshots: readonly RaftMutant[] = [
       take.call(server.snapshots);
     };
   }),
-  mutant(
-    'a part of a snapshot lost',
-    amidFaults({ snapshotThreshold: 2, snapshotChunk: 1 }),
-    ['linearizability', 'state-machine-safety'],
-    ({ snapshots }) => {
-      snapshots.isNextPart = () => true;
-    },
-  ),
-  mutant(
-    'a snapshot without its configuration',
-    amidFaults({ ...changing, spares: 2, snapshotThreshold: 2 }),
-    ['one-change-at-a-time', ...twoLeaders],
-    ({ log }) => {
-      const { compact } = log;
-      const { configuration } = log.latestConfiguration;
-      log.compact = (snapshot) => compact.call(log, { ...snapshot, configuration });
-    },
-  ),
+  mutant('a part of a snapshot lost', inParts, [...wrongAnswers, 'state-machine-safety'], (server) => {
+    server.snapshots.isNextPart = () => true;
+  }),
+  mutant('a snapshot without its configuration', compacting, wrongChanges, ({ log }) => {
+    const { compact } = log;
+    const { configuration } = log.latestConfiguration;
+    log.compact = (snapshot) => compact.call(log, { ...snapshot, configuration });
+  }),
 ];
 
 const membership: readonly RaftMutant[] = [
-  mutant('two changes at once', single, ['one-change-at-a-time', ...twoLeaders], ({ changes }) => {
+  mutant('two changes at once', single, wrongChanges, ({ changes }) => {
     const { request } = changes;
     changes.isSettled = () => true;
     changes.request = (...asked) => {
@@ -244,45 +243,25 @@ const membership: readonly RaftMutant[] = [
       request.apply(changes, asked);
     };
   }),
-  mutant(
-    'a change before an entry of the own term is committed',
-    schism(100 * MILLISECOND),
-    ['one-change-at-a-time', ...twoLeaders],
-    ({ changes }) => {
-      changes.knowsCommitted = () => true;
-    },
-  ),
-  mutant(
-    'several servers changed at once without joint consensus',
-    amidFaults({ ...changing, spares: 2, operations: ['members'] }),
-    ['one-change-at-a-time', ...twoLeaders],
-    ({ changes }) => {
-      changes.isOneStep = () => true;
-    },
-  ),
-  mutant(
-    'joint consensus with one majority of all',
-    joint({ thinkTime: 60 * MILLISECOND }),
-    twoLeaders,
-    ({ membership }) => {
-      const combined = (): Configuration => [membersOf(membership.configuration)];
-      membership.isQuorum = (servers) => isQuorum(combined(), servers);
-      membership.quorumValue = (values) => quorumValue(combined(), values);
-    },
-  ),
-  mutant(
-    'joint consensus left before it is committed',
-    joint({ thinkTime: 60 * MILLISECOND }),
-    ['one-change-at-a-time', ...twoLeaders],
-    ({ membership, changes }) => {
-      const { onCommit } = changes;
-      changes.onCommit = () => {
-        Object.defineProperty(membership, 'isCommitted', { get: () => true, configurable: true });
-        onCommit.call(changes);
-        Reflect.deleteProperty(membership, 'isCommitted');
-      };
-    },
-  ),
+  mutant('a change before an entry of the own term is committed', slowSchism, wrongChanges, (server) => {
+    server.changes.knowsCommitted = () => true;
+  }),
+  mutant('several servers changed at once without joint consensus', wholesale, wrongChanges, (server) => {
+    server.changes.isOneStep = () => true;
+  }),
+  mutant('joint consensus with one majority of all', slowJoint, twoLeaders, ({ membership }) => {
+    const combined = (): Configuration => [membersOf(membership.configuration)];
+    membership.isQuorum = (servers) => isQuorum(combined(), servers);
+    membership.quorumValue = (values) => quorumValue(combined(), values);
+  }),
+  mutant('joint consensus left before it is committed', slowJoint, wrongChanges, ({ membership, changes }) => {
+    const { onCommit } = changes;
+    changes.onCommit = () => {
+      Object.defineProperty(membership, 'isCommitted', { get: () => true, configurable: true });
+      onCommit.call(changes);
+      Reflect.deleteProperty(membership, 'isCommitted');
+    };
+  }),
   mutant(
     'the next configuration proposed just before the last one is committed',
     joint(),
@@ -291,57 +270,35 @@ const membership: readonly RaftMutant[] = [
       const { commit, membership, replication } = server;
       server.commit = (index) => {
         const { configuration } = membership;
-        if (server.state.role === 'leader' && isJoint(configuration) && membership.inForce().index <= index)
-          replication.append({
-            kind: 'configuration',
-            term: server.state.currentTerm,
-            configuration: configuration.slice(1),
-          });
+        const { role, currentTerm: term } = server.state;
+        if (role === 'leader' && isJoint(configuration) && membership.inForce().index <= index)
+          replication.append({ kind: 'configuration', term, configuration: configuration.slice(1) });
         commit.call(server, index);
       };
     },
   ),
-  mutant(
-    'a configuration used only when it is committed',
-    joint({ thinkTime: 10 * MILLISECOND, weights: { blink: 1 }, interval: 20 * MILLISECOND }),
-    ['one-change-at-a-time', ...twoLeaders],
-    (server) => {
-      const committed = () => server.log.configurationAt(server.state.commitIndex).configuration;
-      server.membership.isQuorum = (servers) => isQuorum(committed(), servers);
-      server.membership.quorumValue = (values) => quorumValue(committed(), values);
-    },
-  ),
-  mutant(
-    'a configuration kept though its entry was removed',
-    schism(30 * MILLISECOND),
-    ['one-change-at-a-time', ...twoLeaders],
-    ({ log }) => {
-      const { truncateFrom } = log;
-      log.truncateFrom = (index) => {
-        const before = log.capture();
-        truncateFrom.call(log, index);
-        log.restore(before);
-      };
-    },
-  ),
-  mutant(
-    'a removed leader counts itself',
-    underAttack(['secession'], { ...changing, members: 2, spares: 1, preVote: true }),
-    ['progress', ...twoLeaders],
-    (server) => {
-      const self = server.context.node;
-      const reached = (group: Group, values: Int32Array, index: number) =>
-        group.filter((member) => values[member]! >= index).length + (group.includes(self) ? 0 : 1) >=
-        majority(group.length);
-      server.membership.quorumValue = (values) =>
-        Math.max(
-          0,
-          ...[...values].filter((index) =>
-            server.membership.configuration.every((group) => reached(group, values, index)),
-          ),
-        );
-    },
-  ),
+  mutant('a configuration used only when it is committed', blinking, wrongChanges, (server) => {
+    const committed = () => server.log.configurationAt(server.state.commitIndex).configuration;
+    server.membership.isQuorum = (servers) => isQuorum(committed(), servers);
+    server.membership.quorumValue = (values) => quorumValue(committed(), values);
+  }),
+  mutant('a configuration kept though its entry was removed', fastSchism, wrongChanges, ({ log }) => {
+    const { truncateFrom } = log;
+    log.truncateFrom = (index) => {
+      const before = log.capture();
+      truncateFrom.call(log, index);
+      log.restore(before);
+    };
+  }),
+  mutant('a removed leader counts itself', pair, ['progress', ...twoLeaders], (server) => {
+    const self = server.context.node;
+    const reached = (group: Group, values: Int32Array, index: number) =>
+      group.filter((member) => values[member]! >= index).length + (group.includes(self) ? 0 : 1) >=
+      majority(group.length);
+    const isReached = (values: Int32Array, index: number) =>
+      server.membership.configuration.every((group) => reached(group, values, index));
+    server.membership.quorumValue = (values) => Math.max(0, ...values.filter((index) => isReached(values, index)));
+  }),
 ];
 
 const reads: readonly RaftMutant[] = [
@@ -351,14 +308,9 @@ const reads: readonly RaftMutant[] = [
   mutant('a read index without confirming the leadership', readIndex, wrongAnswers, ({ reads }) => {
     reads.isConfirmed = () => true;
   }),
-  mutant(
-    'a lease without a margin for drift',
-    underAttack(stale, { ...reading, reads: 'lease', drift: 300_000 }),
-    wrongAnswers,
-    ({ reads, options }) => {
-      reads.leaseDuration = () => options.electionTimeoutMin;
-    },
-  ),
+  mutant('a lease without a margin for drift', drifting, wrongAnswers, ({ reads, options }) => {
+    reads.leaseDuration = () => options.electionTimeoutMin;
+  }),
   mutant('a lease from when answers came', lease, wrongAnswers, (server) => {
     const { acknowledged } = server.replication;
     const confirmedAt = new Map<number, number>();
@@ -388,45 +340,20 @@ const reads: readonly RaftMutant[] = [
       else onMessage.call(server, from, message);
     };
   }),
-  mutant(
-    'a lease taken up again after an abandoned handover',
-    leaseAmid(['late-coup']),
-    wrongAnswers,
-    ({ transfer }) => {
-      const { onTimeout } = transfer;
-      transfer.onTimeout = () => {
-        transfer.state.hasHandedOver = false;
-        onTimeout.call(transfer);
-      };
-    },
-  ),
+  mutant('a lease taken up again after an abandoned handover', lateCoup, wrongAnswers, ({ transfer }) => {
+    const { onTimeout } = transfer;
+    transfer.onTimeout = () => {
+      transfer.state.hasHandedOver = false;
+      onTimeout.call(transfer);
+    };
+  }),
 ];
 
-const transfers: readonly RaftMutant[] = [
-  mutant(
-    'a handover that is never given up',
-    underAttack([], {
-      operators: 10 * MILLISECOND,
-      operations: ['transfer'],
-      interval: 10 * MILLISECOND,
-      weights: { isolate: 2, partition: 2, cut: 1, heal: 4 },
-    }),
-    ['progress'],
-    ({ transfer }) => {
-      transfer.onTimeout = () => {};
-    },
-  ),
-];
+const transfers = mutant('a handover that is never given up', handovers, ['progress'], ({ transfer }) => {
+  transfer.onTimeout = () => {};
+});
 
-export const raftMutants: readonly RaftMutant[] = [
-  ...votesAndTerms,
-  ...replication,
-  ...sessions,
-  ...snapshots,
-  ...membership,
-  ...reads,
-  ...transfers,
-];
+export const raftMutants = [votesAndTerms, replication, sessions, snapshots, membership, reads, transfers].flat();
 
 function incremented(entry: Entry): Entry {
   if (entry.kind !== 'command') return entry;

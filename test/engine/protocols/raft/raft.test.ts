@@ -1,44 +1,37 @@
 import assert from 'node:assert/strict';
 import { DEFAULT_RAFT, raftSystem, type RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { crash, restart } from '../runs.ts';
-import { answers, ask, CLIENT, cluster, completions, leaders, notes } from './cluster.ts';
+import { crash, ms, restart } from '../runs.ts';
+import { answers, ask, CLIENT, cluster, notes, SERVERS, servers } from './cluster.ts';
+
+const damage = (node: number) => [crash(2000, node), ms(2001, { kind: 'corrupt-disk', node }), restart(2100, node)];
 
 describe('Raft', () => {
-  it('elects one leader from a cold start, and keeps it while nothing fails', () => {
-    for (let seed = 1; seed <= 30; seed++) {
-      const run = cluster([], {}, seed);
-      run.advanceUntil(2 * SECOND);
-      const [leader, ...others] = leaders(run);
-      assert.ok(leader && others.length === 0);
-      run.advanceUntil(10 * SECOND);
-      assert.deepEqual(leaders(run), [leader]);
+  it('recovers from its disks: a cluster that crashed as a whole has lost nothing committed', () => {
+    const outage = SERVERS.flatMap((node) => [crash(2000, node), restart(2500, node)]);
+    const run = cluster(6000, [ask(1000, 'set x 7'), ...outage, ask(4000, 'get x')]);
+    assert.deepEqual([answers(run), notes(run, 'recovered').length], [[7, 7], 5]);
+  });
+
+  it('excludes a server with a damaged disk from everything, and the server says so', () => {
+    const schedule = [ask(1000, 'set x 1'), ask(1100, 'set x 2'), ...damage(1), ask(4000, 'set x 3')];
+    for (let seed = 1; seed <= 10; seed++) {
+      const run = cluster(6000, schedule, { seed });
+      const reasons = notes(run, 'out-of-service').map(({ why }) => why);
+      assert.match(reasons.join(), /^(its term|its vote|entry [12] of its log)$/);
+      assert.deepEqual(answers(run), [1, 2, 3]);
+      for (const { time, kind, node } of run.trace) if (time > 2 * SECOND && node === 1) assert.notEqual(kind, 'send');
     }
   });
 
-  it('recovers from its disks: a cluster that crashed as a whole has lost nothing committed', () => {
-    const everyone = [0, 1, 2, 3, 4];
-    const run = cluster([
-      ask(1000, 'set x 7'),
-      ...everyone.map((node) => crash(2000, node)),
-      ...everyone.map((node) => restart(2500, node)),
-      ask(4000, 'get x'),
-    ]);
-    run.advanceUntil(6 * SECOND);
-    assert.deepEqual(answers(run), [7, 7]);
-    assert.equal(notes(run, 'recovered').length, 5);
-  });
-
-  it('numbers commands so that a crashed client never reuses a number', () => {
-    const run = cluster([ask(1000, 'add x 1'), crash(1500, CLIENT), restart(1600, CLIENT), ask(1700, 'add x 1')]);
-    run.advanceUntil(3 * SECOND);
-    assert.deepEqual(
-      completions(run).map(({ serial, value }) => [serial, value]),
-      [
-        [1, 1],
-        [2, 2],
-      ],
-    );
+  it('never lets a client reuse a number, after a crash or with a damaged disk', () => {
+    const commands = [ask(1000, 'add x 1'), ask(2200, 'add x 1')];
+    const crashed = cluster(4000, [...commands, crash(1500, CLIENT), restart(1600, CLIENT)]);
+    const serials = notes(crashed, 'completed').map(({ serial }) => serial);
+    assert.deepEqual([...serials, ...answers(crashed)], [1, 2, 1, 2]);
+    const damaged = cluster(4000, [...commands, ...damage(CLIENT)]);
+    assert.equal(notes(damaged, 'out-of-service')[0]?.node, CLIENT);
+    assert.equal(servers(damaged)[0]?.machine.contents().get('x'), 1);
   });
 
   it('refuses invalid parameters, and says why', () => {

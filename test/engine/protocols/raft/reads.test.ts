@@ -1,77 +1,41 @@
 import assert from 'node:assert/strict';
 import { leaseDuration } from '../../../../src/engine/protocols/raft/reads.ts';
-import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
-import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { answers, ask, cluster, completions, notes, servers } from './cluster.ts';
+import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
+import { answers, ask, CLIENT, cluster, notes, servers } from './cluster.ts';
+
+const COMMANDS = [ask(1000, 'set x 1'), ask(1200, 'get x'), ask(1400, 'get y')];
 
 describe('reads', () => {
-  it('through the log take one entry each', () => {
-    const run = cluster([ask(1000, 'set x 1'), ask(1200, 'get x'), ask(1400, 'get x')]);
-    run.advanceUntil(2 * SECOND);
-    assert.equal(servers(run)[0]?.log.lastIndex, 3);
-  });
+  it('through the log take one entry each', () => assert.equal(servers(cluster(2000, COMMANDS))[0]?.log.lastIndex, 3));
 
   for (const reads of ['read-index', 'lease'] as const) {
-    describe(reads === 'lease' ? 'by lease' : 'by read index', () => {
-      it('take no entries otherwise, and a leader begins with an entry of its own', () => {
-        const run = cluster([ask(1000, 'set x 1'), ask(1200, 'get x'), ask(1400, 'get y')], { reads });
-        run.advanceUntil(2 * SECOND);
-        assert.deepEqual(answers(run), [1, 1, null]);
-        const { log } = servers(run)[0]!;
-        assert.deepEqual(
-          [1, 2].map((index) => log.entryAt(index).kind),
-          ['no-op', 'command'],
-        );
-        assert.equal(log.lastIndex, 2);
-        assert.deepEqual(
-          notes(run, 'read-served').map(({ by, index }) => [by, index]),
-          [
-            [reads, 2],
-            [reads, 2],
-          ],
-        );
-      });
-
-      it('are answered by the only server of a cluster', () => {
-        const run = cluster([ask(1000, 'get x', 1)], { reads, servers: 1 });
-        run.advanceUntil(2 * SECOND);
-        assert.deepEqual(answers(run), [null]);
-      });
+    it(`take no entries, and a leader begins with an entry of its own: ${reads}`, () => {
+      const run = cluster(2000, COMMANDS, { reads });
+      const { log } = servers(run)[0]!;
+      const served = notes(run, 'read-served').map(({ by, index }) => `${by} at ${index}`);
+      assert.deepEqual([answers(run), served], [[1, 1, null], Array(2).fill(`${reads} at 2`)]);
+      assert.deepEqual([log.entryAt(1).kind, log.entryAt(2).kind, log.lastIndex], ['no-op', 'command', 2]);
     });
+
+    it(`are answered by the only server of a cluster: ${reads}`, () =>
+      assert.deepEqual(answers(cluster(2000, [ask(1000, 'get x', 1)], { reads, servers: 1 })), [null]));
   }
 
   it('by lease need no messages between servers', () => {
-    const quiet = (reads: RaftParameters['reads']) => {
-      const count = (gets: number) => {
-        const run = cluster(
-          Array.from({ length: gets }, (_, i) => ask(1010 + i, 'get x')),
-          { reads, heartbeatInterval: 50 * MILLISECOND },
-        );
-        run.advanceUntil(1400 * 1000);
-        assert.equal(completions(run).length, gets);
-        return [...run.trace].filter(({ kind, node }) => kind === 'send' && node !== null && node < 5).length - gets;
-      };
-      return count(5) - count(0);
+    const messages = (reads: 'lease' | 'read-index', gets: number) => {
+      const commands = Array.from({ length: gets }, (_, i) => ask(1010 + i, 'get x'));
+      const run = cluster(1400, commands, { reads, heartbeatInterval: 50 * MILLISECOND });
+      assert.equal(answers(run).length, gets);
+      return [...run.trace].filter(({ kind, node }) => kind === 'send' && node !== CLIENT).length - gets;
     };
-    assert.equal(quiet('lease'), 0);
-    assert.ok(quiet('read-index') >= 5 * 8);
+    assert.equal(messages('lease', 5), messages('lease', 0));
+    assert.ok(messages('read-index', 5) >= messages('read-index', 0) + 5 * 8);
   });
 
   it('by lease rely on a promise for as long as the slowest and the fastest clock allow', () => {
-    const table: [number, number, number][] = [
-      [150_000, 0, 149_998],
-      [150_000, 100, 149_968],
-      [150_000, 20_000, 144_115],
-      [150_000, 500_000, 49_998],
-      [150_000, 999_999, 0],
-      [2, 0, 0],
-      [1, 0, 0],
-    ];
-    for (const [electionTimeoutMin, clockDriftBound, expected] of table)
-      assert.equal(
-        leaseDuration({ electionTimeoutMin, clockDriftBound }),
-        expected,
-        String([electionTimeoutMin, clockDriftBound]),
-      );
+    const lease = (timeout: number, drift = 0) =>
+      leaseDuration({ electionTimeoutMin: timeout, clockDriftBound: drift });
+    const leases = [0, 100, 20_000, 500_000, 999_999].map((drift) => lease(150_000, drift));
+    assert.deepEqual([...leases, lease(2), lease(1)], [149_998, 149_968, 144_115, 49_998, 0, 0, 0]);
   });
 });

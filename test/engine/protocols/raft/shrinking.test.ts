@@ -1,12 +1,10 @@
 import assert from 'node:assert/strict';
 import { RunShrinker } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
-import { DEFAULT_RAFT, raftSystem } from '../../../../src/engine/protocols/raft/system.ts';
 import { renameRaftCommand, withoutRaftNode } from '../../../../src/engine/protocols/raft/shrinking.ts';
 import { withoutNode } from '../../../../src/engine/check/shrinking/without-node.ts';
 import { assertFails, assertMinimal } from '../../check/shrinking/minimality.ts';
 import { raftMutants } from './mutants.ts';
 import { clusters, failingRun } from './shrink-mutants.ts';
-import { simplerRaft } from './simpler.ts';
 
 /** Bugs that show soon, and need nothing but the servers' own code, or a few faults. */
 const SAMPLE = [
@@ -19,18 +17,13 @@ const SAMPLE = [
 describe('a shrunk run that breaks Raft', () => {
   for (const name of SAMPLE) {
     it(`shows the same violation in a small part of it: ${name}`, () => {
-      const mutant = raftMutants.find((each) => each.name === name);
-      const run = mutant && failingRun(mutant, 1, 300);
-      assert.ok(mutant && run);
+      const mutant = raftMutants.find((each) => each.name === name)!;
+      const run = failingRun(mutant, 1, 300)!;
       const subject = clusters(mutant.create, run.property === 'progress');
-      const shrinker = new RunShrinker(subject, run);
-      const result = shrinker.run();
+      const result = new RunShrinker(subject, run).run();
       assert.ok(result.kind === 'minimal');
       const { smallest } = result;
-      assert.ok(
-        run.schedule.length > 100 && smallest.size.faults <= 4,
-        `${smallest.size.faults} faults are left of ${run.schedule.length}`,
-      );
+      assert.ok(run.schedule.length > 100 && smallest.size.faults <= 4, `${smallest.size.faults} faults are left`);
       assertFails(subject, run.property, smallest);
       assertMinimal(subject, run.property, smallest);
     });
@@ -55,26 +48,5 @@ describe('a simpler cluster', () => {
     assert.equal(renameRaftCommand('transfer n2', rename), undefined);
     assert.equal(renameRaftCommand('snapshot', rename), 'snapshot');
     assert.equal(renameRaftCommand('set x 1', rename), 'set x 1');
-  });
-
-  it('has one more usual setting at a time, until there are no others', () => {
-    let parameters = {
-      ...DEFAULT_RAFT,
-      loss: 0.2,
-      preVote: true,
-      reads: 'lease' as const,
-      electionTimeoutMax: 200_000,
-      clockDriftBound: 5,
-    };
-    const seen: unknown[] = [];
-    for (;;) {
-      const [simpler] = simplerRaft(parameters);
-      if (!simpler) break;
-      raftSystem(simpler);
-      seen.push(simpler);
-      parameters = simpler as typeof parameters;
-    }
-    assert.equal(seen.length, 6);
-    assert.deepEqual(parameters, { ...DEFAULT_RAFT, latency: { kind: 'constant', value: 10_000 } });
   });
 });

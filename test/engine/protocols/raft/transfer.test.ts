@@ -1,55 +1,33 @@
 import assert from 'node:assert/strict';
-import type { RaftParameters } from '../../../../src/engine/protocols/raft/system.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
+import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
 import { crash } from '../runs.ts';
-import { answers, ask, CLIENT, cluster, firstLeader, leaders, sends } from './cluster.ts';
+import { advance, answers, ask, CLIENT, cluster, firstLeader, leaders } from './cluster.ts';
 
-function parts(parameters: Partial<RaftParameters> = {}) {
-  const leader = firstLeader(parameters);
-  const [target = 0, ...others] = [0, 1, 2, 3, 4].filter((node) => node !== leader.id);
-  return { leader: leader.id, term: leader.term, target, others };
-}
+const transfer = (time: number, server: number, client = CLIENT) => ask(time, `transfer n${server + 1}`, client);
 
 describe('a handover', () => {
-  for (const [title, parameters] of [
-    ['', {}],
-    [' though servers ask before they stand', { preVote: true }],
-    [' though voters heed no candidates', { leaderStickiness: true }],
-    [' though the leader has a lease', { reads: 'lease' }],
-  ] as const) {
-    it(`makes the wanted server the leader within a few messages${title}`, () => {
-      const { term, target } = parts(parameters);
-      const run = cluster([ask(1000, 'set x 1'), ask(1500, `transfer n${target + 1}`), ask(2000, 'get x')], parameters);
-      run.advanceUntil(1600 * 1000);
-      assert.deepEqual(leaders(run), [{ id: target, term: term + 1 }]);
-      run.advanceUntil(3 * SECOND);
-      assert.deepEqual(answers(run), [1, 'done', 1]);
-      assert.equal(sends(run, 'TimeoutNow'), 1);
-      assert.deepEqual(run.violations, []);
+  for (const options of [{}, { preVote: true }, { leaderStickiness: true }, { reads: 'lease' }] as const) {
+    it(`makes the wanted server the leader within a few messages: ${JSON.stringify(options)}`, () => {
+      const { term, others } = firstLeader(options);
+      const run = cluster(1600, [ask(1000, 'set x 1'), transfer(1500, others[0]!), ask(2000, 'get x')], options);
+      assert.deepEqual(leaders(run), [{ id: others[0], term: term + 1 }]);
+      assert.deepEqual(answers(advance(run, 3000)), [1, 'done', 1]);
+      const sent = [...run.trace].flatMap(({ kind, payload }) => (kind === 'send' ? [payload] : []));
+      assert.equal(
+        (sent as { message: RaftMessage }[]).filter(({ message }) => message.type === 'TimeoutNow').length,
+        1,
+      );
     });
   }
 
   it("is already done if the leader is the target, and refused if the target isn't a member", () => {
-    const { leader } = parts({ spares: 1 });
-    const run = cluster([ask(1000, `transfer n${leader + 1}`), ask(1500, 'transfer n5'), ask(2000, 'transfer n7')], {
-      spares: 1,
-    });
-    run.advanceUntil(3 * SECOND);
-    assert.deepEqual(answers(run), ['done', 'not-a-member', 'unknown-server']);
+    const commands = [transfer(1000, firstLeader({ spares: 1 }).id), transfer(1500, 4), transfer(2000, 6)];
+    assert.deepEqual(answers(cluster(3000, commands, { spares: 1 })), ['done', 'not-a-member', 'unknown-server']);
   });
 
   it("can't run at the same time as another one", () => {
-    const { target, others } = parts();
-    const [other = 0] = others;
-    const run = cluster(
-      [
-        crash(900, target),
-        ask(1000, `transfer n${target + 1}`, CLIENT),
-        ask(1050, `transfer n${other + 1}`, CLIENT + 1),
-      ],
-      { clients: 2 },
-    );
-    run.advanceUntil(3 * SECOND);
-    assert.deepEqual(answers(run), ['transfer-under-way', 'transfer-timed-out']);
+    const [target = 0, other = 0] = firstLeader().others;
+    const schedule = [crash(900, target), transfer(1000, target), transfer(1050, other, CLIENT + 1)];
+    assert.deepEqual(answers(cluster(3000, schedule, { clients: 2 })), ['transfer-under-way', 'transfer-timed-out']);
   });
 });

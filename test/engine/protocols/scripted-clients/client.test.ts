@@ -2,37 +2,20 @@ import assert from 'node:assert/strict';
 import { isOfOperations, operationsOf } from '../../../../src/engine/protocols/replicated-store/operations.ts';
 import { scriptedSystem } from '../../../../src/engine/protocols/scripted-clients/client.ts';
 import { formatScripted, parseScripted } from '../../../../src/engine/protocols/scripted-clients/commands.ts';
-import { Run } from '../../../../src/engine/sim/run.ts';
-import type { ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
-import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
-
-const tell = (at: number, command: string): ScheduledAction => ({
-  at: at * MILLISECOND,
-  action: { kind: 'command', node: 0, command },
-});
+import { runOf, tell } from '../runs.ts';
 
 describe('a scripted client', () => {
   it('does one thing after another, and finishes a moment before the next one can begin', () => {
-    const run = new Run({
-      system: scriptedSystem(1),
-      seed: 0,
-      schedule: [tell(10, 'write x 1 for 20 ms'), tell(20, 'read x nothing for 5ms'), tell(35, 'read y 2 for 5 ms')],
-    });
-    run.advanceUntil(MILLISECOND * 100);
-    const operations = operationsOf([...run.trace].filter(isOfOperations));
-    assert.deepEqual(
-      operations.map(({ command, invoked, outcome }) => [
-        command.op,
-        invoked,
-        outcome?.at,
-        outcome?.kind === 'completed' && outcome.value,
-      ]),
-      [
-        ['write', 10_000, 29_999, 1],
-        ['read', 29_999, 34_998, null],
-        ['read', 35_000, 39_999, 2],
-      ],
+    const script = [tell(10, 0, 'write x 1 for 20 ms'), tell(20, 0, 'read x nothing for 5ms')];
+    const run = runOf(scriptedSystem(1), [...script, tell(35, 0, 'read y 2 for 5 ms')]);
+    const operations = operationsOf([...run.trace].filter(isOfOperations)).map(({ command, invoked, outcome }) =>
+      outcome?.kind === 'completed' ? `${command.op} ${outcome.value} from ${invoked} to ${outcome.at}` : outcome,
     );
+    assert.deepEqual(operations, [
+      'write 1 from 10000 to 29999',
+      'read null from 29999 to 34998',
+      'read 2 from 35000 to 39999',
+    ]);
   });
 
   it('lists its valid commands', () => {

@@ -2,7 +2,6 @@
  * Runs of three-phase commit, each drawn from its seed: crashes in a synchronous network, where it keeps its promises.
  */
 import type { SearchModel } from '../../../../src/engine/check/search/model.ts';
-import { CommitmentSafety, TERMINATION } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
 import type { ThreePhaseMessage } from '../../../../src/engine/protocols/three-phase-commit/messages.ts';
 import { participantsOf } from '../../../../src/engine/protocols/atomic-commitment/nodes.ts';
 import {
@@ -16,11 +15,8 @@ import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/sched
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { threePhaseParameters } from '../../../../src/simulations/three-phase-commit/parameters.ts';
 import { transactionsAtRandom } from '../transactions.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
-
-const FAULTS_END = 2 * SECOND;
-const WITHIN = 2 * SECOND;
+import { FAULTS_END, firstNodes, huntIn } from '../atomic-commitment/campaign.ts';
+import { inOrder } from '../runs.ts';
 
 function drawParameters(random: Random): ThreePhaseParameters {
   const maximumDelay = random.pick([2, 5] as const) * MILLISECOND;
@@ -58,47 +54,26 @@ function crashesDuring(random: Random, begun: Micros, nodes: readonly NodeId[], 
 export function faultedTransactions(seed: number, factory?: Partial<ThreePhaseFactory>) {
   const random = Random.fromSeed(seed).split('campaign');
   const parameters = drawParameters(random);
-  const { nodes, begin, participants } = placesOf(parameters);
-  const { maximumDelay } = parameters;
-  const commands = transactionsAtRandom(random.split('commands'), {
-    begin,
-    participants,
-    aborts: true,
-    interval: 40 * maximumDelay,
-    until: FAULTS_END,
-  });
+  const { coordinators, maximumDelay } = parameters;
+  const users = { begin: firstNodes(coordinators), participants: participantsOf(parameters), aborts: true };
+  const nodes = [...users.begin, ...users.participants];
+  const timing = { interval: 40 * maximumDelay, until: FAULTS_END };
+  const commands = transactionsAtRandom(random.split('commands'), { ...users, ...timing });
   const faults = commands
     .flatMap(({ at }) => crashesDuring(random, at, nodes, maximumDelay))
     .filter(({ at }) => at < FAULTS_END);
   return { system: threePhaseSystem(parameters, factory), schedule: inOrder([...faults, ...commands]) };
 }
 
-/** A run with crashes, watched until everything is decided after them. */
-export function hunt(seed: number, factory?: Partial<ThreePhaseFactory>): ExaminationResult<ThreePhaseMessage> {
-  return examine<ThreePhaseMessage>({
-    ...faultedTransactions(seed, factory),
-    seed,
-    faultsStop: FAULTS_END,
-    within: WITHIN,
-    goal: TERMINATION,
-    monitor: relay(() => new CommitmentSafety()),
-  });
-}
-
-function placesOf(parameters: ThreePhaseParameters) {
-  const participants = participantsOf(parameters);
-  const begin = Array.from({ length: parameters.coordinators }, (_, id) => id);
-  return { nodes: [...begin, ...participants], begin, participants };
-}
-
-function inOrder(schedule: Schedule): Schedule {
-  return [...schedule].sort((one, other) => one.at - other.at);
-}
+export const hunt = huntIn(faultedTransactions, 2 * SECOND);
 
 /** One transaction of two participants in a synchronous network, and crashes, also in the middle of sending. */
-export function smallTransaction(factory?: Partial<ThreePhaseFactory>): SearchModel<ThreePhaseMessage> {
+export function smallTransaction(
+  factory?: Partial<ThreePhaseFactory>,
+  participants = 2,
+): SearchModel<ThreePhaseMessage> {
   return {
-    nodes: threePhaseSystem({ ...threePhaseParameters({}), participants: 2 }, factory).nodes,
+    nodes: threePhaseSystem({ ...threePhaseParameters({}), participants }, factory).nodes,
     commands: [{ node: 0, command: 'T1' }],
     network: 'bag',
     bounds: { crashes: 2, losses: 2, synchronous: true },

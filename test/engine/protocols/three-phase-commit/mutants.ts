@@ -1,10 +1,6 @@
 /** Three-phase commit with one bug each: the checks must catch every one of them. */
 import type { Bounds } from '../../../../src/engine/check/search/model.ts';
-import {
-  COMMITMENT_INVARIANTS,
-  CommitmentSafety,
-  NONBLOCKING,
-} from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
+import { CommitmentSafety, NONBLOCKING } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
 import type { Decision } from '../../../../src/engine/protocols/atomic-commitment/transaction.ts';
 import { THREE_PHASE_FLAWS } from '../../../../src/engine/protocols/three-phase-commit/flaws.ts';
 import type { ThreePhaseMessage } from '../../../../src/engine/protocols/three-phase-commit/messages.ts';
@@ -12,7 +8,8 @@ import { Participant } from '../../../../src/engine/protocols/three-phase-commit
 import type { ThreePhaseFactory } from '../../../../src/engine/protocols/three-phase-commit/system.ts';
 import { terminationRule, type State } from '../../../../src/engine/protocols/three-phase-commit/termination.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
-import type { Quarry, Way } from '../hunts.ts';
+import { SAFE } from '../atomic-commitment/campaign.ts';
+import { nodesOf, type Quarry } from '../hunts.ts';
 import { hunt, smallTransaction } from './campaign.ts';
 
 class LooksAtItselfAlone extends Participant {
@@ -33,84 +30,43 @@ class GivesUpEarly extends Participant {
   }
 }
 
-interface Mutant {
-  readonly name: string;
-  readonly breaks: readonly string[];
-  readonly factory: Partial<ThreePhaseFactory>;
+interface Details extends Partial<Pick<Quarry<ThreePhaseMessage>, 'breaks' | 'seldomBy'>> {
   /** Additional events that a search must allow to find the bug. */
   readonly bounds?: Bounds;
-  readonly seldomBy?: readonly Way[];
 }
 
+function mutant(name: string, factory: Partial<ThreePhaseFactory>, { bounds, ...details }: Details = {}) {
+  const model = smallTransaction(factory);
+  const goals = { ...SAFE, ...(!bounds?.restarts && { atRest: [NONBLOCKING] }) };
+  return {
+    name,
+    breaks: ['agreement'],
+    hunt: (seed: number) => hunt(seed, factory).violation,
+    monitor: () => new CommitmentSafety<ThreePhaseMessage>(),
+    searched: { model: { ...model, bounds: { ...model.bounds, ...bounds } }, goals },
+    ...details,
+  };
+}
+
+const participant = (Class: typeof Participant) => ({ participant: nodesOf(Class) });
+
 /** Two crashes have to coincide with two certain messages. One run in thousands has that, and few walks do. */
-const twoCrashes: readonly Way[] = ['seeds', 'walk'];
+const twoCrashes: Details = { seldomBy: ['seeds', 'walk'] };
+const restarts = { bounds: { restarts: true } };
+const losses = { bounds: { losses: 4 } };
 
-const [
-  skipsThePrecommit,
-  awaitsNothing,
-  abortsLate,
-  keepsNoRecord,
-  decidesByTimeout,
-  leavesUncertain,
-  neverTerminates,
-] = THREE_PHASE_FLAWS;
+const [skipsPrecommit, awaitsNothing, abortsLate, keepsNoRecord, timesOut, leavesUncertain, neverTerminates] =
+  THREE_PHASE_FLAWS;
 
-const mutants: readonly Mutant[] = [
-  {
-    name: 'commits without waiting for acknowledgements of the precommit',
-    breaks: ['agreement'],
-    factory: awaitsNothing.factory,
-    bounds: { losses: 4 },
-  },
-  { name: 'commits without a precommit', breaks: ['agreement'], factory: skipsThePrecommit.factory },
-  { name: 'aborts where an acknowledgement is missing', breaks: ['agreement'], factory: abortsLate.factory },
-  {
-    name: 'the coordinator keeps no record of the precommit',
-    breaks: ['agreement'],
-    factory: keepsNoRecord.factory,
-    bounds: { restarts: true },
-  },
-  {
-    name: 'termination looks at one participant alone',
-    breaks: ['agreement'],
-    factory: { participant: (...args) => new LooksAtItselfAlone(...args) },
-    seldomBy: twoCrashes,
-  },
-  { name: 'a participant decides by its timeout alone', breaks: ['agreement'], factory: decidesByTimeout.factory },
-  {
-    name: 'termination commits while others are uncertain',
-    breaks: ['agreement'],
-    factory: leavesUncertain.factory,
-    seldomBy: twoCrashes,
-  },
-  {
-    name: 'termination takes who has recovered for one that never voted',
-    breaks: ['agreement'],
-    factory: { participant: (...args) => new CountsTheRecovering(...args) },
-    bounds: { restarts: true },
-  },
-  {
-    name: 'recovery gives up when one other has recovered too',
-    breaks: ['agreement'],
-    factory: { participant: (...args) => new GivesUpEarly(...args) },
-    bounds: { restarts: true },
-  },
-  { name: 'nobody leads a termination', breaks: ['nonblocking', 'termination'], factory: neverTerminates.factory },
+export const threePhaseMutants: readonly Quarry<ThreePhaseMessage>[] = [
+  mutant('commits without waiting for acknowledgements of the precommit', awaitsNothing.factory, losses),
+  mutant('commits without a precommit', skipsPrecommit.factory),
+  mutant('aborts where an acknowledgement is missing', abortsLate.factory),
+  mutant('the coordinator keeps no record of the precommit', keepsNoRecord.factory, restarts),
+  mutant('termination looks at one participant alone', participant(LooksAtItselfAlone), twoCrashes),
+  mutant('a participant decides by its timeout alone', timesOut.factory),
+  mutant('termination commits while others are uncertain', leavesUncertain.factory, twoCrashes),
+  mutant('termination takes who has recovered for one that never voted', participant(CountsTheRecovering), restarts),
+  mutant('recovery gives up when one other has recovered too', participant(GivesUpEarly), restarts),
+  mutant('nobody leads a termination', neverTerminates.factory, { breaks: ['nonblocking', 'termination'] }),
 ];
-
-export const threePhaseMutants: readonly Quarry<ThreePhaseMessage>[] = mutants.map(
-  ({ name, breaks, factory, bounds, seldomBy = [] }) => {
-    const model = smallTransaction(factory);
-    return {
-      name,
-      breaks,
-      seldomBy,
-      hunt: (seed) => hunt(seed, factory).violation,
-      monitor: () => new CommitmentSafety(),
-      searched: {
-        model: { ...model, bounds: { ...model.bounds, ...bounds } },
-        goals: { invariants: COMMITMENT_INVARIANTS, ...(bounds?.restarts ? {} : { atRest: [NONBLOCKING] }) },
-      },
-    };
-  },
-);

@@ -1,6 +1,5 @@
 /** Faulted runs of two-phase commit, each drawn from its seed, and the small systems in which it is searched. */
 import type { SearchModel } from '../../../../src/engine/check/search/model.ts';
-import { CommitmentSafety, TERMINATION } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
 import type { TwoPhaseMessage } from '../../../../src/engine/protocols/two-phase-commit/messages.ts';
 import { participantsOf } from '../../../../src/engine/protocols/atomic-commitment/nodes.ts';
 import {
@@ -8,15 +7,10 @@ import {
   type TwoPhaseFactory,
   type TwoPhaseParameters,
 } from '../../../../src/engine/protocols/two-phase-commit/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
+import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
 import { twoPhaseParameters } from '../../../../src/simulations/two-phase-commit/parameters.ts';
-import { transactionsAtRandom } from '../transactions.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
-
-const FAULTS_END = 2 * SECOND;
+import { firstNodes, huntIn, withFaults } from '../atomic-commitment/campaign.ts';
 
 export function faultedTransactions(seed: number, factory?: Partial<TwoPhaseFactory>) {
   const random = Random.fromSeed(seed).split('campaign');
@@ -31,38 +25,14 @@ export function faultedTransactions(seed: number, factory?: Partial<TwoPhaseFact
     loss: random.pick([0, 0, 0.1] as const),
     duplication: random.pick([0, 0.1] as const),
   };
-  const { coordinators } = parameters;
-  const participants = participantsOf(parameters);
-  const nodes = [...Array.from({ length: coordinators }, (_, id) => id), ...participants];
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'hostile', { nodes, from: 0, until: FAULTS_END }),
-  );
-  const commands = transactionsAtRandom(random.split('commands'), {
-    begin: nodes.slice(0, coordinators),
-    participants,
-    aborts: true,
-    interval: 50 * MILLISECOND,
-    until: FAULTS_END,
-  });
-  const schedule = [...faults, ...commands].sort((one, other) => one.at - other.at);
-  return { system: twoPhaseSystem(parameters, factory), schedule };
+  const users = { begin: firstNodes(parameters.coordinators), participants: participantsOf(parameters), aborts: true };
+  return withFaults(random, twoPhaseSystem(parameters, factory), { ...users, interval: 50 * MILLISECOND });
 }
 
-/** A run with faults, watched until everything is decided after them. */
-export function hunt(seed: number, factory?: Partial<TwoPhaseFactory>): ExaminationResult<TwoPhaseMessage> {
-  return examine<TwoPhaseMessage>({
-    ...faultedTransactions(seed, factory),
-    seed,
-    faultsStop: FAULTS_END,
-    within: 5 * SECOND,
-    goal: TERMINATION,
-    monitor: relay(() => new CommitmentSafety()),
-  });
-}
+export const hunt = huntIn(faultedTransactions);
 
-/** The command that makes the first participant abort the transaction. */
-export const ABORT = { node: 1, command: 'T1' } as const;
+/** The commands that begin the transaction, and make the first participant abort it. */
+export const ABORTED = { commands: [0, 1].map((node) => ({ node, command: 'T1' })) };
 
 /** One transaction of two participants, and one crash. */
 export function smallTransaction(

@@ -1,20 +1,16 @@
 /** Two-phase commit with one bug each: the checks must catch every one of them. */
 import type { SearchGoals } from '../../../../src/engine/check/search/goals.ts';
-import type { SearchModel } from '../../../../src/engine/check/search/model.ts';
-import {
-  COMMITMENT_INVARIANTS,
-  CommitmentSafety,
-  leadsToDecisions,
-} from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
+import { CommitmentSafety } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
 import { participantsAlike } from '../../../../src/engine/protocols/atomic-commitment/symmetry.ts';
 import { Coordinator } from '../../../../src/engine/protocols/two-phase-commit/coordinator.ts';
 import { TWO_PHASE_FLAWS } from '../../../../src/engine/protocols/two-phase-commit/flaws.ts';
 import type { ParticipantRecord, TwoPhaseMessage } from '../../../../src/engine/protocols/two-phase-commit/messages.ts';
 import { Participant } from '../../../../src/engine/protocols/two-phase-commit/participant.ts';
-import type { TwoPhaseFactory, TwoPhaseParameters } from '../../../../src/engine/protocols/two-phase-commit/system.ts';
+import type { TwoPhaseFactory } from '../../../../src/engine/protocols/two-phase-commit/system.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
-import type { Quarry } from '../hunts.ts';
-import { ABORT, hunt, smallTransaction } from './campaign.ts';
+import { deciding, SAFE } from '../atomic-commitment/campaign.ts';
+import { nodesOf, type Quarry } from '../hunts.ts';
+import { ABORTED, hunt, smallTransaction } from './campaign.ts';
 
 class MissesOneVote extends Coordinator {
   protected override mayCommit(yes: readonly NodeId[], participants: readonly NodeId[]): boolean {
@@ -59,80 +55,42 @@ class AsksNoMore extends Participant {
   }
 }
 
-interface Mutant {
-  readonly name: string;
-  readonly breaks: readonly string[];
-  readonly factory: Partial<TwoPhaseFactory>;
-  readonly parameters?: Partial<TwoPhaseParameters>;
+interface Small {
+  readonly cooperative?: boolean;
   readonly goals?: SearchGoals<TwoPhaseMessage>;
   /** Whether it shows only if a user aborts the transaction at a participant. */
   readonly aborted?: boolean;
 }
 
+function mutant(name: string, breaks: readonly string[], factory: Partial<TwoPhaseFactory>, small: Small = {}) {
+  const { aborted, goals = SAFE, ...parameters } = small;
+  const model = { ...smallTransaction(factory, parameters), ...(aborted && ABORTED) };
+  const searched = { model, goals, ...(!aborted && { symmetry: participantsAlike<TwoPhaseMessage>([1, 2]) }) };
+  const monitor = () => new CommitmentSafety<TwoPhaseMessage>();
+  return { name, breaks, hunt: (seed: number) => hunt(seed, factory).violation, monitor, searched };
+}
+
+const coordinator = (Class: typeof Coordinator) => ({ coordinator: nodesOf(Class) });
+const participant = (Class: typeof Participant) => ({ participant: nodesOf(Class) });
+
 const split = ['agreement', 'validity'] as const;
-const cooperative = { cooperative: true } as const;
 
 /** Those that can be chosen in the panel. */
 const [votesEarly, tellsEarly, forgetsEarly, presumesCommit, abortsInDoubt] = TWO_PHASE_FLAWS;
 
-const mutants: readonly Mutant[] = [
-  { name: 'votes before its prepare record is forced', breaks: split, factory: votesEarly.factory },
-  { name: 'tells a commit before its record is forced', breaks: ['agreement'], factory: tellsEarly.factory },
-  { name: 'presumes commit', breaks: split, factory: presumesCommit.factory },
-  { name: 'a participant aborts while it is in doubt', breaks: ['agreement'], factory: abortsInDoubt.factory },
-  {
-    name: 'commits while one vote is missing',
-    breaks: split,
-    factory: { coordinator: (...args) => new MissesOneVote(...args) },
-  },
-  {
-    name: 'takes a no for a yes',
-    breaks: split,
-    factory: { coordinator: (...args) => new TakesNoForYes(...args) },
-    aborted: true,
-  },
-  {
-    name: 'a participant aborts in recovery what it was in doubt about',
-    breaks: ['agreement'],
-    factory: { participant: (...args) => new AbortsInRecovery(...args) },
-  },
-  { name: 'forgets a commit at the first acknowledgement', breaks: ['agreement'], factory: forgetsEarly.factory },
-  {
-    name: 'acknowledges a commit before its record is forced',
-    breaks: ['agreement'],
-    factory: { participant: (...args) => new AcknowledgesBeforeForcing(...args) },
-  },
-  {
-    name: 'recovery of the coordinator forgets its commits',
-    breaks: ['agreement'],
-    factory: { coordinator: (...args) => new RecoversNothing(...args) },
-  },
-  {
-    name: 'tells a peer to abort, and may still vote yes',
-    breaks: split,
-    factory: { participant: (...args) => new VouchesForNothing(...args) },
-    parameters: cooperative,
-  },
-  {
-    name: 'a participant in doubt asks no more than once',
-    breaks: ['termination'],
-    factory: { participant: (...args) => new AsksNoMore(...args) },
-    goals: { leadsTo: [leadsToDecisions(30, 0)] },
-  },
-];
-
-export const twoPhaseMutants: readonly Quarry<TwoPhaseMessage>[] = mutants.map(
-  ({ name, breaks, factory, parameters, aborted, goals = { invariants: COMMITMENT_INVARIANTS } }) => ({
-    name,
-    breaks,
-    hunt: (seed) => hunt(seed, factory).violation,
-    monitor: () => new CommitmentSafety(),
-    searched: aborted
-      ? { model: withAbort(smallTransaction(factory, parameters)), goals }
-      : { model: smallTransaction(factory, parameters), goals, symmetry: participantsAlike([1, 2]) },
+export const twoPhaseMutants: readonly Quarry<TwoPhaseMessage>[] = [
+  mutant('votes before its prepare record is forced', split, votesEarly.factory),
+  mutant('tells a commit before its record is forced', ['agreement'], tellsEarly.factory),
+  mutant('presumes commit', split, presumesCommit.factory),
+  mutant('a participant aborts while it is in doubt', ['agreement'], abortsInDoubt.factory),
+  mutant('commits while one vote is missing', split, coordinator(MissesOneVote)),
+  mutant('takes a no for a yes', split, coordinator(TakesNoForYes), { aborted: true }),
+  mutant('a participant aborts in recovery what it was in doubt about', ['agreement'], participant(AbortsInRecovery)),
+  mutant('forgets a commit at the first acknowledgement', ['agreement'], forgetsEarly.factory),
+  mutant('acknowledges a commit before its record is forced', ['agreement'], participant(AcknowledgesBeforeForcing)),
+  mutant('recovery of the coordinator forgets its commits', ['agreement'], coordinator(RecoversNothing)),
+  mutant('tells a peer to abort, and may still vote yes', split, participant(VouchesForNothing), { cooperative: true }),
+  mutant('a participant in doubt asks no more than once', ['termination'], participant(AsksNoMore), {
+    goals: deciding(30, 0),
   }),
-);
-
-function withAbort(model: SearchModel<TwoPhaseMessage>): SearchModel<TwoPhaseMessage> {
-  return { ...model, commands: [...(model.commands ?? []), ABORT] };
-}
+];
