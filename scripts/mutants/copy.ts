@@ -61,7 +61,14 @@ export class Copy {
 
   /** Outside of functions, a change can alter a type that other files use, as it does in a schema. */
   async compiles({ file, isStatic }: Change): Promise<boolean> {
-    return (await this.compilesAlone(file)) && (!isStatic || this.succeeds(process.execPath, 'scripts/typecheck.ts'));
+    if (!(await this.compilesAlone(file))) return false;
+    if (!isStatic) return true;
+    if (/^(webviews|src\/contract)\//.test(file) && !(await this.compilesWhole('webviews'))) return false;
+    return isOfPanels(file) || this.compilesWhole('src');
+  }
+
+  private compilesWhole(project: string): Promise<boolean> {
+    return this.tsc(project, '--incremental', '--tsBuildInfoFile', `.vscode-test/${project}.tsbuildinfo`);
   }
 
   /** Checks only this file and what it imports, which takes less than a second. */
@@ -69,7 +76,12 @@ export class Copy {
     const project = this.at(file.startsWith('webviews/') ? 'webviews' : '.', 'tsconfig.json');
     const single = path.join(path.dirname(project), 'tsconfig.single.json');
     writeFileSync(single, JSON.stringify({ extends: project, include: [], files: [this.at(file)] }));
-    return this.succeeds(process.execPath, 'node_modules/typescript/bin/tsc', '--project', single, '--singleThreaded');
+    return this.tsc(single);
+  }
+
+  private tsc(project: string, ...flags: readonly string[]): Promise<boolean> {
+    const tsc = 'node_modules/typescript/bin/tsc';
+    return this.succeeds(process.execPath, tsc, '--project', project, '--singleThreaded', ...flags);
   }
 
   remove(): void {
