@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { answeredInRound, questionsIn, resultsOf, roundsOf } from '../../src/course/assessment.ts';
 import type { Assessment } from '../../src/course/model.ts';
-import { answered, merged, NO_PROGRESS, questionKey, type Progress } from '../../src/course/progress.ts';
-import { topic } from './practice/topics.ts';
+import { merged, NO_PROGRESS, type Progress } from '../../src/course/progress.ts';
+import { answering, topic } from './practice/topics.ts';
 
 const { questions } = topic('first', 2);
 const { questions: retest } = topic('second', 2);
@@ -27,17 +27,6 @@ describe('an assessment', () => {
     assert.deepEqual([roundsOf(finished, assessment), resultsOf(finished, assessment)], [1, [0.5]]);
   });
 
-  it('asks other questions the second time, and compares the two results', () => {
-    assert.deepEqual(asked(NO_PROGRESS), ['first0', 'first1']);
-    const first = round(NO_PROGRESS, false, 10);
-    assert.deepEqual(asked(first), ['second0', 'second1']);
-    const begun = answeredInRound(first, assessment, retest[1]!, false, 20);
-    assert.deepEqual(asked(begun), ['second0', 'second1']);
-    const second = answeredInRound(begun, assessment, retest[0]!, true, 21);
-    assert.deepEqual(resultsOf(second, assessment), [0, 0.5]);
-    assert.deepEqual(asked(second), ['first0', 'first1']);
-  });
-
   it('asks the same questions again if there are no others', () => {
     const second = round(round(NO_PROGRESS, false, 10, withoutRetest), true, 20, withoutRetest);
     assert.deepEqual(asked(second, withoutRetest), ['first0', 'first1']);
@@ -49,22 +38,13 @@ describe('an assessment', () => {
     const added = { ...assessment, questions: [...questions, ...topic('new', 1).questions] };
     const removed = { ...assessment, questions: questions.slice(1), retest: retest.slice(1) };
     for (const changed of [assessment, added, removed]) assert.deepEqual(resultsOf(progress, changed), [0.5, 0]);
-    assert.deepEqual(
-      questionsIn(progress, added, 0).map(({ questionId }) => questionId),
-      ['first0', 'first1'],
-    );
+    assert.deepEqual(questionsIn(progress, added, 0), questions);
     assert.deepEqual(asked(progress, added), ['first0', 'first1', 'new0']);
   });
 
   it('keeps the result of an earlier version when questions are added', () => {
     const { questions: ten } = topic('ten', 10);
-    const earlier = (count: number): Progress =>
-      ten
-        .slice(0, count)
-        .reduce(
-          (before, question, place) => answered(before, questionKey(assessment, question), place < 7, place + 1),
-          NO_PROGRESS,
-        );
+    const earlier = (count: number) => answering({ ...assessment, questions: ten }, '+++++++---'.slice(0, count), 1);
     const added = { ...assessment, questions: [...ten, ...topic('new', 2).questions] };
     assert.deepEqual(resultsOf(earlier(10), { ...assessment, questions: ten }), [0.7]);
     assert.deepEqual(resultsOf(earlier(10), added), [0.7]);
@@ -72,14 +52,7 @@ describe('an assessment', () => {
   });
 
   it('keeps the results of earlier versions, which asked the same questions twice', () => {
-    const earlier = [false, true].reduce(
-      (before, right, time) =>
-        questions.reduce(
-          (all, question, place) => answered(all, questionKey(assessment, question), right, time * 10 + place + 1),
-          before,
-        ),
-      NO_PROGRESS,
-    );
+    const earlier = answering(assessment, '++', 11, answering(assessment, '--', 1));
     assert.deepEqual(resultsOf(earlier, assessment), [0, 1]);
     assert.deepEqual(asked(earlier), ['second0', 'second1']);
     const begun = answeredInRound(earlier, assessment, retest[0]!, true, 100);

@@ -7,10 +7,8 @@ import type { CourseModule, DistributedSystemsTopic, Question } from '../../src/
 import { nodeFiles } from '../../src/course/node-files.ts';
 import { parameterChecks } from '../../src/simulations/parameter-checks.ts';
 import { evaluateClaims } from '../../src/scenario/outcomes.ts';
+import { CORE, packOf } from './loaded.ts';
 import { BUILT_IN } from './packs.ts';
-
-const ROOT = path.resolve(import.meta.dirname, '../..');
-const CORE = path.join(ROOT, 'exercises/core');
 
 describe('the built-in pack', () => {
   let topics: readonly DistributedSystemsTopic[] = [];
@@ -19,29 +17,25 @@ describe('the built-in pack', () => {
   before(async () => {
     const result = await loadPack(nodeFiles(CORE), BUILT_IN, { simulations: parameterChecks() });
     assert.deepEqual(result.problems, []);
-    if (result.kind === 'loaded') ({ modules } = result.pack);
+    ({ modules } = packOf(result));
     topics = modules.flatMap((module) => module.topics);
   });
 
   it('has complete topics', () => {
     const read = (file: string) =>
-      JSON.parse(readFileSync(path.join(CORE, file), 'utf8')) as Readonly<
-        Record<string, readonly unknown[] | undefined>
-      >;
+      JSON.parse(readFileSync(path.join(CORE, file), 'utf8')) as Partial<Record<string, unknown[]>>;
     const promised = (read('pack.json')['modules'] as readonly { readonly topics: readonly string[] }[])
       .flatMap((module) => module.topics)
       .map((id) => {
         const { examples = [], scenes = [], exercises = [] } = read(`topics/${id}/topic.json`);
         return [id, examples.length + scenes.length, exercises];
       });
-    assert.deepEqual(
-      topics.map(({ topicId, examples, exercises }) => [
-        topicId,
-        examples.length,
-        exercises.map(({ exerciseId }) => exerciseId),
-      ]),
-      promised,
-    );
+    const found = topics.map((each) => [
+      each.topicId,
+      each.examples.length,
+      each.exercises.map((one) => one.exerciseId),
+    ]);
+    assert.deepEqual(found, promised);
     for (const { topicId, questions } of topics) {
       // Whole designs take 45 minutes each, estimation is about numbers, and drills are about what is in a
       // chart or a log.
@@ -52,16 +46,10 @@ describe('the built-in pack', () => {
   });
 
   it("has two assessments for each module, and those of Amazon's module count for readiness", () => {
-    assert.deepEqual(
-      modules.map(({ moduleId, assessment }) => [moduleId, assessment?.questions.length, assessment?.goal]),
-      [
-        ['fundamentals', 10, undefined],
-        ['consensus', 10, undefined],
-        ['patterns', 10, undefined],
-        ['amazon', 10, 0.85],
-        ['interview', 10, undefined],
-      ],
+    const goals = modules.map(({ moduleId, assessment }) =>
+      [moduleId, assessment?.questions.length, assessment?.goal].join(' ').trim(),
     );
+    assert.deepEqual(goals, ['fundamentals 10', 'consensus 10', 'patterns 10', 'amazon 10 0.85', 'interview 10']);
     const difficulties = (questions: readonly Question[] = []): string[] =>
       questions.map(({ kind, difficulty }) => `${kind} ${difficulty}`).sort();
     for (const { assessment } of modules) {
@@ -79,12 +67,8 @@ describe('the built-in pack', () => {
       // Scenarios are there to be run.
       const words = source.replace(/^```dsim$.*?^```$/gms, '').split(/\s+/).length;
       assert.ok(words >= 900 && words <= 1600, `${topicId} has ${words} words`);
-      const { diagrams, links } = renderLesson(source, {
-        packId,
-        topicId,
-        folder: path.posix.dirname(lesson),
-        imageUrl: (image) => image,
-      });
+      const folder = path.posix.dirname(lesson);
+      const { diagrams, links } = renderLesson(source, { packId, topicId, folder, imageUrl: (image) => image });
       assert.ok(diagrams.length > 0 && links.some(({ link }) => link.kind === 'questions'), topicId);
     }
   });

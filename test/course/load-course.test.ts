@@ -8,32 +8,21 @@ import { BUILT_IN, ENVIRONMENT, memoryFiles, SAMPLE, spoiled } from './packs.ts'
 const EXTENSION: PackOrigin = { kind: 'extension', extensionId: 'ada.packs' };
 const FOLDER: PackOrigin = { kind: 'folder', folder: '/home/ada/packs' };
 
-function result(
-  root: string,
-  origin: PackOrigin,
-  version: string,
-  authors: readonly string[] = ['Ada'],
-  packId = 'sample',
-): PackResult {
-  const pack: Pack = {
-    packId,
-    title: `Pack at ${root}`,
-    version,
-    description: '',
-    authors,
-    license: 'MIT',
-    root,
-    origin,
-    modules: [],
-    glossary: [],
-  };
+function result(root: string, origin: PackOrigin, version: string, authors = ['Ada'], packId = 'sample'): PackResult {
+  const empty = { description: '', license: 'MIT', modules: [], glossary: [] };
+  const pack: Pack = { ...empty, packId, title: `Pack at ${root}`, version, authors, root, origin };
   return { kind: 'loaded', root, title: pack.title, origin, problems: [], pack, identityAt: { line: 2, column: 9 } };
 }
 
 const used = (results: readonly PackResult[]) =>
   results.flatMap((found) => (found.kind === 'loaded' ? [found.pack.root] : []));
 const problems = (results: readonly PackResult[]) =>
-  results.flatMap((found) => (found.kind === 'faulty' ? found.problems : []));
+  results
+    .flatMap((found) => (found.kind === 'faulty' ? found.problems : []))
+    .map(
+      ({ packRoot, file, line, column, message, remedy }) =>
+        `${packRoot}/${file}:${line}:${column} ${message} ${remedy}`,
+    );
 
 describe('a course of several packs', () => {
   it('keeps the good packs if another one is faulty', async () => {
@@ -66,42 +55,16 @@ describe('a course of several packs', () => {
       result('/c', FOLDER, '0.2.0'),
     ]);
     assert.deepEqual(used(results), ['/b']);
-    assert.deepEqual(problems(results), [
-      {
-        packRoot: '/a',
-        file: 'pack.json',
-        line: 2,
-        column: 9,
-        message:
-          '"Pack at /b" 0.10.0 (from the extension ada.packs) is used instead of version 0.9.0 of the same pack here.',
-        remedy: 'Remove the one that is not wanted, or give the one that is wanted the higher version.',
-      },
-      {
-        packRoot: '/c',
-        file: 'pack.json',
-        line: 2,
-        column: 9,
-        message:
-          '"Pack at /b" 0.10.0 (from the extension ada.packs) is used instead of version 0.2.0 of the same pack here.',
-        remedy: 'Remove the one that is not wanted, or give the one that is wanted the higher version.',
-      },
-    ]);
+    const instead = (root: string, version: string) =>
+      `${root}/pack.json:2:9 "Pack at /b" 0.10.0 (from the extension ada.packs) is used instead of version ${version} of the same pack here. Remove the one that is not wanted, or give the one that is wanted the higher version.`;
+    assert.deepEqual(problems(results), [instead('/a', '0.9.0'), instead('/c', '0.2.0')]);
   });
 
   it('uses the copy that the author is working on if the versions are equal', () => {
-    assert.deepEqual(
-      used(
-        withOnePackForEachId([
-          result('/a', BUILT_IN, '1.0.0'),
-          result('/b', FOLDER, '1.0.0'),
-          result('/c', EXTENSION, '1.0.0'),
-        ]),
-      ),
-      ['/b'],
-    );
-    assert.deepEqual(used(withOnePackForEachId([result('/b', FOLDER, '1.0.0'), result('/a', FOLDER, '1.0.0')])), [
-      '/a',
-    ]);
+    const among = (origins: Record<string, PackOrigin>) =>
+      used(withOnePackForEachId(Object.entries(origins).map(([root, origin]) => result(root, origin, '1.0.0'))));
+    assert.deepEqual(among({ '/a': BUILT_IN, '/b': FOLDER, '/c': EXTENSION }), ['/b']);
+    assert.deepEqual(among({ '/b': FOLDER, '/a': FOLDER }), ['/a']);
   });
 
   it("doesn't let a stranger replace a pack", () => {
@@ -110,16 +73,9 @@ describe('a course of several packs', () => {
       result('/b', BUILT_IN, '1.0.0'),
     ]);
     assert.deepEqual(used(results), ['/b']);
-    assert.deepEqual(
-      problems(results).map(({ packRoot, message, remedy }) => [packRoot, message, remedy]),
-      [
-        [
-          '/a',
-          'The id "sample" already belongs to another pack: "Pack at /b" 1.0.0 (built in).',
-          'Give one of the packs another id, or remove it.',
-        ],
-      ],
-    );
+    assert.deepEqual(problems(results), [
+      '/a/pack.json:2:9 The id "sample" already belongs to another pack: "Pack at /b" 1.0.0 (built in). Give one of the packs another id, or remove it.',
+    ]);
   });
 
   it('has one pack for each id, and the same one in any order of loading', () => {

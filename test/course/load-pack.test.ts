@@ -1,18 +1,8 @@
 import assert from 'node:assert/strict';
 import { loadPack } from '../../src/course/load-pack.ts';
 import type { Entry } from '../../src/course/files.ts';
-import {
-  BUILT_IN,
-  ENVIRONMENT,
-  listed,
-  load,
-  memoryFiles,
-  problemsOf,
-  SAMPLE,
-  spoiled,
-  without,
-  type Files,
-} from './packs.ts';
+import { packOf } from './loaded.ts';
+import { BUILT_IN, ENVIRONMENT, listed, load, memoryFiles, SAMPLE, spoiled, without, type Files } from './packs.ts';
 
 const TOPIC = 'topics/clocks/topic.json';
 const LESSON = 'topics/clocks/lesson.md';
@@ -32,13 +22,8 @@ describe('loading a pack', () => {
     const result = await load(
       spoiled('pack.json', '"topics": ["clocks", "order"] }', `"topics": ["clocks", "order"] },\n    ${module}`),
     );
-    assert.ok(result.kind === 'loaded');
-    assert.deepEqual(result.pack.modules[1], {
-      moduleId: 'later',
-      title: 'Later',
-      description: 'What comes next.',
-      topics: [],
-    });
+    const later = { moduleId: 'later', title: 'Later', description: 'What comes next.', topics: [] };
+    assert.deepEqual(packOf(result).modules[1], later);
   });
 
   it('accepts a byte order mark and Windows line endings', async () => {
@@ -63,17 +48,8 @@ describe('loading a pack', () => {
   });
 
   it('ignores the files of version control and package managers', async () => {
-    assert.deepEqual(
-      await listed({
-        ...SAMPLE,
-        '.git/config': '',
-        'node_modules/x/index.js': '',
-        'topics/clocks/.DS_Store': '',
-        'README.md': '',
-        LICENSE: '',
-      }),
-      [],
-    );
+    const others = ['.git/config', 'node_modules/x/index.js', 'topics/clocks/.DS_Store', 'README.md', 'LICENSE'];
+    assert.deepEqual(await listed({ ...SAMPLE, ...Object.fromEntries(others.map((path) => [path, ''])) }), []);
   });
 });
 
@@ -109,46 +85,26 @@ describe('a pack that is being written', () => {
     );
   });
 
-  for (const [what, files, expected] of [
-    ['a topic', spoiled(TOPIC, '"difficulty": "beginner"', '"difficulty": "easy"'), 'order which sort why; 1'],
-    [
-      'a topic that has no file yet',
-      spoiled('pack.json', '["clocks", "order"]', '["clocks", "order", "later"]'),
-      `${whole}; 1`,
-    ],
-    [
-      'an exercise',
-      spoiled(EXERCISE, '"language": "typescript"', '"language": "python"'),
-      'clocks lesson tick order which sort why; 1',
-    ],
-    ['an exercise without its solution', without(`${FOLDER}/solution`), 'clocks lesson tick order which sort why; 1'],
-    [
-      'a simulation',
-      spoiled(TOPIC, '"type": "raft"', '"type": "rift"'),
-      'clocks lesson counter order which sort why; 1',
-    ],
-    ['questions', spoiled(QUESTIONS, 'prompt: Why?', 'prompt: 3'), 'clocks lesson tick counter order; 1'],
-    [
-      'a question without a right option',
-      spoiled(QUESTIONS, '        right: true\n', ''),
-      'clocks lesson tick counter order sort why; 1',
-    ],
-    [
-      'what is listed twice',
-      spoiled('pack.json', '["clocks", "order"]', '["clocks", "order", "order"]'),
-      `${whole}; 1`,
-    ],
-    ['a link', spoiled(LESSON, 'topic:order', 'topic:chaos'), `${whole}; 1`],
+  const listing = (topic: string) => spoiled('pack.json', '"order"]', `"order", "${topic}"]`);
+  for (const [what, files, missing] of [
+    ['a topic', spoiled(TOPIC, '"beginner"', '"easy"'), 'clocks lesson tick counter '],
+    ['a topic that has no file yet', listing('later'), ''],
+    ['an exercise', spoiled(EXERCISE, '"typescript"', '"python"'), 'counter '],
+    ['an exercise without its solution', without(`${FOLDER}/solution`), 'counter '],
+    ['a simulation', spoiled(TOPIC, '"raft"', '"rift"'), 'tick '],
+    ['questions', spoiled(QUESTIONS, 'prompt: Why?', 'prompt: 3'), ' which sort why'],
+    ['a question without a right option', spoiled(QUESTIONS, '        right: true\n', ''), 'which '],
+    ['what is listed twice', listing('order'), ''],
+    ['a link', spoiled(LESSON, 'topic:order', 'topic:chaos'), ''],
   ] as const) {
-    it(`loads without the faulty part: ${what}`, async () => assert.equal(await left(files), expected));
+    it(`loads without the faulty part: ${what}`, async () =>
+      assert.equal(await left(files), `${whole.replace(missing, '')}; 1`));
   }
 
   it('reports other mistakes as well if pack.json has one', async () => {
     const files = { ...spoiled(TOPIC, '"difficulty": "beginner"', '"difficulty": "easy"'), 'pack.json': '{ "id": ' };
-    assert.deepEqual(
-      (await problemsOf(files)).map(({ file }) => file),
-      ['pack.json', TOPIC],
-    );
+    const faulty = (await listed(files)).map((problem) => problem.split(':')[0]);
+    assert.deepEqual(faulty, ['pack.json', TOPIC]);
   });
 });
 
@@ -171,61 +127,42 @@ describe('a fault in a pack', () => {
 });
 
 describe("files that aren't regular files", () => {
-  const withEntry = (entry: Entry) => {
-    const files = memoryFiles(SAMPLE);
-    const list = async (folder: string) => [
-      ...(await files.list(folder)),
-      ...(folder === 'topics/clocks/images' ? [entry] : []),
-    ];
-    return loadPack({ ...files, list }, BUILT_IN, ENVIRONMENT);
+  const files = memoryFiles(SAMPLE);
+  const problemsWith = async (list: (folder: string) => Promise<readonly Entry[]>) => {
+    const { problems } = await loadPack({ ...files, list }, BUILT_IN, ENVIRONMENT);
+    return problems.map(({ file, line, message }) => `${file}:${line} ${message}`).join('\n');
   };
+  const withImages = (...entries: Entry[]) =>
+    problemsWith(async (folder) => [...(await files.list(folder)), ...(folder.endsWith('/images') ? entries : [])]);
 
   it('are refused if they lead out of the pack', async () => {
-    const result = await withEntry({ name: 'etc', kind: 'outside' });
-    assert.deepEqual(
-      result.problems.map(({ message }) => message),
-      ['"topics/clocks/images/etc" is a link that leads out of the pack.'],
-    );
+    const told = await withImages({ name: 'etc', kind: 'outside' });
+    assert.match(told, /^\S+ "topics\/clocks\/images\/etc" is a link that leads out of the pack\.$/);
   });
 
   it("are refused if they can't be read", async () => {
-    const result = await withEntry({ name: 'pipe', kind: 'other' });
-    assert.deepEqual(
-      result.problems.map(({ message }) => message),
-      ['"topics/clocks/images/pipe" is neither a file nor a folder.'],
-    );
+    const told = await withImages({ name: 'pipe', kind: 'other' });
+    assert.match(told, /^\S+ "topics\/clocks\/images\/pipe" is neither a file nor a folder\.$/);
   });
 
   it("don't send the loader around in circles", async () => {
-    const files = memoryFiles(SAMPLE);
-    const list = async (folder: string) => [...(await files.list(folder)), { name: 'again', kind: 'folder' as const }];
-    const result = await loadPack({ ...files, list }, BUILT_IN, ENVIRONMENT);
-    assert.ok(result.problems.some(({ message }) => /deeper than 12 folders/.test(message)));
+    const told = await problemsWith(async (folder) => [
+      ...(await files.list(folder)),
+      { name: 'again', kind: 'folder' },
+    ]);
+    assert.match(told, /deeper than 12 folders/);
   });
 
   it("don't make the loader read forever", async () => {
-    const files = memoryFiles(SAMPLE);
     const crowd = Array.from({ length: 20_000 }, (_, number) => ({ name: `${number}.png`, kind: 'file' as const }));
-    const list = async (folder: string) => (folder === 'topics/clocks/images' ? crowd : files.list(folder));
-    const result = await loadPack({ ...files, list }, BUILT_IN, ENVIRONMENT);
-    assert.deepEqual(
-      result.problems.map(({ file, message }) => [file, message]),
-      [
-        [
-          'pack.json',
-          'The pack has more than 10,000 files and folders. The others are ignored, so parts of it may be missing.',
-        ],
-      ],
+    assert.equal(
+      await problemsWith(async (folder) => (folder.endsWith('/images') ? crowd : files.list(folder))),
+      'pack.json:1 The pack has more than 10,000 files and folders. The others are ignored, so parts of it may be missing.',
     );
   });
 
   it("cause a single problem if the folder itself can't be listed", async () => {
-    const list = async (): Promise<Entry[]> =>
-      Promise.reject(new Error("The folder can't be read: reading it is not permitted."));
-    const result = await loadPack({ ...memoryFiles(SAMPLE), list }, BUILT_IN, ENVIRONMENT);
-    assert.deepEqual(
-      result.problems.map(({ file, line, message }) => [file, line, message]),
-      [['pack.json', 1, "The folder can't be read: reading it is not permitted."]],
-    );
+    const refusal = "The folder can't be read: reading it is not permitted.";
+    assert.equal(await problemsWith(() => Promise.reject(new Error(refusal))), `pack.json:1 ${refusal}`);
   });
 });

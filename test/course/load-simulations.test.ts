@@ -63,44 +63,21 @@ describe("a pack's own simulation", () => {
     ]);
   });
 
-  for (const [mistake, files, problem] of [
+  const changed = (piece: string, replacement: string) => ({ ...OWN, [FILE]: DESCRIPTION.replace(piece, replacement) });
+  for (const [files, problem] of [
+    [{ 'simulations/rumor/node.ts': '' }, 'simulations/rumor:1:1 The simulation "rumor" has no simulation.json.'],
+    [{ [FILE]: DESCRIPTION }, `${FILE}:1:1 There is no file "simulations/rumor/node.ts".`],
     [
-      'no description',
-      { 'simulations/rumor/node.ts': '' },
-      'simulations/rumor:1:1 The simulation "rumor" has no simulation.json.',
-    ],
-    ['no program', { [FILE]: DESCRIPTION }, `${FILE}:1:1 There is no file "simulations/rumor/node.ts".`],
-    [
-      'the name of a built-in one',
       { 'simulations/raft/simulation.json': DESCRIPTION, 'simulations/raft/node.ts': '' },
       'simulations/raft/simulation.json:1:1 There already is a built-in simulation "raft".',
     ],
-    [
-      'a parameter that every simulation has',
-      { ...OWN, [FILE]: DESCRIPTION.replace('"fanout"', '"loss"') },
-      `${FILE}:4:15 There already is a parameter "loss".`,
-    ],
-    [
-      'an initial value out of range',
-      { ...OWN, [FILE]: DESCRIPTION.replace('"initial": 2', '"initial": 10') },
-      `${FILE}:4:95 "fanout" is 10 at first, and has to be between 1 and 9.`,
-    ],
-    [
-      'a choice that does not exist',
-      { ...OWN, [FILE]: DESCRIPTION.replace('"initial": "push"', '"initial": "both"') },
-      `${FILE}:5:114 "way" has no choice "both".`,
-    ],
-    [
-      'a claim without a title of its own',
-      { ...OWN, [FILE]: DESCRIPTION.replace('Nobody forgets', 'No errors') },
-      `${FILE}:7:25 "No errors" can't be told from another claim.`,
-    ],
+    [changed('"fanout"', '"loss"'), `${FILE}:4:15 There already is a parameter "loss".`],
+    [changed('"initial": 2', '"initial": 10'), `${FILE}:4:95 "fanout" is 10 at first, and has to be between 1 and 9.`],
+    [changed('"initial": "push"', '"initial": "both"'), `${FILE}:5:114 "way" has no choice "both".`],
+    [changed('Nobody forgets', 'No errors'), `${FILE}:7:25 "No errors" can't be told from another claim.`],
   ] as const)
-    it(`is left out if it has ${mistake}`, async () => {
-      assert.deepEqual(await load({ ...SAMPLE, ...files }), {
-        types: undefined,
-        examples: ['raft'],
-        problems: [problem],
-      });
+    it(`is left out if it has a mistake: ${problem}`, async () => {
+      const expected = { types: undefined, examples: ['raft'], problems: [problem] };
+      assert.deepEqual(await load({ ...SAMPLE, ...files }), expected);
     });
 });

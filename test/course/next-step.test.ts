@@ -1,17 +1,10 @@
 import assert from 'node:assert/strict';
 import type { DistributedSystemsTopic } from '../../src/course/model.ts';
 import { nextStep } from '../../src/course/next-step.ts';
-import {
-  answered,
-  graded,
-  lessonKey,
-  marked,
-  NO_PROGRESS,
-  questionKey,
-  started,
-  type Progress,
-} from '../../src/course/progress.ts';
+import { graded, lessonKey, marked, NO_PROGRESS, started, type Progress } from '../../src/course/progress.ts';
+import { packOf } from './loaded.ts';
 import { load, SAMPLE } from './packs.ts';
+import { answering } from './practice/topics.ts';
 
 describe('the next step', () => {
   let topics: readonly DistributedSystemsTopic[];
@@ -19,17 +12,13 @@ describe('the next step', () => {
   let order: DistributedSystemsTopic;
 
   before(async () => {
-    const result = await load(SAMPLE);
-    assert.ok(result.kind === 'loaded');
-    topics = result.pack.modules[0]!.topics;
+    topics = packOf(await load(SAMPLE)).modules[0]!.topics;
     [clocks, order] = topics as [DistributedSystemsTopic, DistributedSystemsTopic];
   });
 
   const after = (progress: Progress): string | undefined => nextStep(progress, topics)?.itemId;
   const simulation = () => ({ ...lessonKey(clocks), kind: 'simulation', itemId: 'tick' }) as const;
   const exercise = () => ({ ...lessonKey(clocks), kind: 'exercise', itemId: 'counter' }) as const;
-  const answer = (progress: Progress, index: number, right: boolean, now: number): Progress =>
-    answered(progress, questionKey(order, order.questions[index]!), right, now);
   const solve = (progress: Progress, now: number): Progress =>
     graded(progress, exercise(), ['counts'], [{ id: 'counts', state: 'passed' }], now);
 
@@ -44,8 +33,8 @@ describe('the next step', () => {
 
   it('passes a question that was answered wrongly, and returns to it at the end', () => {
     const place = (progress: Progress) => nextStep(progress, [order])?.itemId;
-    const missed = answer(NO_PROGRESS, 0, false, 1);
-    assert.deepEqual([place(missed), place(answer(answer(missed, 1, true, 2), 2, true, 3))], ['sort', 'which']);
+    const missed = answering(order, '-', 1);
+    assert.deepEqual([place(missed), place(answering(order, '.++', 2, missed))], ['sort', 'which']);
   });
 
   it('moves to a later topic when its lesson is finished, and returns to skipped topics at the end', () => {
@@ -71,17 +60,15 @@ describe('the next step', () => {
   });
 
   it("doesn't follow the questions that practice asks", () => {
-    assert.equal(after(answer(NO_PROGRESS, 0, true, 2)), 'lesson');
+    assert.equal(after(answering(order, '+', 2)), 'lesson');
   });
 
   it('repeats a wrong answer only when nothing else is left', () => {
-    const rest = [0, 1, 2].reduce(
-      (progress, index) => answer(progress, index, index !== 1, 3),
-      marked(marked(NO_PROGRESS, lessonKey(clocks), true, 1), simulation(), true, 1),
-    );
+    const watched = marked(marked(NO_PROGRESS, lessonKey(clocks), true, 1), simulation(), true, 1);
+    const rest = answering(order, '+-+', 3, watched);
     assert.equal(after(rest), 'counter');
     const solved = solve(rest, 4);
     assert.equal(after(solved), 'sort');
-    assert.equal(after(answer(solved, 1, true, 5)), undefined);
+    assert.equal(after(answering(order, '.+', 5, solved)), undefined);
   });
 });

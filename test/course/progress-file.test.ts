@@ -51,30 +51,16 @@ describe('a progress file', () => {
 
 describe('two records of progress', () => {
   it('are merged without losing an answer or an achievement of either', () => {
-    const one = graded(
-      marked(answered(NO_PROGRESS, question, true, 1), lesson, true, 1),
-      exercise,
-      ['a', 'b'],
-      [{ id: 'a', state: 'passed' }],
-      1,
-    );
-    const other = graded(
-      marked(answered(answered(NO_PROGRESS, question, true, 1), question, false, 3), lesson, false, 3),
-      exercise,
-      ['a', 'b'],
-      [{ id: 'b', state: 'failed' }],
-      3,
-    );
+    const [right, cases] = [answered(NO_PROGRESS, question, true, 1), ['a', 'b']];
+    const one = graded(marked(right, lesson, true, 1), exercise, cases, [{ id: 'a', state: 'passed' }], 1);
+    const withdrawn = marked(answered(right, question, false, 3), lesson, false, 3);
+    const other = graded(withdrawn, exercise, cases, [{ id: 'b', state: 'failed' }], 3);
+    const reviews = [
+      { at: 1, right: true },
+      { at: 3, right: false },
+    ];
     for (const both of [merged(one, other), merged(other, one)]) {
-      assert.deepEqual(itemProgress(both, question), {
-        kind: 'question',
-        state: 'in-progress',
-        changedAt: 3,
-        reviews: [
-          { at: 1, right: true },
-          { at: 3, right: false },
-        ],
-      });
+      assert.deepEqual(itemProgress(both, question), { kind: 'question', state: 'in-progress', changedAt: 3, reviews });
       assert.deepEqual(
         [itemState(both, lesson), itemProgress(both, exercise)],
         ['done', { kind: 'exercise', state: 'in-progress', changedAt: 3, cases: { a: 'passed', b: 'failed' } }],

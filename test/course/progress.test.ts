@@ -32,38 +32,27 @@ describe('progress', () => {
   });
 
   it('of an exercise keeps the latest result of each case, and is done once all have passed', () => {
-    const first = graded(
-      NO_PROGRESS,
-      exercise,
-      ['a', 'b'],
-      [
-        { id: 'a', state: 'passed' },
-        { id: 'b', state: 'failed' },
-      ],
-      1,
-    );
+    const results = [
+      { id: 'a', state: 'passed' },
+      { id: 'b', state: 'failed' },
+    ] as const;
+    const first = graded(NO_PROGRESS, exercise, ['a', 'b'], results, 1);
     assert.equal(itemState(first, exercise), 'in-progress');
     const second = graded(first, exercise, ['a', 'b'], [{ id: 'b', state: 'passed' }], 2);
     assert.equal(itemState(second, exercise), 'done');
     const third = graded(second, exercise, ['a', 'b'], [{ id: 'a', state: 'errored' }], 3);
-    assert.deepEqual(
-      [itemState(third, exercise), caseStates(third, exercise)],
-      ['done', { a: 'errored', b: 'passed' }],
-    );
+    assert.equal(itemState(third, exercise), 'done');
+    assert.deepEqual(caseStates(third, exercise), { a: 'errored', b: 'passed' });
   });
 
   it('of a question keeps the answers with their times, and follows the latest', () => {
     const wrong = answered(NO_PROGRESS, question, false, 10);
     const right = answered(wrong, question, true, 20);
-    assert.deepEqual(itemProgress(right, question), {
-      kind: 'question',
-      state: 'done',
-      changedAt: 20,
-      reviews: [
-        { at: 10, right: false },
-        { at: 20, right: true },
-      ],
-    });
+    const reviews = [
+      { at: 10, right: false },
+      { at: 20, right: true },
+    ];
+    assert.deepEqual(itemProgress(right, question), { kind: 'question', state: 'done', changedAt: 20, reviews });
     assert.equal(itemState(answered(right, question, false, 30), question), 'in-progress');
   });
 
@@ -72,17 +61,9 @@ describe('progress', () => {
     const second = rated(answered(first, question, true, 20), question, 'hard', 21);
     const changedMind = rated(answered(second, question, true, 30), question, 'good', 31);
     const eases = (progress: Progress): string[] => reviewsOf(progress, question).map(({ ease }) => ease);
-    assert.deepEqual(
-      [eases(first), eases(second), eases(changedMind)],
-      [['easy'], ['easy', 'hard'], ['easy', 'hard', 'good']],
-    );
-    const { items } = changedMind;
-    for (const item of Object.values(items))
-      assert.deepEqual(
-        Object.keys(item),
-        ['kind', 'state', 'changedAt', 'reviews'],
-        'These alone did the first release know.',
-      );
+    assert.deepEqual([first, second, changedMind].map(eases), [['easy'], ['easy', 'hard'], ['easy', 'hard', 'good']]);
+    const knownAtFirst = ['kind', 'state', 'changedAt', 'reviews'];
+    for (const item of Object.values(changedMind.items)) assert.deepEqual(Object.keys(item), knownAtFirst);
   });
 
   it('of a question keeps the latest hundred answers', () => {
@@ -124,11 +105,8 @@ describe('stored progress', () => {
   it('is returned as it was stored, with the time of the clock', async () => {
     const storage = new MemoryStorage();
     await new ProgressStore(storage, () => 42).update(open);
-    assert.deepEqual(itemProgress(new ProgressStore(storage, () => 0).current, lesson), {
-      kind: 'lesson',
-      state: 'in-progress',
-      changedAt: 42,
-    });
+    const { current } = new ProgressStore(storage, () => 0);
+    assert.deepEqual(itemProgress(current, lesson), { kind: 'lesson', state: 'in-progress', changedAt: 42 });
     assert.deepEqual([...storage.values.keys()], ['progress']);
   });
 
@@ -174,11 +152,8 @@ describe('stored progress', () => {
 
   it('of a newer version is never overwritten: this version reads what it understands, and continues beside it', async () => {
     const done = marked(NO_PROGRESS, lesson, true, 1);
-    const newer = {
-      version: 2,
-      items: { ...done.items, 'core/clocks/exam/final': { kind: 'exam', marks: [3] } },
-      streak: 9,
-    };
+    const items = { ...done.items, 'core/clocks/exam/final': { kind: 'exam', marks: [3] } };
+    const newer = { version: 2, items, streak: 9 };
     const storage = new MemoryStorage(newer);
     const store = new ProgressStore(storage, () => 5);
     assert.equal(itemState(store.current, lesson), 'done');

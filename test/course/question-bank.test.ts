@@ -1,12 +1,6 @@
 import assert from 'node:assert/strict';
-import path from 'node:path';
-import { loadPack } from '../../src/course/load-pack.ts';
-import { nodeFiles } from '../../src/course/node-files.ts';
 import type { Question } from '../../src/course/model.ts';
-import { simulations } from '../../src/simulations/registry.ts';
-import { BUILT_IN } from './packs.ts';
-
-const CORE = path.resolve(import.meta.dirname, '../../exercises/core');
+import { corePack } from './loaded.ts';
 
 interface SingleChoice {
   readonly name: string;
@@ -19,12 +13,7 @@ describe('the single-choice questions of the built-in pack', () => {
   let questions: readonly SingleChoice[] = [];
 
   before(async () => {
-    const result = await loadPack(nodeFiles(CORE), BUILT_IN, {
-      simulations: new Map([...simulations.keys()].map((type) => [type, () => undefined])),
-    });
-    assert.equal(result.kind, 'loaded');
-    if (result.kind !== 'loaded') return;
-    all = result.pack.modules
+    all = (await corePack()).modules
       .flatMap(({ topics, assessment }) => [
         ...topics,
         ...(assessment ? [assessment, { ...assessment, questions: assessment.retest ?? [] }] : []),
@@ -32,12 +21,9 @@ describe('the single-choice questions of the built-in pack', () => {
       .flatMap(({ topicId, questions: each }) => each.map((question) => ({ topicId, question })));
     questions = all.flatMap(({ topicId, question }) => {
       if (question.kind !== 'choice' || question.options.filter(({ right }) => right).length !== 1) return [];
+      const options = question.options.map(({ text }) => text);
       return [
-        {
-          name: `${topicId}/${question.questionId}`,
-          options: question.options.map(({ text }) => text),
-          right: question.options.findIndex(({ right }) => right),
-        },
+        { name: `${topicId}/${question.questionId}`, options, right: question.options.findIndex(({ right }) => right) },
       ];
     });
     assert.ok(questions.length > 0);
@@ -96,21 +82,11 @@ describe('the single-choice questions of the built-in pack', () => {
     // How many runs of four words two of them share. Numbers differ between versions of a question.
     const runs = all.map(({ topicId, question }) => {
       const { questionId, prompt, solution } = question;
-      const offered =
-        question.kind === 'choice'
-          ? question.options.map(({ text }) => text)
-          : question.kind === 'order'
-            ? question.items
-            : [];
-      const words =
-        [prompt, ...offered, solution]
-          .join(' ')
-          .toLowerCase()
-          .match(/[a-z]+/g) ?? [];
-      return {
-        name: `${topicId}/${questionId}`,
-        runs: new Set(words.slice(3).map((_, start) => words.slice(start, start + 4).join(' '))),
-      };
+      const options = question.kind === 'choice' ? question.options.map(({ text }) => text) : [];
+      const text = [prompt, ...options, ...(question.kind === 'order' ? question.items : []), solution].join(' ');
+      const words = text.toLowerCase().match(/[a-z]+/g) ?? [];
+      const ofFour = words.slice(3).map((_, start) => words.slice(start, start + 4).join(' '));
+      return { name: `${topicId}/${questionId}`, runs: new Set(ofFour) };
     });
     const alike = runs.flatMap((one, place) =>
       runs.slice(place + 1).flatMap((other) => {

@@ -2,9 +2,8 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import * as v from 'valibot';
 import { Feedback, QuestionView } from '../../src/contract/questions.ts';
-import type { Question } from '../../src/course/model.ts';
+import type { ItemState, Question } from '../../src/course/model.ts';
 import { coveredBy, feedbackOn, isCovered, questionView as viewFor } from '../../src/course/questions.ts';
-import type { ItemState } from '../../src/course/model.ts';
 import { seeds } from '../harness/seeds.ts';
 
 const questionView = (question: Question, state: ItemState, id = 'me') => viewFor(question, state, { id, written: '' });
@@ -53,15 +52,9 @@ describe('a question', () => {
   });
 
   it('of choice is answered by exactly the right options', () => {
-    const cases: [number[], boolean][] = [
-      [[0, 2], true],
-      [[2, 0], true],
-      [[0], false],
-      [[0, 1, 2], false],
-      [[1], false],
-    ];
-    for (const [chosen, correct] of cases)
-      assert.equal(feedbackOn(choice, { kind: 'choice', chosen }).correct, correct);
+    const isRight = (...chosen: number[]) => feedbackOn(choice, { kind: 'choice', chosen }).correct;
+    assert.deepEqual([isRight(0, 2), isRight(2, 0)], [true, true]);
+    assert.deepEqual([isRight(0), isRight(0, 1, 2), isRight(1)], [false, false, false]);
     assert.deepEqual(feedbackOn(choice, { kind: 'choice', chosen: [1] }).optionNotes[1], { right: false, note: 'No.' });
   });
 
@@ -79,19 +72,12 @@ describe('a question', () => {
   it('of order shows every item once, never in the right order, and always in the same one', () => {
     fc.assert(
       fc.property(fc.string({ minLength: 1 }), fc.integer({ min: 3, max: 10 }), (questionId, count) => {
-        const question: Question = {
-          ...base,
-          questionId,
-          kind: 'order',
-          items: Array.from({ length: count }, (_, item) => `item ${item}`),
-        };
+        const items = Array.from({ length: count }, (_, item) => `item ${item}`);
+        const question: Question = { ...base, questionId, kind: 'order', items };
         const { options } = questionView(question, 'new');
         const { order: right } = feedbackOn(question, { kind: 'order', order: options.map((_, place) => place) });
         assert.equal(new Set(options).size, count);
-        assert.notDeepEqual(
-          right,
-          right.toSorted((left, other) => left - other),
-        );
+        assert.notDeepEqual(right, [...items.keys()]);
         assert.deepEqual(questionView(question, 'done').options, options);
       }),
       { seed: 1, numRuns: seeds(100) },
@@ -156,14 +142,8 @@ describe('a question', () => {
   });
 
   it('about a number is right within its tolerance, however the number is typed', () => {
-    const question: Question = {
-      ...base,
-      questionId: 'number',
-      kind: 'number',
-      answer: 1500,
-      unit: 'requests/s',
-      tolerance: 0.1,
-    };
+    const expected = { answer: 1500, unit: 'requests/s', tolerance: 0.1 };
+    const question: Question = { ...base, questionId: 'number', kind: 'number', ...expected };
     const judge = (text: string) => feedbackOn(question, { kind: 'number', text });
     for (const text of ['1500', '1,500', '1 500', '1.5k', '1.5e3', '1500 requests/s', '1,400', '~1600'])
       assert.equal(judge(text).correct, true, text);
@@ -173,14 +153,8 @@ describe('a question', () => {
   });
 
   it('about what happens next is answered by running its scenario', () => {
-    const outcome = (text: string) => ({ text, claim: text, note: '' });
-    const question: Question = {
-      ...base,
-      questionId: 'next',
-      kind: 'what-happens-next',
-      scenario: '',
-      outcomes: [outcome('one'), outcome('other')],
-    };
+    const outcomes = ['one', 'other'].map((text) => ({ text, claim: text, note: '' }));
+    const question: Question = { ...base, questionId: 'next', kind: 'what-happens-next', scenario: '', outcomes };
     assert.equal(feedbackOn(question, { kind: 'choice', chosen: [1] }, [false, true]).correct, true);
     const wrong = feedbackOn(question, { kind: 'choice', chosen: [0] }, [false, true]);
     assert.deepEqual([wrong.correct, wrong.optionNotes.map(({ right }) => right)], [false, [false, true]]);

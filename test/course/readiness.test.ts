@@ -1,30 +1,17 @@
 import assert from 'node:assert/strict';
-import { answeredInRound } from '../../src/course/assessment.ts';
 import type { Assessment, DistributedSystemsTopic } from '../../src/course/model.ts';
-import {
-  answered,
-  graded,
-  itemsOf,
-  marked,
-  NO_PROGRESS,
-  questionKey,
-  type Progress,
-} from '../../src/course/progress.ts';
+import { answered, graded, itemsOf, marked, NO_PROGRESS, type Progress } from '../../src/course/progress.ts';
 import { designReadiness, readiness } from '../../src/course/readiness.ts';
+import { packOf } from './loaded.ts';
 import { load, SAMPLE } from './packs.ts';
-import { topic } from './practice/topics.ts';
-
-const DAY = 86_400_000;
-const noon = new Date(2026, 0, 5, 12).getTime();
+import { answering, assessed, DAY, noon, topic } from './practice/topics.ts';
 
 describe('readiness', () => {
   /** With a lesson, a simulation, an exercise and three questions. */
   let topics: readonly DistributedSystemsTopic[];
 
   before(async () => {
-    const result = await load(SAMPLE);
-    assert.ok(result.kind === 'loaded');
-    ({ topics } = result.pack.modules[0]!);
+    ({ topics } = packOf(await load(SAMPLE)).modules[0]!);
   });
 
   function allDone(at: number, wrong = 0): Progress {
@@ -60,66 +47,34 @@ describe('readiness', () => {
 
   it('is far from complete with ten right answers of many', () => {
     const many = topic('many', 50);
-    const ten = many.questions
-      .slice(0, 10)
-      .reduce((progress, question) => answered(progress, questionKey(many, question), true, noon), NO_PROGRESS);
-    assert.deepEqual(readiness(ten, { topics: [many] }, noon), {
-      share: 10 / 43,
-      advice: { kind: 'answer', missing: 33 },
-    });
+    const ten = readiness(answering(many, '+'.repeat(10), noon), { topics: [many] }, noon);
+    assert.deepEqual(ten, { share: 10 / 43, advice: { kind: 'answer', missing: 33 } });
   });
 
   it('for a design round counts only scenarios', () => {
     const scenarios = topic('scenarios', 0, 12);
     const some = (count: number) =>
-      designReadiness(
-        scenarios.questions
-          .slice(0, count)
-          .reduce(
-            (progress, question) => answered(progress, questionKey(scenarios, question), true, noon),
-            NO_PROGRESS,
-          ),
-        [...topics, scenarios],
-      );
+      designReadiness(answering(scenarios, '+'.repeat(count), noon), [...topics, scenarios]);
     assert.deepEqual(some(1), { share: 1 / 8, advice: { kind: 'design', missing: 7 } });
     assert.deepEqual(some(8), { share: 1, advice: null });
     assert.equal(designReadiness(NO_PROGRESS, topics), undefined);
   });
 
   it('falls if nothing was answered for a month', () => {
-    assert.equal(readiness(allDone(noon), { topics }, noon + 29 * DAY).share, 1);
-    assert.deepEqual(readiness(allDone(noon), { topics }, noon + 30 * DAY), {
-      share: 2 / 3,
-      advice: { kind: 'answer', missing: 3 },
-    });
+    const after = (days: number) => readiness(allDone(noon), { topics }, noon + days * DAY);
+    assert.equal(after(29).share, 1);
+    assert.deepEqual(after(30), { share: 2 / 3, advice: { kind: 'answer', missing: 3 } });
   });
 
   it('counts the latest result of an assessment that has a goal', () => {
-    const assessment: Assessment = {
-      packId: 'sample',
-      topicId: 'assessments/basics',
-      title: 'Basics',
-      questions: topics.flatMap(({ questions }) => questions),
-      goal: 0.5,
-    };
-    const taken = (progress: Progress, right: number): Progress =>
-      assessment.questions.reduce(
-        (before, question, place) => answeredInRound(before, assessment, question, place < right, noon),
-        progress,
-      );
-    assert.deepEqual(readiness(allDone(noon), { topics, assessment }, noon), {
-      share: 0.75,
-      advice: { kind: 'assess', missing: 2 },
-    });
-    assert.deepEqual(readiness(taken(allDone(noon), 1), { topics, assessment }, noon).advice, {
-      kind: 'assess',
-      missing: 1,
-    });
-    assert.deepEqual(readiness(taken(taken(allDone(noon), 1), 2), { topics, assessment }, noon), {
-      share: 1,
-      advice: null,
-    });
-    const { goal: _, ...withoutGoal } = assessment;
+    const questions = topics.flatMap((each) => each.questions);
+    const withoutGoal: Assessment = { packId: 'sample', topicId: 'assessments/basics', title: 'Basics', questions };
+    const assessment = { ...withoutGoal, goal: 0.5 };
+    const after = (progress: Progress) => readiness(progress, { topics, assessment }, noon);
+    const once = assessed(assessment, 1, noon, allDone(noon));
+    assert.deepEqual(after(allDone(noon)), { share: 0.75, advice: { kind: 'assess', missing: 2 } });
+    assert.deepEqual(after(once).advice, { kind: 'assess', missing: 1 });
+    assert.deepEqual(after(assessed(assessment, 2, noon, once)), { share: 1, advice: null });
     assert.equal(readiness(allDone(noon), { topics, assessment: withoutGoal }, noon).share, 1);
   });
 

@@ -42,12 +42,8 @@ describe('the schemas of pack files', () => {
     const files = readdirSync(CORE, { recursive: true, encoding: 'utf8' }).filter((file) => kindOf(file) !== undefined);
     assert.ok(files.length >= 7);
     for (const file of files) {
-      const kind = kindOf(file) ?? 'pack';
-      assert.deepEqual(
-        accepts(kind, parse(readFileSync(path.join(CORE, file), 'utf8'))),
-        { loader: true, editor: true },
-        file,
-      );
+      const data: unknown = parse(readFileSync(path.join(CORE, file), 'utf8'));
+      assert.deepEqual(accepts(kindOf(file)!, data), { loader: true, editor: true }, file);
     }
   });
 
@@ -56,24 +52,8 @@ describe('the schemas of pack files', () => {
       const kind = kindOf(file);
       return kind ? [{ kind, data: parse(text) as unknown }] : [];
     });
-    const value = fc.oneof(
-      fc.jsonValue({ maxDepth: 1 }),
-      fc.constantFrom<unknown>(
-        'Not A Slug',
-        '../x',
-        'https://a.b',
-        'http://a.b',
-        '1.2',
-        '^1.2.3',
-        0.5,
-        -1,
-        1e9,
-        [],
-        [1],
-        {},
-        '',
-      ),
-    );
+    const odd = ['Not A Slug', '../x', 'https://a.b', 'http://a.b', '1.2', '^1.2.3', 0.5, -1, 1e9, [], [1], {}, ''];
+    const value = fc.oneof(fc.jsonValue({ maxDepth: 1 }), fc.constantFrom<unknown>(...odd));
     fc.assert(
       fc.property(fc.constantFrom(...samples), fc.nat(), value, ({ kind, data }, place, replacement) => {
         const changed = withOneChange(data, place, replacement);

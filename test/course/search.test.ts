@@ -1,22 +1,17 @@
 import assert from 'node:assert/strict';
 import { entriesOf, SearchIndex, type Entry } from '../../src/course/search.ts';
+import { packOf } from './loaded.ts';
 import { load, memoryFiles, SAMPLE, spoiled, type Files } from './packs.ts';
 
 async function indexOf(files: Files): Promise<SearchIndex> {
-  const result = await load(files);
-  assert.ok(result.kind === 'loaded');
-  return SearchIndex.of(await entriesOf(result.pack, memoryFiles(files)));
+  return SearchIndex.of(await entriesOf(packOf(await load(files)), memoryFiles(files)));
 }
 
-const entry = (kind: Entry['kind'], title: string, text: string, itemId: string | null = title): Entry => ({
-  kind,
-  packId: 'p',
-  topicId: 't',
-  topic: 'T',
-  itemId,
-  title,
-  text,
-});
+function entry(kind: Entry['kind'], title: string, text: string): Entry {
+  return { kind, packId: 'p', topicId: 't', topic: 'T', itemId: title, title, text };
+}
+
+const titlesIn = (index: SearchIndex, query: string) => index.find(query).map((hit) => hit.entry.title);
 
 describe('the search through the course', () => {
   it('finds everything that a topic offers, with the names that open it', async () => {
@@ -81,10 +76,9 @@ describe('the search through the course', () => {
       entry('lesson', 'Leases', 'Who has it?'),
       entry('exercise', 'Queue', 'First in, first out.'),
     ]);
-    const titles = (query: string): string[] => index.find(query).map((hit) => hit.entry.title);
-    assert.deepEqual(titles('lease'), ['Leases', 'Retries']);
-    assert.deepEqual(titles('lease retry'), ['Retries']);
-    assert.deepEqual(titles('queue retry').toSorted(), ['Queue', 'Retries']);
+    assert.deepEqual(titlesIn(index, 'lease'), ['Leases', 'Retries']);
+    assert.deepEqual(titlesIn(index, 'lease retry'), ['Retries']);
+    assert.deepEqual(titlesIn(index, 'queue retry').toSorted(), ['Queue', 'Retries']);
   });
 
   it('tolerates a typo, a missing accent or an unfinished word', async () => {
@@ -93,11 +87,7 @@ describe('the search through the course', () => {
       entry('lesson', 'Paxos', 'Synods.'),
     ]);
     for (const query of ['linearizabilty', 'LINÉARIZ', 'linear', 'the linearizability of it'])
-      assert.deepEqual(
-        index.find(query).map((hit) => hit.entry.title),
-        ['Linearizability'],
-        query,
-      );
+      assert.equal(titlesIn(index, query).join(), 'Linearizability', query);
     assert.deepEqual(index.find('  '), []);
   });
 

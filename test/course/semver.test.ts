@@ -4,12 +4,8 @@ import { compareVersions, satisfies } from '../../src/course/semver.ts';
 
 describe('versions', () => {
   it('are compared number by number', () => {
-    assert.deepEqual(['1.0.0', '0.10.0', '0.9.9', '0.9.10'].sort(compareVersions), [
-      '0.9.9',
-      '0.9.10',
-      '0.10.0',
-      '1.0.0',
-    ]);
+    const sorted = ['1.0.0', '0.10.0', '0.9.9', '0.9.10'].sort(compareVersions);
+    assert.deepEqual(sorted, ['0.9.9', '0.9.10', '0.10.0', '1.0.0']);
     assert.equal(compareVersions('1.2.3', '1.2.3'), 0);
   });
 
@@ -22,14 +18,8 @@ describe('versions', () => {
   ];
   for (const [range, inside, outside] of cases) {
     it(`are in ${range} or not`, () => {
-      assert.deepEqual(
-        inside.map((version) => satisfies(version, range)),
-        inside.map(() => true),
-      );
-      assert.deepEqual(
-        outside.map((version) => satisfies(version, range)),
-        outside.map(() => false),
-      );
+      const satisfying = [...inside, ...outside].filter((version) => satisfies(version, range));
+      assert.deepEqual(satisfying, inside);
     });
   }
 

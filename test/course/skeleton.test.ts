@@ -3,14 +3,13 @@ import { globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import * as v from 'valibot';
 import { inProject } from '../../scripts/lib/project.ts';
-import { loadPack } from '../../src/course/load-pack.ts';
 import { ExerciseFile } from '../../src/course/schema.ts';
 import { fillIn, idFrom, SKELETON, withExercise, withoutExercises, withTopic } from '../../src/course/skeleton.ts';
 import type { Grader } from '../../src/lab/verdict.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { PATIENT, resultOf, sourceGrader } from '../lab/support.ts';
 import { failuresOf } from '../scenario/playing.ts';
-import { ENVIRONMENT, memoryFiles, type Files } from './packs.ts';
+import { problemsOf } from './packs.ts';
 
 const root = inProject('samples/pack');
 const skeleton = Object.fromEntries(
@@ -21,11 +20,6 @@ const skeleton = Object.fromEntries(
 );
 const exercise = `topics/${SKELETON.topic.id}/exercises/${SKELETON.exercise.id}`;
 const text = (file: string): string => skeleton[file] ?? assert.fail(`There is no ${file}.`);
-
-async function problemsOf(files: Files) {
-  const result = await loadPack(memoryFiles(files), { kind: 'folder', folder: '/packs' }, ENVIRONMENT);
-  return result.problems;
-}
 
 describe('the skeleton of a pack', () => {
   let grader: Grader;
@@ -74,23 +68,10 @@ describe('the skeleton of a pack', () => {
   });
 
   it('has an exercise whose starter fails, whose solution passes, and whose mutant fails for its reason', async () => {
-    const [starter, solution, mutant] = [
-      await grade('starter'),
-      await grade('solution'),
-      await grade('mutants/never-syncs'),
-    ];
-    assert.deepEqual(
-      starter.cases.map(({ state }) => state),
-      ['failed', 'failed'],
-    );
-    assert.deepEqual(
-      solution.cases.map(({ state }) => state),
-      ['passed', 'passed'],
-    );
-    assert.deepEqual(
-      mutant.cases.map(({ state }) => state),
-      ['passed', 'failed'],
-    );
+    const mutant = await grade('mutants/never-syncs');
+    const verdicts = [await grade('starter'), await grade('solution'), mutant];
+    const states = verdicts.map(({ cases }) => cases.map(({ state }) => state).join(' '));
+    assert.deepEqual(states, ['failed failed', 'passed passed', 'passed failed']);
     assert.match(resultOf(mutant, 'survives-a-crash').message ?? '', /continues where it was/);
   });
 });

@@ -4,31 +4,15 @@ import { seeds } from '../harness/seeds.ts';
 import { load, SAMPLE, type Files } from './packs.ts';
 
 const PATHS = Object.keys(SAMPLE).filter((path) => /\.(json|yaml|md)$/.test(path));
+const SIGNS = ['"', '{', ']', ',', ': ', '\n', '\n  - ', '\u0000'];
+const TRAPS = ['[x](../../y)', '![](data:image/png;base64,AA)', '&a *a', '"__proto__": {}, ', '1e999', '```mermaid\n'];
 
 /** Damage to a text, as typos, bad merges and broken tools cause it. */
 const spoil = fc.record({
   path: fc.constantFrom(...PATHS),
   at: fc.double({ min: 0, max: 1, noNaN: true }),
   removed: fc.integer({ min: 0, max: 40 }),
-  inserted: fc.oneof(
-    fc.string({ maxLength: 20 }),
-    fc.constantFrom(
-      '"',
-      '{',
-      ']',
-      ',',
-      ': ',
-      '\n',
-      '\n  - ',
-      '\u0000',
-      '[x](../../y)',
-      '![](data:image/png;base64,AA)',
-      '&a *a',
-      '"__proto__": {}, ',
-      '1e999',
-      '```mermaid\n',
-    ),
-  ),
+  inserted: fc.oneof(fc.string({ maxLength: 20 }), fc.constantFrom(...SIGNS, ...TRAPS)),
 });
 
 describe('a pack with any kind of damage', () => {
@@ -58,19 +42,11 @@ describe('a pack with any kind of damage', () => {
 
   it('is loaded, or has such problems, with any values in its data', async () => {
     const path = 'topics/clocks/topic.json';
-    await fc.assert(
-      fc.asyncProperty(
-        fc.constantFrom(...Object.keys(JSON.parse(SAMPLE[path]) as object), 'more'),
-        fc.jsonValue(),
-        async (key, value) => {
-          await hasSoundProblems({
-            ...SAMPLE,
-            [path]: JSON.stringify({ ...(JSON.parse(SAMPLE[path]) as object), [key]: value }, null, 2),
-          });
-        },
-      ),
-      { seed: 1, numRuns: seeds(200) },
+    const topic = JSON.parse(SAMPLE[path]) as object;
+    const isSound = fc.asyncProperty(fc.constantFrom(...Object.keys(topic), 'more'), fc.jsonValue(), (key, value) =>
+      hasSoundProblems({ ...SAMPLE, [path]: JSON.stringify({ ...topic, [key]: value }, null, 2) }),
     );
+    await fc.assert(isSound, { seed: 1, numRuns: seeds(200) });
   });
 });
 

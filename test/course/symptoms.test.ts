@@ -2,11 +2,10 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { parse } from 'yaml';
-import { loadPack } from '../../src/course/load-pack.ts';
 import type { DistributedSystemsTopic } from '../../src/course/model.ts';
 import { nodeFiles } from '../../src/course/node-files.ts';
 import { entriesOf, SearchIndex } from '../../src/course/search.ts';
-import { BUILT_IN } from './packs.ts';
+import { CORE, corePack } from './loaded.ts';
 
 interface Asked {
   readonly query: string;
@@ -21,11 +20,9 @@ describe('the search for a symptom in the built-in course', () => {
   let topics: readonly DistributedSystemsTopic[];
 
   before(async () => {
-    const files = nodeFiles(path.resolve(import.meta.dirname, '../../exercises/core'));
-    const result = await loadPack(files, BUILT_IN, {});
-    assert.ok(result.kind === 'loaded');
-    topics = result.pack.modules.flatMap((module) => module.topics);
-    index = await SearchIndex.of(await entriesOf(result.pack, files));
+    const pack = await corePack();
+    topics = pack.modules.flatMap((module) => module.topics);
+    index = await SearchIndex.of(await entriesOf(pack, nodeFiles(CORE)));
   });
 
   const isFound = (query: string, topic: string): boolean =>
@@ -37,10 +34,7 @@ describe('the search for a symptom in the built-in course', () => {
   it('finds every topic by each of its own symptoms, among the first three', () => {
     for (const { topicId, symptoms } of topics) {
       assert.ok(symptoms, `${topicId} has no symptoms.`);
-      assert.deepEqual(
-        symptoms.filter((symptom) => !isFound(symptom, topicId)),
-        [],
-      );
+      for (const symptom of symptoms) assert.ok(isFound(symptom, topicId), symptom);
     }
   });
 

@@ -1,33 +1,19 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import {
-  batchesOf,
-  carryOutBatch,
-  countOf,
-  joined,
-  seedsIn,
-  sharesOf,
-  WHOLE,
-  type Seeds,
-} from '../../src/scenario/batch.ts';
+import { batchesOf, carryOutBatch, countOf, joined, seedsIn, sharesOf, WHOLE } from '../../src/scenario/batch.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 
-const seeds: fc.Arbitrary<Seeds> = fc
-  .tuple(fc.nat(1_000), fc.nat(40))
-  .map(([first, more]) => ({ first, last: first + more }));
+const seeds = fc.tuple(fc.nat(1_000), fc.nat(40)).map(([first, more]) => ({ first, last: first + more }));
 const manySeeds = fc.array(seeds, { maxLength: 6 });
-const allOf = (all: readonly Seeds[]) =>
-  all.flatMap((each, scene) => seedsIn({ ...each, step: 1 }).map((seed) => `${scene} ${seed}`));
+const listed = (shares: ReturnType<typeof sharesOf>) =>
+  shares.flatMap((share, scene) => seedsIn(share).map((seed) => `${scene} ${seed}`));
 
 describe('shards and batches of seeds', () => {
   it('distribute every seed of every scenario once, and evenly', () => {
     fc.assert(
       fc.property(manySeeds, fc.integer({ min: 1, max: 12 }), (all, of) => {
         const shards = Array.from({ length: of }, (_, position) => sharesOf(all, { index: position + 1, of }));
-        const found = shards.map((shares) =>
-          shares.flatMap((share, scene) => seedsIn(share).map((seed) => `${scene} ${seed}`)),
-        );
-        assert.deepEqual(found.flat().sort(), allOf(all).sort());
+        assert.deepEqual(shards.flatMap(listed).sort(), listed(all.map((each) => ({ ...each, step: 1 }))).sort());
         const counts = shards.map((shares) => shares.reduce((sum, share) => sum + countOf(share), 0));
         assert.ok(Math.max(...counts) - Math.min(...counts) <= 1, counts.join(', '));
       }),
@@ -42,7 +28,7 @@ describe('shards and batches of seeds', () => {
         assert.ok(batches.every((batch) => countOf(batch.seeds) >= 1 && countOf(batch.seeds) <= size));
         assert.deepEqual(
           batches.flatMap((batch) => seedsIn(batch.seeds).map((seed) => `${batch.scene} ${seed}`)),
-          shares.flatMap((share, scene) => seedsIn(share).map((seed) => `${scene} ${seed}`)),
+          listed(shares),
         );
       }),
     );
@@ -61,10 +47,8 @@ describe('shards and batches of seeds', () => {
     );
     const outcome = (size: number, turned: boolean) => {
       const batches = batchesOf(shares, size);
-      return joined(
-        scenes.length,
-        (turned ? batches.toReversed() : batches).map((batch) => carryOutBatch(scenes, batch)),
-      );
+      const results = (turned ? batches.toReversed() : batches).map((batch) => carryOutBatch(scenes, batch));
+      return joined(scenes.length, results);
     };
     const [flaky, goes] = outcome(100, false);
     assert.ok(flaky && flaky.failed.length > 2 && flaky.failed.length < 12);

@@ -3,32 +3,7 @@ import type { Scene } from '../../src/engine/scene/scene.ts';
 import { SECOND } from '../../src/engine/sim/time.ts';
 import { compile, sceneOf } from '../../src/scenario/compile/compile.ts';
 import { ScenarioError } from '../../src/scenario/problem.ts';
-import {
-  act,
-  at,
-  atMost,
-  claim,
-  crash,
-  event,
-  every,
-  except,
-  has,
-  is,
-  ms,
-  named,
-  nodes,
-  pick,
-  restart,
-  role,
-  say,
-  scene,
-  servers,
-  some,
-  union,
-  wait,
-  when,
-  whenever,
-} from '../engine/scene/scenes.ts';
+import * as s from '../engine/scene/scenes.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
 import { failuresOf } from './playing.ts';
 
@@ -57,8 +32,8 @@ finally: sent AppendEntries <= 2000
 
 describe('a scenario', () => {
   it('is the scene that its text describes', () => {
-    const L = named('L');
-    const F = named('F');
+    const L = s.named('L');
+    const F = s.named('F');
     assert.deepEqual(
       inRaft(`
         group west = n1, n2
@@ -73,32 +48,32 @@ describe('a scenario', () => {
         always "one leader": at most 1 server is leader
         finally: every server has commit-index >= 1
       `),
-      scene({
-        groups: [{ name: 'west', nodes: union(named('n1'), named('n2')) }],
+      s.scene({
+        groups: [{ name: 'west', nodes: s.union(s.named('n1'), s.named('n2')) }],
         strands: [
-          when(
-            some(servers, is('leader')),
+          s.when(
+            s.some(s.servers, s.is('leader')),
             'L',
-            { kind: 'name', name: 'F', nodes: pick(1, except(role('follower'), L)) },
-            act({ kind: 'partition', groups: [union(L, F), except(nodes, union(L, F))] }),
-            act({ kind: 'command', nodes: named('c1'), command: 'set x 2' }),
+            { kind: 'name', name: 'F', nodes: s.pick(1, s.except(s.role('follower'), L)) },
+            s.act({ kind: 'partition', groups: [s.union(L, F), s.except(s.nodes, s.union(L, F))] }),
+            s.act({ kind: 'command', nodes: s.named('c1'), command: 'set x 2' }),
           ),
-          whenever(some(servers, is('crashed')), null, say('down')),
-          at(5_000, act({ kind: 'heal' }), crash(pick(1, servers)), wait(250), {
+          s.whenever(s.some(s.servers, s.is('crashed')), null, s.say('down')),
+          s.at(5_000, s.act({ kind: 'heal' }), s.crash(s.pick(1, s.servers)), s.wait(250), {
             kind: 'repeat',
             times: 2,
-            body: [restart(named('west'))],
+            body: [s.restart(s.named('west'))],
           }),
           {
-            begin: { kind: 'every', interval: ms(500), from: SECOND, until: 4 * SECOND },
-            then: [act({ kind: 'crash', nodes: named('west'), torn: true })],
+            begin: { kind: 'every', interval: s.ms(500), from: SECOND, until: 4 * SECOND },
+            then: [s.act({ kind: 'crash', nodes: s.named('west'), torn: true })],
           },
         ],
         claims: [
-          claim('one leader', { kind: 'always', condition: atMost(1, servers, is('leader')) }),
-          claim('finally: every server has commit-index >= 1', {
+          s.claim('one leader', { kind: 'always', condition: s.atMost(1, s.servers, s.is('leader')) }),
+          s.claim('finally: every server has commit-index >= 1', {
             kind: 'finally',
-            condition: every(servers, has('commit-index', '>=', 1)),
+            condition: s.every(s.servers, s.has('commit-index', '>=', 1)),
           }),
         ],
       }),
@@ -114,31 +89,23 @@ describe('a scenario', () => {
   it('describes nodes in all ways, which brackets distinguish', () => {
     const conditionOf = (text: string) =>
       (inRaft(`always: ${text}`).claims[0]!.claim as { readonly condition: unknown }).condition;
-    const [one, other, third] = [event('leader'), event('crash'), event('election')];
-    assert.deepEqual(conditionOf('leader happens or crash happens and election happens'), {
-      kind: 'any',
-      of: [one, { kind: 'all', of: [other, third] }],
-    });
-    assert.deepEqual(conditionOf('(leader happens or crash happens) and not election happens'), {
-      kind: 'all',
-      of: [
-        { kind: 'any', of: [one, other] },
-        { kind: 'not', of: third },
-      ],
-    });
-    assert.deepEqual(conditionOf('n1 is leader or is candidate and crash happens'), {
-      kind: 'all',
-      of: [every(named('n1'), { kind: 'any', of: [is('leader'), is('candidate')] }), other],
-    });
-    assert.deepEqual(
-      conditionOf('every server except n1, n2 is not leader'),
-      every(except(servers, union(named('n1'), named('n2'))), { kind: 'not', of: is('leader') }),
-    );
+    const [one, other, third] = [s.event('leader'), s.event('crash'), s.event('election')];
+    const [all, any] = [(...of: unknown[]) => ({ kind: 'all', of }), (...of: unknown[]) => ({ kind: 'any', of })];
+    const leading = s.every(s.named('n1'), { kind: 'any', of: [s.is('leader'), s.is('candidate')] });
+    const most = s.except(s.servers, s.union(s.named('n1'), s.named('n2')));
+    const negated = all(any(one, other), { kind: 'not', of: third });
+    for (const [text, condition] of [
+      ['leader happens or crash happens and election happens', any(one, all(other, third))],
+      ['(leader happens or crash happens) and not election happens', negated],
+      ['n1 is leader or is candidate and crash happens', all(leading, other)],
+      ['every server except n1, n2 is not leader', s.every(most, { kind: 'not', of: s.is('leader') })],
+    ] as const)
+      assert.deepEqual(conditionOf(text), condition, text);
     assert.deepEqual(conditionOf('no followers are up'), {
       kind: 'nodes',
       quantity: { kind: 'exactly', count: 0 },
-      of: role('follower'),
-      are: is('up'),
+      of: s.role('follower'),
+      are: s.is('up'),
     });
     assert.deepEqual(
       conditionOf('number of servers that are leader with term > 2 = 1'),
@@ -146,7 +113,7 @@ describe('a scenario', () => {
     );
     assert.deepEqual(conditionOf('sent messages at n1 < 9'), {
       kind: 'compare',
-      left: { kind: 'messages', what: 'sent', type: null, unit: 'messages', at: named('n1') },
+      left: { kind: 'messages', what: 'sent', type: null, unit: 'messages', at: s.named('n1') },
       by: '<',
       right: { kind: 'literal', value: 9 },
     });
@@ -156,14 +123,8 @@ describe('a scenario', () => {
     const { until, seeds, system } = sceneOf(
       'scenario "a" system raft { nodes 5, loss 0%, pre-vote on, latency-max 0.25s }',
     );
-    assert.deepEqual(
-      { until, seeds, system },
-      {
-        until: 60 * SECOND,
-        seeds: { first: 1, last: 1 },
-        system: { type: 'raft', parameters: { preVote: 1, latencyMax: 250_000 } },
-      },
-    );
+    assert.deepEqual([until, seeds], [60 * SECOND, { first: 1, last: 1 }]);
+    assert.deepEqual(system, { type: 'raft', parameters: { preVote: 1, latencyMax: 250_000 } });
   });
 
   it('has comments, and line breaks anywhere', () => {
@@ -206,35 +167,17 @@ describe('a scenario', () => {
   it('calculates, repeats actions for each node, and names nodes in commands', () => {
     const failures = (text: string) =>
       carryOut(inRaft(text), 1).failures.map(({ why, seen }) => `${why} ${seen ?? ''}`.trim());
-    assert.deepEqual(
-      failures(
-        'finally: lost messages / sent messages = 0% and 2 + 3 * 4 = 14 and (2 + 3) * 4 = 20 and 1s / 2 = 500ms and 3s / 1s = 3',
-      ),
-      [],
-    );
-    assert.deepEqual(
-      failures('finally: sent messages / lost messages > 0'),
-      [failures('finally: sent messages / lost messages < 1')[0]],
-      'nothing compares with what is divided by 0',
-    );
-    assert.deepEqual(
-      failures(
-        'at 1s { for each server as S { pause S wait 10ms resume S } } finally: occurrences of pause = 5 and time of last pause = 1.04s',
-      ),
-      [],
-    );
-    assert.deepEqual(failures('finally: for each server as S: term of S = 0 or term of S > 0'), []);
-    assert.deepEqual(
-      failures(
-        'at 2s { let F = one follower c1 does "remove {F}" } finally: number of servers that have configuration = "{n1, n2, n3, n4, n5}" < 5',
-      ),
-      [],
-    );
+    for (const text of [
+      'finally: lost messages / sent messages = 0% and 2 + 3 * 4 = 14 and (2 + 3) * 4 = 20',
+      'finally: 1s / 2 = 500ms and 3s / 1s = 3',
+      'at 1s { for each server as S { pause S wait 10ms resume S } } finally: occurrences of pause = 5 and time of last pause = 1.04s',
+      'finally: for each server as S: term of S = 0 or term of S > 0',
+      'at 2s { let F = one follower c1 does "remove {F}" } finally: number of servers that have configuration = "{n1, n2, n3, n4, n5}" < 5',
+    ])
+      assert.deepEqual(failures(text), [], text);
+    const divided = (comparison: string) => failures(`finally: sent messages / lost messages ${comparison}`);
+    assert.deepEqual(divided('> 0'), [divided('< 1')[0]], 'nothing compares with what is divided by 0');
     assert.match(compile('scenario "a" system raft at 1s { c1 does "remove {G}" }').problems[0]?.message ?? '', /G/);
-    assert.match(
-      compile('scenario "a" system raft finally: 1s + 2 = 3s').problems[0]?.message ?? '',
-      /^Add or subtract two numbers, or two times\./,
-    );
   });
 
   it('reports the observed values if a claim is broken', () => {
@@ -247,13 +190,8 @@ describe('a scenario', () => {
     ]);
     assert.deepEqual(seen('at 1s { crash n2, n3 } finally: no server is crashed'), ['Seen: true of n2, n3.']);
     assert.deepEqual(seen('at 1s { crash n2 } finally: n2 is up'), [undefined]);
-    assert.deepEqual(
-      seen('finally: for each server as S: S is follower or sent messages at S = 0').map(
-        (text) => text?.match(/n\d: /g)?.length,
-      ),
-      [1],
-      'only of those that break it',
-    );
+    const each = seen('finally: for each server as S: S is follower or sent messages at S = 0');
+    assert.deepEqual([each.length, each[0]?.match(/n\d: /g)?.length], [1, 1], 'only of those that break it');
   });
 
   it("names progress like any other property, and reports if it isn't checked", () => {

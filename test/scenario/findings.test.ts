@@ -7,27 +7,19 @@ describe("the findings of a scenario's runs", () => {
     const scene = sceneOf('scenario "A" system raft');
     const failure = { step: 1, time: 0, claim: null };
     const violated = { ...failure, kind: 'property' as const, what: 'p', why: 'So.' };
+    const impossible = { ...failure, kind: 'statement' as const, what: '', why: 'No.' };
     const failed = [
-      {
-        seed: 3,
-        doubts: [],
-        values: [],
-        failures: [violated, { ...failure, kind: 'statement' as const, what: '', why: 'No.' }],
-      },
+      { seed: 3, doubts: [], values: [], failures: [violated, impossible] },
       { seed: 5, doubts: [], values: [], failures: [violated] },
     ];
     const noted = [{ seed: 4, failures: [], values: [], doubts: [{ step: 1, time: 0, what: 'One store.', claim: 0 }] }];
     const tally = { done: 5, failed, noted };
-    const found = [
-      ' the property p is violated: So.',
-      ': No.',
-      ' a check was not decided within its budget, so nobody knows whether this holds: One store.',
-    ];
     const others = (point: string) => findingsOf(scene, [{ point, tally }]).others;
-    assert.deepEqual(
-      others(''),
-      ['With seed 3 and 1 more', 'With seed 3', 'With seed 4'].map((seeds, place) => seeds + found[place]),
-    );
+    assert.deepEqual(others(''), [
+      'With seed 3 and 1 more the property p is violated: So.',
+      'With seed 3: No.',
+      'With seed 4 a check was not decided within its budget, so nobody knows whether this holds: One store.',
+    ]);
     assert.deepEqual(others('nodes 5')[1], 'With nodes 5 and seed 3: No.');
   });
 

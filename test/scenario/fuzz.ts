@@ -9,7 +9,7 @@ import { print } from '../../src/scenario/print/print.ts';
 import { arbitraryScene } from './arbitrary.ts';
 import { mutated } from './mutations.ts';
 
-export const LIBRARY = inProject('exercises/core/topics/raft/scenarios');
+const LIBRARY = inProject('exercises/core/topics/raft/scenarios');
 
 /** The texts to start from: the library's, and printed scenes. */
 export function originals(seed: number): readonly string[] {

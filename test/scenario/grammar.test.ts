@@ -16,24 +16,14 @@ describe('the grammar of scenarios', () => {
     try {
       for (const file of ['dsim.langium', 'langium-config.json'])
         await cp(path.join(LANGUAGE, file), path.join(folder, file));
-      await runQuietly(process.execPath, [
-        inProject('node_modules/langium-cli/bin/langium.js'),
-        'generate',
-        '--file',
-        path.join(folder, 'langium-config.json'),
-      ]);
-      const files = (await readdir(path.join(LANGUAGE, 'generated'))).sort();
-      assert.deepEqual((await readdir(path.join(folder, 'generated'))).sort(), files);
-      assert.equal(
-        await readFile(path.join(LANGUAGE, 'dsim.tmLanguage.json'), 'utf8'),
-        await readFile(path.join(folder, 'dsim.tmLanguage.json'), 'utf8'),
-      );
-      for (const file of files)
-        assert.equal(
-          await readFile(path.join(LANGUAGE, 'generated', file), 'utf8'),
-          await readFile(path.join(folder, 'generated', file), 'utf8'),
-          file,
-        );
+      const langium = inProject('node_modules/langium-cli/bin/langium.js');
+      await runQuietly(process.execPath, [langium, 'generate', '--file', path.join(folder, 'langium-config.json')]);
+      const generatedIn = async (root: string) => {
+        const files = (await readdir(path.join(root, 'generated'))).sort().map((file) => `generated/${file}`);
+        const read = async (file: string) => [file, await readFile(path.join(root, file), 'utf8')];
+        return Promise.all([...files, 'dsim.tmLanguage.json'].map(read));
+      };
+      assert.deepEqual(await generatedIn(LANGUAGE), await generatedIn(folder));
     } finally {
       await rm(folder, { recursive: true });
     }
@@ -49,36 +39,22 @@ describe('the grammar of scenarios', () => {
         ...properties.map(({ id }) => id),
         type,
       ];
-      assert.deepEqual(
-        words.filter((word) => writeWord(word) !== word),
-        [],
-      );
-      const fields = eventsOf(setting)
-        .flatMap((event) => event.fields)
-        .map(({ name }) => name);
-      assert.deepEqual(
-        fields.filter((field) => writeField(field) !== field),
-        [],
-      );
-      assert.deepEqual(
-        nodes.filter(({ name }) => writeName(name, setting) !== name),
-        [],
-      );
-      assert.deepEqual(
-        vocabulary.roles.filter(
-          ({ name }) => !/^(role )?[a-z-]+$/.test(writeRole(name)) || findRole(name, vocabulary) !== name,
-        ),
-        [],
-      );
+      const fields = eventsOf(setting).flatMap((event) => event.fields);
+      const isPlainRole = (name: string) =>
+        /^(role )?[a-z-]+$/.test(writeRole(name)) && findRole(name, vocabulary) === name;
+      const quoted = [
+        ...words.filter((word) => writeWord(word) !== word),
+        ...fields.filter(({ name }) => writeField(name) !== name),
+        ...nodes.filter(({ name }) => writeName(name, setting) !== name),
+        ...vocabulary.roles.filter(({ name }) => !isPlainRole(name)),
+      ];
+      assert.deepEqual(quoted, []);
     });
 
     it(`has no word of ${type} with two meanings for nodes`, () => {
       const { vocabulary, nodes } = settingOf({ type, parameters: {} });
       const said = [...vocabulary.roles, ...STATUSES, ...nodes].map(({ name }) => name);
-      assert.deepEqual(
-        said.filter((word, position) => said.indexOf(word) !== position),
-        [],
-      );
+      assert.deepEqual(said, [...new Set(said)]);
     });
   }
 });

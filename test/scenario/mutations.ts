@@ -2,34 +2,10 @@
 import { keywords } from '../../src/scenario/language/services.ts';
 import type { Random } from '../../src/engine/sim/random.ts';
 
-const PIECES = [
-  ...keywords,
-  'n1',
-  'leader',
-  'term',
-  '5',
-  '150ms',
-  '10%',
-  '"set x 1"',
-  "'odd'",
-  '\n',
-  '  ',
-  '//',
-  '"',
-  "'",
-  '\\',
-  '\u2028',
-  '§',
-  '\ud800',
-  '💥',
-  '1e999',
-  '-1',
-  '((((((',
-  '{{{{',
-  'not not not',
-  '0.5us',
-  '99999999999999999999',
-];
+const WORDS = ['n1', 'leader', 'term', '5', '150ms', '10%', '"set x 1"', "'odd'"];
+const SIGNS = ['\n', '  ', '//', '"', "'", '\\', '\u2028', '§', '\ud800', '💥'];
+const EXTREMES = ['1e999', '-1', '((((((', '{{{{', 'not not not', '0.5us', '99999999999999999999'];
+const PIECES = [...keywords, ...WORDS, ...SIGNS, ...EXTREMES];
 
 /** The text after a few random deletions, insertions, repetitions, swaps or cuts. */
 export function mutated(text: string, random: Random): string {

@@ -1,63 +1,35 @@
 import assert from 'node:assert/strict';
 import { compile } from '../../src/scenario/compile/compile.ts';
 import { describeProblem } from '../../src/scenario/problem.ts';
+import { rows } from './rows.ts';
 
-/** For each text, the first words of each problem, with its place. */
-const texts: readonly (readonly [title: string, text: string, problems: readonly string[]])[] = [
-  [
-    'a statement without its end',
-    'at 1s {\n  crash\n  heal\n  crash n9\n}',
-    ['5:3: "heal" can\'t stand here', '6:9: Nobody is called "n9" here'],
-  ],
-  [
-    'a last statement without its end',
-    'at 1s {\n  crash n9\n  wait until some server has \n}\nalways: n1 is upp',
-    ['4:9: Nobody is called "n9" here', '6:1: "}" can\'t stand here', '7:15: No node is ever "upp"'],
-  ],
-  [
-    'a block without its brace',
-    'at 1s {\n  crash n9\n\nalways: n1 is upp',
-    ['4:9: Nobody is called "n9" here', '6:1: Put "}" before "always"', '6:15: No node is ever "upp"'],
-  ],
-  [
-    'a broken head of a block, whose body is passed over',
-    'when some server is {\n  crash n9\n}\nnever: n8 is up',
-    ['3:21: "{" can\'t stand here', '6:8: Nobody is called "n8" here'],
-  ],
-  [
-    'a block inside of a block',
-    'at 1s {\n  repeat 2 tims {\n    crash n9\n  }\n  crash n8\n}',
-    ['4:12: Put "times" before "tims"', '7:9: Nobody is called "n8" here'],
-  ],
-  [
-    'a claim between others',
-    'always: n9 is up\nnever\nfinally: n8 is up',
-    ['3:9: Nobody is called "n9" here', '5:1: Put ":" before "finally"', '5:10: Nobody is called "n8" here'],
-  ],
-  [
-    'a name that is given in a broken line',
-    'at 1s {\n  let F =\n  crash F\n  crash n9\n}',
-    ['5:3: "crash" can\'t stand here', '6:9: Nobody is called "n9" here'],
-  ],
-  [
-    'text without its end',
-    'at 1s {\n  say "Hello }\n  crash n9\n}',
-    ['4:7: This text has no end', '5:9: Nobody is called "n9" here'],
-  ],
-  [
-    'an answer that is broken, which may be the right one',
-    'at 1s {\n  ask "Who?" {\n    right Nobody\n    wrong "All"\n  }\n  crash n9\n}',
-    ['5:11: Write text in double quotes instead of "Nobody"', '8:9: Nobody is called "n9" here'],
-  ],
-  [
-    'a brace too many',
-    'at 1s {\n  heal\n}\n}\nalways: n9 is up',
-    ['6:1: "}" can\'t stand here', '7:9: Nobody is called "n9" here'],
-  ],
-];
+/** What is broken → the text → the first words of each problem, with its place. */
+const texts = rows(`
+a statement without its end → at 1s {⏎  crash⏎  heal⏎  crash n9⏎}
+  → 5:3: "heal" can't stand here → 6:9: Nobody is called "n9" here
+a last statement without its end → at 1s {⏎  crash n9⏎  wait until some server has ⏎}⏎always: n1 is upp
+  → 4:9: Nobody is called "n9" here → 6:1: "}" can't stand here → 7:15: No node is ever "upp"
+a block without its brace → at 1s {⏎  crash n9⏎⏎always: n1 is upp
+  → 4:9: Nobody is called "n9" here → 6:1: Put "}" before "always" → 6:15: No node is ever "upp"
+a broken head of a block, whose body is passed over → when some server is {⏎  crash n9⏎}⏎never: n8 is up
+  → 3:21: "{" can't stand here → 6:8: Nobody is called "n8" here
+a block inside of a block → at 1s {⏎  repeat 2 tims {⏎    crash n9⏎  }⏎  crash n8⏎}
+  → 4:12: Put "times" before "tims" → 7:9: Nobody is called "n8" here
+a claim between others → always: n9 is up⏎never⏎finally: n8 is up
+  → 3:9: Nobody is called "n9" here → 5:1: Put ":" before "finally" → 5:10: Nobody is called "n8" here
+a name that is given in a broken line → at 1s {⏎  let F =⏎  crash F⏎  crash n9⏎}
+  → 5:3: "crash" can't stand here → 6:9: Nobody is called "n9" here
+text without its end → at 1s {⏎  say "Hello }⏎  crash n9⏎}
+  → 4:7: This text has no end → 5:9: Nobody is called "n9" here
+an answer that is broken, which may be the right one
+  → at 1s {⏎  ask "Who?" {⏎    right Nobody⏎    wrong "All"⏎  }⏎  crash n9⏎}
+  → 5:11: Write text in double quotes instead of "Nobody" → 8:9: Nobody is called "n9" here
+a brace too many → at 1s {⏎  heal⏎}⏎}⏎always: n9 is up
+  → 6:1: "}" can't stand here → 7:9: Nobody is called "n9" here
+`);
 
 describe('a scenario with a syntax error', () => {
-  for (const [title, text, expected] of texts) {
+  for (const [title, text, ...expected] of texts) {
     it(`is checked in its other parts: ${title}`, () => {
       const whole = `scenario "a"\nsystem raft { nodes 5 }\n${text}\n`;
       assert.deepEqual(

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { SceneRun } from '../../src/engine/scene/scene-run.ts';
 import { Run } from '../../src/engine/sim/run.ts';
-import type { Schedule } from '../../src/engine/sim/schedule.ts';
+import type { Action, Schedule } from '../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../src/engine/sim/time.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { scenarioOfRun } from '../../src/scenario/recorded.ts';
@@ -24,64 +24,37 @@ function recorded(values: Values, schedule: Schedule, type = 'raft'): Run<unknow
   return run;
 }
 
-/** The trace of a run, and the trace of the scenario that it was exported as. */
-function hashes(
-  values: Values,
-  run: Run<unknown>,
-  type = 'raft',
-  bounds?: Values,
-): readonly [run: string, scenario: string, text: string] {
-  const text = scenarioOfRun('a run', {
-    type,
-    values,
-    ...(bounds && { bounds }),
-    schedule: run.schedule,
-    until: UNTIL,
-    violated: [],
-  });
+function forked(run: Run<unknown>, step: number, action: Action): Run<unknown> {
+  const fork = run.fork(step, run.trace.timeOf(step), action);
+  fork.advanceUntil(UNTIL);
+  return fork;
+}
+
+/** Exports a run, and checks that the scenario has the same trace. */
+function exported(values: Values, run: Run<unknown>, type = 'raft', bounds?: Values): string {
+  const source = { type, values, ...(bounds && { bounds }), schedule: run.schedule, until: UNTIL, violated: [] };
+  const text = scenarioOfRun('a run', source);
   const scene = sceneOf(text);
   const again = new SceneRun(scene, stageFor(scene, scene.seeds.first), scene.seeds.first);
   again.finish();
-  return [traceHash(run.trace), traceHash(again.run.trace), text];
+  assert.equal(traceHash(again.run.trace), traceHash(run.trace), text);
+  return text;
 }
 
 describe('a run that is exported as a scenario', () => {
   it('gives the same events, whatever was done to it at which moments', () => {
     const forks = fc.array(fc.tuple(fc.double({ min: 0, max: 1, noNaN: true }), exactAction), { maxLength: 4 });
-    const schedules = fc.array(fc.record({ at: micros.map((time) => time % UNTIL), action: exactAction }), {
-      maxLength: 5,
+    const entry = fc.record({ at: micros.map((time) => time % UNTIL), action: exactAction });
+    const inputs = fc.tuple(parameters, fc.nat(4_294_967_295), fc.array(entry, { maxLength: 5 }), forks, fc.nat(3));
+    const isRepeated = fc.property(inputs, ([changes, seed, schedule, cuts, faults]) => {
+      const given = { ...changes, thinkTime: 50_000, seed, faults, faultsUntil: 2 * SECOND };
+      const values = valuesOf(raftSimulation.parameters, given);
+      const all = [...(raftSimulation.schedule?.(values) ?? []), ...schedule].sort((one, other) => one.at - other.at);
+      let run = recorded(values, all);
+      for (const [share, action] of cuts) run = forked(run, Math.floor(share * run.steps), action);
+      exported(values, run);
     });
-    fc.assert(
-      fc.property(
-        parameters,
-        fc.nat(4_294_967_295),
-        schedules,
-        forks,
-        fc.nat(3),
-        (changes, seed, schedule, cuts, faults) => {
-          const values = valuesOf(raftSimulation.parameters, {
-            ...changes,
-            thinkTime: 50_000,
-            seed,
-            faults,
-            faultsUntil: 2 * SECOND,
-          });
-          const own = raftSimulation.schedule?.(values) ?? [];
-          let run = recorded(
-            values,
-            [...own, ...schedule].sort((one, other) => one.at - other.at),
-          );
-          for (const [share, action] of cuts) {
-            const step = Math.floor(share * run.steps);
-            run = run.fork(step, run.trace.timeOf(step), action);
-            run.advanceUntil(UNTIL);
-          }
-          const [one, other, text] = hashes(values, run);
-          assert.equal(other, one, text);
-        },
-      ),
-      { numRuns: 40, seed: 20_261_124 },
-    );
+    fc.assert(isRepeated, { numRuns: 40, seed: 20_261_124 });
   });
 
   it('gives the same events if single messages were delayed, dropped, duplicated and delivered', () => {
@@ -93,16 +66,10 @@ describe('a run that is exported as a scenario', () => {
         (each) => run.at(each).messagesInFlight().length > 1,
       )!;
       const message = run.at(step).messagesInFlight().at(-1)!.id;
-      run = run.fork(
-        step,
-        run.trace.timeOf(step),
-        kind === 'delay' ? { kind, message, by: 30_000 + position } : { kind, message },
-      );
-      run.advanceUntil(UNTIL);
+      run = forked(run, step, kind === 'delay' ? { kind, message, by: 30_000 + position } : { kind, message });
     }
     assert.deepEqual([...run.trace].filter(({ kind }) => kind === 'delay').length, 3);
-    const [one, other, text] = hashes(values, run);
-    assert.equal(other, one);
+    const text = exported(values, run);
     assert.match(text, /at [\d.]+\w+ after event \d+ delay message \d+ by 30\.003ms/);
   });
 
@@ -111,13 +78,8 @@ describe('a run that is exported as a scenario', () => {
       for (let seed = 1; seed <= 4; seed++) {
         const values = valuesOf(definitions, fitting(type, { seed, faults: seed % 4, faultsUntil: 2 * SECOND }));
         const whole = recorded(values, schedule?.(values) ?? [], type);
-        const forked = whole.fork(whole.steps >> 1, whole.trace.timeOf(whole.steps >> 1), { kind: 'heal' });
-        forked.advanceUntil(UNTIL);
-        const bare = recorded(values, [], type);
-        for (const run of [whole, forked, bare]) {
-          const [one, other, text] = hashes(values, run, type);
-          assert.equal(other, one, text);
-        }
+        const healed = forked(whole, whole.steps >> 1, { kind: 'heal' });
+        for (const run of [whole, healed, recorded(values, [], type)]) exported(values, run, type);
       }
     });
   }
@@ -133,37 +95,27 @@ describe('a run that is exported as a scenario', () => {
       monitor: () => raftSimulation.monitor(values, system),
     });
     run.advanceUntil(UNTIL);
-    const [one, other, text] = hashes(values, run, 'raft', bounds);
-    assert.equal(one, other);
+    const text = exported(values, run, 'raft', bounds);
     assert.match(text, /\nsearched \{\n {2}commands 0\n {2}maximal-term 1\n\}\n/);
-    const violated = scenarioOfRun('a run', {
-      type: 'raft',
-      values,
-      schedule: [],
-      until: UNTIL,
-      violated: ['election-safety'],
-    });
-    assert.match(violated, /expect "Election Safety" violation of election-safety/);
+    const violating = { type: 'raft', values, schedule: [], until: UNTIL, violated: ['election-safety'] };
+    assert.match(scenarioOfRun('a run', violating), /expect "Election Safety" violation of election-safety/);
   });
 
   it('refers to the seed if all faults come from it, and lists them if some are missing', () => {
     const values = valuesOf(raftSimulation.parameters, { seed: 4, faults: 3, faultsUntil: 2 * SECOND });
     const run = recorded(values, raftSimulation.schedule?.(values) ?? []);
-    const [one, other, text] = hashes(values, run);
-    assert.equal(one, other);
+    const text = exported(values, run);
     assert.match(text, /faults hostile\n/);
     assert.doesNotMatch(text, /schedule/);
     const cut = recorded(values, run.schedule.slice(1));
-    const [two, again, written] = hashes(values, cut);
-    assert.equal(two, again);
+    const written = exported(values, cut);
     assert.match(written, /system raft undisturbed/);
     assert.match(written, /schedule \{\n {2}at /);
   });
 
   it('may have no actions at all', () => {
     const values = valuesOf(raftSimulation.parameters, { seed: 9 });
-    const [one, other, text] = hashes(values, recorded(values, []));
-    assert.equal(one, other);
+    const text = exported(values, recorded(values, []));
     assert.equal(text, 'scenario "a run"\nsystem raft\nseeds 9\nuntil 3s\n');
   });
 });

@@ -26,34 +26,18 @@ const SUBJECT = sweepSubjectOf(SCENE)!;
 
 describe('a sweep', () => {
   it('is every combination of its values, with the other parameters unchanged', () => {
-    const points = pointsOf(SCENE);
-    assert.deepEqual(
-      points.map(({ name }) => name),
-      [
-        'election-timeout-max 310ms, nodes 3',
-        'election-timeout-max 310ms, nodes 5',
-        'election-timeout-max 310ms, nodes 7',
-        'election-timeout-max 160ms, nodes 3',
-        'election-timeout-max 160ms, nodes 5',
-        'election-timeout-max 160ms, nodes 7',
-      ],
+    const expected = [310, 160].flatMap((timeout) =>
+      [3, 5, 7].map((nodes) => {
+        const parameters = { loss: 0.01, electionTimeoutMax: timeout * 1000, ...(nodes !== 5 && { nodes }) };
+        return [
+          `election-timeout-max ${timeout}ms, nodes ${nodes}`,
+          { ...SCENE, sweeps: [], system: { type: 'raft', parameters } },
+        ];
+      }),
     );
-    assert.deepEqual(
-      points.map(({ scene: { system } }) => system.parameters),
-      [
-        [310_000, 3],
-        [310_000, 5],
-        [310_000, 7],
-        [160_000, 3],
-        [160_000, 5],
-        [160_000, 7],
-      ].map(([electionTimeoutMax, nodes]) => ({ loss: 0.01, electionTimeoutMax, ...(nodes !== 5 && { nodes }) })),
-    );
-    assert.ok(points.every(({ scene: { sweeps, seeds } }) => sweeps.length === 0 && seeds.last === 8));
-    assert.deepEqual(
-      pointsOf({ ...SCENE, sweeps: [] }).map(({ name }) => name),
-      [''],
-    );
+    const found = (swept: typeof SCENE) => pointsOf(swept).map(({ name, scene }) => [name, scene]);
+    assert.deepEqual(found(SCENE), expected);
+    assert.deepEqual(found(SCENES[0]!), [['', SCENES[0]]]);
     assert.deepEqual(combinationsOf([]), [{}]);
   });
 
@@ -78,37 +62,14 @@ describe('a sweep', () => {
       SCENES.map(({ seeds }) => seeds),
       WHOLE,
     );
-    const result = (size: number, order: (results: readonly BatchResult[]) => readonly BatchResult[]) =>
-      resultOf(
-        SUBJECT,
-        joined(
-          SCENES.length,
-          order(batchesOf(shares, size).map((batch) => structuredClone(carryOutBatch(SCENES, batch)))),
-        ),
-      );
-    const whole = result(100, (results) => results);
-    assert.deepEqual(
-      result(2, (results) => results.toReversed()),
-      whole,
-    );
-    const parts = batchesOf(shares, 3).map((batch) => carryOutBatch(SCENES, batch));
-    fc.assert(
-      fc.property(fc.shuffledSubarray(parts, { minLength: parts.length }), (shuffled) =>
-        assert.deepEqual(resultOf(SUBJECT, joined(SCENES.length, shuffled)), whole),
-      ),
-      { numRuns: 20, seed: 20_261_124 },
-    );
-    assert.deepEqual(
-      whole.points.map(({ at, runs }) => [...at, runs]),
-      [
-        [0, 0, 5],
-        [0, 1, 5],
-        [0, 2, 5],
-        [1, 0, 5],
-        [1, 1, 5],
-        [1, 2, 5],
-      ],
-    );
+    const parts = (size: number) =>
+      batchesOf(shares, size).map((batch) => structuredClone(carryOutBatch(SCENES, batch)));
+    const result = (results: readonly BatchResult[]) => resultOf(SUBJECT, joined(SCENES.length, results));
+    const [whole, small] = [result(parts(100)), parts(2)];
+    const orders = fc.sample(fc.shuffledSubarray(small, { minLength: small.length }), { numRuns: 20, seed: 1 });
+    for (const order of [small.toReversed(), ...orders]) assert.deepEqual(result(order), whole);
+    const counted = whole.points.map(({ at, runs }) => `${at.join()}: ${runs}`);
+    assert.deepEqual(counted, ['0,0: 5', '0,1: 5', '0,2: 5', '1,0: 5', '1,1: 5', '1,2: 5']);
   });
 
   it('reports the number of runs at each point, the failures, and the measurements', () => {
@@ -122,29 +83,12 @@ describe('a sweep', () => {
       ...more,
     });
     const empty = { done: 0, failed: [], noted: [] };
-    const { points } = resultOf(SUBJECT, [
-      empty,
-      {
-        done: 6,
-        failed: [trial(7, 10, { failures }), trial(6, 40, { failures, doubts })],
-        noted: [trial(8, 30), trial(5, null), trial(4, 20, { doubts })],
-      },
-      empty,
-      empty,
-      empty,
-      empty,
-    ]);
-    assert.deepEqual(points[1], {
-      at: [0, 1],
-      runs: 6,
-      failed: 2,
-      undecided: 1,
-      plots: [
-        { runs: 4, minimum: 10, median: 25, maximum: 40 },
-        { runs: 4, minimum: 20, median: 50, maximum: 80 },
-        null,
-      ],
-    });
+    const failed = [trial(7, 10, { failures }), trial(6, 40, { failures, doubts })];
+    const noted = [trial(8, 30), trial(5, null), trial(4, 20, { doubts })];
+    const { points } = resultOf(SUBJECT, [empty, { done: 6, failed, noted }, empty, empty, empty, empty]);
+    const spread = (minimum: number, median: number, maximum: number) => ({ runs: 4, minimum, median, maximum });
+    const plots = [spread(10, 25, 40), spread(20, 50, 80), null];
+    assert.deepEqual(points[1], { at: [0, 1], runs: 6, failed: 2, undecided: 1, plots });
     assert.deepEqual(points[2], { at: [0, 2], runs: 0, failed: 0, undecided: 0, plots: [null, null, null] });
   });
 
@@ -176,17 +120,10 @@ describe('a sweep', () => {
   });
 
   it("fails if a plot measures something that doesn't exist", () => {
-    const { values, failures } = trialOf(
-      sceneOf('scenario "a" system raft until 1s plot "Terms": term of followers'),
-      1,
-    );
-    assert.deepEqual(
-      [values, failures.map(({ why }) => why)],
-      [
-        [null],
-        ['"Terms" can\'t be plotted: One node\'s value is asked for, and 4 are meant by "nodes that are follower".'],
-      ],
-    );
+    const scene = sceneOf('scenario "a" system raft until 1s plot "Terms": term of followers');
+    const { values, failures } = trialOf(scene, 1);
+    const why = `"Terms" can't be plotted: One node's value is asked for, and 4 are meant by "nodes that are follower".`;
+    assert.deepEqual([values, failures.map((failure) => failure.why)], [[null], [why]]);
   });
 
   it('is printed as it was read, with steps if there are some', () => {

@@ -7,12 +7,13 @@ import { sentencesOf } from '../../../src/course/interview/coverage.ts';
 
 const SHORTENER = '100 million new addresses a month, and 100 redirects for each of them.';
 
-const wrongIn = (answer: string, ...fields: Parameters<typeof wrongNumbers>[2] & object): string[] =>
-  wrongNumbers(
-    sentencesOf(answer).map(({ text }) => text),
-    SHORTENER,
-    fields,
-  );
+function corrections(answer: string, scenario: string, fields?: Parameters<typeof wrongNumbers>[2]): string[] {
+  const sentences = sentencesOf(answer).map(({ text }) => text);
+  return wrongNumbers(sentences, scenario, fields);
+}
+
+const wrongIn = (answer: string, ...fields: Parameters<typeof wrongNumbers>[2] & object) =>
+  corrections(answer, SHORTENER, fields);
 
 describe('the numbers in an answer', () => {
   it('agree with those in the fields', () => {
@@ -36,13 +37,7 @@ describe('the numbers in an answer', () => {
       assert.ok(questions.length > 0);
       for (const { prompt, solution, turns } of questions)
         for (const text of [solution, ...turns.map((turn) => turn.solution)])
-          assert.deepEqual(
-            wrongNumbers(
-              sentencesOf(text).map((sentence) => sentence.text),
-              prompt,
-            ),
-            [],
-          );
+          assert.deepEqual(corrections(text, prompt), []);
     });
   }
 });
@@ -52,11 +47,6 @@ describe('estimates as candidates write them', () => {
     v.array(v.object({ scenario: v.string(), right: v.array(v.string()), wrong: v.record(v.string(), v.string()) })),
     parse(readFileSync('test/course/interview/estimates.yaml', 'utf8')),
   );
-  const corrections = (answer: string, scenario: string): string[] =>
-    wrongNumbers(
-      sentencesOf(answer).map(({ text }) => text),
-      scenario,
-    );
 
   it('are never corrected if they are right', () => {
     assert.deepEqual(

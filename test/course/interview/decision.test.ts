@@ -33,17 +33,9 @@ describe('the decision after an interview', () => {
   });
 
   it('is limited by what the design did and by wrong numbers, even with every point', () => {
-    assert.deepEqual(
-      [
-        flaws(),
-        flaws('untried'),
-        flaws('outage', 'anomaly'),
-        flaws('overload'),
-        flaws('damage'),
-        flaws('loss', 'outage'),
-      ].map(gradeOf),
-      ['hire', 'borderline', 'no-hire', 'no-hire', 'no-hire', 'strong-no-hire'],
-    );
+    const designs = [flaws(), flaws('untried'), flaws('outage', 'anomaly'), flaws('overload'), flaws('damage')];
+    assert.deepEqual(designs.map(gradeOf), ['hire', 'borderline', 'no-hire', 'no-hire', 'no-hire']);
+    assert.equal(gradeOf(flaws('loss', 'outage')), 'strong-no-hire');
     assert.deepEqual(
       [1, 2].map((wrongNumbers) => gradeOf({ wrongNumbers })),
       ['hire', 'borderline'],

@@ -1,64 +1,39 @@
 import assert from 'node:assert/strict';
-import type { DistributedSystemsTopic } from '../../../src/course/model.ts';
 import { choosePractice, chooseWeakest, countDue, SET_SIZE } from '../../../src/course/practice/choose.ts';
-import {
-  answered,
-  NO_PROGRESS,
-  questionKey,
-  started,
-  withInterview,
-  type Progress,
-} from '../../../src/course/progress.ts';
-import { topic } from './topics.ts';
-
-const DAY = 86_400_000;
-const noon = new Date(2026, 0, 5, 12).getTime();
+import { NO_PROGRESS, questionKey, started, withInterview, type Progress } from '../../../src/course/progress.ts';
+import { answering, DAY, noon, topic } from './topics.ts';
 
 describe('a practice set', () => {
+  /** Its design question comes first. */
   const a = topic('a', 4, 1);
   const b = topic('b', 3);
   const c = topic('c', 12);
   const topics = [a, b, c];
 
-  const answer = (
-    before: Progress,
-    from: DistributedSystemsTopic,
-    question: string,
-    right: boolean,
-    at: number,
-  ): Progress =>
-    answered(
-      before,
-      questionKey(from, from.questions.find(({ questionId }) => questionId === question) ?? assert.fail(question)),
-      right,
-      at,
-    );
   const chosen = (progress: Progress, now: number, from = topics): string[] =>
     choosePractice(progress, from, now).map(({ question }) => question.questionId);
 
   it("doesn't call a mistake from 23:50 due at 00:05, but in the morning", () => {
     const at = (minutes: number): number => noon + minutes * 60_000;
-    const progress = answer(NO_PROGRESS, a, 'a0', false, at(710));
+    const progress = answering(a, '.-', at(710));
     assert.deepEqual([countDue(progress, topics, at(725)), countDue(progress, topics, at(1140))], [0, 1]);
   });
 
   it('has due reviews, then mistakes, then new questions that alternate between the topics in progress', () => {
-    let progress = answer(NO_PROGRESS, a, 'a0', true, noon - 3 * DAY);
-    progress = answer(progress, a, 'a1', false, noon - 2 * DAY);
-    progress = answer(progress, b, 'b0', false, noon - 1000);
-    progress = answer(progress, b, 'b1', true, noon - 1000);
+    const earlier = answering(a, '..-', noon - 2 * DAY, answering(a, '.+', noon - 3 * DAY));
+    const progress = answering(b, '-+', noon - 1000, earlier);
     assert.deepEqual(chosen(progress, noon), ['a1', 'a0', 'b0', 'a2', 'b2', 'a3']);
     assert.equal(countDue(progress, topics, noon), 2);
   });
 
   it('asks new questions first if the learner was sent to them', () => {
     const [, , wanted] = c.questions;
-    const progress = answer(NO_PROGRESS, a, 'a0', true, noon);
+    const progress = answering(a, '.+', noon);
     assert.deepEqual(chosen(started(progress, questionKey(c, wanted!), noon), noon).slice(0, 3), ['c2', 'a1', 'c0']);
   });
 
   it('has a review from the morning of its day on', () => {
-    const progress = answer(NO_PROGRESS, a, 'a0', false, noon);
+    const progress = answering(a, '.-', noon);
     const midnight = new Date(2026, 0, 6).getTime();
     assert.equal(countDue(progress, topics, midnight - 1), 0);
     assert.equal(countDue(progress, topics, midnight), 1);
@@ -80,13 +55,8 @@ describe('a practice set', () => {
       choosePractice(NO_PROGRESS, [a, easy, mixed], noon, ({ topicId }) => (topicId === 'm' ? share : undefined)).map(
         ({ question }) => question.questionId,
       );
-    assert.deepEqual(
-      [begin(0.7), begin(0.2)],
-      [
-        ['m0', 'm1', 'x0'],
-        ['x0', 'm0', 'm1'],
-      ],
-    );
+    assert.deepEqual(begin(0.7), ['m0', 'm1', 'x0']);
+    assert.deepEqual(begin(0.2), ['x0', 'm0', 'm1']);
   });
 
   it('goes through all topics if an interview is ahead and nothing was begun', () => {
@@ -95,45 +65,33 @@ describe('a practice set', () => {
   });
 
   it('has the weakest questions before an interview, all of them by the eve, and few new ones in the last week', () => {
-    let progress = answer(NO_PROGRESS, b, 'b0', true, noon - 20 * DAY);
-    progress = answer(progress, b, 'b0', true, noon - DAY);
-    progress = answer(progress, b, 'b1', true, noon - DAY);
+    const progress = answering(b, '++', noon - DAY, answering(b, '+', noon - 20 * DAY));
     const prepared = withInterview(progress, '2026-01-07', noon);
     const eve = new Date(2026, 0, 6).getTime();
-    assert.deepEqual(
-      [countDue(progress, topics, eve), countDue(prepared, topics, eve - 1), countDue(prepared, topics, eve)],
-      [0, 0, 2],
-    );
+    const due = [countDue(progress, topics, eve), countDue(prepared, topics, eve - 1), countDue(prepared, topics, eve)];
+    assert.deepEqual(due, [0, 0, 2]);
     assert.deepEqual([chosen(progress, eve, [b]), chosen(prepared, eve, [b])], [['b2'], ['b1', 'b0', 'b2']]);
     assert.deepEqual(chosen(prepared, noon, [b]), ['b1', 'b0', 'b2'], 'Two days before, reviews come early.');
-    assert.equal(
-      countDue(prepared, topics, noon + 3 * DAY),
-      countDue(progress, topics, noon + 3 * DAY),
-      'The interview is over.',
-    );
+    const afterwards = noon + 3 * DAY;
+    assert.equal(countDue(prepared, topics, afterwards), countDue(progress, topics, afterwards));
   });
 
   it('asks each question once, even if it went wrong today and an interview is ahead', () => {
-    const wrong = answer(NO_PROGRESS, b, 'b1', false, noon - 1000);
+    const wrong = answering(b, '.-', noon - 1000);
     const prepared = withInterview(wrong, '2026-01-08', noon);
     assert.deepEqual(chosen(prepared, noon, [b]), ['b1', 'b0', 'b2']);
-    assert.deepEqual(chosen(answer(prepared, b, 'b0', false, noon), noon, [b]), ['b0', 'b1', 'b2']);
+    assert.deepEqual(chosen(answering(b, '-', noon, prepared), noon, [b]), ['b0', 'b1', 'b2']);
   });
 
   it('has the weakest questions on request', () => {
-    let progress = answer(NO_PROGRESS, b, 'b0', true, noon - DAY);
-    progress = answer(progress, a, 'a1', false, noon - DAY);
-    assert.deepEqual(
-      chooseWeakest(progress, topics, noon).map(({ question }) => question.questionId),
-      ['a1', 'b0'],
-    );
+    const progress = answering(a, '..-', noon - DAY, answering(b, '+', noon - DAY));
+    const weakest = chooseWeakest(progress, topics, noon).map(({ question }) => question.questionId);
+    assert.deepEqual(weakest, ['a1', 'b0']);
     assert.deepEqual(chooseWeakest(NO_PROGRESS, topics, noon), choosePractice(NO_PROGRESS, topics, noon));
   });
 
   it('brings reviews forward if everything is answered and nothing is due', () => {
-    let progress = answer(NO_PROGRESS, b, 'b0', true, noon - 1000);
-    progress = answer(progress, b, 'b1', true, noon - 3000);
-    progress = answer(progress, b, 'b2', true, noon - 2000);
+    const progress = answering(b, '..+', noon - 2000, answering(b, '.+', noon - 3000, answering(b, '+', noon - 1000)));
     assert.deepEqual(chosen(progress, noon, [b]), ['b1', 'b2', 'b0']);
   });
 });

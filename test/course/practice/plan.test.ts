@@ -1,24 +1,12 @@
 import assert from 'node:assert/strict';
-import { answeredInRound } from '../../../src/course/assessment.ts';
 import type { PastInterview } from '../../../src/course/interview/past.ts';
 import type { Assessment, Pack } from '../../../src/course/model.ts';
 import { interviewGoal, withGoal } from '../../../src/course/practice/goal.ts';
 import { planUntil } from '../../../src/course/practice/plan.ts';
 import type { Task } from '../../../src/course/practice/tasks.ts';
 import { weakTopics } from '../../../src/course/practice/weak-topics.ts';
-import {
-  answered,
-  interviewDate,
-  merged,
-  NO_PROGRESS,
-  questionKey,
-  withInterview,
-  type Progress,
-} from '../../../src/course/progress.ts';
-import { topic } from './topics.ts';
-
-const DAY = 86_400_000;
-const noon = new Date(2026, 0, 5, 12).getTime();
+import { interviewDate, merged, NO_PROGRESS, withInterview, type Progress } from '../../../src/course/progress.ts';
+import { answering, assessed, DAY, noon, topic } from './topics.ts';
 
 const [method, a, b, c] = [topic('method', 8), topic('a', 8), topic('b', 8), topic('c', 8)];
 const designs = topic('designs', 0, 3);
@@ -40,6 +28,8 @@ function plan(progress: Progress, days: number, past: readonly PastInterview[] =
   return planUntil({ progress, past }, [from], noon, noon + days * DAY).map((tasks) => tasks.map(named));
 }
 
+const topicsIn = (day: readonly string[]) => day.filter((task) => task.length === 1);
+
 function pastInterview(at: number, panel: unknown): PastInterview {
   return { at, kind: 'technical', title: '', share: 0, panel };
 }
@@ -57,28 +47,18 @@ describe('the plan until an interview', () => {
   });
 
   it('follows the worst assessment, also in a pack that says nothing about interviews', () => {
-    const failed = c.questions.reduce(
-      (progress, question) => answeredInRound(progress, assessment, question, false, noon - DAY),
-      NO_PROGRESS,
-    );
-    const topics = (progress: Progress) =>
-      plan(progress, 30, [], plain)
-        .flat()
-        .filter((task) => task.length === 1);
+    const topics = (progress: Progress) => plan(progress, 30, [], plain).flatMap(topicsIn);
     assert.deepEqual(topics(NO_PROGRESS), ['a', 'b', 'c']);
-    assert.deepEqual(topics(failed), ['c', 'a', 'b']);
+    assert.deepEqual(topics(assessed(assessment, 0, noon - DAY)), ['c', 'a', 'b']);
   });
 
   it('counts a scenario that was answered in an earlier version as a mock interview', () => {
-    const progress = answered(NO_PROGRESS, questionKey(designs, designs.questions[0]!), true, noon - DAY);
-    assert.deepEqual(
-      plan(progress, 7, [], plain).map((day) => day.includes('mock')),
-      [false, true, false, true, false, false, false],
-    );
+    const mocks = plan(answering(designs, '+', noon - DAY), 7, [], plain).map((day) => day.includes('mock'));
+    assert.deepEqual(mocks, [false, true, false, true, false, false, false]);
   });
 
   it('asks for no second rehearsal, and for nothing new on the day of the interview', () => {
-    const progress = answered(NO_PROGRESS, questionKey(designs, designs.questions[0]!), true, noon - 1);
+    const progress = answering(designs, '+', noon - 1);
     assert.deepEqual(plan(progress, 2), [[], ['practice', 'rest']]);
     assert.deepEqual(plan(NO_PROGRESS, 0), [[]]);
   });
@@ -87,10 +67,7 @@ describe('the plan until an interview', () => {
 describe('weak topics', () => {
   const questions = [a, b].map(({ topicId }) => ({ packId: 'core', topicId, questionId: `${topicId}0` }));
   const at = noon - DAY;
-  const progress = [a, b].reduce(
-    (before, each) => answered(before, questionKey(each, each.questions[0]!), each === a, at + 1),
-    NO_PROGRESS,
-  );
+  const progress = answering(b, '-', at + 1, answering(a, '+', at + 1));
 
   it('are those of wrong answers, and those that a reviewer recommends', () => {
     const panel = { set: { questions }, review: { practice: ['c'] } };
@@ -102,8 +79,8 @@ describe('weak topics', () => {
 
   it('come first, until the learner has worked on them', () => {
     const past = [pastInterview(at, { set: { questions } })];
-    const topicsAfter = (done: Progress) => plan(done, 2, past, plain)[0]?.filter((task) => task.length === 1);
-    const worked = b.questions.reduce((before, each) => answered(before, questionKey(b, each), true, noon), progress);
+    const topicsAfter = (done: Progress) => topicsIn(plan(done, 2, past, plain)[0]!);
+    const worked = answering(b, '++++++++', noon, progress);
     assert.deepEqual([topicsAfter(progress), topicsAfter(worked)], [['b'], []]);
   });
 });

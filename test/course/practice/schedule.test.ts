@@ -2,10 +2,8 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { comingBack, dueAt, inTimeFor } from '../../../src/course/practice/schedule.ts';
 import type { Review } from '../../../src/course/progress.ts';
+import { DAY, noon } from './topics.ts';
 
-const DAY = 86_400_000;
-/** Noon in local time, so that no answer is near midnight. */
-const noon = new Date(2026, 0, 5, 12).getTime();
 const MINUTE = 60_000;
 
 function review(at: number, right: boolean, ease: Review['ease'] = 'good'): Review {
@@ -14,11 +12,8 @@ function review(at: number, right: boolean, ease: Review['ease'] = 'good'): Revi
 
 /** In how many days a question comes back after these answers, given on these days. */
 function daysAfter(...answers: readonly (readonly [day: number, right: boolean])[]): number {
-  const due =
-    dueAt(
-      answers.map(([day, right]) => review(noon + day * DAY, right)),
-      Infinity,
-    ) ?? assert.fail('It is never due.');
+  const reviews = answers.map(([day, right]) => review(noon + day * DAY, right));
+  const due = dueAt(reviews, Infinity) ?? assert.fail('It is never due.');
   return (due - noon) / DAY - (answers.at(-1)?.[0] ?? 0);
 }
 

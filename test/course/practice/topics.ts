@@ -1,5 +1,11 @@
-/** Topics that have nothing but questions. */
-import type { Difficulty, DistributedSystemsTopic, Question } from '../../../src/course/model.ts';
+/** Topics that have nothing but questions, and answers to them. */
+import { answeredInRound } from '../../../src/course/assessment.ts';
+import type { Assessment, Difficulty, DistributedSystemsTopic, Question } from '../../../src/course/model.ts';
+import { answered, NO_PROGRESS, questionKey, type Progress } from '../../../src/course/progress.ts';
+
+export const DAY = 86_400_000;
+/** Noon in local time, so that no answer is near midnight. */
+export const noon = new Date(2026, 0, 5, 12).getTime();
 
 /** @param questions how many short ones; their ids begin with the topic's */
 export function topic(
@@ -38,4 +44,19 @@ export function topic(
       ...Array.from({ length: questions }, (_, index) => question(`${topicId}${index}`, 'short-answer')),
     ],
   };
+}
+
+/** After answers to the questions of a topic, in their order: "+" is right, "-" is wrong, and "." skips one. */
+export function answering(from: DistributedSystemsTopic | Assessment, marks: string, at: number, before = NO_PROGRESS) {
+  const answer = (progress: Progress, mark: string, place: number) =>
+    mark === '.' ? progress : answered(progress, questionKey(from, from.questions[place]!), mark === '+', at);
+  return [...marks].reduce(answer, before);
+}
+
+/** After a round of an assessment in which the first answers were right. */
+export function assessed(assessment: Assessment, right: number, at: number, before = NO_PROGRESS): Progress {
+  return assessment.questions.reduce(
+    (progress, question, place) => answeredInRound(progress, assessment, question, place < right, at),
+    before,
+  );
 }

@@ -3,18 +3,12 @@ import { SECOND } from '../../../src/engine/sim/time.ts';
 import { sceneOf } from '../../../src/scenario/compile/compile.ts';
 import { judgeScene } from '../../../src/scenario/failing/candidate.ts';
 
-function judged(
-  text: string,
-  why: string,
-  until = 3 * SECOND,
-): { readonly at: number; readonly step: number } | undefined {
-  const work = judgeScene(
-    { scene: sceneOf(`scenario "A" system raft { nodes 3 } until 3s ${text}`), seed: 1, until },
-    { kind: 'claim', why },
-  );
+function judged(text: string, why: string, until = 3 * SECOND) {
+  const scene = sceneOf(`scenario "A" system raft { nodes 3 } until 3s ${text}`);
+  const work = judgeScene({ scene, seed: 1, until }, { kind: 'claim', why });
   for (;;) {
     const { done, value } = work.next();
-    if (done) return value && { at: value.at, step: value.step };
+    if (done) return value;
   }
 }
 

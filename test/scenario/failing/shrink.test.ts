@@ -2,21 +2,18 @@ import assert from 'node:assert/strict';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { Scene } from '../../../src/engine/scene/scene.ts';
 import { sceneOf } from '../../../src/scenario/compile/compile.ts';
-import {
-  counterexampleOf,
-  describeShrinking,
-  type Counterexample,
-} from '../../../src/scenario/failing/counterexample.ts';
+import { counterexampleOf, describeShrinking } from '../../../src/scenario/failing/counterexample.ts';
 import { shrinkScene } from '../../../src/scenario/failing/shrink.ts';
 import { carryOut } from '../../../src/scenario/trial.ts';
 import { replayRun } from '../../harness/sessions.ts';
+import { rows } from '../rows.ts';
 
 function firstFailing(scene: Scene): number {
   for (let seed = 1; seed <= 300; seed++) if (carryOut(scene, seed).failures.length > 0) return seed;
   throw new Error(`"${scene.title}" does not fail.`);
 }
 
-function shrunk(text: string, seed?: number): Counterexample & { readonly scene: Scene; readonly schedule: Schedule } {
+function shrunk(text: string, seed?: number) {
   const scene = sceneOf(`scenario "It fails" ${text}`);
   const found = counterexampleOf(scene, { seed: seed ?? firstFailing(scene), position: 0 }, true);
   return { ...found, scene, schedule: found.stored.session.branches[0]!.schedule as Schedule };
@@ -24,69 +21,39 @@ function shrunk(text: string, seed?: number): Counterexample & { readonly scene:
 
 const kindsIn = (schedule: Schedule) => schedule.map(({ action }) => action.kind);
 
-/** Runs a scene with nothing but the shrunk schedule, and returns its failures. */
-function claimsOf(
-  scene: Scene,
-  { stored: { session }, schedule }: { readonly stored: Counterexample['stored']; readonly schedule: Schedule },
-): readonly string[] {
-  const seed = session.values['seed'] ?? 0;
-  return carryOut(
-    { ...scene, system: { ...scene.system, undisturbed: true }, faults: null, strands: [], schedule },
-    seed,
-  ).failures.map(({ why }) => why);
-}
+/** What fails → the rest of the scenario → why → the actions that remain ("*" is any). */
+const FAILING = rows(`
+never → { nodes 5 } until 5s faults hostile from 500ms until 4s at 1s { crash n1 pause n2 } at 2s { resume n2 }
+  never: n1 is crashed → It happened. → crash
+never, under the system's own faults → { nodes 3, faults hostile } until 3s
+  never: at least 2 servers are crashed → It happened. → crash → crash
+always → { nodes 3 } until 3s at 1s { pause n3 crash n1 crash n2 }
+  always: at least 2 servers are not crashed → It is false. → crash → crash
+leads to → { nodes 3 } until 3s at 1s { crash n1 pause n2 } at 1.3s { resume n2 }
+  always: crash happens leads to restart happens within 100ms → The effect didn't follow in time. → crash
+finally → { nodes 3 } until 3s at 1s { crash n1 } at 1.2s { crash n2 pause n3 } at 2s { restart n2 resume n3 }
+  finally: every server is up → It is false at the end. → crash
+eventually → { nodes 3 } until 3s at 10ms { crash n1 pause n3 crash n2 } at 20ms { network latency 30ms }
+  eventually within 2s: some server is leader → It didn't happen in time. → * → *
+`);
 
 describe('shrinking of scenarios', () => {
-  for (const [name, text, least, kinds, why] of [
-    [
-      'never',
-      'system raft { nodes 5 } until 5s faults hostile from 500ms until 4s at 1s { crash n1 pause n2 } at 2s { resume n2 } never: n1 is crashed',
-      1,
-      ['crash'],
-      'It happened.',
-    ],
-    [
-      "never, under the system's own faults",
-      'system raft { nodes 3, faults hostile } until 3s never: at least 2 servers are crashed',
-      2,
-      ['crash', 'crash'],
-      'It happened.',
-    ],
-    [
-      'always',
-      'system raft { nodes 3 } until 3s at 1s { pause n3 crash n1 crash n2 } always: at least 2 servers are not crashed',
-      2,
-      ['crash', 'crash'],
-      'It is false.',
-    ],
-    [
-      'leads to',
-      'system raft { nodes 3 } until 3s at 1s { crash n1 pause n2 } at 1.3s { resume n2 } always: crash happens leads to restart happens within 100ms',
-      1,
-      ['crash'],
-      "The effect didn't follow in time.",
-    ],
-    [
-      'finally',
-      'system raft { nodes 3 } until 3s at 1s { crash n1 } at 1.2s { crash n2 pause n3 } at 2s { restart n2 resume n3 } finally: every server is up',
-      1,
-      ['crash'],
-      'It is false at the end.',
-    ],
-    [
-      'eventually',
-      'system raft { nodes 3 } until 3s at 10ms { crash n1 pause n3 crash n2 } at 20ms { network latency 30ms } eventually within 2s: some server is leader',
-      2,
-      undefined,
-      "It didn't happen in time.",
-    ],
-  ] as const) {
+  for (const [name, text, why, ...kinds] of FAILING) {
     it(`keeps the parts that a run needs in which "${name}" fails`, async () => {
-      const found = shrunk(text);
-      assert.equal(found.failure.why, why);
-      assert.equal(found.schedule.length, least, JSON.stringify(found.schedule));
-      if (kinds) assert.deepEqual(kindsIn(found.schedule), kinds);
-      assert.deepEqual(claimsOf(found.scene, found), [why]);
+      const found = shrunk(`system raft ${text}`);
+      const { scene, schedule, failure, stored } = found;
+      const left = kindsIn(schedule).map((kind, place) => (kinds[place] === '*' ? '*' : kind));
+      assert.deepEqual([failure.why, left], [why, kinds]);
+      // The shrunk schedule is enough to make it fail.
+      const alone = {
+        ...scene,
+        system: { ...scene.system, undisturbed: true as const },
+        faults: null,
+        strands: [],
+        schedule,
+      };
+      const whys = carryOut(alone, stored.session.values['seed'] ?? 0).failures.map((each) => each.why);
+      assert.deepEqual(whys, [why]);
       assert.equal((await replayRun(found.stored)).deviation, null);
       assert.match(found.shrinking ?? '', /If you leave out anything else, it no longer fails\.$/);
     });
