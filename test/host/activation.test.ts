@@ -4,10 +4,6 @@ import { commandId, commandTable, COMMAND_PREFIX, type CommandName } from '../..
 import { extensionParts } from './support.ts';
 
 describe('activation', () => {
-  it('returns the parts of the extension', async () => {
-    assert.ok((await extensionParts()).course);
-  });
-
   it('registers exactly the commands of the table', async () => {
     await extensionParts();
     const registered = (await vscode.commands.getCommands(true)).filter((id) => id.startsWith(COMMAND_PREFIX));

@@ -1,17 +1,6 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import {
-  answering,
-  eventually,
-  exists,
-  extensionParts,
-  gradeFolder,
-  plain,
-  read,
-  treeText,
-  workspaceFolder,
-  write,
-} from './support.ts';
+import { answering, eventually, exists, extensionParts, read, treeText, workspaceFolder, write } from './support.ts';
 
 const inPack = (...parts: string[]): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), 'packs', ...parts);
 
@@ -81,12 +70,6 @@ describe('a pack of the user’s own', function () {
     assert.ok(await exists(inPack('queues-2/pack.json')));
   });
 
-  it("isn't created without a title", async () => {
-    const before = await vscode.workspace.fs.readDirectory(inPack());
-    await create('newPack', ' ');
-    assert.deepEqual(await vscode.workspace.fs.readDirectory(inPack()), before);
-  });
-
   it('has the types of the modules that its tests import', async () => {
     const tests = inPack('queues/topics/backlogs/exercises/bounded-queue/tests/index.ts');
     const document = await vscode.workspace.openTextDocument(tests);
@@ -104,17 +87,6 @@ describe('a pack of the user’s own', function () {
       async () => /Crashes and restarts the machine/.test(await hovered()),
       'the editor knows what t.crash() does',
     );
-  });
-
-  it('has an exercise that can be started and graded', async () => {
-    const parts = await extensionParts();
-    await parts.exercises.start({ packId: 'queues', topicId: 'backlogs', itemId: 'bounded-queue' });
-    const { results } = await gradeFolder(parts, vscode.Uri.joinPath(workspaceFolder(), 'exercises/bounded-queue'));
-    assert.deepEqual(
-      [...results.values()].map(({ state }) => state),
-      ['failed', 'failed'],
-    );
-    assert.match(plain(results.values().next().value?.message?.message), /yours to write/);
   });
 
   it('is checked by running its content', async () => {
@@ -136,22 +108,5 @@ describe('a pack of the user’s own', function () {
       .getDiagnostics(vscode.Uri.joinPath(exercise, 'exercise.json'))
       .filter(({ source }) => source === 'Distributed Systems Mastery');
     assert.match(found?.message ?? '', /never-syncs/);
-  });
-
-  it('is shown as learners see it', async () => {
-    const { panels } = await extensionParts();
-    for (const [file, kind] of [
-      ['lesson.md', 'lesson'],
-      ['questions.yaml', 'questions'],
-      ['scenarios/leader-crashes.dsim', 'simulation'],
-    ] as const) {
-      await vscode.commands.executeCommand('distributedSystemsMastery.preview', inPack('queues/topics/backlogs', file));
-      const previews = panels[kind].opened.flatMap(({ subject }) => ('preview' in subject ? [subject.preview] : []));
-      assert.deepEqual(
-        previews.map((preview) => 'topicId' in preview && preview.topicId),
-        ['backlogs'],
-        file,
-      );
-    }
   });
 });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { eventually, extensionParts, plain, type, workspaceFolder, write } from './support.ts';
+import { eventually, plain, type, workspaceFolder, write } from './support.ts';
 
 const RIGHT = 'scenario "Somebody leads"\nsystem raft { nodes 3 }\nuntil 2s\nfinally: some server is leader\n';
 
@@ -127,34 +127,5 @@ describe('a scenario in the editor', () => {
     );
     assert.ok(tokens.data.length > 0);
     await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-  });
-
-  it('opens its run in a panel, through the action above it', async () => {
-    const { panels } = await extensionParts();
-    const file = vscode.Uri.joinPath(workspaceFolder(), 'opens.dsim');
-    await write(file, RIGHT.replace('until 2s', 'until 2s\nwhen some server is leader { say "There it is." }'));
-    await vscode.workspace.openTextDocument(file);
-    const [, lens] = await eventually(async () => {
-      const lenses = await vscode.commands.executeCommand<vscode.CodeLens[]>('vscode.executeCodeLensProvider', file);
-      return lenses.length > 1 && lenses;
-    }, 'there is a lens');
-    assert.deepEqual([lens?.command?.title, lens?.range.start.line], ['Open in panel', 0]);
-    await vscode.commands.executeCommand(
-      lens?.command?.command ?? '',
-      ...((lens?.command?.arguments ?? []) as unknown[]),
-    );
-    const panel = await eventually(
-      () => panels.simulation.panels.find(({ title }) => title === 'Somebody leads'),
-      'the panel opens',
-    );
-    assert.deepEqual(await eventually(() => panels.simulation.activeSubject, 'it has the focus'), {
-      scenarioFile: file.toString(),
-    });
-    await type(file, RIGHT.replace('Somebody leads', 'Nobody leads').replace('leader', 'laeder'));
-    await vscode.workspace.save(file);
-    await type(file, RIGHT.replace('Somebody leads', 'Somebody leads again'));
-    await vscode.workspace.save(file);
-    await eventually(() => panel.title === 'Somebody leads again', 'the panel follows what is saved, once it is right');
-    panel.dispose();
   });
 });

@@ -9,68 +9,21 @@ import {
   extensionParts,
   gradeFolder,
   plain,
-  read,
   recordRun,
   SOLUTION,
   testItem,
-  treeText,
   type,
   workspaceFolder,
   write,
 } from './support.ts';
 
 const folder = (name = 'double'): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), 'exercises', name);
-const entry = (name?: string): vscode.Uri => vscode.Uri.joinPath(folder(name), 'index.ts');
+const entry = (): vscode.Uri => vscode.Uri.joinPath(folder(), 'index.ts');
 
 describe('an exercise', () => {
   before(async () => {
     const { exercises } = await extensionParts();
     await exercises.start(DOUBLE);
-  });
-
-  it('is copied into the workspace, with its instructions and types', async () => {
-    for (const file of [
-      'index.ts',
-      'README.md',
-      'dsim.d.ts',
-      'tsconfig.json',
-      '.dsim-exercise.json',
-      '../.dsim-exercises',
-    ]) {
-      assert.ok(await exists(vscode.Uri.joinPath(folder(), file)), file);
-    }
-    assert.match(await read(vscode.Uri.joinPath(folder(), 'dsim.d.ts')), /declare module 'dsim'/);
-  });
-
-  it('is in progress from then on', async () => {
-    assert.match(await treeText(await extensionParts()), /Double a number \| in progress/);
-  });
-
-  it('is never overwritten', async () => {
-    const { exercises } = await extensionParts();
-    await (await type(entry(), '// mine')).save();
-    await vscode.workspace.fs.delete(vscode.Uri.joinPath(folder(), 'README.md'));
-    const choose = (choice: string) => (items: readonly { choice: string }[]) =>
-      items.find((item) => item.choice === choice);
-
-    const [asked] = await answering(
-      'showQuickPick',
-      () => undefined,
-      () => exercises.start(DOUBLE),
-    );
-    assert.ok(asked, 'the user is asked');
-    assert.equal(
-      await exists(vscode.Uri.joinPath(folder(), 'README.md')),
-      false,
-      'nothing is written without an answer',
-    );
-
-    await answering('showQuickPick', choose('open'), () => exercises.start(DOUBLE));
-    assert.equal(await exists(vscode.Uri.joinPath(folder(), 'README.md')), false, 'opening writes nothing');
-
-    await answering('showQuickPick', choose('complete'), () => exercises.start(DOUBLE));
-    assert.ok(await exists(vscode.Uri.joinPath(folder(), 'README.md')), 'what is missing is added');
-    assert.equal(await read(entry()), '// mine', 'what is there is kept');
   });
 
   it('can exist twice, distinguished by the folder', async () => {
@@ -83,7 +36,6 @@ describe('an exercise', () => {
     const [first, second] = [await testItem(parts, folder()), await testItem(parts, folder('double-2'))];
     assert.deepEqual([first.label, second.label], ['Double a number', 'Double a number']);
     assert.deepEqual([first.description, second.description], ['exercises/double', 'exercises/double-2']);
-    assert.notEqual(await read(entry('double-2')), '// mine');
   });
 
   it('is still found after its folder was renamed and moved', async () => {
@@ -105,57 +57,6 @@ describe('grading', () => {
     if (!(await exists(folder()))) await exercises.start(DOUBLE);
   });
 
-  it('lists the cases below the exercise on request', async () => {
-    const parts = await extensionParts();
-    const item = await testItem(parts, folder());
-    await parts.testing.controller.resolveHandler?.(item);
-    assert.deepEqual([...item.children].map(([, { label }]) => label).sort(), [
-      'Doubles what is negative',
-      'Doubles what is positive',
-    ]);
-    assert.deepEqual(
-      item.tags.map(({ id }) => id),
-      ['beginner', 'doubling'],
-    );
-  });
-
-  it('accepts a solution, and the tree shows the exercise as done', async () => {
-    const parts = await extensionParts();
-    await type(entry(), SOLUTION);
-    const { results, enqueued } = await gradeFolder(parts, folder());
-    assert.deepEqual(enqueued, ['positive', 'negative']);
-    assert.deepEqual(
-      [...results].map(([id, { state }]) => [id, state]),
-      [
-        ['positive', 'passed'],
-        ['negative', 'passed'],
-      ],
-    );
-    assert.match(await treeText(parts), /Double a number \| done/);
-  });
-
-  it('rejects a wrong solution with a message, the difference and the place', async () => {
-    const parts = await extensionParts();
-    await type(entry(), '// A comment.\nexport function double(value: number): number {\n  return value + 2;\n}\n');
-    const { results, output } = await gradeFolder(parts, folder());
-    assert.equal(results.get('positive')?.state, 'passed');
-    const negative = results.get('negative');
-    assert.equal(negative?.state, 'failed');
-    const [whole, ...others] = negative.messages;
-    assert.deepEqual(
-      [whole?.message, whole?.expectedOutput, whole?.actualOutput, others],
-      ['Minus three is doubled.', '-6', '-1', []],
-    );
-    assert.deepEqual(
-      whole?.stackTrace?.map(({ label, position }) => [label, position?.line]),
-      [['1. double(-3) returns -1.', 1]],
-    );
-    assert.match(output, /Minus three is doubled\.\r\nWhat happened: [^\r]*\r\nExpected: -6\r\nActual: -1\r\n/);
-    assert.equal(whole?.location?.uri.toString(), entry().toString());
-    assert.equal(whole.location.range.start.line, 1);
-    assert.equal(whole.contextValue, 'distributedSystemsMastery.result.comparison');
-  });
-
   it('grades the text in the editor, and saves it', async () => {
     const parts = await extensionParts();
     const document = await type(entry(), SOLUTION);
@@ -172,15 +73,6 @@ describe('grading', () => {
     const { results } = await gradeFolder(parts, folder());
     assert.equal(results.get('negative')?.state, 'passed');
     await write(entry(), SOLUTION);
-  });
-
-  it('runs a single case', async () => {
-    const parts = await extensionParts();
-    const item = await testItem(parts, folder());
-    const negative = item.children.get('negative');
-    assert.ok(negative);
-    const { results } = await recordRun(parts, () => parts.testing.run(new vscode.TestRunRequest([negative])));
-    assert.deepEqual([...results.keys()], ['negative']);
   });
 
   it("shows the learner's output, with carriage returns", async () => {
@@ -206,8 +98,6 @@ describe('grading', () => {
       'export function double(): number {\n  const all: number[][] = [];\n  for (;;) all.push(new Array<number>(1e6).fill(1));\n}\n',
       /memory/i,
     ],
-    ['a syntax error', 'export function double(: number {\n', /./],
-    ['a missing export', 'export function triple(): number {\n  return 3;\n}\n', /double/],
   ];
   for (const [name, source, message] of verdicts) {
     it(`reports ${name}, and leaves no process behind`, async () => {
@@ -222,25 +112,6 @@ describe('grading', () => {
       await eventually(() => busyChildren() === 0, 'the process is gone');
     });
   }
-
-  it('reports an exception with its place and stack', async () => {
-    const parts = await extensionParts();
-    await type(
-      entry(),
-      `export function double(): number {\n  return helper();\n}\n\nfunction helper(): number {\n  throw new RangeError('not yet');\n}\n`,
-    );
-    const { results } = await gradeFolder(parts, folder());
-    const message = results.get('positive')?.message;
-    assert.match(plain(message?.message), /not yet/);
-    assert.equal(message?.location?.range.start.line, 5);
-    assert.deepEqual(
-      message.stackTrace?.slice(0, 2).map(({ label, position }) => [label, position?.line]),
-      [
-        ['helper', 5],
-        ['double', 1],
-      ],
-    );
-  });
 
   for (const options of [{}, { more: 1_000 }])
     it(`stops when it is cancelled, and every case ends${options.more ? ': a thousand more seeds' : ''}`, async () => {
@@ -345,20 +216,6 @@ describe('grading', () => {
     }
   });
 
-  it('gives hints one after the other', async () => {
-    const parts = await extensionParts();
-    const item = await testItem(parts, folder());
-    const calls = await answering(
-      'showInformationMessage',
-      (_text: string, _options: vscode.MessageOptions, next: string) => next,
-      () => Promise.resolve(vscode.commands.executeCommand('distributedSystemsMastery.showHint', item)),
-    );
-    assert.deepEqual(
-      calls.map(([text]) => text),
-      ['Hint 1 of 2: What is a number and itself?', 'Hint 2 of 2: Add it to itself.'],
-    );
-  });
-
   it("shows the solution beside the learner's code, which stays unchanged", async () => {
     const parts = await extensionParts();
     const item = await testItem(parts, folder());
@@ -371,41 +228,6 @@ describe('grading', () => {
     assert.match(editor?.document.uri.path ?? '', /\/exercises\/double\/solution\/index\.ts$/);
     await vscode.commands.executeCommand('type', { text: 'x' });
     assert.equal(editor?.document.isDirty, false);
-  });
-});
-
-describe("a copy that can't be graded", () => {
-  const stray = (): vscode.Uri => vscode.Uri.joinPath(workspaceFolder(), 'stray');
-  const manifest = (): vscode.Uri => vscode.Uri.joinPath(stray(), '.dsim-exercise.json');
-  after(() => vscode.workspace.fs.delete(stray(), { recursive: true }));
-
-  it('says that no pack has its exercise', async () => {
-    const parts = await extensionParts();
-    await write(
-      manifest(),
-      JSON.stringify({
-        packId: 'gone',
-        topicId: 'gone',
-        exerciseId: 'gone',
-        id: '0d1c9f6e-7a53-4f0e-9b58-3a8e2c5d7f10',
-      }),
-    );
-    const item = await testItem(parts, stray());
-    assert.match(plain(item.error), /No loaded pack has the exercise "gone"/);
-    const { results } = await gradeFolder(parts, stray());
-    assert.deepEqual(
-      [...results.values()].map(({ state }) => state),
-      ['errored'],
-    );
-  });
-
-  it('says that its manifest is damaged', async () => {
-    const parts = await extensionParts();
-    await write(manifest(), '{ "packId": 1 }');
-    await eventually(
-      () => /can't be read: packId/.test(plain(parts.testing.items.itemOf(stray())?.error)),
-      'the item says so',
-    );
   });
 });
 

@@ -5,7 +5,7 @@ import { COMMAND_PREFIX } from '../../src/vscode/commands.ts';
 import { eventually, extensionParts } from './support.ts';
 
 /**
- * The last suite of its window: afterwards the extension is gone. test/vscode/leaks.test.ts counts what is released.
+ * The last suite of its window: afterwards the extension is gone. The transcripts list what is not released.
  */
 describe('deactivation', () => {
   it('removes the commands and ends every process', async () => {

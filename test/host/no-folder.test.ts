@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
-import { answering, DOUBLE, eventually, extensionParts, treeText } from './support.ts';
+import { eventually, extensionParts, treeText } from './support.ts';
 
 describe('a window without a folder', () => {
   it('shows the topics and opens panels', async () => {
@@ -11,16 +11,6 @@ describe('a window without a folder', () => {
       topicId: 'doubling',
     });
     await eventually(() => parts.panels.lesson.panels.length === 1, 'the lesson opens');
-  });
-
-  it('says that an exercise needs a folder, and offers to open one', async () => {
-    const { exercises } = await extensionParts();
-    const [call] = await answering(
-      'showWarningMessage',
-      () => undefined,
-      () => exercises.start(DOUBLE),
-    );
-    assert.deepEqual(call, ['Exercises are copied into your workspace. Open a folder first.', 'Open Folder…']);
   });
 
   it('has no exercises in the Testing view', async () => {

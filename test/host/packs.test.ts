@@ -36,22 +36,6 @@ describe('packs in folders', () => {
     await eventually(async () => !(await treeText(parts)).includes('my-pack'), 'the pack goes');
     assert.match(await treeText(parts), /A tiny pack(?! \| not loaded)/);
   });
-
-  it("report a path that isn't absolute", async () => {
-    const parts = await extensionParts();
-    const configuration = vscode.workspace.getConfiguration('distributedSystemsMastery');
-    const before = configuration.get<string[]>('packFolders', []);
-    await configuration.update('packFolders', [...before, 'packs/here'], vscode.ConfigurationTarget.Global);
-    try {
-      await eventually(
-        async () => (await treeText(parts)).includes('packs/here | not loaded: 1 problem'),
-        'the fault is shown',
-      );
-    } finally {
-      await configuration.update('packFolders', before, vscode.ConfigurationTarget.Global);
-      await eventually(async () => !(await treeText(parts)).includes('packs/here'), 'the fault goes');
-    }
-  });
 });
 
 describe('the files of a pack in the editor', () => {

@@ -1,19 +1,8 @@
 import assert from 'node:assert/strict';
 import * as vscode from 'vscode';
 import { createSession } from '../harness/sessions.ts';
-import { showExport } from '../../src/vscode/panels/run-files.ts';
 import { linkOf } from '../../src/running/run-link.ts';
-import {
-  answering,
-  EXTENSION_ID,
-  eventually,
-  exists,
-  extensionParts,
-  read,
-  treeText,
-  workspaceFolder,
-  write,
-} from './support.ts';
+import { answering, EXTENSION_ID, eventually, extensionParts } from './support.ts';
 
 const TOPIC = { packId: 'tiny', topicId: 'doubling' };
 const SIMULATION = { ...TOPIC, itemId: 'watch' };
@@ -75,53 +64,6 @@ describe('panels', () => {
     assert.match(panels.simulation.panels[0]?.webview.html ?? '', /default-src 'none'; script-src 'nonce-/);
   });
 
-  it('mark opened items as in progress, and as done when the learner says so', async () => {
-    const parts = await extensionParts();
-    await run('openSimulation', SIMULATION);
-    assert.match(await treeText(parts), /Three servers \| in progress/);
-    await eventually(() => parts.panels.simulation.activeSubject, 'the panel has the focus');
-    await run('markDone');
-    assert.match(await treeText(parts), /Three servers \| done/);
-    await run('markUndone', { kind: 'simulation', ...SIMULATION });
-    assert.match(await treeText(parts), /Three servers \| in progress/);
-  });
-
-  it('export a run into an editor and a file, and open the file again', async () => {
-    const { panels } = await extensionParts();
-    const session = createSession('raft', { thinkTime: 40_000 });
-    await session.seek({ step: 300 });
-    const { text, fileName } = await session.exportRun({ format: 'run', from: 1, to: 1 });
-    const file = vscode.Uri.joinPath(workspaceFolder(), fileName);
-    await write(file, text);
-    await run('openRun', file);
-    await eventually(() => tabs().includes('Run: raft.dsim-run.json'), 'the run is open');
-    assert.deepEqual(panels.simulation.activeSubject, { run: file.toString() });
-
-    const diagram = await session.exportRun({ format: 'mermaid', from: 1, to: 40 });
-    await showExport(vscode, diagram);
-    const document = await eventually(() => vscode.window.activeTextEditor?.document, 'the diagram is open');
-    assert.deepEqual([document.languageId, document.isUntitled, document.getText()], ['markdown', true, diagram.text]);
-    await vscode.commands.executeCommand('workbench.action.revertAndCloseActiveEditor');
-
-    const saved = vscode.Uri.joinPath(workspaceFolder(), 'events.json');
-    await answering(
-      'showSaveDialog',
-      () => saved,
-      () =>
-        answering(
-          'showInformationMessage',
-          () => undefined,
-          async () => {
-            await showExport(vscode, await session.exportRun({ format: 'json', from: 1, to: 40 }));
-            await eventually(() => exists(saved), 'the events are saved');
-          },
-        ),
-    );
-    assert.equal((JSON.parse(await read(saved)) as { format: string }).format, 'distributed-systems-mastery/run');
-    await vscode.workspace.fs.delete(saved);
-    await vscode.workspace.fs.delete(file);
-  });
-
   it('open at the moment of a link, if the user wants it', async () => {
     const { panels, uris } = await extensionParts();
     const session = createSession('raft', { seed: 5 });
@@ -145,33 +87,5 @@ describe('panels', () => {
     const subject = panels.simulation.activeSubject;
     assert.ok(subject && 'shared' in subject);
     assert.equal(subject.shared.run.session.cursor.step, 30);
-  });
-
-  it("explain why a stored run can't be opened", async () => {
-    const file = vscode.Uri.joinPath(workspaceFolder(), 'other.dsim-run.json');
-    await write(file, '{"format":"other"}');
-    const [[message] = []] = await answering(
-      'showErrorMessage',
-      () => undefined,
-      () => run('openRun', file),
-    );
-    assert.match(String(message), /^"other\.dsim-run\.json" can't be opened\. This is no stored run of version 1/);
-    await eventually(() => tabs().length === 0, 'the panel that was begun is gone');
-    await vscode.workspace.fs.delete(file);
-  });
-
-  it("aren't opened for items that no pack has", async () => {
-    const shown = await new Promise<string>((resolve) => {
-      const original = vscode.window.showErrorMessage;
-      Object.assign(vscode.window, {
-        showErrorMessage: async (text: string) => {
-          Object.assign(vscode.window, { showErrorMessage: original });
-          resolve(text);
-        },
-      });
-      void run('openSimulation', { ...SIMULATION, itemId: 'nothing' });
-    });
-    assert.equal(shown, 'No loaded pack has the simulation "nothing".');
-    assert.deepEqual(tabs(), []);
   });
 });

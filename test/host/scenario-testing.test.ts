@@ -59,22 +59,6 @@ describe('scenarios in the Testing view', () => {
     await eventually(() => items.itemOf(other) === undefined, 'it is forgotten');
   });
 
-  it('have their claims below them, at their lines', async () => {
-    const {
-      scenarios: { controller, items },
-    } = await extensionParts();
-    const item = items.itemOf(file)!;
-    await controller.resolveHandler?.(item);
-    assert.deepEqual(
-      [...item.children].map(([, { label, range }]) => [label, range?.start.line]),
-      [
-        ['Nobody crashes.', 6],
-        ['eventually: some server is leader', 7],
-      ],
-    );
-    assert.equal(item.range?.start.line, 0);
-  });
-
   it('are run with their seeds; failures have their time, their seeds, and what led to them', async () => {
     const parts = await extensionParts();
     await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(file));
@@ -98,16 +82,6 @@ describe('scenarios in the Testing view', () => {
     );
   });
 
-  it('are run without hidden or excluded ones', async () => {
-    const parts = await extensionParts();
-    const item = parts.scenarios.items.itemOf(file)!;
-    const [first, second] = [...item.children].map(([, claim]) => claim);
-    const run = (...exclude: vscode.TestItem[]) =>
-      recordScenarios(parts, () => parts.scenarios.run(new vscode.TestRunRequest([item], exclude)));
-    assert.deepEqual([...(await run(first!)).results.keys()].sort(), [item.id, second!.id].sort());
-    assert.deepEqual((await run(first!, second!)).enqueued, []);
-  });
-
   it('have marks at their claims until the text changes', async () => {
     assert.deepEqual(await hintsOf(file), [
       [6, '✗ fails with seed 3 at 1.00 s'],
@@ -117,27 +91,6 @@ describe('scenarios in the Testing view', () => {
     assert.deepEqual(await hintsOf(file), []);
     await type(file, TEXT);
     assert.equal((await hintsOf(file)).length, 2);
-  });
-
-  it('open the smallest run that fails in the same way', async () => {
-    const { panels } = await extensionParts();
-    await vscode.commands.executeCommand('distributedSystemsMastery.openFailingRun', `${file.toString()}#0`);
-    const panel = await eventually(
-      () => panels.simulation.panels.find(({ title }) => title.includes('Half of it fails')),
-      'the panel opens',
-    );
-    const subject = await eventually(() => panels.simulation.activeSubject, 'it has the focus');
-    assert.ok('scenario' in subject);
-    const { scene, session } = subject.scenario;
-    assert.deepEqual(
-      session.branches[0]?.schedule.map(({ action }) => action.kind),
-      ['crash'],
-    );
-    assert.deepEqual(
-      scene.moments.map(({ told: [first] }) => first),
-      [{ kind: 'failure', what: 'Nobody crashes.', why: 'It happened.' }],
-    );
-    panel.dispose();
   });
 
   it("are run as they are in the editor, even if they aren't saved", async () => {
@@ -156,18 +109,6 @@ describe('scenarios in the Testing view', () => {
     );
     assert.ok(document.isDirty, 'nothing is saved');
     await files.update('autoSave', undefined, vscode.ConfigurationTarget.Global);
-  });
-
-  it('report mistakes in their text, in place', async () => {
-    const parts = await extensionParts();
-    await type(file, TEXT.replace('pause n2', 'pause n9'));
-    const { results } = await recordScenarios(parts, () =>
-      vscode.commands.executeCommand('distributedSystemsMastery.runScenario', file),
-    );
-    const { state, message } = results.get(file.toString())!;
-    assert.equal(state, 'errored');
-    assert.match(plain(message?.message), /Nobody is called "n9"/);
-    assert.equal(message?.location?.range.start.line, 4);
   });
 
   it('end, and can be stopped before', async () => {

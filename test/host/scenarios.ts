@@ -55,9 +55,7 @@ export const scenarios: readonly Scenario[] = [
       await import('./scenario-testing.test.ts');
       await import('./assistant-tools.test.ts');
       await import('./exercises.test.ts');
-      await import('./solving.test.ts');
       await import('./python.test.ts');
-      await import('./failing-run.test.ts');
       await import('./language-model.test.ts');
       await import('./leak.test.ts');
     },

@@ -58,7 +58,6 @@ type Dialogs = Pick<
   | 'showWarningMessage'
   | 'showErrorMessage'
   | 'showWorkspaceFolderPick'
-  | 'showSaveDialog'
   | 'showInputBox'
 >;
 
@@ -108,7 +107,6 @@ export interface Reported {
 
 export interface RecordedRun {
   readonly results: ReadonlyMap<string, Reported>;
-  readonly enqueued: readonly string[];
   readonly output: string;
 }
 
@@ -131,7 +129,6 @@ async function recordRuns(
   action: (started: readonly string[]) => Thenable<unknown>,
 ): Promise<RecordedRun> {
   const results = new Map<string, Reported>();
-  const enqueued: string[] = [];
   const started: string[] = [];
   let output = '';
   let open = 0;
@@ -149,9 +146,7 @@ async function recordRuns(
     const run = create(...args);
     open += 1;
     begun = true;
-    const wrap = <
-      Name extends 'passed' | 'failed' | 'errored' | 'skipped' | 'enqueued' | 'started' | 'appendOutput' | 'end',
-    >(
+    const wrap = <Name extends 'passed' | 'failed' | 'errored' | 'skipped' | 'started' | 'appendOutput' | 'end'>(
       name: Name,
       also: (...given: never[]) => void,
     ): void => {
@@ -164,7 +159,6 @@ async function recordRuns(
       });
     };
     for (const state of ['passed', 'failed', 'errored', 'skipped'] as const) wrap(state, keep(state));
-    wrap('enqueued', (item: vscode.TestItem) => enqueued.push(item.id));
     wrap('started', (item: vscode.TestItem) => started.push(item.id));
     wrap('appendOutput', (text: string) => {
       output += text;
@@ -180,7 +174,7 @@ async function recordRuns(
   } finally {
     controller.createTestRun = create;
   }
-  return { results, enqueued, output };
+  return { results, output };
 }
 
 /** The text of a plain string or of Markdown. */

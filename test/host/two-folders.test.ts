@@ -27,16 +27,6 @@ describe('a workspace of several folders', () => {
     assert.equal(await exists(vscode.Uri.joinPath(workspaceFolder('first'), 'exercises')), false);
   });
 
-  it('copies nothing if the question is dismissed', async () => {
-    const { exercises } = await extensionParts();
-    await answering(
-      'showWorkspaceFolderPick',
-      () => undefined,
-      () => exercises.start(DOUBLE),
-    );
-    assert.equal(await exists(vscode.Uri.joinPath(workspaceFolder('first'), 'exercises')), false);
-  });
-
   it('shows the exercises of all folders', async () => {
     const parts = await extensionParts();
     const { label } = await testItem(parts, vscode.Uri.joinPath(workspaceFolder('second'), 'exercises/double'));

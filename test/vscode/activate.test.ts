@@ -17,6 +17,7 @@ import { createFake, createMemento, FakeUri, type Fake, type FakePanel } from '.
 const project = path.resolve(import.meta.dirname, '../..');
 /** The extension as it is installed: with an index of the course, which takes a fraction of the time to read. */
 const root = mkdtempSync(path.join(tmpdir(), 'extension-'));
+const ID = 'distributed-systems-mastery.distributed-systems-mastery';
 const TOPIC = { packId: 'core', topicId: 'time-and-order' };
 
 interface Answer {
@@ -71,7 +72,7 @@ describe('the assembled extension', () => {
     const context = {
       extensionPath: root,
       extensionUri: FakeUri.file(root),
-      extension: { id: 'distributed-systems-mastery.distributed-systems-mastery' },
+      extension: { id: ID },
       globalState: createMemento(),
       globalStorageUri: FakeUri.file(mkdtempSync(path.join(root, 'storage-'))),
       workspaceState: createMemento(),
@@ -83,6 +84,15 @@ describe('the assembled extension', () => {
     for (const subscription of subscriptions.splice(0)) subscription.dispose();
     assert.deepEqual(fake.alive(), []);
   });
+
+  const run = (name: CommandName, ...args: unknown[]) => fake.commands.get(commandId(name))!(...args);
+  const titles = () => fake.panels.map(({ title }) => title);
+
+  async function storeRun(): Promise<void> {
+    const session = createSession('raft');
+    await session.seek({ step: 50 });
+    fake.files.set('/a/raft.dsim-run.json', (await session.exportRun({ format: 'run', from: 1, to: 1 })).text);
+  }
 
   async function restored(kind: string, data: unknown, column?: number): Promise<FakePanel> {
     const panel = fake.panel(`distributedSystemsMastery.${kind}`, column);
@@ -100,8 +110,7 @@ describe('the assembled extension', () => {
   it("keeps previews, and everything opened from them, out of the author's progress", async () => {
     const subject = { packId: 'core', topicId: 'raft' };
     const topic = path.join(root, 'exercises/core/topics/raft');
-    for (const file of ['lesson.md', 'questions.yaml'])
-      await fake.commands.get(commandId('preview'))?.(FakeUri.file(path.join(topic, file)));
+    for (const file of ['lesson.md', 'questions.yaml']) await run('preview', FakeUri.file(path.join(topic, file)));
     const [lesson, questions] = fake.panels as [FakePanel, FakePanel];
     lesson.isPinned = true;
     const found = parts.course.current.topic(subject)!.topic;
@@ -119,35 +128,48 @@ describe('the assembled extension', () => {
     parts.panels.simulation.panels[0]!.dispose();
     await ask(lesson, 'continue', null);
     assert.ok((await ask(questions, 'answer', { kind: 'choice', chosen: [0] })).result, 'the answer is judged');
-    await fake.commands.get(commandId('markDone'))?.();
+    await run('markDone');
     assert.equal(parts.panels.simulation.panels.length, 1);
     assert.deepEqual(parts.progress.current.items, {});
-    await fake.commands.get(commandId('openLesson'))?.(TOPIC);
+    await run('openLesson', TOPIC);
     assert.equal(Object.keys(parts.progress.current.items).length, 1, 'a lesson that is read counts');
   });
 
+  it("starts an exercise with the course's code if the one that it continues isn't solved", async () => {
+    const { workspace, Uri } = fake.vscode;
+    const manifests = () => [...fake.files.keys()].filter((file) => file.endsWith('.dsim-exercise.json'));
+    const findFiles = async () => manifests().map((file) => Uri.file(file));
+    Object.assign(workspace, { workspaceFolders: [{ uri: Uri.file('/w') }], findFiles });
+    Object.assign(workspace.fs, { isWritableFileSystem: () => true, createDirectory: async () => undefined });
+    fake.settings.set('distributedSystemsMastery.exerciseLanguage', 'typescript');
+    fake.files.set(`${root}/dist/dsim.d.ts`, '');
+    await parts.exercises.start({ packId: 'core', topicId: 'raft', itemId: 'raft-election' });
+    fake.files.set('/w/exercises/raft-election/index.ts', '// Mine.');
+    await parts.exercises.start({ packId: 'core', topicId: 'raft', itemId: 'raft-log' });
+    assert.match(fake.files.get('/w/exercises/raft-log/index.ts') ?? '', /Yours to write/);
+  });
+
   it("opens a lesson's links in the column next to it, wherever the focus is", async () => {
-    await fake.commands.get(commandId('openLesson'))?.(TOPIC);
+    await run('openLesson', TOPIC);
     const { restore } = await stateOf(fake.panels[0]!);
     fake.panels[0]?.dispose();
     await ask(await restored('lesson', restore, 2), 'open', { kind: 'simulation', target: 'core/raft/leader-crash' });
     assert.deepEqual(fake.panels.at(-1)?.viewColumn, 1);
-    await fake.commands.get(commandId('openLesson'))?.({ packId: 'core', topicId: 'cap' });
+    await run('openLesson', { packId: 'core', topicId: 'cap' });
     assert.deepEqual(fake.panels.at(-1)?.viewColumn, 2);
   });
 
   it("releases a panel's resources when the panel is closed", async () => {
-    await fake.commands.get(commandId('refresh'))?.();
+    await run('refresh');
     const before = fake.alive();
-    await fake.commands.get(commandId('openLesson'))?.(TOPIC);
+    await run('openLesson', TOPIC);
     assert.ok(fake.alive().length > before.length);
     fake.panels[0]?.dispose();
     assert.deepEqual(fake.alive(), before);
   });
 
   it('restores a run that was closed in the middle, until it is started over', async () => {
-    const open = () =>
-      fake.commands.get(commandId('openSimulation'))?.({ packId: 'core', topicId: 'raft', itemId: 'cold-start' });
+    const open = () => run('openSimulation', { packId: 'core', topicId: 'raft', itemId: 'cold-start' });
     const stepOf = async (panel: FakePanel | undefined) => (await stateOf(panel!)).state.cursor.step;
     await open();
     await ask(fake.panels[0]!, 'seek', { step: 42 });
@@ -171,8 +193,7 @@ describe('the assembled extension', () => {
   });
 
   it("restores a panel's layout and search results, whether the panel was closed or the window reloaded", async () => {
-    const open = () =>
-      fake.commands.get(commandId('openSimulation'))?.({ packId: 'core', topicId: 'raft', itemId: 'leader-crash' });
+    const open = () => run('openSimulation', { packId: 'core', topicId: 'raft', itemId: 'leader-crash' });
     const look = { picture: 'both' };
     await open();
     fake.panels[0]?.webview.receive({ kind: 'arranged', look });
@@ -180,15 +201,8 @@ describe('the assembled extension', () => {
     await open();
     const reopened = await stateOf(fake.panels[1]!);
     assert.deepEqual(reopened.look, look);
-    const job = {
-      status: 'ended',
-      order: ORDER,
-      progress: PROGRESS,
-      outcome: 'clear',
-      headline: 'Nothing is violated.',
-      details: [],
-      hasRun: false,
-    };
+    const result = { outcome: 'clear', headline: 'Nothing is violated.', details: [], hasRun: false };
+    const job = { status: 'ended', order: ORDER, progress: PROGRESS, ...result };
     Object.assign(reopened.restore.saved, { search: { job, found: null } });
     fake.panels[1]?.dispose();
     (await restored('simulation', { ...reopened.restore, look })).dispose();
@@ -198,22 +212,17 @@ describe('the assembled extension', () => {
   });
 
   it('opens a stored run in a panel of its own, once', async () => {
-    const session = createSession('raft');
-    await session.seek({ step: 50 });
-    fake.files.set('/a/raft.dsim-run.json', (await session.exportRun({ format: 'run', from: 1, to: 1 })).text);
-    const open = fake.commands.get(commandId('openRun'));
-    await open?.(FakeUri.file('/a/raft.dsim-run.json'));
+    await storeRun();
+    const open = (...args: unknown[]) => run('openRun', ...args);
+    await open(FakeUri.file('/a/raft.dsim-run.json'));
     fake.answers.open = '/a/raft.dsim-run.json';
-    await open?.();
-    assert.deepEqual(
-      fake.panels.map(({ title }) => title),
-      ['Run: raft.dsim-run.json'],
-    );
+    await open();
+    assert.deepEqual(titles(), ['Run: raft.dsim-run.json']);
     assert.deepEqual(parts.panels.simulation.activeSubject, { run: 'file:///a/raft.dsim-run.json' });
     assert.equal(parts.panels.activeItem(), undefined);
-    await fake.commands.get(commandId('markDone'))?.();
+    await run('markDone');
     delete fake.answers.open;
-    await open?.();
+    await open();
     assert.deepEqual(fake.shown, []);
   });
 
@@ -227,9 +236,7 @@ describe('the assembled extension', () => {
       await editor.resolveCustomEditor(document, panel as unknown as vscode.WebviewPanel, token);
       return panel;
     };
-    const session = createSession('raft');
-    await session.seek({ step: 50 });
-    fake.files.set('/a/raft.dsim-run.json', (await session.exportRun({ format: 'run', from: 1, to: 1 })).text);
+    await storeRun();
     fake.files.set('/a/bad.dsim-run.json', '{}');
     assert.equal((await stateOf(await open('raft.dsim-run.json'))).state.cursor.step, 50);
     assert.equal(parts.panels.simulation.panels.length, 1);
@@ -244,47 +251,31 @@ describe('the assembled extension', () => {
     const file = FakeUri.file('/a/leads.dsim');
     const textOf = (title: string) =>
       `scenario "${title}"\nsystem raft { nodes 3 }\nuntil 2s\nfinally: some server is leader\n`;
-    const document = {
-      uri: file,
-      languageId: 'dsim',
-      isDirty: false,
-      text: textOf('First'),
-      getText: () => document.text,
-    };
+    const document = { uri: file, languageId: 'dsim', isDirty: false, text: '', getText: () => document.text };
+    document.text = textOf('First');
     Object.assign(fake.vscode.workspace, { openTextDocument: async () => document, textDocuments: [document] });
-    const open = fake.commands.get(commandId('openScenario'));
-    const save = (title: string) => {
-      document.text = textOf(title);
-      fake.fire('onDidSaveTextDocument', document);
-    };
-    await open?.(file);
+    const open = (...args: unknown[]) => run('openScenario', ...args);
+    await open(file);
     const [panel] = fake.panels;
     assert.equal(panel?.title, 'First');
-    save('Second');
+    document.text = textOf('Second');
+    fake.fire('onDidSaveTextDocument', document);
     await until(() => panel.title === 'Second', 'it follows a save');
     document.text = 'scenario';
     document.isDirty = true;
-    await open?.(file);
+    await open(file);
     assert.match(fake.shown.join(), /can't run/);
     assert.equal(panel.title, 'Second', 'it stays as it was');
     document.text = textOf('Third');
-    await open?.(file);
-    assert.deepEqual(
-      fake.panels.map(({ title }) => title),
-      ['Third'],
-    );
+    await open(file);
+    assert.deepEqual(titles(), ['Third']);
   });
 
   it('opens a link at its moment, copies it again, and restores its panel with an older notebook', async () => {
     const session = createSession('raft', { seed: 11 });
     await session.seek({ step: 77 });
     const named = [{ branch: 0, step: 30, time: 90_000, label: 'here it begins' }];
-    const link = linkWithBookmarks(
-      'vscode://distributed-systems-mastery.distributed-systems-mastery',
-      await session.shared(),
-      { bookmarks: named },
-      0,
-    )?.link;
+    const link = linkWithBookmarks(`vscode://${ID}`, await session.shared(), { bookmarks: named }, 0)?.link;
     fake.answers.message = 'Open Run';
     const { pathname, search } = new URL(link ?? '');
     await parts.uris.handleUri({ path: pathname, query: search.slice(1) } as vscode.Uri);
@@ -302,21 +293,14 @@ describe('the assembled extension', () => {
     const bookmarks = [{ branch: 0, step: 76, time: cursor.time, label: 'here' }];
     const noted = (await ask(again, 'setDown', { ...notebook, bookmarks })).restore as typeof restore;
     assert.deepEqual(noted.saved.notebook, { ...notebook, bookmarks });
-    assert.deepEqual(
-      ((await ask(again, 'configure', { seed: 12 })).result as SimulationView).notebook.bookmarks,
-      [],
-      'its branches are gone',
-    );
+    const configured = (await ask(again, 'configure', { seed: 12 })).result as SimulationView;
+    assert.deepEqual(configured.notebook.bookmarks, [], 'its branches are gone');
   });
 
   it("starts a panel over after a reload, and says so, if its run can't be read", async () => {
     const subject = { packId: 'core', topicId: 'raft', itemId: 'leader-crash' };
-    const panel = await restored('simulation', {
-      version: 1,
-      subject,
-      saved: { version: 99 },
-      look: { picture: 'both' },
-    });
+    const look = { picture: 'both' };
+    const panel = await restored('simulation', { version: 1, subject, saved: { version: 99 }, look });
     assert.match(panel.webview.html, /data-packed="state"/);
     assert.deepEqual(fake.shown, [
       `"The leader crashes under load" could not be restored and starts over. This version can't read the panel's stored state.`,

@@ -11,6 +11,8 @@ import { settingDefaults, settingId, type Settings } from '../../src/vscode/sett
 const root = path.resolve(import.meta.dirname, '../..');
 const text = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 const json = (file: string): unknown => JSON.parse(text(file));
+/** The first group of each match. */
+const found = (within: string, pattern: RegExp): string[] => [...within.matchAll(pattern)].map(([, part = '']) => part);
 
 interface Setting {
   readonly default: unknown;
@@ -20,7 +22,6 @@ interface Setting {
 }
 interface Manifest {
   readonly activationEvents: readonly string[];
-  readonly icon: string;
   readonly capabilities: {
     readonly untrustedWorkspaces: { readonly supported: string; readonly restrictedConfigurations: readonly string[] };
   };
@@ -29,12 +30,7 @@ interface Manifest {
     readonly menus: Readonly<Record<string, readonly { readonly command: string; readonly when?: string }[]>>;
     readonly languageModelTools: readonly { readonly name: string }[];
     readonly configuration: { readonly properties: Readonly<Record<string, Setting>> };
-    readonly walkthroughs: readonly {
-      readonly steps: readonly {
-        readonly completionEvents: readonly string[];
-        readonly media: { readonly markdown: string };
-      }[];
-    }[];
+    readonly walkthroughs: readonly [{ readonly steps: readonly { id: string; completionEvents: string[] }[] }];
   };
 }
 const manifest = json('package.json') as Manifest;
@@ -64,29 +60,31 @@ describe('commands', () => {
   });
 
   it('are hidden from the palette if they make no sense there', () => {
-    const hidden = (manifest.contributes.menus['commandPalette'] ?? [])
-      .filter(({ when }) => when === 'false')
-      .map(({ command }) => command);
-    assert.deepEqual(
-      hidden.sort(),
-      names
-        .filter((name) => !commandTable[name].inPalette)
-        .map(commandId)
-        .sort(),
-    );
+    const hidden = (manifest.contributes.menus['commandPalette'] ?? []).filter(({ when }) => when === 'false');
+    const senseless = names.filter((name) => !commandTable[name].inPalette);
+    assert.deepEqual(hidden.map(({ command }) => command).sort(), senseless.map(commandId).sort());
   });
 
   it('include all that menus and walkthroughs mention', () => {
     const used = Object.values(manifest.contributes.menus).flatMap((entries) => entries.map(({ command }) => command));
-    const awaited = manifest.contributes.walkthroughs.flatMap(({ steps }) =>
-      steps.flatMap(({ completionEvents }) =>
-        completionEvents.flatMap((event) => /^onCommand:(.*)$/.exec(event)?.[1] ?? []),
-      ),
-    );
-    const linked = Object.values(texts).flatMap((entry) =>
-      [...entry.matchAll(/command:(distributedSystemsMastery\.\w+)[?)]/g)].map(([, id = '']) => id),
-    );
+    const awaited = found(text('package.json'), /"onCommand:([^"]*)"/g);
+    const linked = found(text('package.nls.json'), /command:(distributedSystemsMastery\.\w+)[?)]/g);
     for (const id of [...used, ...awaited, ...linked]) assert.ok(names.map(commandId).includes(id), id);
+  });
+});
+
+describe('the walkthrough', () => {
+  it('waits for the milestones that the transcripts show', () => {
+    const awaited = manifest.contributes.walkthroughs[0].steps.flatMap(({ id, completionEvents }) =>
+      found(completionEvents.join(), /onContext:distributedSystemsMastery\.(\w+)/g).map((key) => `${id}: ${key}`),
+    );
+    assert.deepEqual(awaited, [
+      'lesson: hasOpenedLesson',
+      'simulation: hasOpenedSimulation',
+      'exercise: hasStartedExercise',
+      'solve: hasSolvedExercise',
+      'questions: hasAnsweredQuestion',
+    ]);
   });
 });
 
@@ -134,11 +132,11 @@ describe('settings', () => {
   const { properties } = manifest.contributes.configuration;
 
   it('match the manifest, with the same defaults', () => {
-    const declared = Object.fromEntries(Object.entries(properties).map(([id, setting]) => [id, setting.default]));
-    const known = Object.fromEntries(
-      Object.entries(settingDefaults).map(([name, value]) => [settingId(name as keyof Settings), value]),
+    const declared = Object.entries(properties).map(([id, setting]) => [id, setting.default] as const);
+    const known = Object.entries(settingDefaults).map(
+      ([name, value]) => [settingId(name as keyof Settings), value] as const,
     );
-    assert.deepEqual(declared, known);
+    assert.deepEqual(new Map(declared), new Map<string, unknown>(known));
   });
 
   it('have a scope, an order and a description, and are documented', () => {
@@ -164,31 +162,20 @@ describe('texts for translators', () => {
 
   it('cover exactly the code', () => {
     const sources = globSync('src/{vscode/**/*.ts,extension.ts}', { cwd: root }).map(text).join('\n');
-    const used = [
-      ...new Set(
-        [...sources.matchAll(/\bl10n\.t\(\s*(['"])((?:(?!\1)[^\\]|\\.)*)\1/g)].map(([, , key = '']) =>
-          key.replace(/\\(.)/g, '$1'),
-        ),
-      ),
-    ].sort();
+    const literals = [...sources.matchAll(/\bl10n\.t\(\s*(['"])((?:(?!\1)[^\\]|\\.)*)\1/g)];
+    const used = [...new Set(literals.map(([, , key = '']) => key.replace(/\\(.)/g, '$1')))].sort();
     const calls = sources.match(/\bl10n\.t\(/g)?.length ?? 0;
     assert.ok(used.length > 20 && calls >= used.length);
     assert.equal(sources.match(/\bl10n\.t\(\s*[^'"\s]/g), null, 'l10n.t takes its text as a plain string.');
     const bundle = json('l10n/bundle.l10n.json') as Record<string, string>;
-    assert.deepEqual(
-      Object.keys(bundle).sort(),
-      used,
-      'Write what is missing into l10n/bundle.l10n.json, and take out what is no longer used.',
-    );
+    assert.deepEqual(Object.keys(bundle).sort(), used, 'Update l10n/bundle.l10n.json.');
     for (const [key, value] of Object.entries(bundle)) assert.equal(value, key);
   });
 });
 
 describe('files that the manifest names', () => {
   it('exist', () => {
-    const files = [...text('package.json').matchAll(/"(\.?\/?(?:media|syntaxes|l10n)[^"]*)"/g)].map(
-      ([, file = '']) => file,
-    );
+    const files = found(text('package.json'), /"(\.?\/?(?:media|syntaxes|l10n)[^"]*)"/g);
     assert.ok(files.length > 5);
     for (const file of files) assert.ok(existsSync(path.join(root, file)), file);
   });

@@ -9,11 +9,8 @@ const other = path.resolve('/other');
 
 function placesOf(contributed: unknown, folders: readonly string[] = []) {
   const fake = createFake();
-  fake.extensions.push({
-    id: 'someone.packs',
-    extensionPath: other,
-    packageJSON: { contributes: { distributedSystemsPacks: contributed } },
-  });
+  const packageJSON = { contributes: { distributedSystemsPacks: contributed } };
+  fake.extensions.push({ id: 'someone.packs', extensionPath: other, packageJSON });
   fake.settings.set('distributedSystemsMastery.packFolders', folders);
   return packPlaces(fake.vscode, { extensionPath });
 }
@@ -41,24 +38,14 @@ describe('the places of packs', () => {
     assert.equal(places.at(-1)?.folder, path.resolve('/c/packs'));
   });
 
-  const wrong: readonly unknown[] = [
-    './packs',
-    { path: './packs' },
-    [{ folder: './packs' }],
-    [{ path: '../elsewhere' }],
-    [{ path: '/etc' }],
-    [{ path: './in/../../out' }],
-  ];
-  for (const contributed of wrong) {
-    it(`aren't read from a manifest that contains ${JSON.stringify(contributed)}`, () => {
+  it("aren't read from a malformed manifest, or from outside of its extension", () => {
+    const outside = ['../elsewhere', '/etc', './in/../../out'].map((folder) => [{ path: folder }]);
+    for (const contributed of ['./packs', { path: './packs' }, [{ folder: './packs' }], ...outside]) {
       const { places, faulty } = placesOf(contributed);
-      assert.equal(places.length, 1);
-      assert.equal(faulty.length, 1);
-      const [result] = faulty;
-      assert.equal(result?.kind, 'faulty');
-      assert.equal(result.problems[0]?.file, 'package.json');
-    });
-  }
+      const files = faulty.map(({ kind, problems }) => `${kind} ${problems[0]?.file}`);
+      assert.deepEqual([places.length, files], [1, ['faulty package.json']], JSON.stringify(contributed));
+    }
+  });
 
   it('are absolute, and any other path in the settings is reported', () => {
     const { places, faulty } = placesOf(undefined, ['packs/mine']);

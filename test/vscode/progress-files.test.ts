@@ -15,15 +15,8 @@ describe('progress files', () => {
     const { vscode, answers, shown } = createFake();
     const progress = new ProgressService(vscode, createMemento(), () => 1);
     const written = new WrittenAnswers(createMemento());
-    const missed = {
-      packId: 'core',
-      topicId: 'raft',
-      simulation: 'Votes',
-      question: 'Who?',
-      options: [],
-      explanation: '',
-      session: createSession('gossip').save(),
-    };
+    const asked = { simulation: 'Votes', question: 'Who?', options: [], explanation: '' };
+    const missed = { packId: 'core', topicId: 'raft', ...asked, session: createSession('gossip').save() };
     await Promise.all([
       progress.update(() => begun),
       written.keep('core/raft/question/why', 'Because.'),

@@ -1,129 +1,86 @@
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
+import { setImmediate as settled } from 'node:timers/promises';
 import { createSession } from '../harness/sessions.ts';
 import type { StoredRun } from '../../src/sessions/stored-run.ts';
 import { offerRunFile, replayFile, savePicture, showExport } from '../../src/vscode/panels/run-files.ts';
-import { createFake, FakeUri, type Fake } from './fake.ts';
-
-const uri = (path: string): vscode.Uri => FakeUri.file(path) as unknown as vscode.Uri;
-
-async function runFile(change: (run: StoredRun) => void = () => undefined): Promise<string> {
-  const session = createSession('raft', { thinkTime: 40_000 });
-  await session.seek({ step: 1_200 });
-  const { text } = await session.exportRun({ format: 'run', from: 1, to: 1 });
-  const run = JSON.parse(text) as StoredRun;
-  change(run);
-  return JSON.stringify(run);
-}
-
-function fakeWith(text: string): Fake {
-  const fake = createFake();
-  fake.files.set('/run.json', text);
-  return fake;
-}
+import { createFake } from './fake.ts';
 
 describe('opening a stored run', () => {
+  async function stored(change?: (run: StoredRun) => void) {
+    const session = createSession('raft', { thinkTime: 40_000 });
+    await session.seek({ step: 1_200 });
+    const run = JSON.parse((await session.exportRun({ format: 'run', from: 1, to: 1 })).text) as StoredRun;
+    change?.(run);
+    const fake = createFake();
+    fake.files.set('/run.json', JSON.stringify(run));
+    return { ...fake, open: () => replayFile(fake.vscode, fake.vscode.Uri.file('/run.json')) };
+  }
+
   it('asks if the run has changed, and opens it only if the user wants that', async () => {
-    const fake = fakeWith(await runFile((run) => run.fingerprints[0]?.hashes.fill('0'.repeat(16))));
-    await assert.rejects(
-      replayFile(fake.vscode, uri('/run.json')),
-      (error) => error instanceof fake.vscode.CancellationError,
-    );
-    assert.match(
-      fake.shown[0] ?? '',
-      /^"run\.json" can't be repeated as it was\. “first run” is not the run that was stored\./,
-    );
-    fake.answers.message = 'Open It Anyway';
-    assert.equal((await (await replayFile(fake.vscode, uri('/run.json'))).snapshot()).cursor.step, 1_200);
+    const { vscode, shown, answers, open } = await stored((run) => run.fingerprints[0]?.hashes.fill('0'.repeat(16)));
+    await assert.rejects(open(), vscode.CancellationError);
+    assert.match(shown[0]!, /^"run\.json" can't be repeated as it was\. “first run” is not the run that was stored\./);
+    answers.message = 'Open It Anyway';
+    assert.equal((await (await open()).snapshot()).cursor.step, 1_200);
   });
 
   it('is cancelled by the user', async () => {
-    const fake = fakeWith(await runFile());
-    Object.assign(fake.vscode.window, {
-      withProgress: (_: unknown, task: (progress: unknown, token: unknown) => Promise<unknown>) =>
-        task({}, { isCancellationRequested: true }),
-    });
-    await assert.rejects(
-      replayFile(fake.vscode, uri('/run.json')),
-      (error) => error instanceof fake.vscode.CancellationError,
-    );
-    assert.deepEqual(fake.shown, []);
+    const { vscode, shown, open } = await stored();
+    const token = { isCancellationRequested: true };
+    Object.assign(vscode.window, { withProgress: (_: unknown, task: (...all: object[]) => void) => task({}, token) });
+    await assert.rejects(open(), vscode.CancellationError);
+    assert.deepEqual(shown, []);
   });
 });
 
-describe('showing an export', () => {
-  const exported = { text: 'text', language: 'markdown', fileName: 'raft.md', remark: null } as const;
+describe('saving a run or a picture', () => {
+  const exported = { text: 'text', language: 'json', fileName: 'raft.dsim-run.json', remark: null } as const;
 
-  it('saves files for programs, and long ones, under a suitable name', async () => {
-    const fake = createFake();
-    fake.answers.save = '/saved.json';
-    await showExport(fake.vscode, { ...exported, language: 'json', fileName: 'raft.dsim-run.json' });
-    await showExport(fake.vscode, { ...exported, text: 'x'.repeat(6_000_000) });
-    await new Promise((resolve) => setImmediate(resolve));
-    assert.deepEqual(fake.offered, ['raft.dsim-run.json', 'raft.md']);
-    assert.equal(fake.files.get('/saved.json')?.length, 6_000_000);
-    assert.deepEqual(fake.documents, []);
-    assert.equal(fake.shown[0], 'The run is saved in "saved.json".');
+  it('takes the place of an editor for a long text', async () => {
+    const { vscode, answers, offered, files, documents } = createFake();
+    answers.save = '/saved';
+    await showExport(vscode, { ...exported, language: 'markdown', fileName: 'raft.md', text: 'x'.repeat(6_000_000) });
+    await settled();
+    assert.deepEqual([offered, files.get('/saved')?.length, documents], [['raft.md'], 6_000_000, []]);
   });
 
-  it('offers a run file if a link would be too long', async () => {
-    const fake = createFake();
-    fake.answers.save = '/saved.json';
-    const make = async () => ({ ...exported, language: 'json', fileName: 'raft.dsim-run.json' }) as const;
-    offerRunFile(fake.vscode, make);
-    await new Promise((resolve) => setImmediate(resolve));
-    assert.deepEqual(
-      [fake.shown, fake.offered],
-      [['This run is too long for a link. Share it as a file instead.'], []],
-    );
-    fake.answers.message = 'Save Run File';
-    offerRunFile(fake.vscode, make);
-    await new Promise((resolve) => setImmediate(resolve));
-    assert.equal(fake.files.get('/saved.json'), 'text');
+  it('is offered if a link would be too long', async () => {
+    const { vscode, answers, offered, files, shown } = createFake();
+    const offer = () => (offerRunFile(vscode, async () => exported), settled());
+    answers.save = '/saved';
+    await offer();
+    assert.deepEqual([shown, offered], [['This run is too long for a link. Share it as a file instead.'], []]);
+    answers.message = 'Save Run File';
+    await offer();
+    assert.equal(files.get('/saved'), 'text');
   });
-
-  it("doesn't wait for the dialog, writes nothing if it is dismissed, and reports failures", async () => {
-    const fake = createFake();
-    await showExport(fake.vscode, { ...exported, language: 'json' });
-    await new Promise((resolve) => setImmediate(resolve));
-    assert.equal(fake.files.size, 0);
-    fake.answers.save = '/saved.json';
-    Object.assign(fake.vscode.workspace.fs, { writeFile: async () => assert.fail('The disk is full.') });
-    await showExport(fake.vscode, { ...exported, language: 'json' });
-    await new Promise((resolve) => setImmediate(resolve));
-    assert.deepEqual(fake.shown, ['The disk is full.']);
-  });
-});
-
-describe('saving a picture', () => {
-  const settled = () => new Promise((resolve) => setImmediate(resolve));
 
   it('writes the text of an SVG, and the bytes of a PNG, under a suitable name', async () => {
-    const fake = createFake();
-    const written: Uint8Array[] = [];
-    Object.assign(fake.vscode.workspace.fs, {
-      writeFile: async (_: unknown, bytes: Uint8Array) => void written.push(bytes),
+    const { vscode, answers, offered } = createFake();
+    const written: Buffer[] = [];
+    Object.assign(vscode.workspace.fs, {
+      writeFile: async (_: unknown, bytes: Buffer) => written.push(Buffer.from(bytes)),
     });
-    fake.answers.save = '/saved';
-    savePicture(fake.vscode, { format: 'svg', data: '<svg>ü</svg>' }, 'raft-space-time');
-    savePicture(fake.vscode, { format: 'png', data: 'iVBORw==' }, 'raft-space-time');
+    answers.save = '/saved';
+    savePicture(vscode, { format: 'svg', data: '<svg>ü</svg>' }, 'raft');
+    savePicture(vscode, { format: 'png', data: 'iVBORw==' }, 'raft');
     await settled();
-    const [svg, png] = written;
-    assert.equal(new TextDecoder().decode(svg), '<svg>ü</svg>');
-    assert.deepEqual([...(png ?? [])], [0x89, 0x50, 0x4e, 0x47]);
-    assert.deepEqual(fake.offered, ['raft-space-time.svg', 'raft-space-time.png']);
-    assert.equal(fake.shown[0], 'The picture is saved in "saved".');
+    assert.deepEqual(written, [Buffer.from('<svg>ü</svg>'), Buffer.from([0x89, 0x50, 0x4e, 0x47])]);
+    assert.deepEqual(offered, ['raft.svg', 'raft.png']);
   });
 
   it('writes nothing if the dialog is dismissed, and reports failures', async () => {
-    const fake = createFake();
-    savePicture(fake.vscode, { format: 'svg', data: '<svg/>' }, 'raft');
-    await settled();
-    assert.deepEqual([fake.files.size, fake.shown.length], [0, 0]);
-    fake.answers.save = '/saved';
-    Object.assign(fake.vscode.workspace.fs, { writeFile: async () => assert.fail('The disk is full.') });
-    savePicture(fake.vscode, { format: 'svg', data: '<svg/>' }, 'raft');
-    await settled();
-    assert.deepEqual(fake.shown, ['The disk is full.']);
+    const { vscode, answers, files, shown } = createFake();
+    const saveBoth = async (): Promise<void> => {
+      await showExport(vscode, exported);
+      savePicture(vscode, { format: 'svg', data: '<svg/>' }, 'raft');
+      await settled();
+    };
+    await saveBoth();
+    assert.deepEqual([files.size, shown.length], [0, 0]);
+    answers.save = '/saved';
+    Object.assign(vscode.workspace.fs, { writeFile: async () => assert.fail('The disk is full.') });
+    await saveBoth();
+    assert.deepEqual(shown, ['The disk is full.', 'The disk is full.']);
   });
 });

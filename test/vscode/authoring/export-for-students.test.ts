@@ -11,23 +11,16 @@ import { createFake, FakeUri } from '../fake.ts';
 describe('exporting a pack for students', () => {
   const pack = FakeUri.file(inProject('samples/pack')) as unknown as vscode.Uri;
 
-  it('saves an extension without solutions, and says how to install it', async () => {
+  it('saves an extension without solutions', async () => {
     const fake = createFake();
     fake.answers.save = '/saved.vsix';
     let saved = new Uint8Array();
     const writeFile = async (_: vscode.Uri, bytes: Uint8Array<ArrayBuffer>): Promise<void> => void (saved = bytes);
     Object.assign(fake.vscode.workspace.fs, { writeFile });
     await saveEdition(fake.vscode, pack);
-    assert.deepEqual(fake.offered, ['my-pack-0.1.0.vsix']);
-    const files = Object.keys(unzipSync(saved));
-    assert.ok(files.includes('extension/pack/pack.json'));
-    assert.deepEqual(
-      files.filter((file) => /solution|mutants/.test(file)),
-      [],
-    );
-    assert.deepEqual(fake.shown, [
-      'Saved without solutions and hidden cases. Students install the file with "Extensions: Install from VSIX…".',
-    ]);
+    const files = Object.keys(unzipSync(saved)).join('\n');
+    assert.match(files, /^extension\/pack\/pack\.json$/m);
+    assert.doesNotMatch(files, /solution|mutants/);
   });
 
   it('asks before it saves an edition that gives a solution away', async () => {

@@ -31,12 +31,8 @@ describe('loading the course', () => {
   it('happens again after a change of its folders, the setting or the extensions, and after no other', async () => {
     const { vscode, settings, fire, notices, alive } = createFake();
     let loads = 0;
-    const course = new CourseService(
-      vscode,
-      { extensionPath: '/extension' },
-      async () => (loads++, []),
-      assert.ifError,
-    );
+    const read = async () => (loads++, []);
+    const course = new CourseService(vscode, { extensionPath: '/extension' }, read, assert.ifError);
     const loadsAfter = async (change: () => unknown): Promise<number> => {
       loads = 0;
       change();

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import type { VsCode } from '../../../src/vscode/host.ts';
 import { ExerciseCopies } from '../../../src/vscode/exercises/copies.ts';
 import { createFake } from '../fake.ts';
 
@@ -8,25 +7,16 @@ describe('copies of exercises', () => {
     const { vscode } = createFake();
     const { Uri, workspace } = vscode;
     const folder = Uri.file('/home/learner/exercises/lamport-clocks');
-    const manifest = JSON.stringify({
-      packId: 'core',
-      topicId: 'time-and-order',
-      exerciseId: 'lamport-clocks',
-      id: '85d9afc8-659c-45a2-9293-dcee66f022e5',
-    });
-    const searched = {
-      ...workspace,
+    const names = { packId: 'core', topicId: 'time-and-order' };
+    const manifest = JSON.stringify({ ...names, exerciseId: 'clocks', id: '85d9afc8-659c-45a2-9293-dcee66f022e5' });
+    Object.assign(workspace, {
       workspaceFolders: [{ uri: Uri.file('/home/learner'), name: 'learner', index: 0 }],
       findFiles: async () => [Uri.joinPath(folder, '.dsim-exercise.json')],
       // As some programs on Windows save it.
       fs: { readFile: async () => Buffer.from(`\ufeff${manifest}`, 'utf16le') },
-    };
-    const copies = new ExerciseCopies({ ...vscode, workspace: searched } as unknown as VsCode);
-    assert.deepEqual(await copies.exerciseAt(Uri.joinPath(folder, 'index.ts')), {
-      packId: 'core',
-      topicId: 'time-and-order',
-      itemId: 'lamport-clocks',
     });
+    const copies = new ExerciseCopies(vscode);
+    assert.deepEqual(await copies.exerciseAt(Uri.joinPath(folder, 'index.ts')), { ...names, itemId: 'clocks' });
     assert.equal(await copies.exerciseAt(Uri.file('/home/learner/exercises/lamport-clocks-2/index.ts')), undefined);
     copies.dispose();
   });
@@ -39,12 +29,11 @@ describe('copies of exercises', () => {
       const folders = ['a', 'locked', 'node_modules', '.git'].map((name) => [name, FileType.Directory]);
       return [['.dsim-exercise.json', FileType.File], ['index.ts', FileType.File], ...folders];
     };
-    const virtual = {
-      ...workspace,
+    Object.assign(workspace, {
       workspaceFolders: [{ uri: Uri.parse('remote:/class'), name: 'class', index: 0 }],
       fs: { readDirectory, readFile: async () => Buffer.from('{}') },
-    };
-    const copies = new ExerciseCopies({ ...vscode, workspace: virtual } as unknown as VsCode);
+    });
+    const copies = new ExerciseCopies(vscode);
     assert.deepEqual(
       (await copies.all()).map(({ folder }) => folder.path).sort(),
       [0, 1, 2, 3, 4, 5].map((depth) => `/class${'/a'.repeat(depth)}`),

@@ -11,15 +11,14 @@ describe("an exercise's page", () => {
   const root = mkdtempSync(path.join(tmpdir(), 'pack-'));
   after(() => rmSync(root, { recursive: true }));
 
-  const exercise = (name: string, readme: string | Buffer): FoundExercise => {
-    mkdirSync(path.join(root, name));
+  const exercise = (name: string, readme: string | Buffer, more = {}): FoundExercise => {
+    mkdirSync(path.join(root, name), { recursive: true });
     writeFileSync(path.join(root, name, 'README.md'), readme);
-    return {
-      pack: { root },
-      exercise: { packId: 'own', topicId: 'queues', exerciseId: name, title: name, folder: name },
-    } as unknown as FoundExercise;
+    const own = { packId: 'own', topicId: 'queues', exerciseId: name, title: name, folder: name };
+    return { pack: { root }, exercise: { ...own, ...more } } as unknown as FoundExercise;
   };
-  it("don't leave an empty page if they can't be read", async () => {
+
+  it("closes if its instructions can't be read", async () => {
     const { vscode, panels } = createFake();
     const page = new ExercisePage(vscode, vscode.Uri.file('/extension'));
     await assert.rejects(
@@ -31,7 +30,7 @@ describe("an exercise's page", () => {
     assert.match(panels[1]?.webview.html ?? '', /Count\./);
   });
 
-  it('may be closed while they are being read', async () => {
+  it('may be closed while its instructions are being read', async () => {
     const { vscode, panels } = createFake();
     const page = new ExercisePage(vscode, vscode.Uri.file('/extension'));
     const shown = page.showInstructions(exercise('closed', 'Count.'));
@@ -43,30 +42,17 @@ describe("an exercise's page", () => {
   it('shows other solutions of a solved exercise, and leads to the next step', async () => {
     const { vscode, panels, settings } = createFake();
     const page = new ExercisePage(vscode, vscode.Uri.file('/extension'));
-    const found = {
-      pack: { root },
-      exercise: {
-        packId: 'own',
-        topicId: 'queues',
-        exerciseId: 'ring',
-        title: 'A <ring>',
-        approach: 'A list would do.',
-      },
-    };
     const shown = async (hasAlternative: boolean, next?: vscode.Command): Promise<string[]> => {
-      await page.showSolved({ ...found, exercise: { ...found.exercise, hasAlternative } } as never, next);
+      const more = { title: 'A <ring>', approach: 'A list would do.', hasAlternative };
+      await page.showSolved(exercise('ring', '', more), next);
       return [...(panels[0]?.webview.html ?? '').matchAll(/<(?:a|h1)[^>]*>([^<]*)/g)].map(([, text = '']) => text);
     };
     const next = { command: 'distributedSystemsMastery.openLesson', title: 'Stacks', arguments: [] };
-    assert.deepEqual(await shown(true, next), [
-      'Next: Stacks',
-      'A &#60;ring&#62;: solved',
-      'The course&#39;s solution',
-      'Another way to do it',
-    ]);
+    const [title, solution] = ['A &#60;ring&#62;: solved', 'The course&#39;s solution'];
+    assert.deepEqual(await shown(true, next), ['Next: Stacks', title, solution, 'Another way to do it']);
     assert.match(panels[0]?.webview.html ?? '', /<p>A list would do\.<\/p>/);
-    assert.deepEqual(await shown(false), ['A &#60;ring&#62;: solved', 'The course&#39;s solution']);
+    assert.deepEqual(await shown(false), [title, solution]);
     settings.set('distributedSystemsMastery.hideSolutions', true);
-    assert.deepEqual(await shown(true), ['A &#60;ring&#62;: solved']);
+    assert.deepEqual(await shown(true), [title]);
   });
 });

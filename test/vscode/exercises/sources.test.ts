@@ -7,16 +7,8 @@ import { createFake } from '../fake.ts';
 describe("a learner's code", () => {
   const { vscode, files } = createFake();
   const folder = vscode.Uri.file('/mine');
-  for (const name of [
-    'z.ts',
-    'lib/deep/a.ts',
-    'a.py',
-    'notes.txt',
-    'node_modules/a.ts',
-    '.dsim-exercise.json',
-    'other/a.ts',
-    'other/.dsim-exercise.json',
-  ])
+  const ofOthers = ['node_modules/a.ts', 'other/a.ts', 'other/.dsim-exercise.json'];
+  for (const name of ['z.ts', 'lib/deep/a.ts', 'a.py', 'notes.txt', '.dsim-exercise.json', ...ofOthers])
     files.set(`/mine/${name}`, 'on disk');
   const saved: string[] = [];
   const textDocuments = Object.entries({ '/mine/z.ts': true, '/mine/a.py': false, '/mine-2/z.ts': true }).map(

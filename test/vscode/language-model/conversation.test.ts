@@ -22,57 +22,56 @@ const step: WrittenQuestion = {
   followUps: [],
 };
 
-const tryOut = () => assert.fail('Nothing was drawn.');
-
-describe("an interviewer who tries a candidate's proposals", () => {
+/**
+ * @param replies the parts of the model's answers; after these it says "Go on."
+ * @param outcomes those of its experiments
+ */
+async function interview(said: Said[], replies: unknown[][], outcomes: Outcome[], maxInputTokens = 100_000) {
+  const { vscode, models } = createFake();
   const sent: FakeMessage[][] = [];
   const tried: unknown[] = [];
+  const model = fakeModel((messages) => (sent.push([...messages]), replies.shift() ?? ['Go on.']));
+  models.push({ ...model, maxInputTokens });
+  const lent = new LanguageModels(vscode, createMemento());
+  await lent.listed();
+  const experiments = {
+    tools: async () => [],
+    tryOut: () => assert.fail('Nothing was drawn.'),
+    carryOut: async ({ name, input }: { name: string; input: object }) => {
+      tried.push([name, input]);
+      return outcomes.shift() ?? { text: 'Nothing.', isRun: false };
+    },
+  };
+  const saved = { model: 'stand-in', level: 'senior', said } as const;
+  const conversation = new Conversation(vscode, lent, experiments, [step], () => undefined, saved);
+  const say = (text: string) => {
+    conversation.say(text, '');
+    return until(() => !conversation.state.isAnswering && conversation.state, 'the interviewer has spoken');
+  };
+  return { sent, tried, say };
+}
 
-  async function converse(replies: unknown[][], outcomes: Outcome[]): Promise<Conversation> {
-    sent.length = tried.length = 0;
-    const { vscode, models } = createFake();
-    models.push(
-      fakeModel((messages) => {
-        sent.push([...messages]);
-        return replies.shift() ?? ['Go on.'];
-      }),
-    );
-    const lent = new LanguageModels(vscode, createMemento());
-    await lent.listed();
-    const experiments = {
-      tools: async () => [],
-      tryOut,
-      carryOut: async ({ name, input }: { name: string; input: object }) => {
-        tried.push([name, input]);
-        return outcomes.shift() ?? { text: 'Nothing.', isRun: false };
-      },
-    };
-    const conversation = new Conversation(vscode, lent, experiments, [step], () => undefined, {
-      model: 'stand-in',
-      level: 'senior',
-      said: [{ from: 'interviewer', text: 'We need a shop.', sketch: '' }],
-    });
-    conversation.say("I'd retry three times.", '');
-    await until(async () => !conversation.state.isAnswering, 'the interviewer has spoken');
-    return conversation;
-  }
+describe("an interviewer who tries a candidate's proposals", () => {
+  const opening: Said = { from: 'interviewer', text: 'We need a shop.', sketch: '' };
 
   it('gets the real result, and shows the run', async () => {
     const look = new LanguageModelToolCallPart('1', 'dsim_describe_simulation', { simulation: 'calls-under-load' });
     const run = new LanguageModelToolCallPart('2', 'dsim_run_scenario', { scenario: 'retries 3' });
-    const conversation = await converse(
+    const { sent, tried, say } = await interview(
+      [opening],
       [["Let's try that.", look], [run], ['What do you see?']],
       [
         { text: 'It has retries.', isRun: false },
         { text: 'It ran once.\nMost calls fail.', isRun: true },
       ],
     );
+    const { said } = await say("I'd retry three times.");
     assert.deepEqual(tried, [
       ['dsim_describe_simulation', { simulation: 'calls-under-load' }],
       ['dsim_run_scenario', { scenario: 'retries 3' }],
     ]);
     assert.deepEqual(
-      conversation.state.said.slice(2).map(({ from, text }) => `${from}: ${text}`),
+      said.slice(2).map(({ from, text }) => `${from}: ${text}`),
       ["interviewer: Let's try that.", 'run: It ran once.\nMost calls fail.', 'interviewer: What do you see?'],
     );
     assert.deepEqual(JSON.parse(JSON.stringify(sent[2]?.slice(3))), [
@@ -82,20 +81,18 @@ describe("an interviewer who tries a candidate's proposals", () => {
       { role: 1, content: [{ callId: '2', content: [{ value: 'It ran once.\nMost calls fail.' }] }] },
     ]);
 
-    conversation.say('A storm.', '');
-    await until(async () => !conversation.state.isAnswering, 'the interviewer has spoken again');
+    await say('A storm.');
     assert.deepEqual(sent[3]?.slice(4, 5), [
       { role: 1, content: '(This ran, and is open beside the interview.)\n| It ran once.\n| Most calls fail.' },
     ]);
   });
 
   it('has to say something in the end', async () => {
-    const calls = Array.from({ length: 20 }, (_, place) => [
-      new LanguageModelToolCallPart(String(place), 'dsim_run_scenario', {}),
+    const calls = Array.from({ length: 20 }, (_, id) => [
+      new LanguageModelToolCallPart(`${id}`, 'dsim_run_scenario', {}),
     ]);
-    const conversation = await converse(calls, []);
-    assert.equal(tried.length, 8);
-    assert.equal(conversation.state.problem, null);
+    const { tried, say } = await interview([opening], calls, []);
+    assert.deepEqual([(await say('Try it.')).problem, tried.length], [null, 8]);
   });
 });
 
@@ -110,42 +107,19 @@ describe('an interview that is longer than its model can read', () => {
 
   /** @param turns how many long ones fit beside the instructions */
   async function withRoomFor(turns: number, replies: unknown[][] = []) {
-    const { vscode, models } = createFake();
-    const sent: string[][] = [];
-    const model = fakeModel((messages) => {
-      sent.push(
-        messages
-          .slice(1)
-          .map(({ content }) => /\w[\w ]{0,12}?(?= word)|\(\w+ \w+/.exec(JSON.stringify(content))?.[0] ?? 'tool'),
-      );
-      return replies.shift() ?? ['Go on.'];
-    });
-    const instructions = await model.countTokens(JSON.stringify(conversationPrompt([step], 'senior')));
-    models.push({ ...model, maxInputTokens: instructions + 150 + 520 * turns });
-    const lent = new LanguageModels(vscode, createMemento());
-    await lent.listed();
-    const experiments = {
-      tools: async () => [],
-      tryOut,
-      carryOut: async () => ({ text: long('result'), isRun: false }),
-    };
-    const saved = { model: 'stand-in', level: 'senior', said: earlier } as const;
-    const conversation = new Conversation(vscode, lent, experiments, [step], () => undefined, saved);
-    const say = async (text: string) => {
-      conversation.say(text, '');
-      await until(async () => !conversation.state.isAnswering, 'the interviewer has spoken');
-      return conversation.state;
-    };
-    return { sent, say };
+    const room = Math.ceil(JSON.stringify(conversationPrompt([step], 'senior')).length / 4) + 150 + 520 * turns;
+    const { sent, say } = await interview([...earlier], replies, [{ text: long('result'), isRun: false }], room);
+    const nameOf = ({ content }: FakeMessage) => /\w[\w ]{0,12}?(?= word)|\(\w+ \w+/.exec(JSON.stringify(content))?.[0];
+    return { say, sent: () => sent.map((messages) => messages.slice(1).map(nameOf)) };
   }
 
   it('goes on without its runs, and then without its oldest turns', async () => {
     const sent = [];
     for (const room of [4, 3, 2]) {
-      const interview = await withRoomFor(room);
-      const { said, problem } = await interview.say(long('third'));
+      const talk = await withRoomFor(room);
+      const { said, problem } = await talk.say(long('third'));
       assert.deepEqual([said.length, problem], [5, null]);
-      sent.push(...interview.sent);
+      sent.push(...talk.sent());
     }
     assert.deepEqual(sent, [
       ['first', '(This ran', 'second', 'third'],
@@ -157,7 +131,7 @@ describe('an interview that is longer than its model can read', () => {
   it("goes on without an experiment whose result doesn't fit", async () => {
     const { sent, say } = await withRoomFor(1, [[new LanguageModelToolCallPart('1', 'dsim_run_scenario', {})]]);
     assert.equal((await say(long('third'))).problem, null);
-    assert.deepEqual(sent, [
+    assert.deepEqual(sent(), [
       ['(The interview', 'third'],
       ['(The interview', 'third', '(Simulations can'],
     ]);
@@ -167,6 +141,6 @@ describe('an interview that is longer than its model can read', () => {
     const { sent, say } = await withRoomFor(1);
     assert.match((await say(long('third').repeat(3))).problem ?? '', /^This is more text than "Stand-in" can read/);
     assert.equal((await say(long('shorter'))).problem, null);
-    assert.deepEqual(sent, [['(The interview', 'shorter']]);
+    assert.deepEqual(sent(), [['(The interview', 'shorter']]);
   });
 });

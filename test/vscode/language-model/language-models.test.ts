@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import { LanguageModels } from '../../../src/vscode/language-model/language-models.ts';
 import { createFake, createMemento, fakeModel, LanguageModelToolCallPart, type FakeModel } from '../fake.ts';
 
-const never = new AbortController().signal;
+const REQUEST = { prompts: [{ messages: [] }], signal: new AbortController().signal };
 
 async function listed(...models: ReturnType<typeof fakeModel>[]) {
   const fake = createFake();
@@ -22,19 +22,11 @@ const failure = (code: string, message: string): Error => Object.assign(new Erro
 
 describe('the language models of VS Code', () => {
   it('are listed, the last used one first', async () => {
-    const { service } = await listed(
-      fakeModel(() => ['Hi'], 'First'),
-      fakeModel(() => ['Hi'], 'Second'),
-    );
-    assert.deepEqual(
-      service.names?.map(({ name }) => name),
-      ['First', 'Second'],
-    );
-    await service.ask('second', { prompts: [{ messages: [] }], signal: never });
-    assert.deepEqual(
-      service.names?.map(({ name }) => name),
-      ['Second', 'First'],
-    );
+    const { service } = await listed(...['First', 'Second'].map((name) => fakeModel(() => ['Hi'], name)));
+    const names = () => service.names?.map(({ name }) => name);
+    assert.deepEqual(names(), ['First', 'Second']);
+    await service.ask('second', REQUEST);
+    assert.deepEqual(names(), ['Second', 'First']);
   });
 
   it("aren't even listed if the setting turns them off", async () => {
@@ -44,21 +36,16 @@ describe('the language models of VS Code', () => {
     const vscode = { ...fake.vscode, lm: { selectChatModels: () => asked++ } } as unknown as typeof fake.vscode;
     const service = new LanguageModels(vscode, createMemento());
     assert.deepEqual([service.names, asked], [null, 0]);
-    await assert.rejects(
-      service.ask('stand-in', { prompts: [{ messages: [] }], signal: never }),
-      /no longer available/,
-    );
+    await assert.rejects(service.ask('stand-in', REQUEST), /no longer available/);
   });
 
   it("don't block the others if their provider doesn't answer, or fails", async () => {
-    const fake = createFake();
     const asked: { resolve(models: unknown[]): void; reject(error: Error): void }[] = [];
-    const lm = {
-      ...fake.vscode.lm,
+    const { vscode } = createFake();
+    Object.assign(vscode.lm, {
       selectChatModels: () => new Promise((resolve, reject) => asked.push({ resolve, reject })),
-    };
+    });
     const waits: (() => void)[] = [];
-    const vscode = { ...fake.vscode, lm } as unknown as typeof fake.vscode;
     const service = new LanguageModels(vscode, createMemento(), (callback) => waits.push(callback));
     const listed = service.listed();
     waits[0]?.();
@@ -80,11 +67,7 @@ describe('the language models of VS Code', () => {
     const call = new LanguageModelToolCallPart('1', 'run', {});
     const { service } = await listed(fakeModel(() => ['What if ', 'it fails?', call, { other: 'data' }]));
     const texts: string[] = [];
-    const reply = await service.ask('stand-in', {
-      prompts: [{ messages: [] }],
-      signal: never,
-      onText: (text) => texts.push(text),
-    });
+    const reply = await service.ask('stand-in', { ...REQUEST, onText: (text) => texts.push(text) });
     assert.deepEqual(texts, ['What if ', 'What if it fails?']);
     assert.deepEqual(reply, { text: 'What if it fails?', calls: [call] });
   });
@@ -112,7 +95,7 @@ describe('the language models of VS Code', () => {
           yield fault;
         }),
       );
-      await assert.rejects(service.ask('stand-in', { prompts: [{ messages: [] }], signal: never }), { message });
+      await assert.rejects(service.ask('stand-in', REQUEST), { message });
     }
   });
 
@@ -129,7 +112,7 @@ describe('the language models of VS Code', () => {
       const prompts = [4000, 3600, 400].map((length) => ({
         messages: [vscode.LanguageModelChatMessage.User('x'.repeat(length))],
       }));
-      await service.ask('stand-in', { prompts, signal: never });
+      await service.ask('stand-in', { ...REQUEST, prompts });
       return sent;
     }
 
@@ -161,7 +144,7 @@ describe('the language models of VS Code', () => {
     );
     const texts: string[] = [];
     await assert.rejects(
-      service.ask('stand-in', { prompts: [{ messages: [] }], signal: stop.signal, onText: (text) => texts.push(text) }),
+      service.ask('stand-in', { ...REQUEST, signal: stop.signal, onText: (text) => texts.push(text) }),
       vscode.CancellationError as unknown as new () => vscode.CancellationError,
     );
     assert.deepEqual(texts, ['One']);

@@ -38,18 +38,8 @@ describe('an assessment in the question panel', () => {
   it("ignores what its page doesn't offer", async () => {
     const panel = await open();
     const before = await panel.methods.answer(right, signal);
-    for (const method of [
-      'judge',
-      'retry',
-      'rate',
-      'read',
-      'stop',
-      'converse',
-      'say',
-      'finish',
-      'write',
-      'runDesign',
-    ] as const)
+    const ofModels = ['read', 'stop', 'converse', 'say', 'finish', 'write'] as const;
+    for (const method of ['judge', 'retry', 'rate', 'runDesign', ...ofModels] as const)
       assert.deepEqual(await panel.methods[method](null as never, signal), before, method);
     await panel.methods.continue(null, signal);
     assert.deepEqual(learner.opened, ['the next step']);

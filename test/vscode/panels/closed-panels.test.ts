@@ -2,13 +2,9 @@ import assert from 'node:assert/strict';
 import { ClosedPanels } from '../../../src/vscode/panels/closed-panels.ts';
 import { createMemento } from '../fake.ts';
 
-function closedPanels(initial: Readonly<Record<string, unknown>> = {}): ClosedPanels {
-  return new ClosedPanels(createMemento(initial));
-}
-
 describe('the state of closed panels', () => {
   it('is returned once, in its latest version', async () => {
-    const closed = closedPanels();
+    const closed = new ClosedPanels(createMemento());
     await closed.keep('simulation one', { step: 3 });
     await closed.keep('simulation other', { step: 5 });
     await closed.keep('simulation one', { step: 4 });
@@ -18,7 +14,7 @@ describe('the state of closed panels', () => {
   });
 
   it('is forgotten if many others were closed since, or if it is too large', async () => {
-    const closed = closedPanels();
+    const closed = new ClosedPanels(createMemento());
     for (let panel = 0; panel <= 20; panel++) await closed.keep(String(panel), panel);
     assert.equal(closed.take('0'), undefined);
     assert.equal(closed.take('1'), 1);
@@ -27,21 +23,17 @@ describe('the state of closed panels', () => {
   });
 
   it('from another version is ignored', async () => {
-    const closed = closedPanels({ closedPanels: { one: 1 } });
+    const closed = new ClosedPanels(createMemento({ closedPanels: { one: 1 } }));
     assert.equal(closed.take('one'), undefined);
     await closed.keep('one', 2);
     assert.equal(closed.take('one'), 2);
   });
-});
 
-describe('a closed panel that was under way', () => {
-  it('is kept however many others were only looked at', async () => {
+  it('is kept if they were under way, however many others were only looked at', async () => {
     const closed = new ClosedPanels(createMemento());
     await closed.keep('begun', 'step 7');
     for (let count = 0; count <= 20; count++) await closed.keep(`seen ${count}`, 'layout', false);
-    assert.deepEqual(
-      [closed.take('begun'), closed.take('seen 0'), closed.take('seen 1')],
-      ['step 7', undefined, 'layout'],
-    );
+    const kept = ['begun', 'seen 0', 'seen 1'].map((key) => closed.take(key));
+    assert.deepEqual(kept, ['step 7', undefined, 'layout']);
   });
 });

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
 import { ProgressService } from '../../../src/vscode/course/progress-service.ts';
-import { simulationPanel, type SimulationPanelServices } from '../../../src/vscode/panels/simulation.ts';
+import { simulationPanel, type SimulationSubject } from '../../../src/vscode/panels/simulation.ts';
 import { registerPacks, registerPacksAround } from '../../../src/programs/packs.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { runServiceFor } from '../run-service.ts';
 import { createFake, createMemento } from '../fake.ts';
+import { signal } from './kinds.ts';
 
 const REF = { packId: 'tiny', topicId: 'leaders', itemId: 'watch' };
 const simulation = {
@@ -17,68 +17,52 @@ const simulation = {
   steps: [{ title: 'Somebody leads', instruction: 'Crash it.', time: 400_000 }],
 };
 
+const VOTE = 'scenario "A vote"\nsystem raft { nodes 3 }\nuntil 1s\n';
+const FILE = { scenarioFile: 'file:///vote.dsim' };
+
 describe('a guided simulation', () => {
-  const webview = {} as vscode.Webview;
+  const closing: { dispose(): void }[] = [];
+  afterEach(() => closing.splice(0).forEach((each) => each.dispose()));
 
-  const closing: (() => void)[] = [];
-  after(() => closing.forEach((close) => close()));
-
-  function kind(shown: object = simulation, isTrusted = true, getText = () => '') {
+  /** @returns how to open its panel, also as an earlier one was left */
+  function opening(shown: object = simulation, isTrusted = true, read = () => '') {
     const { vscode } = createFake();
-    Object.assign(vscode.workspace, {
-      isTrusted,
-      openTextDocument: async () => {
-        const text = getText();
-        return { getText: () => text };
-      },
-    });
-    const runService = runServiceFor(vscode);
-    closing.push(() => runService.dispose());
-    const services = {
-      vscode,
-      runService,
-      searchScript: '',
-      linkBase: 'vscode://x',
-      course: { catalog: async () => ({ simulation: () => ({ pack: {}, simulation: shown }) }) },
-      progress: new ProgressService(vscode, createMemento()),
-      next: { title: async () => 'What follows' },
+    const openTextDocument = async () => {
+      const text = read();
+      return { getText: () => text };
     };
-    return simulationPanel(services as unknown as SimulationPanelServices);
+    Object.assign(vscode.workspace, { isTrusted, openTextDocument });
+    const runService = runServiceFor(vscode);
+    const course = { catalog: async () => ({ simulation: () => ({ pack: {}, simulation: shown }) }) };
+    const progress = new ProgressService(vscode, createMemento());
+    const next = { title: async () => 'What follows' };
+    const kind = simulationPanel({ vscode, runService, linkBase: 'vscode://x', course, progress, next } as never);
+    closing.push(runService);
+    return async (subject: SimulationSubject, earlier?: { restoreData(): unknown }) => {
+      const panel = await kind.open(subject, earlier?.restoreData(), {} as never);
+      closing.unshift(panel);
+      return panel;
+    };
   }
 
   it('opens at the moment of its first step, and later where it was left', async () => {
-    const panel = kind();
-    const first = await panel.open(REF, undefined, webview);
+    const open = opening();
+    const first = await open(REF);
     assert.equal((await first.state()).cursor.time, 400_000);
-    await first.methods.seek({ time: 700_000 }, new AbortController().signal);
-    const again = await panel.open(REF, first.restoreData(), webview);
-    assert.equal((await again.state()).cursor.time, 700_000);
-    for (const { dispose } of [first, again]) dispose();
+    await first.methods.seek({ time: 700_000 }, signal);
+    assert.equal((await (await open(REF, first)).state()).cursor.time, 700_000);
   });
 
-  it('starts over if its scenario has changed since it was closed', async () => {
-    let text = 'scenario "A vote"\nsystem raft { nodes 3 }\nuntil 1s\n';
-    const panel = kind(simulation, true, () => text);
-    const subject = { scenarioFile: 'file:///vote.dsim' };
-    const first = await panel.open(subject, undefined, webview);
-    (await panel.open(subject, first.restoreData(), webview)).dispose();
-    text = text.replace('nodes 3', 'nodes 5');
-    await assert.rejects(async () => panel.open(subject, first.restoreData(), webview), /has changed since/);
-    first.dispose();
-  });
-
-  it('comes back although its scenario was deleted', async () => {
-    let isThere = true;
-    const panel = kind(simulation, true, () => {
-      if (!isThere) throw new Error('no such file');
-      return 'scenario "A vote"\nsystem raft { nodes 3 }\nuntil 1s\n';
-    });
-    const subject = { scenarioFile: 'file:///vote.dsim' };
-    const first = await panel.open(subject, undefined, webview);
-    isThere = false;
-    (await panel.open(subject, first.restoreData(), webview)).dispose();
-    await assert.rejects(async () => panel.open(subject, undefined, webview), /no such file/);
-    first.dispose();
+  it('starts over if its scenario has changed since it was closed, and comes back if that was deleted', async () => {
+    let text = VOTE;
+    const open = opening(simulation, true, () => text || assert.fail('no such file'));
+    const first = await open(FILE);
+    await open(FILE, first);
+    text = VOTE.replace('nodes 3', 'nodes 5');
+    await assert.rejects(open(FILE, first), /has changed since/);
+    text = '';
+    await open(FILE, first);
+    await assert.rejects(open(FILE), /no such file/);
   });
 
   describe('that comes with a pack', () => {
@@ -87,28 +71,19 @@ describe('a guided simulation', () => {
     after(() => registerPacks([]));
 
     it("runs the pack's program, and reopens where it was left", async () => {
-      const panel = kind(own);
-      const opened = await panel.open(REF, undefined, webview);
-      const { nodes, properties } = await opened.methods.seek({ time: 5_000_000 }, new AbortController().signal);
-      assert.deepEqual(
-        nodes.map(({ name, role }) => `${name} ${role}`),
-        ['n0 informed', 'n1 informed', 'n2 informed', 'n3 informed'],
-      );
-      assert.deepEqual(
-        properties.map(({ title, violation }) => [title, violation]),
-        [
-          ['Everybody learns it', null],
-          ['The code throws no error', null],
-        ],
-      );
-      const again = await panel.open(REF, opened.restoreData(), webview);
-      assert.equal((await again.state()).nodes[3]!.role, 'informed');
-      for (const { dispose } of [opened, again]) dispose();
+      const open = opening(own);
+      const first = await open(REF);
+      const { nodes, properties } = await first.methods.seek({ time: 5_000_000 }, signal);
+      const roles = nodes.map(({ name, role }) => `${name} ${role}`);
+      assert.deepEqual(roles, ['n0 informed', 'n1 informed', 'n2 informed', 'n3 informed']);
+      const held = properties.map(({ title, violation }) => violation ?? title);
+      assert.deepEqual(held, ['Everybody learns it', 'The code throws no error']);
+      assert.equal((await (await open(REF, first)).state()).nodes[3]!.role, 'informed');
     });
 
     it("explains why it is missing if the workspace isn't trusted", async () => {
       await assert.rejects(
-        async () => kind(own, false).open(REF, undefined, webview),
+        opening(own, false)(REF),
         /^Error: This simulation runs code that comes with its pack, and this workspace isn't trusted\./,
       );
     });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { setImmediate as turns } from 'node:timers/promises';
 import type { NodeView, SimulationView } from '../../../src/contract/simulation.ts';
 import { InTime, type Companion, type Member } from '../../../src/vscode/panels/in-time.ts';
 import { createFake } from '../fake.ts';
@@ -48,7 +49,6 @@ class Slow implements Member {
   }
 }
 
-const turns = () => new Promise((resolve) => setImmediate(resolve));
 const at = (time: number) => ({ cursor: { step: 1, time }, nodes: NODES });
 const crash = { kind: 'crash', node: 0 } as const;
 
@@ -56,9 +56,10 @@ describe('a group of synced panels', () => {
   let one: Companion;
   let other: Companion;
   let slow: Slow;
+  let inTime: InTime;
 
   beforeEach(() => {
-    const inTime = new InTime(createFake().vscode);
+    inTime = new InTime(createFake().vscode);
     slow = new Slow('Slow');
     one = inTime.join('group', new Slow('One'), true);
     other = inTime.join('group', slow, true);
@@ -101,17 +102,13 @@ describe('a group of synced panels', () => {
     slow.horizon = 10;
     one.did(crash, at(20), undefined);
     await slow.release();
-    assert.deepEqual(
-      [slow.asked, one.view()?.remark],
-      [[{ time: 20 }], 'Not done in "Slow": Its run ends before that time.'],
-    );
+    assert.deepEqual(slow.asked, [{ time: 20 }]);
+    assert.equal(one.view()?.remark, 'Not done in "Slow": Its run ends before that time.');
     slow.nodes = [...NODES, ...NODES];
     one.did(crash, at(5), undefined);
     await slow.release();
-    assert.deepEqual(
-      [slow.asked.length, one.view()?.remark],
-      [2, 'Not done in "Slow": It no longer has the same number of servers and clients.'],
-    );
+    assert.equal(slow.asked.length, 2);
+    assert.equal(one.view()?.remark, 'Not done in "Slow": It no longer has the same number of servers and clients.');
   });
 
   it('continues after a failure, and reports it in its panel', async () => {
@@ -125,21 +122,10 @@ describe('a group of synced panels', () => {
     assert.deepEqual([slow.asked, other.view()?.remark], [[{ time: 1 }, { time: 2 }], null]);
   });
 
-  it('is separate for another run', async () => {
-    const inTime = new InTime(createFake().vscode);
-    const alone = [inTime.join('a', new Slow('A'), true), inTime.join('b', slow, true)];
-    assert.deepEqual(
-      alone.map((companion) => companion.view()),
-      [null, null],
-    );
-    alone.forEach((companion) => companion.dispose());
-  });
-
-  it('starts over once all have left', () => {
-    const inTime = new InTime(createFake().vscode);
-    inTime.join('a', new Slow('A'), false).dispose();
-    const again = inTime.join('a', new Slow('A'), true);
-    assert.equal(again.inTime, true);
+  it('is separate for another run, and starts over once all have left', () => {
+    inTime.join('another', new Slow('A'), false).dispose();
+    const again = inTime.join('another', new Slow('A'), true);
+    assert.deepEqual([again.view(), again.inTime], [null, true]);
     again.dispose();
   });
 });

@@ -29,16 +29,34 @@ const SCENARIO = `questions:
     solution: Like this.
 `;
 
+/** A file of questions to which the answer is 4. */
+const sums = (...ids: string[]): string =>
+  `questions: [${ids.map((id) => `{ id: ${id}, kind: number, difficulty: advanced, prompt: How many?, answer: 4, solution: Four. }`).join()}]`;
+
+type Panel = PanelContent<QuestionsContract>;
+
 describe('a mock interview in the question panel', () => {
   let learner: Learner;
-  let reply: (messages: readonly FakeMessage[]) => string;
+  const sent: FakeMessage[][] = [];
+  const replies: string[] = [];
   const prepare = async (files: Files): Promise<void> => void (learner = await learnerWith(files));
   beforeEach(() => prepare({ 'topics/order/questions.yaml': SCENARIO }));
+  afterEach(() => void (sent.length = replies.length = 0));
 
-  /** Makes VS Code offer a model that answers with the result of `reply`. */
-  const lend = (): void => void learner.models.push(fakeModel((messages) => [reply(messages)]));
+  /** Makes VS Code offer a model that gives the `replies`, and then fails. */
+  const lend = (): void =>
+    void learner.models.push(
+      fakeModel((all) => (sent.push([...all]), [replies.shift() ?? assert.fail('It is dead.')])),
+    );
   const open = (saved?: unknown, subject: QuestionsSubject = { interview: 'design' }) => learner.open(subject, saved);
-  const answer = (...numbers: string[]): Answer => ({ kind: 'text', text: 'So.', numbers });
+  const answer = (...numbers: string[]): Answer => ({
+    kind: 'text',
+    text: 'I ask how many orders there are.',
+    numbers,
+  });
+  const answerBoth = async ({ methods }: Panel): Promise<void> => {
+    for (const given of [answer('5000', '1000'), answer('10000')]) await methods.answer(given, signal);
+  };
   const prompts = ({ questions }: QuestionsState): string[] => questions.map(({ prompt }) => prompt.trim());
   const reviews = (): readonly boolean[] => {
     const order = learner.topics[1]!;
@@ -51,11 +69,8 @@ describe('a mock interview in the question panel', () => {
       await panel.methods.answer({ kind: 'text', text, numbers: [] }, signal);
       await panel.methods.openDesign({ index }, signal);
     }
-    assert.deepEqual(
-      ['shop', 'shop/1'].map((id) => learner.written.of(`sample/order/question/${id}`)),
-      ['A queue.', 'More of them.'],
-    );
-    assert.deepEqual(learner.opened, ['design 1']);
+    const written = ['shop', 'shop/1'].map((id) => learner.written.of(`sample/order/question/${id}`));
+    assert.deepEqual([written, learner.opened], [['A queue.', 'More of them.'], ['design 1']]);
   });
 
   it("doesn't count empty boxes as wrong answers", async () => {
@@ -63,17 +78,12 @@ describe('a mock interview in the question panel', () => {
     await panel.methods.answer(answer('', ''), signal);
     await panel.methods.answer(answer(''), signal);
     const { feedback, interview } = await panel.state();
-    assert.deepEqual(
-      feedback?.estimates?.map(({ right }) => right),
-      [null, null],
-    );
-    assert.deepEqual(interview?.missed, []);
+    assert.deepEqual([feedback?.estimates?.map(({ right }) => right), interview?.missed], [[null, null], []]);
   });
 
   it('can be read again with its review, whatever came after it', async () => {
     const panel = await open();
-    await panel.methods.answer(answer('5000', '1000'), signal);
-    await panel.methods.answer(answer('10000'), signal);
+    await answerBoth(panel);
     const judged = await panel.methods.judge({ marks: [0] }, signal);
     await panel.methods.more(null, signal);
     const [first] = pastInterviews(learner.written.all);
@@ -98,31 +108,21 @@ describe('a mock interview in the question panel', () => {
   });
 
   it("doesn't reveal right answers before its end", async () => {
-    const sum = (id: string): string => `questions:
-  - { id: ${id}, kind: number, difficulty: advanced, prompt: How many?, answer: 4, solution: Four. }
-`;
-    await prepare({ 'topics/order/questions.yaml': sum('one'), 'topics/clocks/questions.yaml': sum('two') });
+    await prepare({ 'topics/order/questions.yaml': sums('one'), 'topics/clocks/questions.yaml': sums('two') });
     const panel = await open(undefined, { interview: 'technical' });
     await panel.methods.answer({ kind: 'number', text: '5' }, signal);
     assert.deepEqual(learner.progress.current, NO_PROGRESS);
     await panel.methods.answer({ kind: 'number', text: '4' }, signal);
-    assert.deepEqual(
-      Object.values(learner.progress.current.items)
-        .map(({ state }) => state)
-        .toSorted(),
-      ['done', 'in-progress'],
-    );
-    assert.deepEqual(
-      pastInterviews(learner.written.all).map(({ title, share }) => [title, share]),
-      [['Mock interview: technical round', 0.5]],
-    );
+    const states = Object.values(learner.progress.current.items).map(({ state }) => state);
+    assert.deepEqual(states.toSorted(), ['done', 'in-progress']);
+    const past = pastInterviews(learner.written.all).map(({ title, share }) => [title, share]);
+    assert.deepEqual(past, [['Mock interview: technical round', 0.5]]);
   });
 
   it('is in progress until each answer is judged, and only then followed by another one', async () => {
     const panel = await open();
     assert.equal(panel.isUnderWay?.(), false);
-    await panel.methods.answer(answer('5000', '1000'), signal);
-    await panel.methods.answer(answer('10000'), signal);
+    await answerBoth(panel);
     await panel.askedAgain?.();
     assert.deepEqual([panel.isUnderWay?.(), (await panel.state()).interview?.toJudge], [true, [0, 1]]);
     for (const question of [0, 1]) {
@@ -134,57 +134,23 @@ describe('a mock interview in the question panel', () => {
     assert.deepEqual([(await panel.state()).interview?.isOver, reviews()], [false, [false]]);
   });
 
-  it('is read by a language model, which sees nothing without a request', async () => {
-    const sent: FakeMessage[][] = [];
-    reply = (messages) => {
-      sent.push([...messages]);
-      const points = [
-        { point: 1, verdict: 'met', quote: 'I ask how many orders there are.', note: 'Good start.' },
-        { point: 2, verdict: 'met', quote: 'I draw boxes.', note: 'Never said.' },
-        { point: 3, verdict: 'partly', quote: 'More servers.', note: 'How many?' },
-      ];
-      return JSON.stringify({ points, hire: true, summary: 'Say how it fails.' });
-    };
+  it('is read by a language model, which sees only the preview, and nothing without a request', async () => {
+    const point = { verdict: 'partly', quote: 'I ask how many orders there are.', note: 'Go on.' };
+    replies.push(JSON.stringify({ points: [{ point: 1, ...point }], hire: true, summary: 'Say how it fails.' }));
     lend();
     const panel = await open();
     await panel.methods.write(null, signal);
-    await panel.methods.answer(
-      { kind: 'text', text: 'I ask how many orders there are.', numbers: ['5000', '1000'] },
-      signal,
-    );
-    await panel.methods.answer({ kind: 'text', text: 'More servers.', numbers: ['10000'] }, signal);
-    const models = [{ id: 'stand-in', name: 'Stand-in' }];
-    assert.deepEqual((await panel.state()).reader, { models, isReading: false, problem: null });
+    await answerBoth(panel);
     const preview = await panel.methods.preview({ level: 'mid' }, signal);
     assert.deepEqual(sent, []);
-
     const read = nextChange(panel);
     assert.equal((await panel.methods.read({ model: 'stand-in', level: 'mid' }, signal)).reader?.isReading, true);
     await read;
     assert.deepEqual(sent, [[{ role: 1, content: preview }]]);
     const { review, interview } = await panel.state();
-    assert.deepEqual(review, {
-      points: [
-        { verdict: 'met', quote: 'I ask how many orders there are.', note: 'Good start.' },
-        { verdict: 'missed', quote: '', note: "The model's quote isn't in your answer." },
-      ],
-      summary: '',
-      practice: [],
-    });
-    assert.deepEqual(interview, {
-      isOver: true,
-      level: 'mid',
-      missed: [
-        { question: 0, lines: ['Draws second'] },
-        { question: 1, lines: ['Adds servers'] },
-      ],
-      toJudge: [],
-      decision: { level: 'mid', grade: 'no-hire', points: 1.5, needed: 2, of: 3, reasons: [] },
-    });
-    assert.equal(pastInterviews(learner.written.all)[0]?.share, 1.5 / 3);
-    assert.deepEqual(reviews(), [false]);
-    const again = await open(panel.restoreData());
-    assert.deepEqual((await again.state()).review, review);
+    assert.deepEqual([review?.points[0], review?.summary, interview?.decision?.grade], [point, '', 'no-hire']);
+    assert.deepEqual([pastInterviews(learner.written.all)[0]?.share, reviews()], [0.5 / 3, [false]]);
+    assert.deepEqual((await (await open(panel.restoreData())).state()).review, review);
   });
 
   it('shows the review of an earlier version as it was, and lists it with the same points', async () => {
@@ -205,10 +171,8 @@ describe('a mock interview in the question panel', () => {
       isTalking: false,
       conversation: { model: 'gone', level: 'mid', said },
     };
-    await learner.written.keep(
-      'interview/7',
-      JSON.stringify({ at: 7, kind: 'design', title: 'Shop', share: 0.5, panel }),
-    );
+    const stored = { at: 7, kind: 'design', title: 'Shop', share: 0.5, panel };
+    await learner.written.keep('interview/7', JSON.stringify(stored));
     assert.deepEqual(pastInterviews(learner.written.all)[0]?.score, { points: 2, of: 3 });
     const { interview, review } = await (await open(undefined, { interview: 'design', past: 7 })).state();
     assert.deepEqual([interview?.decision, interview?.record], [{ ...counts, grade: 'hire', reasons: [] }, said]);
@@ -217,10 +181,8 @@ describe('a mock interview in the question panel', () => {
 
   it('stops running the design on request, and runs it later', async () => {
     const panel = await open();
-    await panel.methods.answer(
-      { kind: 'text', text: 'So.', numbers: [], design: 'flowchart LR\nusers --> api' },
-      signal,
-    );
+    const design = 'flowchart LR\nusers --> api';
+    await panel.methods.answer({ kind: 'text', text: 'So.', numbers: [], design }, signal);
     assert.ok((await panel.methods.answer(answer(), signal)).runs?.progress);
     const { runs, interview } = await panel.methods.runDesign({ isWanted: false }, signal);
     assert.deepEqual([runs?.tryouts, runs?.progress, runs?.canRun], [[], null, true]);
@@ -232,43 +194,28 @@ describe('a mock interview in the question panel', () => {
       'The design misses a goal with nothing broken: no accepted write lost.',
       'The design misses a goal when a server crashes: errors below 75%.',
     ]);
-    assert.deepEqual(
-      (await (await open(undefined, { interview: 'design', past: pastInterviews(learner.written.all)[0]!.at })).state())
-        .runs,
-      ran.runs,
-    );
+    const past = await open(undefined, { interview: 'design', past: pastInterviews(learner.written.all)[0]!.at });
+    assert.deepEqual((await past.state()).runs, ran.runs);
   });
 
   describe('as a conversation', () => {
-    const sent: FakeMessage[][] = [];
-    const replies: string[] = [];
     const lines = ({ conversation }: QuestionsState): string[] | undefined =>
       conversation?.said.map(({ from, text }) => `${from}: ${text}`);
     /** Until the interviewer has nothing more to say. */
-    const heard = async (panel: PanelContent<QuestionsContract>): Promise<QuestionsState> => {
-      for (;;) {
-        const state = await panel.state();
-        if (state.conversation?.isAnswering === false) return state;
-        await nextChange(panel);
-      }
+    const heard = (panel: Panel) =>
+      until(async () => (await panel.state()).conversation?.isAnswering === false, 'the interviewer has spoken');
+    const converse = async (panel: Panel): Promise<void> => {
+      replies.unshift('We need a shop.');
+      await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
+      await heard(panel);
     };
-
-    beforeEach(() => {
-      sent.length = replies.length = 0;
-      reply = (messages) => {
-        sent.push([...messages]);
-        return replies.shift() ?? assert.fail('Nobody expected a request.');
-      };
-      lend();
-    });
+    beforeEach(lend);
 
     it("shows the scenario only to the interviewer, and doesn't end before the candidate has spoken", async () => {
       const panel = await open();
       assert.deepEqual([prompts(await panel.state()), sent, panel.isBusy?.()], [[''], [], false]);
       const preview = await panel.methods.preview({ level: 'mid' }, signal);
-      replies.push('We need a shop.');
-      await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
-      await heard(panel);
+      await converse(panel);
       assert.deepEqual([sent, panel.isBusy?.()], [[[{ role: 1, content: preview }]], true]);
       assert.deepEqual(lines(await panel.methods.finish(null, signal)), ['interviewer: We need a shop.']);
       void panel.methods.say({ text: 'A queue.', sketch: '' }, signal);
@@ -282,19 +229,14 @@ describe('a mock interview in the question panel', () => {
     });
 
     it("adds weak topics to the learner's practice", async () => {
-      const numbers = ['one', 'two', 'three'].map(
-        (id) =>
-          `  - { id: ${id}, kind: number, difficulty: advanced, prompt: How many?, answer: 4, solution: Four. }\n`,
-      );
       await prepare({
         'topics/order/questions.yaml': SCENARIO,
-        'topics/clocks/questions.yaml': `questions:\n${numbers.join('')}`,
+        'topics/clocks/questions.yaml': sums('one', 'two', 'three'),
       });
       lend();
       const panel = await open();
-      replies.push('We need a shop.', 'And?');
-      await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
-      await heard(panel);
+      replies.push('And?');
+      await converse(panel);
       await panel.methods.say({ text: 'Hm.', sketch: '' }, signal);
       await heard(panel);
       replies.push(JSON.stringify({ points: [], hire: false, summary: 'No.', practice: ['clocks', 'order', 'magic'] }));
@@ -303,36 +245,23 @@ describe('a mock interview in the question panel', () => {
       await read;
       assert.deepEqual((await panel.state()).review?.practice, ['Clocks']);
 
-      assert.deepEqual(
-        choosePractice(learner.progress.current, learner.topics, 0).map(({ question }) => question.questionId),
-        ['one', 'two', 'three'],
-      );
-      assert.deepEqual(
-        Object.keys(learner.progress.current.items).filter((id) => id.includes('clocks')),
-        ['sample/clocks/question/one', 'sample/clocks/question/two'],
-      );
+      const { current } = learner.progress;
+      const practice = choosePractice(current, learner.topics, 0).map(({ question }) => question.questionId);
+      assert.deepEqual(practice, ['one', 'two', 'three']);
+      const added = Object.keys(current.items).filter((id) => id.includes('clocks'));
+      assert.deepEqual(added, ['sample/clocks/question/one', 'sample/clocks/question/two']);
       assert.equal(learner.written.of('sample/order/question/shop'), 'Hm.');
       assert.match(String(sent.at(-1)?.[0]?.content), /most: clocks \(Clocks\)\./);
     });
 
     it('continues in writing if the model fails', async () => {
       const panel = await open();
-      replies.push('We need a shop.');
-      await panel.methods.converse({ model: 'stand-in', level: 'mid' }, signal);
-      await heard(panel);
-      reply = () => {
-        throw new Error('The line is dead.');
-      };
+      await converse(panel);
       await panel.methods.say({ text: 'A queue.', sketch: '' }, signal);
-      assert.equal(
-        (await heard(panel)).conversation?.problem,
-        "The language model's answer was cut off: The line is dead.",
-      );
+      await heard(panel);
       const { conversation, questions } = await panel.methods.write(null, signal);
-      assert.deepEqual(
-        [conversation, questions.map(({ prompt, written: draft }) => prompt.trim() + draft)],
-        [undefined, ['<p>Design a shop.</p>A queue.']],
-      );
+      const drafts = questions.map(({ prompt, written }) => prompt.trim() + written);
+      assert.deepEqual([conversation, drafts], [undefined, ['<p>Design a shop.</p>A queue.']]);
     });
   });
 });

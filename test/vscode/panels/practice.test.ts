@@ -27,13 +27,12 @@ describe('practice in the question panel', () => {
     const panel = await open();
     const first = await panel.state();
     const underWay = [];
-    for (const [question, answer] of (
-      [
-        { kind: 'choice', chosen: [0] },
-        { kind: 'order', order: [0, 1, 2, 3] },
-        { kind: 'text', text: 'Because.' },
-      ] satisfies Answer[]
-    ).entries()) {
+    const answers: Answer[] = [
+      { kind: 'choice', chosen: [0] },
+      { kind: 'order', order: [0, 1, 2, 3] },
+      { kind: 'text', text: 'Because.' },
+    ];
+    for (const [question, answer] of answers.entries()) {
       underWay.push(panel.isUnderWay?.());
       await panel.methods.show({ question }, signal);
       await panel.methods.answer(answer, signal);
@@ -45,11 +44,8 @@ describe('practice in the question panel', () => {
 
     await Promise.all([nextChange(panel), panel.askedAgain?.()]);
     const { questions, current, feedback } = await panel.state();
-    assert.deepEqual(
-      questions.map(({ kind, state, written }) => `${kind} ${state}${written}`),
-      ['order new', 'short-answer new'],
-    );
-    assert.deepEqual([current, feedback], [0, null]);
+    const listed = questions.map(({ kind, state, written }) => `${kind} ${state}${written}`);
+    assert.deepEqual([listed, current, feedback], [['order new', 'short-answer new'], 0, null]);
     assert.notEqual(questions[0]?.id, first.questions[1]?.id, 'What was entered before would show again.');
   });
 
@@ -66,11 +62,8 @@ describe('practice in the question panel', () => {
     const { review, comingBack } = await until(read, 'it is read');
     assert.deepEqual(sent, [await panel.methods.preview({ level: null }, signal)]);
     assert.equal(review?.summary, 'Right. Say why.');
-    assert.deepEqual(
-      review.points.map(({ verdict, quote }) => verdict + quote),
-      ['metBecause.', 'missed', 'missed', 'missed'],
-    );
-    assert.equal(comingBack?.days, 1);
+    const points = review.points.map(({ verdict, quote }) => verdict + quote);
+    assert.deepEqual([points, comingBack?.days], [['metBecause.', 'missed', 'missed', 'missed'], 1]);
     const again = await (await open(panel.restoreData())).state();
     assert.deepEqual([again.review, again.comingBack], [review, comingBack]);
     await panel.methods.show({ question: 0 }, signal);
@@ -100,11 +93,8 @@ describe('practice in the question panel', () => {
       return panel.state();
     };
     await panel.methods.answer({ kind: 'choice', chosen: [0] }, signal);
-    assert.notEqual(
-      (await saved('Sort them', 'Put them into order')).feedback,
-      null,
-      'The question that was answered is the same.',
-    );
+    const other = await saved('Sort them', 'Put them into order');
+    assert.notEqual(other.feedback, null, 'The question that was answered is the same.');
     const { questions, feedback } = await saved('Which one?', 'Which of the two?');
     assert.match(questions[0]?.prompt ?? '', /Which of the two/);
     assert.equal(feedback, null);

@@ -11,19 +11,10 @@ describe('running all points of a scenario', () => {
   it('runs each with all of its seeds, and reports the progress', async () => {
     const told: (readonly [number, number])[] = [];
     const points = await carryOutPoints(RUN_SERVICE, SCENE, new AbortController().signal, (...each) => told.push(each));
-    assert.deepEqual(
-      points.map(({ point, tally: { done, failed, noted } }) => [
-        point,
-        done,
-        failed.length,
-        noted.map(({ seed }) => seed).at(0),
-        noted.at(-1)?.seed,
-      ]),
-      [
-        ['nodes 3', 12, 0, 3, 14],
-        ['nodes 5', 12, 0, 3, 14],
-      ],
-    );
+    const tallies = points.map(({ point, tally: { done, failed, noted } }) => {
+      return `${point}: ${failed.length} of ${done} fail, seeds ${noted[0]?.seed} to ${noted.at(-1)?.seed}`;
+    });
+    assert.deepEqual(tallies, ['nodes 3: 0 of 12 fail, seeds 3 to 14', 'nodes 5: 0 of 12 fail, seeds 3 to 14']);
     const done = told.map(([count]) => count);
     assert.deepEqual(
       [done.length > 2, done, new Set(told.map(([, total]) => total))],

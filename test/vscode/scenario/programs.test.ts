@@ -11,33 +11,27 @@ const FILE = FakeUri.parse(pathToFileURL(inProject('test/fixtures/programs/eager
 
 const QUESTION = 'This scenario starts a program on your computer. Start it?';
 
-function trusting(isTrusted: boolean): Fake['vscode'] {
-  const { vscode, answers } = createFake();
-  answers.message = 'Start Program';
-  Object.assign(vscode.workspace, { isTrusted });
-  return vscode;
-}
-
 describe('a scenario of the user’s own program', () => {
+  let player: Fake & { runService: ReturnType<typeof runServiceFor> };
+  beforeEach(() => {
+    const fake = createFake();
+    player = { ...fake, runService: runServiceFor(fake.vscode) };
+  });
+  afterEach(() => player.runService.dispose());
+
   it('runs beside its file, and its run opens again', async () => {
-    const vscode = trusting(true);
-    const runService = runServiceFor(vscode);
-    const { scene, session } = await playScenario({ vscode, runService }, TEXT, FILE);
+    player.answers.message = 'Start Program';
+    const { scene, session } = await playScenario(player, TEXT, FILE);
     assert.deepEqual(scene.claims, [{ text: 'finally: every server is leader', held: true }]);
     assert.equal(session.program, inProject('test/fixtures/programs/eager.ts'));
-    const opened = await runService.restore(session);
+    const opened = await player.runService.restore(session);
     const { nodes } = await opened.seek({ time: 1_000_000 });
-    assert.deepEqual(
-      nodes.map(({ role }) => role),
-      ['leader', 'leader'],
-    );
+    assert.equal(nodes.map(({ role }) => role).join(), 'leader,leader');
     opened.close();
-    runService.dispose();
   });
 
   it('asks before a program starts that nobody has started here, and again when the text names another', async () => {
-    const { vscode, answers, shown } = createFake();
-    const player = { vscode, runService: runServiceFor(vscode) };
+    const { vscode, answers, shown } = player;
     await assert.rejects(playScenario(player, TEXT, FILE), vscode.CancellationError);
     answers.message = 'Start Program';
     await playScenario(player, TEXT, FILE);
@@ -46,12 +40,10 @@ describe('a scenario of the user’s own program', () => {
     assert.deepEqual(shown, [QUESTION, QUESTION]);
     for (const system of ['"./other.ts"', 'maelstrom "true"', 'maelstrom "maelstrom"'])
       await assert.rejects(playScenario(player, `scenario "Try" system ${system}`, FILE), vscode.CancellationError);
-    player.runService.dispose();
   });
 
-  it('asks again when a service gets another client program, and starts no service without trust', async () => {
-    const { vscode, answers, shown } = createFake();
-    const player = { vscode, runService: runServiceFor(vscode) };
+  it('asks again when a service gets another client program, and starts nothing without trust', async () => {
+    const { vscode, answers, shown } = player;
     const play = (client: string) =>
       playScenario(player, `scenario "Try" system service "./none" client "${client}"`, FILE);
     answers.message = 'Start Program';
@@ -61,25 +53,18 @@ describe('a scenario of the user’s own program', () => {
     await assert.rejects(play('./other'), vscode.CancellationError);
     assert.deepEqual(shown, [QUESTION, QUESTION]);
     Object.assign(vscode.workspace, { isTrusted: false });
-    await assert.rejects(play('./one'), /Trust this workspace first/);
-    player.runService.dispose();
+    answers.message = 'Start Program';
+    const message = 'This runs code of the workspace. Trust this workspace first.';
+    await assert.rejects(play('./one'), { message });
+    await assert.rejects(playScenario(player, TEXT, FILE), { message });
   });
 
   it('starts without a question if a person runs its file', async () => {
-    const { vscode, shown } = createFake();
+    const { vscode, shown } = player;
     const document = { languageId: 'dsim', uri: FILE, getText: () => TEXT };
     Object.assign(vscode.window, { activeTextEditor: { document } });
-    const player = { vscode, runService: runServiceFor(vscode) };
     assert.equal(await chosenScenario(player, undefined), FILE.toString());
     assert.equal((await playScenario(player, TEXT, FILE)).title, 'Eager');
     assert.deepEqual(shown, []);
-    player.runService.dispose();
-  });
-
-  it('runs no code in a workspace that isn’t trusted', async () => {
-    const vscode = trusting(false);
-    await assert.rejects(playScenario({ vscode, runService: runServiceFor(vscode) }, TEXT, FILE), {
-      message: 'This runs code of the workspace. Trust this workspace first.',
-    });
   });
 });

@@ -4,56 +4,27 @@ import { runServiceFor } from '../run-service.ts';
 import { createFake } from '../fake.ts';
 
 describe('the report on a scenario', () => {
-  it('draws the measurements of a sweep at all of its points', async () => {
-    const { vscode } = createFake();
-    const text =
-      'scenario "A" system raft seeds 1..3 until 1s sweep nodes 3, 5 plot "Leader": time of first leader plot: sent messages finally "Three.": number of servers = 3';
-    const { points, runs, claims, plots } = await reportOnScenario(
-      vscode,
-      runServiceFor(vscode),
-      text,
-      new AbortController().signal,
+  const { vscode } = createFake();
+  const report = (text: string, signal = new AbortController().signal) =>
+    reportOnScenario(vscode, runServiceFor(vscode), `scenario "A" system raft until 1s ${text}`, signal);
+
+  it('has a picture without styles for each measurement, and only the points at which a claim fails', async () => {
+    const { claims, plots } = await report(
+      'seeds 1..3 sweep nodes 3, 5 plot "Leader": time of first leader plot: sent messages finally: number of servers = 3',
     );
-    assert.deepEqual([points, runs], [2, 6]);
-    assert.deepEqual(
-      claims[0]?.broken?.at.map(({ point, failed, runs: of }) => [point, failed, of]),
-      [['nodes 5', 3, 3]],
-    );
-    assert.deepEqual(
-      plots.map(({ title }) => title),
-      ['Leader', 'sent messages'],
-    );
-    assert.ok(
-      plots.every(
-        ({ title, svg }) =>
-          svg.match(/role="img"/g)?.length === 1 &&
-          svg.includes(`>${title}</text>`) &&
-          !/<style|style=|<script/.test(svg),
-      ),
-    );
-    assert.deepEqual(
-      plots[0]?.columns.map(({ head }) => head),
-      ['nodes', 'runs', 'failed', 'lowest', 'median', 'highest'],
-    );
-    assert.deepEqual(
-      plots[0]?.rows.map((row) => row.slice(0, 3)),
-      [
-        ['3', '3', '0'],
-        ['5', '3', '3'],
-      ],
-    );
+    const broken = claims[0]?.broken?.at.map(({ point, failed, runs }) => `${point}: ${failed} of ${runs}`);
+    assert.deepEqual([broken, ...plots.map(({ title }) => title)], [['nodes 5: 3 of 3'], 'Leader', 'sent messages']);
+    for (const { title, svg, rows } of plots) {
+      assert.ok(svg.match(/role="img"/g)?.length === 1 && svg.includes(`>${title}</text>`));
+      assert.doesNotMatch(svg, /<style|style=|<script/);
+      assert.equal(rows.map((row) => row.slice(0, 3).join(' ')).join(), '3 3 0,5 3 3');
+    }
   });
 
   it('ends at once on request', async () => {
-    const { vscode } = createFake();
     const abort = new AbortController();
-    const report = reportOnScenario(
-      vscode,
-      runServiceFor(vscode),
-      'scenario "A" system raft seeds 1..100000 until 1s',
-      abort.signal,
-    );
+    const running = report('seeds 1..100000', abort.signal);
     abort.abort();
-    assert.ok((await report).runs < 100_000);
+    assert.ok((await running).runs < 100_000);
   });
 });

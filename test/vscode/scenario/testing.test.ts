@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
+import type { TestRun, TestRunRequest } from 'vscode';
 import { inProject } from '../../../scripts/lib/project.ts';
 import type { VsCode } from '../../../src/vscode/host.ts';
 import { ProgramWords } from '../../../src/vscode/scenario/program-words.ts';
@@ -7,15 +7,23 @@ import { ScenarioTesting, type ScenarioTestingServices } from '../../../src/vsco
 import { until } from '../../harness/until.ts';
 import { runServiceFor } from '../run-service.ts';
 import { ResultStatus } from '../../../src/vscode/testing/result-status.ts';
-import { createFake, createMemento, FakeUri } from '../fake.ts';
+import { CancellationTokenSource, createFake, createMemento, FakeUri } from '../fake.ts';
+
+/** The Testing view. A run ignores every report but `failed`. @param more replaces services */
+function testingIn(vscode: VsCode, more: object = {}, failed?: TestRun['failed']) {
+  const course = { onDidChange: () => ({ dispose() {} }) };
+  const services = { vscode, course, runService: runServiceFor(vscode), status: new ResultStatus(vscode), ...more };
+  const testing = new ScenarioTesting(services as unknown as ScenarioTestingServices);
+  const known = { token: new CancellationTokenSource().token, failed };
+  const run = new Proxy(known, { get: (_, name): unknown => Reflect.get(known, name) ?? (() => undefined) });
+  Object.assign(testing.controller, { createTestRun: () => run });
+  return testing;
+}
 
 describe('the scenarios in the Testing view', () => {
   it('disappear with a text that was never saved, and stay with a file', async () => {
     const fake = createFake();
-    const testing = new ScenarioTesting({
-      vscode: fake.vscode,
-      course: { onDidChange: () => ({ dispose() {} }) },
-    } as unknown as ScenarioTestingServices);
+    const testing = testingIn(fake.vscode);
     const documents = ['git', 'untitled', 'file'].map((scheme) => ({
       uri: new FakeUri(scheme, '/crash.dsim'),
       isUntitled: scheme === 'untitled',
@@ -41,36 +49,19 @@ until 1s
 never: some node has trem > 5
 `;
     const document = { uri: file, languageId: 'dsim', getText: () => text };
-    const vscode = { ...fake.vscode, workspace: { ...fake.vscode.workspace, textDocuments: [document] } };
-    const words = new ProgramWords(vscode as unknown as VsCode, createMemento());
-    const runService = runServiceFor(vscode as unknown as VsCode, createMemento(), words);
-    const testing = new ScenarioTesting({
-      vscode,
-      runService,
-      log: { error: assert.fail },
-      status: new ResultStatus(fake.vscode),
-      course: { onDidChange: () => ({ dispose: () => undefined }) },
-    } as unknown as ScenarioTestingServices);
+    const { vscode } = fake;
+    Object.assign(vscode.workspace, { textDocuments: [document] });
+    const words = new ProgramWords(vscode, createMemento());
+    const runService = runServiceFor(vscode, createMemento(), words);
+    const failed: unknown[] = [];
+    const testing = testingIn(vscode, { runService, log: { error: assert.fail } }, ({ id }, messages) => {
+      for (const { message, stackTrace: [frame] = [] } of [messages].flat()) {
+        const [headline] = (message as string).split('\n');
+        failed.push([id.slice(file.toString().length), headline, frame?.uri?.path, frame?.position?.line]);
+      }
+    });
     await until(() => testing.items.all().length === 1, 'it is listed');
-    const [item] = testing.items.all();
-    const failed: (readonly (string | number | undefined)[])[] = [];
-    const run = new Proxy(
-      {
-        token: { isCancellationRequested: false, onCancellationRequested: () => ({ dispose: () => undefined }) },
-        failed: (of: vscode.TestItem, messages: vscode.TestMessage | vscode.TestMessage[]) => {
-          for (const { message, stackTrace: [frame] = [] } of [messages].flat())
-            failed.push([
-              of.id.slice(file.toString().length),
-              (message as string).split('\n')[0],
-              frame?.uri?.path,
-              frame?.position?.line,
-            ]);
-        },
-      },
-      { get: (known, name): unknown => Reflect.get(known, name) ?? (() => undefined) },
-    );
-    testing.controller.createTestRun = () => run as unknown as vscode.TestRun;
-    await testing.run({ include: [item!] } as unknown as vscode.TestRunRequest);
+    await testing.run({ include: testing.items.all() } as unknown as TestRunRequest);
     assert.deepEqual(failed, [
       ['#0', 'No node has shown a field "trem". They show term. Did you mean term?', undefined, undefined],
       ['', 'Fails with seed 1 at 0.010 s: no-errors: n1: Error: not so loud (throwing.ts:17)', program, 16],
@@ -98,17 +89,9 @@ never: some node has trem > 5
       results: [{ origin: { kind: 'folder' }, root: '/pack' }],
       topics: [{ pack: { packId: 'pack', title: 'Pack', root: '/pack' }, topic }],
     };
-    const testing = new ScenarioTesting({
-      vscode,
-      runService: runServiceFor(vscode),
-      log: { error: () => undefined },
-      status: new ResultStatus(vscode),
-      course: { onDidChange: () => ({ dispose: () => undefined }), catalog: async () => catalog },
-    } as unknown as ScenarioTestingServices);
-    const token = { isCancellationRequested: false };
-    const run = new Proxy({}, { get: (_, name) => (name === 'token' ? token : () => undefined) });
-    Object.assign(testing.controller, { createTestRun: () => run });
-    await testing.run({} as vscode.TestRunRequest);
+    const course = { onDidChange: () => ({ dispose() {} }), catalog: async () => catalog };
+    const testing = testingIn(vscode, { course, log: { error: () => undefined } });
+    await testing.run({} as TestRunRequest);
     assert.deepEqual(shown, ['This scenario starts a program on your computer. Start it?']);
     testing.dispose();
   });

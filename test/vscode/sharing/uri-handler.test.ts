@@ -24,19 +24,12 @@ describe('a link that is opened', () => {
     link = linkOf('vscode://publisher.name', await session.shared()) ?? '';
   });
 
-  it('asks first, with the name of the simulation, and opens its run', async () => {
+  it('asks first, with the name of the simulation, and opens its run only if the user agrees', async () => {
+    assert.deepEqual((await opened(link)).subjects, []);
     const { subjects, shown } = await opened(link, 'Open Run');
     assert.deepEqual(shown, ['A link wants to open a run of the simulation "Raft". Open it?']);
-    const [subject] = subjects;
-    assert.ok(subject && 'shared' in subject);
-    assert.deepEqual(
-      [subject.shared.title, subject.shared.run.session.cursor.step, subject.shared.run.session.values['seed']],
-      ['Raft', 40, 7],
-    );
-  });
-
-  it('opens nothing if the user declines', async () => {
-    assert.deepEqual((await opened(link)).subjects, []);
+    const { title, run } = (subjects[0] as Extract<SimulationSubject, { shared: unknown }>).shared;
+    assert.deepEqual([title, run.session.cursor.step, run.session.values['seed']], ['Raft', 40, 7]);
   });
 
   it('is refused with a short explanation, without a question', async () => {
@@ -46,10 +39,8 @@ describe('a link that is opened', () => {
       [link.replace('v=2', `v=${'9'.repeat(5_000)}`), /^The link is of version 9{20}; /],
     ] as const) {
       const { subjects, shown } = await opened(bad, 'Open Run');
-      assert.deepEqual(subjects, []);
-      assert.equal(shown.length, 1);
-      assert.match(shown[0] ?? '', why);
-      assert.ok((shown[0] ?? '').length < 500);
+      assert.deepEqual([subjects, shown.length, shown.join().length < 500], [[], 1, true]);
+      assert.match(shown.join(), why);
     }
   });
 });
