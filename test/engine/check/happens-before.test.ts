@@ -11,17 +11,10 @@ function pasts(events: readonly TraceEvent[]): Set<number>[] {
   const latest = new Map<number, number>();
   const all: Set<number>[] = [];
   for (const { id, kind, node, cause } of events) {
-    const past = new Set<number>();
-    const takeOver = (earlier: number | undefined): void => {
-      if (earlier === undefined) return;
-      past.add(earlier);
-      for (const one of all[earlier] ?? []) past.add(one);
-    };
-    all.push(past);
-    if (node === null) continue;
-    takeOver(latest.get(node));
-    if (kind === 'deliver' && cause !== null) takeOver(sendingOf(events, cause));
-    latest.set(node, id);
+    const sending = kind === 'deliver' && cause !== null ? sendingOf(events, cause) : undefined;
+    const direct = node === null ? [] : [latest.get(node), sending].filter((earlier) => earlier !== undefined);
+    all.push(new Set(direct.flatMap((earlier) => [earlier, ...all[earlier]!])));
+    if (node !== null) latest.set(node, id);
   }
   return all;
 }
@@ -56,21 +49,16 @@ describe('vector clocks', () => {
 
   it('count one event more at the node itself each time, even if a part of a run begins in the middle', () => {
     const { trace, nodes } = traceOf(3, 2_000);
-    for (const [from, end] of [
-      [0, trace.length],
-      [700, 1_900],
-    ] as const) {
+    for (const from of [0, 700]) {
+      const end = from === 0 ? trace.length : 1_900;
       const clocks = new VectorClocks(trace, nodes, from, end);
       const counts = new Int32Array(nodes);
       for (let id = from; id < end; id++) {
         const { kind, node, cause } = trace.at(id);
         const clock = clocks.of(id);
-        if (node === null) {
-          assert.equal(clock, null);
-          continue;
-        }
-        counts[node]!++;
-        assert.equal(clock?.[node], counts[node]);
+        assert.equal(clock === null, node === null);
+        if (node === null) continue;
+        assert.equal(clock?.[node], ++counts[node]!);
         assert.ok(clock?.every((count, other) => count <= counts[other]!));
         if (kind === 'deliver' && cause !== null && cause >= from && trace.at(cause).kind === 'send')
           assert.ok(clocks.happensBefore(cause, id));
@@ -78,31 +66,29 @@ describe('vector clocks', () => {
     }
   });
 
-  it('learn from a copy of a copy what the original was sent with', () => {
-    const schedule = scheduleOf('10 e0 send 1 9, 12 copy 3, 13 copy 4');
-    const run = new Run({ system: echoSystem(2), seed: 1, schedule });
+  /** The clocks of the events in a short run of two nodes. */
+  function clocksIn(script: string): string {
+    const run = new Run({ system: echoSystem(2), seed: 1, schedule: scheduleOf(script) });
     run.advanceTo(20);
     const clocks = new VectorClocks(run.trace, 2);
-    const receipts = [...run.trace].filter(({ kind }) => kind === 'deliver');
-    assert.deepEqual(
-      receipts.map(({ id }) => [...(clocks.of(id) ?? [])]),
-      [
-        [3, 2],
-        [3, 3],
-        [3, 4],
-      ],
+    return [...run.trace]
+      .map(({ id, kind }) => `${kind} ${clocks.of(id)?.join('.') ?? '-'}`)
+      .slice(3)
+      .join(', ');
+  }
+
+  it('learn from a copy of a copy what the original was sent with', () => {
+    assert.equal(
+      clocksIn('10 e0 send 1 9, 12 copy 3, 13 copy 4'),
+      'send 3.0, duplicate 4.0, duplicate 5.0, deliver 3.2, deliver 3.3, deliver 3.4',
     );
   });
 
   it("survive a crash, and learn nothing from a message that doesn't arrive", () => {
-    const schedule = scheduleOf('10 e0 send 1 9, 12 crash e1, 30 restart e1');
-    const run = new Run({ system: echoSystem(2), seed: 1, schedule });
-    run.advanceTo(20);
-    const clocks = new VectorClocks(run.trace, 2);
-    const at = (kind: string) => [...run.trace].find((event) => event.kind === kind)?.id ?? -1;
-    assert.deepEqual([...(clocks.of(at('refused')) ?? [])], [0, 3]);
-    assert.deepEqual([...(clocks.of(at('restart')) ?? [])], [0, 4]);
-    assert.ok(!clocks.happensBefore(at('send'), at('restart')) && !clocks.happensBefore(at('restart'), at('send')));
+    assert.equal(
+      clocksIn('10 e0 send 1 9, 12 crash e1, 30 restart e1'),
+      'send 3.0, crash 0.2, refused 0.3, restart 0.4',
+    );
   });
 
   it('are refused for events outside of the part', () => {

@@ -1,45 +1,23 @@
 import assert from 'node:assert/strict';
 import { Progress, type Goal } from '../../../src/engine/check/liveness.ts';
-import type { Monitor } from '../../../src/engine/check/monitor.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { Echo, echoSystem } from '../sim/echo.ts';
 import { scheduleOf } from '../sim/script.ts';
 import { examine } from './examine.ts';
+import { monitorOf } from './kit.ts';
 
 const heard = (life: unknown) => (life instanceof Echo ? life.seen.filter((line) => line.startsWith('5')).length : 0);
 
 const ALL_HEARD: Goal<number> = {
-  property: {
-    id: 'heard',
-    title: 'Heard',
-    meaning: 'Node 1 has heard of one more 5.',
-    source: 'this test',
-    section: '',
-  },
+  property: { id: 'heard', title: 'Heard', meaning: 'Node 1 has heard of one more 5.', source: 'test', section: '' },
   begin: ({ nodes }) => heard(nodes[1]?.life),
   isReached: ({ nodes }, begun) => heard(nodes[1]?.life) > (begun as number),
 };
 
-const NEVER_ALARMED: Monitor<number> = {
-  afterStep: ({ step, nodes, lastNode }) =>
-    nodes[lastNode]?.status === 'up' && step > 3 ? [{ property: 'quiet', step, message: 'alarmed' }] : [],
-  capture: () => null,
-  restore: () => undefined,
-};
-
 const DEADLINE = { faultsStop: 1000, within: 50 };
 
-function examination(script: string, monitor?: Monitor<number>) {
-  const schedule = scheduleOf(script);
-  return examine({
-    system: echoSystem(2),
-    seed: 1,
-    schedule,
-    ...DEADLINE,
-    goal: ALL_HEARD,
-    ...(monitor && { monitor }),
-  });
-}
+const examination = (script: string, monitor = monitorOf<number>(() => false)) =>
+  examine({ system: echoSystem(2), seed: 1, schedule: scheduleOf(script), ...DEADLINE, goal: ALL_HEARD, monitor });
 
 describe('liveness', () => {
   it('is expected once faults have stopped, and ends those that the schedule left behind', () => {
@@ -56,8 +34,9 @@ describe('liveness', () => {
   });
 
   it('ends at the first step that violates a safety property', () => {
-    const { violation, simulator } = examination('100 e0 send 1 1', NEVER_ALARMED);
-    assert.deepEqual([violation?.property, violation?.step, simulator.step], ['quiet', 4, 4]);
+    const alarm = monitorOf<number>(({ step }) => step > 3);
+    const { violation, simulator } = examination('100 e0 send 1 1', alarm);
+    assert.deepEqual([violation?.property, violation?.step, simulator.step], ['bug', 4, 4]);
   });
 
   it('ignores actions that the schedule has for later', () => {

@@ -4,21 +4,13 @@ import { shrink } from '../../../src/engine/check/shrink.ts';
 
 describe('shrink', () => {
   it('keeps only items without which there is no failure, in their order', () => {
+    const lists = fc.uniqueArray(fc.nat(99), { maxLength: 40 });
     fc.assert(
-      fc.property(
-        fc.uniqueArray(fc.nat({ max: 99 }), { maxLength: 40 }),
-        fc.uniqueArray(fc.nat({ max: 39 }), { maxLength: 5 }),
-        (items, positions) => {
-          const needed = new Set(positions.flatMap((position) => items[position] ?? []));
-          const fails = (part: readonly number[]) => [...needed].every((item) => part.includes(item));
-          const { items: left, isMinimal } = shrink(items, fails);
-          assert.deepEqual(
-            left,
-            items.filter((item) => needed.has(item)),
-          );
-          assert.ok(isMinimal);
-        },
-      ),
+      fc.property(lists, fc.uniqueArray(fc.nat(39), { maxLength: 5 }), (items, positions) => {
+        const needed = items.filter((_, position) => positions.includes(position));
+        const { items: left, isMinimal } = shrink(items, (part) => needed.every((item) => part.includes(item)));
+        assert.deepEqual([left, isMinimal], [needed, true]);
+      }),
     );
   });
 
@@ -35,10 +27,7 @@ describe('shrink', () => {
   });
 
   it('needs far fewer attempts than removing items one by one if few are needed', () => {
-    const { items, tries } = shrink(
-      Array.from({ length: 1024 }, (_, item) => item),
-      (part) => part.includes(700),
-    );
+    const { items, tries } = shrink([...Array(1024).keys()], (part) => part.includes(700));
     assert.deepEqual(items, [700]);
     assert.ok(tries < 60, String(tries));
   });

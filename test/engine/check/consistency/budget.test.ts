@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { checkCausal } from '../../../../src/engine/check/consistency/causal.ts';
-import { checkPram } from '../../../../src/engine/check/consistency/pram.ts';
+import { checkModel } from '../../../../src/engine/check/consistency/check-model.ts';
+import { GENEROUS } from '../../../../src/engine/check/consistency/meter.ts';
 import {
   registersByKey,
   type RegisterHistory,
@@ -8,200 +8,113 @@ import {
 } from '../../../../src/engine/check/consistency/register-history.ts';
 import { checkSequentialRegisters } from '../../../../src/engine/check/consistency/sequential-registers.ts';
 import { checkSequential } from '../../../../src/engine/check/consistency/sequential.ts';
-import { checkSession, SESSION_GUARANTEES } from '../../../../src/engine/check/consistency/sessions.ts';
-import type { Consistency } from '../../../../src/engine/check/consistency/verdict.ts';
 import { queue } from '../../../../src/engine/check/linearizability/models.ts';
-import type { Budget } from '../../../../src/engine/check/linearizability/check.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
+import { many } from '../kit.ts';
+import { operationsOf, withOutputsSwapped, type AnyModel } from '../linearizability/notation.ts';
 import { verifySequence } from './evidence.ts';
-import { historyOf, type Step } from './histories.ts';
+import { CONSISTENCY_MODELS } from './hierarchy.ts';
+import { historyOf, stepOf } from './histories.ts';
 
-const LITTLE: Budget = { moves: 200_000, bytes: 1e9 };
+const write = (process: number, key: string, value: Value, id: number) => stepOf('write', key, value, process, 10 * id);
+const read = (process: number, key: string, value: Value, id: number) => stepOf('read', key, value, process, 10 * id);
+const anyQueue: AnyModel = queue;
 
-const write = (process: number, key: string, value: Value, at: number): Step => ({
-  process,
-  input: { op: 'write', key, value },
-  output: undefined,
-  invoked: at,
-  returned: at + 1,
-});
-const read = (process: number, key: string, value: Value, at: number): Step => ({
-  process,
-  input: { op: 'read', key },
-  output: value,
-  invoked: at,
-  returned: at + 1,
-});
-
-/**
- * Random reads and writes of few values. Many writes share a value, so it is hard to find out which ones explain the
- * reads.
- */
-function muddle(random: Random, size: number): RegisterHistory {
-  return Array.from({ length: size }, (_, id) =>
-    (random.chance(0.5) ? write : read)(random.integer(6), random.pick(['x', 'y'] as const), random.integer(3), 2 * id),
-  );
+/** For each model below linearizability, from the strongest on: the kind of its verdict, with states or operations. */
+function verdictsOf(history: RegisterHistory, budget = GENEROUS): string {
+  const verdicts = CONSISTENCY_MODELS.slice(1).map((model) => {
+    const verdict = checkModel(history, model, budget);
+    if (verdict.kind === 'violated') return verdict.reason.operations.join(' ');
+    return verdict.kind === 'undecided' ? `undecided ${verdict.states}` : 'holds';
+  });
+  return new Set(verdicts).size === 1 ? verdicts[0]! : verdicts.join(', ');
 }
-
-const CHECKS: readonly (readonly [name: string, check: (history: RegisterHistory, budget?: Budget) => Consistency])[] =
-  [
-    ['sequential', checkSequentialRegisters],
-    ...(['CC', 'CCv', 'CM'] as const).map(
-      (variant) =>
-        [variant, (history: RegisterHistory, budget?: Budget) => checkCausal(history, variant, budget)] as const,
-    ),
-    ['PRAM', checkPram],
-    ...SESSION_GUARANTEES.map(
-      (guarantee) =>
-        [guarantee, (history: RegisterHistory, budget?: Budget) => checkSession(history, guarantee, budget)] as const,
-    ),
-  ];
 
 describe('checks of weaker models within their budgets', () => {
   it('say "undecided", with the effort that they made, and never hang', () => {
-    const history = muddle(Random.fromSeed(3), 600);
-    const undecided = CHECKS.flatMap(([name, check]) => {
-      const verdict = check(history, LITTLE);
-      if (verdict.kind === 'undecided') assert.ok(verdict.states > 0, name);
-      return verdict.kind === 'undecided' ? [name] : [];
-    });
-    assert.ok(undecided.length > 3, undecided.join());
+    // Many writes share a value, so it is hard to find out which ones explain the reads.
+    const random = Random.fromSeed(3);
+    const history = many(600, (id) =>
+      (random.chance(0.5) ? write : read)(random.integer(6), random.pick(['x', 'y'] as const), random.integer(3), id),
+    );
+    assert.equal(
+      verdictsOf(history, { moves: 200_000, bytes: 1e9 }),
+      'undecided 13210, undecided 220, undecided 221, undecided 221, undecided 115, holds, holds, undecided 117, undecided 156',
+    );
   });
 
   it("stop if they don't have enough bytes", () => {
-    const history = Array.from({ length: 2_000 }, (_, id) =>
-      id % 2 === 0 ? write(id % 10, 'x', id, 2 * id) : read(id % 10, 'x', id - 1, 2 * id),
-    );
-    for (const [name, check] of CHECKS) {
-      assert.equal(check(history, { moves: 50_000_000, bytes: 100_000 }).kind, 'undecided', name);
-      assert.equal(check(history).kind, 'holds', name);
-    }
+    const history = many(2_000, (id) => (id % 2 === 0 ? write : read)(id % 10, 'x', id - (id % 2), id));
+    assert.equal(verdictsOf(history, { moves: 50_000_000, bytes: 100_000 }), 'undecided 0');
+    assert.equal(verdictsOf(history), 'holds');
   });
 
   it('try no more orders of an object than allowed', () => {
     // Each value is enqueued twice, so the enqueues reveal no order. And no order explains the dequeue.
-    const history = [
-      ...Array.from({ length: 40 }, (_, process) => ({
-        process,
-        input: { op: 'enqueue', value: process >> 1 } as const,
-        output: null,
-        invoked: 0,
-        returned: 10,
-      })),
-      { process: 50, input: { op: 'dequeue' } as const, output: 'nobody put this in', invoked: 20, returned: 30 },
-    ];
-    const verdict = checkSequential(queue, history, { moves: 100_000, bytes: 1e9 });
+    const history = operationsOf(`${many(40, (id) => `enqueue ${id >> 1}`).join(', ')}, dequeue = -1 @20`);
+    const verdict = checkSequential(anyQueue, history, { moves: 100_000, bytes: 1e9 });
     assert.ok(verdict.kind === 'undecided' && verdict.states > 1_000);
-    assert.equal(checkSequential(queue, history, { moves: 1e9, bytes: 1_000_000 }).kind, 'undecided');
+    assert.equal(checkSequential(anyQueue, history, { moves: 1e9, bytes: 1_000_000 }).kind, 'undecided');
   });
 
   it('remember no more configurations than allowed, and reach the same verdict', () => {
-    const noise = Array.from({ length: 4 }, (_, process) => [
-      write(10 + process, 'z', 1, 0),
-      write(10 + process, 'z', 2, 2),
-    ]).flat();
-    const history = [write(0, 'x', 1, 0), read(0, 'y', null, 2), write(1, 'y', 1, 0), read(1, 'x', null, 2), ...noise];
+    const history = historyOf('w x 1, r y - | w y 1, r x -', ...many(4, () => 'w z 1, w z 2'));
     for (const bytes of [1e9, 50_000])
-      assert.equal(
-        checkSequential(registersByKey, history, { moves: 50_000_000, bytes }).kind,
-        'violated',
-        String(bytes),
-      );
+      assert.equal(checkSequential(registersByKey, history, { moves: 50_000_000, bytes }).kind, 'violated');
   });
 
-  it('decide thousands of operations in a moment', () => {
-    const random = Random.fromSeed(1);
-    const store = new Map<string, number>();
-    const history = Array.from({ length: 2_000 }, (_, id): Step => {
-      const key = `k${random.integer(20)}`;
-      const process = random.integer(20);
-      if (random.chance(0.6)) return read(process, key, store.get(key) ?? null, 2 * id);
-      store.set(key, id);
-      return write(process, key, id, 2 * id);
-    });
-    const twice = history.map((operation) => ({
-      ...operation,
-      ...(operation.input.op === 'write'
-        ? { input: { ...operation.input, value: Number(operation.input.value) % 800 } }
-        : { output: operation.output === null ? null : Number(operation.output) % 800 }),
-    }));
-    for (const [name, check] of CHECKS) {
-      assert.equal(check(history).kind, 'holds', name);
-      assert.equal(check(twice).kind, 'holds', name);
+  it('decide thousands of operations in a moment, even if values are written twice', () => {
+    for (const values of [2_000, 800]) {
+      const random = Random.fromSeed(1);
+      const store = new Map<string, number>();
+      const history = many(2_000, (id) => {
+        const [key, process] = [`k${random.integer(20)}`, random.integer(20)];
+        if (random.chance(0.6)) return read(process, key, store.get(key) ?? null, id);
+        store.set(key, id % values);
+        return write(process, key, id % values, id);
+      });
+      assert.equal(verdictsOf(history), 'holds');
     }
   });
 
   it('find one wrong read among thousands', () => {
-    const history = Array.from({ length: 3_000 }, (_, id) =>
-      id % 3 === 0 ? write(0, 'x', id, 2 * id) : read(id % 3, 'x', id - (id % 3), 2 * id),
+    const history = many(3_000, (id) => (id % 3 === 0 ? write : read)(id % 3, 'x', id - (id % 3), id));
+    // The process returns to a value that it has seen before. Three of the guarantees say nothing about that.
+    assert.equal(
+      verdictsOf(history.with(2_002, read(1, 'x', 1_500, 2_002))),
+      '1500 1998 1999 2002, 1500 1998 1999 2002, 1500 1998 1999 2002, 1500 1998 1999 2002, 1500 1998 1999 2002, holds, 1500 1998 1999 2002, holds, holds',
     );
-    history[2_002] = { ...history[2_002]!, output: 1_500 };
-    for (const [name, check] of CHECKS) {
-      const verdict = check(history);
-      // The process returns to a value that it has seen before. These three guarantees say nothing about that.
-      if (name === 'read-your-writes' || name === 'monotonic-writes' || name === 'writes-follow-reads')
-        assert.equal(verdict.kind, 'holds', name);
-      else
-        assert.ok(
-          verdict.kind === 'violated' && verdict.reason.operations.length <= 6,
-          `${name}: ${JSON.stringify(verdict)}`,
-        );
-    }
   });
 
   it("don't overwrite a value that still has to be read", () => {
-    const values = Array.from({ length: 12 }, (_, value) => value);
-    const verdict = checkSequentialRegisters(
-      historyOf(...values.map((value) => `w x ${value}`), ...values.map((value) => `w y ${value}, r x ${value}`)),
-      { moves: 50_000, bytes: 1e9 },
+    const history = historyOf(
+      ...many(12, (value) => `w x ${value}`),
+      ...many(12, (value) => `w y ${value}, r x ${value}`),
     );
-    assert.equal(verdict.kind, 'holds');
+    assert.equal(checkSequentialRegisters(history, { moves: 50_000, bytes: 1e9 }).kind, 'holds');
   });
 
-  it('find an order of hundreds of operations on a queue, and of thousands on registers on replicas that lag behind', () => {
+  it('find an order of hundreds of operations on a queue', () => {
     const random = Random.fromSeed(1);
-    const values = Array.from({ length: 200 }, (_, value) => value);
-    const processes = values.map(() => random.integer(10));
-    const queued = [
-      ...values.map((value) => ({
-        process: processes[value]!,
-        input: { op: 'enqueue', value } as const,
-        output: null,
-      })),
-      ...values.map((output) => ({ process: 10 + random.integer(5), input: { op: 'dequeue' } as const, output })),
-    ].map((operation, id) => ({ ...operation, invoked: id % 200, returned: (id % 200) + 0.5 }));
-    assert.equal(checkSequential(queue, queued).kind, 'holds');
-    const swapped = queued.map((operation) => ({
-      ...operation,
-      output: operation.output === 100 ? 199 : operation.output === 199 ? 100 : operation.output,
-    }));
-    assert.equal(checkSequential(queue, swapped).kind, 'violated');
-    const lagging = laggingReplicas(Random.fromSeed(2), 2_000);
-    const verdict = checkSequentialRegisters(lagging);
-    verifySequence(
-      registersByKey,
-      lagging,
-      verdict.kind === 'holds' ? verdict.orders.get('')! : assert.fail(verdict.kind),
-    );
+    const texts = many(400, (id) => `${id < 200 ? 'enqueue' : 'dequeue ='} ${id % 200} @${10 * (id % 200)}`);
+    const processOf = (id: number) => (id < 200 ? random.integer(10) : 10 + random.integer(5));
+    const queued = operationsOf(texts.join(', ')).map((operation, id) => ({ ...operation, process: processOf(id) }));
+    assert.equal(checkSequential(anyQueue, queued).kind, 'holds');
+    assert.equal(checkSequential(anyQueue, withOutputsSwapped(queued, 300, 399)).kind, 'violated');
+  });
+
+  it('find an order of thousands of operations by processes that read from replicas that lag behind a log', () => {
+    const random = Random.fromSeed(2);
+    const log: { readonly key: string; readonly id: number }[] = [];
+    const applied = many(8, () => 0);
+    const history = many(2_000, (id) => {
+      const [process, key, isWrite] = [random.integer(8), `k${random.integer(5)}`, random.chance(0.4)];
+      applied[process] = isWrite ? log.push({ key, id }) : random.between(applied[process]!, log.length);
+      const last = log.slice(0, applied[process]).findLast((entry) => entry.key === key);
+      return (isWrite ? write : read)(process, key, last?.id ?? null, id);
+    });
+    const verdict = checkSequentialRegisters(history);
+    assert.ok(verdict.kind === 'holds');
+    verifySequence(registersByKey, history, verdict.orders.get('')!);
   });
 });
-
-/** Processes write through a log that all replicas apply in order, and read from their own, which lags behind. */
-function laggingReplicas(random: Random, size: number): Step[] {
-  const log: { readonly key: string; readonly value: number }[] = [];
-  const replicas = Array.from({ length: 8 }, () => ({ applied: 0, values: new Map<string, number>() }));
-  return Array.from({ length: size }, (_, id): Step => {
-    const process = random.integer(replicas.length);
-    const replica = replicas[process]!;
-    const key = `k${random.integer(5)}`;
-    const isWrite = random.chance(0.4);
-    if (isWrite) log.push({ key, value: id });
-    const until = isWrite ? log.length : random.between(replica.applied, log.length);
-    for (; replica.applied < until; replica.applied++)
-      replica.values.set(log[replica.applied]!.key, log[replica.applied]!.value);
-    const common = { process, invoked: 10 * id, returned: 10 * id + 5 };
-    return isWrite
-      ? { ...common, input: { op: 'write', key, value: id }, output: undefined }
-      : { ...common, input: { op: 'read', key }, output: replica.values.get(key) ?? null };
-  });
-}

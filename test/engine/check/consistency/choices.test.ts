@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { Choices, type Nogood } from '../../../../src/engine/check/consistency/choices.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { many, product } from '../kit.ts';
 
 describe('choices', () => {
   it('are found exactly if there are any', () => {
@@ -14,7 +15,11 @@ describe('choices', () => {
         !wrong.some((nogood) => nogood.every(([variable, value]) => values[variable] === value));
       const found = search(sizes, wrong);
       if (found) assert.ok(isRight(found));
-      assert.equal(found !== undefined, allValues(sizes).some(isRight), `seed ${seed}`);
+      assert.equal(
+        found !== undefined,
+        product(sizes.map((size) => many(size, (value) => value))).some(isRight),
+        `seed ${seed}`,
+      );
       counts[found ? 'found' : 'none']++;
     }
     assert.ok(counts.found > seeds(100) && counts.none > seeds(100), JSON.stringify(counts));
@@ -24,14 +29,9 @@ describe('choices', () => {
     assert.deepEqual([...search([2, 2, 2], [[[1, 0]]])!], [0, 1, 0]);
     // There is one variable more than there are values, and all have to differ: the pigeonhole principle.
     const sizes = new Array<number>(9).fill(8);
-    const wrong = sizes.flatMap((_, one) =>
-      sizes.slice(0, one).flatMap((_, other) =>
-        Array.from({ length: 8 }, (_, value): Nogood => [
-          [one, value],
-          [other, value],
-        ]),
-      ),
-    );
+    const alike = (...variables: number[]) =>
+      many(8, (value): Nogood => variables.map((variable) => [variable, value]));
+    const wrong = many(9, (one) => many(one, (other) => alike(one, other))).flat(2);
     assert.throws(() => search(sizes, wrong, 10_000), /spent/);
   });
 });
@@ -56,11 +56,4 @@ function randomNogood(random: Random, sizes: readonly number[]): Nogood {
   const variables = [...sizes.keys()].filter(() => random.chance(0.5));
   const some = variables.length > 0 ? variables : [0];
   return some.map((variable) => [variable, random.integer(sizes[variable]!)]);
-}
-
-function allValues(sizes: readonly number[]): number[][] {
-  return sizes.reduce<number[][]>(
-    (all, size) => all.flatMap((each) => Array.from({ length: size }, (_, value) => [...each, value])),
-    [[]],
-  );
 }

@@ -1,71 +1,43 @@
-import assert from 'node:assert/strict';
 import { checkConvergence } from '../../../../src/engine/check/consistency/convergence.ts';
-import type { RegisterHistory, Value } from '../../../../src/engine/check/consistency/register-history.ts';
+import { examples } from '../../examples.ts';
+import { historyOf } from './histories.ts';
 
-const write = (process: number, value: Value, at: number) =>
-  ({ process, input: { op: 'write', key: 'x', value }, output: null, invoked: at, returned: at + 1 }) as const;
-const read = (process: number, value: Value, at: number, key = 'x') =>
-  ({ process, input: { op: 'read', key }, output: value, invoked: at, returned: at + 1 }) as const;
+function verdictOf(text: string): string {
+  const [history, moment] = text.split(' from ');
+  const verdict = checkConvergence(historyOf(history!), moment ? Number(moment) : undefined);
+  if (verdict.kind === 'holds') return `holds ${JSON.stringify([...verdict.values])}`;
+  if (verdict.kind !== 'violated') return verdict.kind;
+  const told = verdict.disagreements.map(({ key, pattern, reads, message }) => {
+    return `${pattern} of ${key} (${reads.map((read) => Object.values(read).join(' ')).join(', ')}): ${message}`;
+  });
+  return told.join(' ');
+}
 
 describe('eventual convergence', () => {
-  const writes = [write(0, 1, 0), write(1, 2, 0)];
-  const kind = (...reads: RegisterHistory) => checkConvergence([...writes, ...reads], 100).kind;
-
-  it('holds if all reads agree in the end, whatever they returned before', () => {
-    assert.equal(kind(read(2, 1, 50), read(2, 2, 110), read(3, 2, 120)), 'holds');
-    assert.equal(kind(read(2, 1, 110), read(2, 2, 130), read(3, 2, 120)), 'holds');
-  });
-
-  it('is violated if two reads disagree, or if all return a value that nobody wrote', () => {
-    const verdict = checkConvergence([...writes, read(2, 1, 110), read(3, 2, 120), read(3, null, 120.5 + 2, 'y')], 100);
-    assert.ok(verdict.kind === 'violated');
-    assert.deepEqual(
-      verdict.disagreements.map(({ key, message }) => [key, message]),
-      [['x', 'Of x, process 2 reads 1, process 3 reads 2.']],
-    );
-    assert.equal(kind(read(2, 7, 110), read(3, 7, 120)), 'violated');
-  });
-
-  it('names the reads, and the value on which they agree', () => {
-    const parted = checkConvergence([...writes, read(4, 2, 110), read(2, 1, 120), read(3, 2, 130)], 100);
-    assert.ok(parted.kind === 'violated');
-    assert.deepEqual(parted.disagreements[0], {
-      key: 'x',
-      pattern: 'divergence',
-      reads: [
-        { process: 2, value: 1, operation: 3 },
-        { process: 3, value: 2, operation: 4 },
-        { process: 4, value: 2, operation: 2 },
-      ],
-      message: 'Of x, process 2 reads 1, processes 3 and 4 read 2.',
-    });
-    const agreed = checkConvergence([...writes, read(2, 2, 110), read(3, 2, 120), read(2, null, 130, 'y')], 100);
-    assert.deepEqual(agreed, {
-      kind: 'holds',
-      values: new Map([
-        ['x', 2],
-        ['y', null],
-      ]),
-    });
-  });
-
-  it("isn't an agreement on nothing if something is known to have been written", () => {
-    assert.equal(kind(read(2, null, 110), read(3, null, 120)), 'violated');
-    const unknown = { ...write(0, 1, 0), returned: Infinity };
-    assert.equal(checkConvergence([unknown, read(2, null, 110), read(3, null, 120)], 100).kind, 'holds');
-    assert.equal(checkConvergence([unknown, read(2, 1, 110), read(3, null, 120)], 100).kind, 'violated');
-  });
-
-  it('is judged once the last write has returned, unless told otherwise', () => {
-    assert.equal(checkConvergence([...writes, read(2, 1, 0.5), read(3, 2, 1)]).kind, 'holds');
-    assert.equal(checkConvergence([...writes, read(2, 1, 1), read(3, 2, 1)]).kind, 'violated');
-  });
-
-  it('is undecided if nobody has read', () => {
-    assert.equal(kind(read(2, 1, 50)), 'undecided');
-  });
-
-  it("isn't judged while something is being written", () => {
-    assert.throws(() => checkConvergence([write(0, 1, 150)], 100), /Operation 0 writes at 151, after the moment 100/);
-  });
+  examples(
+    `
+    holds if all reads agree in the end, whatever they returned before
+      w x 1 | w x 2 | r x 1 @50, r x 2 @110, r y - @130 | r x 2 @120 from 100 → holds [["x",2],["y",null]]
+      w x 1 | w x 2 | r x 1 @110, r x 2 @130 | r x 2 @120 from 100 → holds [["x",2]]
+    is violated if two reads disagree, or if all return a value that nobody wrote
+      w x 1 | w x 2 | r x 1 @120 | r x 2 @130, r y - @140 | r x 2 @110 from 100
+        → divergence of x (2 1 2, 3 2 3, 4 2 5): Of x, process 2 reads 1, processes 3 and 4 read 2.
+      w x 1 | w x 2 | r x 7 @110 | r x 7 @120 from 100
+        → ThinAirRead of x (2 7 2, 3 7 3): All read 7 from x, which nobody has written.
+    isn't an agreement on nothing if something is known to have been written
+      w x 1 | w x 2 | r x - @110 | r x - @120 from 100
+        → lost-write of x (2  2, 3  3): All find nothing in x, although it was written.
+      w x 1 @0-Infinity | r x - @110 | r x - @120 from 100 → holds [["x",null]]
+      w x 1 @0-Infinity | r x 1 @110 | r x - @120 from 100
+        → divergence of x (1 1 1, 2  2): Of x, process 1 reads 1, process 2 reads null.
+    is judged once the last write has returned, unless told otherwise
+      w x 1 | w x 2 | r x 1 @5.5 | r x 2 @6 → holds [["x",2]]
+      w x 1 | w x 2 | r x 1 @6 | r x 2 @6 → divergence of x (2 1 2, 3 2 3): Of x, process 2 reads 1, process 3 reads 2.
+    is undecided if nobody has read, and isn't judged while something is being written
+      w x 1 | r x 1 @50 from 100 → undecided
+      w x 1 @150 from 100
+        → RangeError: Operation 0 writes at 155, after the moment 100 from which on reads are to agree.
+    `,
+    verdictOf,
+  );
 });

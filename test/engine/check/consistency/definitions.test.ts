@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import type { RegisterHistory, Value } from '../../../../src/engine/check/consistency/register-history.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import { compare, COMPARED, type Count } from './comparison.ts';
+import { many } from '../kit.ts';
+import { compare, COMPARED } from './comparison.ts';
 import { allHistories, randomHistory } from './histories.ts';
 
 const REPEATED: readonly Value[] = [1, 2];
@@ -13,7 +14,7 @@ const LEAST: Readonly<Record<string, number>> = {
   'writes-follow-reads': 25,
 };
 
-function assertTold(model: string, { held, broken }: Count): void {
+function assertTold(model: string, { held, broken }: ReturnType<typeof compare>): void {
   assert.ok(held > 100 && broken >= (LEAST[model] ?? 50), `${model}: ${held} held, ${broken} broken`);
 }
 
@@ -24,19 +25,12 @@ describe('consistency models, against their definitions tried over every order',
     });
 
     it(`${model}: all histories of up to three operations whose values are 1 and 2, and 400 random ones of five`, () => {
-      const random = Array.from({ length: 400 }, (_, seed) => sampled(seed, 'repeated', REPEATED));
       compare(model, histories(3, REPEATED));
-      assertTold(model, compare(model, random));
+      assertTold(model, compare(model, sampled('repeated', REPEATED)));
     });
 
     it(`${model}: 400 random histories of five operations, some of unknown outcome`, () => {
-      assertTold(
-        model,
-        compare(
-          model,
-          Array.from({ length: 400 }, (_, seed) => sampled(seed, 'distinct')),
-        ),
-      );
+      assertTold(model, compare(model, sampled('distinct')));
     });
   }
 });
@@ -46,7 +40,7 @@ function* histories(most: number, values?: readonly Value[]): Generator<Register
     yield* allHistories({ operations, processes: 3, ...(values && { values }) });
 }
 
-function sampled(seed: number, label: string, values?: readonly Value[]): RegisterHistory {
-  const random = Random.fromSeed(seed).split(label);
-  return randomHistory(random, { operations: 5, processes: 3, ...(values && { values }) });
+function sampled(label: string, values?: readonly Value[]): RegisterHistory[] {
+  const space = { operations: 5, processes: 3, ...(values && { values }) };
+  return many(400, (seed) => randomHistory(Random.fromSeed(seed).split(label), space));
 }

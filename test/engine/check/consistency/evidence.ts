@@ -1,34 +1,21 @@
 /** Checks that a checker's evidence proves its verdict, however it was found. */
 import assert from 'node:assert/strict';
 import type { ConsistencyModel } from '../../../../src/engine/check/consistency/check-model.ts';
-import {
-  registersByKey,
-  type RegisterHistory,
-  type Value,
-} from '../../../../src/engine/check/consistency/register-history.ts';
+import { registersByKey, type RegisterHistory } from '../../../../src/engine/check/consistency/register-history.ts';
 import type { Edge, Orders, Reason } from '../../../../src/engine/check/consistency/verdict.ts';
-import type { History } from '../../../../src/engine/check/history.ts';
-import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
+import type { AnyHistory, AnyModel } from '../linearizability/notation.ts';
+import { inSession, Registers } from './oracles.ts';
 
 export type WeakModel = Exclude<ConsistencyModel, 'linearizable'>;
 
-const isBefore = (history: History<unknown, unknown>, one: number, other: number) =>
-  history[one]!.process === history[other]!.process &&
-  (history[one]!.invoked - history[other]!.invoked || one - other) < 0;
+const isBefore = (history: AnyHistory, one: number, other: number) => inSession(history)(one, other);
 
 /** Checks that the object gives every output if the operations happen in this order. */
-export function verifySequence<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: History<Input, Output>,
-  order: readonly number[],
-): void {
+export function verifySequence(model: AnyModel, history: AnyHistory, order: readonly number[]): void {
   assert.equal(new Set(order).size, order.length);
-  const states = new Map<string, State>();
+  const states = new Map<string, unknown>();
   order.forEach((id, place) => {
-    assert.ok(
-      order.slice(place).every((later) => !isBefore(history, later, id)),
-      `operation ${id} comes too late`,
-    );
+    assert.ok(!order.slice(place).some((later) => isBefore(history, later, id)), `operation ${id} comes too late`);
     const { input, output } = history[id]!;
     const part = model.partOf?.(input) ?? '';
     const after = model.apply(states.get(part) ?? model.initial, input, output);
@@ -71,14 +58,11 @@ function verifyArbitration(facts: Facts, order: readonly number[], isShared: boo
 
 function verifyView(facts: Facts, order: readonly number[], process: number, model: 'PRAM' | 'CM'): void {
   const { history } = facts;
-  const last = new Map<string, Value>();
+  const last = new Map<string, unknown>();
   order.forEach((id, place) => {
     const before =
       model === 'CM' ? facts.causesOf(id) : new Set(facts.ids.filter((other) => isBefore(history, other, id)));
-    assert.ok(
-      order.slice(place).every((later) => !before.has(later)),
-      `operation ${id} comes too soon`,
-    );
+    assert.ok(!order.slice(place).some((later) => before.has(later)), `operation ${id} comes too soon`);
     const { input, output } = history[id]!;
     if (input.op === 'write') last.set(input.key, input.value);
     else assert.equal(last.get(input.key) ?? null, output);
@@ -99,7 +83,7 @@ function verifyVersions(facts: Facts, order: readonly number[], process: number,
       return ids.some((read) => facts.sourceOf(read) === one && isBefore(history, read, other));
     return isBefore(history, one, other) && (guarantee === 'monotonic-writes' || facts.sameKey(one, other));
   };
-  const writes = ids.filter(facts.isWrite);
+  const writes = ids.filter((id) => facts.isWrite(id));
   for (const one of writes) for (const other of writes) if (brings(one, other)) assert.ok(place(one) < place(other));
   let seen = new Set<number>();
   for (const read of reads) {
@@ -194,14 +178,13 @@ const SESSIONS: Readonly<Record<WeakModel, (facts: Facts, from: number, to: numb
 };
 
 /** Facts that follow from the history alone, if each value is written to a key only once. */
-class Facts {
-  readonly history: RegisterHistory;
+class Facts extends Registers {
   /** The operations that are known to have happened. */
   readonly ids: readonly number[];
   private readonly causes = new Map<number, ReadonlySet<number>>();
 
   constructor(history: RegisterHistory) {
-    this.history = history;
+    super(history);
     const isKnown = (id: number) => history[id]!.returned !== Infinity;
     const sources = new Set(
       [...history.keys()].filter((id) => !this.isWrite(id) && isKnown(id)).map((id) => this.sourceOf(id)),
@@ -209,17 +192,6 @@ class Facts {
     this.ids = [...history.keys()].filter((id) =>
       this.isWrite(id) ? isKnown(id) || sources.has(id) : isKnown(id) && history[id]!.output !== undefined,
     );
-  }
-
-  readonly isWrite = (id: number): boolean => this.history[id]!.input.op === 'write';
-
-  sameKey(one: number, other: number): boolean {
-    return this.history[one]!.input.key === this.history[other]!.input.key;
-  }
-
-  valueOf(write: number | undefined): Value {
-    const input = write === undefined ? undefined : this.history[write]!.input;
-    return input?.op === 'write' ? input.value : null;
   }
 
   sourceOf(read: number): number | undefined {

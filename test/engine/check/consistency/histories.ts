@@ -6,28 +6,40 @@ import type {
   Value,
 } from '../../../../src/engine/check/consistency/register-history.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
+import { many, product } from '../kit.ts';
 
 export type Step = Operation<RegisterOperation, Value>;
 
+/** A read or write that takes five units of time, or never returns. */
+export function stepOf(
+  op: Kind['op'],
+  key: string,
+  value: Value,
+  process: number,
+  invoked: number,
+  isUnknown = false,
+): Step {
+  const input: RegisterOperation = op === 'write' ? { op, key, value } : { op, key };
+  const output = op === 'write' || isUnknown ? undefined : value;
+  return { process, input, output, invoked, returned: isUnknown ? Infinity : invoked + 5 };
+}
+
 /**
- * A line for each process: `w x 1` writes, `r x 1` reads, `r x -` finds nothing, `w x 1 ?` writes and never returns.
- * Operations at the same position of two lines overlap.
+ * Processes, with `|` between them: `w x 1` writes, `r x 1` reads, `r x -` finds nothing. Operations at the same
+ * position of two processes overlap, unless they name their time, as in `w x 1 @10-20` or `w x 1 @10-Infinity`.
  */
 export function historyOf(...processes: string[]): RegisterHistory {
-  return processes.flatMap((line, process) =>
-    line.split(', ').map((text, position): Step => {
-      const [op, key = '', value = '', unknown] = text.split(' ');
-      const given = value === '-' ? null : Number(value);
-      const input: RegisterOperation = op === 'w' ? { op: 'write', key, value: given } : { op: 'read', key };
-      return {
-        process,
-        input,
-        output: op === 'w' ? undefined : given,
-        invoked: 10 * position + process,
-        returned: unknown ? Infinity : 10 * position + process + 5,
-      };
-    }),
-  );
+  return processes
+    .join(' | ')
+    .split(' | ')
+    .flatMap((line, process) =>
+      line.split(', ').map((text, position): Step => {
+        const [op, key, value, time] = text.split(' ');
+        const [invoked = 10 * position + process, returned = invoked + 5] = time?.slice(1).split('-').map(Number) ?? [];
+        const given = value === '-' ? null : Number(value);
+        return { ...stepOf(op === 'w' ? 'write' : 'read', key!, given, process, invoked), returned };
+      }),
+    );
 }
 
 export function textOf(history: RegisterHistory): string {
@@ -67,50 +79,23 @@ export function* allHistories({ operations, processes, values }: Space): Generat
     for (const kinds of product<Kind>(process.map(() => KINDS))) {
       // Histories that begin with the other key differ only in the names of the keys.
       if (kinds[0]!.key !== 'x') continue;
-      for (const written of product(
-        kinds.map(({ op }, id): readonly Value[] => (op === 'write' ? (values ?? [id + 1]) : [null])),
-      )) {
-        const outputs = kinds.map(({ op, key }): readonly Value[] =>
-          op === 'write'
-            ? [null]
-            : [
-                ...new Set([
-                  null,
-                  ...kinds.flatMap((kind, id) => (kind.op === 'write' && kind.key === key ? [written[id]!] : [])),
-                ]),
-              ],
-        );
-        for (const read of product(outputs))
-          yield kinds.map((kind, id) => stepOf(kind, process[id]!, id, kind.op === 'write' ? written[id]! : read[id]!));
+      const writable = kinds.map(({ op }, id) => (op === 'write' ? (values ?? [id + 1]) : [null]));
+      for (const written of product(writable)) {
+        const readable = (key: string) => [...new Set([null, ...written.filter((_, id) => kinds[id]!.key === key)])];
+        for (const given of product(kinds.map(({ op, key }, id) => (op === 'write' ? [written[id]!] : readable(key)))))
+          yield kinds.map(({ op, key }, id) => stepOf(op, key, given[id]!, process[id]!, 10 * id));
       }
     }
   }
-}
-
-function stepOf({ op, key }: Kind, process: number, id: number, value: Value, isUnknown = false): Step {
-  const input: RegisterOperation = op === 'write' ? { op, key, value } : { op, key };
-  return {
-    process,
-    input,
-    output: op === 'write' || isUnknown ? undefined : value,
-    invoked: 10 * id,
-    returned: isUnknown ? Infinity : 10 * id + 5,
-  };
 }
 
 /** All ways to write a number as a sum of at most `terms` positive numbers, the greatest first. */
 function partitions(sum: number, terms: number, most: number): number[][] {
   if (sum === 0) return [[]];
   if (terms === 0) return [];
-  return Array.from({ length: Math.min(sum, most) }, (_, less) => Math.min(sum, most) - less).flatMap((first) =>
+  return many(Math.min(sum, most), (less) => Math.min(sum, most) - less).flatMap((first) =>
     partitions(sum - first, terms - 1, first).map((rest) => [first, ...rest]),
   );
-}
-
-function* product<Item>(lists: readonly (readonly Item[])[]): Generator<Item[]> {
-  const [first, ...rest] = lists;
-  if (!first) yield [];
-  else for (const item of first) for (const others of product(rest)) yield [item, ...others];
 }
 
 /**
@@ -134,12 +119,7 @@ export function randomHistory(random: Random, { operations, processes, values }:
     const source = random.chance(0.15)
       ? undefined
       : random.pick(random.chance(0.4) && likely.length > 0 ? likely : possible);
-    return stepOf(
-      kind,
-      process,
-      id,
-      kind.op === 'write' ? written[id]! : source === undefined ? null : written[source]!,
-      isUnknown,
-    );
+    const value = kind.op === 'write' ? written[id]! : source === undefined ? null : written[source]!;
+    return stepOf(kind.op, kind.key, value, process, 10 * id, isUnknown);
   });
 }

@@ -1,26 +1,14 @@
 import assert from 'node:assert/strict';
-import { checkCausal } from '../../../../src/engine/check/consistency/causal.ts';
-import { checkModel, type ConsistencyModel } from '../../../../src/engine/check/consistency/check-model.ts';
+import { checkModel } from '../../../../src/engine/check/consistency/check-model.ts';
 import { GENEROUS } from '../../../../src/engine/check/consistency/meter.ts';
-import type { RegisterHistory } from '../../../../src/engine/check/consistency/register-history.ts';
-import { checkSequentialRegisters } from '../../../../src/engine/check/consistency/sequential-registers.ts';
-import { checkPram } from '../../../../src/engine/check/consistency/pram.ts';
-import { checkSession, SESSION_GUARANTEES } from '../../../../src/engine/check/consistency/sessions.ts';
-import type { Consistency, Reason } from '../../../../src/engine/check/consistency/verdict.ts';
+import { SESSION_GUARANTEES } from '../../../../src/engine/check/consistency/sessions.ts';
+import type { Edge } from '../../../../src/engine/check/consistency/verdict.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { examples } from '../../examples.ts';
-import { verifyReason } from './evidence.ts';
-import { historyOf, randomHistory, textOf, type Step } from './histories.ts';
+import { verifyReason, type WeakModel } from './evidence.ts';
+import { historyOf, randomHistory, textOf } from './histories.ts';
 import { CONSISTENCY_MODELS, IMPLIES, strongestModels } from './hierarchy.ts';
-
-const unread = (process: number, invoked: number): Step => ({
-  process,
-  input: { op: 'read', key: 'x' },
-  output: null,
-  invoked,
-  returned: invoked + 5,
-});
 
 describe('histories from the literature', () => {
   examples(
@@ -67,139 +55,86 @@ describe('histories from the literature', () => {
       w x 1 | r x 1, w x 2 | r x 2, r x 1 → PRAM
     a value from thin air
       w x 1 | r x 7 → none
+    a stale read (Lamport 1979)
+      w x 1 | r x - @50 → sequential
+    a value that was written twice
+      w x 1 @0-100 | w x 2 @0-100 | w x 1 @0-100 | r x 1, r x 2, r x 1 → linearizable
+    a write of unknown outcome has happened if it was read, and may not have happened if it wasn't
+      w x 1 @0-Infinity | r x -, r x - → linearizable
+      w x 1 @0-Infinity | r x -, r x 1 → linearizable
+      w x 1 @0-Infinity | r x 1, r x - → read-your-writes, monotonic-writes, writes-follow-reads
     `,
-    (text) => strongestModels(historyOf(...text.split(' | '))).join(', ') || 'none',
+    (text) => strongestModels(historyOf(text)).join(', ') || 'none',
   );
-
-  it('a stale read (Lamport 1979)', () => {
-    assert.deepEqual(strongestModels([...historyOf('w x 1'), unread(1, 50)]), ['sequential']);
-  });
-
-  it('a value that was written twice', () => {
-    const history = atOnce(historyOf('w x 1', 'w x 2', 'w x 1', 'r x 1, r x 2, r x 1'));
-    assert.deepEqual(strongestModels(history), ['linearizable']);
-  });
 
   it('never violate a model that a stronger one implies', () => {
     const seen = new Set<string>();
     for (let seed = 1; seed <= seeds(1_500); seed++) {
       const random = Random.fromSeed(seed).split('hierarchy');
-      const history = randomHistory(random, {
-        operations: random.between(3, 9),
-        processes: 3,
-        ...(seed % 3 === 0 ? { values: [1, 2] } : {}),
-      });
-      const found = new Map(CONSISTENCY_MODELS.map((model) => [model, kindOf(history, model)]));
-      for (const model of CONSISTENCY_MODELS) {
-        if (found.get(model) === 'holds')
-          for (const weaker of IMPLIES[model])
-            assert.equal(found.get(weaker), 'holds', `${model} without ${weaker}: ${textOf(history)}`);
-      }
-      seen.add(strongestModels(history).join());
+      const space = { operations: random.between(3, 9), processes: 3, ...(seed % 3 === 0 && { values: [1, 2] }) };
+      const history = randomHistory(random, space);
+      const held = CONSISTENCY_MODELS.filter((model) => checkModel(history, model, GENEROUS).kind === 'holds');
+      for (const weaker of held.flatMap((model) => IMPLIES[model])) assert.ok(held.includes(weaker), textOf(history));
+      seen.add(held.join());
     }
     assert.ok(seen.size > 12, [...seen].join('\n'));
   });
+
+  it("leave a write of unknown outcome out of a session's order if nobody has read it", () => {
+    for (const guarantee of SESSION_GUARANTEES) {
+      const verdicts = ['r x -', 'r x 1'].map((read) =>
+        checkModel(historyOf('w x 1 @0-Infinity', read), guarantee, GENEROUS),
+      );
+      const orders = verdicts.map((verdict) => verdict.kind === 'holds' && verdict.orders.get('1'));
+      assert.deepEqual(orders, [[1], [0, 1]]);
+    }
+  });
 });
+
+/** The pattern with its process and operations, the arrows of its cycle, and those from which they follow. */
+function reasonOf(text: string): string {
+  const [model, lines] = text.split(': ') as [WeakModel, string];
+  const verdict = checkModel(historyOf(lines), model, GENEROUS);
+  assert.ok(verdict.kind === 'violated');
+  verifyReason(historyOf(lines), model, verdict.reason);
+  const { pattern, process, operations, edges, support } = verdict.reason;
+  const arrow = ({ from, kind, to, via }: Edge) => `${from} ${kind} ${to}${via === undefined ? '' : ` via ${via}`}`;
+  const head = `${pattern}${process === undefined ? '' : ` of ${process}`} [${operations.join(' ')}]`;
+  return [head, ...[edges, support].map((arrows) => arrows.map(arrow).join(', '))].filter(Boolean).join('; ');
+}
 
 describe('reasons', () => {
-  const reason = (verdict: Consistency): Reason =>
-    verdict.kind === 'violated' ? verdict.reason : assert.fail(verdict.kind);
-
-  it('have the names of the patterns', () => {
-    const pattern = (variant: 'CC' | 'CCv' | 'CM', ...lines: string[]) => {
-      const history = historyOf(...lines);
-      const found = reason(checkCausal(history, variant));
-      verifyReason(history, variant, found);
-      return found.pattern;
-    };
-    assert.equal(pattern('CC', 'r x 7'), 'ThinAirRead');
-    assert.equal(pattern('CC', 'r x 1, w x 1'), 'CyclicCO');
-    assert.equal(pattern('CC', 'w x 1, r x -'), 'WriteCOInitRead');
-    assert.equal(pattern('CC', 'w x 1, w x 2, r x 1'), 'WriteCORead');
-    assert.equal(pattern('CCv', 'w x 1', 'w x 2', 'r x 1, r x 2', 'r x 2, r x 1'), 'CyclicCF');
-    assert.equal(pattern('CM', 'w x 1, w y 1', 'w x 2, r x 2, r y 1, r x 1, r x 2'), 'CyclicHB');
-    assert.equal(pattern('CM', 'w z 1, w x 1, w y 1', 'w x 2, r z -, r y 1, r x 2'), 'WriteHBInitRead');
-  });
-
-  it('are cycles, with the reasons for their arrows', () => {
-    const ring = reason(checkCausal(historyOf('w x 1', 'r x 1, w y 2', 'r y 2, r x -'), 'CC'));
-    assert.deepEqual(ring.operations, [0, 1, 2, 3, 4]);
-    assert.deepEqual(
-      ring.edges.map(({ from, to, kind }) => `${from} ${kind} ${to}`),
-      ['0 reads-from 1', '1 session 2', '2 reads-from 3', '3 session 4', '4 read-before 0'],
-    );
-    const dekker = reason(checkSequentialRegisters(historyOf('w x 1, r y -', 'w y 1, r x -')));
-    assert.deepEqual(dekker.edges.map(({ kind }) => kind).sort(), ['read-before', 'read-before', 'session', 'session']);
-    const back = reason(checkSession(historyOf('w x 1, w x 2', 'r x 2, r x 1'), 'monotonic-reads'));
-    assert.equal(back.process, 1);
-    assert.deepEqual(back.edges, [
-      { from: 0, to: 1, kind: 'session' },
-      { from: 1, to: 0, kind: 'overwritten', via: 3 },
-    ]);
-    assert.deepEqual(
-      back.support.map(({ from, to, kind }) => `${from} ${kind} ${to}`),
-      ['1 reads-from 2', '2 session 3', '0 reads-from 3'],
-    );
-  });
-
-  it("name the reads that can't be matched if values are written more than once", () => {
-    const noise = ['w z 1, w z 1, r z 1', 'w z 1, r z 1, r z 1'];
-    const found = reason(checkPram(historyOf('w x 1, w x 2, w x 1', 'r x 2, r x 1, r x 2', ...noise)));
-    assert.equal(found.pattern, 'no-sources');
-    assert.deepEqual(found.operations, [0, 1, 2, 3, 4, 5]);
-    assert.deepEqual(
-      found.edges.map(({ from, to, kind }) => `${from} ${kind} ${to}`),
-      ['1 may-read 3', '0 may-read 4', '2 may-read 4', '1 may-read 5'],
-    );
-    // If the other reads can't save the model, the reason names a pattern instead.
-    assert.equal(reason(checkPram(historyOf('w x 1, w x 2, w y 3', 'r y 3, r x 1', ...noise))).pattern, 'PRAM');
-  });
+  examples(
+    `
+    have the names of the patterns
+      CC: r x 7 → ThinAirRead of 0 [0]
+      CC: r x 1, w x 1 → CyclicCO [0 1]; 0 session 1, 1 reads-from 0
+      CC: w x 1, r x - → WriteCOInitRead [0 1]; 0 session 1, 1 read-before 0
+      CC: w x 1, w x 2, r x 1 → WriteCORead [0 1 2]; 0 session 1, 1 overwritten 0 via 2; 1 session 2, 0 reads-from 2
+      CCv: w x 1 | w x 2 | r x 1, r x 2 | r x 2, r x 1
+        → CyclicCF [0 1 2 3 4 5]; 0 overwritten 1 via 3, 1 overwritten 0 via 5; 0 reads-from 2, 2 session 3, 1
+        reads-from 3, 1 reads-from 4, 4 session 5, 0 reads-from 5
+      CM: w x 1, w y 1 | w x 2, r x 2, r y 1, r x 1, r x 2
+        → CyclicHB of 1 [0 2 5 6]; 0 overwritten 2 via 6, 2 overwritten 0 via 5; 0 reads-from 5, 5 session 6, 2
+        reads-from 6, 2 session 5
+      CM: w z 1, w x 1, w y 1 | w x 2, r z -, r y 1, r x 2
+        → WriteHBInitRead of 1 [0 1 2 3 4 5 6]; 0 session 1, 1 overwritten 3 via 6, 3 session 4, 4 read-before 0; 1
+        session 2, 2 reads-from 5, 5 session 6, 3 reads-from 6
+    are cycles, with the reasons for their arrows
+      CC: w x 1 | r x 1, w y 2 | r y 2, r x -
+        → WriteCOInitRead [0 1 2 3 4]; 0 reads-from 1, 1 session 2, 2 reads-from 3, 3 session 4, 4 read-before 0
+      sequential: w x 1, r y - | w y 1, r x -
+        → cycle [0 1 2 3]; 0 session 1, 1 read-before 2, 2 session 3, 3 read-before 0
+      monotonic-reads: w x 1, w x 2 | r x 2, r x 1
+        → monotonic-reads of 1 [0 1 2 3]; 0 session 1, 1 overwritten 0 via 3; 1 reads-from 2, 2 session 3, 0 reads-from
+        3
+    name the reads that can't be matched if values are written more than once, or a pattern if none can save the model
+      PRAM: w x 1, w x 2, w x 1 | r x 2, r x 1, r x 2 | w z 1, w z 1, r z 1 | w z 1, r z 1, r z 1
+        → no-sources [0 1 2 3 4 5]; 1 may-read 3, 0 may-read 4, 2 may-read 4, 1 may-read 5
+      PRAM: w x 1, w x 2, w y 3 | r y 3, r x 1 | w z 1, w z 1, r z 1 | w z 1, r z 1, r z 1
+        → PRAM of 1 [0 1 2 3 4]; 0 session 1, 1 overwritten 0 via 4; 1 session 2, 2 reads-from 3, 3 session 4, 0
+        reads-from 4
+    `,
+    reasonOf,
+  );
 });
-
-describe('operations of unknown outcome', () => {
-  const unknown: Step = {
-    process: 0,
-    input: { op: 'write', key: 'x', value: 1 },
-    output: undefined,
-    invoked: 0,
-    returned: Infinity,
-  };
-  const read = (output: number | null, at: number): Step => ({
-    process: 1,
-    input: { op: 'read', key: 'x' },
-    output,
-    invoked: at,
-    returned: at + 1,
-  });
-
-  it("have happened if they were read, and may not have happened if they weren't", () => {
-    for (const model of CONSISTENCY_MODELS) {
-      assert.equal(kindOf([unknown, read(null, 5), read(null, 7)], model), 'holds', model);
-      assert.equal(kindOf([unknown, read(null, 5), read(1, 7)], model), 'holds', model);
-    }
-    assert.equal(kindOf([unknown, read(1, 5), read(null, 7)], 'monotonic-reads'), 'violated');
-  });
-
-  it('are left out of orders if nobody has read them', () => {
-    const orders = (history: RegisterHistory) =>
-      SESSION_GUARANTEES.map((guarantee) => {
-        const verdict = checkSession(history, guarantee);
-        return verdict.kind === 'holds' ? verdict.orders.get('1') : assert.fail(verdict.kind);
-      });
-    for (const order of orders([unknown, read(null, 5)])) assert.deepEqual(order, [1]);
-    for (const order of orders([unknown, read(1, 5)])) assert.deepEqual(order, [0, 1]);
-  });
-});
-
-/** Makes all operations concurrent, except those of process 3. */
-function atOnce(history: RegisterHistory): RegisterHistory {
-  return history.map((operation, id) => ({
-    ...operation,
-    invoked: operation.process === 3 ? id : 0,
-    returned: operation.process === 3 ? id + 0.5 : 100,
-  }));
-}
-
-function kindOf(history: RegisterHistory, model: ConsistencyModel): string {
-  return checkModel(history, model, GENEROUS).kind;
-}

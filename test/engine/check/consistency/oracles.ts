@@ -4,12 +4,15 @@ import type { RegisterHistory, Value } from '../../../../src/engine/check/consis
 import type { SessionGuarantee } from '../../../../src/engine/check/consistency/sessions.ts';
 import type { History } from '../../../../src/engine/check/history.ts';
 import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
+import { many, permutations, product, without } from '../kit.ts';
 
 type Before = (one: number, other: number) => boolean;
+/** Whether an operation is right, given the last write to each key. */
+type Right = (id: number, last: ReadonlyMap<string, number>) => boolean;
 /** The write whose value each read returned; null if the read found nothing. */
 type Sources = ReadonlyMap<number, number | null>;
 
-const inSession =
+export const inSession =
   (history: History<unknown, unknown>): Before =>
   (one, other) =>
     history[one]!.process === history[other]!.process &&
@@ -31,39 +34,26 @@ export function isSequential<State, Input, Output>(
       const { input, output } = history[id]!;
       const part = model.partOf?.(input) ?? '';
       const after = model.apply(states.get(part) ?? model.initial, input, output);
-      return (
-        after !== undefined &&
-        extend(
-          left.filter((other) => other !== id && !session(other, id)),
-          new Map(states).set(part, after),
-        )
-      );
+      const rest = left.filter((other) => other !== id && !session(other, id));
+      return after !== undefined && extend(rest, new Map(states).set(part, after));
     });
   return extend([...history.keys()], new Map());
 }
 
-/** Whether some order of the items respects `before` and is right for each item, given the last write to each key. */
-function someOrder(
-  history: RegisterHistory,
-  items: readonly number[],
-  before: Before,
-  isRight: (id: number, last: ReadonlyMap<string, number>) => boolean,
-): boolean {
+/** Whether some order of the items respects `before` and is right for each item. */
+function someOrder(history: RegisterHistory, items: readonly number[], before: Before, isRight: Right): boolean {
   if (items.some((id) => before(id, id))) return false;
   const extend = (left: readonly number[], last: ReadonlyMap<string, number>): boolean =>
     left.length === 0 ||
     left.some((id) => {
       if (left.some((other) => other !== id && before(other, id)) || !isRight(id, last)) return false;
       const { input } = history[id]!;
-      return extend(
-        left.filter((other) => other !== id),
-        input.op === 'write' ? new Map(last).set(input.key, id) : last,
-      );
+      return extend(without(left, id), input.op === 'write' ? new Map(last).set(input.key, id) : last);
     });
   return extend(items, new Map());
 }
 
-class Registers {
+export class Registers {
   readonly history: RegisterHistory;
   readonly session: Before;
 
@@ -102,14 +92,10 @@ class Registers {
   /** Whether this holds for some assignment of reads to writes of the same value. */
   someSources(ids: readonly number[], holds: (sources: Sources) => boolean): boolean {
     const reads = ids.filter((id) => !this.isWrite(id));
-    const extend = (position: number, sources: Sources): boolean => {
-      const read = reads[position];
-      if (read === undefined) return holds(sources);
-      return [null, ...ids.filter((id) => this.isWrite(id) && this.sameKey(id, read))].some(
-        (source) => this.gives(read, source) && extend(position + 1, new Map(sources).set(read, source)),
-      );
-    };
-    return extend(0, new Map());
+    const writes = [null, ...ids.filter((id) => this.isWrite(id))];
+    const sourcesOf = (read: number) =>
+      writes.filter((id) => (id === null || this.sameKey(id, read)) && this.gives(read, id));
+    return product(reads.map(sourcesOf)).some((chosen) => holds(new Map(reads.map((read, at) => [read, chosen[at]!]))));
   }
 
   processes(ids: readonly number[]): number[] {
@@ -120,18 +106,11 @@ class Registers {
 /** Each process has an order of all writes and its own reads that respects sessions and explains the reads. */
 export function isPram(history: RegisterHistory): boolean {
   const registers = new Registers(history);
-  const isRight = (id: number, last: ReadonlyMap<string, number>) =>
-    registers.isWrite(id) || registers.gives(id, last.get(history[id]!.input.key));
-  return registers.someOutcome((ids) =>
-    registers.processes(ids).every((process) =>
-      someOrder(
-        history,
-        ids.filter((id) => registers.isWrite(id) || history[id]!.process === process),
-        registers.session,
-        isRight,
-      ),
-    ),
-  );
+  const isRight: Right = (id, last) => registers.isWrite(id) || registers.gives(id, last.get(history[id]!.input.key));
+  return registers.someOutcome((ids) => {
+    const viewOf = (process: number) => ids.filter((id) => registers.isWrite(id) || history[id]!.process === process);
+    return registers.processes(ids).every((process) => someOrder(history, viewOf(process), registers.session, isRight));
+  });
 }
 
 /**
@@ -141,31 +120,11 @@ export function isPram(history: RegisterHistory): boolean {
 export function isCausal(history: RegisterHistory, variant: CausalVariant): boolean {
   const registers = new Registers(history);
   return registers.someOutcome((ids) =>
-    registers.someSources(ids, (sources) =>
-      isCausalWith(
-        registers,
-        ids,
-        variant,
-        (id, last) => (last.get(history[id]!.input.key) ?? null) === sources.get(id),
-      ),
-    ),
+    registers.someSources(ids, (sources) => isCausalWith(registers, ids, variant, sources)),
   );
 }
 
-/** The same by values alone: two processes may explain the same read with different writes. */
-export function isCausalByValues(history: RegisterHistory, variant: CausalVariant): boolean {
-  const registers = new Registers(history);
-  return registers.someOutcome((ids) =>
-    isCausalWith(registers, ids, variant, (id, last) => registers.gives(id, last.get(history[id]!.input.key))),
-  );
-}
-
-function isCausalWith(
-  registers: Registers,
-  ids: readonly number[],
-  variant: CausalVariant,
-  isRead: (id: number, last: ReadonlyMap<string, number>) => boolean,
-): boolean {
+function isCausalWith(registers: Registers, ids: readonly number[], variant: CausalVariant, sources: Sources): boolean {
   const { history, session } = registers;
   const place = new Map(ids.map((id, position) => [id, position]));
   const sessions = ids.flatMap((one, before) =>
@@ -177,12 +136,11 @@ function isCausalWith(
     const explains = (before: Before, isVisible: (other: number, id: number) => boolean) =>
       ids.every((id) => {
         const past = ids.filter((other) => other === id || causal(other, id));
-        return someOrder(
-          history,
-          past,
-          before,
-          (other, last) => registers.isWrite(other) || !isVisible(other, id) || isRead(other, last),
-        );
+        const isRight: Right = (other, last) =>
+          registers.isWrite(other) ||
+          !isVisible(other, id) ||
+          (last.get(history[other]!.input.key) ?? null) === sources.get(other);
+        return someOrder(history, past, before, isRight);
       });
     const itself: Before = (other, id) => other === id;
     if (variant === 'CC') return explains(causal, itself);
@@ -196,15 +154,12 @@ function isCausalWith(
 /** The definitions of sessions.ts: an order of writes for each process, and sets of writes that its reads see. */
 export function keepsTo(history: RegisterHistory, guarantee: SessionGuarantee): boolean {
   const registers = new Registers(history);
-  return registers.someOutcome(
-    (ids) =>
-      registers.someSources(ids, () => true) &&
-      (guarantee === 'writes-follow-reads'
-        ? registers.someSources(ids, (sources) =>
-            registers.processes(ids).every((process) => hasView(registers, ids, process, guarantee, sources)),
-          )
-        : registers.processes(ids).every((process) => hasView(registers, ids, process, guarantee))),
-  );
+  return registers.someOutcome((ids) => {
+    const haveViews = (sources?: Sources) =>
+      registers.processes(ids).every((process) => hasView(registers, ids, process, guarantee, sources));
+    if (guarantee === 'writes-follow-reads') return registers.someSources(ids, haveViews);
+    return registers.someSources(ids, () => true) && haveViews();
+  });
 }
 
 function hasView(
@@ -266,14 +221,9 @@ function explainable(
   const extend = (position: number, earlier: ReadonlySet<number>): boolean => {
     const read = reads[position];
     if (read === undefined) return true;
+    const lastOf = (seen: ReadonlySet<number>) => order.findLast((id) => seen.has(id) && registers.sameKey(id, read));
     return subsets(order).some(
-      (seen) =>
-        isSeen(read, seen, earlier) &&
-        gives(
-          read,
-          order.findLast((write) => seen.has(write) && registers.sameKey(write, read)),
-        ) &&
-        extend(position + 1, seen),
+      (seen) => isSeen(read, seen, earlier) && gives(read, lastOf(seen)) && extend(position + 1, seen),
     );
   };
   return extend(0, new Set());
@@ -295,21 +245,13 @@ function allPartialOrders(size: number): boolean[][][] {
     const others = [...smaller.keys()];
     return subsets(others).flatMap((below) =>
       subsets(others).flatMap((above) => {
-        const isOrder =
-          [...below].every((one) => [...above].every((other) => smaller[one]![other]!)) &&
-          others.every(
-            (one) =>
-              (!below.has(one) ? [...below].every((other) => !smaller[one]![other]) : true) &&
-              (!above.has(one) ? [...above].every((other) => !smaller[other]![one]) : true),
-          );
-        return isOrder
-          ? [
-              [
-                ...smaller.map((row, one) => [...row, below.has(one)]),
-                [...others.map((other) => above.has(other)), false],
-              ],
-            ]
-          : [];
+        const isClosed = (one: number) =>
+          (below.has(one) || [...below].every((other) => !smaller[one]![other])) &&
+          (above.has(one) || [...above].every((other) => !smaller[other]![one]));
+        const isBetween = [...below].every((one) => [...above].every((other) => smaller[one]![other]!));
+        if (!isBetween || !others.every(isClosed)) return [];
+        const last = [...others.map((other) => above.has(other)), false];
+        return [[...smaller.map((row, one) => [...row, below.has(one)]), last]];
       }),
     );
   });
@@ -318,23 +260,9 @@ function allPartialOrders(size: number): boolean[][][] {
 function linearExtensions(items: readonly number[], before: Before): number[][] {
   if (items.length === 0) return [[]];
   const first = items.filter((item) => items.every((other) => !before(other, item)));
-  return first.flatMap((item) =>
-    linearExtensions(
-      items.filter((other) => other !== item),
-      before,
-    ).map((rest) => [item, ...rest]),
-  );
-}
-
-function permutations(items: readonly number[]): number[][] {
-  return items.length === 0
-    ? [[]]
-    : items.flatMap((item) => permutations(items.filter((other) => other !== item)).map((rest) => [item, ...rest]));
+  return first.flatMap((item) => linearExtensions(without(items, item), before).map((rest) => [item, ...rest]));
 }
 
 function subsets(items: readonly number[]): ReadonlySet<number>[] {
-  return Array.from(
-    { length: 1 << items.length },
-    (_, bits) => new Set(items.filter((_, position) => (bits >> position) & 1)),
-  );
+  return many(1 << items.length, (bits) => new Set(items.filter((_, position) => (bits >> position) & 1)));
 }

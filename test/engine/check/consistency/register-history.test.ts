@@ -1,72 +1,34 @@
 import assert from 'node:assert/strict';
 import { registerHistoryOf, type ForeignInput } from '../../../../src/engine/check/consistency/register-history.ts';
-import type { Operation } from '../../../../src/engine/check/history.ts';
-import { strongestModels } from './hierarchy.ts';
+import type { History } from '../../../../src/engine/check/history.ts';
+import { operationsOf } from '../linearizability/notation.ts';
+import { textOf } from './histories.ts';
 
-const at = (
-  process: number,
-  place: number,
-  input: ForeignInput,
-  output?: unknown,
-): Operation<ForeignInput, unknown> => ({ process, input, output, invoked: 10 * place, returned: 10 * place + 5 });
+const foreign = (text: string) => operationsOf(text) as History<ForeignInput, unknown>;
 
 describe('a history of registers by key', () => {
   it('can be made of a single register, of keyed registers, or of a key-value store', () => {
-    assert.deepEqual(
-      registerHistoryOf([at(0, 0, { op: 'write', value: 1 }), at(1, 1, { op: 'read' }, 1)]).map(
-        ({ input, output }) => ({ input, output }),
-      ),
-      [
-        { input: { op: 'write', key: '', value: 1 }, output: undefined },
-        { input: { op: 'read', key: '' }, output: 1 },
-      ],
+    const [write] = foreign('write 1');
+    const keyed = { ...write!, input: { key: 'x', input: write!.input } as ForeignInput };
+    const converted = { ...write, input: { op: 'write', key: 'x', value: 1 }, output: undefined };
+    assert.deepEqual(registerHistoryOf([keyed]), [converted]);
+    assert.equal(textOf(registerHistoryOf(foreign('write 1, read = 1'))), '-1: write  1, -2: read  1');
+    assert.equal(
+      textOf(registerHistoryOf(foreign('x.put "a", x.get = "", x.put ""'))),
+      '-1: write x a, -2: read x null, -3: write x null',
     );
-    const keyed = registerHistoryOf([
-      at(0, 0, { key: 'x', input: { op: 'write', value: 1 } }),
-      at(1, 1, { key: 'y', input: { op: 'read' } }, null),
-    ]);
-    assert.deepEqual(
-      keyed.map(({ input }) => input.key),
-      ['x', 'y'],
-    );
-    const store = registerHistoryOf([
-      at(0, 0, { op: 'put', key: 'x', value: 'a' }),
-      at(1, 1, { op: 'get', key: 'x' }, ''),
-      at(1, 2, { op: 'put', key: 'x', value: '' }),
-    ]);
-    assert.deepEqual(
-      store.map(({ input, output }) => (input.op === 'write' ? input.value : output)),
-      ['a', null, null],
-    );
-    assert.deepEqual(strongestModels(store), ['sequential']);
   });
 
   it("treats a register's initial value like a missing write", () => {
-    const history = registerHistoryOf(
-      [
-        at(0, 0, { op: 'read' }, 0),
-        at(0, 1, { op: 'write', value: 1 }),
-        at(0, 2, { op: 'write', value: 0 }),
-        at(1, 3, { op: 'read' }, 0),
-      ],
-      0,
+    assert.equal(
+      textOf(registerHistoryOf(foreign('read = 0, write 1, write 0'), 0)),
+      '-1: read  null, -2: write  1, -3: write  null',
     );
-    assert.deepEqual(
-      history.map(({ input, output }) => (input.op === 'write' ? input.value : output)),
-      [null, 1, null, null],
-    );
-    assert.deepEqual(strongestModels(history), ['linearizable']);
   });
 
   it('has no operations that read and write at once', () => {
-    assert.throws(
-      () =>
-        registerHistoryOf([at(0, 0, { op: 'write', value: 1 }), at(0, 1, { op: 'cas', expected: 1, value: 2 }, true)]),
-      /^RangeError: Operation 1 is a cas, which reads and writes at once/,
-    );
-    assert.throws(
-      () => registerHistoryOf([at(0, 0, { op: 'append', key: 'x', value: 'a' })]),
-      /Operation 0 is a append/,
-    );
+    const message = /^RangeError: Operation 1 is a cas, which reads and writes at once/;
+    assert.throws(() => registerHistoryOf(foreign('write 1, cas 1 2 = true')), message);
+    assert.throws(() => registerHistoryOf(foreign('x.append "a"')), /Operation 0 is a append/);
   });
 });

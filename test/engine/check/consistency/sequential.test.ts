@@ -3,10 +3,11 @@ import { registersByKey } from '../../../../src/engine/check/consistency/registe
 import { checkSequentialRegisters } from '../../../../src/engine/check/consistency/sequential-registers.ts';
 import { checkSequential } from '../../../../src/engine/check/consistency/sequential.ts';
 import type { Operation } from '../../../../src/engine/check/history.ts';
-import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
-import { keyed, queue, type Content, type QueueInput } from '../../../../src/engine/check/linearizability/models.ts';
+import { keyed, queue } from '../../../../src/engine/check/linearizability/models.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
+import { without } from '../kit.ts';
+import { operationsOf, type AnyHistory, type AnyModel } from '../linearizability/notation.ts';
 import { OBJECTS, type RandomObject } from '../random-objects.ts';
 import { verifySequence } from './evidence.ts';
 import { historyOf } from './histories.ts';
@@ -33,13 +34,8 @@ function randomHistory({ model, inputOf, outputOf }: RandomObject, random: Rando
     assert.ok(after !== undefined);
     if (!isUnknown || random.chance(0.5)) states.set(part, after);
     const invoked = 10 * id + delays[process % 3]!;
-    return {
-      process,
-      input,
-      output: isUnknown ? undefined : outputOf(input, state),
-      invoked,
-      returned: isUnknown ? Infinity : invoked + 5,
-    };
+    const output = isUnknown ? undefined : outputOf(input, state);
+    return { process, input, output, invoked, returned: isUnknown ? Infinity : invoked + 5 };
   });
   for (let changes = random.integer(6); changes > 0; changes--) change(random, history);
   return history;
@@ -55,25 +51,20 @@ function change<Input, Output>(random: Random, history: Operation<Input, Output>
 }
 
 /** The verdict matches the oracle's, and its evidence holds. */
-function compare<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: readonly Operation<Input, Output>[],
-): string {
+function compare(model: AnyModel, history: AnyHistory): string {
   const verdict = checkSequential(model, history);
   assert.equal(verdict.kind, isSequential(model, history) ? 'holds' : 'violated', JSON.stringify(history));
   if (verdict.kind === 'holds') verifySequence(model, history, verdict.orders.get('') ?? assert.fail());
   if (verdict.kind === 'violated') {
     const { operations } = verdict.reason;
-    const without = (left: readonly number[]) =>
-      history.map((operation, id) =>
-        left.includes(id) ? operation : { ...operation, output: undefined, returned: Infinity },
+    const unknown = { output: undefined, returned: Infinity };
+    const holdsWith = (left: readonly number[]) =>
+      isSequential(
+        model,
+        history.map((each, id) => (left.includes(id) ? each : { ...each, ...unknown })),
       );
-    assert.ok(!isSequential(model, without(operations)), 'the others have to do with it');
-    for (const id of operations)
-      assert.ok(
-        isSequential(model, without(operations.filter((other) => other !== id))),
-        `${id} has nothing to do with it`,
-      );
+    assert.ok(!holdsWith(operations), 'the others have to do with it');
+    for (const id of operations) assert.ok(holdsWith(without(operations, id)), `${id} has nothing to do with it`);
   }
   return verdict.kind;
 }
@@ -92,31 +83,17 @@ describe('sequential consistency', () => {
 
   it("isn't local: a queue with two keys may be sequential for each key, but not as a whole", () => {
     // Herlihy and Wing 1990, section 3.3.
-    const queues = keyed(queue);
-    const at = (process: number, place: number, key: string, input: QueueInput, output: Content) => ({
-      process,
-      input: { key, input },
-      output,
-      invoked: 10 * place,
-      returned: 10 * place + 5,
+    const text = 'p.enqueue 1, q.enqueue 2, q.enqueue 1 @10, p.enqueue 2 @10, p.dequeue = 2 @20, q.dequeue = 1 @20';
+    const history = operationsOf(text).map((operation, id) => {
+      const { key, ...input } = operation.input as { key: string };
+      return { ...operation, process: id % 2, input: { key, input } };
     });
-    const history = [
-      at(0, 0, 'p', { op: 'enqueue', value: 'x' }, null),
-      at(1, 0, 'q', { op: 'enqueue', value: 'y' }, null),
-      at(0, 1, 'q', { op: 'enqueue', value: 'x' }, null),
-      at(1, 1, 'p', { op: 'enqueue', value: 'y' }, null),
-      at(0, 2, 'p', { op: 'dequeue' }, 'y'),
-      at(1, 2, 'q', { op: 'dequeue' }, 'x'),
-    ];
-    for (const key of ['p', 'q'])
-      assert.equal(
-        checkSequential(
-          queues,
-          history.filter(({ input }) => input.key === key),
-        ).kind,
-        'holds',
+    const kindOn = (keys: string) =>
+      compare(
+        keyed(queue),
+        history.filter(({ input }) => keys.includes(input.key)),
       );
-    assert.equal(checkSequential(queues, history).kind, 'violated');
+    assert.deepEqual(['p', 'q', 'pq'].map(kindOn), ['holds', 'holds', 'violated']);
   });
 
   it('names exactly the operations that contradict each other', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { replayChanged, type Outcome } from '../../../../src/engine/check/counterfactual/replay-changed.ts';
+import { replayChanged } from '../../../../src/engine/check/counterfactual/replay-changed.ts';
 import { actionsOf, type PastActions } from '../../../../src/engine/check/counterfactual/actions.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
 import { flawedServer, RAFT_FLAWS } from '../../../../src/engine/protocols/raft/flaws.ts';
@@ -9,49 +9,37 @@ import { chaosOf, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Action, Schedule } from '../../../../src/engine/sim/schedule.ts';
+import type { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import type { System } from '../../../../src/engine/sim/system.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { actionOf } from '../../sim/script.ts';
 import { end } from '../shrinking/minimality.ts';
 
-const SEED = 7;
-
-const actions = (system: System<RaftMessage>, schedule: Schedule, until: Micros, seed = SEED) =>
-  end(actionsOf(system, seed, schedule, until));
-
-function outcomeOf(
-  system: System<RaftMessage>,
-  done: PastActions,
-  until: Micros,
-  watch: (seen: RaftSafety) => (simulator: Parameters<RaftSafety['afterStep']>[0]) => string | undefined,
-  seed = SEED,
-): Outcome {
-  return end(replayChanged({ system, seed, done, until, watch: watch(new RaftSafety()) }));
+interface Past {
+  readonly system: System<RaftMessage>;
+  readonly seed: number;
+  readonly schedule: Schedule;
+  readonly until: Micros;
 }
 
-const nothing = () => () => undefined;
-const anyProperty = (safety: RaftSafety) => (simulator: Parameters<RaftSafety['afterStep']>[0]) =>
-  safety.afterStep(simulator)[0]?.property;
+const doneIn = ({ system, seed, schedule, until }: Past) => end(actionsOf(system, seed, schedule, until));
 
-function eventsOf(system: System<RaftMessage>, schedule: Schedule, until: Micros, seed = SEED): readonly string[] {
+type Watch = (simulator: Simulator<RaftMessage>) => string | undefined;
+
+const replayed = ({ system, seed, until }: Past, done: PastActions, watch: Watch = () => undefined) =>
+  end(replayChanged({ system, seed, done, until, watch }));
+
+function eventsOf({ system, seed, until }: Past, schedule: Schedule): readonly string[] {
   const run = new Run({ system, seed, schedule });
   run.advanceUntil(until);
-  return Array.from({ length: run.trace.length }, (_, id) => JSON.stringify(run.trace.at(id)));
+  return [...run.trace].map((event) => JSON.stringify(event));
 }
 
 /** A run with manual actions at all kinds of moments: before a moment, between its steps, and on messages. */
-function handmade(seed: number): {
-  readonly system: System<RaftMessage>;
-  readonly schedule: Schedule;
-  readonly until: Micros;
-} {
+function handmade(seed: number): Past {
   const random = Random.fromSeed(seed);
-  const system = raftSystem({
-    ...DEFAULT_RAFT,
-    clients: 2,
-    thinkTime: 60 * MILLISECOND,
-    latency: { kind: 'constant', value: 10 * MILLISECOND },
-  });
+  const latency = { kind: 'constant', value: 10 * MILLISECOND } as const;
+  const system = raftSystem({ ...DEFAULT_RAFT, clients: 2, thinkTime: 60 * MILLISECOND, latency });
   const run = new Run({ system, seed });
   const node = () => random.integer(5);
   run.advanceTo(system.nodes.length);
@@ -62,13 +50,8 @@ function handmade(seed: number): {
     const flight = run.at(run.steps).messagesInFlight();
     const message = random.pick(flight)?.id ?? 0;
     const actions: readonly Action[] = [
-      { kind: 'crash', node: node() },
-      { kind: 'restart', node: node() },
-      { kind: 'pause', node: node() },
-      { kind: 'resume', node: node() },
-      { kind: 'drop', message },
-      { kind: 'deliver', message },
-      { kind: 'copy', message },
+      ...(['crash', 'restart', 'pause', 'resume'] as const).map((kind) => ({ kind, node: node() })),
+      ...(['drop', 'deliver', 'copy'] as const).map((kind) => ({ kind, message })),
       { kind: 'delay', message, by: 7 * MILLISECOND },
       actionOf('partition e0+e1+e5 e2+e3+e4+e6'),
       { kind: 'heal' },
@@ -77,21 +60,16 @@ function handmade(seed: number): {
     const action = random.pick(actions);
     if (action && run.at(run.steps).objection(action) === undefined) run.act(trace.timeOf(run.steps), action);
   }
-  return { system, schedule: run.schedule, until: run.trace.timeOf(run.steps) };
+  return { system, seed, schedule: run.schedule, until: run.trace.timeOf(run.steps) };
 }
 
 describe('what was done to a run', () => {
   it('gives the same run again, whatever it was', () => {
     for (let seed = 1; seed <= 25; seed++) {
-      const { system, schedule, until } = handmade(seed);
-      const done = actions(system, schedule, until, seed);
-      assert.equal(done.actions.length, schedule.length);
-      const again = outcomeOf(system, done, until, nothing, seed);
-      assert.deepEqual(
-        eventsOf(system, again.schedule, until, seed),
-        eventsOf(system, schedule, until, seed),
-        `seed ${seed}`,
-      );
+      const past = handmade(seed);
+      const done = doneIn(past);
+      assert.equal(done.actions.length, past.schedule.length);
+      assert.deepEqual(eventsOf(past, replayed(past, done).schedule), eventsOf(past, past.schedule), `seed ${seed}`);
     }
   });
 
@@ -99,25 +77,19 @@ describe('what was done to a run', () => {
     const system = raftSystem({ ...DEFAULT_RAFT, clients: 2, thinkTime: 100 * MILLISECOND });
     const nodes = system.nodes.map((_, node) => node);
     for (let seed = 1; seed <= 5; seed++) {
-      const schedule = randomSchedule(Random.fromSeed(seed), {
-        ...chaosOf('hostile', { nodes, from: 200 * MILLISECOND, until: 4 * SECOND }),
-        interval: 100 * MILLISECOND,
-      });
-      const done = actions(system, schedule, 2 * SECOND, seed);
+      const chaos = chaosOf('hostile', { nodes, from: 200 * MILLISECOND, until: 4 * SECOND });
+      const schedule = randomSchedule(Random.fromSeed(seed), { ...chaos, interval: 100 * MILLISECOND });
+      const past = { system, seed, schedule, until: 2 * SECOND };
+      const [done, longer] = [doneIn(past), { ...past, until: 5 * SECOND }];
       assert.ok(done.actions.length > 0 && done.rest.length > 0);
-      const again = outcomeOf(system, done, 2 * SECOND, nothing, seed);
-      assert.deepEqual(
-        eventsOf(system, again.schedule, 5 * SECOND, seed),
-        eventsOf(system, schedule, 5 * SECOND, seed),
-        `seed ${seed}`,
-      );
+      assert.deepEqual(eventsOf(longer, replayed(past, done).schedule), eventsOf(longer, schedule), `seed ${seed}`);
     }
   });
 
   it('is found again even if counting events would miss it', () => {
     const flawed = raftSystem({ ...DEFAULT_RAFT, servers: 3 }, flawedServer(RAFT_FLAWS[1]));
     const sound = raftSystem({ ...DEFAULT_RAFT, servers: 3 });
-    const run = new Run<RaftMessage>({ system: flawed, seed: SEED });
+    const run = new Run<RaftMessage>({ system: flawed, seed: 7 });
     run.advanceTo(sound.nodes.length);
     const act = (action: Action) =>
       run.act(run.trace.timeOf(run.steps) + (action.kind === 'network' ? 10 * MILLISECOND : 0), action);
@@ -135,59 +107,38 @@ describe('what was done to a run', () => {
     act({ kind: 'fire', node: 2, timer: 'election' });
     act({ kind: 'deliver', message: inFlight(2, 1) });
     act({ kind: 'deliver', message: inFlight(1, 2) });
-    const until = run.trace.timeOf(run.steps);
-    const done = actions(flawed, run.schedule, until);
-    assert.equal(outcomeOf(flawed, done, until, anyProperty).failure?.message, 'election-safety');
-    const kept = outcomeOf(sound, done, until, anyProperty);
-    assert.equal(kept.failure, undefined);
+    const past = { system: flawed, seed: 7, schedule: run.schedule, until: run.trace.timeOf(run.steps) };
+    const done = doneIn(past);
+    const outcomeOf = (system: System<RaftMessage>, omitted?: Action['kind']) => {
+      const safety = new RaftSafety();
+      const watch: Watch = (simulator) => safety.afterStep(simulator)[0]?.property;
+      const actions = done.actions.filter(({ action }) => action.kind !== omitted);
+      const { failure, schedule } = replayed({ ...past, system }, { ...done, actions }, watch);
+      return `${failure?.message ?? 'safe'}: ${schedule.map(({ action }) => action.kind).join(' ')}`;
+    };
+    assert.equal(outcomeOf(flawed), 'election-safety: network fire deliver deliver crash restart fire deliver deliver');
     // With the vote on its disk before it answers, n2 has one more event. n3 still asks it, but doesn't get the answer
     // that was delivered.
-    assert.deepEqual(
-      kept.schedule.map(({ action }) => action.kind),
-      run.schedule.slice(0, -1).map(({ action }) => action.kind),
-    );
-    const withoutCrash = outcomeOf(
-      flawed,
-      { ...done, actions: done.actions.filter(({ action }) => action.kind !== 'crash') },
-      until,
-      anyProperty,
-    );
-    assert.equal(withoutCrash.failure, undefined);
-    assert.ok(
-      withoutCrash.schedule.every(({ action }) => action.kind !== 'restart'),
-      'a restart without a crash is impossible',
-    );
+    assert.equal(outcomeOf(sound), 'safe: network fire deliver deliver crash restart fire deliver');
+    // A restart without a crash is impossible.
+    assert.equal(outcomeOf(flawed, 'crash'), 'safe: network fire deliver deliver fire deliver');
   });
 
   it('diverges from the run at an omitted action, and not before', () => {
-    for (let seed = 1; seed <= 3; seed++) {
-      const { system, schedule, until } = handmade(seed);
-      const done = actions(system, schedule, until, seed);
-      const whole = eventsOf(system, schedule, until, seed);
-      const run = new Run({ system, seed, schedule });
-      for (const { position, step } of done.actions) {
-        const outcome = outcomeOf(
-          system,
-          { ...done, actions: done.actions.filter((past) => past.position !== position) },
-          until,
-          nothing,
-          seed,
-        );
-        run.advanceTo(step! - 1);
-        assert.deepEqual(
-          eventsOf(system, outcome.schedule, until, seed).slice(0, run.trace.length),
-          whole.slice(0, run.trace.length),
-          `seed ${seed}, action ${position}`,
-        );
+    for (const past of [1, 2, 3].map(handmade)) {
+      const [done, whole, run] = [doneIn(past), eventsOf(past, past.schedule), new Run(past)];
+      for (const omitted of done.actions) {
+        const { schedule } = replayed(past, { ...done, actions: done.actions.filter((each) => each !== omitted) });
+        run.advanceTo(omitted.step! - 1);
+        const { length } = run.trace;
+        assert.deepEqual(eventsOf(past, schedule).slice(0, length), whole.slice(0, length), `seed ${past.seed}`);
       }
     }
   });
 
   it('ends at a violation', () => {
-    const { system, schedule, until } = handmade(3);
-    const done = actions(system, schedule, until, 3);
-    const atTwenty = ({ step }: { readonly step: number }) => (step === 20 ? 'twenty' : undefined);
-    const outcome = outcomeOf(system, done, until, () => atTwenty, 3);
-    assert.deepEqual([outcome.failure?.message, outcome.failure?.step, outcome.steps], ['twenty', 20, 20]);
+    const past = handmade(3);
+    const { failure, steps } = replayed(past, doneIn(past), ({ step }) => (step === 20 ? 'twenty' : undefined));
+    assert.deepEqual([failure?.message, failure?.step, steps], ['twenty', 20, 20]);
   });
 });

@@ -1,15 +1,11 @@
 /** Compares the checker with the oracle, and its evidence with the history. */
 import assert from 'node:assert/strict';
-import type { History } from '../../../../src/engine/check/history.ts';
 import { checkLinearizability, type Conflict } from '../../../../src/engine/check/linearizability/check.ts';
-import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
+import type { AnyHistory, AnyModel } from './notation.ts';
 import { isLinearizable, reachableStates, verifyOrder } from './oracle.ts';
 
 /** The answer must match the oracle's, its reason must hold, and observing must not change anything. */
-export function verify<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: History<Input, Output>,
-): boolean {
+export function verify(model: AnyModel, history: AnyHistory): boolean {
   verifyObservers(model, history);
   const isRight = isLinearizable(model, history);
   const { decide, ...searched } = model;
@@ -23,10 +19,7 @@ export function verify<State, Input, Output>(
   return isRight;
 }
 
-function verifyObservers<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: History<Input, Output>,
-): void {
+function verifyObservers(model: AnyModel, history: AnyHistory): void {
   const observers = history.filter(({ input, output }) => model.observes?.(input, output));
   if (observers.length === 0) return;
   for (const state of reachableStates(model, history)) {
@@ -34,33 +27,29 @@ function verifyObservers<State, Input, Output>(
       const after = model.apply(state, input, output);
       assert.ok(
         after === undefined || model.key(after) === model.key(state),
-        `${JSON.stringify(input)} is said to observe, and changes ${model.key(state)}`,
+        `${JSON.stringify(input)} doesn't observe`,
       );
     }
   }
 }
 
-function verifyConflict<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  history: History<Input, Output>,
-  { part, from, until, operations, culprit }: Conflict,
-): void {
+/** The history as it was known at this time. */
+export const knownAt = (history: AnyHistory, time: number): AnyHistory =>
+  history
+    .filter(({ invoked }) => invoked <= time)
+    .map((each) => (each.returned > time ? { ...each, returned: Infinity, output: undefined } : each));
+
+function verifyConflict(model: AnyModel, history: AnyHistory, { part, from, until, operations, culprit }: Conflict) {
   assert.ok(operations.includes(culprit));
   assert.equal(history[culprit]?.returned, until);
   const ofPart = history.filter(({ input }) => (model.partOf?.(input) ?? '') === part);
-  const cut = (history: History<Input, Output>) =>
-    history
+  const begun = (some: AnyHistory, start = -Infinity) =>
+    some
       .filter(({ invoked }) => invoked <= until)
-      .map((operation) => (operation.returned > until ? { ...operation, returned: Infinity } : operation));
-  assert.ok(!isLinearizable(model, cut(ofPart)), 'the history up to the conflict is linearizable');
-  const window = operations.map((id) => history[id]).filter((operation) => operation !== undefined);
+      .map((each) => (each.returned > until || each.invoked < start ? { ...each, returned: Infinity } : each));
+  assert.ok(!isLinearizable(model, begun(ofPart)), 'the history up to the conflict is linearizable');
   // Operations that were already running when the window begins may have taken effect before it.
-  const inside = cut(window).map((operation) =>
-    operation.invoked < from ? { ...operation, returned: Infinity } : operation,
-  );
-  const isWhole = ofPart.every(({ invoked }) => invoked >= from);
-  assert.ok(
-    !isLinearizable(model, inside, isWhole ? [model.initial] : reachableStates(model, ofPart)),
-    'the window is linearizable',
-  );
+  const window = operations.map((id) => history[id]!);
+  const starts = ofPart.every(({ invoked }) => invoked >= from) ? [model.initial] : reachableStates(model, ofPart);
+  assert.ok(!isLinearizable(model, begun(window, from), starts), 'the window is linearizable');
 }

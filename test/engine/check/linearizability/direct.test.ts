@@ -1,24 +1,15 @@
 import assert from 'node:assert/strict';
-import { eventsOf, type History, type Operation } from '../../../../src/engine/check/history.ts';
+import { eventsOf, type History } from '../../../../src/engine/check/history.ts';
 import { Allowance } from '../../../../src/engine/check/linearizability/allowance.ts';
 import { checkLinearizability } from '../../../../src/engine/check/linearizability/check.ts';
 import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
-import {
-  keyValue,
-  listAppend,
-  queue,
-  readableSet,
-  type KeyValueInput,
-  type ListInput,
-  type QueueInput,
-  type ReadableSetInput,
-} from '../../../../src/engine/check/linearizability/models.ts';
+import { keyValue, listAppend, queue, readableSet } from '../../../../src/engine/check/linearizability/models.ts';
 import { LinearizationSearch } from '../../../../src/engine/check/linearizability/search.ts';
 import { States } from '../../../../src/engine/check/linearizability/states.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { verifyOrder } from './oracle.ts';
-import { coarsely, realList, realQueue, realSet, realStore, runOf, type Shape } from './runs.ts';
+import { coarsely, realList, realQueue, realSet, realStore, runOf } from './runs.ts';
 
 /** The verdict of the bare search, without inferences, compact states or explanations. */
 function searched<State, Input, Output>(model: Model<State, Input, Output>, history: History<Input, Output>): string {
@@ -28,26 +19,20 @@ function searched<State, Input, Output>(model: Model<State, Input, Output>, hist
 }
 
 /** Swaps the outputs of two operations of a kind, or their inputs as well, or drops an operation. */
-function damaged<Input extends { op: string }, Output>(
-  random: Random,
-  history: History<Input, Output>,
-): History<Input, Output> {
+function damaged<Input extends { op: string }, Output>(random: Random, history: History<Input, Output>) {
   const one = random.pick(history)!;
   const other = random.pick(history.filter(({ input }) => input.op === one.input.op))!;
   if (one.output === undefined || other.output === undefined) return history.filter((each) => each !== one);
   const isCopy = random.chance(0.3);
-  const like = (operation: Operation<Input, Output>, { input, output }: Operation<Input, Output>) => ({
-    ...operation,
-    input,
-    output,
-  });
+  const like = (operation: typeof one, { input, output }: typeof one) => ({ ...operation, input, output });
   return history.map((each) => (each === one ? like(one, other) : each === other && !isCopy ? like(other, one) : each));
 }
 
 function agrees<State, Input extends { op: string }, Output>(
   model: Model<State, Input, Output>,
   anomalies: readonly string[],
-  generate: (random: Random, shape: Shape) => History<Input, Output>,
+  real: () => (input: NoInfer<Input>) => NoInfer<Output>,
+  inputOf: (random: Random, id: number) => NoInfer<Input>,
 ): void {
   it(`agrees with the bare search on random histories of a ${model.name}, and proves its verdict`, () => {
     const found = new Set<string>();
@@ -56,7 +41,8 @@ function agrees<State, Input extends { op: string }, Output>(
       const shape = { size: random.between(4, 12), clients: random.between(1, 5), unknown: random.pick([0, 0.1, 0.3]) };
       // The bare search takes too long if many operations overlap.
       const tick = seed % 2 === 1 && shape.size <= 7 ? 12 : 1;
-      const history = coarsely(damaged(random, damaged(random, generate(random, shape))), tick);
+      const correct = runOf(random, shape, (id) => inputOf(random, id), real());
+      const history = coarsely(damaged(random, damaged(random, correct)), tick);
       const verdict = checkLinearizability(model, history);
       assert.equal(verdict.kind, searched(model, history), `seed ${seed}`);
       if (verdict.kind === 'linearizable')
@@ -68,9 +54,8 @@ function agrees<State, Input extends { op: string }, Output>(
       // The proof stands if every other write may or may not have happened, and nothing else did.
       const proof = history.flatMap((operation, id) => {
         if (operations.includes(id)) return [operation];
-        return 'value' in operation.input
-          ? [{ ...operation, process: -1 - id, returned: Infinity, output: undefined }]
-          : [];
+        const open = { ...operation, process: -1 - id, returned: Infinity, output: undefined };
+        return 'value' in operation.input ? [open] : [];
       });
       if (shape.size <= 8) assert.equal(searched(model, proof), 'violated', `seed ${seed}`);
     }
@@ -79,75 +64,18 @@ function agrees<State, Input extends { op: string }, Output>(
 }
 
 describe('deciding linearizability without a search', () => {
-  agrees(queue, ['duplicated', 'not-empty', 'premature', 'reordered', 'unwritten'], (random, shape) =>
-    runOf(
-      random,
-      shape,
-      (id): QueueInput =>
-        random.chance(0.5) ? { op: 'enqueue', value: random.chance(0.2) ? 0 : id } : { op: 'dequeue' },
-      realQueue(),
-    ),
+  agrees(queue, ['duplicated', 'not-empty', 'premature', 'reordered', 'unwritten'], realQueue, (random, id) =>
+    random.chance(0.5) ? { op: 'enqueue' as const, value: random.chance(0.2) ? 0 : id } : { op: 'dequeue' as const },
   );
-  agrees(readableSet, ['premature', 'stale', 'unwritten'], (random, shape) =>
-    runOf(
-      random,
-      shape,
-      (): ReadableSetInput => (random.chance(0.6) ? { op: 'add', value: random.integer(12) } : { op: 'read' }),
-      realSet(),
-    ),
+  agrees(readableSet, ['premature', 'stale', 'unwritten'], realSet, (random) =>
+    random.chance(0.6) ? { op: 'add' as const, value: random.integer(12) } : { op: 'read' as const },
   );
-  agrees(listAppend, ['premature', 'reordered', 'stale', 'unwritten'], (random, shape) =>
-    runOf(
-      random,
-      shape,
-      (id): ListInput => (random.chance(0.5) ? { op: 'append', key: 'x', value: id % 7 } : { op: 'read', key: 'x' }),
-      realList(),
-    ),
+  agrees(listAppend, ['premature', 'reordered', 'stale', 'unwritten'], realList, (random, id) =>
+    random.chance(0.5) ? { op: 'append' as const, key: 'x', value: id % 7 } : { op: 'read' as const, key: 'x' },
   );
-  agrees(keyValue, ['premature', 'reordered', 'stale', 'unwritten'], (random, shape) =>
-    runOf(
-      random,
-      shape,
-      (id): KeyValueInput =>
-        random.chance(0.5)
-          ? { op: random.pick(['put', 'append']), key: 'x', value: `${id % 7};` }
-          : { op: 'get', key: 'x' },
-      realStore(),
-    ),
+  agrees(keyValue, ['premature', 'reordered', 'stale', 'unwritten'], realStore, (random, id) =>
+    random.chance(0.5)
+      ? { op: random.pick(['put', 'append'] as const), key: 'x', value: `${id % 7};` }
+      : { op: 'get' as const, key: 'x' },
   );
-
-  it('finds reads that disagree with each other or repeat a value', () => {
-    const concurrent = <Input, Output>(...operations: (readonly [Input, Output])[]) =>
-      operations.map(([input, output], process) => ({ process, input, output, invoked: 0, returned: 1 }));
-    const anomalyOf = <State, Input, Output>(model: Model<State, Input, Output>, history: History<Input, Output>) => {
-      const verdict = checkLinearizability(model, history);
-      return verdict.kind === 'violated' ? [verdict.conflict.anomaly, ...verdict.conflict.operations] : [];
-    };
-    const ofSet = (...reads: number[][]) =>
-      anomalyOf(
-        readableSet,
-        concurrent<ReadableSetInput, number[] | null>(
-          ...[1, 2, 3].map((value) => [{ op: 'add', value }, null] as const),
-          ...reads.map((read) => [{ op: 'read' }, read] as const),
-        ),
-      );
-    assert.deepEqual(ofSet([1], [2]), ['diverged', 3, 4]);
-    assert.deepEqual(ofSet([1], [2, 3]), ['diverged', 3, 4]);
-    assert.deepEqual(ofSet([1, 1]), ['duplicated', 3]);
-    const ofText = (...reads: string[]) =>
-      anomalyOf(
-        keyValue,
-        concurrent<KeyValueInput, string>(
-          [{ op: 'put', key: 'x', value: 'p' }, ''],
-          ...['a', 'b'].map((value) => [{ op: 'append', key: 'x', value }, ''] as const),
-          ...reads.map((read) => [{ op: 'get', key: 'x' }, read] as const),
-        ),
-      );
-    assert.deepEqual(ofText('ab', 'ba'), ['diverged', 3, 4]);
-    assert.deepEqual(ofText('a', 'pa'), ['diverged', 3, 4]);
-    assert.deepEqual(ofText('ap'), ['diverged', 0, 3]);
-    assert.deepEqual(ofText('aba'), ['duplicated', 1, 3]);
-    assert.deepEqual(ofText('a?'), ['unwritten', 3]);
-    assert.deepEqual(ofText('a', 'pb'), []);
-  });
 });

@@ -1,163 +1,47 @@
 import assert from 'node:assert/strict';
-import type { Operation } from '../../../../src/engine/check/history.ts';
-import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
-import {
-  casRegister,
-  counter,
-  readableSet,
-  keyed,
-  keyValue,
-  listAppend,
-  lock,
-  mutex,
-  queue,
-  register,
-  set,
-} from '../../../../src/engine/check/linearizability/models.ts';
+import * as models from '../../../../src/engine/check/linearizability/models.ts';
+import { many, permutations, product } from '../kit.ts';
 import { verify } from './comparison.ts';
+import { operationsOf, type AnyModel } from './notation.ts';
 
-/** A history in which each process has one operation: its time, and its position among the choices. */
-interface HistoryOf {
-  readonly spans: readonly { readonly invoked: number; readonly returned: number }[];
-  readonly chosen: readonly number[];
-}
+const byKey = ({ key, ...input }: { key: string }) => ({ key, input });
+const withAmount = ({ op, value }: { op: string; value: number }) => ({ op, amount: value });
 
-const CHOICES = 5;
+/** Five operations of each object with possible outputs. */
+const CHOICES: readonly (readonly [AnyModel, operations: string, inputOf?: (written: never) => unknown])[] = [
+  [models.register, 'write 1, write 2, read, read = 1, read = 2'],
+  [models.casRegister, 'write 1, cas 1 2 = true, cas 1 2 = false, cas null 1 = true, read = 2'],
+  [models.keyValue, 'x.put "a" = "", x.append "b" = "", x.get = "ab", x.get = "", y.get = ""'],
+  [models.queue, 'enqueue 1, enqueue 2, dequeue = 1, dequeue = 2, dequeue'],
+  [models.set, 'add 1 = true, add 1 = false, remove 1 = true, contains 1 = true, contains 1 = false'],
+  [models.readableSet, 'add 1, add 2 = true, remove 1 = true, read = [2,1], read = []'],
+  [models.mutex, 'acquire = true, acquire = false, acquire = true, release = true, release = false'],
+  [models.lock, 'acquire 1 = true, acquire 2 = true, acquire 2 = false, release 1 = true, release 1 = false'],
+  [models.counter, 'add 1, add 2 = 3, read = 0, read = 1, read = 3', withAmount],
+  [models.listAppend, 'x.append 1 = [], x.append 2 = [], x.read = [1,2], x.read = [2], y.read = []'],
+  [models.keyed(models.register), 'x.write 1, y.write 1, x.read, x.read = 1, y.read', byKey],
+];
 
-function every<State, Input, Output>(
-  model: Model<State, Input, Output>,
-  choices: readonly (readonly [Input, Output])[],
-): (history: HistoryOf) => boolean {
-  return ({ spans, chosen }) => {
-    const history = chosen.map((choice, process): Operation<Input, Output> => {
-      const [input, output] = choices[choice]!;
-      return { process, input, output, ...spans[process]! };
-    });
-    for (const lost of history.keys())
-      verify(
-        model,
-        history.map((operation, id) =>
-          id === lost ? { ...operation, output: undefined, returned: Infinity } : operation,
-        ),
-      );
-    return verify(model, history);
-  };
-}
+/** The 15 ways in which three spans can follow and overlap each other, numbered in order of invocation. */
+const ARRANGEMENTS = permutations([0, 1, 2, 3, 4, 5])
+  .map((times) => many(3, (id) => ({ process: id, invoked: times[id]!, returned: times[3 + id]! })))
+  .filter((spans) =>
+    spans.every(({ invoked, returned }, id) => invoked < Math.min(returned, spans[id + 1]?.invoked ?? 6)),
+  );
 
 describe('the linearizability checker', () => {
-  /** The operations of each object with possible outputs. Every history of three of them is tried. */
-  const everything: Record<string, (history: HistoryOf) => boolean> = {
-    register: every(register, [
-      [{ op: 'write', value: 1 }, null],
-      [{ op: 'write', value: 2 }, null],
-      [{ op: 'read' }, null],
-      [{ op: 'read' }, 1],
-      [{ op: 'read' }, 2],
-    ]),
-    'compare-and-set register': every(casRegister, [
-      [{ op: 'write', value: 1 }, null],
-      [{ op: 'cas', expected: 1, value: 2 }, true],
-      [{ op: 'cas', expected: 1, value: 2 }, false],
-      [{ op: 'cas', expected: null, value: 1 }, true],
-      [{ op: 'read' }, 2],
-    ]),
-    'key-value store': every(keyValue, [
-      [{ op: 'put', key: 'x', value: 'a' }, ''],
-      [{ op: 'append', key: 'x', value: 'b' }, ''],
-      [{ op: 'get', key: 'x' }, 'ab'],
-      [{ op: 'get', key: 'x' }, ''],
-      [{ op: 'get', key: 'y' }, ''],
-    ]),
-    queue: every(queue, [
-      [{ op: 'enqueue', value: 1 }, null],
-      [{ op: 'enqueue', value: 2 }, null],
-      [{ op: 'dequeue' }, 1],
-      [{ op: 'dequeue' }, 2],
-      [{ op: 'dequeue' }, null],
-    ]),
-    set: every(set, [
-      [{ op: 'add', value: 1 }, true],
-      [{ op: 'add', value: 1 }, false],
-      [{ op: 'remove', value: 1 }, true],
-      [{ op: 'contains', value: 1 }, true],
-      [{ op: 'contains', value: 1 }, false],
-    ]),
-    'set that is read as a whole': every(readableSet, [
-      [{ op: 'add', value: 1 }, null],
-      [{ op: 'add', value: 2 }, true],
-      [{ op: 'remove', value: 1 }, true],
-      [{ op: 'read' }, [2, 1]],
-      [{ op: 'read' }, []],
-    ]),
-    mutex: every(mutex, [
-      [{ op: 'acquire' }, true],
-      [{ op: 'acquire' }, false],
-      [{ op: 'acquire' }, true],
-      [{ op: 'release' }, true],
-      [{ op: 'release' }, false],
-    ]),
-    lock: every(lock, [
-      [{ op: 'acquire', holder: 1 }, true],
-      [{ op: 'acquire', holder: 2 }, true],
-      [{ op: 'acquire', holder: 2 }, false],
-      [{ op: 'release', holder: 1 }, true],
-      [{ op: 'release', holder: 1 }, false],
-    ]),
-    counter: every(counter, [
-      [{ op: 'add', amount: 1 }, null],
-      [{ op: 'add', amount: 2 }, 3],
-      [{ op: 'read' }, 0],
-      [{ op: 'read' }, 1],
-      [{ op: 'read' }, 3],
-    ]),
-    'list-append': every(listAppend, [
-      [{ op: 'append', key: 'x', value: 1 }, []],
-      [{ op: 'append', key: 'x', value: 2 }, []],
-      [{ op: 'read', key: 'x' }, [1, 2]],
-      [{ op: 'read', key: 'x' }, [2]],
-      [{ op: 'read', key: 'y' }, []],
-    ]),
-    'register by key': every(keyed(register), [
-      [{ key: 'x', input: { op: 'write', value: 1 } }, null],
-      [{ key: 'y', input: { op: 'write', value: 1 } }, null],
-      [{ key: 'x', input: { op: 'read' } }, null],
-      [{ key: 'x', input: { op: 'read' } }, 1],
-      [{ key: 'y', input: { op: 'read' } }, null],
-    ]),
-  };
-  for (const [name, isRight] of Object.entries(everything)) {
-    it(`agrees with trying every order on all histories of a ${name} with three operations, with known and unknown outcomes`, () => {
+  for (const [model, text, inputOf = (input: unknown) => input] of CHOICES)
+    it(`agrees with trying every order on all histories of a ${model.name} with three operations, with known and unknown outcomes`, () => {
+      const choices = operationsOf(text).map(({ input, output }) => ({ input: inputOf(input as never), output }));
       const counts = { right: 0, wrong: 0 };
-      for (const spans of arrangements(3)) {
-        for (let a = 0; a < CHOICES; a++)
-          for (let b = 0; b < CHOICES; b++)
-            for (let c = 0; c < CHOICES; c++) counts[isRight({ spans, chosen: [a, b, c] }) ? 'right' : 'wrong']++;
-      }
+      for (const spans of ARRANGEMENTS)
+        for (const chosen of product([choices, choices, choices])) {
+          const history = spans.map((span, id) => ({ ...span, ...chosen[id]! }));
+          history.forEach((lost, id) =>
+            verify(model, history.with(id, { ...lost, output: undefined, returned: Infinity })),
+          );
+          counts[verify(model, history) ? 'right' : 'wrong']++;
+        }
       assert.ok(counts.right > 200 && counts.wrong > 200, JSON.stringify(counts));
     });
-  }
 });
-
-/** Every way in which `count` spans can follow and overlap each other, numbered in order of invocation. */
-function arrangements(count: number): { invoked: number; returned: number }[][] {
-  const events = Array.from({ length: count }, (_, id) => [id + 1, -(id + 1)]).flat();
-  const found: { invoked: number; returned: number }[][] = [];
-  const extend = (order: number[]): void => {
-    if (order.length === events.length) {
-      found.push(
-        Array.from({ length: count }, (_, id) => ({
-          invoked: order.indexOf(id + 1),
-          returned: order.indexOf(-(id + 1)),
-        })),
-      );
-      return;
-    }
-    for (const event of events) {
-      if (order.includes(event) || (event < 0 && !order.includes(-event)) || (event > 1 && !order.includes(event - 1)))
-        continue;
-      extend([...order, event]);
-    }
-  };
-  extend([]);
-  return found;
-}

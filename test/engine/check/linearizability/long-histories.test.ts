@@ -1,98 +1,53 @@
 import assert from 'node:assert/strict';
-import type { History } from '../../../../src/engine/check/history.ts';
-import { checkLinearizability } from '../../../../src/engine/check/linearizability/check.ts';
-import type { Model } from '../../../../src/engine/check/linearizability/model.ts';
-import {
-  keyValue,
-  listAppend,
-  queue,
-  readableSet,
-  type KeyValueInput,
-  type ListInput,
-  type QueueInput,
-  type ReadableSetInput,
-} from '../../../../src/engine/check/linearizability/models.ts';
+import { keyValue, listAppend, queue, readableSet } from '../../../../src/engine/check/linearizability/models.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
-import { realList, realQueue, realSet, realStore, runOf } from './runs.ts';
+import { operationsOf, verdictOf, withOutputsSwapped, type AnyModel } from './notation.ts';
+import { realList, realQueue, realSet, realStore, runOf, type Shape } from './runs.ts';
 
-describe('deciding linearizability without a search', () => {
-  describe('takes no moves and no states for 16,000 operations', () => {
-    const NOTHING = { moves: 1, bytes: 1 };
-    const size = 16_000;
-    for (const shape of [
-      { size, clients: 1, unknown: 0 },
-      { size, clients: 20, unknown: 0.05 },
-    ]) {
-      const how = `with a concurrency of ${shape.clients} and ${100 * shape.unknown}% unknown outcomes`;
+const correct = (shape: Shape, real: () => (input: never) => unknown, textOf: (id: number) => string) =>
+  runOf(Random.fromSeed(1), shape, (id) => operationsOf(textOf(id))[0]!.input as never, real());
 
-      it(`on a queue ${how}`, () => {
-        for (const isEnqueue of [(id: number) => id % 2 === 0, (id: number) => id < size / 2]) {
-          const history = runOf(
-            Random.fromSeed(1),
-            shape,
-            (id): QueueInput => (isEnqueue(id) ? { op: 'enqueue', value: id } : { op: 'dequeue' }),
-            realQueue(),
-          );
-          assert.equal(checkLinearizability(queue, history, NOTHING).kind, 'linearizable');
-          const [one, other] = [9000, 15_000].map((from) => history.find(({ output }, id) => id > from && output)!);
-          const swapped = history.map((each) =>
-            each === one
-              ? { ...one, output: other!.output }
-              : each === other
-                ? { ...other, output: one!.output }
-                : each,
-          );
-          const verdict = checkLinearizability(queue, swapped, NOTHING);
-          assert.ok(verdict.kind === 'violated' && verdict.conflict.operations.length <= 4);
-        }
-      });
+describe('deciding linearizability takes no moves and no states for 16,000 operations', () => {
+  const NOTHING = { moves: 1, bytes: 1 };
+  const size = 16_000;
+  for (const unknown of [0, 0.05]) {
+    const shape = { size, clients: unknown > 0 ? 20 : 1, unknown };
+    const how = `with a concurrency of ${shape.clients} and ${100 * unknown}% unknown outcomes`;
 
-      it(`on a set ${how}`, () => {
-        const adds = runOf(Random.fromSeed(1), shape, (value): ReadableSetInput => ({ op: 'add', value }), realSet());
-        const withRead = (output: readonly number[]): History<ReadableSetInput, unknown> => [
-          ...adds,
-          { process: -1, input: { op: 'read' }, invoked: 1e9, returned: 1e9 + 1, output },
-        ];
-        const confirmed = [...adds.keys()].filter((id) => adds[id]!.returned !== Infinity);
-        const model: Model<unknown, ReadableSetInput, unknown> = readableSet;
-        assert.equal(checkLinearizability(model, withRead(confirmed), NOTHING).kind, 'linearizable');
-        const verdict = checkLinearizability(model, withRead(confirmed.toSpliced(5000, 1)), NOTHING);
-        assert.deepEqual(verdict.kind === 'violated' && verdict.conflict.operations, [confirmed[5000], size]);
-      });
-    }
-  });
+    it(`on a queue ${how}`, () => {
+      for (const isEnqueue of [(id: number) => id % 2 === 0, (id: number) => id < size / 2]) {
+        const history = correct(shape, realQueue, (id) => (isEnqueue(id) ? `enqueue ${id}` : 'dequeue'));
+        assert.equal(verdictOf(queue, history, NOTHING), 'linearizable');
+        const [one, other] = [9000, 15_000].map((from) => history.findIndex(({ output }, id) => id > from && output));
+        assert.match(verdictOf(queue, withOutputsSwapped(history, one!, other!), NOTHING), /^\S+( \d+){1,4}$/);
+      }
+    });
+
+    it(`on a set ${how}`, () => {
+      const adds = correct(shape, realSet, (id) => `add ${id}`);
+      const withRead = (output: readonly number[]) =>
+        verdictOf(readableSet, [...adds, ...operationsOf(`read = [${output.join()}] @1000000000`)], NOTHING);
+      const confirmed = [...adds.keys()].filter((id) => adds[id]!.returned !== Infinity);
+      assert.equal(withRead(confirmed), 'linearizable');
+      assert.equal(withRead(confirmed.toSpliced(5000, 1)), `stale ${confirmed[5000]} ${size}`);
+    });
+  }
 });
 
 describe('a search through long histories with repeated values', () => {
   const size = 20_000;
-  const shape = { size, clients: 1, unknown: 0 };
-  const holds = <State, Input, Output>(
-    model: Model<State, Input, Output>,
-    inputOf: (id: number) => Input,
-    perform: (input: Input) => Output,
+  const holds = (
+    { decide: _, ...model }: AnyModel,
+    real: () => (input: never) => unknown,
+    textOf: (id: number) => string,
   ) =>
     it(`needs little memory for each state of a ${model.name}`, () => {
-      const history = runOf(Random.fromSeed(1), shape, inputOf, perform);
-      const budget = { moves: 20 * size, bytes: 2000 * size };
-      const { decide: _, ...withoutGuesses } = model;
-      assert.equal(checkLinearizability(withoutGuesses, history, budget).kind, 'linearizable');
+      const history = correct({ size, clients: 1, unknown: 0 }, real, textOf);
+      assert.equal(verdictOf(model, history, { moves: 20 * size, bytes: 2000 * size }), 'linearizable');
     });
 
-  holds(queue, (id): QueueInput => (id < size / 2 ? { op: 'enqueue', value: id % 7 } : { op: 'dequeue' }), realQueue());
-  holds(
-    readableSet,
-    (id): ReadableSetInput =>
-      id === size - 1 ? { op: 'read' } : id % 10 === 9 ? { op: 'remove', value: id - 5 } : { op: 'add', value: id },
-    realSet(),
-  );
-  holds(
-    listAppend,
-    (id): ListInput => (id === size / 2 ? { op: 'read', key: 'x' } : { op: 'append', key: 'x', value: id % 7 }),
-    realList(),
-  );
-  holds(
-    keyValue,
-    (id): KeyValueInput => (id === size - 1 ? { op: 'get', key: 'x' } : { op: 'append', key: 'x', value: `${id}` }),
-    realStore(),
-  );
+  holds(queue, realQueue, (id) => (id < size / 2 ? `enqueue ${id % 7}` : 'dequeue'));
+  holds(readableSet, realSet, (id) => (id === size - 1 ? 'read' : id % 10 === 9 ? `remove ${id - 5}` : `add ${id}`));
+  holds(listAppend, realList, (id) => (id === size / 2 ? 'x.read' : `x.append ${id % 7}`));
+  holds(keyValue, realStore, (id) => (id === size - 1 ? 'x.get' : `x.append "${id}"`));
 });

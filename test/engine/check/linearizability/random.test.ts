@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { checkLinearizability, LinearizabilityCheck } from '../../../../src/engine/check/linearizability/check.ts';
+import { firstViolation } from '../../../../src/engine/check/linearizability/first-violation.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { OBJECTS } from '../random-objects.ts';
-import { verify } from './comparison.ts';
+import { knownAt, verify } from './comparison.ts';
+import { isLinearizable } from './oracle.ts';
 import { randomHistory } from './runs.ts';
 
 describe('the linearizability checker', () => {
@@ -28,6 +30,21 @@ describe('the linearizability checker', () => {
       const forgetful = checkLinearizability(model, history, { moves: 1e9, bytes: 60_000 });
       assert.deepEqual(forgetful, checkLinearizability(model, history));
     }
+  });
+
+  it('names the first return that no order can explain', () => {
+    const { model } = OBJECTS.register;
+    let violated = 0;
+    for (let seed = 1; seed <= 500; seed++) {
+      const history = randomHistory(OBJECTS.register, Random.fromSeed(seed), 10);
+      const wrong = history
+        .map(({ returned }) => returned)
+        .filter((time) => time < Infinity && !isLinearizable(model, knownAt(history, time)));
+      const first = firstViolation(model, history);
+      assert.equal(first === undefined ? Infinity : history[first]!.returned, Math.min(...wrong), `seed ${seed}`);
+      if (first !== undefined) violated++;
+    }
+    assert.ok(violated > 50 && violated < 450, `${violated} of 500 are violated`);
   });
 
   it('can be paused, and reaches the same verdict', () => {

@@ -1,13 +1,6 @@
 /** Random histories of correct objects, of any length. */
 import type { History, Operation } from '../../../../src/engine/check/history.ts';
-import type {
-  Content,
-  KeyValueInput,
-  ListInput,
-  QueueInput,
-  ReadableSetInput,
-  SetOutput,
-} from '../../../../src/engine/check/linearizability/models.ts';
+import type * as models from '../../../../src/engine/check/linearizability/models.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
 import type { RandomObject } from '../random-objects.ts';
 
@@ -16,12 +9,14 @@ export interface Shape {
   readonly clients: number;
   /** The share of operations whose client never learns the outcome. Half of those take effect. */
   readonly unknown: number;
+  /** How long operations take at most. Each draws one of these. */
+  readonly lengths?: readonly number[];
 }
 
 /** @param perform runs an operation on the real object */
 export function runOf<Input, Output>(
   random: Random,
-  { size, clients, unknown }: Shape,
+  { size, clients, unknown, lengths = [3, 20, 60] }: Shape,
   inputOf: (id: number, client: number) => Input,
   perform: (input: Input) => Output,
 ): Operation<Input, Output>[] {
@@ -29,7 +24,7 @@ export function runOf<Input, Output>(
   const planned = Array.from({ length: size }, (_, id) => {
     const process = free.indexOf(Math.min(...free));
     const invoked = free[process]! + 1 + random.integer(10);
-    const returned = invoked + 1 + random.integer(random.pick([3, 20, 60]));
+    const returned = invoked + 1 + random.integer(random.pick(lengths)!);
     free[process] = returned;
     return { id, process, invoked, returned, effect: random.between(invoked, returned), input: inputOf(id, process) };
   });
@@ -75,8 +70,8 @@ export function coarsely<Input, Output>(history: History<Input, Output>, tick: n
   }));
 }
 
-export function realQueue(): (input: QueueInput) => Content {
-  const values: Content[] = [];
+export function realQueue(): (input: models.QueueInput) => models.Content {
+  const values: models.Content[] = [];
   let head = 0;
   return (input) => {
     if (input.op === 'dequeue') return head < values.length ? values[head++]! : null;
@@ -85,8 +80,8 @@ export function realQueue(): (input: QueueInput) => Content {
   };
 }
 
-export function realSet(): (input: ReadableSetInput) => SetOutput {
-  const elements = new Set<Content>();
+export function realSet(): (input: models.ReadableSetInput) => models.SetOutput {
+  const elements = new Set<models.Content>();
   return (input) => {
     if (input.op === 'read') return [...elements];
     if (input.op === 'contains') return elements.has(input.value);
@@ -95,7 +90,7 @@ export function realSet(): (input: ReadableSetInput) => SetOutput {
   };
 }
 
-export function realList(): (input: ListInput) => readonly (string | number | boolean)[] {
+export function realList(): (input: models.ListInput) => readonly (string | number | boolean)[] {
   const list: (string | number | boolean)[] = [];
   return (input) => {
     if (input.op === 'read') return [...list];
@@ -104,7 +99,7 @@ export function realList(): (input: ListInput) => readonly (string | number | bo
   };
 }
 
-export function realStore(): (input: KeyValueInput) => string {
+export function realStore(): (input: models.KeyValueInput) => string {
   const texts = new Map<string, string>();
   return (input) => {
     const text = texts.get(input.key) ?? '';

@@ -15,11 +15,8 @@ describe('a path that a search has found', () => {
       const model = drawModel(Random.fromSeed(seed), false);
       let target: WorldView<number> | undefined;
       let left = 40;
-      const search = new BreadthFirst(
-        model,
-        { reach: { id: 'the fortieth world', holds: (world) => --left === 0 && (target = world) !== undefined } },
-        { states: 1000 },
-      );
+      const reach = { id: 'fortieth', holds: (world: WorldView<number>) => --left === 0 && Boolean((target = world)) };
+      const search = new BreadthFirst(model, { reach }, { states: 1000 });
       const result = search.run();
       if (result.kind !== 'reached' || !target) continue;
       const network = { latency: { kind: 'constant', value: MILLISECOND }, loss: 0, duplication: 0 } as const;
@@ -29,11 +26,8 @@ describe('a path that a search has found', () => {
       while (run.steps < 200 && run.at(run.steps).schedulePosition < schedule.length && run.advance());
       const { nodes } = run.at(run.steps);
       const shown = nodes.map(({ life, disk }) => [life !== undefined, life?.capture?.(), [...disk.capture().cells]]);
-      assert.equal(
-        canonical(shown),
-        canonical(target.nodes.map(({ isUp, state, disk }) => [isUp, state, [...disk.cells]])),
-        `seed ${seed}`,
-      );
+      const expected = target.nodes.map(({ isUp, state, disk }) => [isUp, state, [...disk.cells]]);
+      assert.equal(canonical(shown), canonical(expected), `seed ${seed}`);
       ways++;
     }
   });

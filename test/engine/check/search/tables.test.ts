@@ -3,77 +3,56 @@ import fc from 'fast-check';
 import { isDeepStrictEqual } from 'node:util';
 import { canonical } from '../../../../src/engine/check/search/canonical.ts';
 import { IntegerList, ListTable, PairTable, VectorTable } from '../../../../src/engine/check/search/tables.ts';
+import { Random } from '../../../../src/engine/sim/random.ts';
+import { many } from '../kit.ts';
 
-const small = fc.integer({ min: -3, max: 40 });
+/** Thousands of short lists of small integers. Each has a number, in the order in which they first occur. */
+function drawLists(shortest: number, longest: number): [list: number[], number: number, isNew: boolean][] {
+  const random = Random.fromSeed(1);
+  const numbers = new Map<string, number>();
+  return many(10_000, () => {
+    const list = many(random.between(shortest, longest), () => random.between(-3, 40));
+    const isNew = !numbers.has(String(list));
+    if (isNew) numbers.set(String(list), numbers.size);
+    return [list, numbers.get(String(list))!, isNew];
+  });
+}
 
 describe('the tables of a search', () => {
   it('find exactly the values that were stored under a pair', () => {
-    fc.assert(
-      fc.property(
-        fc.uniqueArray(fc.tuple(small, small), { selector: String, maxLength: 3000, minLength: 1000 }),
-        (pairs) => {
-          const table = new PairTable();
-          pairs.forEach(([a, b], value) => {
-            assert.equal(table.get(a, b), -1);
-            table.set(a, b, value);
-          });
-          pairs.forEach(([a, b], value) => assert.equal(table.get(a, b), value));
-        },
-      ),
-      { numRuns: 5 },
-    );
+    const table = new PairTable();
+    for (const [[a, b], number, isNew] of drawLists(2, 2)) {
+      assert.equal(table.get(a!, b!), isNew ? -1 : number);
+      if (isNew) table.set(a!, b!, number);
+    }
   });
 
-  it('number vectors in the order in which they first occur, like a map of their texts', () => {
-    fc.assert(
-      fc.property(fc.array(fc.tuple(small, small, small), { maxLength: 4000, minLength: 2000 }), (vectors) => {
-        const table = new VectorTable(3);
-        const numbers = new Map<string, number>();
-        for (const vector of vectors) {
-          const known = numbers.get(String(vector)) ?? numbers.size;
-          numbers.set(String(vector), known);
-          assert.equal(table.add(Int32Array.from(vector)), known);
-        }
-        assert.equal(table.size, numbers.size);
-        const read = new Int32Array(3);
-        for (const [text, number] of numbers) {
-          table.read(number, read);
-          assert.equal(String(read), text);
-        }
-      }),
-      { numRuns: 5 },
-    );
+  it('number vectors in the order in which they first occur, and return them', () => {
+    const [table, read, vectors] = [new VectorTable(3), new Int32Array(3), drawLists(3, 3)];
+    for (const [vector, number] of vectors) assert.equal(table.add(Int32Array.from(vector)), number);
+    for (const [vector, number] of vectors) {
+      table.read(number, read);
+      assert.deepEqual([...read], vector);
+    }
+    assert.equal(table.size, vectors.filter(([, , isNew]) => isNew).length);
   });
 
   it('number lists in the order in which they first occur, and return them', () => {
-    fc.assert(
-      fc.property(fc.array(fc.array(small, { maxLength: 4 }), { maxLength: 3000, minLength: 1500 }), (lists) => {
-        const table = new ListTable();
-        const numbers = new Map<string, number>();
-        for (const list of lists) {
-          const known = numbers.get(String(list)) ?? numbers.size;
-          numbers.set(String(list), known);
-          const items = new IntegerList();
-          for (const item of list) items.push(item);
-          assert.equal(table.add(items), known);
-          assert.deepEqual(
-            Array.from({ length: table.lengthOf(known) }, (_, position) => table.at(known, position)),
-            list,
-          );
-        }
-        assert.equal(table.size, numbers.size);
-      }),
-      { numRuns: 5 },
-    );
+    const [table, lists] = [new ListTable(), drawLists(0, 4)];
+    for (const [list, number] of lists) {
+      const items = new IntegerList();
+      for (const item of list) items.push(item);
+      const added = table.add(items);
+      assert.deepEqual([added, many(table.lengthOf(number), (position) => table.at(number, position))], [number, list]);
+    }
+    assert.equal(table.size, lists.filter(([, , isNew]) => isNew).length);
   });
 
   it('keep a list of integers', () => {
     const list = new IntegerList();
     for (let i = 0; i < 3000; i++) list.push(i * i);
-    assert.deepEqual(
-      [list.length, list.at(2999), list.includes(49), list.includes(50)],
-      [3000, 2999 ** 2, true, false],
-    );
+    assert.deepEqual([list.length, list.at(2999)], [3000, 2999 ** 2]);
+    assert.ok(list.includes(49) && !list.includes(50));
     list.clear();
     assert.deepEqual([list.length, list.includes(49)], [0, false]);
   });
@@ -82,10 +61,7 @@ describe('the tables of a search', () => {
 describe('the canonical text of plain data', () => {
   it('is the same if only the order of fields, entries or members differs', () => {
     assert.equal(canonical({ a: 1, b: [2, null] }), canonical({ b: [2, null], a: 1 }));
-    assert.equal(
-      canonical(new Map(Object.entries({ x: 1, y: 2 }))),
-      canonical(new Map(Object.entries({ y: 2, x: 1 }))),
-    );
+    assert.equal(canonical(new Map().set('x', 1).set('y', 2)), canonical(new Map().set('y', 2).set('x', 1)));
     assert.equal(canonical(new Set([1, 2])), canonical(new Set([2, 1])));
   });
 

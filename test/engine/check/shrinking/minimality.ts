@@ -1,11 +1,6 @@
 /** Checks from outside what shrinking has left of a failing run. */
 import assert from 'node:assert/strict';
-import {
-  judgeRun,
-  type RunCase,
-  type RunFailure,
-  type Subject,
-} from '../../../../src/engine/check/shrinking/failing-run.ts';
+import { judgeRun, type RunCase, type Subject } from '../../../../src/engine/check/shrinking/failing-run.ts';
 import { runPasses } from '../../../../src/engine/check/shrinking/run-passes.ts';
 import type { SmallerRun } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
 import type { Script } from '../../../../src/engine/check/shrinking/script.ts';
@@ -28,36 +23,19 @@ export function assertFails<Parameters, Message>(
   const run = new Run({ system: build(parameters), seed, schedule, monitor: () => monitor(parameters) });
   run.advanceTo(failure.step);
   const found = run.violations.find((violation) => violation.property === property);
-  assert.deepEqual(
-    [found?.step, found?.message, run.trace.timeOf(failure.step)],
-    [failure.step, failure.message, failure.at],
-  );
+  assert.deepEqual([found?.step, found?.message], [failure.step, failure.message]);
+  assert.equal(run.trace.timeOf(failure.step), failure.at);
 }
 
-/** Everything that the passes propose as long as no proposal fails, and the case without each single item. */
-function* simplifications<Parameters, Message>(
-  subject: Subject<Parameters, Message>,
-  present: RunCase<Parameters>,
-  failure: RunFailure,
-): Generator<RunCase<Parameters>> {
-  for (const { propose } of runPasses(subject)) {
-    const proposals = propose(present, failure);
-    for (let proposal = proposals.next(); !proposal.done; proposal = proposals.next(undefined)) yield proposal.value;
-  }
-  for (const position of present.script.keys()) yield { ...present, script: present.script.toSpliced(position, 1) };
-}
-
+/** Checks that no proposal of a pass breaks the property, and neither does the run without any single item. */
 export function assertMinimal<Parameters, Message>(
   subject: Subject<Parameters, Message>,
   property: string,
   { parameters, seed, schedule, failure }: SmallerRun<Parameters>,
 ): void {
   const present: RunCase<Parameters> = { parameters, seed, script: schedule as Script, until: failure.at };
-  for (const candidate of simplifications(subject, present, failure)) {
-    assert.equal(
-      end(judgeRun(subject, candidate, property)),
-      undefined,
-      `this is simpler than ${JSON.stringify(present)}: ${JSON.stringify(candidate)}`,
-    );
-  }
+  const assertHolds = (simpler: RunCase<Parameters>) =>
+    assert.equal(end(judgeRun(subject, simpler, property)), undefined, `this is simpler: ${JSON.stringify(simpler)}`);
+  for (const { propose } of runPasses(subject)) for (const proposal of propose(present, failure)) assertHolds(proposal);
+  for (const at of present.script.keys()) assertHolds({ ...present, script: present.script.toSpliced(at, 1) });
 }

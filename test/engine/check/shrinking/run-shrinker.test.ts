@@ -4,6 +4,7 @@ import { RunShrinker, type FailingRun } from '../../../../src/engine/check/shrin
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
+import { monitorOf } from '../kit.ts';
 import { crewOf, drawBug, drawRun, type CrewParameters } from './crew.ts';
 import { assertFails, assertMinimal } from './minimality.ts';
 
@@ -20,11 +21,7 @@ function* quarry(count: number) {
   }
 }
 
-function shrunk<Parameters, Message>(
-  subject: Subject<Parameters, Message>,
-  run: FailingRun<Parameters>,
-  budget?: number,
-) {
+function shrunk<Parameters>(subject: Subject<Parameters, string>, run: FailingRun<Parameters>, budget?: number) {
   const shrinker = new RunShrinker(subject, run, budget);
   const result = shrinker.run();
   assert.ok(result.kind === 'minimal' || result.kind === 'cut short', result.kind);
@@ -80,25 +77,14 @@ describe('a shrunk failing run', () => {
     const run = runs.find((each) => new RunShrinker(subject, each, 1).run().kind !== 'holds');
     assert.ok(run);
     const { smallest } = shrunk(subject, run);
-    const kinds = smallest.schedule.map(({ action }) => action.kind).sort();
-    assert.deepEqual(kinds.map((kind) => (kind === 'partition' ? 'cut' : kind)).sort(), [
-      'command',
-      'crash',
-      'cut',
-      'restart',
-      'slow',
-    ]);
-    assert.equal(smallest.size.nodes, 2);
-    assert.equal(smallest.parameters.loss, 0);
+    assert.equal(smallest.schedule.map(({ action }) => action.kind).join(), 'crash,restart,command,partition,slow');
+    assert.deepEqual([smallest.size.nodes, smallest.parameters.loss], [2, 0]);
     for (const { at } of smallest.schedule) assert.equal(at % MILLISECOND, 0);
     assert.ok(smallest.schedule.some(({ action }) => action.kind === 'slow' && action.perInput === 1));
   });
 
   it('has faults that are no stronger than necessary, and conditions that are as simple as possible', () => {
-    interface Conditions extends CrewParameters {
-      readonly needed: boolean;
-      readonly whim: boolean;
-    }
+    type Conditions = CrewParameters & { readonly needed: boolean; readonly whim: boolean };
     const crew = crewOf({ lives: 0, greetings: 0, orders: 0, cutFrom: false, slow: false, crew: 1 });
     const subject: Subject<Conditions, string> = {
       build: crew.build,
@@ -108,55 +94,31 @@ describe('a shrunk failing run', () => {
         if (parameters.whim) yield { ...parameters, whim: false };
         if (parameters.loss > 0) yield { ...parameters, loss: 0 };
       },
-      monitor: ({ needed }) => ({
-        afterStep: ({ nodes, network, step }) => {
-          const [first, second] = nodes;
-          const shows =
-            needed &&
-            second &&
-            first!.slowdowns.slow >= 3_000 &&
-            first!.clock.setting.drift <= -70 &&
-            network.isBlocked(0, 1) &&
-            network.link(0, 1).quality.loss > 0.2;
-          return shows ? [{ property: 'bug', step, message: 'it shows' }] : [];
-        },
-        capture: () => null,
-        restore: () => undefined,
-      }),
+      monitor: ({ needed }) =>
+        monitorOf(({ nodes: [first, second], network }) => {
+          if (!needed || !second || first!.slowdowns.slow < 3_000 || first!.clock.setting.drift > -70) return false;
+          return network.isBlocked(0, 1) && network.link(0, 1).quality.loss > 0.2;
+        }),
     };
-    const quality = {
-      latency: { kind: 'exponential', minimum: 300, mean: 2_500 },
-      loss: 0.3,
-      duplication: 0.1,
-      reordering: 0.2,
-    } as const;
+    const latency = { kind: 'exponential', minimum: 300, mean: 2_500 } as const;
+    const quality = { latency, loss: 0.3, duplication: 0.1, reordering: 0.2 };
     const schedule: Schedule = [
       { at: 123_456, action: { kind: 'slow', node: 0, perInput: 17_345 } },
       { at: 234_567, action: { kind: 'clock', node: 0, offset: 5_123_000, drift: -98_765 } },
       { at: 345_678, action: { kind: 'partition', groups: [[0, 3], [1, 2], [4]] } },
       { at: 456_789, action: { kind: 'network', quality } },
     ];
-    const { kind, smallest } = shrunk(subject, {
-      parameters: { size: 5, loss: 0.1, needed: true, whim: true },
-      seed: 1,
-      schedule,
-      property: 'bug',
-      until: 500 * MILLISECOND,
-    });
+    const parameters = { size: 5, loss: 0.1, needed: true, whim: true };
+    const { kind, smallest } = shrunk(subject, { parameters, seed: 1, schedule, property: 'bug', until: 500_000 });
     assert.equal(kind, 'minimal');
     assertMinimal(subject, 'bug', smallest);
     assert.deepEqual(smallest.parameters, { size: 2, loss: 0, needed: true, whim: false });
+    const simple = { latency: { kind: 'constant', value: 2_000 }, loss: 0.3, duplication: 0 };
     assert.deepEqual(smallest.schedule, [
       { at: 0, action: { kind: 'slow', node: 0, perInput: 4_000 } },
       { at: 0, action: { kind: 'clock', node: 0, offset: 0, drift: -90 } },
       { at: 0, action: { kind: 'partition', groups: [[0], [1]] } },
-      {
-        at: 0,
-        action: {
-          kind: 'network',
-          quality: { latency: { kind: 'constant', value: 2_000 }, loss: 0.3, duplication: 0 },
-        },
-      },
+      { at: 0, action: { kind: 'network', quality: simple } },
     ]);
   });
 });

@@ -5,13 +5,15 @@ import { Walk } from '../../../../src/engine/check/search/walk.ts';
 import { RunShrinker } from '../../../../src/engine/check/shrinking/run-shrinker.ts';
 import { MessageNames, scheduleFor, scriptOf, settled } from '../../../../src/engine/check/shrinking/script.ts';
 import { CommitmentSafety } from '../../../../src/engine/protocols/atomic-commitment/properties.ts';
-import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
+import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import type { System } from '../../../../src/engine/sim/system.ts';
 import { echoSystem } from '../../sim/echo.ts';
+import { scheduleOf as scripted } from '../../sim/script.ts';
 import { twoPhaseMutants } from '../../protocols/two-phase-commit/mutants.ts';
 import type { Quarry } from '../../protocols/hunts.ts';
+import { assertFails } from './minimality.ts';
 
 /** Repeats a long random walk to the bug as a run, message by message and timer by timer. */
 function walked<Message>({ searched }: Quarry<Message>) {
@@ -36,91 +38,37 @@ describe('a run whose messages are handled one by one', () => {
       const found = walked(mutant);
       if (!found) continue;
       const { system, schedule, property, least } = found;
-      const shrinker = new RunShrinker(
-        { build: () => system, monitor: () => new CommitmentSafety() },
-        { parameters: null, seed: 0, schedule, property, until: SECOND },
-      );
-      const result = shrinker.run();
+      const subject = { build: () => system, monitor: () => new CommitmentSafety() };
+      const result = new RunShrinker(subject, { parameters: null, seed: 0, schedule, property, until: SECOND }).run();
       assert.ok(result.kind === 'minimal', `${mutant.name}: ${result.kind}`);
       const { smallest } = result;
       // Holding messages back takes one item more than the search needs. A run that just continues needs fewer.
-      assert.ok(
-        smallest.schedule.length <= least + 1,
-        `${mutant.name}: ${smallest.schedule.length} items, and the search needs ${least} steps`,
-      );
-      const simulator = new Simulator({ system, seed: 0, schedule: smallest.schedule });
-      const monitor = new CommitmentSafety();
-      while (simulator.step < smallest.failure.step - 1) {
-        simulator.advance();
-        assert.deepEqual(
-          monitor.afterStep(simulator).filter((violation) => violation.property === property),
-          [],
-        );
-      }
-      simulator.advance();
-      assert.equal(
-        monitor.afterStep(simulator).find((violation) => violation.property === property)?.message,
-        smallest.failure.message,
-      );
+      assert.ok(smallest.schedule.length <= least + 1, `${mutant.name}: ${smallest.schedule.length} items`);
+      assertFails(subject, property, smallest);
       shrunk++;
     }
     assert.ok(shrunk >= 5, `${shrunk} ways were found`);
   });
 
-  it('names the same message when an earlier item is removed, even if two have the same content', () => {
+  function inFlight(schedule: Schedule, trace = new MessageNames()) {
     const system = echoSystem(3, { latency: { kind: 'constant', value: 50 } });
-    const say = (at: number, to: number): ScheduledAction => ({
-      at,
-      action: { kind: 'command', node: 0, command: `send ${to} 7` },
-    });
-    const orders = [say(1, 2), say(2, 1), say(3, 1)];
-    const run = (schedule: Schedule, trace?: MessageNames) => {
-      const simulator = new Simulator({ system, seed: 1, schedule, ...(trace ? { trace } : {}) });
-      while (simulator.nextTime <= 10 && simulator.advance());
-      return simulator.messagesInFlight();
-    };
-    const second = run(orders)[2]!.id;
-    const schedule: Schedule = [...orders, { at: 4, action: { kind: 'drop', message: second } }];
-    const names = new MessageNames();
-    run(schedule, names);
-    const script = scriptOf(schedule, names);
-    assert.deepEqual(script.at(-1)?.action, { kind: 'drop', message: { from: 0, to: 1, content: '7', copy: 1 } });
+    const simulator = new Simulator({ system, seed: 1, schedule, trace });
+    while (simulator.nextTime <= 10 && simulator.advance());
+    return simulator.messagesInFlight();
+  }
 
-    const again = new MessageNames();
-    const shorter = scheduleFor(script.slice(1), again);
-    const left = run(shorter, again);
-    assert.deepEqual(
-      left.map(({ to, sentAt }) => [to, sentAt]),
-      [[1, 2]],
-    );
-    const dropped = settled(shorter).at(-1)?.action;
-    assert.ok(dropped?.kind === 'drop' && dropped.message !== second);
-    assert.deepEqual(run(settled(shorter)), left);
-  });
-
-  it('says how long a message is delayed, whatever its number is', () => {
-    const system = echoSystem(3, { latency: { kind: 'constant', value: 50 } });
-    const schedule: Schedule = [1, 2].map((at) => ({
-      at,
-      action: { kind: 'command', node: 0, command: `send ${at} 7` },
-    }));
-    const run = (of: Schedule, trace: MessageNames) => {
-      const simulator = new Simulator({ system, seed: 1, schedule: of, trace });
-      while (simulator.nextTime <= 10 && simulator.advance());
-      return simulator.messagesInFlight();
-    };
-    const names = new MessageNames();
-    const [, second] = run(schedule, names);
-    const script = scriptOf([...schedule, { at: 4, action: { kind: 'delay', message: second!.id, by: 30 } }], names);
-    assert.deepEqual(script.at(-1)?.action, {
-      kind: 'delay',
-      message: { from: 0, to: 2, content: '7', copy: 0 },
-      by: 30,
+  for (const [kind, more, arrivals] of [
+    ['drop', {}, [52]],
+    ['delay', { by: 30 }, [52, 83]],
+  ] as const)
+    it(`names the same message to ${kind} when an earlier item is removed, even if two have the same content`, () => {
+      const orders = scripted('1 e0 send 2 7, 2 e0 send 1 7, 3 e0 send 1 7');
+      const [names, again] = [new MessageNames(), new MessageNames()];
+      const { id } = inFlight(orders, names)[2]!;
+      const script = scriptOf([...orders, ...scripted(`4 ${kind} ${id} 30`)], names);
+      assert.deepEqual(script.at(-1)?.action, { kind, message: { from: 0, to: 1, content: '7', copy: 1 }, ...more });
+      const shorter = scheduleFor(script.slice(1), again);
+      const left = inFlight(shorter, again);
+      assert.deepEqual([left.map(({ arrivesAt }) => arrivesAt), inFlight(settled(shorter))], [arrivals, left]);
     });
-    const again = new MessageNames();
-    assert.deepEqual(
-      run(scheduleFor(script.slice(1), again), again).map(({ to, arrivesAt }) => [to, arrivesAt]),
-      [[2, 82]],
-    );
-  });
 });

@@ -40,56 +40,44 @@ const atLeast = (sum: number) =>
     return total >= sum && numbers.some((number) => number % 2 === 0) ? `${total}` : undefined;
   };
 
-const cases = fc.tuple(fc.array(fc.nat({ max: 9 }), { maxLength: 8 }), fc.nat({ max: 40 }));
+/** A first case, the sum at which cases fail, and a small number. */
+const cases = fc.tuple(fc.array(fc.nat(9), { maxLength: 8 }), fc.nat(40), fc.integer({ min: 1, max: 30 }));
+const always = (title: string, check: (drawn: [Case, number, number]) => void) =>
+  it(title, () => fc.assert(fc.property(cases, check)));
 
 describe('a shrinker', () => {
-  it("returns a failing case that can't be simplified any further", () => {
-    fc.assert(
-      fc.property(cases, ([first, sum]) => {
-        const fails = (candidate: Case) => end(atLeast(sum)(candidate)) !== undefined;
-        const result = new Shrinker(first, [fewer, lower], atLeast(sum)).run();
-        assert.equal(result.kind, fails(first) ? 'minimal' : 'holds');
-        if (result.kind !== 'minimal') return;
-        const { simplest, failure } = result;
-        assert.equal(failure, end(atLeast(sum)(simplest)));
-        simplest.forEach((number, position) => {
-          assert.ok(!fails(simplest.toSpliced(position, 1)), `${String(simplest)} less one`);
-          assert.ok(number === 0 || !fails(simplest.with(position, number - 1)), `${String(simplest)} lower`);
-        });
-      }),
-    );
+  always("returns a failing case that can't be simplified any further", ([first, sum]) => {
+    const fails = (candidate: Case) => end(atLeast(sum)(candidate)) !== undefined;
+    const result = new Shrinker(first, [fewer, lower], atLeast(sum)).run();
+    assert.equal(result.kind, fails(first) ? 'minimal' : 'holds');
+    if (result.kind !== 'minimal') return;
+    const { simplest, failure } = result;
+    assert.equal(failure, end(atLeast(sum)(simplest)));
+    simplest.forEach((number, position) => {
+      assert.ok(!fails(simplest.toSpliced(position, 1)), `${String(simplest)} less one`);
+      assert.ok(number === 0 || !fails(simplest.with(position, number - 1)), `${String(simplest)} lower`);
+    });
   });
 
-  it('gives the same result in slices of any size, with as many attempts', () => {
-    fc.assert(
-      fc.property(cases, fc.integer({ min: 1, max: 7 }), ([first, sum], size) => {
-        const whole = new Shrinker(first, [fewer, lower], atLeast(sum));
-        const sliced = new Shrinker(first, [fewer, lower], atLeast(sum));
-        while (sliced.run(size).kind === 'unfinished');
-        assert.deepEqual(sliced.run(), whole.run());
-        assert.deepEqual([sliced.tries, sliced.simplifications], [whole.tries, whole.simplifications]);
-      }),
-    );
+  always('gives the same result in slices of any size, with as many attempts', ([first, sum, size]) => {
+    const whole = new Shrinker(first, [fewer, lower], atLeast(sum));
+    const sliced = new Shrinker(first, [fewer, lower], atLeast(sum));
+    while (sliced.run(size).kind === 'unfinished');
+    assert.deepEqual(sliced.run(), whole.run());
+    assert.deepEqual([sliced.tries, sliced.simplifications], [whole.tries, whole.simplifications]);
   });
 
-  it('makes no more attempts than its budget allows, and then returns the simplest case so far', () => {
-    fc.assert(
-      fc.property(cases, fc.integer({ min: 1, max: 30 }), ([first, sum], budget) => {
-        const tried: string[] = [];
-        const judge = function* (candidate: Case): Sliced<string | undefined> {
-          tried.push(JSON.stringify(candidate));
-          return yield* atLeast(sum)(candidate);
-        };
-        const shrinker = new Shrinker(first, [fewer, lower], judge, budget);
-        const result = shrinker.run();
-        assert.equal(tried.length, shrinker.tries);
-        assert.ok(tried.length <= budget);
-        if (result.kind === 'cut short') {
-          assert.equal(tried.length, budget);
-          assert.equal(end(atLeast(sum)(result.simplest)), result.failure);
-        }
-      }),
-    );
+  always('stops at its budget, and then returns the simplest case so far', ([first, sum, budget]) => {
+    let tried = 0;
+    const judge = (candidate: Case) => {
+      tried++;
+      return atLeast(sum)(candidate);
+    };
+    const shrinker = new Shrinker(first, [fewer, lower], judge, budget);
+    const result = shrinker.run();
+    assert.ok(tried === shrinker.tries && tried <= budget);
+    if (result.kind !== 'cut short') return;
+    assert.deepEqual([tried, end(atLeast(sum)(result.simplest))], [budget, result.failure]);
   });
 
   it('has the simplest case so far at any moment', () => {

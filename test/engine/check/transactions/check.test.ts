@@ -1,28 +1,17 @@
 import assert from 'node:assert/strict';
-import type { AnomalyName } from '../../../../src/engine/check/transactions/anomalies.ts';
+import { hash } from 'node:crypto';
 import { checkTransactions, type TransactionCheckOptions } from '../../../../src/engine/check/transactions/check.ts';
-import type { Transaction, TransactionHistory } from '../../../../src/engine/check/transactions/history.ts';
-import type { Level } from '../../../../src/engine/check/transactions/levels.ts';
 import { examples } from '../../examples.ts';
-import { concurrent, successive, transaction } from './notation.ts';
+import { concurrent, historyOf, transaction } from './notation.ts';
 
-interface Example {
-  readonly title: string;
-  readonly history: TransactionHistory;
-  readonly options?: TransactionCheckOptions;
-  readonly anomalies: readonly AnomalyName[];
-  readonly strongest: readonly Level[];
-}
-
-/** The strongest level that remains if exactly read committed and the levels above it are ruled out. */
-const DIRTY: readonly Level[] = ['strong-read-uncommitted'];
-
-/** The initial values in the histories of Adya, Liskov and O'Neil, section 3: x + y = 10. */
-const TEN = {
-  initialValues: new Map([
-    ['x', 5],
-    ['y', 5],
-  ]),
+/** What the words in parentheses after a history stand for. */
+const OPTIONS: Readonly<Record<string, TransactionCheckOptions>> = {
+  // The initial values in the histories of Adya, Liskov and O'Neil, section 3: x + y = 10.
+  'from 5': { initialValues: new Map(Object.entries({ x: 5, y: 5 })) },
+  sequential: { registers: 'sequential' },
+  linearizable: { registers: 'linearizable' },
+  'no clients': { processOrder: false },
+  'no time': { realTimeOrder: false },
 };
 
 const LISTS = `
@@ -220,177 +209,106 @@ const ORDERS = `
     1:rx1 ay1 ; 2:ry1 ; 2:ax1 → G1c-process: serializable strong-read-uncommitted
   one of unknown outcome whose client goes on
     0:?ax1 ; 0:rx ; 0:rx1 → nothing: strict-serializable
+  versions that each client sees go forward
+    0:wx1 wy2 @0-5 ; 1:wx2 wy1 @0-5 ; 0:rx=2 ; 1:ry=2 (sequential, no time) → G0: no level
+  writes that were undone, or overwritten within their transaction, aren't versions
+    !wx1 @0-1000 ; 0:rx=nil ; 0:rx=1 ; 0:rx=nil (linearizable) → G1a: strong-read-uncommitted
+    wx1 wx2 @0-1000 ; 0:rx=1 ; 0:rx=2 ; 0:rx=1 (linearizable) → G1b: strong-read-uncommitted
+  a write cycle with one of unknown outcome, on registers that go forward
+    0:wx1 wy2 @0-35 ; ?wx2 wy1 @0-Infinity ; 1:ry=1 ; 0:rx=2 @40-45 ; 1:ry=2 @50-55 (sequential, no clients, no time)
+      → G-single G0: read-uncommitted
+    0:wx1 wy2 @0-35 ; ?wx2 wy1 @0-Infinity ; 1:ry=1 ; 0:rx=2 @40-45 ; 1:ry=2 @50-55 (linearizable, no clients, no time)
+      → G-single G0: read-uncommitted
+  write skew on versions that real time orders
+    wx1 wy1 ; rx=1 ry=1 ; rx=1 wy2 @50-60 ; ry=1 wx2 @50-60 (linearizable) → write-skew: strong-snapshot-isolation
+  a client that misses its own last write, where neither clients nor time count
+    0:ax1 ; 1:ax2 ; 1:rx1 ; 2:rx12 (no clients, no time) → nothing: serializable
+  writes in another order
+    ax1 ; ax2 ; rx21 @0-1000 → G0-realtime: strong-session-serializable
+    0:ax1 ; 0:ax2 ; rx21 @0-1000 → G0-process: serializable
+  Elle's issue 17: anti-dependencies apart, by way of a client
+    rx rz1 @0-100 ; 1:ax1 ; 1:rz ; az1 → G-nonadjacent-process: serializable strong-read-committed
+  two that missed what the next one did, and the third came first
+    rx ay1 @30-40 ; rz ax1 @5-35 ; az1 @0-3 → G-single-realtime: strong-session-serializable strong-read-committed
+  one of unknown outcome that takes effect late
+    ?ax1 @0-Infinity ; rx ; rx1 → nothing: strict-serializable
+  two that touch
+    ax1 @0-5 ; rx @5-9 → nothing: strict-serializable
+  one of unknown outcome that was seen before it was invoked
+    rx1 ; ?ax1 @20-Infinity → G1c-realtime: strong-session-serializable strong-read-uncommitted
 `;
 
-/** Those that need times or options which the tables can't express. */
-const OTHERS: readonly Example[] = [
-  { title: 'nothing', history: [], anomalies: [], strongest: ['strict-serializable'] },
-  {
-    title: 'versions that each client sees go forward',
-    history: successive('wx1 wy2', 'wx2 wy1', 'rx=2', 'ry=2').map((one, i) => ({
-      ...one,
-      process: i % 2,
-      ...(i < 2 && { invoked: 0, completed: 5 }),
-    })),
-    options: { registers: 'sequential', realTimeOrder: false },
-    anomalies: ['G0'],
-    strongest: [],
-  },
-  // Writes that were undone, or overwritten within their transaction, aren't versions.
-  {
-    title: 'an aborted value that goes again',
-    history: [...concurrent('!wx1'), ...sameProcess('rx=nil', 'rx=1', 'rx=nil')],
-    options: { registers: 'linearizable' },
-    anomalies: ['G1a'],
-    strongest: DIRTY,
-  },
-  {
-    title: 'an intermediate value that comes back',
-    history: [...concurrent('wx1 wx2'), ...sameProcess('rx=1', 'rx=2', 'rx=1')],
-    options: { registers: 'linearizable' },
-    anomalies: ['G1b'],
-    strongest: DIRTY,
-  },
-  ...(['sequential', 'linearizable'] as const).map((registers) => ({
-    title: `a write cycle with one of unknown outcome, on ${registers} registers`,
-    history: [
-      transaction('wx1 wy2', { process: -1, invoked: 0, completed: 35 }),
-      transaction('wx2 wy1', { status: 'unknown', completed: Infinity }),
-      transaction('ry=1', { process: -2, invoked: 10, completed: 15 }),
-      transaction('rx=2', { process: -1, invoked: 40, completed: 45 }),
-      transaction('ry=2', { process: -2, invoked: 50, completed: 55 }),
-    ],
-    options: { registers, processOrder: false, realTimeOrder: false },
-    anomalies: ['G0', 'G-single'] as const,
-    strongest: ['read-uncommitted'] as const,
-  })),
-  {
-    title: 'write skew on versions that real time orders',
-    history: [
-      ...successive('wx1 wy1', 'rx=1 ry=1'),
-      ...['rx=1 wy2', 'ry=1 wx2'].map((operations) => transaction(operations, { invoked: 50, completed: 60 })),
-    ],
-    options: { registers: 'linearizable' },
-    anomalies: ['write-skew'],
-    strongest: ['strong-snapshot-isolation'],
-  },
-  {
-    title: 'the same, where clients are not kept apart',
-    history: byProcesses([0, 1, 1, 2], 'ax1', 'ax2', 'rx1', 'rx12'),
-    options: { processOrder: false, realTimeOrder: false },
-    anomalies: [],
-    strongest: ['serializable'],
-  },
-  {
-    title: 'writes in another order',
-    history: [...successive('ax1', 'ax2'), ...concurrent('rx21')],
-    anomalies: ['G0-realtime'],
-    strongest: ['strong-session-serializable'],
-  },
-  {
-    title: "a client's writes in another order",
-    history: [...sameProcess('ax1', 'ax2'), ...concurrent('rx21')],
-    anomalies: ['G0-process'],
-    strongest: ['serializable'],
-  },
-  {
-    title: "Elle's issue 17: anti-dependencies apart, by way of a client",
-    history: byProcesses([0, 1, 1, 2], 'rx rz1', 'ax1', 'rz', 'az1').map((one, i) =>
-      i === 0 ? { ...one, completed: 100 } : one,
-    ),
-    anomalies: ['G-nonadjacent-process'],
-    strongest: ['serializable', 'strong-read-committed'],
-  },
-  {
-    title: 'two that missed what the next one did, and the third came first',
-    history: byProcesses([1, 2, 3], 'rx ay1', 'rz ax1', 'az1').map((one, i) => ({
-      ...one,
-      invoked: [30, 5, 0][i]!,
-      completed: [40, 35, 3][i]!,
-    })),
-    anomalies: ['G-single-realtime'],
-    strongest: ['strong-session-serializable', 'strong-read-committed'],
-  },
-  {
-    title: 'one of unknown outcome that takes effect late',
-    history: [transaction('ax1', { status: 'unknown', completed: Infinity }), ...successive('rx', 'rx1')],
-    anomalies: [],
-    strongest: ['strict-serializable'],
-  },
-  {
-    title: 'two that touch',
-    history: [transaction('ax1', { invoked: 0, completed: 5 }), transaction('rx', { invoked: 5, completed: 9 })],
-    anomalies: [],
-    strongest: ['strict-serializable'],
-  },
-  {
-    title: 'one of unknown outcome that was seen before it was invoked',
-    history: [...successive('rx1'), transaction('ax1', { status: 'unknown', invoked: 20, completed: Infinity })],
-    anomalies: ['G1c-realtime'],
-    strongest: ['strong-session-serializable', 'strong-read-uncommitted'],
-  },
-];
+const IMPOSSIBLE = `
+  appends a value twice
+    ax1 | ay1 | ax1
+      → RangeError: Transactions 0 and 2 both append 1 to key x: append each value to a list once, so that a read shows
+      who did it.
+    ax1 ax1
+      → RangeError: Transactions 0 and 0 both append 1 to key x: append each value to a list once, so that a read shows
+      who did it.
+  uses a key as a list and as a register
+    ax1 | wx2
+      → RangeError: Key x is a list in transaction 0, which appended 1 to x, and a register in transaction 1, which
+      wrote x = 2: give lists and registers keys of their own.
+    rx=1 | rx1
+      → RangeError: Key x is a register in transaction 0, which read x = 1, and a list in transaction 1, which read x =
+      [1]: give lists and registers keys of their own.
+  has a client that does two things at once
+    7:ax1 | 7:ax2 @5-9
+      → RangeError: Process 7 invokes transaction 1 at 5, while transaction 0 lasts until 1000: a process does one
+      transaction at a time.
+    7:?ax1 @0-Infinity | 7:ax2 @5-9
+      → RangeError: Process 7 invokes transaction 1 after transaction 0, whose outcome it never learned: give it a new
+      process number.
+  has impossible times
+    7:ax2 @5-3 → RangeError: Transaction 0 of process 7 completes at 3, before it is invoked at 5.
+    7:ax2 @5-Infinity
+      → RangeError: Transaction 0 of process 7 is committed, but never completes: give it the time at which the client
+      learned so, or the status unknown.
+    7:ax2 @NaN-9 → RangeError: Transaction 0 of process 7 is invoked at NaN: give it a finite time.
+`;
 
-const told = (anomalies: readonly string[], strongest: readonly Level[]): string =>
-  `${[...new Set(anomalies)].sort().join(' ') || 'nothing'}: ${strongest.join(' ') || 'no level'}`;
-
-/** The anomalies, and the strongest levels that are left. */
-function outcomeOf(history: TransactionHistory, options?: TransactionCheckOptions): string {
-  const { anomalies, strongest, undecided } = checkTransactions(history, options);
-  assert.deepEqual(undecided, []);
-  const names = anomalies.map(({ name }) => name);
-  return told(names, strongest);
+function verdictOf(text: string) {
+  const [, history, options] = /^(.*?)(?: \((.*)\))?$/.exec(text)!;
+  const chosen = options?.split(', ').map((name) => OPTIONS[name]!) ?? [];
+  return checkTransactions(historyOf(history!), Object.assign({}, ...chosen) as TransactionCheckOptions);
 }
 
-/** `|` stands between transactions that overlap, `;` between those that follow one another. `1:` names a client. */
-function outcomeOfText(text: string): string {
-  const [, list, option] = /^(.*?)(?: \((.*)\))?$/.exec(text)!;
-  const lines = list!.split(/ [|;] /);
-  const history = (list!.includes(';') ? successive : concurrent)(...lines.map((line) => line.replace(/^\d:/, '')));
-  const options = option === 'from 5' ? TEN : option ? { registers: option as 'sequential' | 'linearizable' } : {};
-  return outcomeOf(
-    history.map((one, i) => (lines[i]![1] === ':' ? { ...one, process: -1 - Number(lines[i]![0]) } : one)),
-    options,
-  );
+/** The anomalies, and the strongest levels that are left. */
+function outcomeOf(text: string): string {
+  const { anomalies, strongest, undecided } = verdictOf(text);
+  assert.deepEqual(undecided, []);
+  const names = [...new Set(anomalies.map(({ name }) => name))].sort();
+  return `${names.join(' ') || 'nothing'}: ${strongest.join(' ') || 'no level'}`;
 }
 
 describe('the check of transactions', () => {
   const tables = { lists: LISTS, registers: REGISTERS, 'published histories': PUBLISHED, 'clients and time': ORDERS };
-  for (const [group, table] of Object.entries(tables)) describe(group, () => examples(table, outcomeOfText));
+  for (const [group, table] of Object.entries(tables)) describe(group, () => examples(table, outcomeOf));
+  describe('refuses a history that', () => examples(IMPOSSIBLE, outcomeOf));
 
-  for (const { title, history, options, anomalies, strongest } of OTHERS)
-    it(title, () => assert.equal(outcomeOf(history, options), told(anomalies, strongest)));
+  it('allows every level if there are no transactions', () => {
+    assert.deepEqual(checkTransactions([]).strongest, ['strict-serializable']);
+  });
+
+  // If you reword a proof on purpose, write the new digest here.
+  it('gives the same proofs of all these examples as before, word for word', () => {
+    const histories = Object.values(tables).flatMap((table) => table.match(/(?<=^ {4})\S.*?(?= →|$)/gm)!);
+    assert.equal(hash('sha1', JSON.stringify(histories.map(verdictOf))).slice(0, 12), '70e5cbe2051f');
+  });
 
   it('proves each anomaly, with arrows and in words', () => {
-    const { anomalies, names } = checkTransactions(concurrent('ax1 ay1', 'rx1 ry'));
-    assert.deepEqual(anomalies, [
-      {
-        name: 'G-single',
-        isA: ['G-nonadjacent', 'G2-item', 'G2'],
-        transactions: [1, 0],
-        dependencies: [
-          {
-            kind: 'rw',
-            from: 1,
-            to: 0,
-            evidence: { key: 'y', operations: [1, 1], values: [[], 1] },
-            meaning: 'T1 read y = [], and so did not see the 1 that T0 appended.',
-          },
-          {
-            kind: 'wr',
-            from: 0,
-            to: 1,
-            evidence: { key: 'x', operations: [0, 0], values: [1, [1]] },
-            meaning: 'T1 read x = [1], and so saw the 1 that T0 appended.',
-          },
-        ],
-        assumed: [],
-        isSmallest: true,
-        meaning:
-          'T1 read y = [], and so did not see the 1 that T0 appended. T1 read x = [1], and so saw the 1 that T0 appended. So T1 missed what T0 did, and yet comes after it.',
-      },
-    ]);
-    assert.deepEqual(names, ['G-single', 'G-nonadjacent', 'G2-item', 'G2']);
+    const { anomalies, names } = verdictOf('ax1 ay1 | rx1 ry');
+    const missed = 'T1 read y = [], and so did not see the 1 that T0 appended.';
+    const seen = 'T1 read x = [1], and so saw the 1 that T0 appended.';
+    const dependencies = [
+      { kind: 'rw', from: 1, to: 0, evidence: { key: 'y', operations: [1, 1], values: [[], 1] }, meaning: missed },
+      { kind: 'wr', from: 0, to: 1, evidence: { key: 'x', operations: [0, 0], values: [1, [1]] }, meaning: seen },
+    ];
+    const meaning = `${missed} ${seen} So T1 missed what T0 did, and yet comes after it.`;
+    const isA = ['G-nonadjacent', 'G2-item', 'G2'];
+    const skew = { name: 'G-single', isA, transactions: [1, 0], dependencies, assumed: [], isSmallest: true, meaning };
+    assert.deepEqual([anomalies, names], [[skew], ['G-single', ...isA]]);
   });
 
   it('names the transactions that it assumes to have committed', () => {
@@ -399,12 +317,7 @@ describe('the check of transactions', () => {
   });
 
   it('distinguishes numbers from texts that look the same', () => {
-    const one = transaction('', {
-      operations: [
-        { op: 'append', key: 1, value: 1 },
-        { op: 'append', key: '1', value: '1' },
-      ],
-    });
+    const one = transaction('', { operations: [1, '1'].map((key) => ({ op: 'append', key, value: key })) });
     const read = (key: string | number, value: string | number) =>
       transaction('', { operations: [{ op: 'read', key, value: [value] }] });
     assert.deepEqual(checkTransactions([one, read(1, 1), read('1', '1')]).names, []);
@@ -418,43 +331,4 @@ describe('the check of transactions', () => {
     assert.equal(anomalies.length, 3);
     assert.deepEqual(counts, { G1a: 50 });
   });
-
-  it('refuses an impossible history, and says why', () => {
-    const refuses = (history: TransactionHistory, message: RegExp) =>
-      assert.throws(() => checkTransactions(history), { name: 'RangeError', message });
-    const of7 = (operations: string, rest: Partial<Transaction>) => transaction(operations, { process: 7, ...rest });
-    refuses(
-      concurrent('ax1', 'ay1', 'ax1'),
-      /^Transactions 0 and 2 both append 1 to key x: append each value to a list once/,
-    );
-    refuses(concurrent('ax1 ax1'), /^Transactions 0 and 0 both append 1 to key x/);
-    refuses(
-      concurrent('ax1', 'wx2'),
-      /^Key x is a list in transaction 0, which appended 1 to x, and a register in transaction 1, which wrote x = 2/,
-    );
-    refuses(
-      concurrent('rx=1', 'rx1'),
-      /^Key x is a register in transaction 0, which read x = 1, and a list in transaction 1, which read x = \[1\]/,
-    );
-    const next = of7('ax2', { invoked: 5 });
-    refuses([of7('ax1', {}), next], /^Process 7 invokes transaction 1 at 5, while transaction 0 lasts until 1000/);
-    refuses(
-      [of7('ax1', { status: 'unknown', completed: Infinity }), next],
-      /^Process 7 invokes transaction 1 after transaction 0, whose outcome it never learned/,
-    );
-    refuses([{ ...next, completed: 3 }], /^Transaction 0 of process 7 completes at 3, before it is invoked at 5/);
-    refuses([{ ...next, completed: Infinity }], /^Transaction 0 of process 7 is committed, but never completes: give/);
-    refuses([{ ...next, invoked: NaN }], /^Transaction 0 of process 7 is invoked at NaN/);
-  });
 });
-
-function byProcesses(processes: readonly number[], ...lines: string[]): TransactionHistory {
-  return successive(...lines).map((one, i) => ({ ...one, process: processes[i]! }));
-}
-
-function sameProcess(...lines: string[]): TransactionHistory {
-  return byProcesses(
-    lines.map(() => -1),
-    ...lines,
-  );
-}

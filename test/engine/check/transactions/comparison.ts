@@ -10,6 +10,7 @@ import type {
 import type { Level } from '../../../../src/engine/check/transactions/levels.ts';
 import type { RegisterAssumption } from '../../../../src/engine/check/transactions/registers.ts';
 import type { Random } from '../../../../src/engine/sim/random.ts';
+import { product, without } from '../kit.ts';
 import { DATABASES, simulate, type DatabaseName } from './database.ts';
 import { isSerializable, isSnapshotIsolated, levelsByDefinition } from './oracle.ts';
 import { verifyWitness } from './witnesses.ts';
@@ -111,12 +112,8 @@ function spoil(history: readonly Transaction[], kind: 'list' | 'register', rando
         .map(({ value }) => value as Value);
       const values = random.chance(0.05) ? [...written, 99] : written;
       if (kind === 'register') return { ...operation, value: random.pick([null, ...values])! };
-      return {
-        ...operation,
-        value: Array.from({ length: random.integer(4) }, () => random.pick(values)).filter(
-          (value) => value !== undefined,
-        ),
-      };
+      const list = Array.from({ length: random.integer(4) }, () => random.pick(values));
+      return { ...operation, value: list.filter((value) => value !== undefined) };
     }),
   }));
 }
@@ -128,9 +125,7 @@ type Shape = readonly MicroOperation[];
  * and a read returns any of them.
  */
 export function allRegisterHistories(): readonly TransactionHistory[] {
-  return multisets(shapesOf(['write', 'read'], 2), 3).flatMap((shapes) =>
-    fillIn(shapes, (written) => [null, ...written]),
-  );
+  return multisets(shapesOf(['write', 'read']), 3).flatMap((shapes) => fillIn(shapes, (written) => [null, ...written]));
 }
 
 /**
@@ -139,21 +134,13 @@ export function allRegisterHistories(): readonly TransactionHistory[] {
  */
 export function allListHistories(keysRead: readonly string[]): readonly TransactionHistory[] {
   const reads = keysRead.map((key): MicroOperation => ({ op: 'read', key, value: undefined }));
-  return multisets(shapesOf(['append', 'read'], 2), 2).flatMap((shapes) => fillIn([...shapes, reads], arrangementsOf));
+  return multisets(shapesOf(['append', 'read']), 2).flatMap((shapes) => fillIn([...shapes, reads], arrangementsOf));
 }
 
-/** Every sequence of one to `most` operations on two keys, with values left open. */
-function shapesOf(ops: readonly MicroOperation['op'][], most: number): Shape[] {
-  const single = ops.flatMap((op) =>
-    ['x', 'y'].map((key) => ({ op, key, value: undefined }) as unknown as MicroOperation),
-  );
-  let longest: Shape[] = [[]];
-  const shapes: Shape[] = [];
-  for (let length = 1; length <= most; length++) {
-    longest = longest.flatMap((shape) => single.map((operation) => [...shape, operation]));
-    shapes.push(...longest);
-  }
-  return shapes;
+/** Every sequence of one or two operations on two keys, with values left open. */
+function shapesOf(ops: readonly MicroOperation['op'][]): Shape[] {
+  const single = ops.flatMap((op) => ['x', 'y'].map((key) => ({ op, key, value: undefined }) as MicroOperation));
+  return [...product([single]), ...product([single, single])];
 }
 
 function multisets<Item>(items: readonly Item[], size: number): Item[][] {
@@ -170,40 +157,18 @@ function fillIn(
   const withValues = shapes.map((shape) =>
     shape.map((operation) => (operation.op === 'read' ? operation : { ...operation, value: next++ })),
   );
-  const writtenTo = (key: unknown) =>
-    withValues
-      .flat()
-      .filter((operation) => operation.op !== 'read' && operation.key === key)
-      .map(({ value }) => value as Value);
-  return withValues.reduce<Transaction[][]>(
-    (histories, operations, process) => {
-      const filled = operations.reduce<MicroOperation[][]>(
-        (lists, operation) => {
-          const choices =
-            operation.op === 'read'
-              ? contents(writtenTo(operation.key)).map((value) => ({ ...operation, value }))
-              : [operation];
-          return lists.flatMap((list) => choices.map((choice) => [...list, choice]));
-        },
-        [[]],
-      );
-      return histories.flatMap((history) =>
-        filled.map((list) => [
-          ...history,
-          { process, invoked: 0, completed: 1, status: 'committed', operations: list } as const,
-        ]),
-      );
-    },
-    [[]],
+  const writes = withValues.flat().filter(({ op }) => op !== 'read');
+  const choicesFor = (operation: MicroOperation): MicroOperation[] => {
+    if (operation.op !== 'read') return [operation];
+    const written = writes.filter(({ key }) => key === operation.key).map(({ value }) => value as Value);
+    return contents(written).map((value) => ({ ...operation, value }));
+  };
+  return product(withValues.map((shape) => product(shape.map(choicesFor)))).map((lists) =>
+    lists.map((operations, process) => ({ process, invoked: 0, completed: 1, status: 'committed', operations })),
   );
 }
 
 /** Every list of some of the values. */
 function arrangementsOf(values: readonly Value[]): Value[][] {
-  return [
-    [],
-    ...values.flatMap((value) =>
-      arrangementsOf(values.filter((other) => other !== value)).map((rest) => [value, ...rest]),
-    ),
-  ];
+  return [[], ...values.flatMap((value) => arrangementsOf(without(values, value)).map((rest) => [value, ...rest]))];
 }

@@ -19,6 +19,14 @@ const KEPT: Record<DatabaseName, { readonly levels: readonly Level[]; readonly s
 };
 
 const SEEDS = 150;
+const WORKLOAD = {
+  transactions: 60,
+  processes: 5,
+  keys: ['x', 'y', 'z'],
+  mostOperations: 4,
+  aborts: 0.1,
+  losses: 0.02,
+};
 
 describe('the check of transactions, on databases of a known level', () => {
   for (const [name, { levels, shows }] of Object.entries(KEPT) as [DatabaseName, (typeof KEPT)[DatabaseName]][]) {
@@ -28,17 +36,7 @@ describe('the check of transactions, on databases of a known level', () => {
         const kept = LEVEL_NAMES.filter((level) => levels.some((strongest) => isAtLeast(strongest, level)));
         for (let seed = 1; seed <= SEEDS; seed++) {
           const random = Random.fromSeed(seed).split(name);
-          const workload = {
-            kind,
-            transactions: 60,
-            processes: 5,
-            keys: ['x', 'y', 'z'],
-            mostOperations: 4,
-            aborts: 0.1,
-            losses: 0.02,
-            endsWithReads: true,
-          };
-          const verdict = checkTransactions(simulate(name, workload, random));
+          const verdict = checkTransactions(simulate(name, { ...WORKLOAD, kind, endsWithReads: true }, random));
           for (const level of kept)
             assert.ok(verdict.allowed.includes(level), `seed ${seed}: ${verdict.anomalies[0]?.meaning}`);
           for (const { name: anomaly } of verdict.anomalies) found.add(anomaly);

@@ -4,7 +4,7 @@ import { judgeTransactions } from '../../../../src/engine/check/transactions/jud
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { randomHistory } from './comparison.ts';
-import { concurrent, successive } from './notation.ts';
+import { historyOf } from './notation.ts';
 import { isSerializable, levelsByDefinition } from './oracle.ts';
 
 /** The same with few values, so that most are written more than once. */
@@ -16,7 +16,7 @@ function withFewValues(history: TransactionHistory): TransactionHistory {
 
 describe('the judgement of a recorded history', () => {
   it('counts real time for registers as it does for plain reads and writes', () => {
-    const { ruledOut, strongest } = judgeTransactions(successive('wx1', 'wx2', 'rx=1'));
+    const { ruledOut, strongest } = judgeTransactions(historyOf('wx1 ; wx2 ; rx=1'));
     assert.ok(ruledOut.includes('strict-serializable'));
     assert.deepEqual(strongest, ['strong-session-serializable', 'strong-read-committed']);
   });
@@ -31,11 +31,7 @@ describe('the judgement of a recorded history', () => {
       assert.equal(allowed.includes('strict-serializable'), isStrict, `seed ${seed}`);
       outcomes[isStrict ? 'allowed' : 'ruledOut']++;
       const levels = levelsByDefinition(history);
-      assert.deepEqual(
-        ruledOut.filter((level) => levels.has(level)),
-        [],
-        `seed ${seed}`,
-      );
+      for (const level of ruledOut) assert.ok(!levels.has(level), `seed ${seed}: ${level}`);
     }
     assert.ok(outcomes.allowed > seeds(100) && outcomes.ruledOut > seeds(20), JSON.stringify(outcomes));
   });
@@ -52,18 +48,14 @@ describe('the judgement of a recorded history', () => {
   });
 
   it('names the value that leaves it open', () => {
-    const { undecided, repeated, unexplained } = judgeTransactions(concurrent('wx1 wy1', 'wx1 wy2', 'rx=1 ry=nil'));
-    assert.deepEqual(
-      [undecided.includes('read-committed'), repeated, unexplained.length > 0],
-      [true, { key: 'x', value: 1 }, true],
-    );
+    const { undecided, repeated, unexplained } = judgeTransactions(historyOf('wx1 wy1 | wx1 wy2 | rx=1 ry=nil'));
+    assert.deepEqual(repeated, { key: 'x', value: 1 });
+    assert.ok(undecided.includes('read-committed') && unexplained.length > 0);
   });
 
   it('allows registers to have an initial value', () => {
-    const history = successive('rx=0 wx1', 'rx=1');
-    assert.deepEqual(
-      [judgeTransactions(history).strongest, judgeTransactions(history, 0).strongest],
-      [[], ['strict-serializable']],
-    );
+    const history = historyOf('rx=0 wx1 ; rx=1');
+    assert.deepEqual(judgeTransactions(history).strongest, []);
+    assert.deepEqual(judgeTransactions(history, 0).strongest, ['strict-serializable']);
   });
 });

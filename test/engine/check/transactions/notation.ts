@@ -12,10 +12,7 @@ export function transaction(operations: string, rest: Partial<Transaction> = {})
     invoked: 0,
     completed: 1000,
     status: 'committed',
-    operations: operations
-      .split(' ')
-      .filter((word) => word !== '')
-      .map(operation),
+    operations: operations.split(' ').filter(Boolean).map(operation),
     ...rest,
   };
 }
@@ -31,9 +28,22 @@ export function concurrent(...lines: string[]): Transaction[] {
   });
 }
 
-/** Transactions that one process each does one after another, the next invoked when the last has completed. */
-export function successive(...lines: string[]): Transaction[] {
-  return concurrent(...lines).map((one, i) => ({ ...one, invoked: 10 * i, completed: 10 * i + 5 }));
+/**
+ * `|` stands between transactions that overlap, `;` between those that follow one another. `1:` before a transaction
+ * names its client, and `@10-20` after it gives its time.
+ */
+export function historyOf(text: string): Transaction[] {
+  return text.split(/ [|;] /).map((line, i) => {
+    const [, client, operations, from, to] = /^(?:(\d):)?(.*?)(?: @(\w+)-(\w+))?$/.exec(line)!;
+    const usual = text.includes(';') ? [10 * i, 10 * i + 5] : [0, 1000];
+    const [invoked, completed] = from ? [Number(from), Number(to)] : usual;
+    return {
+      ...concurrent(operations!)[0]!,
+      process: Number(client ?? 10 + i),
+      invoked: invoked!,
+      completed: completed!,
+    };
+  });
 }
 
 let nextProcess = 0;

@@ -10,6 +10,7 @@ import type {
 } from '../../../../src/engine/check/transactions/history.ts';
 import type { RegisterAssumption } from '../../../../src/engine/check/transactions/registers.ts';
 import type { Level } from '../../../../src/engine/check/transactions/levels.ts';
+import { permutations } from '../kit.ts';
 
 type Content = Value | null | readonly Value[];
 
@@ -176,11 +177,6 @@ function commitments(history: TransactionHistory): number[][] {
     },
     [[]],
   );
-}
-
-function permutations(items: readonly number[]): number[][] {
-  if (items.length === 0) return [[]];
-  return items.flatMap((item) => permutations(items.filter((other) => other !== item)).map((rest) => [item, ...rest]));
 }
 
 function processOrder(history: TransactionHistory): Edge[] {

@@ -6,6 +6,10 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { simulate } from './database.ts';
 import { concurrent } from './notation.ts';
 
+function at(id: number, process: number, length: number, ...operations: Transaction['operations']): Transaction {
+  return { process, invoked: 10 * id, completed: 10 * id + length, status: 'committed', operations };
+}
+
 /** Transactions of one client after another, on short lists like Jepsen's. */
 function longHistory(length: number): Transaction[] {
   const lists = new Map<number, number[]>();
@@ -13,16 +17,7 @@ function longHistory(length: number): Transaction[] {
     const key = Math.floor(id / 20);
     const values = lists.get(key) ?? [];
     lists.set(key, [...values, id]);
-    return {
-      process: id % 10,
-      invoked: 10 * id,
-      completed: 10 * id + 90,
-      status: 'committed',
-      operations: [
-        { op: 'read', key, value: values },
-        { op: 'append', key, value: id },
-      ],
-    } as const;
+    return at(id, id % 10, 90, { op: 'read', key, value: values }, { op: 'append', key, value: id });
   });
 }
 
@@ -39,14 +34,7 @@ describe('the check of transactions, at length', () => {
   it('finds the one stale read of 100,000 transactions', () => {
     const history = longHistory(100_000);
     const key = 100_000;
-    const at = (id: number, operations: Transaction['operations']): Transaction => ({
-      process: 1000 + id,
-      invoked: 10 * id,
-      completed: 10 * id + 1,
-      status: 'committed',
-      operations,
-    });
-    history.push(at(10, [{ op: 'append', key, value: 1 }]), at(99_000, [{ op: 'read', key, value: [] }]));
+    history.push(at(10, -1, 1, { op: 'append', key, value: 1 }), at(99_000, -2, 1, { op: 'read', key, value: [] }));
     const verdict = checkTransactions(history);
     assert.deepEqual(
       verdict.anomalies.map(({ name, transactions, isSmallest }) => ({ name, transactions, isSmallest })),

@@ -19,24 +19,15 @@ describe("ranks of a register's versions in time", () => {
         const readers = Array.from({ length: random.between(1, 2) }, () => {
           const invoked = around + random.integer(8);
           const status = random.chance(0.1) ? 'unknown' : 'committed';
-          history.push({
-            process: history.length,
-            invoked,
-            completed: invoked + random.integer(6),
-            status,
-            operations: [],
-          });
+          const completed = invoked + random.integer(6);
+          history.push({ process: history.length, invoked, completed, status, operations: [] });
           return { transaction: history.length - 1, operation: 0, value, isExternal: true };
         });
         return { value, writer: undefined, readers, followers: [] };
       });
       const statuses = new CommitStatuses(history.map(({ status }) => status));
-      const inference = {
-        history,
-        statuses,
-        graph: new GraphBuilder(history.length),
-        findings: new Findings(statuses, 1),
-      };
+      const [graph, findings] = [new GraphBuilder(history.length), new Findings(statuses, 1)];
+      const inference = { history, statuses, graph, findings };
       const spans = versions.map((version) => spanOf(version, inference));
       const comesBefore = closureOf(
         versions.map((_, one) =>

@@ -1,0 +1,13 @@
+import type { Invariant, WorldView } from '../../../../src/engine/check/search/model.ts';
+
+/** Invariants that forbid one thing. It is described by a text, or just true. */
+export function never<Message>(shows: (world: WorldView<Message>) => unknown): Invariant<Message>[] {
+  const violation = (world: WorldView<Message>) => {
+    const shown = shows(world);
+    return shown ? (typeof shown === 'string' ? shown : 'it shows') : undefined;
+  };
+  return [{ id: 'never', meaning: '', violation }];
+}
+
+export const countIn = ({ nodes }: WorldView<unknown>, state: unknown): number =>
+  nodes.slice(1).filter((node) => node.state === state).length;
