@@ -1,5 +1,4 @@
 /** Transactions of two applications, under faults that are drawn from the seed. */
-import type { TransactionMessage } from '../../../../src/engine/protocols/dynamodb-transactions/messages.ts';
 import { TransactionSafety } from '../../../../src/engine/protocols/dynamodb-transactions/properties.ts';
 import {
   transactionSystem,
@@ -10,8 +9,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { transactionParameters } from '../../../../src/simulations/dynamodb-transactions/parameters.ts';
 import { tell } from '../runs.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { hunter, inOrder } from '../trials.ts';
 
 /** The items are "seat" (leader 3), "payment" (leader 2) and "basket" (leader 1). */
 export const BUY = 'transact put seat anna if nothing, put payment anna';
@@ -35,15 +33,7 @@ export function faultedSales(seed: number, leader?: LeaderFactory) {
     random.split('faults'),
     chaosOf('rough', { nodes: servers, from: SECOND, until: 10 * SECOND }),
   );
-  return { system, schedule: [...work, ...faults].sort((one, other) => one.at - other.at) };
+  return { system, schedule: inOrder(work, faults), safety: () => new TransactionSafety() };
 }
 
-export function hunt(seed: number, leader?: LeaderFactory): ExaminationResult<TransactionMessage> {
-  return examine({
-    ...faultedSales(seed, leader),
-    seed,
-    faultsStop: FAULTS_END,
-    within: 4 * SECOND,
-    monitor: relay(() => new TransactionSafety()),
-  });
-}
+export const hunt = hunter(faultedSales, FAULTS_END, 4 * SECOND);

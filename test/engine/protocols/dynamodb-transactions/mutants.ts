@@ -2,8 +2,8 @@
 import { ItemLeader } from '../../../../src/engine/protocols/dynamodb-transactions/item-leader.ts';
 import type { Reason, TransactionMessage } from '../../../../src/engine/protocols/dynamodb-transactions/messages.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 class ReadsWhatIsPending extends ItemLeader {
   protected override conflictOn(): Reason {
@@ -25,20 +25,8 @@ class ForgetsWhatIsPending extends ItemLeader {
   }
 }
 
-export const transactionMutants = seenInRuns(hunt, [
-  {
-    name: 'a leader sees no conflicts',
-    breaks: ['no-half-transaction'],
-    broken: (context) => new ReadsWhatIsPending(context),
-  },
-  {
-    name: 'a leader writes before the decision',
-    breaks: ['all-or-nothing', 'no-half-transaction'],
-    broken: (context) => new WritesBeforeTheDecision(context),
-  },
-  {
-    name: 'a leader forgets in a crash what it has accepted',
-    breaks: ['no-half-transaction'],
-    broken: (context) => new ForgetsWhatIsPending(context),
-  },
+export const transactionMutants = planted(hunt, [
+  ['a leader sees no conflicts', ['no-half-transaction'], making(ReadsWhatIsPending)],
+  ['a leader writes before the decision', ['all-or-nothing', 'no-half-transaction'], making(WritesBeforeTheDecision)],
+  ['a leader forgets in a crash what it has accepted', ['no-half-transaction'], making(ForgetsWhatIsPending)],
 ]);

@@ -2,131 +2,85 @@ import assert from 'node:assert/strict';
 import { Application } from '../../../../src/engine/protocols/dynamodb-transactions/client.ts';
 import { parseCall } from '../../../../src/engine/protocols/dynamodb-transactions/commands.ts';
 import { itemsOn, pendingOn } from '../../../../src/engine/protocols/dynamodb-transactions/item-leader.ts';
-import type {
-  TransactionMessage,
-  TransactionNote,
-} from '../../../../src/engine/protocols/dynamodb-transactions/messages.ts';
+import type { TransactionNote } from '../../../../src/engine/protocols/dynamodb-transactions/messages.ts';
 import { TransactionSafety } from '../../../../src/engine/protocols/dynamodb-transactions/properties.ts';
 import {
   transactionSystem,
   type TransactionParameters,
 } from '../../../../src/engine/protocols/dynamodb-transactions/system.ts';
-import { Run } from '../../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
-import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { transactionParameters } from '../../../../src/simulations/dynamodb-transactions/parameters.ts';
-import { crash, notesIn, restart, tell } from '../runs.ts';
 import { BUY } from './campaign.ts';
+import { watch } from '../watched.ts';
 
-const [APP1, APP2, COORDINATOR, LEADER3] = [0, 1, 2, 5];
-
-interface Options {
-  readonly parameters?: Partial<TransactionParameters>;
-  readonly seconds?: number;
+function sale(script: string, parameters: Partial<TransactionParameters> = {}) {
+  const latency = { kind: 'constant', value: 10_000 } as const;
+  const system = transactionSystem({ ...transactionParameters({}), latency, ...parameters });
+  const watched = watch<TransactionNote>(system, script, 6, () => new TransactionSafety());
+  const items = watched.nodes.flatMap(({ disk }) => Object.entries(itemsOn(disk)));
+  const stored = Object.fromEntries(items.map(([key, { value }]) => [key, value]));
+  return { ...watched, answers: watched.told('answered', 'by', 'result'), stored };
 }
 
-function runOf(schedule: Schedule, { parameters, seconds = 5 }: Options = {}): Run<TransactionMessage> {
-  const run = new Run({
-    system: transactionSystem({
-      ...transactionParameters({}),
-      latency: { kind: 'constant', value: 10_000 },
-      ...parameters,
-    }),
-    seed: 1,
-    schedule,
-    monitor: () => new TransactionSafety(),
-  });
-  run.advanceUntil(seconds * SECOND);
-  return run;
-}
-
-const notes = <Kind extends TransactionNote['note']>(run: Run<TransactionMessage>, kind: Kind) =>
-  notesIn<TransactionNote, Kind>(run as never, kind);
-const answers = (run: Run<TransactionMessage>) => notes(run, 'answered').map(({ by, result }) => `${by}: ${result}`);
-const nodesOf = (run: Run<TransactionMessage>) => run.at(run.steps).nodes;
-const stored = (run: Run<TransactionMessage>) =>
-  Object.fromEntries(
-    nodesOf(run).flatMap(({ disk }) => Object.entries(itemsOn(disk)).map(([key, { value }]) => [key, value])),
-  );
+const THREE_UNITS = { throughput: { read: 1, write: 3 } };
+const EXCEEDED = 'ProvisionedThroughputExceeded';
 
 describe('a transaction in DynamoDB', () => {
   it('writes nothing if a condition fails, and names the item', () => {
-    const run = runOf([tell(100, APP1, 'put seat ben'), tell(500, APP1, BUY)]);
-    assert.deepEqual(answers(run), ['app1: done', 'app1: TransactionCanceledException [ConditionalCheckFailed, None]']);
-    assert.deepEqual(stored(run), { seat: 'ben' });
+    const { answers, stored } = sale(`100 app1 put seat ben; 500 app1 ${BUY}`);
+    assert.equal(answers, 'app1 done, app1 TransactionCanceledException [ConditionalCheckFailed, None]');
+    assert.deepEqual(stored, { seat: 'ben' });
   });
 
   it('makes single writes of its items fail meanwhile, but no single reads', () => {
-    const run = runOf([tell(100, APP1, BUY), tell(105, APP2, 'put seat ben'), tell(105, APP2, 'get seat')]);
-    assert.deepEqual(answers(run), ['app2: TransactionConflictException', 'app2: seat nothing', 'app1: done']);
+    const { answers } = sale(`100 app1 ${BUY}; 105 app2 put seat ben; 105 app2 get seat`);
+    assert.equal(answers, 'app2 TransactionConflictException, app2 seat nothing, app1 done');
   });
 
   it('costs twice as much, even if it is cancelled', () => {
-    const PUTS = 'put seat anna, put payment anna';
-    const answersWith = (write: number, ...commands: readonly string[]) =>
-      answers(
-        runOf(
-          commands.map((command, place) => tell(100 + place, APP1, command)),
-          { parameters: { itemBytes: 1_500, throughput: { read: 1, write } } },
-        ),
-      );
+    const answersWith = (write: number, script: string) =>
+      sale(script, { itemBytes: 1_500, throughput: { read: 1, write } }).answers;
     // Two items of two units each.
-    assert.match(answersWith(4, `batch ${PUTS}`).join(), /done/);
-    assert.match(answersWith(8, `transact ${PUTS}`).join(), /done/);
-    assert.match(answersWith(7, `transact ${PUTS}`).join(), /ProvisionedThroughputExceeded/);
-    assert.match(
-      answersWith(8, 'transact put seat anna if ben, put payment anna', 'put basket anna').join(),
-      /ProvisionedThroughputExceededException/,
-    );
+    assert.match(answersWith(4, '100 app1 batch put seat anna, put payment anna'), /done/);
+    assert.match(answersWith(8, '100 app1 transact put seat anna, put payment anna'), /done/);
+    assert.match(answersWith(7, '100 app1 transact put seat anna, put payment anna'), /ProvisionedThroughputExceeded/);
+    const cancelled = '100 app1 transact put seat anna if ben, put payment anna; 101 app1 put basket anna';
+    assert.match(answersWith(8, cancelled), /ProvisionedThroughputExceededException/);
   });
 
   it('is refused as a whole if the table lacks units', () => {
-    const run = runOf([tell(100, APP1, BUY)], { parameters: { throughput: { read: 1, write: 3 } } });
-    assert.deepEqual(answers(run), [
-      'app1: TransactionCanceledException [ProvisionedThroughputExceeded, ProvisionedThroughputExceeded]',
-    ]);
-    assert.deepEqual(stored(run), {});
+    const { answers, stored } = sale(`100 app1 ${BUY}`, THREE_UNITS);
+    assert.deepEqual([answers, stored], [`app1 TransactionCanceledException [${EXCEEDED}, ${EXCEEDED}]`, {}]);
   });
 
   it('is finished after a crash of its coordinator, or of a leader that has accepted it', () => {
-    for (const node of [COORDINATOR, LEADER3]) {
+    for (const node of ['coordinator', 'leader3']) {
       for (let at = 105; at <= 160; at += 5) {
-        const run = runOf(
-          [tell(100, APP1, BUY), crash(at, node), restart(1_000, node), tell(3_000, APP2, 'put seat ben')],
-          { seconds: 6 },
-        );
-        const written = notes(run, 'wrote').filter(({ task }) => task !== null);
-        assert.ok(written.length === 0 || written.length === 2, `a crash of node ${node} after ${at} ms`);
-        assert.deepEqual(run.violations, []);
-        assert.ok(nodesOf(run).every(({ disk }) => Object.keys(pendingOn(disk)).length === 0));
+        const script = `100 app1 ${BUY}; ${at} crash ${node}; 1s restart ${node}; 3s app2 put seat ben`;
+        const { notes, nodes, broken } = sale(script);
+        assert.ok([0, 2].includes(notes('wrote').filter(({ task }) => task !== null).length), script);
+        assert.deepEqual([broken, nodes.flatMap(({ disk }) => Object.keys(pendingOn(disk)))], [[], []], script);
       }
     }
   });
 });
 
 describe('a batch in DynamoDB', () => {
-  const parameters = { throughput: { read: 1, write: 3 } };
-  const PUTS = tell(100, APP1, 'batch put a 1, put m 2, put z 3, put d 4');
+  const PUTS = '100 app1 batch put a 1, put m 2, put z 3, put d 4';
 
-  it('writes as many items as there are units for, and returns the rest', () => {
-    const run = runOf([PUTS], { parameters });
-    assert.deepEqual(answers(run), ['app1: done, UnprocessedItems: d']);
-    assert.deepEqual(stored(run), { a: '1', m: '2', z: '3' });
-  });
-
-  it('reads as many items as there are units for, and returns the rest', () => {
-    const run = runOf([PUTS, tell(500, APP1, 'batch get z, get a, get m')], { parameters });
-    assert.deepEqual(answers(run)[1], 'app1: z 3, UnprocessedKeys: a m');
+  it('writes and reads as many items as there are units for, and returns the rest', () => {
+    const { answers, stored } = sale(`${PUTS}; 500 app1 batch get z, get a, get m`, THREE_UNITS);
+    assert.equal(answers, 'app1 done, UnprocessedItems: d, app1 z 3, UnprocessedKeys: a m');
+    assert.deepEqual(stored, { a: '1', m: '2', z: '3' });
   });
 
   it('fails only if it could do nothing at all', () => {
-    const run = runOf([PUTS, tell(110, APP2, 'batch put b 1, put c 2')], { parameters });
-    assert.deepEqual(answers(run), ['app2: ProvisionedThroughputExceededException', 'app1: done, UnprocessedItems: d']);
+    const { answers } = sale(`${PUTS}; 110 app2 batch put b 1, put c 2`, THREE_UNITS);
+    assert.equal(answers, `app2 ${EXCEEDED}Exception, app1 done, UnprocessedItems: d`);
   });
 
   it('returns an item that has a pending transaction', () => {
-    const run = runOf([tell(100, APP1, BUY), tell(105, APP2, 'batch put seat ben, put basket ben')]);
-    assert.deepEqual(answers(run), ['app2: done, UnprocessedItems: seat', 'app1: done']);
+    const { answers } = sale(`100 app1 ${BUY}; 105 app2 batch put seat ben, put basket ben`);
+    assert.equal(answers, 'app2 done, UnprocessedItems: seat, app1 done');
   });
 });
 
@@ -148,9 +102,6 @@ describe("an application's command", () => {
     assert.throws(() => parseCall('batch get seat, get seat'), /only once/);
   });
 
-  it('leaves an application without its old answers after a restart', () => {
-    const run = runOf([tell(100, APP1, 'get seat'), crash(101, APP1), restart(102, APP1)]);
-    const { life } = nodesOf(run)[APP1]!;
-    assert.ok(life instanceof Application && life.state.answer === null);
-  });
+  it('leaves an application without its old answers after a restart', () =>
+    assert.equal(sale('100 app1 get seat; 101 crash app1; 102 restart app1').life(Application).state.answer, null));
 });

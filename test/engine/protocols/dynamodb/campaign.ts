@@ -1,5 +1,4 @@
 /** Tables under load, and under faults that are drawn from the seed. */
-import type { DynamoMessage } from '../../../../src/engine/protocols/dynamodb/messages.ts';
 import { DynamoSafety } from '../../../../src/engine/protocols/dynamodb/properties.ts';
 import {
   dynamoSystem,
@@ -11,8 +10,7 @@ import { chaosOf, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { dynamoParameters } from '../../../../src/simulations/dynamodb/parameters.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { hunter } from '../trials.ts';
 
 const FAULTS_END = 60 * SECOND;
 /** A partition that is busy all the time has been split by then. */
@@ -33,17 +31,7 @@ export function faultedTable(seed: number, factory?: Partial<DynamoFactory>) {
     interval: 5 * SECOND,
     weights: { crash: 3, partition: 2, pause: 1 },
   });
-  return { system, schedule: faults, parameters };
+  return { system, schedule: faults, safety: () => new DynamoSafety(parameters.throughput) };
 }
 
-export function hunt(seed: number, factory?: Partial<DynamoFactory>): ExaminationResult<DynamoMessage> {
-  const { system, schedule, parameters } = faultedTable(seed, factory);
-  return examine({
-    system,
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: SPLIT_WITHIN,
-    monitor: relay(() => new DynamoSafety(parameters.throughput)),
-  });
-}
+export const hunt = hunter(faultedTable, FAULTS_END, SPLIT_WITHIN);

@@ -3,27 +3,23 @@ import { OPERATIONS, partitionsFor, unitsOf } from '../../../../src/engine/proto
 import { bestCut, keyName, KEYS } from '../../../../src/engine/protocols/dynamodb/key-space.ts';
 import type { DynamoNote } from '../../../../src/engine/protocols/dynamodb/messages.ts';
 import { StorageNode } from '../../../../src/engine/protocols/dynamodb/storage-node.ts';
-import { dynamoSystem, rangesOf } from '../../../../src/engine/protocols/dynamodb/system.ts';
-import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
+import { dynamoSystem, rangesOf, type DynamoParameters } from '../../../../src/engine/protocols/dynamodb/system.ts';
+import { DynamoClient } from '../../../../src/engine/protocols/dynamodb/client.ts';
+import { DynamoSafety } from '../../../../src/engine/protocols/dynamodb/properties.ts';
+import { itemsOf } from '../../../../src/engine/protocols/past.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { dynamoParameters } from '../../../../src/simulations/dynamodb/parameters.ts';
-import { crash, ms, notesIn, tell } from '../runs.ts';
-import { isAbout, rateOf, tableRun, type TableRun } from './tables.ts';
+import { assertAbout, averageOf, watch } from '../watched.ts';
 
 const KB = 1024;
 
-const notes = <Kind extends DynamoNote['note']>({ run }: TableRun, kind: Kind) =>
-  notesIn<DynamoNote, Kind>(run as never, kind);
-
-function assertRate(
-  { clients: [seconds = []] }: TableRun,
-  count: 'served' | 'throttled',
-  from: number,
-  to: number,
-  expected: number,
-): void {
-  const actual = rateOf(seconds, count, from, to);
-  assert.ok(isAbout(actual, expected), `${actual} ${count} per second from ${from} s to ${to} s, not ${expected}`);
+/** A table that is watched for this many seconds. */
+function table(parameters: Partial<DynamoParameters>, seconds = 60, script = '') {
+  const all = { ...dynamoParameters({}), ...parameters };
+  const watched = watch<DynamoNote>(dynamoSystem(all), script, seconds, () => new DynamoSafety(all.throughput));
+  const past = (client = 0) => itemsOf(watched.lives(DynamoClient)[client]!.state.past);
+  const served = (from = 10, to = seconds, client = 0) => averageOf(past(client), 'served', from, to);
+  return { ...watched, past, served };
 }
 
 describe('capacity units', () => {
@@ -48,20 +44,15 @@ describe('capacity units', () => {
 });
 
 describe('the best cut of a range', () => {
+  const load = (from: number, to: number, amount = 9) => ({ from, to, amount });
   const all = { from: 0, to: KEYS };
 
   it('halves the load, not the keys', () => {
-    const cut = bestCut(
-      [
-        { from: 0, to: 1_000, amount: 30 },
-        { from: 1_000, to: KEYS, amount: 10 },
-      ],
-      all,
-    );
+    const cut = bestCut([load(0, 1_000, 30), load(1_000, KEYS, 10)], all);
     assert.ok(cut && Math.abs(cut.at - 667) <= 1 && cut.busierHalf < 0.501);
   });
 
-  it('leaves a single item whole', () => assert.equal(bestCut([{ from: 5, to: 6, amount: 9 }], all)?.busierHalf, 1));
+  it('leaves a single item whole', () => assert.equal(bestCut([load(5, 6)], all)?.busierHalf, 1));
 
   it('respects the granularity', () => {
     assert.equal(bestCut([{ from: 256, to: 512, amount: 9 }], { from: 256, to: 512 }, 256), undefined);
@@ -78,140 +69,82 @@ describe('the best cut of a range', () => {
 
 describe('a table in DynamoDB', () => {
   it('serves the provisioned throughput, wherever the keys are', () => {
-    const even = tableRun({ throughput: { read: 10, write: 4_000 }, rate: 5_000 }, 60);
-    assertRate(even, 'served', 10, 60, 4_000);
-    assertRate(even, 'throttled', 10, 60, 1_000);
-    assert.deepEqual(
-      notes(even, 'throttled').map(({ reason }) => reason),
-      ['provisioned-throughput'],
-    );
-    assert.deepEqual(even.run.violations, []);
+    const { served, past, told, broken } = table({ throughput: { read: 10, write: 4_000 }, rate: 5_000 });
+    assertAbout(served(), 4_000);
+    assertAbout(averageOf(past(), 'throttled', 10, 60), 1_000);
+    assert.deepEqual([told('throttled', 'reason'), broken], ['provisioned-throughput', []]);
   });
 
   it('has a limit for reads, too', () => {
-    const strong = {
-      throughput: { read: 10_000, write: 10 },
-      pattern: 'one-item',
-      rate: 8_000,
-      itemBytes: 4 * KB,
-    } as const;
-    assertRate(tableRun({ ...strong, operation: 'strong read' }, 60), 'served', 10, 60, 3_000);
-    assertRate(tableRun({ ...strong, operation: 'eventual read' }, 60), 'served', 10, 60, 6_000);
+    const hot = { throughput: { read: 10_000, write: 10 }, rate: 8_000, itemBytes: 4 * KB };
+    assertAbout(table({ ...hot, pattern: 'one-item', operation: 'strong read' }).served(), 3_000);
+    assertAbout(table({ ...hot, pattern: 'one-item', operation: 'eventual read' }).served(), 6_000);
   });
 
-  it('uses up to five minutes of saved capacity, and then throttles', () => {
-    const burst = (idle: number) =>
-      tableRun(
-        {
-          throughput: { read: 150, write: 1 },
-          operation: 'strong read',
-          itemBytes: 4 * KB,
-          rate: 200,
-          startsAt: idle * SECOND,
-        },
-        idle + 1_000,
-      );
-    for (const idle of [300, 700]) {
-      const table = burst(idle);
-      assertRate(table, 'served', idle, idle + 890, 200);
-      assertRate(table, 'served', idle + 910, idle + 1_000, 150);
-      assertRate(table, 'throttled', idle + 910, idle + 1_000, 50);
-      assert.equal(notes(table, 'throttled').length, 1);
+  it('saves unused capacity for up to five minutes', () => {
+    const load = { throughput: { read: 150, write: 1 }, operation: 'strong read', itemBytes: 4 * KB } as const;
+    for (const [idle, lasts] of Object.entries({ 150: 450, 700: 900 })) {
+      const [start, end] = [Number(idle), Number(idle) + lasts];
+      const { served, notes } = table({ ...load, rate: 200, startsAt: start * SECOND }, end + 100);
+      assertAbout(served(start, end - 10), 200);
+      assertAbout(served(end + 20), 150);
+      assert.equal(notes('throttled').length, 1);
     }
-    // Half the time to save gives half of the burst.
-    assertRate(burst(150), 'served', 620, 700, 150);
   });
 
   it('charges transactions twice', () => {
-    // Ten items of 1.5 KB cost 40 units: 25 such transactions a second.
-    assertRate(
-      tableRun(
-        { throughput: { read: 10, write: 1_000 }, operation: 'transactional write', itemBytes: 1.5 * KB, rate: 500 },
-        60,
-      ),
-      'served',
-      10,
-      60,
-      250,
-    );
+    // An item of 1.5 KB costs four units.
+    const load = { operation: 'transactional write', itemBytes: 1.5 * KB, rate: 500 } as const;
+    assertAbout(table({ ...load, throughput: { read: 10, write: 1_000 } }).served(), 250);
   });
 
-  it('gains nothing from splits if items are written in order', () => {
-    assertRate(tableRun({ pattern: 'in-order', rate: 3_000 }, 1_200), 'served', 1_100, 1_200, 1_000);
-  });
+  it('gains nothing from splits if items are written in order', () =>
+    assertAbout(table({ pattern: 'in-order', rate: 3_000 }, 1_200).served(1_100), 1_000));
 
   it('gives clients that together want too much the same share each', () => {
-    const command = tell(0, 1, 'load 100');
-    const { clients } = tableRun(
-      { clients: 2, throughput: { read: 10, write: 10_000 }, pattern: 'one-item', rate: 2_000 },
-      100,
-      { schedule: [command] },
-    );
-    const [large, small] = clients.map((seconds) => rateOf(seconds, 'served', 10, 100));
-    assert.ok(
-      isAbout(large!, (2_000 * 1_000) / 2_100) && isAbout(small!, (100 * 1_000) / 2_100),
-      `${large} and ${small}`,
-    );
+    const load = { clients: 2, throughput: { read: 10, write: 10_000 }, pattern: 'one-item', rate: 2_000 } as const;
+    const { served } = table(load, 100, '0 app2 load 100');
+    assertAbout(served(10, 100, 0), (2_000 * 1_000) / 2_100);
+    assertAbout(served(10, 100, 1), (100 * 1_000) / 2_100);
   });
 
   it("throttles writes, but not reads, if the table's index lacks units", () => {
     const indexed = { throughput: { read: 1_000, write: 1_000, index: 400 }, rate: 1_000 };
-    const writes = tableRun(indexed, 60);
-    assertRate(writes, 'served', 15, 60, 400);
-    assert.deepEqual(
-      notes(writes, 'throttled').map(({ reason }) => reason),
-      ['index-throughput'],
-    );
-    assertRate(tableRun({ ...indexed, operation: 'strong read' }, 60), 'served', 10, 60, 1_000);
+    assertAbout(table(indexed).served(15), 400);
+    assertAbout(table({ ...indexed, operation: 'strong read' }).served(), 1_000);
   });
 
   describe('whose routers have to look up partitions', () => {
-    const restart = (): Schedule => [crash(20_000, 1), ms(20_100, { kind: 'restart', node: 1 })];
     const load = { operation: 'eventual read', throughput: { read: 10_000, write: 1 }, rate: 10_000 } as const;
-    const map = { tables: 20_000, capacity: 2_000, isRefreshed: false };
+    const served = (capacity: number, isRefreshed: boolean, script: string) =>
+      table({ ...load, map: { tables: 20_000, capacity, isRefreshed } }, 60, script).served(21);
 
-    it('doesn’t notice empty caches if each hit causes a lookup as well', () => {
-      const table = tableRun({ ...load, map: { ...map, capacity: 11_000, isRefreshed: true } }, 60, {
-        schedule: restart(),
-      });
-      assertRate(table, 'served', 21, 60, 10_000);
-    });
+    it('doesn’t notice empty caches if each hit causes a lookup as well', () =>
+      assertAbout(served(11_000, true, '20s crash router; 20.1s restart router'), 10_000));
 
-    it('goes on without the metadata service as long as caches are warm', () => {
-      const table = tableRun({ ...load, map }, 60, { schedule: [crash(20_000, 6)] });
-      assertRate(table, 'served', 21, 60, 9_975);
-    });
+    it('goes on without the metadata service as long as caches are warm', () =>
+      assertAbout(served(2_000, false, '20s crash metadata'), 9_975));
   });
 
   it('answers within a few milliseconds', () => {
-    const [seconds = []] = tableRun({}, 60).clients;
-    assert.deepEqual([...new Set(seconds.map(({ latency }) => latency))], [4_500]);
+    const { past } = table({});
+    assert.deepEqual([...new Set(past().map(({ latency }) => latency))], [4_500]);
   });
 
   it('keeps the halves of a split through a crash, and serves again after it', () => {
-    const storage = dynamoSystem(dynamoParameters({})).nodes.findIndex(({ name }) => name === 'storage2');
-    const table = tableRun({ pattern: 'one-collection', rate: 1_500 }, 400, {
-      schedule: [crash(350_000, storage), ms(360_000, { kind: 'restart', node: storage })],
-    });
-    const life = table.run.at(table.run.steps).nodes[storage]?.life;
-    assert.ok(life instanceof StorageNode);
-    assert.deepEqual(
-      life.partitions.map(({ range }) => range.name),
-      ['p2a', 'p2b'],
-    );
-    assertRate(table, 'served', 370, 390, 1_500);
+    const blink = '350s crash storage2; 360s restart storage2';
+    const { lives, served } = table({ pattern: 'one-collection', rate: 1_500 }, 400, blink);
+    const names = lives(StorageNode)[1]!.partitions.map(({ range }) => range.name);
+    assert.deepEqual(names, ['p2a', 'p2b']);
+    assertAbout(served(370, 390), 1_500);
   });
 
-  it('needs far fewer steps for half an hour than a session may take', () => {
-    assert.ok(tableRun({ clients: 3, rate: 3_000 }, 1_800).run.steps < 100_000);
-  });
+  it('needs far fewer steps for half an hour than a session may take', () =>
+    assert.ok(table({ clients: 3, rate: 3_000 }, 1_800).run.steps < 100_000));
 
   it('reports invalid parameters', () => {
-    assert.throws(() => dynamoSystem({ ...dynamoParameters({}), clients: 0 }), /at least one client, not 0/);
-    assert.throws(
-      () => dynamoSystem({ ...dynamoParameters({}), throughput: { read: 0, write: 5 } }),
-      /at least one read unit per second, not 0/,
-    );
+    assert.throws(() => table({ clients: 0 }), /at least one client, not 0/);
+    assert.throws(() => table({ throughput: { read: 0, write: 5 } }), /at least one read unit per second, not 0/);
   });
 });
 

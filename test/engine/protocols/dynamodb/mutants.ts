@@ -2,8 +2,8 @@
 import { AdmissionControl } from '../../../../src/engine/protocols/dynamodb/admission-control.ts';
 import { Partition, type Range } from '../../../../src/engine/protocols/dynamodb/partition.ts';
 import { StorageNode } from '../../../../src/engine/protocols/dynamodb/storage-node.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 class Unlimited extends Partition {
   override serve(...[, , budget, wanted]: Parameters<Partition['serve']>): ReturnType<Partition['serve']> {
@@ -32,20 +32,8 @@ class LosesAKey extends StorageNode {
   }
 }
 
-export const tableMutants = seenInRuns(hunt, [
-  {
-    name: 'a partition without a ceiling',
-    breaks: ['partition-ceiling'],
-    broken: { storageNode: (context, options) => new ServesEverything(context, options) },
-  },
-  {
-    name: 'admission control that does not count',
-    breaks: ['provisioned-throughput'],
-    broken: { admissionControl: (context, throughput) => new CountsNothing(context, throughput) },
-  },
-  {
-    name: 'a split that loses a key',
-    breaks: ['one-partition-per-key'],
-    broken: { storageNode: (context, options) => new LosesAKey(context, options) },
-  },
+export const tableMutants = planted(hunt, [
+  ['a partition without a ceiling', ['partition-ceiling'], { storageNode: making(ServesEverything) }],
+  ['admission control that does not count', ['provisioned-throughput'], { admissionControl: making(CountsNothing) }],
+  ['a split that loses a key', ['one-partition-per-key'], { storageNode: making(LosesAKey) }],
 ]);

@@ -1,5 +1,4 @@
 /** Faulted runs of clients of a bank, each drawn from its seed. */
-import type { BankMessage } from '../../../../src/engine/protocols/event-sourcing/messages.ts';
 import { ALL_ANSWERED, BankSafety } from '../../../../src/engine/protocols/event-sourcing/properties.ts';
 import type { Checkpoint } from '../../../../src/engine/protocols/event-sourcing/read-model.ts';
 import {
@@ -9,12 +8,10 @@ import {
   type BankFactory,
   type BankParameters,
 } from '../../../../src/engine/protocols/event-sourcing/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { anyFaults, hunter, inOrder } from '../trials.ts';
 
 const FAULTS_END = 2 * SECOND;
 const REQUESTS = [
@@ -31,7 +28,7 @@ const REQUESTS = [
 export function faultedBank(seed: number, factory?: Partial<BankFactory>, checkpoint?: Checkpoint) {
   const random = Random.fromSeed(seed).split('campaign');
   const clients = random.between(1, 3);
-  const nodes = Array.from({ length: FIRST_CLIENT + clients }, (_, id) => id);
+  const nodes = FIRST_CLIENT + clients;
   const slowest = random.pick([3, 8, 20] as const) * MILLISECOND;
   const parameters: BankParameters = {
     clients,
@@ -44,35 +41,18 @@ export function faultedBank(seed: number, factory?: Partial<BankFactory>, checkp
     loss: random.pick([0, 0, 0.1] as const),
     duplication: random.pick([0, 0.1] as const),
   };
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'hostile', { nodes, from: 0, until: FAULTS_END }),
-  );
+  const faults = anyFaults(random, nodes, FAULTS_END);
   const tell = (node: number, command: string): ScheduledAction => ({
     at: random.integer(FAULTS_END),
     action: { kind: 'command', node, command },
   });
   const requests = Array.from({ length: random.between(4, 20) }, () =>
-    tell(random.between(FIRST_CLIENT, nodes.length - 1), random.pick(REQUESTS)),
+    tell(random.between(FIRST_CLIENT, nodes - 1), random.pick(REQUESTS)),
   );
-  const schedule = [...faults, ...requests, tell(READ_MODEL, 'rebuild')].sort((one, other) => one.at - other.at);
-  return { system: bankSystem(parameters, factory), schedule, usesTokens: parameters.usesTokens };
+  const schedule = inOrder(faults, requests, [tell(READ_MODEL, 'rebuild')]);
+  const safety = () => new BankSafety({ usesTokens: parameters.usesTokens });
+  return { system: bankSystem(parameters, factory), schedule, safety, goal: ALL_ANSWERED };
 }
 
 /** A run with faults, watched until everything is answered after them. */
-export function hunt(
-  seed: number,
-  factory?: Partial<BankFactory>,
-  checkpoint?: Checkpoint,
-): ExaminationResult<BankMessage> {
-  const { system, schedule, usesTokens } = faultedBank(seed, factory, checkpoint);
-  return examine({
-    system,
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: 20 * SECOND,
-    goal: ALL_ANSWERED,
-    monitor: relay(() => new BankSafety({ usesTokens })),
-  });
-}
+export const hunt = hunter(faultedBank, FAULTS_END, 20 * SECOND);

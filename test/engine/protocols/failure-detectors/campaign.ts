@@ -1,16 +1,14 @@
 /** Clusters during and after faults that are drawn from the seed. */
-import type { DetectorMessage } from '../../../../src/engine/protocols/failure-detectors/messages.ts';
 import { EVERYBODY_IS_TRUSTED } from '../../../../src/engine/protocols/failure-detectors/properties.ts';
 import {
   clusterSystem,
   DETECTORS,
   type DetectorKind,
 } from '../../../../src/engine/protocols/failure-detectors/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { clusterParameters } from '../../../../src/simulations/failure-detectors/parameters.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
+import { anyFaults, hunter } from '../trials.ts';
 
 const FAULTS_END = 20 * SECOND;
 
@@ -23,24 +21,9 @@ export function faultedMembers(seed: number, detector?: DetectorKind) {
     members,
     loss: random.pick([0, 0.05] as const),
   });
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'rough', {
-      nodes: system.nodes.map((_, node) => node),
-      from: 0,
-      until: FAULTS_END,
-    }),
-  );
-  return { system, schedule: faults };
+  const faults = anyFaults(random, system.nodes.length, FAULTS_END);
+  return { system, schedule: faults, goal: EVERYBODY_IS_TRUSTED };
 }
 
 /** A run with faults, until everybody trusts everybody again. */
-export function hunt(seed: number, detector?: DetectorKind): ExaminationResult<DetectorMessage> {
-  return examine({
-    ...faultedMembers(seed, detector),
-    seed,
-    faultsStop: FAULTS_END,
-    within: 60 * SECOND,
-    goal: EVERYBODY_IS_TRUSTED,
-  });
-}
+export const hunt = hunter(faultedMembers, FAULTS_END, 60 * SECOND);

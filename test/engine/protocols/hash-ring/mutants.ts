@@ -1,7 +1,7 @@
 /** Hash rings with one bug each: the checks must catch every one of them. */
 import { RingServer } from '../../../../src/engine/protocols/hash-ring/server.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 /** Declares itself ready before it has fetched the last of its keys. */
 class ReadyTooEarly extends RingServer {
@@ -17,15 +17,7 @@ class FetchesOnce extends RingServer {
   }
 }
 
-export const ringMutants = seenInRuns(hunt, [
-  {
-    name: 'a server says too early that it is ready',
-    breaks: ['owners-have-copies'],
-    broken: (...args) => new ReadyTooEarly(...args),
-  },
-  {
-    name: 'a server asks nobody else for a copy',
-    breaks: ['owners-have-copies'],
-    broken: (...args) => new FetchesOnce(...args),
-  },
+export const ringMutants = planted(hunt, [
+  ['a server says too early that it is ready', ['owners-have-copies'], making(ReadyTooEarly)],
+  ['a server asks nobody else for a copy', ['owners-have-copies'], making(FetchesOnce)],
 ]);

@@ -11,7 +11,8 @@ import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { seeds } from '../../../harness/seeds.ts';
-import { notesIn, tell } from '../runs.ts';
+import { crash, notesIn, restart, tell } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 
 const LATENCY = { kind: 'uniform', minimum: 5 * MILLISECOND, maximum: 15 * MILLISECOND } as const;
 
@@ -24,16 +25,13 @@ interface Tried {
 }
 
 function runOf({ level, example, schedule = scheduleOf(example), applications = 2, seed = 1 }: Tried) {
-  const run = new Run({
-    system: isolationSystem({ applications, level, example, retries: true, latency: LATENCY }),
-    seed,
-    schedule,
-    monitor: () => new IsolationWatch(example.rows),
-  });
+  const system = isolationSystem({ applications, level, example, retries: true, latency: LATENCY });
+  const run = new Run({ system, seed, schedule, monitor: () => new IsolationWatch(example.rows) });
   run.advanceUntil(10 * SECOND);
   return run;
 }
 
+const refusalsIn = (run: ReturnType<typeof runOf>) => notesIn<IsolationNote, 'refuses'>(run as never, 'refuses');
 const violatedIn = (run: ReturnType<typeof runOf>): readonly string[] =>
   [...new Set(run.violations.map(({ property }) => property))].sort();
 
@@ -59,20 +57,11 @@ function tangle(seed: number): Schedule {
       `read ${key} for update`,
     ]);
   };
-  const programs = Array.from({ length: 9 }, (_, place) => ({
-    at: random.between(1, 200) * MILLISECOND,
-    action: {
-      kind: 'command' as const,
-      node: place % 3,
-      command: ['begin', ...Array.from({ length: random.between(1, 4) }, step), 'commit'].join(', '),
-    },
-  })).toSorted((one, other) => one.at - other.at);
-  if (seed % 3 !== 0) return programs;
-  return [
-    ...programs,
-    { at: 210 * MILLISECOND, action: { kind: 'crash', node: 3 } },
-    { at: 250 * MILLISECOND, action: { kind: 'restart', node: 3 } },
-  ];
+  const programs = Array.from({ length: 9 }, (_, place) => {
+    const at = random.between(1, 200);
+    return tell(at, place % 3, ['begin', ...Array.from({ length: random.between(1, 4) }, step), 'commit'].join(', '));
+  });
+  return inOrder(programs, seed % 3 === 0 ? [crash(210, 3), restart(250, 3)] : []);
 }
 
 const TANGLED: Example = { name: '', meaning: '', rows: { a: 1, b: 2, x1: 3 }, programs: [] };
@@ -91,12 +80,8 @@ describe('isolation levels', () => {
   });
 
   it('abort one of two transactions that wait for each other, and finish both', () => {
-    const transfers = EXAMPLES[4]!;
-    const run = runOf({ level: 'read-committed', example: transfers });
-    const refusals = [...run.trace].filter(
-      ({ kind, payload }) => kind === 'note' && (payload as { why?: string }).why === 'deadlock',
-    );
-    assert.equal(refusals.length, 1);
+    const run = runOf({ level: 'read-committed', example: EXAMPLES[4]! });
+    assert.equal(refusalsIn(run).filter(({ why }) => why === 'deadlock').length, 1);
     assert.equal(endOf(run), 'committed, committed, checking 110, savings 90');
   });
 
@@ -107,13 +92,14 @@ describe('isolation levels', () => {
       tell(100, 1, 'begin, write a = 5, commit'),
       tell(250, 2, 'begin, read a, wait 300 ms, read b, commit'),
     ];
-    const refusedAt = (level: LevelName) =>
-      notesIn<IsolationNote, 'refuses'>(
-        runOf({ level, example: TANGLED, schedule, applications: 3 }) as Run<never>,
-        'refuses',
-      ).map(({ transaction, why, others }) => ({ transaction, why, others }));
+    const refusedAt = (level: LevelName) => refusalsIn(runOf({ level, example: TANGLED, schedule, applications: 3 }));
     assert.deepEqual(refusedAt('snapshot'), []);
-    assert.deepEqual(refusedAt('serializable-snapshot'), [{ transaction: 3, why: 'circle', others: [1, 2] }]);
+    const refused = refusedAt('serializable-snapshot').map(({ transaction, why, others }) => [
+      transaction,
+      why,
+      others,
+    ]);
+    assert.deepEqual(refused, [[3, 'circle', [1, 2]]]);
   });
 
   it('keep their promises for any transactions, even after a crash', () => {
@@ -143,7 +129,7 @@ describe("a read for update of a row that doesn't exist", () => {
       tell(50 + 50 * client, client - 1, `begin, read use1 for update, wait 300 ms, write use1 = ${client}, commit`),
     );
     const run = runOf({ level, example: Object.values(EXAMPLES)[0]!, schedule });
-    return notesIn<IsolationNote, 'refuses'>(run as Run<never>, 'refuses').map(({ why }) => why);
+    return refusalsIn(run).map(({ why }) => why);
   };
 
   it("locks the gap at InnoDB's repeatable read, so two inserts deadlock", () =>

@@ -1,5 +1,4 @@
 /** Streams whose shards are split and merged, under faults that are drawn from the seed. */
-import type { KinesisMessage } from '../../../../src/engine/protocols/kinesis/messages.ts';
 import { KinesisSafety } from '../../../../src/engine/protocols/kinesis/properties.ts';
 import {
   kinesisSystem,
@@ -11,8 +10,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { kinesisParameters } from '../../../../src/simulations/kinesis/parameters.ts';
 import { tell } from '../runs.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { hunter, inOrder } from '../trials.ts';
 
 const STREAM = 1;
 const FIRST_WORKER = 4;
@@ -42,17 +40,7 @@ export function faultedStream(seed: number, { parentsFirst = true, ...factory }:
     weights: { crash: 3, pause: 1, partition: 1 },
   });
   const work = Array.from({ length: 3 }, () => tell(random.integer(30_000), STREAM, random.pick(COMMANDS)));
-  return { system, schedule: [...faults, ...work].sort((one, other) => one.at - other.at), parameters };
+  return { system, schedule: inOrder(faults, work), safety: () => new KinesisSafety(parameters.tick) };
 }
 
-export function hunt(seed: number, broken?: Broken): ExaminationResult<KinesisMessage> {
-  const { system, schedule, parameters } = faultedStream(seed, broken);
-  return examine({
-    system,
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: 20 * SECOND,
-    monitor: relay(() => new KinesisSafety(parameters.tick)),
-  });
-}
+export const hunt = hunter(faultedStream, FAULTS_END, 20 * SECOND);

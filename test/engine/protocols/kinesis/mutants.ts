@@ -1,7 +1,7 @@
 /** Streams with one bug each: the checks must catch every one of them. */
 import { Stream } from '../../../../src/engine/protocols/kinesis/stream.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 class ForgetsAShard extends Stream {
   override get openShards(): Stream['openShards'] {
@@ -9,11 +9,7 @@ class ForgetsAShard extends Stream {
   }
 }
 
-export const streamMutants = seenInRuns(hunt, [
-  { name: 'children are read before their parents', breaks: ['order-per-key'], broken: { parentsFirst: false } },
-  {
-    name: 'a key belongs to no shard',
-    breaks: ['one-shard-per-key'],
-    broken: { stream: (context, options) => new ForgetsAShard(context, options) },
-  },
+export const streamMutants = planted(hunt, [
+  ['children are read before their parents', ['order-per-key'], { parentsFirst: false }],
+  ['a key belongs to no shard', ['one-shard-per-key'], { stream: making(ForgetsAShard) }],
 ]);

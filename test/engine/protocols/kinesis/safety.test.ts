@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { endOf } from '../../../../src/engine/protocols/kinesis/shard.ts';
 import { chaosOf, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
@@ -8,6 +7,7 @@ import { assertSafe } from '../hunts.ts';
 import { tell } from '../runs.ts';
 import { hunt } from './campaign.ts';
 import { streamRun } from './streams.ts';
+import { inOrder } from '../trials.ts';
 
 const [PRODUCER, STREAM, LEASES, A1, A2] = [0, 1, 2, 4, 5];
 
@@ -22,18 +22,9 @@ describe('a Kinesis stream, under faults', () => {
         ...chaosOf('rough', { nodes: [STREAM, LEASES, A1, A2], from: SECOND, until: 15 * SECOND }),
         weights,
       });
-      const schedule = [...faults, tell(5_000, STREAM, 'split 1'), tell(40_500, PRODUCER, 'load 0')].sort(
-        (one, other) => one.at - other.at,
-      );
-      const {
-        results: { stored },
-        stream,
-      } = streamRun({ fanOut: seed % 2 === 0 }, 90, { schedule });
-      const written = stream.state.shards.reduce((sum, shard) => sum + endOf(shard), 0);
-      assert.ok(
-        Math.abs(stored.handled - stored.repeated - written) < 1,
-        `seed ${seed}: ${stored.handled - stored.repeated} of ${written} records`,
-      );
+      const schedule = inOrder(faults, [tell(5_000, STREAM, 'split 1'), tell(40_500, PRODUCER, 'load 0')]);
+      const { handled, repeated, written } = streamRun({ fanOut: seed % 2 === 0 }, 90, schedule);
+      assert.ok(Math.abs(handled - repeated - written) < 1, `seed ${seed}: ${handled - repeated} of ${written}`);
     }
   });
 });

@@ -1,5 +1,4 @@
 /** Functions under load, called from every kind of source, under faults that are drawn from the seed. */
-import type { LambdaMessage } from '../../../../src/engine/protocols/lambda/messages.ts';
 import { LambdaSafety } from '../../../../src/engine/protocols/lambda/properties.ts';
 import {
   lambdaSystem,
@@ -12,8 +11,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { lambdaParameters } from '../../../../src/simulations/lambda/parameters.ts';
 import { tell } from '../runs.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { hunter, inOrder } from '../trials.ts';
 
 const FAULTS_END = 20 * SECOND;
 
@@ -36,17 +34,7 @@ export function faultedAccount(seed: number, factory?: Partial<LambdaFactory>) {
   const loads = Array.from({ length: 4 }, () =>
     tell(random.integer(18_000), 0, random.pick(['load 3000', 'load 200', 'send 2000', 'send bad'] as const)),
   );
-  return { system, schedule: [...faults, ...loads].sort((one, other) => one.at - other.at), parameters };
+  return { system, schedule: inOrder(faults, loads), safety: () => new LambdaSafety(parameters.quota) };
 }
 
-export function hunt(seed: number, factory?: Partial<LambdaFactory>): ExaminationResult<LambdaMessage> {
-  const { system, schedule, parameters } = faultedAccount(seed, factory);
-  return examine({
-    system,
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: 10 * SECOND,
-    monitor: relay(() => new LambdaSafety(parameters.quota)),
-  });
-}
+export const hunt = hunter(faultedAccount, FAULTS_END, 10 * SECOND);

@@ -1,8 +1,8 @@
 /** Lambda with one bug each: the checks must catch every one of them. */
 import { EventQueue } from '../../../../src/engine/protocols/lambda/event-queue.ts';
 import { LambdaService } from '../../../../src/engine/protocols/lambda/service.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 class CountsNothing extends LambdaService {
   protected override concurrencyLeft(): number {
@@ -17,15 +17,7 @@ class ForgetsThrottledEvents extends EventQueue {
   }
 }
 
-export const lambdaMutants = seenInRuns(hunt, [
-  {
-    name: 'concurrency that nobody counts',
-    breaks: ['account-concurrency', 'scaling-rate'],
-    broken: { service: (context, options) => new CountsNothing(context, options) },
-  },
-  {
-    name: 'a queue that forgets throttled events',
-    breaks: ['no-lost-event'],
-    broken: { queue: (context, options) => new ForgetsThrottledEvents(context, options) },
-  },
+export const lambdaMutants = planted(hunt, [
+  ['concurrency that nobody counts', ['account-concurrency', 'scaling-rate'], { service: making(CountsNothing) }],
+  ['a queue that forgets throttled events', ['no-lost-event'], { queue: making(ForgetsThrottledEvents) }],
 ]);

@@ -18,8 +18,7 @@ import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/time.ts';
 import { leaseParameters } from '../../../../src/simulations/lease/parameters.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { hunter, inOrder } from '../trials.ts';
 
 const FAULTS_END = 2 * SECOND;
 const DRIFT = 50_000;
@@ -57,10 +56,9 @@ export function faultedClients(seed: number, factory?: Partial<LeaseFactory>) {
     random.split('faults'),
     clocksKeepTime ? { ...profile, weights: { ...profile.weights, clock: 0 } } : profile,
   );
-  const schedule = [...faults, ...workAtRandom(random.split('work'), nodes.slice(FIRST_CLIENT), 5 * slowest)].sort(
-    (one, other) => one.at - other.at,
-  );
-  return { system: leaseSystem(parameters, factory), schedule };
+  const schedule = inOrder(faults, workAtRandom(random.split('work'), nodes.slice(FIRST_CLIENT), 5 * slowest));
+  const safety = () => new LeaseSafety({ maximumDrift: DRIFT });
+  return { system: leaseSystem(parameters, factory), schedule, safety, goal: WORK_IS_DONE };
 }
 
 /** Half of the clients sometimes work for longer than a lease, and renew it meanwhile. */
@@ -82,18 +80,7 @@ function workAtRandom(random: Random, clients: readonly NodeId[], interval: Micr
 }
 
 /** A run with faults, watched until all work is done after them. */
-export function hunt(seed: number, factory?: Partial<LeaseFactory>): ExaminationResult<LeaseMessage> {
-  const { system, schedule } = faultedClients(seed, factory);
-  return examine({
-    system,
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: 20 * SECOND,
-    goal: WORK_IS_DONE,
-    monitor: relay(() => new LeaseSafety({ maximumDrift: DRIFT })),
-  });
-}
+export const hunt = hunter(faultedClients, FAULTS_END, 20 * SECOND);
 
 /** Two clients with a piece of work each. */
 export function twoClients(factory?: Partial<LeaseFactory>): SearchModel<LeaseMessage> {

@@ -1,35 +1,23 @@
 import assert from 'node:assert/strict';
 import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.ts';
-import type { Bounds, SearchModel } from '../../../../src/engine/check/search/model.ts';
 import { NO_FENCING, NO_MARGIN } from '../../../../src/engine/protocols/lease/flaws.ts';
-import type { LeaseMessage, LeaseNote } from '../../../../src/engine/protocols/lease/messages.ts';
+import type { LeaseNote } from '../../../../src/engine/protocols/lease/messages.ts';
 import { LeaseSafety, LEASE_INVARIANTS } from '../../../../src/engine/protocols/lease/properties.ts';
 import { leaseSystem, type LeaseFactory, type LeaseParameters } from '../../../../src/engine/protocols/lease/system.ts';
 import { clientTerm } from '../../../../src/engine/protocols/lease/term.ts';
 import { Clock } from '../../../../src/engine/sim/clock.ts';
-import { Run } from '../../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { leaseParameters } from '../../../../src/simulations/lease/parameters.ts';
 import { itFinds } from '../hunts.ts';
-import { crash, ms, notesIn, restart, runOf, tell } from '../runs.ts';
 import { twoClients } from './campaign.ts';
 import { leaseMutants } from './mutants.ts';
+import { watch } from '../watched.ts';
 
-const [LOCK, STORE, C1, C2] = [0, 1, 2, 3] as const;
-
-const system = (parameters: Partial<LeaseParameters> = {}, factory?: Partial<LeaseFactory>) =>
-  leaseSystem(
-    { ...leaseParameters({ workTime: 0 }), latency: { kind: 'constant', value: 10_000 }, ...parameters },
-    factory,
-  );
-
-const notes = <Kind extends LeaseNote['note']>(of: Run<LeaseMessage>, kind: Kind) =>
-  notesIn<LeaseNote, Kind>(of as Run<never>, kind);
-
-const writes = (of: Run<LeaseMessage>) => notes(of, 'wrote').map(({ token, value }) => [token, value]);
-
-const unfenced = NO_FENCING.factory;
+function locking(script: string, parameters: Partial<LeaseParameters>, seconds = 3, factory?: Partial<LeaseFactory>) {
+  const latency = { kind: 'constant', value: 10_000 } as const;
+  const all = { ...leaseParameters({ workTime: 0 }), latency, ...parameters };
+  return watch<LeaseNote>(leaseSystem(all, factory), script, seconds, () => new LeaseSafety(all));
+}
 
 describe('the term of a lease', () => {
   it('is shorter for the client by the possible error of both clocks', () => {
@@ -53,110 +41,67 @@ describe('the term of a lease', () => {
 
 describe('a lock with leases and fencing', () => {
   it('reports invalid parameters', () => {
-    assert.throws(() => system({ clients: 0 }), /at least one client, not 0/);
-    assert.throws(() => system({ leaseDuration: 10, maximumDrift: 999_000 }), /Of a lease of 10 µs nothing is left/);
+    assert.throws(() => locking('', { clients: 0 }), /at least one client, not 0/);
+    assert.throws(() => locking('', { leaseDuration: 10, maximumDrift: 999_000 }), /lease of 10 µs nothing is left/);
+  });
+
+  it('expires early or late if the clock is set, unless it uses a monotonic clock', () => {
+    /** c1 gets the lock and crashes, and the service's clock is set. @returns how often c2 has to ask */
+    const requests = (expiresByWallClock: boolean, offset: number) => {
+      const script = `100 c1 work; 115 crash c1; 150 clock lock ${offset}; 200 c2 work`;
+      const { notes, nodes } = locking(script, { expiresByWallClock }, 5);
+      return notes('granted').length === 2 && nodes[3]!.disk.get('serial');
+    };
+    assert.deepEqual([requests(false, 1_000), requests(false, -1_000)], [5, 5]);
+    assert.deepEqual([requests(true, 1_000), requests(true, 0), requests(true, -1_000)], [1, 5, 15]);
   });
 });
 
 describe('work that outlasts its lease', () => {
-  const slow = (lastLook: LeaseParameters['lastLook'], schedule: Schedule, factory?: Partial<LeaseFactory>) => {
-    const of = new Run({ system: system({ workTime: 800_000, lastLook }, factory), seed: 1, schedule });
-    of.advanceUntil(3 * SECOND);
-    return of;
-  };
-  const both = [tell(100, C1, 'work'), tell(150, C2, 'work')];
+  const writes = (script: string, factory?: Partial<LeaseFactory>) =>
+    locking(script, { workTime: 800_000, lastLook: 'before-work' }, 3, factory).told('wrote', 'token', 'value');
 
   it('is never done by a client that watches its clock', () => {
-    const of = slow('before-write', [tell(100, C1, 'work')]);
-    assert.deepEqual(writes(of), []);
-    assert.ok(notes(of, 'gave-up').length > 1);
+    const { notes } = locking('100 c1 work', { workTime: 800_000, lastLook: 'before-write' });
+    assert.deepEqual(notes('wrote'), []);
+    assert.ok(notes('gave-up').length > 1);
   });
 
   it('loses an update if the client writes anyway, unless the store fences it', () => {
-    assert.deepEqual(writes(slow('before-work', both, unfenced)), [
-      [1, 1],
-      [2, 1],
-    ]);
-    assert.deepEqual(writes(slow('before-work', both)), []);
+    assert.equal(writes('100 c1 work; 150 c2 work', NO_FENCING.factory), '1 1, 2 1');
+    assert.equal(writes('100 c1 work; 150 c2 work'), '');
   });
 
-  it('is tried again if the late write gets lost', () => {
-    const outage = [crash(500, STORE), restart(1000, STORE)];
-    assert.deepEqual(writes(slow('before-work', [tell(100, C1, 'work'), ...outage])), [[2, 1]]);
-  });
-});
-
-describe('a lease that expires by the wall clock', () => {
-  /** c1 gets the lock and crashes, and the service's clock is set. @returns how often c2 has to ask */
-  const requests = (expiresByWallClock: boolean, offset: number): number => {
-    const of = runOf(system({ expiresByWallClock }), [
-      tell(100, C1, 'work'),
-      crash(115, C1),
-      ms(150, { kind: 'clock', node: LOCK, offset, drift: 0 }),
-      tell(200, C2, 'work'),
-    ]);
-    return notes(of, 'granted').length === 2 ? (of.at(of.steps).nodes[C2]!.disk.get('serial') as number) : Infinity;
-  };
-
-  it('ends early or late if the clock is set, unlike one on a monotonic clock', () => {
-    assert.deepEqual([requests(false, SECOND), requests(false, -SECOND)], [5, 5]);
-    assert.deepEqual([requests(true, SECOND), requests(true, 0), requests(true, -SECOND)], [1, 5, 15]);
-  });
+  it('is tried again if the late write gets lost', () =>
+    assert.equal(writes('100 c1 work; 500 crash store; 1s restart store'), '2 1'));
 });
 
 describe('the promise of a single holder', () => {
+  const right = { offset: 0, drift: 0 };
+  const clocks = [right, right, { offset: 7 * SECOND, drift: -100_000 }];
+  const parameters = { workTime: 400_000, maximumDrift: 100_000, clocks };
   /** The second client gets the lock while the first, in the middle of its work, still believes that it has it. */
-  const twoHolders = (...actions: Schedule): string[] => {
-    const of = new Run({
-      system: system(
-        {
-          workTime: 400_000,
-          maximumDrift: 100_000,
-          clocks: [
-            { offset: 0, drift: 0 },
-            { offset: 0, drift: 0 },
-            { offset: 7 * SECOND, drift: -100_000 },
-          ],
-        },
-        NO_MARGIN.factory,
-      ),
-      seed: 1,
-      schedule: [tell(100, C1, 'work'), ms(160, { kind: 'pause', node: C1 }), tell(200, C2, 'work'), ...actions],
-      monitor: () => new LeaseSafety({ maximumDrift: 100_000 }),
-    });
-    of.advanceUntil(660_000);
-    return [...new Set(of.violations.map(({ property }) => property))];
-  };
+  const twoHolders = (step = '') =>
+    locking(`100 c1 work; 160 pause c1; 200 c2 work; ${step}`, parameters, 0.66, NO_MARGIN.factory).broken;
 
   it("is broken if clients don't allow for clocks that differ from the start", () =>
     assert.deepEqual(twoHolders(), ['one-holder']));
 
   it('is void once a clock drifts more than allowed, or is set to another time', () => {
-    assert.deepEqual(twoHolders(ms(300, { kind: 'clock', node: STORE, offset: 0, drift: 100_001 })), []);
-    assert.deepEqual(twoHolders(ms(300, { kind: 'clock', node: C2, offset: 1, drift: 0 })), []);
-    assert.deepEqual(twoHolders(ms(300, { kind: 'clock', node: C2, offset: 0, drift: -10_000 })), ['one-holder']);
+    assert.deepEqual(twoHolders('300 clock store 0 100001'), []);
+    assert.deepEqual(twoHolders('300 clock c2 0.001'), []);
+    assert.deepEqual(twoHolders('300 clock c2 0 -10000'), ['one-holder']);
   });
 
-  it('is void once a lease was ended by hand', () =>
-    assert.deepEqual(twoHolders(ms(300, { kind: 'fire', node: LOCK, timer: 'expiry' })), []));
+  it('is void once a lease was ended by hand', () => assert.deepEqual(twoHolders('300 fire lock expiry'), []));
 });
 
 describe('a search of a lock with leases', () => {
-  const search = (
-    bounds: Bounds,
-    factory?: Partial<LeaseFactory>,
-    reduction: Partial<SearchModel<LeaseMessage>> = {},
-  ) => {
-    const breadthFirst = new BreadthFirst(
-      { ...twoClients(factory), bounds, ...reduction },
-      { invariants: LEASE_INVARIANTS },
-    );
-    return { space: breadthFirst.space, ...breadthFirst.run() };
-  };
-
   it('finds no violation within small bounds', () => {
-    for (const result of [search({ timers: 2 }), search({ timers: 1, crashes: 1, restarts: true })])
-      assert.equal(result.kind, 'exhausted');
+    for (const bounds of [{ timers: 2 }, { timers: 1, crashes: 1, restarts: true }]) {
+      const { kind } = new BreadthFirst({ ...twoClients(), bounds }, { invariants: LEASE_INVARIANTS }).run();
+      assert.equal(kind, 'exhausted');
+    }
   });
 
   itFinds(leaseMutants);

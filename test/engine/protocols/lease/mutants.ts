@@ -14,8 +14,9 @@ import { Store } from '../../../../src/engine/protocols/lease/store.ts';
 import { LOCK_SERVICE, STORE, type LeaseFactory } from '../../../../src/engine/protocols/lease/system.ts';
 import type { Micros } from '../../../../src/engine/sim/time.ts';
 import { leaseParameters } from '../../../../src/simulations/lease/parameters.ts';
-import type { Quarry, Way } from '../hunts.ts';
+import type { Quarry } from '../hunts.ts';
 import { hunt, twoClients } from './campaign.ts';
+import { making } from '../trials.ts';
 
 type Access = Parameters<Store['admits']>[0];
 
@@ -79,96 +80,37 @@ class MeasuresFromTheGrant extends LeaseClient {
   }
 }
 
-interface Mutant {
-  readonly name: string;
-  readonly breaks: readonly string[];
-  readonly factory: Partial<LeaseFactory>;
-  readonly bounds?: Bounds;
-  readonly seldomBy?: readonly Way[];
-  /** Whether it shows only if time passes. */
-  readonly isOfTime?: boolean;
+/** A bug that shows only if time passes, so no search finds it. */
+function ofTime(name: string, breaks: readonly string[], factory: Partial<LeaseFactory>): Quarry<LeaseMessage> {
+  const monitor = () => new LeaseSafety({ maximumDrift: leaseParameters({}).maximumDrift });
+  return { name, breaks, hunt: (seed) => hunt(seed, factory).violation, monitor, searched: undefined };
 }
 
-const unfenced = ['order-of-holders', 'no-lost-update'] as const;
+function bug(name: string, breaks: readonly string[], factory: Partial<LeaseFactory>, bounds?: Bounds) {
+  const model = { ...twoClients(factory), ...(bounds && { bounds }) };
+  return { ...ofTime(name, breaks, factory), searched: { model, goals: { invariants: LEASE_INVARIANTS } } };
+}
+
+const lost = ['no-lost-update'];
+const unfenced = ['order-of-holders', ...lost];
 const crashOf = (node: number): Bounds => ({ timers: 2, crashes: 1, crashable: [node], restarts: true });
 
-const mutants: readonly Mutant[] = [
-  { name: 'a lock without fencing', breaks: unfenced, factory: NO_FENCING.factory },
+export const leaseMutants: readonly Quarry<LeaseMessage>[] = [
+  bug('a lock without fencing', unfenced, NO_FENCING.factory),
+  bug('fencing by time instead of by token', unfenced, { store: making(FencesByTime) }),
+  bug('fencing of writes alone', lost, FENCING_OF_WRITES.factory),
   {
-    name: 'fencing by time instead of by token',
-    breaks: unfenced,
-    factory: { store: (...args) => new FencesByTime(...args) },
-  },
-  { name: 'fencing of writes alone', breaks: ['no-lost-update'], factory: FENCING_OF_WRITES.factory },
-  {
-    name: 'the store forgets its fence in a crash',
-    breaks: unfenced,
-    factory: { store: (...args) => new ForgetsTheFence(...args) },
-    bounds: crashOf(STORE),
+    ...bug('the store forgets its fence in a crash', unfenced, { store: making(ForgetsTheFence) }, crashOf(STORE)),
     seldomBy: ['seeds'],
   },
-  {
-    name: 'the store applies a write again',
-    breaks: ['no-lost-update'],
-    factory: { store: (...args) => new AppliesWritesAgain(...args) },
-    bounds: { timers: 0 },
-  },
-  {
-    name: 'the store answers before a write is forced',
-    breaks: ['no-lost-update'],
-    factory: { store: (...args) => new AnswersBeforeForcing(...args) },
-    bounds: crashOf(STORE),
-  },
-  {
-    name: 'the lock service forgets its tokens in a crash',
-    breaks: ['no-lost-update'],
-    factory: FORGOTTEN_TOKENS.factory,
-    bounds: crashOf(LOCK_SERVICE),
-  },
-  {
-    name: 'the lock service forgets its leases in a crash',
-    breaks: ['one-holder'],
-    factory: { lockService: (...args) => new ForgetsLeases(...args) },
-    isOfTime: true,
-  },
-  {
-    name: 'the lock service renews a lease that is over',
-    breaks: ['one-holder'],
-    factory: { lockService: (...args) => new RenewsWhatIsOver(...args) },
-    isOfTime: true,
-  },
-  {
-    name: 'a client renews its lease while it waits for the store',
-    breaks: ['work-is-done'],
-    factory: { client: (...args) => new RenewsWhileItWaits(...args) },
-    isOfTime: true,
-  },
-  {
-    name: 'a client measures its lease from the grant',
-    breaks: ['one-holder'],
-    factory: { client: (...args) => new MeasuresFromTheGrant(...args) },
-    isOfTime: true,
-  },
-  {
-    name: 'a client makes no allowance for clocks',
-    breaks: ['one-holder'],
-    factory: NO_MARGIN.factory,
-    isOfTime: true,
-  },
+  bug('the store applies a write again', lost, { store: making(AppliesWritesAgain) }, { timers: 0 }),
+  bug('the store answers before a write is forced', lost, { store: making(AnswersBeforeForcing) }, crashOf(STORE)),
+  bug('the lock service forgets its tokens in a crash', lost, FORGOTTEN_TOKENS.factory, crashOf(LOCK_SERVICE)),
+  ofTime('the lock service forgets its leases in a crash', ['one-holder'], { lockService: making(ForgetsLeases) }),
+  ofTime('the lock service renews a lease that is over', ['one-holder'], { lockService: making(RenewsWhatIsOver) }),
+  ofTime('a client renews its lease while it waits for the store', ['work-is-done'], {
+    client: making(RenewsWhileItWaits),
+  }),
+  ofTime('a client measures its lease from the grant', ['one-holder'], { client: making(MeasuresFromTheGrant) }),
+  ofTime('a client makes no allowance for clocks', ['one-holder'], NO_MARGIN.factory),
 ];
-
-export const leaseMutants: readonly Quarry<LeaseMessage>[] = mutants.map(
-  ({ name, breaks, factory, bounds, seldomBy = [], isOfTime }) => {
-    const model = twoClients(factory);
-    return {
-      name,
-      breaks,
-      seldomBy,
-      hunt: (seed) => hunt(seed, factory).violation,
-      monitor: () => new LeaseSafety({ maximumDrift: leaseParameters({}).maximumDrift }),
-      searched: isOfTime
-        ? undefined
-        : { model: bounds ? { ...model, bounds } : model, goals: { invariants: LEASE_INVARIANTS } },
-    };
-  },
-);

@@ -12,14 +12,12 @@ import {
   PRODUCER,
   type MessagingParameters,
 } from '../../../../src/engine/protocols/messaging/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { messagingParameters } from '../../../../src/simulations/messaging/parameters.ts';
 import { tell } from '../runs.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { anyFaults, hunter, inOrder } from '../trials.ts';
 
 const FAULTS_END = 2 * SECOND;
 
@@ -38,36 +36,18 @@ export function faultedOrders(seed: number, rule: Partial<MessagingParameters> =
     ...rule,
   };
   const system = messagingSystem(parameters);
-  const nodes = system.nodes.map((_, node) => node);
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'hostile', { nodes, from: 0, until: FAULTS_END }),
-  );
+  const faults = anyFaults(random, system.nodes.length, FAULTS_END);
   const orders = Array.from({ length: 8 }, () =>
     tell(random.integer(2_000), PRODUCER, `order ${random.pick(['A', 'B'])}`),
   );
-  return {
-    system,
-    places: placesOf(parameters),
-    schedule: [...faults, ...orders].sort((one, other) => one.at - other.at),
-  };
-}
-
-/** A run with faults, watched until every order has arrived. */
-export function hunt(seed: number, rule?: Partial<MessagingParameters>): ExaminationResult<MessagingMessage> {
-  const { system, places, schedule } = faultedOrders(seed, rule);
+  const places = placesOf(parameters);
   const isReached = (simulator: Simulator<MessagingMessage>) =>
     ordersIn(simulator.nodes[PRODUCER]!.disk).every(({ id }) =>
       places.groups.every((reader) => endedFor(simulator, places, reader).includes(id)),
     );
   const goal = { property: MESSAGING_PROPERTIES.lost, begin: () => null, isReached };
-  return examine({
-    system,
-    seed,
-    schedule,
-    faultsStop: FAULTS_END,
-    within: 10 * SECOND,
-    monitor: relay(() => new MessagingSafety(places)),
-    goal,
-  });
+  return { system, schedule: inOrder(faults, orders), safety: () => new MessagingSafety(places), goal };
 }
+
+/** A run with faults, watched until every order has arrived. */
+export const hunt = hunter(faultedOrders, FAULTS_END, 10 * SECOND);

@@ -15,7 +15,6 @@ import {
 } from '../../../../src/engine/protocols/replicated-store/stores.ts';
 import type { Replica } from '../../../../src/engine/protocols/replicated-store/replica.ts';
 import { storeSystem, type StoreParameters } from '../../../../src/engine/protocols/replicated-store/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { Schedule, ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import type { Simulator } from '../../../../src/engine/sim/simulator.ts';
@@ -25,6 +24,7 @@ import { storeParameters } from '../../../../src/simulations/replicated-store/pa
 import { CONVERGED } from './converged.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
 import { relay } from '../relay.ts';
+import { anyFaults, inOrder } from '../trials.ts';
 
 const FAULTS_END = 10 * SECOND;
 /** Two seconds in the cache, plus the longest time of the read that filled it. */
@@ -50,17 +50,9 @@ export function faultedStore(seed: number, kind: StoreKind): Trial {
     loss: random.pick([0, 0, 0.05] as const),
     duplication: random.pick([0, 0.1] as const),
   });
-  const nodes = Array.from({ length: regions }, (_, replica) => replica);
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'rough', { nodes, from: 0, until: FAULTS_END }),
-  );
-  return {
-    system,
-    schedule: [...faults, ...commandsAtRandom(random.split('commands'), regions, 0.4, 400, kind)].sort(
-      (one, other) => one.at - other.at,
-    ),
-  };
+  const faults = anyFaults(random, regions, FAULTS_END);
+  const commands = commandsAtRandom(random.split('commands'), regions, 0.4, 400, kind);
+  return { system, schedule: inOrder(faults, commands) };
 }
 
 /** Three to seven replicas, with one partition after the other and no other faults. */
@@ -80,9 +72,7 @@ export function partitionedStore(seed: number, kind: StoreKind): Trial {
       { at: from + random.between(200, 1900) * MILLISECOND, action: { kind: 'heal' } },
     ];
   });
-  const schedule = [...partitions, ...commandsAtRandom(random.split('commands'), regions, 0.4, 200, kind)].sort(
-    (one, other) => one.at - other.at,
-  );
+  const schedule = inOrder(partitions, commandsAtRandom(random.split('commands'), regions, 0.4, 200, kind));
   return {
     system: storeSystem({ ...storeParameters({}), readQuorum, writeQuorum: regions + 1 - readQuorum, kind, regions }),
     schedule,
@@ -144,14 +134,9 @@ export function isInconsistent(seed: number, kind: StoreKind): boolean {
 /** With busy clients and no faults. @returns the first read that is not linearizable */
 export function firstAnomaly(seed: number, parameters: Partial<StoreParameters>): Violation | undefined {
   const schedule = commandsAtRandom(Random.fromSeed(seed), storeParameters({}).regions, 0.2, 200, QUORUM);
-  return examine({
-    system: storeSystem({ ...storeParameters({}), ...parameters }),
-    schedule,
-    seed,
-    faultsStop: FAULTS_END,
-    within: 0,
-    monitor: relay(() => new Consistency()),
-  }).violation;
+  const system = storeSystem({ ...storeParameters({}), ...parameters });
+  const monitor = relay(() => new Consistency());
+  return examine({ system, schedule, seed, faultsStop: FAULTS_END, within: 0, monitor }).violation;
 }
 
 class Consistency extends StoreGuarantees {
@@ -204,15 +189,9 @@ class LatestAcknowledged extends Clients {
         (write) =>
           endOf(write) + this.allowance < read.invoked && (source === undefined || endOf(source) < write.invoked),
       );
-      return missed
-        ? [
-            {
-              property: 'latest-acknowledged',
-              step,
-              message: `read ${note.value}, missed ${JSON.stringify(missed.command)}`,
-            },
-          ]
-        : [];
+      if (!missed) return [];
+      const message = `read ${note.value}, missed ${JSON.stringify(missed.command)}`;
+      return [{ property: 'latest-acknowledged', step, message }];
     });
   }
 }
@@ -234,27 +213,18 @@ function lostBy(
   switch (title) {
     case CRDT_COUNTER.title: {
       // Nobody knows whether an unacknowledged update took effect.
+      const changes = updates.map(({ op, value, isSure }) => ({ by: op === 'increment' ? value : -value, isSure }));
       const total = (isCounted: (by: number) => boolean) =>
-        updates.reduce(
-          (sum, { op, value, isSure }) =>
-            isSure || isCounted(op === 'increment' ? value : -value)
-              ? sum + (op === 'increment' ? value : -value)
-              : sum,
-          0,
-        );
+        changes.reduce((sum, { by, isSure }) => (isSure || isCounted(by) ? sum + by : sum), 0);
       const [least, most] = [total((by) => by < 0), total((by) => by > 0)];
       return Number(content) >= least && Number(content) <= most
         ? undefined
         : `The counter is ${content}, not between ${least} and ${most}.`;
     }
     case CRDT_SET.title: {
-      const missing = updates.find(
-        ({ op, value, isSure }) =>
-          op === 'add' &&
-          isSure &&
-          !values.has(value) &&
-          !updates.some((other) => other.op === 'remove' && other.value === value),
-      );
+      const removed = new Set(updates.flatMap(({ op, value }) => (op === 'remove' ? [value] : [])));
+      const added = updates.filter(({ op, isSure }) => op === 'add' && isSure);
+      const missing = added.find(({ value }) => !values.has(value) && !removed.has(value));
       return missing && `${missing.value} was added, never removed, and is not in ${content}.`;
     }
     case VERSION_VECTORS.title: {

@@ -14,8 +14,8 @@ import {
   QUORUM,
   type StoreKind,
 } from '../../../../src/engine/protocols/replicated-store/stores.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 class ReturnsWhatFewHave extends MajorityReplica {
   protected override mayReturn(): boolean {
@@ -24,7 +24,7 @@ class ReturnsWhatFewHave extends MajorityReplica {
 }
 
 /** Before a read returns a value, it should store it on a majority of the replicas. */
-export const NO_WRITE_BACK: StoreKind = { ...MAJORITY, replica: (...args) => new ReturnsWhatFewHave(...args) };
+export const NO_WRITE_BACK: StoreKind = { ...MAJORITY, replica: making(ReturnsWhatFewHave) };
 
 /** Any two majorities share a replica, but two halves may not. */
 class CountsHalfAsMajority extends MajorityReplica {
@@ -72,46 +72,17 @@ class CountsTogether extends CounterReplica {
 class KeepsWhatBothHave extends SetReplica {
   protected override merged(key: string, own: Elements, other: Elements): Elements {
     const merged = super.merged(key, own, other);
-    return own.entries.length === 0
-      ? merged
-      : {
-          ...merged,
-          entries: merged.entries.filter(({ value }) =>
-            [own, other].every(({ entries }) => entries.some((entry) => entry.value === value)),
-          ),
-        };
+    const isInBoth = (value: number) => [own, other].every(({ entries }) => entries.some((e) => e.value === value));
+    if (own.entries.length === 0) return merged;
+    return { ...merged, entries: merged.entries.filter(({ value }) => isInBoth(value)) };
   }
 }
 
-export const storeMutants = seenInRuns(hunt, [
-  {
-    name: 'half the replicas are enough',
-    breaks: ['consistent'],
-    broken: { ...MAJORITY, replica: (...args) => new CountsHalfAsMajority(...args) },
-  },
-  {
-    name: 'replicas take what is older',
-    breaks: ['consistent'],
-    broken: { ...MAJORITY, replica: (...args) => new IgnoresVersions(...args) },
-  },
-  {
-    name: 'a quorum is one replica short',
-    breaks: ['latest-acknowledged'],
-    broken: { ...QUORUM, replica: (...args) => new CountsOneTooMany(...args) },
-  },
-  {
-    name: 'all replicas count in one place',
-    breaks: ['keeps-updates'],
-    broken: { ...CRDT_COUNTER, replica: (...args) => new CountsTogether(...args) },
-  },
-  {
-    name: 'a set keeps only what both sides have',
-    breaks: ['keeps-updates'],
-    broken: { ...CRDT_SET, replica: (...args) => new KeepsWhatBothHave(...args) },
-  },
-  {
-    name: 'an old leader keeps its writes',
-    breaks: ['converges'],
-    broken: { ...ASYNCHRONOUS_LEADER, replica: (...args) => new DropsNothing(...args) },
-  },
+export const storeMutants = planted(hunt, [
+  ['half the replicas are enough', ['consistent'], { ...MAJORITY, replica: making(CountsHalfAsMajority) }],
+  ['replicas take what is older', ['consistent'], { ...MAJORITY, replica: making(IgnoresVersions) }],
+  ['a quorum is one replica short', ['latest-acknowledged'], { ...QUORUM, replica: making(CountsOneTooMany) }],
+  ['all replicas count in one place', ['keeps-updates'], { ...CRDT_COUNTER, replica: making(CountsTogether) }],
+  ['a set keeps only what both sides have', ['keeps-updates'], { ...CRDT_SET, replica: making(KeepsWhatBothHave) }],
+  ['an old leader keeps its writes', ['converges'], { ...ASYNCHRONOUS_LEADER, replica: making(DropsNothing) }],
 ]);

@@ -1,187 +1,86 @@
 import assert from 'node:assert/strict';
 import { parseQuorums, parseStoreCommand } from '../../../../src/engine/protocols/replicated-store/commands.ts';
-import type { StoreMessage, StoreNote } from '../../../../src/engine/protocols/replicated-store/messages.ts';
+import type { StoreNote } from '../../../../src/engine/protocols/replicated-store/messages.ts';
 import { StoreGuarantees } from '../../../../src/engine/protocols/replicated-store/properties.ts';
-import type { Replica } from '../../../../src/engine/protocols/replicated-store/replica.ts';
+import { Replica } from '../../../../src/engine/protocols/replicated-store/replica.ts';
 import {
   ASYNCHRONOUS_LEADER,
   MAJORITY,
   QUORUM,
   STORES,
   SYNCHRONOUS_LEADER,
+  CRDT_COUNTER,
+  GLOBAL_TABLE_STRONG,
+  LAST_WRITER_WINS,
+  S3_BEFORE,
+  type StoreKind,
 } from '../../../../src/engine/protocols/replicated-store/stores.ts';
 import { storeSystem, type StoreParameters } from '../../../../src/engine/protocols/replicated-store/system.ts';
-import { Run } from '../../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { storeParameters } from '../../../../src/simulations/replicated-store/parameters.ts';
-import { crash, ms, notesIn, partition, restart, tell } from '../runs.ts';
+import { ms, tell } from '../runs.ts';
+import { watch, type Script } from '../watched.ts';
 
-/** Three regions: Virginia, Oregon and Ireland. */
-const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
-const VIRGINIA_ALONE = [
-  [S1, C1],
-  [S2, S3, C2, C3],
-];
-
-function run(schedule: Schedule, parameters: Partial<StoreParameters> = {}): Run<StoreMessage> {
-  const of = new Run({
-    system: storeSystem({ ...storeParameters({}), ...parameters }),
-    seed: 1,
-    schedule,
-    monitor: () => new StoreGuarantees(),
+/** By default, s1, s2 and s3 and their clients are in Virginia, Oregon and Ireland. */
+function store(kind: StoreKind, script: Script, parameters: Partial<StoreParameters> = {}) {
+  const system = storeSystem({ ...storeParameters({}), kind, ...parameters });
+  const watched = watch<StoreNote>(system, script, 10, () => new StoreGuarantees());
+  const { notes, lives } = watched;
+  const ends = [...notes('completed'), ...notes('failed')].toSorted((one, other) => one.time - other.time);
+  const answers = ends.map((end) => `${end.by} ${end.note === 'failed' ? end.why : end.value}`).join(', ');
+  const milliseconds = notes('completed').map(({ by, time, serial }) => {
+    return (time - notes('invoked').find((each) => each.by === by && each.serial === serial)!.time) / 1000;
   });
-  of.advanceUntil(10 * SECOND);
-  return of;
+  const copies = (key = 'x') => lives(Replica).map((replica) => replica.contents().get(key) ?? null);
+  return { ...watched, answers, milliseconds, copies };
 }
-
-const notes = <Kind extends StoreNote['note']>(of: Run<StoreMessage>, kind: Kind) =>
-  notesIn<StoreNote, Kind>(of as Run<never>, kind);
-
-/** The clients' results, with the milliseconds after which they came. */
-function answers(of: Run<StoreMessage>): (string | number | null)[][] {
-  const begun = notes(of, 'invoked');
-  return notes(of, 'completed').map(({ by, value, time, serial }) => [
-    by,
-    value,
-    (time - begun.find((each) => each.by === by && each.serial === serial)!.time) / 1000,
-  ]);
-}
-
-const broken = (of: Run<StoreMessage>) => of.violations.map(({ property, message }) => [property, message]);
-
-/** After its first write, the leader crashes, and restarts at once without all of its disk. */
-const withDamage = (kind: 'lose-disk' | 'corrupt-disk'): Schedule => [
-  tell(100, C1, 'write x 1'),
-  crash(1000, S1),
-  ms(1000, { kind, node: S1 }),
-  restart(1000, S1),
-  tell(6000, C1, 'write y 5'),
-];
-const contents = (of: Run<StoreMessage>) =>
-  [S1, S2, S3].map((node) => Object.fromEntries((of.at(of.steps).nodes[node]!.life as Replica).contents()));
 
 describe('a leader that comes back without all of its disk', () => {
+  const damaged = (damage: string) => `1s crash s1; 1s ${damage} s1; 1s restart s1; 6s c1 write y 5`;
+
   for (const kind of [ASYNCHRONOUS_LEADER, SYNCHRONOUS_LEADER]) {
-    for (const damage of ['lose-disk', 'corrupt-disk'] as const) {
+    for (const damage of ['lose-disk', 'corrupt-disk']) {
       it(`is replaced, and nothing is lost: ${kind.title}, ${damage}`, () => {
-        const of = run(withDamage(damage), { kind });
-        assert.deepEqual(
-          contents(of),
-          Array.from({ length: 3 }, () => ({ x: 1, y: 5 })),
-        );
-        assert.deepEqual(broken(of), []);
-        assert.deepEqual(
-          notes(of, 'takes-over').map(({ by }) => by !== 's1'),
-          [true],
-        );
+        const { copies, broken, told } = store(kind, `100 c1 write x 1; ${damaged(damage)}`);
+        assert.deepEqual([copies('x'), copies('y'), broken], [[1, 1, 1], [5, 5, 5], []]);
+        assert.match(told('takes-over', 'by'), /^s[23]$/);
       });
     }
   }
 
   it('acknowledges nothing if nobody may replace it', () => {
-    const of = run(withDamage('lose-disk'), { kind: SYNCHRONOUS_LEADER, failover: null });
-    assert.deepEqual(broken(of), [
-      ['available', 'c1 got an error for “write y 5”: its replica can’t reach the leader.'],
-    ]);
+    const { run } = store(SYNCHRONOUS_LEADER, `100 c1 write x 1; ${damaged('lose-disk')}`, { failover: null });
+    const said = run.violations.map(({ property, message }) => `${property}: ${message}`);
+    assert.deepEqual(said, ['available: c1 got an error for “write y 5”: its replica can’t reach the leader.']);
   });
 
-  it('leads again if nothing had been written', () => {
-    const of = run(withDamage('lose-disk').slice(1), { kind: SYNCHRONOUS_LEADER, failover: null });
-    assert.deepEqual(
-      contents(of),
-      Array.from({ length: 3 }, () => ({ y: 5 })),
-    );
-  });
+  it('leads again if nothing had been written', () =>
+    assert.deepEqual(store(SYNCHRONOUS_LEADER, damaged('lose-disk'), { failover: null }).copies('y'), [5, 5, 5]));
 });
 
-describe('a store with an asynchronous leader', () => {
-  it('writes and reads without leaving the leader’s region', () => {
-    assert.deepEqual(answers(run([tell(100, C1, 'write x 1'), tell(200, C1, 'read x')])), [
-      ['c1', 1, 1],
-      ['c1', 1, 1],
-    ]);
-  });
-
-  it('sends writes from elsewhere to the leader', () => {
-    assert.deepEqual(answers(run([tell(100, C3, 'write x 1'), tell(500, C2, 'read x')])), [
-      ['c3', 1, 110],
-      ['c2', 1, 1],
-    ]);
-  });
-
-  it('keeps its leader while it is reachable, whoever comes back', () => {
-    const of = run([partition(100, [S1, S2, C1, C2], [S3, C3]), ms(8000, { kind: 'heal' })]);
-    assert.deepEqual(notes(of, 'takes-over'), []);
-  });
-});
-
-describe('a store with a synchronous leader', () => {
-  const synchronous = { kind: SYNCHRONOUS_LEADER };
-
-  it('makes a write wait for the farthest replica, but no read', () => {
-    assert.deepEqual(answers(run([tell(100, C1, 'write x 1'), tell(500, C3, 'read x')], synchronous)), [
-      ['c1', 1, 110],
-      ['c3', 1, 1],
-    ]);
-  });
-});
-
-describe('a majority store', () => {
-  const majority = { kind: MAJORITY };
-
-  it('pays for consistency with a round trip to the nearest majority: one for a read, two for a write', () => {
-    assert.deepEqual(answers(run([tell(100, C1, 'write x 1'), tell(500, C3, 'read x')], majority)), [
-      ['c1', 1, 163],
-      ['c3', 1, 110],
-    ]);
-  });
-});
-
-describe('a quorum store', () => {
-  const quorum = (readQuorum: number, writeQuorum: number) => ({ kind: QUORUM, readQuorum, writeQuorum });
-
-  it('waits for as many replicas as configured', () => {
-    const latencies = (R: number, W: number) =>
-      answers(run([tell(100, C1, 'write x 1'), tell(500, C1, 'read x')], quorum(R, W))).map(([, , latency]) => latency);
-    assert.deepEqual(
-      [latencies(1, 1), latencies(2, 2), latencies(1, 3), latencies(5, 1)],
-      [
-        [1, 1],
-        [82, 82],
-        [110, 1],
-        [1, 110],
-      ],
-    );
-  });
+describe('a write and a read of it', () => {
+  for (const [title, kind, writer, reader, expected, parameters] of [
+    ['stay in the region of an asynchronous leader', ASYNCHRONOUS_LEADER, 'c1', 'c1', [1, 1], {}],
+    ['go to the leader and to the nearest replica', ASYNCHRONOUS_LEADER, 'c3', 'c2', [110, 1], {}],
+    ['wait for the farthest replica and for none', SYNCHRONOUS_LEADER, 'c1', 'c3', [110, 1], {}],
+    ['take two round trips to a majority, and one', MAJORITY, 'c1', 'c3', [163, 110], {}],
+    ['wait for one replica each', QUORUM, 'c1', 'c1', [1, 1], { writeQuorum: 1, readQuorum: 1 }],
+    ['wait for two replicas each', QUORUM, 'c1', 'c1', [82, 82], { writeQuorum: 2, readQuorum: 2 }],
+    ['wait for all replicas and for one', QUORUM, 'c1', 'c1', [110, 1], { writeQuorum: 3, readQuorum: 1 }],
+    ['wait for no more replicas than there are', QUORUM, 'c1', 'c1', [1, 110], { writeQuorum: 1, readQuorum: 5 }],
+  ] as const) {
+    it(`${title}: ${kind.title}`, () => {
+      const { answers, milliseconds } = store(kind, `100 ${writer} write x 1; 500 ${reader} read x`, parameters);
+      assert.deepEqual([answers, milliseconds], [`${writer} 1, ${reader} 1`, expected]);
+    });
+  }
 });
 
 describe('a quorum store whose policy changes', () => {
   it('serves a cut-off region again, and keeps the new policy after a crash', () => {
-    const cut = ms(50, { kind: 'partition', groups: VIRGINIA_ALONE });
-    const of = run(
-      [
-        cut,
-        tell(100, C1, 'write x 1'),
-        tell(3000, S1, 'R 1 W 1'),
-        crash(3100, S1),
-        restart(3200, S1),
-        tell(3500, C1, 'write x 2'),
-        tell(4000, C2, 'write x 3'),
-      ],
-      { kind: QUORUM, readQuorum: 2, writeQuorum: 2 },
-    );
-    assert.deepEqual(
-      notes(of, 'failed').map(({ by, why }) => [by, why]),
-      [['c1', 'no-quorum']],
-    );
-    assert.deepEqual(
-      answers(of).map(([by, value]) => [by, value]),
-      [
-        ['c1', 2],
-        ['c2', 3],
-      ],
-    );
+    const change = '50 isolate s1 c1; 3s s1 R 1 W 1; 3100 crash s1; 3200 restart s1';
+    const script = `${change}; 100 c1 write x 1; 3500 c1 write x 2; 4s c2 write x 3`;
+    assert.equal(store(QUORUM, script, { readQuorum: 2, writeQuorum: 2 }).answers, 'c1 no-quorum, c1 2, c2 3');
   });
 
   it('refuses unreadable policies, and lists the valid ones', () => {
@@ -192,83 +91,85 @@ describe('a quorum store whose policy changes', () => {
 
 describe('a quorum store whose replicas can’t all be reached', () => {
   /** Copies in the first three of five regions. Virginia and Tokyo are cut off from the others. */
-  const five = { kind: QUORUM, regions: 5, copies: 3, readQuorum: 2, writeQuorum: 2 } as const;
-  const SIDES = partition(100, [0, 3, 5, 8], [1, 2, 4, 6, 7, 9]);
-  const schedule = [
-    SIDES,
-    tell(200, 5, 'write x 1'),
-    tell(1500, 6, 'read x'),
-    ms(3000, { kind: 'heal' }),
-    tell(5000, 6, 'read x'),
-  ];
-  const results = (of: Run<StoreMessage>) => [
-    ...notes(of, 'completed').map(({ by, value }) => [by, value]),
-    ...notes(of, 'failed').map(({ by, why }) => [by, why]),
-  ];
+  const five = { regions: 5, copies: 3, readQuorum: 2, writeQuorum: 2 };
+  const cutOff = '100 isolate s1 s4 c1 c4; 200 c1 write x 1; 3s heal';
 
   it('refuses a write without W copies, and keeps it for the others with hinted handoff', () => {
-    const unread = schedule.slice(0, -1);
-    const copies = (of: Run<StoreMessage>) =>
-      of
-        .at(of.steps)
-        .nodes.slice(0, 5)
-        .map(({ life }) => (life as Replica).contents().get('x') ?? null);
-    assert.deepEqual(copies(run(unread, five)), [1, null, null, null, null]);
-    const of = run(unread, { ...five, handoff: 'hinted' });
-    assert.deepEqual(results(of), [
-      ['c2', null],
-      ['c1', 'no-quorum'],
-    ]);
-    assert.deepEqual(copies(of), [1, 1, 1, null, null]);
-    assert.deepEqual(
-      notes(of, 'hands-over').map(({ by, home }) => [by, home]),
-      [
-        ['s1', S2],
-        ['s1', S3],
-      ],
-    );
+    assert.deepEqual(store(QUORUM, `${cutOff}; 1500 c2 read x`, five).copies(), [1, null, null, null, null]);
+    const { answers, copies, told } = store(QUORUM, `${cutOff}; 1500 c2 read x`, { ...five, handoff: 'hinted' });
+    assert.deepEqual([answers, told('hands-over', 'by', 'home')], ['c1 no-quorum, c2 null', 's1 1, s1 2']);
+    assert.deepEqual(copies(), [1, 1, 1, null, null]);
   });
 
   it('counts a stand-in once, however often it tries', () => {
-    const alone = partition(100, [4, 9], [0, 1, 2, 3, 5, 6, 7, 8]);
-    assert.deepEqual(
-      results(run([alone, tell(200, 9, 'write x 1')], { ...five, handoff: 'sloppy', deadline: 3 * SECOND })),
-      [['c5', 'no-quorum']],
-    );
+    const sloppy = { ...five, handoff: 'sloppy', deadline: 3 * SECOND } as const;
+    assert.equal(store(QUORUM, '100 isolate s5 c5; 200 c5 write x 1', sloppy).answers, 'c5 no-quorum');
   });
 
   it('serves a region without a copy', () => {
-    assert.deepEqual(answers(run([tell(100, 9, 'write x 1'), tell(800, 9, 'read x')], five)), [
-      ['c5', 1, 221],
-      ['c5', 1, 221],
-    ]);
+    const { answers, milliseconds } = store(QUORUM, '100 c5 write x 1; 800 c5 read x', five);
+    assert.deepEqual([answers, milliseconds], ['c5 1, c5 1', [221, 221]]);
   });
 
   it('delivers hinted writes after a crash', () => {
-    const of = run([SIDES, tell(200, 5, 'write x 1'), crash(1500, S1), restart(2000, S1), ms(3000, { kind: 'heal' })], {
-      ...five,
-      handoff: 'hinted',
-    });
-    assert.equal(notes(of, 'hands-over').length, 2);
+    const { notes } = store(QUORUM, `${cutOff}; 1500 crash s1; 2s restart s1`, { ...five, handoff: 'hinted' });
+    assert.equal(notes('hands-over').length, 2);
+  });
+});
+
+describe('a store with one leader', () => {
+  it('keeps it while it is reachable, whoever comes back', () =>
+    assert.deepEqual(store(ASYNCHRONOUS_LEADER, '100 isolate s3 c3; 8s heal').notes('takes-over'), []));
+});
+
+describe('a store with several leaders', () => {
+  it('says that it has discarded a write, even if a third replica hears of both writes first', () => {
+    for (const second of [3, 4, 5, 6]) {
+      const script = `500 isolate s2 c2; 1s c2 write x 1; 1500 c1 write x 2; ${second}s heal`;
+      assert.equal(store(LAST_WRITER_WINS, script).told('discarded', 'by', 'value', 'winner'), 's2 1 2');
+    }
+  });
+
+  it('loses nothing if the later write knew of the earlier one', () => {
+    const { copies, broken } = store(LAST_WRITER_WINS, '100 c1 write x 1; 1s c2 write x 2; 2s c3 write x 3');
+    assert.deepEqual([copies(), broken], [[3, 3, 3], []]);
+  });
+
+  it('doesn’t count a request twice that the network has duplicated', () => {
+    const quality = { latency: { kind: 'constant', value: 1000 }, loss: 0, duplication: 1 } as const;
+    const schedule = [ms(50, { kind: 'link', from: 3, to: 0, quality }), tell(100, 3, 'increment x 1')];
+    assert.deepEqual(store(CRDT_COUNTER, schedule).copies(), [1, 1, 1]);
+  });
+});
+
+describe('Amazon’s stores', () => {
+  it('report a conflict in a strong global table only if nothing can have been written', () => {
+    const script = '1s c1 write x 1; 1s c2 write x 2; 1150 isolate s1 c1; 2500 heal; 3s c3 read x';
+    assert.equal(store(GLOBAL_TABLE_STRONG, script).answers, 'c2 conflict, c1 no-majority, c3 1');
+  });
+
+  it('let writes to different items of a strong global table go on', () =>
+    assert.equal(store(GLOBAL_TABLE_STRONG, '100 c1 write x 1; 101 c2 write y 2').answers, 'c1 1, c2 2'));
+
+  it('returned new objects of S3 at once, unless somebody had asked for them before', () => {
+    assert.equal(store(S3_BEFORE, '100 c1 write x 1; 110 c2 read x').answers, 'c1 1, c2 1');
+    assert.equal(store(S3_BEFORE, '50 c2 read x; 100 c1 write x 1; 110 c2 read x').answers, 'c2 null, c1 1, c2 null');
   });
 });
 
 describe('all stores', () => {
   it("leave a client without an answer if its replica is down, which isn't the network's fault", () => {
     for (const kind of STORES) {
-      const of = run([crash(100, S3), tell(200, C3, 'read x'), restart(3000, S3), tell(3500, C3, 'read x')], { kind });
-      assert.deepEqual(
-        notes(of, 'failed').map(({ by, why }) => [by, why]),
-        [['c3', 'no-answer']],
-      );
-      assert.deepEqual(broken(of), []);
+      const { told, broken } = store(kind, '100 crash s3; 200 c3 read x; 3s restart s3; 3500 c3 read x');
+      assert.deepEqual([told('failed', 'by', 'why'), broken], ['c3 no-answer', []], kind.title);
     }
   });
 
-  it('accept the same commands', () => {
+  it('report invalid commands and parameters', () => {
     assert.deepEqual(parseStoreCommand(' write x  -1 '), { op: 'write', key: 'x', value: -1 });
     for (const wrong of ['', 'read', 'read x 1', 'write x', 'write x one', 'set x 1'])
       assert.throws(() => parseStoreCommand(wrong), /A client can "read KEY"/);
-    assert.throws(() => storeSystem({ ...storeParameters({}), regions: 8 }), /1 to 7 regions, not 8/);
+    assert.throws(() => store(CRDT_COUNTER, '100 c1 write x 1'), /"increment KEY NUMBER"/);
+    assert.throws(() => store(QUORUM, '', { regions: 8 }), /1 to 7 regions, not 8/);
   });
 });

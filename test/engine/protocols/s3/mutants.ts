@@ -3,8 +3,8 @@ import { FrontEnd } from '../../../../src/engine/protocols/s3/front-end.ts';
 import type { S3Message } from '../../../../src/engine/protocols/s3/messages.ts';
 import { Witness } from '../../../../src/engine/protocols/s3/witness.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
-import { seenInRuns } from '../hunts.ts';
 import { hunt } from './campaign.ts';
+import { making, planted } from '../trials.ts';
 
 /** It knows nothing after a crash, and takes that for a reason to call anything the latest. */
 class TrustsWhatItDoesNotKnow extends Witness {
@@ -15,15 +15,11 @@ class TrustsWhatItDoesNotKnow extends Witness {
   }
 }
 
-export const bucketMutants = seenInRuns(hunt, [
-  {
-    name: 'front ends trust their caches without a witness',
-    breaks: ['strong-reads'],
-    broken: { frontEnd: (context, options) => new FrontEnd(context, { ...options, witness: null }) },
-  },
-  {
-    name: 'a witness calls the latest what it does not know',
-    breaks: ['strong-reads'],
-    broken: { witness: (context) => new TrustsWhatItDoesNotKnow(context) },
-  },
+export const bucketMutants = planted(hunt, [
+  [
+    'front ends trust their caches without a witness',
+    ['strong-reads'],
+    { frontEnd: (context, options) => new FrontEnd(context, { ...options, witness: null }) },
+  ],
+  ['a witness calls the latest what it does not know', ['strong-reads'], { witness: making(TrustsWhatItDoesNotKnow) }],
 ]);

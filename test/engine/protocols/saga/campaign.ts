@@ -12,13 +12,11 @@ import {
   type SagaFactory,
   type SagaParameters,
 } from '../../../../src/engine/protocols/saga/system.ts';
-import { chaosOf, FAULT_LEVELS, randomSchedule } from '../../../../src/engine/sim/chaos.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import type { ScheduledAction } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { sagaParameters } from '../../../../src/simulations/saga/parameters.ts';
-import { examine, type ExaminationResult } from '../../check/examine.ts';
-import { relay } from '../relay.ts';
+import { anyFaults, hunter, inOrder } from '../trials.ts';
 
 const FAULTS_END = 2 * SECOND;
 const COMMANDS = ['buy', 'buy', 'buy', 'buy expired-card', 'buy unknown-address', 'buy unknown-address'] as const;
@@ -26,7 +24,7 @@ const COMMANDS = ['buy', 'buy', 'buy', 'buy expired-card', 'buy unknown-address'
 export function faultedOrders(seed: number, factory?: Partial<SagaFactory>) {
   const random = Random.fromSeed(seed).split('campaign');
   const customers = random.between(1, 3);
-  const nodes = Array.from({ length: FIRST_CUSTOMER + customers }, (_, id) => id);
+  const nodes = FIRST_CUSTOMER + customers;
   const slowest = random.pick([3, 8, 20] as const) * MILLISECOND;
   const parameters: SagaParameters = {
     customers,
@@ -37,31 +35,17 @@ export function faultedOrders(seed: number, factory?: Partial<SagaFactory>) {
     loss: random.pick([0, 0, 0.1] as const),
     duplication: random.pick([0, 0.1] as const),
   };
-  const faults = randomSchedule(
-    random.split('faults'),
-    chaosOf(random.pick(FAULT_LEVELS) ?? 'hostile', { nodes, from: 0, until: FAULTS_END }),
-  );
+  const faults = anyFaults(random, nodes, FAULTS_END);
   const orders = Array.from({ length: random.between(1, 12) }, (): ScheduledAction => {
-    const node = random.between(FIRST_CUSTOMER, nodes.length - 1);
+    const node = random.between(FIRST_CUSTOMER, nodes - 1);
     return { at: random.integer(FAULTS_END), action: { kind: 'command', node, command: random.pick(COMMANDS) } };
   });
-  return {
-    system: sagaSystem(parameters, factory),
-    schedule: [...faults, ...orders].sort((one, other) => one.at - other.at),
-  };
+  const system = sagaSystem(parameters, factory);
+  return { system, schedule: inOrder(faults, orders), safety: () => new SagaSafety(), goal: ORDERS_END };
 }
 
 /** A run with faults, watched until all orders have ended after them. */
-export function hunt(seed: number, factory?: Partial<SagaFactory>): ExaminationResult<SagaMessage> {
-  return examine({
-    ...faultedOrders(seed, factory),
-    seed,
-    faultsStop: FAULTS_END,
-    within: 20 * SECOND,
-    goal: ORDERS_END,
-    monitor: relay(() => new SagaSafety()),
-  });
-}
+export const hunt = hunter(faultedOrders, FAULTS_END, 20 * SECOND);
 
 /** One order that shipping refuses. */
 export function oneOrder(factory?: Partial<SagaFactory>): SearchModel<SagaMessage> {

@@ -14,8 +14,9 @@ import { SAGA_INVARIANTS, SagaSafety } from '../../../../src/engine/protocols/sa
 import { Stock } from '../../../../src/engine/protocols/saga/services.ts';
 import type { Step } from '../../../../src/engine/protocols/saga/steps.ts';
 import { ORCHESTRATOR, type SagaFactory } from '../../../../src/engine/protocols/saga/system.ts';
-import type { Quarry, Way } from '../hunts.ts';
+import type { Quarry } from '../hunts.ts';
 import { hunt, oneOrder } from './campaign.ts';
+import { making } from '../trials.ts';
 
 /** A repeated command may be carried out after a refusal, when an item has come back. */
 class ForgetsRefusals extends Stock {
@@ -40,71 +41,28 @@ class ForgetsToRelease extends Orchestrator {
   ];
 }
 
-interface Mutant {
-  readonly name: string;
-  readonly breaks: readonly string[];
-  readonly factory: Partial<SagaFactory>;
-  readonly bounds?: Bounds;
-  readonly seldomBy?: readonly Way[];
-  /** Whether a search of one order can't show it. */
-  readonly isOfRuns?: boolean;
+/** A bug that a search of one order can't show. */
+function ofRuns(name: string, breaks: readonly string[], factory: Partial<SagaFactory>): Quarry<SagaMessage> {
+  const monitor = () => new SagaSafety();
+  return { name, breaks, hunt: (seed) => hunt(seed, factory).violation, monitor, searched: undefined };
 }
 
-const orchestrator = (Broken: typeof Orchestrator): Partial<SagaFactory> => ({
-  orchestrator: (...args) => new Broken(...args),
-});
+function bug(name: string, breaks: readonly string[], factory: Partial<SagaFactory>, bounds?: Bounds) {
+  const model = { ...oneOrder(factory), ...(bounds && { bounds }) };
+  return { ...ofRuns(name, breaks, factory), searched: { model, goals: { invariants: SAGA_INVARIANTS } } };
+}
 
-const mutants: readonly Mutant[] = [
-  { name: 'a charge without an idempotency key', breaks: ['no-double-charge'], factory: NO_IDEMPOTENCY_KEY.factory },
-  {
-    name: 'a compensation that is not idempotent',
-    breaks: ['stock-conserved'],
-    factory: REPEATED_COMPENSATION.factory,
-  },
-  {
-    name: 'a log that is written after the command is sent',
-    breaks: ['paid-means-shipped', 'stock-conserved'],
-    factory: LATE_LOG.factory,
-    bounds: { timers: 0, crashes: 1, crashable: [ORCHESTRATOR], restarts: true },
-  },
-  {
-    name: 'a timeout that counts as a refusal',
-    breaks: ['paid-means-shipped', 'stock-conserved'],
-    factory: TIMEOUT_AS_FAILURE.factory,
-  },
-  {
-    name: 'compensations that are sent only once',
-    breaks: ['paid-means-shipped', 'stock-conserved'],
-    factory: UNCONFIRMED_COMPENSATION.factory,
-  },
-  { name: 'shipping before payment', breaks: ['paid-means-shipped'], factory: EARLY_PIVOT.factory, isOfRuns: true },
-  { name: 'a step without its compensation', breaks: ['stock-conserved'], factory: orchestrator(ForgetsToRelease) },
-  {
-    name: 'a refusal that is forgotten',
-    breaks: ['stock-conserved'],
-    factory: { stock: (...args) => new ForgetsRefusals(...args) },
-    isOfRuns: true,
-  },
-  {
-    name: 'commands that are never repeated',
-    breaks: ['every-order-ends'],
-    factory: orchestrator(WaitsForAnswers),
-    isOfRuns: true,
-  },
+const halfDone = ['paid-means-shipped', 'stock-conserved'];
+const oneCrash: Bounds = { timers: 0, crashes: 1, crashable: [ORCHESTRATOR], restarts: true };
+
+export const sagaMutants: readonly Quarry<SagaMessage>[] = [
+  bug('a charge without an idempotency key', ['no-double-charge'], NO_IDEMPOTENCY_KEY.factory),
+  bug('a compensation that is not idempotent', ['stock-conserved'], REPEATED_COMPENSATION.factory),
+  bug('a log that is written after the command is sent', halfDone, LATE_LOG.factory, oneCrash),
+  bug('a timeout that counts as a refusal', halfDone, TIMEOUT_AS_FAILURE.factory),
+  bug('compensations that are sent only once', halfDone, UNCONFIRMED_COMPENSATION.factory),
+  ofRuns('shipping before payment', ['paid-means-shipped'], EARLY_PIVOT.factory),
+  bug('a step without its compensation', ['stock-conserved'], { orchestrator: making(ForgetsToRelease) }),
+  ofRuns('a refusal that is forgotten', ['stock-conserved'], { stock: making(ForgetsRefusals) }),
+  ofRuns('commands that are never repeated', ['every-order-ends'], { orchestrator: making(WaitsForAnswers) }),
 ];
-
-export const sagaMutants: readonly Quarry<SagaMessage>[] = mutants.map(
-  ({ name, breaks, factory, bounds, seldomBy = [], isOfRuns }) => {
-    const model = oneOrder(factory);
-    return {
-      name,
-      breaks,
-      seldomBy,
-      hunt: (seed) => hunt(seed, factory).violation,
-      monitor: () => new SagaSafety(),
-      searched: isOfRuns
-        ? undefined
-        : { model: bounds ? { ...model, bounds } : model, goals: { invariants: SAGA_INVARIANTS } },
-    };
-  },
-);
