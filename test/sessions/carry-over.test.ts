@@ -5,7 +5,8 @@ import { carryOver, type CarriedOver } from '../../src/sessions/carry-over.ts';
 import type { Values } from '../../src/simulations/kit/definition.ts';
 import { valuesOf } from '../../src/simulations/parameters.ts';
 import { simulationOfType } from '../../src/simulations/registry.ts';
-import { createSession, type Session } from '../harness/sessions.ts';
+import { createSession } from '../harness/sessions.ts';
+import { learnerAfter, STEADY } from '../simulations/sessions.ts';
 
 const recorded = (type: string, changes: Values, schedule: Schedule) => ({
   type,
@@ -30,22 +31,11 @@ function runOf(
   return run;
 }
 
-async function tell(session: Session, time: number, command: string): Promise<void> {
-  await session.seek({ time });
-  await session.act({ kind: 'command', node: 5, command });
-}
-
 describe('a run that is carried over to another simulation', () => {
   it('has the same faults at the same times, and the same parameters if both have them', () => {
     const faults: Schedule = [
       at(1_000, { kind: 'crash', node: 0 }),
-      at(2_000, {
-        kind: 'partition',
-        groups: [
-          [0, 1, 5],
-          [2, 3, 4],
-        ],
-      }),
+      at(2_000, { kind: 'partition', groups: [[0], [2, 3, 5]] }),
       { at: 2_500, after: 17, action: { kind: 'cut', from: 1, to: 2 } },
       at(3_000, { kind: 'command', node: 5, command: 'set x 1' }),
       at(3_000, { kind: 'network', quality: { latency: { kind: 'constant', value: 5 }, loss: 0, duplication: 0 } }),
@@ -135,16 +125,11 @@ describe('a run that is carried over to another simulation', () => {
   });
 
   it('takes Raft and Multi-Paxos through the same faults, with answers to the same commands', async () => {
-    const session = createSession('raft', { latencyMin: 10_000, latencyMax: 10_000, seed: 3 });
-    await tell(session, 500_000, 'set x 1');
-    const leader = (await session.snapshot()).nodes.find(({ role }) => role === 'leader')!.id;
-    await session.seek({ time: 800_000 });
-    await session.act({ kind: 'crash', node: leader });
-    await tell(session, 2_000_000, 'add x 2');
-    await session.seek({ time: 4_000_000 });
-    await session.act({ kind: 'restart', node: leader });
-    await tell(session, 4_500_000, 'get x');
-    const raft = await session.seek({ time: 6_000_000 });
+    const learner = await learnerAfter('raft', { ...STEADY, seed: 3 }, 'go 0.5; tell c1 set x 1');
+    const leader = learner.view.nodes.find(({ role }) => role === 'leader')!.name;
+    await learner.follow(`go 0.8; crash ${leader}; go 2; tell c1 add x 2; go 4; restart ${leader}`);
+    await learner.follow('go 4.5; tell c1 get x; go 6');
+    const { session, view: raft } = learner;
     const run = await session.recorded();
     const carried = carryOver(run, 'multi-paxos');
     assert.deepEqual(carried.left, []);

@@ -47,39 +47,18 @@ describe('the counterparts of a run', () => {
       assert.deepEqual(fitting('multi-paxos', { nodes, clients: 2 }), ['raft']);
       const there = carryToCounterpart(recorded('raft', { nodes, clients: 2, seed: 9 }), 'multi-paxos');
       const back = carryToCounterpart({ ...there }, 'raft');
-      assert.deepEqual(
-        ['nodes', 'clients', 'seed'].map((name) => [there.values[name], back.values[name]]),
-        [
-          [nodes, nodes],
-          [2, 2],
-          [9, 9],
-        ],
-      );
+      for (const { values } of [there, back])
+        assert.deepEqual([values['nodes'], values['clients'], values['seed']], [nodes, 2, 9]);
     });
   }
 
   it('include the other commit protocols, and Paxos and Raft, which need no clients', () => {
-    assert.deepEqual(fitting('two-phase-commit'), [
-      'raft',
-      'paxos',
-      'three-phase-commit',
-      'paxos-commit',
-      'commit-over-groups',
-    ]);
-    assert.deepEqual(fitting('three-phase-commit', { coordinators: 2, participants: 3 }), [
-      'raft',
-      'paxos',
-      'two-phase-commit',
-      'paxos-commit',
-      'commit-over-groups',
-    ]);
-    assert.deepEqual(fitting('paxos-commit', { servers: 2, resourceManagers: 4 }), [
-      'raft',
-      'paxos',
-      'two-phase-commit',
-      'three-phase-commit',
-      'commit-over-groups',
-    ]);
+    const all = ['raft', 'paxos', 'two-phase-commit', 'three-phase-commit', 'paxos-commit', 'commit-over-groups'];
+    const assertFitsTheOthers = (type: string, changes: Values) =>
+      assert.deepEqual(fitting(type, changes), all.toSpliced(all.indexOf(type), 1));
+    assertFitsTheOthers('two-phase-commit', {});
+    assertFitsTheOthers('three-phase-commit', { coordinators: 2, participants: 3 });
+    assertFitsTheOthers('paxos-commit', { servers: 2, resourceManagers: 4 });
     const { values } = carryToCounterpart(
       recorded('two-phase-commit', { coordinators: 2, participants: 5 }),
       'paxos-commit',

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import { Jobs, type Work } from '../../src/sessions/job.ts';
+import { yieldToEventLoop } from '../simulations/sessions.ts';
 
 /** Counts to a number, one step per slice. */
 class Counting implements Work {
@@ -24,8 +25,6 @@ class Counting implements Work {
     return `Counted to ${this.count}.`;
   }
 }
-
-const yieldToEventLoop = async (): Promise<void> => setImmediate();
 
 /** Yields until no job is running. */
 async function end(jobs: Jobs): Promise<void> {

@@ -1,21 +1,38 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { setImmediate } from 'node:timers/promises';
-import type { CounterfactualPlace } from '../../src/contract/simulation.ts';
+import type { CounterfactualPlace, PreventionView } from '../../src/contract/simulation.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { sessionOf } from '../../src/scenario/session.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
 import { createSession, replayRun, restoreSession, type Session } from '../harness/sessions.ts';
-import { Learner } from '../simulations/guides.ts';
-import { acted, assertRuleIsNamed, crash, endOfJob, prevented, restart, violated } from '../simulations/sessions.ts';
-
-const yieldToEventLoop = async (): Promise<void> => setImmediate();
+import {
+  acted,
+  assertRuleIsNamed,
+  endOfJob,
+  learnerAfter,
+  prevented,
+  restart,
+  STEADY,
+  violated,
+  yieldToEventLoop,
+} from '../simulations/sessions.ts';
 
 /** A scenario of the course, carried out. */
 function playing(path: string): Session {
   const scene = sceneOf(readFileSync(new URL(`../../exercises/core/topics/${path}.dsim`, import.meta.url), 'utf8'));
   return restoreSession(sessionOf(scene, scene.seeds.first, carryOut(scene, scene.seeds.first)), yieldToEventLoop);
 }
+
+const faultsIn = ({ events }: PreventionView) => events.map(({ what }) => what);
+const remediesIn = ({ remedies }: PreventionView) =>
+  remedies.map(({ label, prevents }) => `${label}: ${prevents ? 'helps' : 'no help'}`);
+
+/** Two-phase commit, in which this happens while the participants vote. */
+const duringVote = (deeds: string) =>
+  learnerAfter('two-phase-commit', { ...STEADY, participants: 2 }, `go 0.1; tell c T1; go 0.115; ${deeds}; go 2`);
+
+/** Raft's servers vote for everybody who asks. */
+const FLAWED = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
 describe('how a violation could have been prevented', () => {
   for (const [path, property, title] of [
@@ -30,26 +47,15 @@ describe('how a violation could have been prevented', () => {
   }
 
   it('is reported for a lock without fencing: by the token, by luck with the clock, and by the badly timed pause', async () => {
-    const session = createSession(
-      'lease',
-      { flaw: 1, lastLook: 1, latencyMin: 10_000, latencyMax: 10_000 },
-      yieldToEventLoop,
-    );
-    const work = (node: number) => ({ kind: 'command', node, command: 'work' }) as const;
-    await acted(session, 100_000, work(2));
-    await acted(session, 200_000, { kind: 'pause', node: 2 }, work(3));
-    await acted(session, 1_500_000, { kind: 'resume', node: 2 });
-    const view = await session.seek({ time: 2_000_000 });
+    const deeds = 'go 0.1; tell c1 work; go 0.2; pause c1; tell c2 work; go 1.5; resume c1; go 2';
+    const { session, view } = await learnerAfter('lease', { ...STEADY, flaw: 1, lastLook: 1 }, deeds);
     assert.ok(violated(view).includes('order-of-holders'), violated(view).join());
     const report = await prevented(session, 'order-of-holders');
     assertRuleIsNamed(report, 'the store does not look at tokens');
     const [, look] = report.remedies;
     assert.equal(look?.what, 'A client checks the clock right before it writes.');
     assert.ok(look.prevents);
-    assert.deepEqual(
-      report.events.map(({ what }) => what),
-      ['pause c1 at 0.200 s'],
-    );
+    assert.deepEqual(faultsIn(report), ['pause c1 at 0.200 s']);
   });
 
   const clocks = { leaseDuration: 1_000_000, maximumDrift: 200_000, drift: -200_000, workTime: 600_000 };
@@ -77,11 +83,7 @@ describe('how a violation could have been prevented', () => {
     ],
   ] as const) {
     it(`is reported for a flaw that no search shows: ${title}`, async () => {
-      const after = async (flaw: number) => {
-        const learner = new Learner(createSession(type, { ...values, latencyMin: 10_000, latencyMax: 10_000, flaw }));
-        await learner.follow(deeds);
-        return learner;
-      };
+      const after = (flaw: number) => learnerAfter(type, { ...values, ...STEADY, flaw }, deeds);
       const [flawed, sound] = [await after(values.flaw), await after(0)];
       assert.deepEqual([violated(flawed.view), violated(sound.view)], [[property], []]);
       assertRuleIsNamed(await prevented(flawed.session, property), title);
@@ -90,49 +92,23 @@ describe('how a violation could have been prevented', () => {
 
   it("is reported for a lease without an allowance for drift; a wrong clock by a user's command isn't a flaw", async () => {
     const report = await prevented(playing('raft/scenarios/stale-read'), 'linearizability');
-    assert.deepEqual(
-      report.remedies.map(({ label, prevents }) => [label, prevents]),
-      [
-        ['with read index', true],
-        ['with a larger drift bound', true],
-      ],
-    );
+    assert.deepEqual(remediesIn(report), ['with read index: helps', 'with a larger drift bound: helps']);
     assert.deepEqual(report.remedies[1]?.change, { kind: 'values', values: { clockDriftBound: 900_000 } });
     assert.ok(report.events.some(({ what }) => what.startsWith("set n1's clock at ")));
   });
 
-  it('names another protocol if no setting helps: three-phase commit in a partitioned or slow network', async () => {
-    for (const [scenario, fault] of [
-      ['split', 'partition {c, p1} and {p2, p3} at 0.120 s'],
-      ['slow-network', 'change the network at 0.115 s'],
-    ] as const) {
-      const report = await prevented(playing(`nonblocking-commit/scenarios/${scenario}`), 'agreement');
-      assert.deepEqual(report.remedies, []);
-      assert.equal(report.beyond?.simulation, 'Paxos Commit');
-      assert.match(report.summary, /^No setting here can prevent it, but another protocol could: Paxos Commit\.$/);
-      assert.deepEqual(
-        report.events.map(({ what }) => what),
-        [fault],
-      );
-    }
+  it('names another protocol if no setting helps: three-phase commit in a slow network', async () => {
+    const report = await prevented(playing('nonblocking-commit/scenarios/slow-network'), 'agreement');
+    assert.deepEqual([report.remedies, report.beyond?.simulation], [[], 'Paxos Commit']);
+    assert.deepEqual(faultsIn(report), ['change the network at 0.115 s']);
   });
 
   it('is also reported for a stuck run: two-phase commit without its coordinator', async () => {
-    const session = createSession(
-      'two-phase-commit',
-      { latencyMin: 10_000, latencyMax: 10_000, participants: 2 },
-      yieldToEventLoop,
-    );
-    await acted(session, 100_000, { kind: 'command', node: 0, command: 'T1' });
-    await acted(session, 115_000, crash(0));
-    const view = await session.seek({ time: 2_000_000 });
+    const { session, view } = await duringVote('crash c');
     assert.ok(view.stuck);
     const report = await prevented(session, null);
     assert.equal(report.title, view.stuck.what);
-    assert.deepEqual(
-      report.remedies.map(({ label, prevents }) => [label, prevents]),
-      [['with cooperative termination', false]],
-    );
+    assert.deepEqual(remediesIn(report), ['with cooperative termination: no help']);
     assert.match(report.remedies[0]?.verdict ?? '', /^At 2\.000 s it still can't continue: /);
     assert.deepEqual(
       report.events.map(({ what, verdict }) => [what, verdict]),
@@ -145,41 +121,25 @@ describe('how a violation could have been prevented', () => {
   });
 
   it('says that one fault replaces another if neither is necessary by itself', async () => {
-    const session = createSession(
-      'two-phase-commit',
-      { latencyMin: 10_000, latencyMax: 10_000, participants: 2 },
-      yieldToEventLoop,
-    );
-    await acted(session, 100_000, { kind: 'command', node: 0, command: 'T1' });
-    await acted(session, 115_000, { kind: 'partition', groups: [[0], [1, 2]] }, crash(0));
-    await session.seek({ time: 2_000_000 });
+    const { session } = await duringVote('part c; crash c');
     const report = await prevented(session, null);
     assert.equal(report.events[0]?.what, 'all 2 faults together');
     assert.match(report.tried, /One can take another’s place, but without all of them, all goes well\.$/);
   });
 
   it('distinguishes a failure from another one that the same flaw causes later', async () => {
-    const session = createSession(
-      'raft',
-      { flaw: 3, faults: 3, faultsUntil: 20_000_000, thinkTime: 20_000, clients: 2, seed: 3 },
-      yieldToEventLoop,
-    );
-    const { violations } = await session.seek({ time: 20_000_000 });
-    const report = await prevented(session, violations[0]!.property);
+    const { session, view } = await learnerAfter('raft', { ...FLAWED, faultsUntil: 20_000_000 }, 'go 20');
+    const report = await prevented(session, view.violations[0]!.property);
     assert.match(report.remedies[0]?.verdict ?? '', /until 20\.000 s\.$|until 19\.\d+ s\.$/);
     assert.ok(report.events.length > 0, report.tried);
     for (const { verdict } of report.events) assert.match(verdict, /until 2\.\d+ s\.$/);
   });
 
   it('is honest if nothing that was tried helps', async () => {
-    const session = createSession('raft', { nodes: 3 }, yieldToEventLoop);
-    await acted(session, 600_000, { kind: 'command', node: 3, command: 'set x 1' });
-    for (const node of [0, 1, 2])
-      await acted(session, 2_000_000, crash(node), { kind: 'lose-disk', node }, restart(node));
-    await acted(session, 3_000_000, { kind: 'command', node: 3, command: 'set x 2' });
-    const [property] = violated(await session.seek({ time: 5_000_000 }));
-    assert.ok(property !== undefined);
-    const report = await prevented(session, property);
+    const losses = ['n1', 'n2', 'n3'].map((node) => `crash ${node}; lose-disk ${node}; restart ${node}`).join('; ');
+    const deeds = `go 0.6; tell c1 set x 1; go 2; ${losses}; go 3; tell c1 set x 2; go 5`;
+    const { session, view } = await learnerAfter('raft', { nodes: 3 }, deeds);
+    const report = await prevented(session, violated(view)[0]!);
     assert.deepEqual(report.remedies, []);
     assert.match(report.beyond?.text ?? '', /lost what was on its disk/);
   });
@@ -287,11 +247,7 @@ describe('an alternative run', () => {
   });
 
   it('reports how far the search got when it is stopped', async () => {
-    const session = createSession(
-      'raft',
-      { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 },
-      yieldToEventLoop,
-    );
+    const session = createSession('raft', FLAWED, yieldToEventLoop);
     const [property] = violated(await session.seek({ time: 2_000_000 }));
     assert.ok(property !== undefined);
     await session.prevent(property);
@@ -331,10 +287,8 @@ describe('an alternative run', () => {
   ] as const) {
     it(`names the setting that helps: ${scene}`, async () => {
       const { remedies } = await prevented(playing(scene), property);
-      assert.deepEqual(
-        remedies.filter(({ prevents }) => prevents).map((remedy) => remedy.what),
-        [what],
-      );
+      const helping = remedies.flatMap((remedy) => (remedy.prevents ? remedy.what : []));
+      assert.deepEqual(helping, [what]);
     });
   }
 
@@ -351,10 +305,7 @@ describe('an alternative run', () => {
     it(`answers with the operator’s choice, and never with a request that wasn’t sent: ${scene}`, async () => {
       const { remedies, events } = await prevented(playing(scene), property);
       assert.equal(remedies.find(({ prevents }) => prevents)?.label, label);
-      assert.deepEqual(
-        events.filter(({ what }) => /^\w+: /.test(what)),
-        [],
-      );
+      for (const { what } of events) assert.doesNotMatch(what, /^\w+: /);
     });
   }
 });

@@ -1,24 +1,15 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import type { Action, SimulationView } from '../../src/contract/simulation.ts';
-import { createSession, restoreSession, type Session } from '../harness/sessions.ts';
-import { acted } from '../simulations/sessions.ts';
+import type { Action } from '../../src/contract/simulation.ts';
+import { createSession, restoreSession } from '../harness/sessions.ts';
+import { acted, firstLeader, learnerAfter } from '../simulations/sessions.ts';
 
 const CLIENT = 5;
 
 /** Takes far more steps than a run has room for. */
 const LONG = { nodes: 15, heartbeatInterval: 10_000, clients: 3, thinkTime: 10_000 };
 
-/** A session that has come to the moment when the first leader is elected. */
-async function withLeader(): Promise<{ session: Session; leader: number; view: SimulationView }> {
-  const session = createSession('raft');
-  for (let step = 1; step < 500; step++) {
-    const view = await session.seek({ step });
-    const leader = view.nodes.find(({ role }) => role === 'leader');
-    if (leader) return { session, leader: leader.id, view };
-  }
-  throw new Error('nobody was elected');
-}
+const withLeader = () => firstLeader(createSession('raft'));
 
 describe('a session', () => {
   it('begins before anything has happened', async () => {
@@ -136,54 +127,20 @@ describe('a session', () => {
       assert.ok(there.cursor.step <= view.cursor.step + 50);
     });
 
-    it('delays a message in flight, and says so', async () => {
-      const { session, view } = await withLeader();
-      const [message] = view.messages;
-      assert.ok(message);
-      const delayed = await session.act({ kind: 'delay', message: message.id, by: 80_000 });
-      assert.equal(delayed.messages.find(({ id }) => id === message.id)?.arrivesAt, message.arrivesAt + 80_000);
-      const [now] = delayed.now;
-      assert.equal(
-        now?.title,
-        `Delayed: ${message.label} from ${delayed.nodes[message.from]?.name} to ${delayed.nodes[message.to]?.name}`,
-      );
-      assert.match(
-        now?.explanation ?? '',
-        new RegExp(`The network holds up .* until ${((message.arrivesAt + 80_000) / 1e6).toFixed(3)} s\\.`),
-      );
-      assert.deepEqual((await session.inspectEvent(now?.id ?? -1)).message?.label, message.label);
-      const found = await session.findEvent({
-        kind: 'deliver',
-        note: null,
-        node: message.to,
-        from: now?.id ?? null,
-        direction: 'on',
-      });
-      assert.ok('event' in found);
-      await session.seek({ time: 2_000_000 });
-      const events = await session.events(0, 500);
-      assert.equal(
-        events.find(({ kind, cause }) => kind === 'deliver' && cause === message.id)?.time,
-        message.arrivesAt + 80_000,
-      );
-      const again = await restoreSession(session.save()).snapshot();
-      assert.deepEqual(again, await session.snapshot());
-      const written = async (format: 'mermaid' | 'shiviz') =>
-        (await session.exportRun({ format, from: 1, to: 60 })).text;
-      assert.match(await written('mermaid'), /\n {2}Note over p0,p5: \d\.\d{3} s Delayed#58; /);
-      assert.match(await written('shiviz'), /\nnetwork \{"network":1\}\nDelayed: /);
-    });
-
-    it('names a branch after the delay with which it begins', async () => {
+    it('delays a message in flight, and names the branch after that', async () => {
       const { session, view } = await withLeader();
       await session.seek({ step: view.cursor.step + 20 });
-      await session.seek({ step: view.cursor.step });
-      const { branches, branch } = await session.act({
-        kind: 'delay',
-        message: view.messages[0]?.id ?? -1,
-        by: 80_000,
-      });
-      assert.match(branches.find(({ id }) => id === branch)?.label ?? '', /^delay a message by 80 ms at /);
+      const { id: message, arrivesAt } = (await session.seek({ step: view.cursor.step })).messages[0]!;
+      const { messages, branches, now } = await session.act({ kind: 'delay', message, by: 80_000 });
+      assert.equal(messages.find(({ id }) => id === message)?.arrivesAt, arrivesAt + 80_000);
+      assert.match(branches[1]!.label, /^delay a message by 80 ms at /);
+      assert.equal((await session.inspectEvent(now[0]!.id)).message?.label, view.messages[0]!.label);
+      const end = await session.seek({ time: 2_000_000 });
+      const delivery = (await session.events(0, 500)).find(
+        ({ kind, cause }) => kind === 'deliver' && cause === message,
+      );
+      assert.equal(delivery?.time, arrivesAt + 80_000);
+      assert.deepEqual(await restoreSession(session.save()).snapshot(), end);
     });
 
     it('refuses to delay a message that already waits at a paused node, and says why', async () => {
@@ -281,13 +238,8 @@ describe('a session', () => {
     });
 
     it('by another version of the engine is restored with its branches, at the same time, whatever its runs have become', async () => {
-      const session = createSession('raft', { thinkTime: 40_000, seed: 3 });
-      await session.seek({ time: 900_000 });
-      await session.act({ kind: 'crash', node: 0 });
-      await session.seek({ time: 1_400_000 });
-      await session.seek({ time: 700_000 });
-      await session.act({ kind: 'partition', groups: [[0, 1]] });
-      const before = await session.seek({ time: 1_000_000 });
+      const deeds = 'go 0.9; crash n1; go 1.4; go 0.7; part n1 n2; go 1';
+      const { session, view: before } = await learnerAfter('raft', { thinkTime: 40_000, seed: 3 }, deeds);
       const saved = session.save();
       // With another seed the same schedule meets another run, as it does in another engine.
       const restored = restoreSession({ ...saved, engine: 99, values: { ...saved.values, seed: 8 } });

@@ -1,45 +1,23 @@
 import assert from 'node:assert/strict';
-import { setImmediate } from 'node:timers/promises';
-import type { Action } from '../../src/contract/simulation.ts';
 import { raftSimulation } from '../../src/simulations/raft/definition.ts';
-import { createSession, replayRun, restoreSession, type Session } from '../harness/sessions.ts';
+import { createSession, replayRun, restoreSession } from '../harness/sessions.ts';
 import { foundIn } from '../simulations/searches.ts';
-import { endOfJob, violated } from '../simulations/sessions.ts';
-
-const yieldToEventLoop = async (): Promise<void> => setImmediate();
+import { endOfJob, learnerAfter, violated, yieldToEventLoop } from '../simulations/sessions.ts';
 
 /** Servers vote for everybody who asks. */
 const FLAWED = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
-async function shrunk(values = FLAWED) {
-  const session = createSession('raft', values, yieldToEventLoop);
-  const before = await session.seek({ time: 2_000_000 });
+/** A session that has begun to shrink its first violation. */
+async function shrinking() {
+  const { session, view: before } = await learnerAfter('raft', FLAWED, 'go 2');
   const property = violated(before)[0]!;
   assert.equal((await session.shrink(property)).job?.state, 'running');
-  return { session, before, property, after: await endOfJob(session) };
+  return { session, before, property };
 }
 
-/** Five servers decide something and then lose everything they knew, among many faults that don't matter. */
-async function withLostDisks(): Promise<Session> {
-  const session = createSession('raft', {}, yieldToEventLoop);
-  const act = async (time: number, ...actions: Action[]): Promise<void> => {
-    await session.seek({ time });
-    for (const action of actions) await session.act(action);
-  };
-  await act(600_000, { kind: 'slow', node: 2, perInput: 300 }, { kind: 'command', node: 5, command: 'set y 7' });
-  await act(
-    1_000_000,
-    { kind: 'command', node: 5, command: 'set x 1' },
-    { kind: 'clock', node: 1, offset: 5_000, drift: 20 },
-  );
-  await act(1_500_000, { kind: 'pause', node: 3 });
-  await act(1_600_000, { kind: 'resume', node: 3 });
-  for (let node = 0; node < 5; node++)
-    await act(2_000_000 + node, { kind: 'crash', node }, { kind: 'lose-disk', node }, { kind: 'restart', node });
-  await session.seek({ time: 2_500_000 });
-  await act(2_600_000, { kind: 'command', node: 5, command: 'set x 2' });
-  await session.seek({ time: 5_000_000 });
-  return session;
+async function shrunk() {
+  const begun = await shrinking();
+  return { ...begun, after: await endOfJob(begun.session) };
 }
 
 describe('a failure that a session shrinks', () => {
@@ -59,9 +37,11 @@ describe('a failure that a session shrinks', () => {
   });
 
   it("is found if Raft loses its disks, for which it isn't made", async () => {
-    const session = await withLostDisks();
-    const before = await session.snapshot();
-    const [property] = violated(before);
+    // Five servers decide something and then lose everything they knew, among faults that don't matter.
+    const losses = [1, 2, 3, 4, 5].map((at) => `crash n${at}; lose-disk n${at}; restart n${at}`).join('; ');
+    const calm = 'go 0.6; tell c1 set y 7; go 1; tell c1 set x 1; advance n2; go 1.5; pause n4; go 1.6; resume n4';
+    const { session, view } = await learnerAfter('raft', {}, `${calm}; go 2; ${losses}; go 2.6; tell c1 set x 2; go 5`);
+    const [property] = violated(view);
     assert.ok(property !== undefined, 'nothing is broken');
     await session.shrink(property);
     const after = await endOfJob(session);
@@ -106,9 +86,7 @@ describe('a failure that a session shrinks', () => {
   });
 
   it('is abandoned with its run when the learner starts over', async () => {
-    const session = createSession('raft', FLAWED, yieldToEventLoop);
-    const [property] = violated(await session.seek({ time: 2_000_000 }));
-    await session.shrink(property!);
+    const { session } = await shrinking();
     assert.equal((await session.configure({})).job, null);
     // Only one job can run at a time, so the first one is over.
     const [next] = violated(await session.seek({ time: 2_000_000 }));
@@ -117,9 +95,7 @@ describe('a failure that a session shrinks', () => {
   });
 
   it('opens nothing in a new run, even if the learner started over just before it would have opened', async () => {
-    const session = createSession('raft', FLAWED, yieldToEventLoop);
-    const [property] = violated(await session.seek({ time: 2_000_000 }));
-    await session.shrink(property!);
+    const { session } = await shrinking();
     while (!/faults became/.test((await session.snapshot()).job?.progress ?? '')) await yieldToEventLoop();
     // The job ends while the session is busy, so the shrunk run has to wait until the session has started over.
     const requests = [session.endJob(), session.seek({ time: 10_000_000 }), session.configure({})];
@@ -128,10 +104,7 @@ describe('a failure that a session shrinks', () => {
   });
 
   it('is as small as it has become when the learner stops shrinking', async () => {
-    const session = createSession('raft', FLAWED, yieldToEventLoop);
-    const before = await session.seek({ time: 2_000_000 });
-    const property = violated(before)[0]!;
-    await session.shrink(property);
+    const { session, before, property } = await shrinking();
     while (!/faults became/.test((await session.snapshot()).job?.progress ?? '')) await yieldToEventLoop();
     await session.endJob();
     const after = await endOfJob(session);

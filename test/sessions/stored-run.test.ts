@@ -66,15 +66,10 @@ describe('a stored run', () => {
     v.parse(StoredRun, stored);
     assert.equal(stored.format, 'distributed-systems-mastery/run');
     assert.deepEqual(
-      stored.session.branches.map(({ label, steps }) => [label, steps]),
-      [
-        ['first run', 900],
-        [stored.session.branches[1]?.label, 700],
-      ],
-    );
-    assert.deepEqual(
-      stored.session.branches[1]?.schedule.map(({ action }) => action.kind),
-      ['crash', 'partition'],
+      stored.session.branches.map(({ label, steps, schedule }) =>
+        [label, steps, ...schedule.map(({ action }) => action.kind)].join(),
+      ),
+      ['first run,900', 'crash n2 at 1.283 s,700,crash,partition'],
     );
     for (const { events, interval, hashes } of stored.fingerprints)
       assert.equal(hashes.length, Math.ceil(events / interval));
@@ -97,65 +92,37 @@ describe('a stored run', () => {
   });
 
   describe("that can't be replayed reports why", () => {
-    const refused: readonly (readonly [what: string, change: (copy: StoredRun) => void, why: RegExp])[] = [
-      ['another format', (copy) => Object.assign(copy, { format: 'x' }), /no stored run of version 1: .* at format/],
-      [
-        'another version of the format',
-        (copy) => Object.assign(copy, { version: 2 }),
-        /no stored run of version 1: .* at version/,
-      ],
-      [
-        'an unknown simulation',
-        (copy) => (copy.session.type = 'chess'),
-        /no simulation of type "chess"; there is raft/,
-      ],
-      [
-        'a parameter out of range',
-        (copy) => (copy.session.values['nodes'] = 99),
-        /Servers is between 3 and 50, not 99/,
-      ],
-      ['an unknown parameter', (copy) => (copy.session.values['speed'] = 1), /no parameter "speed"/],
-      [
-        'a schedule for other nodes',
-        (copy) => copy.session.branches[1]?.schedule.push({ at: 1e7, action: { kind: 'crash', node: 77 } }),
-        /\(crash\) names node 77/,
-      ],
-      [
-        'a schedule out of order',
-        (copy) => Object.assign(copy.session.branches[1]?.schedule[1] ?? {}, { at: 0 }),
-        /put them in order of time/,
-      ],
-      [
-        'an unknown action',
-        (copy) => Object.assign(copy.session.branches[1]?.schedule[0] ?? {}, { action: { kind: 'explode' } }),
-        /no stored run.*schedule\.0\.action/,
-      ],
-      [
-        'a delay by nothing',
-        (copy) => copy.session.branches[0]?.schedule.push({ at: 5, action: { kind: 'delay', message: 3, by: 0 } }),
-        /no stored run.*schedule\.\d+\.action\.by/,
-      ],
-      [
-        'a command that no client understands',
-        (copy) =>
-          copy.session.branches[0]?.schedule.push({ at: 5, action: { kind: 'command', node: 5, command: 'jump' } }),
-        /A command is "set KEY NUMBER"/,
-      ],
-      [
-        'a command to a server',
-        (copy) =>
-          copy.session.branches[0]?.schedule.push({ at: 5, action: { kind: 'command', node: 0, command: 'get x' } }),
-        /n1 takes no commands: they are given to c1\./,
-      ],
+    type Change = (copy: StoredRun) => void;
+    const withField =
+      (fields: object): Change =>
+      (copy) =>
+        Object.assign(copy, fields);
+    const withValue =
+      (values: object): Change =>
+      (copy) =>
+        Object.assign(copy.session.values, values);
+    const withAction =
+      (action: object, at = 1e7): Change =>
+      (copy) =>
+        copy.session.branches[1]?.schedule.push({ at, action } as never);
+    const told = (node: number, command: string) => withAction({ kind: 'command', node, command });
+    const refused: readonly (readonly [what: string, change: Change, why: RegExp])[] = [
+      ['another format', withField({ format: 'x' }), /no stored run of version 1: .* at format/],
+      ['another version of the format', withField({ version: 2 }), /no stored run of version 1: .* at version/],
+      ['an unknown type', (copy) => (copy.session.type = 'chess'), /no simulation of type "chess"; there is raft/],
+      ['a parameter out of range', withValue({ nodes: 99 }), /Servers is between 3 and 50, not 99/],
+      ['an unknown parameter', withValue({ speed: 1 }), /no parameter "speed"/],
+      ['a schedule for other nodes', withAction({ kind: 'crash', node: 77 }), /\(crash\) names node 77/],
+      ['a schedule out of order', withAction({ kind: 'heal' }, 0), /put them in order of time/],
+      ['an unknown action', withAction({ kind: 'explode' }), /no stored run.*schedule\.2\.action/],
+      ['a delay by nothing', withAction({ kind: 'delay', message: 3, by: 0 }), /no stored run.*\.2\.action\.by/],
+      ['a command that no client understands', told(5, 'jump'), /A command is "set KEY NUMBER"/],
+      ['a command to a server', told(0, 'get x'), /n1 takes no commands: they are given to c1\./],
       ['too few digests', (copy) => copy.fingerprints[0]?.hashes.pop(), /one digest for each interval/],
       ['a missing fingerprint', (copy) => copy.fingerprints.pop(), /one fingerprint for each branch/],
     ];
-    for (const [what, change, why] of refused) {
-      it(`if it has ${what}`, async () => {
-        const stored = changed(await written('run'), change);
-        await assert.rejects(replayRun(stored), why);
-      });
-    }
+    for (const [what, change, why] of refused)
+      it(`if it has ${what}`, async () => assert.rejects(replayRun(changed(await written('run'), change)), why));
 
     it('with the place of the difference, between two events', async () => {
       const stored = changed(await written('run'), ({ session: { branches } }) => branches[1]?.schedule.splice(1, 1));

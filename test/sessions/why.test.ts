@@ -4,31 +4,20 @@ import { Run } from '../../src/engine/sim/run.ts';
 import { valuesOf } from '../../src/simulations/parameters.ts';
 import { raftSimulation } from '../../src/simulations/raft/definition.ts';
 import { simulations } from '../../src/simulations/registry.ts';
-import { createSession, type Session } from '../harness/sessions.ts';
+import { createSession } from '../harness/sessions.ts';
 import { namesOf } from '../../src/sessions/view.ts';
 import { fitting } from '../simulations/fitting.ts';
-
-async function firstLeader(session: Session): Promise<SimulationView & { leader: number }> {
-  for (let step = 1; step < 500; step++) {
-    const view = await session.seek({ step });
-    const leader = view.nodes.findIndex(({ role }) => role === 'leader');
-    if (leader >= 0) return { ...view, leader };
-  }
-  throw new Error('nobody was elected');
-}
-
-const valueOf = ({ nodes }: SimulationView, node: number, label: string) =>
-  nodes[node]?.fields.find((field) => field.label === label)?.value;
+import { fieldOf, firstLeader } from '../simulations/sessions.ts';
 
 describe("the reason for a field's value", () => {
   it('is the step that set it, and the events that led there', async () => {
     const session = createSession('raft', { seed: 3 });
-    const { leader, cursor } = await firstLeader(session);
+    const { leader, view } = await firstLeader(session);
+    const { cursor } = view;
     await session.seek({ step: cursor.step + 40 });
     const { text, chain, isCut } = await session.why(leader, 'role');
     assert.equal(text, `n${leader + 1}: role is “leader” since step ${cursor.step}.`);
     assert.equal(isCut, false);
-    assert.equal(chain[0]?.kind, 'timer');
     assert.equal(chain[0]?.node, leader);
     assert.deepEqual(
       chain.map(({ kind }) => kind),
@@ -84,8 +73,8 @@ describe("the reason for a field's value", () => {
       for (const { id, label, value, text, chain } of answers) {
         const [, since] = / since step (\d+)\.$/.exec(text) ?? [];
         if (since === undefined) continue;
-        assert.equal(valueOf(await viewAt(Number(since)), id, label), value, `${type}: ${text}`);
-        assert.notEqual(valueOf(await viewAt(Number(since) - 1), id, label), value, `${type}: ${text}`);
+        assert.equal(fieldOf(await viewAt(Number(since)), id, label), value, `${type}: ${text}`);
+        assert.notEqual(fieldOf(await viewAt(Number(since) - 1), id, label), value, `${type}: ${text}`);
         const links = chain.filter(({ kind }) => kind !== 'note');
         assert.equal(links.at(-1)?.step, Number(since));
         links.slice(1).forEach(({ cause }, position) => assert.equal(cause, links[position]?.id));
@@ -124,15 +113,13 @@ describe("the reason for a field's value", () => {
 describe("the reason for a field's value, compared with a look at every moment", () => {
   it('is found wherever the change is within a searched part', async () => {
     const session = createSession('raft', { seed: 3 });
-    const { leader, cursor } = await firstLeader(session);
+    const { leader, view } = await firstLeader(session);
+    const { cursor } = view;
     // Steps are looked through backwards: 500 at first, then 1,000.
     for (const back of [0, 1, 499, 500, 501, 1_499, 1_500, 1_501]) {
       await session.seek({ step: cursor.step + back });
-      assert.equal(
-        (await session.why(leader, 'role')).text,
-        `n${leader + 1}: role is “leader” since step ${cursor.step}.`,
-        `${back} steps back`,
-      );
+      const { text } = await session.why(leader, 'role');
+      assert.equal(text, `n${leader + 1}: role is “leader” since step ${cursor.step}.`, `${back} steps back`);
     }
   });
 

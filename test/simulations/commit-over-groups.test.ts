@@ -9,52 +9,31 @@ import { commitOverGroupsSimulation } from '../../src/simulations/commit-over-gr
 import { conditionsOf, doubtsOf, isLeftInDoubt } from '../../src/simulations/commit-over-groups/doubt.ts';
 import { waysOut } from '../../src/simulations/commit-over-groups/standing.ts';
 import { seeds } from '../harness/seeds.ts';
-import { createSession, type Session } from '../harness/sessions.ts';
 import { repair } from './repairs.ts';
-import { acted, crash, fieldOf } from './sessions.ts';
+import { fieldOf, learnerAfter, STEADY, viewAfter } from './sessions.ts';
+import { valuesOf } from '../../src/simulations/parameters.ts';
 
-/** A message takes 10 ms, so that moments can be named. */
-const STEADY = { latencyMin: 10_000, latencyMax: 10_000 };
 const [A1, A2, A3, B1, B2, B3] = [0, 1, 2, 3, 4, 5] as const;
+const A = [A1, A2, A3];
+const B = [B1, B2, B3];
 
 /** T1 has begun at 100 ms, for two groups of three. */
-async function begun(parameters: Readonly<Record<string, number>> = {}): Promise<Session> {
-  const session = createSession('commit-over-groups', { ...STEADY, groups: 2, ...parameters });
-  await acted(session, 100_000, { kind: 'command', node: A1, command: 'T1' });
-  return session;
-}
+const begun = (deeds: string) =>
+  viewAfter('commit-over-groups', { ...STEADY, groups: 2 }, `go 0.1; tell a1 T1; ${deeds}`);
 
 describe('the simulation of two-phase commit over groups', () => {
   it('accepts commands at any member, with groups by their names', async () => {
-    const session = createSession('commit-over-groups', STEADY);
-    const { nodes } = await session.snapshot();
-    assert.ok(nodes.every(({ command }) => command?.verb === 'Begin' && command.suggestion === 'T1'));
-    await session.seek({ time: 100_000 });
-    const view = await acted(session, 100_000, { kind: 'command', node: B2, command: 'T1 a c' });
-    assert.deepEqual(
-      view.messages.filter(({ type }) => type === 'begin').map(({ from, to }) => [from, to]),
-      [[B2, B1]],
-    );
-    await assert.rejects(acted(session, 300_000, { kind: 'command', node: A1, command: 'T1' }), /T1 was used before/);
-    await assert.rejects(
-      acted(session, 300_000, { kind: 'command', node: A1, command: 'T2 d' }),
-      /"d" is none of the participants, which are a to c/,
-    );
+    const learner = await learnerAfter('commit-over-groups', STEADY, 'go 0.1');
+    assert.ok(learner.view.nodes.every(({ command }) => command?.verb === 'Begin' && command.suggestion === 'T1'));
+    await learner.follow('tell b2 T1 a c; go 0.3');
+    await assert.rejects(learner.follow('tell a1 T1'), /T1 was used before/);
+    await assert.rejects(learner.follow('tell a1 T2 d'), /"d" is none of the participants, which are a to c/);
   });
 
   it('continues when the leader of the coordinator has crashed, whether it had decided or not', async () => {
-    for (const [time, outcome] of [
-      [125_000, 'T1 aborted'],
-      [165_000, 'T1 committed'],
-    ] as const) {
-      const session = await begun();
-      await acted(session, time, crash(A1));
-      const view = await session.seek({ time: 2_000_000 });
-      assert.deepEqual(
-        [A2, A3, B1, B2, B3].map((node) => fieldOf(view, node, 'decided')),
-        Array.from({ length: 5 }, () => outcome),
-        `crash at ${time} µs`,
-      );
+    for (const [outcome, time] of Object.entries({ 'T1 aborted': 0.125, 'T1 committed': 0.165 })) {
+      const view = await begun(`go ${time}; crash a1; go 2`);
+      for (const node of [A2, A3, B1, B2, B3]) assert.equal(fieldOf(view, node, 'decided'), outcome);
       assert.equal(view.stuck, null);
     }
   });
@@ -62,25 +41,16 @@ describe('the simulation of two-phase commit over groups', () => {
 
 describe('blocked groups', () => {
   it('are reported with those that have lost their majority, and with the remedy', async () => {
-    const session = await begun();
-    const down = await acted(session, 145_000, crash(A1), crash(A2));
+    const down = await begun('go 0.145; crash a1; crash a2');
     assert.equal(down.stuck?.what, 'Group a has lost its majority.', 'what they have sent is still on its way');
-    assert.deepEqual((await session.seek({ time: 1_000_000 })).stuck, {
+    assert.deepEqual((await begun('go 0.145; crash a1; crash a2; go 1')).stuck, {
       what: "Groups a and b can't finish T1.",
       why: 'They voted for it, so group a decides, and a group needs 2 of its 3 members to agree on anything. a1 and a2 have crashed. Meanwhile they hold their resources.',
       remedy: 'Restart a1 or a2.',
     });
-    const idle = createSession('commit-over-groups', STEADY);
-    await idle.seek({ time: 100_000 });
-    const lost = await acted(idle, 100_000, crash(B1), { kind: 'pause', node: B3 });
-    assert.equal(lost.stuck?.what, 'Group b has lost its majority.');
-    assert.match(lost.stuck.remedy, /^Restart b1, or resume b3\.$/);
-    const deaf = await begun();
-    await acted(deaf, 135_000, { kind: 'cut', from: A2, to: A1 }, { kind: 'cut', from: A3, to: A1 });
-    assert.equal((await deaf.seek({ time: 3_000_000 })).stuck?.what, "Groups a and b can't finish T1.");
-    const single = createSession('commit-over-groups', { ...STEADY, members: 1 });
-    await single.seek({ time: 100_000 });
-    assert.match((await acted(single, 100_000, crash(1))).stuck?.why ?? '', /^b1 is the only member of group b\. /);
+    const { stuck } = await viewAfter('commit-over-groups', STEADY, 'go 0.1; crash b1; pause b3');
+    assert.deepEqual([stuck?.what, stuck?.remedy], ['Group b has lost its majority.', 'Restart b1, or resume b3.']);
+    assert.equal((await begun('go 0.135; cut a2 a1; cut a3 a1; go 3')).stuck?.what, "Groups a and b can't finish T1.");
   });
 
   it('are exactly those that nobody tells the decision, whatever is crashed and cut', () => {
@@ -88,14 +58,8 @@ describe('blocked groups', () => {
     let blocked = 0;
     const trials = seeds(500);
     for (let trial = 0; trial < trials; trial++) {
-      const values = Object.fromEntries(
-        commitOverGroupsSimulation.parameters.map(({ name, initial }) => [name, initial]),
-      );
-      const run = new Run({
-        system: commitOverGroupsSimulation.build({ ...values, groups: 2 }),
-        seed: trial,
-        schedule: [],
-      });
+      const system = commitOverGroupsSimulation.build(valuesOf(commitOverGroupsSimulation.parameters, { groups: 2 }));
+      const run = new Run({ system, seed: trial });
       const head = (): Simulator<GroupMessage> => run.at(run.steps);
       const act = (action: Action) => run.act(head().now, action);
       run.advanceUntil(100_000);
@@ -104,14 +68,7 @@ describe('blocked groups', () => {
       for (let node = 0; node < 6; node++)
         if (random.chance(0.25)) act({ kind: random.chance(0.8) ? 'crash' : 'pause', node });
       if (random.chance(0.2)) for (const from of [A2, A3]) act({ kind: 'cut', from, to: A1 });
-      if (random.chance(0.5))
-        act({
-          kind: 'partition',
-          groups: [
-            [A1, A2, A3],
-            [B1, B2, B3],
-          ],
-        });
+      if (random.chance(0.5)) act({ kind: 'partition', groups: [A, B] });
       const what = `trial ${trial}`;
       const leftNow = () => doubtsOf(head()).filter((doubt) => isLeftInDoubt(doubt, head(), conditionsOf(head())));
       const inDoubt = () => doubtsOf(head()).map(({ group }) => group);
@@ -119,16 +76,9 @@ describe('blocked groups', () => {
       run.advanceUntil(20 * SECOND);
       // All groups that were predicted to stay in doubt do. Others may have joined them, since a request to vote was on
       // its way.
-      assert.deepEqual(
-        left.filter((group) => !inDoubt().includes(group)),
-        [],
-        what,
-      );
-      assert.deepEqual(
-        leftNow().map(({ group }) => group),
-        inDoubt(),
-        what,
-      );
+      for (const group of left) assert.ok(inDoubt().includes(group), what);
+      const leftAtLast = leftNow().map(({ group }) => group);
+      assert.deepEqual(leftAtLast, inDoubt(), what);
       const [doubt] = leftNow();
       if (!doubt) continue;
       blocked++;

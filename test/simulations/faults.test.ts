@@ -3,11 +3,9 @@ import assert from 'node:assert/strict';
 import { MILLISECOND, SECOND } from '../../src/engine/sim/time.ts';
 import type { Values } from '../../src/simulations/kit/definition.ts';
 import { createSession, replayRun, restoreSession } from '../harness/sessions.ts';
-import { Learner } from './guides.ts';
-import { endOfJob, violated } from './sessions.ts';
+import { endOfJob, STEADY, viewAfter, violated } from './sessions.ts';
 
 const TRANSACTIONS = { transactionsEvery: 150 * MILLISECOND };
-const STEADY = { latencyMin: 10 * MILLISECOND, latencyMax: 10 * MILLISECOND };
 
 /** Work that comes by itself, and the goal that has to be reached once the faults have stopped. */
 const BUSY: readonly (readonly [type: string, values: Values, goal: string, seconds: number])[] = [
@@ -30,9 +28,7 @@ describe('random faults', () => {
 
     it(`break nothing at any level, and the work is done after them: ${name}`, async () => {
       for (let seed = 1; seed <= 12; seed++) {
-        const view = await createSession(type, { ...faulty, faults: 1 + (seed % 3), seed }).seek({
-          time: seconds * SECOND,
-        });
+        const view = await viewAfter(type, { ...faulty, faults: 1 + (seed % 3), seed }, `go ${seconds}`);
         const { id, openUntil } = view.properties.at(-1)!;
         assert.deepEqual([violated(view), id, openUntil], [[], goal, null], `seed ${seed}`);
       }
@@ -86,11 +82,8 @@ describe('progress', () => {
       ['lease', { pieces: 1, faults: 0 }, false],
     ] as const) {
       const { properties } = await createSession(type, { faults: 1, ...values }).snapshot();
-      assert.equal(
-        properties.some(({ id }) => GOALS.has(id)),
-        isExpected,
-        `${type} ${JSON.stringify(values)}`,
-      );
+      const hasGoal = properties.some(({ id }) => GOALS.has(id));
+      assert.equal(hasGoal, isExpected, `${type} ${JSON.stringify(values)}`);
     }
   });
 
@@ -107,9 +100,12 @@ describe('progress', () => {
       // Raft makes no such exception.
       ['raft', { nodes: 3, thinkTime: 100_000 }, 'go 2; crash n1; crash n2', ['progress']],
     ] as const) {
-      const learner = new Learner(createSession(type, { ...STEADY, ...values, faults: 1, faultsUntil: 2 * SECOND }));
-      await learner.follow(`${deeds}; go 30`);
-      assert.deepEqual(violated(learner.view), expected, `${type}: ${deeds}`);
+      const view = await viewAfter(
+        type,
+        { ...STEADY, ...values, faults: 1, faultsUntil: 2 * SECOND },
+        `${deeds}; go 30`,
+      );
+      assert.deepEqual(violated(view), expected, `${type}: ${deeds}`);
     }
   });
 });
@@ -118,59 +114,32 @@ describe('a run that random faults have broken', () => {
   const lock = { clients: 4, pieces: 10, leaseDuration: 100_000, workTime: 20_000, lastLook: 1 };
   const commit = { coordinators: 2, participants: 4, transactionsEvery: 50_000 };
   const log = { nodes: 5, clients: 2, thinkTime: 50_000 };
-  const BROKEN: readonly (readonly [type: string, values: Values, seconds: number, property: string, left: string])[] =
-    [
-      [
-        'paxos',
-        { wishes: 3, proposers: 3, flaw: 3, faults: 3 },
-        5,
-        'agreement',
-        '94 faults became 0, 3 commands became 2, 7 nodes became 3, 5 s became 107 ms',
-      ],
-      ['multi-paxos', { ...log, flaw: 6, faults: 3 }, 4, 'learning', '7 nodes became 3, 476 ms became 462 ms'],
-      [
-        'two-phase-commit',
-        { ...commit, flaw: 5, faults: 3, seed: 11 },
-        5,
-        'agreement',
-        '3 faults became 1, 22 commands became 1, 6 nodes became 3, 1.3 s became 308 ms',
-      ],
-      [
-        'three-phase-commit',
-        { transactionsEvery: 100_000, faults: 2, seed: 15 },
-        10,
-        'agreement',
-        '12 commands became 1, 4 nodes became 3, 1.2 s became 168 ms',
-      ],
-      [
-        'paxos-commit',
-        { ...TRANSACTIONS, servers: 5, flaw: 4, faults: 2 },
-        4,
-        'validity',
-        '2 faults became 1, 15 commands became 1, 8 nodes became 3, 1.8 s became 302 ms',
-      ],
-      [
-        'commit-over-groups',
-        { ...TRANSACTIONS, flaw: 4, faults: 2, seed: 6 },
-        4,
-        'agreement',
-        '3 faults became 1, 13 commands became 1, 2.2 s became 2.1 s',
-      ],
-      [
-        'lease',
-        { ...lock, flaw: 1, faults: 3, seed: 4 },
-        6,
-        'no-lost-update',
-        '90 faults became 1, 40 commands became 3, 6 nodes became 4',
-      ],
-    ];
-  for (const [type, values, seconds, property, left] of BROKEN) {
+  /** By simulation: its parameters, when the faults stop, and the property that they break. */
+  const BROKEN: Readonly<Record<string, readonly [values: Values, seconds: number, property: string]>> = {
+    paxos: [{ wishes: 3, proposers: 3, flaw: 3, faults: 3 }, 5, 'agreement'],
+    'multi-paxos': [{ ...log, flaw: 6, faults: 3 }, 4, 'learning'],
+    'two-phase-commit': [{ ...commit, flaw: 5, faults: 3, seed: 11 }, 5, 'agreement'],
+    'three-phase-commit': [{ transactionsEvery: 100_000, faults: 2, seed: 15 }, 10, 'agreement'],
+    'paxos-commit': [{ ...TRANSACTIONS, servers: 5, flaw: 4, faults: 2 }, 4, 'validity'],
+    'commit-over-groups': [{ ...TRANSACTIONS, flaw: 4, faults: 2, seed: 6 }, 4, 'agreement'],
+    lease: [{ ...lock, flaw: 1, faults: 3, seed: 4 }, 6, 'no-lost-update'],
+  };
+  const LEFT: Readonly<Record<string, string>> = {
+    paxos: '94 faults became 0, 3 commands became 2, 7 nodes became 3, 5 s became 107 ms',
+    'multi-paxos': '7 nodes became 3, 476 ms became 462 ms',
+    'two-phase-commit': '3 faults became 1, 22 commands became 1, 6 nodes became 3, 1.3 s became 308 ms',
+    'three-phase-commit': '12 commands became 1, 4 nodes became 3, 1.2 s became 168 ms',
+    'paxos-commit': '2 faults became 1, 15 commands became 1, 8 nodes became 3, 1.8 s became 302 ms',
+    'commit-over-groups': '3 faults became 1, 13 commands became 1, 2.2 s became 2.1 s',
+    lease: '90 faults became 1, 40 commands became 3, 6 nodes became 4',
+  };
+  for (const [type, [values, seconds, property]] of Object.entries(BROKEN)) {
     it(`is shrunk to what it needs, and opens at the violation: ${type}`, async () => {
       const session = createSession(type, { ...values, faultsUntil: seconds * SECOND });
       await session.seek({ time: (seconds + 1) * SECOND });
       await session.shrink(property);
       const view = await endOfJob(session);
-      assert.equal(view.job?.outcome?.split('. ')[0], left);
+      assert.equal(view.job?.outcome?.split('. ')[0], LEFT[type]);
       assert.equal(view.properties.find(({ id }) => id === property)?.violation?.step, view.cursor.step);
       assert.deepEqual(await restoreSession(session.save()).snapshot(), { ...view, job: null });
     });

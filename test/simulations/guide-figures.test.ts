@@ -1,17 +1,15 @@
 /** Checks what guides say about whole runs: their costs, their durations, and the effects of other parameters. */
 import assert from 'node:assert/strict';
 import type { Values } from '../../src/simulations/kit/definition.ts';
-import { createSession } from '../harness/sessions.ts';
-import { examplesOf, Learner } from './guides.ts';
+import { examplesOf, type Learner } from './guides.ts';
+import { learnerAfter } from './sessions.ts';
 
 /** A learner who has done this in a guide's simulation. */
-async function after(guide: string, deeds: string, changes: Values = {}): Promise<Learner> {
+function after(guide: string, deeds: string, changes: Values = {}): Promise<Learner> {
   const [topic = '', id] = guide.split('/');
   const example = examplesOf(topic).find((each) => each.id === id);
   assert.ok(example, guide);
-  const learner = new Learner(createSession(example.type, { ...example.parameters, ...changes }));
-  await learner.follow(deeds);
-  return learner;
+  return learnerAfter(example.type, { ...example.parameters, ...changes }, deeds);
 }
 
 describe('the figures in guides', () => {

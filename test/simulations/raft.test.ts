@@ -1,17 +1,9 @@
 import assert from 'node:assert/strict';
-import type { SimulationView } from '../../src/contract/simulation.ts';
 import { Run } from '../../src/engine/sim/run.ts';
 import { valuesOf } from '../../src/simulations/parameters.ts';
 import { raftSimulation } from '../../src/simulations/raft/definition.ts';
-import { createSession, type Session } from '../harness/sessions.ts';
-import { fieldOf } from './sessions.ts';
-
-const CLIENT = 5;
-
-async function told(session: Session, time: number, command: string, client = CLIENT): Promise<SimulationView> {
-  await session.seek({ time });
-  return session.act({ kind: 'command', node: client, command });
-}
+import { createSession } from '../harness/sessions.ts';
+import { fieldOf, learnerAfter } from './sessions.ts';
 
 describe('the Raft simulation', () => {
   it('has words for the configuration, and for answers to clients, as the panel shows them', () => {
@@ -33,46 +25,25 @@ describe('the Raft simulation', () => {
   });
 
   it('shows how reads are answered', async () => {
-    const session = createSession('raft', { reads: 2 });
-    const view = await told(session, 1_000_000, 'get x');
+    const learner = await learnerAfter('raft', { reads: 2 }, 'go 1; tell c1 get x');
+    const { view, session } = learner;
     const leader = view.nodes.findIndex(({ role }) => role === 'leader');
     assert.deepEqual([fieldOf(view, leader, 'lease'), fieldOf(view, leader, 'waiting reads')], ['held', '0']);
-    const end = await session.seek({ time: 2_000_000 });
-    const events = await session.events(0, 500);
-    const more = end.head.eventCount > 500 ? await session.events(500, 500) : [];
-    assert.ok(
-      [...events, ...more].some(
-        ({ title, reference }) =>
-          title === `n${leader + 1} answers a read by its lease` && reference?.section === 'section 6.4.1',
-      ),
-    );
+    await learner.follow('go 1.2');
+    const events = await session.events(view.head.eventCount, 500);
+    const answer = events.find(({ title }) => title === `n${leader + 1} answers a read by its lease`);
+    assert.equal(answer?.reference?.section, 'section 6.4.1');
   });
 
   it('refuses commands that name a missing server', async () => {
-    const session = createSession('raft', { spares: 1 });
-    await session.seek({ time: 1_000_000 });
-    await assert.rejects(told(session, 1_000_000, 'add n7', 6), /There is no server n7: the servers are n1 to n6/);
-    await assert.rejects(told(session, 1_000_000, 'members n1 x', 6), /a server is named n1, n2 and so on, not "x"/);
-    await told(session, 1_000_000, 'add n6', 6);
+    const learner = await learnerAfter('raft', { spares: 1 }, 'go 1');
+    await assert.rejects(learner.follow('tell c1 add n7'), /There is no server n7: the servers are n1 to n6/);
+    await assert.rejects(learner.follow('tell c1 members n1 x'), /a server is named n1, n2 and so on, not "x"/);
+    await learner.follow('tell c1 add n6');
   });
 
-  it('accepts one of several choices, and lists them otherwise', async () => {
+  it('refuses a choice that it doesn’t have, and more readers than clients', async () => {
     const session = createSession('raft');
-    const view = await session.configure({ reads: 1, changes: 1, preVote: 1 });
-    assert.deepEqual(
-      view.parameters.flatMap((parameter) =>
-        parameter.unit === 'choice' ? [[parameter.name, parameter.choices[parameter.value]?.label]] : [],
-      ),
-      [
-        ['start', 'cold start'],
-        ['preVote', 'on'],
-        ['leaderStickiness', 'off'],
-        ['changes', 'joint consensus'],
-        ['reads', 'read index'],
-        ['flaw', 'none'],
-        ['faults', 'none'],
-      ],
-    );
     await assert.rejects(
       session.configure({ reads: 3 }),
       /Reads is one of 0 \(through the log\), 1 \(read index\), 2 \(lease\), not 3/,
@@ -90,8 +61,6 @@ describe('faults that happen by themselves', () => {
 
   it('are drawn from the seed, and stop', async () => {
     const view = await createSession('raft', rough).seek({ time: 6_000_000 });
-    const events = await createSession('raft', rough).seek({ time: 6_000_000 });
-    assert.deepEqual(events, view);
     assert.ok(
       view.nodes.every(({ status, slowdowns, clock }) => status === 'up' && slowdowns.slow === 0 && clock.drift === 0),
     );

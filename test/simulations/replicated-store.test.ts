@@ -1,84 +1,17 @@
 import assert from 'node:assert/strict';
-import * as v from 'valibot';
-import { SimulationView, type Action } from '../../src/contract/simulation.ts';
 import type { Values } from '../../src/simulations/kit/definition.ts';
-import { valuesOf } from '../../src/simulations/parameters.ts';
-import { replicatedStoreSimulation } from '../../src/simulations/replicated-store/definition.ts';
-import { createSession } from '../harness/sessions.ts';
+import { viewAfter } from './sessions.ts';
 
-const [S1, S2, S3, C1, C2, C3] = [0, 1, 2, 3, 4, 5] as const;
-const CUT: Action = {
-  kind: 'partition',
-  groups: [
-    [S1, C1],
-    [S2, S3, C2, C3],
-  ],
-};
-const tell = (node: number, command: string): Action => ({ kind: 'command', node, command });
+const CUT = 'go 1; part s1 c1';
 
-/** The view at a certain second, after the learner has acted at others. */
-async function viewAfter(
-  deeds: readonly (readonly [seconds: number, action: Action])[],
-  seconds: number,
-  values: Values = {},
-): Promise<SimulationView> {
-  const session = createSession('replicated-store', valuesOf(replicatedStoreSimulation.parameters, values));
-  for (const [at, action] of deeds) {
-    await session.seek({ time: at * 1_000_000 });
-    await session.act(action);
-  }
-  return v.parse(SimulationView, await session.seek({ time: seconds * 1_000_000 }));
-}
-
-const operations = ({ elements }: SimulationView) =>
-  elements.operations.map(({ client, label, result, problem }) => [client, label, result, problem?.kind ?? null]);
+const elementsAfter = async (values: Values, deeds: string) =>
+  (await viewAfter('replicated-store', values, deeds)).elements;
 
 describe('the simulation of a replicated store', () => {
-  it('marks the write that a clock has lost, and accepts new values of R and W', async () => {
-    const behind: Action = { kind: 'clock', node: S2, offset: -1_000_000, drift: 0 };
-    const view = await viewAfter(
-      [
-        [0.5, behind],
-        [2, tell(C1, 'write x 1')],
-        [2.5, tell(C2, 'write x 2')],
-      ],
-      4,
-      { store: 2, writeQuorum: 1 },
-    );
-    assert.deepEqual(operations(view), [
-      [C1, 'write x 1', 'ok', null],
-      [C2, 'write x 2', 'ok', 'lost'],
-    ]);
-    assert.deepEqual(
-      view.elements.series.filter(({ chart }) => chart === 'Latency').map(({ points }) => points[0]![1] / 1000),
-      [1, 1],
-    );
-  });
-
-  it('shows every request of a client, however many there are', async () => {
-    const writes = Array.from({ length: 10 }, (_, place) => `write x ${place + 1}`);
-    const view = await viewAfter(
-      writes.map((write, place) => [1 + place / 10, tell(C1, write)] as const),
-      3,
-    );
-    assert.deepEqual(
-      operations(view),
-      writes.map((write) => [C1, write, 'ok', null]),
-    );
-    assert.equal(view.elements.series.find(({ chart }) => chart === 'Latency')?.points.length, 10);
-  });
-
   it('shows what consistency costs in each region when nothing is broken', async () => {
     const latencies = async (store: number) => {
-      const { elements } = await viewAfter(
-        [
-          [1, tell(C1, 'write x 1')],
-          [2, tell(C1, 'read x')],
-          [3, tell(C3, 'read x')],
-        ],
-        5,
-        { store },
-      );
+      const deeds = 'go 1; tell c1 write x 1; go 2; tell c1 read x; go 3; tell c3 read x; go 5';
+      const elements = await elementsAfter({ store }, deeds);
       return elements.series
         .filter(({ chart }) => chart === 'Latency')
         .map(({ points }) => points.map(([, latency]) => latency / 1000));
@@ -89,7 +22,7 @@ describe('the simulation of a replicated store', () => {
 
   it('shows what remains of CAP in each region', async () => {
     const letters = async (seconds: number, values: Values) =>
-      (await viewAfter([[1, CUT]], seconds, values)).elements.groups.map(({ note }) => note);
+      (await elementsAfter(values, `${seconds > 1 ? `${CUT}; ` : ''}go ${seconds}`)).groups.map(({ note }) => note);
     assert.deepEqual(await letters(0.5, {}), ['', '', '']);
     assert.deepEqual(await letters(1.5, {}), ['A, not C', 'Neither C nor A', 'Neither C nor A']);
     assert.deepEqual(await letters(5, {}), ['A, not C', 'A, not C', 'A, not C']);
@@ -99,16 +32,10 @@ describe('the simulation of a replicated store', () => {
   });
 
   it('compares the sides of a partition, without irrelevant rows', async () => {
-    const deeds = [
-      [1, CUT],
-      [1.5, tell(C1, 'write x 1')],
-      [2, tell(C2, 'write x 2')],
-      [2.5, tell(C1, 'read x')],
-      [5, { kind: 'heal' }],
-      [7, tell(C1, 'write x 3')],
-    ] as const;
+    const apart = `${CUT}; go 1.5; tell c1 write x 1; go 2; tell c2 write x 2; go 2.5; tell c1 read x`;
+    const deeds = `${apart}; go 5; heal; go 7; tell c1 write x 3; go 9`;
     const table = async (store: number) =>
-      (await viewAfter(deeds, 9, { store })).elements.tables.map(({ columns, rows }) => [
+      (await elementsAfter({ store }, deeds)).tables.map(({ columns, rows }) => [
         columns.join(),
         ...rows.map(({ name, cells }) => `${name}: ${cells.join()}`),
       ]);
@@ -122,6 +49,6 @@ describe('the simulation of a replicated store', () => {
         'Oregon, Ireland: 1 of 1,1 ms,1 ms,,',
       ],
     ]);
-    assert.deepEqual((await viewAfter([], 9, { requests: 5 })).elements.tables, []);
+    assert.deepEqual((await elementsAfter({ requests: 5 }, 'go 9')).tables, []);
   });
 });

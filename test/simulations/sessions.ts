@@ -3,9 +3,38 @@ import assert from 'node:assert/strict';
 import { setImmediate } from 'node:timers/promises';
 import type { Action, PreventionView, SimulationView } from '../../src/contract/simulation.ts';
 import type { Session } from '../../src/sessions/session.ts';
+import type { Values } from '../../src/simulations/kit/definition.ts';
+import { createSession } from '../harness/sessions.ts';
+import { Learner } from './guides.ts';
 
 export const crash = (node: number): Action => ({ kind: 'crash', node });
 export const restart = (node: number): Action => ({ kind: 'restart', node });
+
+/** Every message takes 10 ms, so that moments can be named. */
+export const STEADY = { latencyMin: 10_000, latencyMax: 10_000 };
+
+export const yieldToEventLoop = (): Promise<void> => setImmediate();
+
+/** A learner who has done this in a new session. See `Learner.follow` for the notation. */
+export async function learnerAfter(type: string, values: Values, deeds: string): Promise<Learner> {
+  const learner = new Learner(createSession(type, values, yieldToEventLoop));
+  await learner.follow(deeds);
+  return learner;
+}
+
+export async function viewAfter(type: string, values: Values, deeds: string): Promise<SimulationView> {
+  return (await learnerAfter(type, values, deeds)).view;
+}
+
+/** Steps on until the first leader is elected. */
+export async function firstLeader(session: Session) {
+  for (let step = 1; step < 500; step++) {
+    const view = await session.seek({ step });
+    const leader = view.nodes.findIndex(({ role }) => role === 'leader');
+    if (leader >= 0) return { session, leader, view };
+  }
+  throw new Error('nobody was elected');
+}
 
 export async function acted(session: Session, time: number, ...actions: readonly Action[]): Promise<SimulationView> {
   let view = await session.seek({ time });

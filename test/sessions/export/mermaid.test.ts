@@ -75,20 +75,8 @@ describe('a sequence diagram', () => {
   });
 
   it("can't be broken by any name", () => {
-    const names = [
-      'end',
-      'a;b',
-      'x\ny',
-      '#35;',
-      '%%{init: {}}%%',
-      'style:#x;',
-      '<b>&amp;</b>',
-      '"quoted"',
-      'a->>b: c',
-      'participant',
-      '🦊 ß ﬂ°',
-      'as',
-    ];
+    const syntax = ['end', 'a;b', 'x\ny', '#35;', '%%{init: {}}%%', 'style:#x;'];
+    const names = [...syntax, '<b>&amp;</b>', '"quoted"', 'a->>b: c', 'participant', '🦊 ß ﬂ°', 'as'];
     linesOf(toMermaid(renamed(excerptOf(5, 300, [1, 200]), names)).text);
   });
 });

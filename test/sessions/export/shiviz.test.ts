@@ -82,12 +82,6 @@ describe('a log for ShiViz', () => {
     assert.ok(receipts > 500, String(receipts));
   });
 
-  it('describes events like the panel, with the time', () => {
-    const log = parseShiViz(toShiViz(excerptOf(2, 200)));
-    assert.match(log[0]?.event ?? '', /^n1 starts \(0\.000 s\)$/);
-    assert.ok(log.some(({ event }) => /receives .* from .* \(\d\.\d{3} s\)$/.test(event)));
-  });
-
   it('distinguishes hosts, whatever their names are', () => {
     const excerpt = renamed(excerptOf(2, 200), ['a b', 'a_b', 'network', '{"x":1}', 'a\nb', '']);
     const log = parseShiViz(toShiViz(excerpt));

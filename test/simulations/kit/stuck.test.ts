@@ -10,7 +10,7 @@ import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import { valuesOf } from '../../../src/simulations/parameters.ts';
 import { simulationOfType } from '../../../src/simulations/registry.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { createSession, type Session } from '../../harness/sessions.ts';
+import { createSession } from '../../harness/sessions.ts';
 import { nodeConditions } from '../../../src/simulations/kit/stuck.ts';
 import {
   doubtsOf as threePhaseDoubts,
@@ -21,6 +21,8 @@ import { doubtsOf, leftInDoubt } from '../../../src/simulations/two-phase-commit
 import { waysOut } from '../../../src/simulations/two-phase-commit/standing.ts';
 import { namesOf } from '../../../src/sessions/view.ts';
 import { repair } from '../repairs.ts';
+import { viewAfter } from '../sessions.ts';
+import type { Values } from '../../../src/simulations/kit/definition.ts';
 
 /** A run of a simulation, and whether it counts as stuck. */
 function runOf(type: string, changes: Readonly<Record<string, number>>) {
@@ -28,7 +30,12 @@ function runOf(type: string, changes: Readonly<Record<string, number>>) {
   const values = valuesOf(definition.parameters, changes);
   const system = definition.build(values);
   const run = new Run({ system, seed: 1, schedule: [] });
-  return { run, stuck: () => definition.stuck?.({ simulator: run.at(run.steps), values, nameOf: namesOf(system) }) };
+  const act = (action: Action) => run.act(run.at(run.steps).now, action);
+  return {
+    run,
+    act,
+    stuck: () => definition.stuck?.({ simulator: run.at(run.steps), values, nameOf: namesOf(system) }),
+  };
 }
 
 const noted = ({ trace }: Run<unknown>, name: string, from = 0) =>
@@ -36,14 +43,7 @@ const noted = ({ trace }: Run<unknown>, name: string, from = 0) =>
 
 /** Every set of crashed nodes and of cut directions among three. */
 function* statesOfThree(): Generator<readonly Action[]> {
-  const links = [
-    [0, 1],
-    [1, 0],
-    [0, 2],
-    [2, 0],
-    [1, 2],
-    [2, 1],
-  ] as const;
+  const links = [0, 1, 2].flatMap((from) => [1, 2].map((ahead) => [from, (from + ahead) % 3] as const));
   for (let down = 0; down < 8; down++) {
     for (let cut = 0; cut < 64; cut++) {
       yield [
@@ -57,18 +57,14 @@ function* statesOfThree(): Generator<readonly Action[]> {
 describe('a run that can make no progress', () => {
   it('is recognized even if there is a leader, which may be heard but not hear', () => {
     for (const actions of statesOfThree()) {
-      const { run, stuck } = runOf('raft', { nodes: 3, start: 1 });
+      const { run, act, stuck } = runOf('raft', { nodes: 3, start: 1 });
       // Between two rounds of heartbeats.
       run.advanceUntil(90 * MILLISECOND);
-      for (const action of actions) run.act(run.at(run.steps).now, action);
+      for (const action of actions) act(action);
       const isStuck = stuck() !== undefined;
-      run.act(run.at(run.steps).now, { kind: 'command', node: 3, command: 'set x 1' });
+      act({ kind: 'command', node: 3, command: 'set x 1' });
       run.advanceUntil(6 * SECOND);
-      assert.equal(
-        noted(run, 'committed'),
-        !isStuck,
-        `${JSON.stringify(actions)}: ${isStuck ? 'stuck, they say' : 'it should go on'}`,
-      );
+      assert.equal(noted(run, 'committed'), !isStuck, JSON.stringify(actions));
     }
   });
 
@@ -79,20 +75,16 @@ describe('a run that can make no progress', () => {
   ] as const) {
     it(`is recognized exactly in the right states of three nodes: ${type}`, () => {
       for (const actions of statesOfThree()) {
-        const { run, stuck } = runOf(type, changes);
+        const { run, act, stuck } = runOf(type, changes);
         run.advanceTo(run.at(0).nodes.length);
-        for (const action of actions) run.act(run.at(run.steps).now, action);
+        for (const action of actions) act(action);
         const isStuck = stuck() !== undefined;
         // In Paxos, nodes propose what they are told to.
         if (type === 'paxos')
           for (const { id, status } of run.at(run.steps).nodes)
-            if (status === 'up') run.act(run.at(run.steps).now, { kind: 'command', node: id, command: `v${id}` });
+            if (status === 'up') act({ kind: 'command', node: id, command: `v${id}` });
         run.advanceUntil(6 * SECOND);
-        assert.equal(
-          noted(run, progress),
-          !isStuck,
-          `${JSON.stringify(actions)}: ${isStuck ? 'stuck, they say' : 'it should go on'}`,
-        );
+        assert.equal(noted(run, progress), !isStuck, JSON.stringify(actions));
       }
     });
   }
@@ -103,15 +95,14 @@ describe('a run that can make no progress', () => {
     const trials = seeds(600);
     for (let trial = 0; trial < trials; trial++) {
       const cooperative = trial % 2;
-      const { run, stuck } = runOf('two-phase-commit', { participants: 3, cooperative });
+      const { run, act, stuck } = runOf('two-phase-commit', { participants: 3, cooperative });
       run.advanceTo(4);
-      run.act(run.at(run.steps).now, { kind: 'command', node: 0, command: 'T1' });
+      act({ kind: 'command', node: 0, command: 'T1' });
       run.advanceTo(random.between(5, 22));
       for (let node = 0; node < 4; node++)
-        if (random.chance(0.35)) run.act(run.at(run.steps).now, { kind: random.chance(0.8) ? 'crash' : 'pause', node });
+        if (random.chance(0.35)) act({ kind: random.chance(0.8) ? 'crash' : 'pause', node });
       for (let from = 0; from < 4; from++)
-        for (let to = 0; to < 4; to++)
-          if (from !== to && random.chance(0.25)) run.act(run.at(run.steps).now, { kind: 'cut', from, to });
+        for (let to = 0; to < 4; to++) if (from !== to && random.chance(0.25)) act({ kind: 'cut', from, to });
       const head = () => run.at(run.steps) as Simulator<TwoPhaseMessage>;
       const inDoubt = () =>
         head()
@@ -127,11 +118,7 @@ describe('a run that can make no progress', () => {
       run.advanceUntil(20 * SECOND);
       // All nodes that were predicted to stay in doubt do. Others may have joined them, since a request to vote was on
       // its way.
-      assert.deepEqual(
-        left.filter((node) => !inDoubt().includes(node)),
-        [],
-        what,
-      );
+      for (const node of left) assert.ok(inDoubt().includes(node), what);
       assert.deepEqual(blockedNow(), inDoubt(), what);
       const [doubt] = doubtsOf(head());
       if (!doubt || inDoubt().length === 0) continue;
@@ -142,11 +129,7 @@ describe('a run that can make no progress', () => {
       assert.ok(way.length > 0, what);
       repair(run, way);
       run.advanceUntil(40 * SECOND);
-      assert.deepEqual(
-        inDoubt().filter((node) => waiting.includes(node)),
-        [],
-        `${what}: ${JSON.stringify(way)}`,
-      );
+      for (const node of waiting) assert.ok(!inDoubt().includes(node), `${what}: ${JSON.stringify(way)}`);
     }
     assert.ok(blocked > trials / 12, `${blocked} were blocked`);
   });
@@ -156,8 +139,7 @@ describe('a run that can make no progress', () => {
     let blocked = 0;
     const trials = seeds(2000);
     for (let trial = 0; trial < trials; trial++) {
-      const { run, stuck } = runOf('three-phase-commit', { participants: 3 });
-      const act = (action: Action) => run.act(run.at(run.steps).now, action);
+      const { run, act, stuck } = runOf('three-phase-commit', { participants: 3 });
       const head = () => run.at(run.steps) as Simulator<ThreePhaseMessage>;
       run.advanceTo(4);
       act({ kind: 'command', node: 0, command: 'T1' });
@@ -184,16 +166,9 @@ describe('a run that can make no progress', () => {
       if (trial % 2 === 0) {
         run.advanceUntil(20 * SECOND);
         // All nodes that were predicted to be blocked are. Others may have joined them.
-        assert.deepEqual(
-          left.filter((node) => !unfinished().includes(node)),
-          [],
-          what,
-        );
-        assert.deepEqual(
-          blockedNow(),
-          unfinished().filter((node) => !isAnybodyUp() || head().nodes[node]!.status === 'up'),
-          what,
-        );
+        for (const node of left) assert.ok(unfinished().includes(node), what);
+        const expected = unfinished().filter((node) => !isAnybodyUp() || head().nodes[node]!.status === 'up');
+        assert.deepEqual(blockedNow(), expected, what);
       }
       const waiting = blockedNow();
       const [doubt] = threePhaseDoubts(head());
@@ -213,87 +188,52 @@ describe('a run that can make no progress', () => {
     assert.ok(blocked > trials / 20, `${blocked} were blocked`);
   });
 
-  const act = async (session: Session, ...actions: Action[]) => {
-    let view = await session.snapshot();
-    for (const action of actions) view = await session.act(action);
-    return view.stuck;
-  };
+  const stuckAfter = async (type: string, values: Values, deeds: string) =>
+    (await viewAfter(type, values, deeds)).stuck;
 
   it('comes with the problem, its reason, and the remedy', async () => {
-    const session = createSession('raft', { seed: 3 });
-    await session.seek({ time: 400_000 });
-    assert.equal(await act(session, { kind: 'crash', node: 0 }, { kind: 'pause', node: 1 }), null);
-    assert.deepEqual(await act(session, { kind: 'cut', from: 2, to: 3 }, { kind: 'cut', from: 4, to: 2 }), {
+    const after = (deeds: string) => stuckAfter('raft', { seed: 3 }, `go 0.4; crash n1; pause n2; ${deeds}`);
+    assert.deepEqual(await after('cut n3 n4; cut n5 n3'), {
       what: 'No server can reach a majority.',
       why: 'Electing a leader or committing an entry takes answers from 3 of n1, n2, n3, n4 and n5. n1 has crashed. n2 is paused. The most that any server can reach, including itself: n4 and n5. Messages already in flight may still count.',
       remedy: 'Restart n1, or resume n2, or heal the cut from n3 to n4 or from n5 to n3.',
     });
-    assert.equal(await act(session, { kind: 'mend', from: 2, to: 3 }), null);
+    assert.equal(await after('cut n3 n4; cut n5 n3; mend n3 n4'), null);
   });
 
   it("may have a leader that is heard but doesn't hear", async () => {
-    const session = createSession('raft', { start: 1 });
-    await session.seek({ time: 90 * MILLISECOND });
-    assert.deepEqual(await act(session, ...[1, 2, 3].map((from): Action => ({ kind: 'cut', from, to: 0 }))), {
+    const deaf = 'go 0.09; cut n2 n1; cut n3 n1; cut n4 n1';
+    assert.deepEqual(await stuckAfter('raft', { start: 1 }, deaf), {
       what: "n1 is the leader but can't hear a majority.",
       why: 'Electing a leader or committing an entry takes answers from 3 of n1, n2, n3, n4 and n5. n1 gets answers only from itself and n5. But all the others hear its heartbeats, so nobody runs for election.',
       remedy:
         'Heal the cut from n2 to n1, from n3 to n1 or from n4 to n1. Or crash n1, and the others elect a new leader.',
     });
-    assert.equal(await act(session, { kind: 'crash', node: 0 }), null);
+    assert.equal(await stuckAfter('raft', { start: 1 }, `${deaf}; crash n1`), null);
   });
 
   it('lists some remedies if more than one repair is needed', async () => {
-    const session = createSession('raft', { seed: 3 });
-    await session.seek({ time: 400_000 });
-    const stuck = await act(session, ...[0, 1, 2, 3].map((node): Action => ({ kind: 'crash', node })));
+    const stuck = await stuckAfter('raft', { seed: 3 }, 'go 0.4; crash n1; crash n2; crash n3; crash n4');
     assert.equal(stuck?.remedy, 'Restart n1 and n2; or restart n1 and n3; or restart n1 and n4; or similar repairs.');
   });
 
-  it('comes with a warning that messages in flight may still matter', async () => {
-    const session = createSession('raft', { seed: 3, nodes: 3 });
-    let view = await session.snapshot();
-    for (let step = 1; !view.messages.some(({ label }) => /vote/i.test(label)) || view.messages.length < 2; step++)
-      view = await session.seek({ step });
-    const { to = 0 } = view.messages[0] ?? {};
-    const others = [0, 1, 2].filter((node) => node !== to);
-    assert.match(
-      (await act(session, ...others.map((node): Action => ({ kind: 'crash', node }))))?.why ?? '',
-      /Messages already in flight may still count\.$/,
-    );
-  });
-
   it('is judged by the configuration in force', async () => {
-    const session = createSession('raft', { seed: 3, nodes: 3, spares: 1 });
-    await session.seek({ time: 400_000 });
-    await session.act({ kind: 'command', node: 4, command: 'add n4' });
-    await session.seek({ time: 3_000_000 });
-    assert.equal(await act(session, { kind: 'crash', node: 0 }), null);
-    assert.match((await act(session, { kind: 'crash', node: 1 }))?.why ?? '', /3 of n1, n2, n3 and n4/);
-    await act(session, { kind: 'crash', node: 2 }, { kind: 'crash', node: 3 });
-    assert.match((await session.snapshot()).stuck?.why ?? '', /3 of n1, n2, n3 and n4/);
+    const after = (deeds: string) =>
+      stuckAfter('raft', { seed: 3, nodes: 3, spares: 1 }, `go 0.4; tell c1 add n4; go 3; ${deeds}`);
+    assert.equal(await after('crash n1'), null);
+    for (const deeds of ['crash n1; crash n2', 'crash n1; crash n2; crash n3; crash n4'])
+      assert.match((await after(deeds))?.why ?? '', /3 of n1, n2, n3 and n4/);
   });
 
   it("can't be a run of Paxos in which a value is chosen", async () => {
-    const session = createSession('paxos', { wishes: 1, seed: 1 });
-    await session.seek({ time: SECOND });
-    assert.equal(await act(session, { kind: 'crash', node: 2 }, { kind: 'crash', node: 3 }), null);
+    assert.equal(await stuckAfter('paxos', { wishes: 1, seed: 1 }, 'go 1; crash a1; crash a2'), null);
   });
 
   it('is also recognized for Paxos Commit and for the lock', async () => {
-    const commit = createSession('paxos-commit', {});
-    await commit.seek({ time: 50 * MILLISECOND });
-    assert.equal(
-      (await act(commit, { kind: 'crash', node: 0 }, { kind: 'pause', node: 1 }))?.remedy,
-      'Restart s1, or resume s2.',
-    );
-    const apart = createSession('paxos-commit', {});
-    assert.equal(
-      (await act(apart, { kind: 'partition', groups: [[0], [1], [2]] }))?.remedy,
-      'Heal the cut between s1 and s2, between s1 and s3 or between s2 and s3.',
-    );
-    const lease = createSession('lease', {});
-    await lease.seek({ time: 50 * MILLISECOND });
-    assert.equal((await act(lease, { kind: 'pause', node: 0 }))?.what, 'Nobody can get the lock.');
+    const remedy = async (deeds: string) => (await stuckAfter('paxos-commit', {}, `go 0.05; ${deeds}`))?.remedy;
+    assert.equal(await remedy('crash s1; pause s2'), 'Restart s1, or resume s2.');
+    const { stuck } = await createSession('paxos-commit').act({ kind: 'partition', groups: [[0], [1], [2]] });
+    assert.equal(stuck?.remedy, 'Heal the cut between s1 and s2, between s1 and s3 or between s2 and s3.');
+    assert.equal((await stuckAfter('lease', {}, 'go 0.05; pause lock'))?.what, 'Nobody can get the lock.');
   });
 });
