@@ -16,3 +16,9 @@ export async function tabTo(target: Locator): Promise<void> {
     await target.page().keyboard.press('Tab');
   }
 }
+
+/** Reaches `target` with Tab, and presses a key there. */
+export async function useByKeyboard(target: Locator, key = 'Enter'): Promise<void> {
+  await tabTo(target);
+  await target.page().keyboard.press(key);
+}

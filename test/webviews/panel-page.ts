@@ -9,7 +9,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
 import { createRequire } from 'node:module';
 import type { AddressInfo } from 'node:net';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import type { HostMessage, PanelContract } from '../../src/contract/protocol.ts';
 import { Channel, type PanelModel } from '../../src/contract/channel.ts';
 import { pack, renderShell } from '../../src/vscode/panels/shell.ts';
@@ -46,26 +46,7 @@ export interface Kept {
   readonly look?: unknown;
 }
 
-export interface PanelPage {
-  readonly page: Page;
-  /** The paths of what the page has loaded. */
-  readonly loaded: readonly string[];
-  /** Uncaught errors of the page, breaches of the contract, and requests to the outside world. */
-  readonly errors: readonly string[];
-  /** Everything that the panel's content policy refused, one line each. */
-  readonly violations: readonly string[];
-  /** The data that the panel keeps across a reload of the window: the latest `setState`. */
-  kept(): Kept;
-  /** Sends the state, as the extension does when it has changed by itself. */
-  pushState(): Promise<void>;
-  setTheme(theme: ThemeName): Promise<void>;
-  /** Fails if axe finds anything serious or critical, in the whole page unless a selector says where. */
-  expectAccessible(within?: string): Promise<void>;
-  /** The same, and in every other theme the rules that depend on colors. */
-  expectAccessibleInThemes(within?: string): Promise<void>;
-  expectNoSidewaysScroll(): Promise<void>;
-  close(): Promise<void>;
-}
+export type PanelPage = Awaited<ReturnType<typeof openPanel>>;
 
 /** Runs a function in the page. */
 declare const window: { readonly origin: string; postMessage(message: unknown, origin: string): void };
@@ -73,10 +54,7 @@ declare const window: { readonly origin: string; postMessage(message: unknown, o
 const dist = new URL('../../dist/webviews/', import.meta.url);
 const types: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css' };
 
-export async function openPanel<C extends PanelContract>(
-  browser: Browser,
-  options: PanelOptions<C>,
-): Promise<PanelPage> {
+export async function openPanel<C extends PanelContract>(browser: Browser, options: PanelOptions<C>) {
   const { panel, contract, model, theme = 'light', width = 1000, height = 800, reducedMotion = false } = options;
   const loaded: string[] = [];
   const errors: string[] = [];
@@ -129,26 +107,41 @@ export async function openPanel<C extends PanelContract>(
     shown = name;
     await page.evaluate(`(${applyTheme})(${JSON.stringify(readTheme(name))})`);
   };
+  /** Axe finds nothing serious, nor do its rules about colors in any other theme. */
+  const expectAccessibleInThemes = async (within = 'html'): Promise<void> => {
+    await expectAccessible(page, within);
+    const first = shown;
+    for (const other of themeNames.filter((name) => name !== first)) {
+      await setTheme(other);
+      await expectAccessible(page, within, OF_COLORS);
+    }
+    await setTheme(first);
+  };
+  const expectNoSidewaysScroll = async (): Promise<void> =>
+    assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width);
   return {
     page,
+    /** The paths of what the page has loaded. */
     loaded,
+    /** Uncaught errors of the page, breaches of the contract, and requests to the outside world. */
     errors,
+    /** Everything that the panel's content policy refused, one line each. */
     violations,
-    kept: () => kept,
+    /** The data that the panel keeps across a reload of the window: the latest `setState`. */
+    kept: (): Kept => kept,
+    /** Sends the state, as the extension does when it has changed by itself. */
     pushState: () => channel.pushState(),
     setTheme,
-    expectAccessible: (within = 'html') => expectAccessible(page, within),
-    expectAccessibleInThemes: async (within = 'html') => {
-      await expectAccessible(page, within);
-      const first = shown;
-      for (const other of themeNames.filter((name) => name !== first)) {
-        await setTheme(other);
-        await expectAccessible(page, within, OF_COLORS);
-      }
-      await setTheme(first);
+    button: (name: string | RegExp): Locator => page.getByRole('button', { name, exact: true }),
+    sees: (text: string | RegExp) => page.getByText(text).first().waitFor(),
+    /** @param keys with spaces between them */
+    press: async (keys: string) => {
+      for (const key of keys.split(' ')) await page.keyboard.press(key);
     },
-    expectNoSidewaysScroll: async () =>
-      assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width),
+    expectAccessible: (within = 'html') => expectAccessible(page, within),
+    expectAccessibleInThemes,
+    expectNoSidewaysScroll,
+    audit: (within = 'html') => expectAccessibleInThemes(within).then(expectNoSidewaysScroll),
     close: async () => {
       channel.dispose();
       await page.close();

@@ -1,33 +1,19 @@
-import { simulationContract } from '../../../src/contract/simulation.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { panelOpener } from '../panels.ts';
-import { modelOf } from '../simulation-model.ts';
+import { BESIDE_A_LESSON, simulationPanels } from './panel.ts';
 
-describe('a timeline that learners arrange', function () {
-  this.timeout(60_000);
-  const open = panelOpener();
-  const show = () =>
-    open({
-      panel: 'simulation',
-      contract: simulationContract,
-      model: modelOf(createSession('consistency-ladder')),
-      width: 640,
-      height: 760,
-      kept: { look: { tools: false } },
-    });
+describe('a timeline that learners arrange', () => {
+  const { show } = simulationPanels();
 
   it('is judged again as soon as an operation is dragged', async () => {
-    const panel = await show();
-    const { page } = panel;
-    await page.getByText('Sequential, not linearizable: c2 read x = 1 after c1 had written x = 2.').waitFor();
-    const box = (await page.getByRole('button', { name: 'read x → 1 by c2' }).boundingBox())!;
-    const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-    await page.mouse.move(x, y);
+    const view = { ...BESIDE_A_LESSON, width: 640, height: 760 };
+    const { page, sees, button, audit } = await show(createSession('consistency-ladder'), view);
+    await sees('Sequential, not linearizable: c2 read x = 1 after c1 had written x = 2.');
+    const { x, y, width, height } = (await button(/read x → 1 by c2/).boundingBox())!;
+    await page.mouse.move(x + width / 2, y + height / 2);
     await page.mouse.down();
-    await page.mouse.move(x - box.width, y);
+    await page.mouse.move(x - width / 2, y + height / 2);
     await page.mouse.up();
-    await page.getByText('Linearizable so far.').waitFor();
-    await panel.expectAccessibleInThemes();
-    await panel.expectNoSidewaysScroll();
+    await sees('Linearizable so far.');
+    await audit();
   });
 });

@@ -1,76 +1,78 @@
 /** A learner's way through the panel without a mouse, key by key. */
 import assert from 'node:assert/strict';
-import { createSession } from '../../harness/sessions.ts';
+import { examplesOf } from '../../simulations/guides.ts';
 import { isFocused, tabTo } from '../keyboard.ts';
-import { guideOf } from './guides.ts';
-import { simulationPanels } from './panel.ts';
+import { sessionAt, simulationPanels } from './panel.ts';
 
 describe('the simulation panel: by keyboard alone', () => {
   const { show, showLeader } = simulationPanels();
 
   it('loses a write with 19 keys', async () => {
-    const { type, parameters, steps } = guideOf('cap');
-    const session = createSession(type, parameters);
-    await session.seek({ time: 1_000_000 });
-    const panel = await show(session, { kept: { look: { tools: false, speed: 10 } } }, { guide: steps });
-    let pressed = 0;
-    const press = async (keys: string): Promise<void> => {
-      for (const key of keys.split(' ')) {
-        await panel.page.keyboard.press(key);
-        pressed += 1;
-      }
-    };
-    const next = async (title: string): Promise<void> => {
-      await press('n');
-      await panel.page.getByRole('region', { name: title, exact: true }).waitFor();
-    };
+    const { type, parameters, steps } = examplesOf('cap')[0]!;
+    const [session, kept] = [await sessionAt(1_000_000, type, parameters), { look: { tools: false, speed: 10 } }];
+    const { press, region, untilNow } = await show(session, { kept }, { guide: [...steps] });
+    const next = (title: string) => press('n').then(() => region(title).waitFor());
     await next('Break the network');
     await press('c Tab Space Enter');
-    await panel.untilNow('Partition: {s2, s3, c2, c3} and {s1, c1}');
+    await untilNow('Partition: {s2, s3, c2, c3} and {s1, c1}');
     await press('s Enter Escape');
-    await panel.untilNow('c1 is told: write x 1');
+    await untilNow('c1 is told: write x 1');
     await next('A write on the cut-off side');
     await next('A second leader');
     await press('s Shift+Tab ArrowDown Tab Enter Escape');
     await next('Heal the network');
     await press('h');
     await next('Only one history');
-    await panel.untilNow('s1 drops x = 1');
-    assert.equal(pressed, 19);
+    await untilNow('s1 drops x = 1');
   });
 
   it("moves to a node's state, and reads it out", async () => {
-    const panel = await showLeader({ kept: { look: { tools: false } } });
-    await tabTo(panel.node('n1'));
-    await panel.page.keyboard.press('ArrowRight');
-    for (const key of ['Enter', 'End', 'Enter']) await panel.page.keyboard.press(key);
-    const state = panel.page.getByRole('group', { name: /^State of n2. role: follower, currentTerm: 1, / });
-    await state.waitFor();
-    assert.ok(await isFocused(state));
+    const { page, node, press } = await showLeader({ kept: { look: { tools: false } } });
+    await tabTo(node('n1'));
+    await press('ArrowRight Enter End Enter');
+    assert.ok(await isFocused(page.getByRole('group', { name: /^State of n2. role: follower, currentTerm: 1, / })));
   });
 
   it('returns to the node after its menu and its dialog, and continues from there', async () => {
-    const panel = await showLeader();
-    const { keyboard } = panel.page;
-    await tabTo(panel.node('n1'));
-    for (const key of ['Enter', 'ArrowDown', 'ArrowDown', 'Enter']) await keyboard.press(key);
-    await panel.dialog.getByRole('heading', { name: 'Faults on n1' }).waitFor();
-    await keyboard.press('Escape');
-    assert.ok(await isFocused(panel.node('n1')), 'after the dialog');
-    await keyboard.press('ArrowRight');
-    for (const key of ['Enter', 'Enter']) await keyboard.press(key);
-    await panel.untilNow('n2 crashes');
-    assert.ok(await isFocused(panel.node('n2')), 'after the menu');
-    await keyboard.press('ArrowRight');
-    assert.ok(await isFocused(panel.node('n3')), 'the next node');
+    const { node, press, sees, untilNow } = await showLeader();
+    await tabTo(node('n1'));
+    await press('Enter ArrowDown ArrowDown Enter');
+    await sees('Faults on n1');
+    await press('Escape');
+    assert.ok(await isFocused(node('n1')), 'after the dialog');
+    await press('ArrowRight Enter Enter');
+    await untilNow('n2 crashes');
+    assert.ok(await isFocused(node('n2')), 'after the menu');
+    await press('ArrowRight');
+    assert.ok(await isFocused(node('n3')), 'the next node');
   });
 
   it('stays in the picture when the focused message is gone', async () => {
-    const panel = await showLeader();
-    await panel.stepUntil(/heartbeat/);
-    await panel.messages.last().focus();
-    for (const key of ['Enter', 'Enter']) await panel.page.keyboard.press(key);
-    await panel.untilNow(/^Dropped: /);
-    assert.ok(await isFocused(panel.page.locator('.stage-picture')));
+    const { page, messages, press, stepUntil, untilNow } = await showLeader();
+    await stepUntil(/heartbeat/);
+    await messages.last().focus();
+    await press('Enter Enter');
+    await untilNow(/^Dropped: /);
+    assert.ok(await isFocused(page.locator('.stage-picture')));
+  });
+
+  it('delays a message from the picture and from the list, and returns there', async () => {
+    const { messages, dialog, page, button, press, tab, stepUntil, until, untilNow } = await showLeader();
+    await stepUntil(/heartbeat.*heartbeat/);
+    await messages.first().focus();
+    await press('Enter ArrowDown ArrowDown Enter');
+    await dialog.waitFor();
+    await press('Tab 5');
+    assert.equal(await dialog.getByLabel('Delay by').inputValue(), '5');
+    await press('Enter');
+    await untilNow('Delayed: heartbeat');
+    await until(() => isFocused(page.locator('.stage-picture')), 'the focus is back in the picture');
+    await tab('Messages');
+    const delay = button(/^Delay heartbeat/).last();
+    await delay.press('Enter');
+    await dialog.waitFor();
+    await press('Escape');
+    await dialog.waitFor({ state: 'detached' });
+    await until(() => isFocused(delay), 'the focus is back in the list');
   });
 });

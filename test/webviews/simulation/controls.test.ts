@@ -6,109 +6,58 @@ import { simulationPanels, type Panel } from './panel.ts';
 
 const WAYS = {
   mouse: (control: Locator) => control.click(),
-  keyboard: async (control: Locator) => {
-    await control.focus();
-    await control.page().keyboard.press('Enter');
-  },
+  keyboard: (control: Locator) => control.press('Enter'),
 };
-type Way = keyof typeof WAYS;
 
-/** Controls to use one after the other. Each changes something visible. */
-interface Sequence {
-  readonly buttons: readonly (string | RegExp)[];
-  readonly seen: (panel: Panel) => Promise<unknown>;
-}
+/** Buttons to use one after the other, and something visible that each of them changes. */
+type Sequence = readonly [buttons: readonly (string | RegExp)[], seen: (panel: Panel) => Promise<unknown>];
 
 const dialogs = ({ dialog }: Panel) => dialog.count();
 const diagram = ({ page }: Panel) =>
   page.locator('.space-time-canvas').evaluate((canvas) => (canvas as HTMLCanvasElement).toDataURL());
-const statusOf = (node: string) => (panel: Panel) => panel.node(node).getAttribute('aria-label');
+const count = (selector: string) => (panel: Panel) => panel.page.locator(selector).count();
+const DIALOGS = ['Export…', 'Same faults in…', 'Partition…', 'One link…'].flatMap((name) => [name, 'Cancel']);
 
 const WHOLE: readonly Sequence[] = [
-  {
-    buttons: ['As text', 'As text'],
-    seen: async ({ page }) =>
-      (await page.getByRole('region', { name: 'The picture as text' }).boundingBox())!.width > 1,
-  },
-  {
-    buttons: ['Predict first', 'Predict first'],
-    seen: ({ page }) => page.getByRole('region', { name: 'Predict first' }).count(),
-  },
-  { buttons: ['Keys and signs', 'Close'], seen: dialogs },
-  { buttons: ['Export…', 'Cancel'], seen: dialogs },
-  { buttons: ['Same faults in…', 'Cancel'], seen: dialogs },
-  { buttons: ['Partition…', 'Cancel'], seen: dialogs },
-  { buttons: ['One link…', 'Cancel'], seen: dialogs },
-  {
-    // By keyboard, a dialog asks for the sides.
-    buttons: ['Cut', /^(Stop drawing|Cancel)$/],
-    seen: ({ page }) => page.locator('dialog').or(page.getByText('Drag a line between the nodes')).count(),
-  },
-  {
-    buttons: [
-      'Step back',
-      'Step forward',
-      'Go to the start',
-      'Go to the latest step',
-      'Previous such event',
-      'Next such event',
-    ],
-    seen: (panel) => panel.step(),
-  },
-  { buttons: ['Play', 'Pause'], seen: (panel) => panel.button('Pause').count() },
-  { buttons: ['Send'], seen: ({ page }) => page.locator('.now-title').textContent() },
-  {
-    buttons: [/^Election Safety/],
-    seen: ({ page }) => page.getByRole('tab', { name: 'Properties', selected: true }).count(),
-  },
+  [['As text', 'As text'], async ({ region }) => (await region('The picture as text').boundingBox())!.width > 1],
+  [['Predict first', 'Predict first'], ({ region }) => region('Predict first').count()],
+  [['Keys and signs', 'Close', ...DIALOGS], dialogs],
+  // By keyboard, a dialog asks for the sides.
+  [['Cut', /^(Stop drawing|Cancel)$/], count('dialog, .stage-drawing')],
+  [['Step back', 'Step forward', 'Go to the start', 'Go to the latest step'], ({ step }) => step()],
+  [['Previous such event', 'Next such event'], ({ step }) => step()],
+  [['Play', 'Pause'], ({ button }) => button('Pause').count()],
+  [['Send'], ({ page }) => page.locator('.now-title').textContent()],
+  [[/^Election Safety/], ({ page }) => page.getByRole('tab', { name: 'Properties', selected: true }).count()],
 ];
 
-const NODE_PART: readonly Sequence[] = [
-  { buttons: ['Pause', 'Resume', 'Crash', 'Restart'], seen: statusOf('n2') },
-  { buttons: ['Let the election timer fire now'], seen: ({ now }) => now.textContent() },
-  { buttons: ['More faults…', 'Close'], seen: dialogs },
-  {
-    buttons: [/^why\? role: /, /^why\? role: /],
-    seen: ({ page }) => page.getByRole('group', { name: 'Why it is like this' }).count(),
-  },
-];
-
-const DIAGRAM: readonly Sequence[] = [
-  {
-    buttons: ['Both', 'Network', 'Space-time'],
-    seen: ({ page }) =>
-      page.evaluate(() => ['.stage', '.space-time'].map((part) => document.querySelector(part) !== null).join()),
-  },
-  {
-    buttons: ['Zoom in', 'Zoom out', 'Fit', 'Now', 'Past and future', 'Past and future', 'Time down', 'Time right'],
-    seen: diagram,
-  },
-  { buttons: ['Save picture…', 'Cancel'], seen: dialogs },
+const NODE_AND_DIAGRAM: readonly Sequence[] = [
+  [['Pause', 'Resume', 'Crash', 'Restart'], ({ node }) => node('n2').getAttribute('aria-label')],
+  [['Let the election timer fire now'], ({ now }) => now.textContent()],
+  [['More faults…', 'Close'], dialogs],
+  [[/^why\? role: /, /^why\? role: /], ({ page }) => page.getByRole('group', { name: 'Why it is like this' }).count()],
+  [['Space-time', 'Network'], count('.space-time')],
+  [['Both', 'Space-time'], count('.stage, .space-time')],
+  [['Zoom in', 'Zoom out', 'Fit', 'Now', 'Past and future', 'Past and future', 'Time down', 'Time right'], diagram],
+  [['Save picture…', 'Cancel'], dialogs],
 ];
 
 describe('the simulation panel: its controls', () => {
   const { showLeader } = simulationPanels();
 
-  async function work(panel: Panel, way: Way, sequences: readonly Sequence[]): Promise<void> {
-    for (const { buttons, seen } of sequences) {
-      for (const name of buttons) {
-        const before = await seen(panel);
-        await WAYS[way](panel.page.getByRole('button', { name, exact: true }).last());
-        await panel.until(async () => (await seen(panel)) !== before, `${String(name)} does something by ${way}`);
-      }
-    }
-  }
-
-  for (const way of Object.keys(WAYS) as Way[]) {
+  for (const [way, use] of Object.entries(WAYS)) {
     it(`work by ${way}`, async () => {
       const panel = await showLeader();
-      await work(panel, way, WHOLE);
-      await panel.choose('n2', 'Show its state');
-      await work(panel, way, NODE_PART);
-      await work(panel, way, [
-        { buttons: ['Space-time'], seen: ({ page }) => page.locator('.space-time').count() },
-        ...DIAGRAM,
-      ]);
+      for (const sequences of [WHOLE, NODE_AND_DIAGRAM]) {
+        if (sequences !== WHOLE) await panel.choose('n2', 'Show its state');
+        for (const [buttons, seen] of sequences) {
+          for (const name of buttons) {
+            const before = await seen(panel);
+            await use(panel.button(name).last());
+            await panel.until(async () => (await seen(panel)) !== before, `${String(name)} does something`);
+          }
+        }
+      }
     });
   }
 
@@ -119,8 +68,8 @@ describe('the simulation panel: its controls', () => {
       document.addEventListener('focusin', ({ target }) => (target as Element).setAttribute('data-reached', '')),
     );
     const reached = page.locator('[data-reached]');
-    for (let count = -1, still = 0; still < 3; still = (await reached.count()) === count ? still + 1 : 0) {
-      count = await reached.count();
+    for (let before = -1, still = 0; still < 3; still = (await reached.count()) === before ? still + 1 : 0) {
+      before = await reached.count();
       await page.keyboard.press('Tab');
     }
     const missed = await page.evaluate(() =>
@@ -133,22 +82,14 @@ describe('the simulation panel: its controls', () => {
         .map((control) => control.outerHTML.slice(0, 120)),
     );
     assert.deepEqual(missed, []);
-    await panel.button('Partition…').focus();
-    await page.keyboard.press('ArrowRight');
-    assert.ok(await panel.button('Cut').evaluate((button) => button.matches(':focus')));
-    await page.getByRole('tab', { selected: true }).focus();
-    await page.keyboard.press('ArrowRight');
+    await panel.button('Partition…').press('ArrowRight');
+    assert.ok(await isFocused(panel.button('Cut')));
+    await page.getByRole('tab', { selected: true }).press('ArrowRight');
     await page.getByRole('tab', { name: 'Node', selected: true }).waitFor();
     for (const list of await page.locator('select:visible').all()) {
       const before = await list.inputValue();
-      await list.focus();
-      await page.keyboard.press('ArrowDown');
-      if ((await list.locator('option').count()) > 1)
-        assert.notEqual(
-          await list.inputValue(),
-          before,
-          await list.evaluate((element) => element.outerHTML.slice(0, 120)),
-        );
+      await list.press('ArrowDown');
+      if ((await list.locator('option').count()) > 1) assert.notEqual(await list.inputValue(), before);
     }
   });
 
@@ -220,29 +161,22 @@ describe('the simulation panel: its controls', () => {
   });
 
   it('set a partition, a link and the faults of a node by keyboard alone', async () => {
-    const panel = await showLeader();
-    const { keyboard } = panel.page;
-    const press = async (control: Locator, key = 'Enter'): Promise<void> => {
-      await control.focus();
-      await keyboard.press(key);
-    };
-    await press(panel.button('Partition…'));
-    await press(panel.dialog.getByRole('checkbox', { name: 'n4' }), 'Space');
-    await press(panel.dialog.getByRole('button', { name: 'Partition' }));
-    await panel.until(async () => (await panel.asText()).includes('Partitioned: n1 n2 n3 n5 c1 | n4'), 'the partition');
-    await press(panel.button('Heal'));
-    await panel.until(async () => (await panel.asText()).includes('No link is cut'), 'healing');
-    await press(panel.button('One link…'));
-    await press(panel.dialog.getByLabel('To'), 'ArrowDown');
-    await press(panel.dialog.getByRole('button', { name: 'Cut' }));
-    await panel.until(async () => (await panel.asText()).includes('Cut: n1 → n3.'), 'the cut');
-    await press(panel.node('n2'));
-    for (const key of ['ArrowDown', 'ArrowDown', 'Enter']) await keyboard.press(key);
-    await panel.dialog.getByLabel('Time per message').focus();
-    await keyboard.press('ControlOrMeta+a');
-    await keyboard.type('30');
-    await keyboard.press('Enter');
-    await panel.untilNow('n2 slows down');
+    const { button, dialog, node, press, untilNow, untilText } = await showLeader();
+    await button('Partition…').press('Enter');
+    await dialog.getByRole('checkbox', { name: 'n4' }).press('Space');
+    await dialog.getByRole('button', { name: 'Partition' }).press('Enter');
+    await untilText('Partitioned: n1 n2 n3 n5 c1 | n4');
+    await button('Heal').press('Enter');
+    await untilText('No link is cut');
+    await button('One link…').press('Enter');
+    await dialog.getByLabel('To').press('ArrowDown');
+    await dialog.getByRole('button', { name: 'Cut' }).press('Enter');
+    await untilText('Cut: n1 → n3.');
+    await node('n2').focus();
+    await press('Enter ArrowDown ArrowDown Enter');
+    await dialog.getByLabel('Time per message').focus();
+    await press('ControlOrMeta+a 3 0 Enter');
+    await untilNow('n2 slows down');
   });
 
   it("leave the editor its own keys while a node's menu is open", async () => {

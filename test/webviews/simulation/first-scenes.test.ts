@@ -1,13 +1,7 @@
 /** What a newcomer sees and hears in a scene. */
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { sceneOf } from '../../../src/scenario/compile/compile.ts';
-import { sceneView } from '../../../src/scenario/moments.ts';
-import { sessionOf } from '../../../src/scenario/session.ts';
-import { carryOut } from '../../../src/scenario/trial.ts';
-import { restoreSession } from '../../harness/sessions.ts';
 import { frames } from '../panels.ts';
-import { simulationPanels, type Panel, type View } from './panel.ts';
+import { BESIDE_A_LESSON, scenarioOf, simulationPanels, type Panel } from './panel.ts';
 
 const LOST_REQUEST = `scenario "Lost" system replicated-store { store asynchronous-leader } until 1550ms
   at 500ms {
@@ -26,17 +20,8 @@ const LOST_REQUEST = `scenario "Lost" system replicated-store { store asynchrono
   expect "The read is old." violation of consistent`;
 
 describe('a scene for a newcomer', () => {
-  const { show } = simulationPanels();
-
-  function showScene(text: string, cards?: string[], view: View = {}): Promise<Panel> {
-    const scene = sceneOf(text);
-    const run = carryOut(scene, scene.seeds.first);
-    return show(
-      restoreSession(sessionOf(scene, scene.seeds.first, run)),
-      { width: 430, height: 700, kept: { look: { tools: false } }, ...view },
-      { scene: sceneView(scene, run), ...(cards && { cards }) },
-    );
-  }
+  const panels = simulationPanels();
+  const showScene = (text: string) => panels.showScene(text, BESIDE_A_LESSON);
 
   const said = ({ page }: Panel, text: string) => page.getByRole('region', { name: 'Scene' }).getByText(text).waitFor();
 
@@ -49,7 +34,7 @@ describe('a scene for a newcomer', () => {
 
   for (const reducedMotion of [false, true]) {
     it(`shows the request, then its loss, then the text about it${reducedMotion ? ', with reduced motion' : ''}`, async () => {
-      const panel = await showScene(LOST_REQUEST, undefined, { reducedMotion });
+      const panel = await panels.showScene(LOST_REQUEST, { ...BESIDE_A_LESSON, reducedMotion });
       const seen = await panel.page.evaluateHandle(() => {
         const sights = new Set<string>();
         new MutationObserver(() => {
@@ -68,7 +53,7 @@ describe('a scene for a newcomer', () => {
   }
 
   it('keeps the cards that are beside its point among the tools', async () => {
-    const panel = await showScene(LOST_REQUEST, ['operations', 'notes']);
+    const panel = await panels.showScene(LOST_REQUEST, BESIDE_A_LESSON, { cards: ['operations', 'notes'] });
     await skipTo(panel, 'No answer.');
     await skipTo(panel, 'What did c3 read?');
     const cards = ['.operations', '.group-note', '.chart', '.verdict', '.violation', '.element-table'];
@@ -80,9 +65,7 @@ describe('a scene for a newcomer', () => {
   });
 
   it('has the focus when it opens, and announces its texts and a violation in regions that were there before', async () => {
-    const panel = await showScene(
-      readFileSync(new URL('../../../exercises/core/topics/raft/scenarios/lost-vote.dsim', import.meta.url), 'utf8'),
-    );
+    const panel = await showScene(scenarioOf('raft', 'lost-vote'));
     await panel.page.locator('[aria-label=Scene]:focus').waitFor();
     const regions = await panel.page.evaluateHandle(() => [...document.querySelectorAll('[aria-live]')]);
     const heard = () => regions.evaluate((all) => all.map(({ textContent }) => textContent).join('\n'));
@@ -143,6 +126,6 @@ describe('a scene for a newcomer', () => {
     await page.reload();
     await page.getByRole('alert').getByText('This panel couldn’t be loaded.').waitFor();
     // The failure is the point of this test.
-    (opened.errors as string[]).length = 0;
+    opened.errors.length = 0;
   });
 });

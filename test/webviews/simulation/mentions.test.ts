@@ -2,14 +2,14 @@ import assert from 'node:assert/strict';
 import { thingsIn } from '../../../src/contract/things.ts';
 import { mentionsIn } from '../../../webviews/kit/mentions.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { simulationPanels } from './panel.ts';
+import { isFocused } from '../keyboard.ts';
+import { BESIDE_A_LESSON, sessionAt, simulationPanels } from './panel.ts';
 
-/** The text with brackets around its mentions. */
-async function marked(type: string, text: string, hasStage = true): Promise<string> {
+/** @param expected a text with brackets around its mentions */
+async function expectMarked(type: string, expected: string, hasStage = true): Promise<void> {
   const view = await createSession(type).seek({ time: 1_000_000 });
-  return mentionsIn(text, thingsIn(view, hasStage))
-    .map((part) => (typeof part === 'string' ? part : `[${part.words}]`))
-    .join('');
+  const parts = mentionsIn(expected.replaceAll(/[[\]]/g, ''), thingsIn(view, hasStage));
+  assert.equal(parts.map((part) => (typeof part === 'string' ? part : `[${part.words}]`)).join(''), expected);
 }
 
 describe('a mention in a text', () => {
@@ -18,38 +18,23 @@ describe('a mention in a text', () => {
   });
 
   it('is found by the names on the screen, once for each thing', async () => {
-    assert.equal(await marked('raft', 'n1 asks n2. Then n1 waits.'), '[n1] asks [n2]. Then n1 waits.');
-    assert.equal(await marked('raft', 'n10 and n1-2 are others.'), 'n10 and n1-2 are others.');
-    assert.equal(
-      await marked('saga', 'Look at the ledger of payment, and at the stock ledger.'),
-      'Look at the [ledger of payment], and at the [stock ledger].',
-    );
-    assert.equal(
-      await marked('dynamodb', 'Watch the burst credits, and the chart below.'),
-      'Watch the [burst credits], and the [chart] below.',
-    );
-    assert.equal(
-      await marked('storage-engines', 'Look at Amplification, and then at Longest wait. Crash lsm.'),
-      'Look at [Amplification], and then at [Longest wait]. Crash [lsm].',
-    );
-    assert.equal(await marked('replicated-store', 'A user in Virginia.'), 'A user in [Virginia].');
+    await expectMarked('raft', '[n1] asks [n2]. Then n1 waits.');
+    await expectMarked('raft', 'n10 and n1-2 are others.');
+    await expectMarked('saga', 'Look at the [ledger of payment], and at the [stock ledger].');
+    await expectMarked('dynamodb', 'Watch the [burst credits], and the [chart] below.');
+    await expectMarked('storage-engines', 'Look at [Amplification], and then at [Longest wait]. Crash [lsm].');
+    await expectMarked('replicated-store', 'A user in [Virginia].');
   });
 
   it("isn't found if a word means something else", async () => {
-    assert.equal(
-      await marked('messaging', 'A queue has a queue limit. Crash the queue. The queue depth is 3.'),
-      'A queue has a queue limit. Crash the [queue]. The queue depth is 3.',
-    );
-    assert.equal(
-      await marked('saga', 'A payment is due for each stock item.'),
-      'A payment is due for each stock item.',
-    );
-    assert.equal(await marked('raft', 'Send "remove n3" to "c1".'), 'Send "remove n3" to "[c1]".');
+    await expectMarked('messaging', 'A queue has a queue limit. Crash the [queue]. The queue depth is 3.');
+    await expectMarked('saga', 'A payment is due for each stock item.');
+    await expectMarked('raft', 'Send "remove n3" to "[c1]".');
   });
 
   it("isn't found while its subject isn't drawn", async () => {
-    assert.equal(await marked('raft', 'n1 leads.', false), 'n1 leads.');
-    assert.equal(await marked('consistency-ladder', 'c1 reads.'), 'c1 reads.');
+    await expectMarked('raft', 'n1 leads.', false);
+    await expectMarked('consistency-ladder', 'c1 reads.');
   });
 });
 
@@ -57,10 +42,8 @@ describe('the simulation panel: mentions', () => {
   const { show } = simulationPanels();
 
   it('scrolls to the mentioned thing and points at it', async () => {
-    const session = createSession('saga');
-    await session.seek({ time: 1_000_000 });
     const guide = [{ title: 'Look', instruction: 'Crash stock. Look at the ledger of payment.' }];
-    const panel = await show(session, { width: 430, height: 700, kept: { look: { tools: false } } }, { guide });
+    const panel = await show(await sessionAt(1_000_000, 'saga'), BESIDE_A_LESSON, { guide });
     const ledger = panel.page.locator('[data-shows="payment ledger"]');
     const isPointedAt = (): Promise<boolean> => ledger.evaluate((element) => element.getAnimations().length > 0);
     const broken = await panel.page.evaluate(() => {
@@ -95,9 +78,6 @@ describe('the simulation panel: mentions', () => {
   it('draws the network for a node that was clicked in a lesson', async () => {
     const look = { tools: false, picture: 'space-time' };
     const panel = await show(createSession('saga'), { kept: { look } }, { pointedAt: { name: 'stock', askedAt: 1 } });
-    await panel.until(
-      () => panel.node('stock').evaluate((element) => element.matches(':focus')),
-      'stock with the focus',
-    );
+    await panel.until(() => isFocused(panel.node('stock')), 'stock with the focus');
   });
 });

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { createSession, type Session } from '../../harness/sessions.ts';
-import { Learner } from '../../simulations/guides.ts';
+import { examplesOf, Learner } from '../../simulations/guides.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
-import { guideOf } from './guides.ts';
-import { type Panel, simulationPanels } from './panel.ts';
+import { type Panel, sessionAt, simulationPanels } from './panel.ts';
+
+function guideOf(topic: string) {
+  const example = examplesOf(topic)[0]!;
+  return { ...example, steps: [...example.steps] };
+}
 
 describe('the simulation panel beside a lesson, at 430 by 700', () => {
   const { show } = simulationPanels();
@@ -31,9 +35,7 @@ describe('the simulation panel beside a lesson, at 430 by 700', () => {
   for (const topic of ['raft', 'paxos', 'leases-and-fencing', 'cap']) {
     it(`shows guide, picture and step without scrolling: ${topic}`, async () => {
       const { type, parameters } = guideOf(topic);
-      const session = createSession(type, parameters);
-      await session.seek({ time: 400_000 });
-      const panel = await showStep(topic, 0, session);
+      const panel = await showStep(topic, 0, await sessionAt(400_000, type, parameters));
       await expectToFit(panel, panel.button('Cut'), panel.button('Tools'));
     });
   }
@@ -69,8 +71,7 @@ describe('the simulation panel in a window zoomed to 200 %', () => {
   for (const width of [590, 295, 215]) {
     it(`doesn't cover anything, and keeps Send in reach, at ${width} pixels`, async () => {
       const { type, parameters, steps } = guideOf('cap');
-      const session = createSession(type, parameters);
-      await session.seek({ time: 1_000_000 });
+      const session = await sessionAt(1_000_000, type, parameters);
       const panel = await show(session, { width, height: 300, kept: { look: { tools: false } } }, { guide: steps });
       for (const { title } of steps.slice(1, 3)) {
         await expectNothingOverlaps(panel.page, title);

@@ -1,128 +1,109 @@
 /** A simulation panel in a browser, as its user sees and operates it, with the real session. */
 import assert from 'node:assert/strict';
-import type { Locator } from 'playwright-core';
-import { simulationContract } from '../../../src/contract/simulation.ts';
-import { createSession, type Session } from '../../harness/sessions.ts';
+import { readFileSync } from 'node:fs';
+import { inProject } from '../../../scripts/lib/project.ts';
 import type { PanelModel } from '../../../src/contract/channel.ts';
+import { simulationContract } from '../../../src/contract/simulation.ts';
+import { Throttle } from '../../../src/contract/throttle.ts';
+import { sceneOf } from '../../../src/scenario/compile/compile.ts';
+import { sceneView } from '../../../src/scenario/moments.ts';
+import { sessionOf } from '../../../src/scenario/session.ts';
+import { carryOut } from '../../../src/scenario/trial.ts';
+import { createSession, restoreSession, type Session } from '../../harness/sessions.ts';
 import { until } from '../../harness/until.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
 import { panelOpener } from '../panels.ts';
 import { modelOf, type ModelOptions } from '../simulation-model.ts';
 
-export type View = Pick<
-  PanelOptions<typeof simulationContract>,
-  'theme' | 'width' | 'height' | 'reducedMotion' | 'kept'
->;
+export type View = Omit<PanelOptions<typeof simulationContract>, 'panel' | 'contract' | 'model'>;
+export type Panel = ReturnType<typeof panelIn>;
 
-export class Panel {
-  readonly opened: PanelPage;
+export const BESIDE_A_LESSON: View = { width: 430, height: 700, kept: { look: { tools: false } } };
 
-  constructor(opened: PanelPage) {
-    this.opened = opened;
-  }
+/** Raft's servers vote for everybody who asks. With these faults, that shows after a second. */
+export const VOTES_FOR_ALL = { flaw: 3, faults: 3, thinkTime: 20_000, clients: 2, seed: 3 };
 
-  get page() {
-    return this.opened.page;
-  }
-
-  button(name: string): Locator {
-    return this.page.getByRole('button', { name, exact: true });
-  }
-
-  node(name: string): Locator {
-    return this.page.getByRole('button', { name: new RegExp(`^${name}, `) });
-  }
-
-  get messages(): Locator {
-    return this.page.locator('[data-message]');
-  }
-
-  get dialog(): Locator {
-    return this.page.getByRole('dialog');
-  }
-
-  get now(): Locator {
-    return this.page.getByRole('region', { name: 'This step' });
-  }
-
-  /** The picture in words: nodes, messages, cuts, time and step. */
-  async asText(): Promise<string> {
-    return (await this.page.getByRole('region', { name: 'The picture as text' }).textContent()) ?? '';
-  }
-
-  async step(): Promise<number> {
-    const [, step = ''] = /step (\d+) of/.exec((await this.page.locator('.scrubber-text').textContent()) ?? '') ?? [];
-    return Number(step);
-  }
-
-  /** Virtual time that the panel shows, in seconds. */
-  async time(): Promise<number> {
-    return Number.parseFloat((await this.page.locator('.moment').textContent()) ?? '');
-  }
-
-  async until(condition: () => Promise<boolean>, what: string): Promise<void> {
-    await until(condition, async () => `${what}. The panel shows: ${await this.asText()}`);
-  }
-
-  async untilStep(step: number): Promise<void> {
-    await this.until(async () => (await this.step()) === step, `step ${step}`);
-  }
-
-  async stepForward(times = 1): Promise<void> {
-    const target = (await this.step()) + times;
-    for (let count = 0; count < times; count += 1) await this.button('Step forward').click();
-    await this.untilStep(target);
-  }
-
-  async stepBack(times = 1): Promise<void> {
-    const target = (await this.step()) - times;
-    for (let count = 0; count < times; count += 1) await this.button('Step back').click();
-    await this.untilStep(target);
-  }
-
-  /** Steps until the text of the picture says this. */
-  async stepUntil(expected: RegExp): Promise<void> {
-    for (let steps = 0; !expected.test(await this.asText()); steps += 1) {
-      assert.ok(steps < 200, `No step brought about ${expected}.`);
-      const before = await this.step();
-      await this.button('Step forward').click();
-      // The last action may still be under way, and is a step of its own.
-      await this.until(async () => (await this.step()) > before, `a step after ${before}`);
-    }
-  }
-
-  async choose(node: string, item: string): Promise<void> {
-    await this.node(node).click();
-    await this.page.getByRole('menuitem', { name: item, exact: true }).click();
-  }
-
-  async untilNow(title: string | RegExp): Promise<void> {
-    await this.now.getByText(title).first().waitFor();
-  }
+export async function sessionAt(time: number, ...opening: Parameters<typeof createSession>): Promise<Session> {
+  const session = createSession(...opening);
+  await session.seek({ time });
+  return session;
 }
 
-interface SimulationPanels {
-  show(session: Session, view?: View, options?: ModelOptions): Promise<Panel>;
-  /** Raft with a leader and some messages under way. */
-  showLeader(view?: View, values?: Readonly<Record<string, number>>): Promise<Panel>;
-  showModel(model: PanelModel<typeof simulationContract>, view?: View): Promise<Panel>;
+export const scenarioOf = (topic: string, name: string): string =>
+  readFileSync(inProject(`exercises/core/topics/${topic}/scenarios/${name}.dsim`), 'utf8');
+
+/** A scenario's run, and what the panel tells about it. */
+export function played(scenario: string) {
+  const scene = sceneOf(scenario);
+  const run = carryOut(scene, scene.seeds.first);
+  return { session: restoreSession(sessionOf(scene, scene.seeds.first, run)), scene: sceneView(scene, run) };
+}
+
+function panelIn(opened: PanelPage) {
+  const { page, button, sees, press, audit } = opened;
+  const region = (name: string) => page.getByRole('region', { name, exact: true });
+  const node = (name: string) => button(new RegExp(`^${name}, `));
+  /** The picture in words: nodes, messages, cuts, time and step. */
+  const asText = async () => (await region('The picture as text').textContent()) ?? '';
+  const step = async () => Number(/step (\d+) of/.exec((await page.locator('.scrubber-text').textContent())!)?.[1]);
+  const waitUntil = (condition: () => Promise<boolean>, what: string) =>
+    until(condition, async () => `${what}. The panel shows: ${await asText()}`);
+  const untilStep = (target: number) => waitUntil(async () => (await step()) === target, `step ${target}`);
+  return {
+    ...{ opened, page, button, sees, press, audit, region, node, asText, step, until: waitUntil, untilStep },
+    messages: page.locator('[data-message]'),
+    dialog: page.getByRole('dialog'),
+    now: region('This step'),
+    /** Virtual time that the panel shows, in seconds. */
+    time: async () => Number.parseFloat((await page.locator('.moment').textContent()) ?? ''),
+    tab: (name: string) => page.getByRole('tab', { name }).click(),
+    untilNow: (title: string | RegExp) => region('This step').getByText(title).first().waitFor(),
+    untilText: (text: string) => waitUntil(async () => (await asText()).includes(text), text),
+    play: async (speed: number) => {
+      await page.getByLabel('Speed').selectOption(String(speed));
+      await button('Play').click();
+    },
+    stepBy: async (steps: number) => {
+      const target = (await step()) + steps;
+      for (let left = Math.abs(steps); left > 0; left--) await button(steps > 0 ? 'Step forward' : 'Step back').click();
+      await untilStep(target);
+    },
+    /** Steps until the text of the picture says this. */
+    stepUntil: async (expected: RegExp) => {
+      for (let steps = 0; !expected.test(await asText()); steps += 1) {
+        assert.ok(steps < 200, `No step brought about ${expected}.`);
+        const before = await step();
+        await button('Step forward').click();
+        // The last action may still be under way, and is a step of its own.
+        await waitUntil(async () => (await step()) > before, `a step after ${before}`);
+      }
+    },
+    choose: async (name: string, item: string) => {
+      await node(name).click();
+      await page.getByRole('menuitem', { name: item, exact: true }).click();
+    },
+  };
 }
 
 /** To be called in a `describe`, as `panelOpener`. */
-export function simulationPanels(): SimulationPanels {
+export function simulationPanels() {
   const open = panelOpener();
-  const showModel: SimulationPanels['showModel'] = async (model, view = {}) =>
-    new Panel(
+  const showModel = async (model: PanelModel<typeof simulationContract>, view: View = {}) =>
+    panelIn(
       await open({ panel: 'simulation', contract: simulationContract, model, width: 1280, theme: 'dark', ...view }),
     );
-  const show: SimulationPanels['show'] = (session, view, options) => showModel(modelOf(session, options), view);
-  return {
-    show,
-    showModel,
-    showLeader: async (view, values = {}) => {
-      const session = createSession('raft', values);
-      await session.seek({ time: 400_000 });
-      return show(session, view);
-    },
-  };
+  async function show(session: Session, view?: View, options?: ModelOptions): Promise<Panel> {
+    const panel = await showModel(modelOf(session, options), view);
+    const throttle = new Throttle(150, () => void panel.opened.pushState());
+    session.onJobChange(() => throttle.trigger());
+    return panel;
+  }
+  /** Raft with a leader and some messages under way. */
+  const showLeader = async (view?: View, options?: ModelOptions) =>
+    show(await sessionAt(400_000, 'raft'), view, options);
+  function showScene(scenario: string, view?: View, options?: ModelOptions): Promise<Panel> {
+    const { session, scene } = played(scenario);
+    return show(session, view, { scene, ...options });
+  }
+  return { show, showModel, showLeader, showScene };
 }

@@ -1,15 +1,9 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { inProject } from '../../../scripts/lib/project.ts';
-import { sceneOf } from '../../../src/scenario/compile/compile.ts';
-import { sceneView } from '../../../src/scenario/moments.ts';
-import { sessionOf } from '../../../src/scenario/session.ts';
-import { carryOut } from '../../../src/scenario/trial.ts';
-import { createSession, restoreSession } from '../../harness/sessions.ts';
+import { createSession } from '../../harness/sessions.ts';
 import { styleOfRole } from '../../../webviews/simulation/vocabulary.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { BUSY, busySession } from './busy.ts';
-import { simulationPanels, type Panel } from './panel.ts';
+import { played, scenarioOf, simulationPanels, type Panel } from './panel.ts';
 
 const WIDTHS = [320, 640, 1280, 2560];
 
@@ -128,17 +122,9 @@ describe('the simulation panel: its picture', () => {
   }
 
   it('shows beside a lesson which partitions a split has left on a node', async () => {
-    const scene = sceneOf(
-      readFileSync(inProject('exercises/core/topics/dynamodb-partitions/scenarios/split.dsim'), 'utf8'),
-    );
-    const run = carryOut(scene, 1);
-    const session = restoreSession(sessionOf(scene, 1, run));
+    const { session, scene } = played(scenarioOf('dynamodb-partitions', 'split'));
     await session.seek({ time: 303_000_000 });
-    const panel = await show(
-      session,
-      { width: 460, height: 700, kept: { look: { tools: false } } },
-      { scene: sceneView(scene, run) },
-    );
+    const panel = await show(session, { width: 460, height: 700, kept: { look: { tools: false } } }, { scene });
     assert.deepEqual(
       (await drawnIn(panel)).nodes.flatMap(({ name, summary }) => (name.startsWith('storage') ? [summary] : [])),
       ['p1, p4', 'p2a, p2b', 'p3'],

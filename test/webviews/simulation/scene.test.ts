@@ -1,15 +1,11 @@
 import assert from 'node:assert/strict';
-import { sceneOf } from '../../../src/scenario/compile/compile.ts';
-import { sceneView } from '../../../src/scenario/moments.ts';
-import { sessionOf } from '../../../src/scenario/session.ts';
-import { carryOut } from '../../../src/scenario/trial.ts';
-import { createSession, restoreSession } from '../../harness/sessions.ts';
-import { tabTo } from '../keyboard.ts';
+import { createSession } from '../../harness/sessions.ts';
+import { isFocused, useByKeyboard } from '../keyboard.ts';
 import { modelOf } from '../simulation-model.ts';
-import { simulationPanels, type Panel, type View } from './panel.ts';
+import { played, simulationPanels } from './panel.ts';
 
 describe('the simulation panel: guides and scenes', () => {
-  const { show, showModel } = simulationPanels();
+  const { show, showModel, showScene } = simulationPanels();
 
   for (const reducedMotion of [false, true]) {
     it(`shows the events on the way to a later step${reducedMotion ? ', in a few still pictures' : ''}`, async () => {
@@ -51,81 +47,46 @@ describe('the simulation panel: guides and scenes', () => {
       when some server is leader { say "Somebody leads." ask "By which majority?" { wrong "By one." right "By two." because "Two of three are one." } }
       finally "Somebody still leads.": some server is leader`;
 
-    async function showScene(view: View = {}, text = TEXT): Promise<Panel> {
-      const scene = sceneOf(text);
-      const run = carryOut(scene, 1);
-      return show(restoreSession(sessionOf(scene, 1, run)), view, { scene: sceneView(scene, run) });
-    }
-
     it('stops playing at an explanation, and shows it', async () => {
-      const panel = await showScene();
-      const region = panel.page.getByRole('region', { name: 'Scene' });
-      await panel.page.keyboard.press('Home');
-      await region.getByText('Press Play, or go to the first moment.').waitFor();
-      await panel.page.getByLabel('Speed').selectOption('1');
-      await panel.button('Play').click();
-      await region.getByText('Nobody leads.').waitFor();
-      await panel.button('Play').waitFor();
-      await panel.button('Play').click();
-      await region.getByText('By which majority?').waitFor();
-      await panel.button('Play').waitFor();
-      await panel.now
-        .getByText(/becomes leader/)
-        .first()
-        .waitFor();
+      const { region, press, sees, play, button, untilNow } = await showScene(TEXT);
+      await press('Home');
+      await sees('Press Play, or go to the first moment.');
+      for (const text of ['Nobody leads.', 'By which majority?']) {
+        await play(1);
+        await region('Scene').getByText(text).waitFor();
+        await button('Play').waitFor();
+      }
+      await untilNow(/becomes leader/);
     });
 
     it('keeps an answer that is given while the previous one is still being sent', async () => {
-      const ask = (question: string, right: string): string =>
-        `ask "${question}" { wrong "No." right "${right}" because "${question} ${right}" }`;
-      const scene = sceneOf(
-        `scenario "Two questions" system raft until 1s at 1ms { ${ask('First?', 'One.')} ${ask('Second?', 'Two.')} }`,
-      );
-      const run = carryOut(scene, 1);
-      const model = modelOf(restoreSession(sessionOf(scene, 1, run)), { scene: sceneView(scene, run) });
-      let answer = (): void => undefined;
-      const busy = new Promise<void>((resolve) => (answer = resolve));
-      const panel = await showModel({
-        ...model,
-        methods: {
-          ...model.methods,
-          setDown: (notebook, signal) => busy.then(() => model.methods.setDown(notebook, signal)),
-        },
-      });
-      const region = panel.page.getByRole('region', { name: 'Scene' });
+      const asks = ['One', 'Two'].map((it) => `ask "Which?" { wrong "No." right "${it}." because "It is ${it}!" }`);
+      const { session, scene } = played(`scenario "Two questions" system raft until 1s at 1ms { ${asks.join(' ')} }`);
+      const model = modelOf(session, { scene });
+      const { promise: busy, resolve: answer } = Promise.withResolvers<void>();
+      const setDown: typeof model.methods.setDown = (...request) => busy.then(() => model.methods.setDown(...request));
+      const { region, button, sees } = await showModel({ ...model, methods: { ...model.methods, setDown } });
       for (const [place, right] of ['One.', 'Two.'].entries()) {
-        await region.getByLabel(right).click();
-        await region.getByRole('button', { name: 'Answer' }).nth(place).click();
+        await region('Scene').getByLabel(right).click();
+        await button('Answer').nth(place).click();
       }
       answer();
-      await region.getByText('Second? Two.').waitFor();
-      await region.getByText('First? One.').waitFor({ timeout: 5_000 });
+      for (const text of ['It is Two!', 'It is One!']) await sees(text);
     });
 
-    it('accepts an answer by keyboard, says whether it is right, and how everything ended', async () => {
-      const panel = await showScene();
-      const region = panel.page.getByRole('region', { name: 'Scene' });
-      await tabTo(panel.button('Next'));
-      await panel.page.keyboard.press('Enter');
-      await tabTo(region.getByLabel('By one.'));
-      await panel.page.keyboard.press('ArrowDown');
-      await tabTo(region.getByRole('button', { name: 'Answer' }));
-      assert.equal(await region.getByText('Somebody still leads.').count(), 0, 'The claims come after the answer.');
-      await panel.page.keyboard.press('Enter');
-      await region.getByText('Two of three are one.').waitFor();
-      assert.equal(await panel.button('Next').evaluate((element) => element.matches(':focus')), true);
-      await region.getByText('1 of 1 question answered right.').waitFor();
-      await region.getByText('Somebody still leads. True in this run.').waitFor();
-      await panel.stepForward(1);
-      await panel.button('Back').click();
-      await region.getByText('Nobody leads.').waitFor();
-    });
-
-    it('is accessible in every theme, and fits a narrow panel', async () => {
-      const panel = await showScene({ width: 320 });
-      await panel.button('Next').click();
-      await panel.opened.expectAccessibleInThemes();
-      await panel.opened.expectNoSidewaysScroll();
+    it('is accessible in a narrow panel, takes an answer by keyboard, and only then says how it ended', async () => {
+      const { region, button, audit, sees, stepBy } = await showScene(TEXT, { width: 320 });
+      await useByKeyboard(button('Next'));
+      await useByKeyboard(region('Scene').getByLabel('By one.'), 'ArrowDown');
+      await audit();
+      assert.equal(await region('Scene').getByText('Somebody still leads.').count(), 0);
+      await useByKeyboard(button('Answer'));
+      await sees('1 of 1 question answered right.');
+      assert.ok(await isFocused(button('Next')));
+      await sees('Somebody still leads. True in this run.');
+      await stepBy(1);
+      await button('Back').click();
+      await region('Scene').getByText('Nobody leads.').waitFor();
     });
   });
 });

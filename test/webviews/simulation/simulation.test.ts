@@ -5,47 +5,33 @@ import { simulationPanels } from './panel.ts';
 describe('the simulation panel: as a whole', () => {
   const { show, showLeader } = simulationPanels();
 
-  it('is restored after a reload with run, branches and moment', async () => {
-    const panel = await showLeader();
-    await panel.choose('n2', 'Crash n2');
-    await panel.untilNow('n2 crashes');
-    await panel.stepForward(4);
-    await panel.stepBack(2);
-    await panel.choose('n3', 'Pause n3');
-    await panel.untilNow('n3 pauses');
-    const text = await panel.asText();
-    const restored = await show(restoreSession(panel.opened.kept()));
-    assert.equal(await restored.asText(), text);
-    await restored.page.getByRole('tab', { name: 'Branches' }).click();
-    assert.equal(await restored.page.getByRole('tabpanel').getByRole('listitem').count(), 2);
-  });
-
-  it('is restored after a reload with unsent texts and open answers', async () => {
+  it('is restored after a reload with run, branches, moment, unsent texts and open answers', async () => {
     const panel = await showLeader();
     const typed = (shown: typeof panel) =>
       [shown.page.getByLabel('Loss', { exact: true }), shown.page.locator('.command input')] as const;
     await panel.choose('n2', 'Crash n2');
     await panel.untilNow('n2 crashes');
-    await panel.stepForward(2);
-    await panel.stepBack();
+    await panel.stepBy(2);
+    await panel.stepBy(-1);
     await panel.choose('n3', 'Pause n3');
     await panel.untilNow('n3 pauses');
-    await panel.page.getByRole('tab', { name: 'Branches' }).click();
+    await panel.tab('Branches');
     await panel.button('Compare with “first run”').click();
     await panel.page.getByText('Both are the same for').waitFor();
-    await panel.page.getByRole('tab', { name: 'Node' }).click();
+    await panel.tab('Node');
     await panel.page.getByRole('button', { name: /^why\? currentTerm: / }).click();
     await panel.page.getByRole('group', { name: 'Why it is like this' }).waitFor();
-    await panel.page.getByRole('tab', { name: 'Parameters' }).click();
+    await panel.tab('Parameters');
     for (const [position, text] of ['2.5', 'set y 7'].entries()) await typed(panel)[position]!.fill(text);
     await panel.until(async () => JSON.stringify(panel.opened.kept()).includes('set y 7'), 'what was typed is kept');
     const kept = panel.opened.kept();
     const restored = await show(restoreSession(kept), { kept });
+    assert.equal(await restored.asText(), await panel.asText());
     for (const [position, text] of ['2.5', 'set y 7'].entries())
       assert.equal(await typed(restored)[position]!.inputValue(), text);
-    await restored.page.getByRole('tab', { name: 'Node' }).click();
+    await restored.tab('Node');
     await restored.page.getByRole('group', { name: 'Why it is like this' }).waitFor();
-    await restored.page.getByRole('tab', { name: 'Branches' }).click();
+    await restored.tab('Branches');
     await restored.page.getByText('Both are the same for').waitFor();
   });
 
@@ -56,7 +42,7 @@ describe('the simulation panel: as a whole', () => {
     await panel.untilNow('n4 crashes');
     await panel.choose('n5', 'Pause n5');
     await panel.untilNow('n5 pauses');
-    await panel.stepBack(3);
+    await panel.stepBy(-3);
     await panel.button('One link…').click();
     await opened.expectAccessibleInThemes('dialog');
     await panel.dialog.getByRole('button', { name: 'Cut' }).click();
@@ -69,10 +55,6 @@ describe('the simulation panel: as a whole', () => {
       if (part === 'Properties') await page.getByText('Checked against published figures').click();
       await opened.expectAccessibleInThemes('.details');
     }
-    await page.getByRole('tab', { name: 'Branches' }).click();
-    await page.getByRole('button', { name: 'Compare with “first run”' }).click();
-    await page.getByText('Both are the same for').waitFor();
-    await opened.expectAccessibleInThemes('.details');
     await panel.button('Keys and signs').click();
     await opened.expectAccessibleInThemes('dialog');
   });

@@ -55,9 +55,8 @@ describe('the simulation panel: acting on nodes and messages', () => {
 
   it('acts at the shown moment while playing', async () => {
     const panel = await showLeader();
-    await panel.page.getByLabel('Speed').selectOption('0.1');
     const time = await panel.time();
-    await panel.button('Play').click();
+    await panel.play(0.1);
     await panel.until(async () => (await panel.time()) > time, 'time passes');
     await panel.choose('n5', 'Crash n5');
     // The run plays on, so the step's text may be gone already.

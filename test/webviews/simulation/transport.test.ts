@@ -7,14 +7,11 @@ describe('the simulation panel: moving through time', () => {
 
   it('plays: time advances, steps follow, messages move', async () => {
     const panel = await showLeader();
-    await panel.page.getByLabel('Speed').selectOption('0.25');
     const before = await panel.step();
-    const place = await panel.messages.first().getAttribute('transform');
-    await panel.button('Play').click();
-    await panel.until(
-      async () => (await panel.messages.first().getAttribute('transform')) !== place,
-      'a message moves',
-    );
+    const place = () => panel.messages.first().getAttribute('transform');
+    const start = await place();
+    await panel.play(0.25);
+    await panel.until(async () => (await place()) !== start, 'a message moves');
     await panel.page.getByLabel('Speed').selectOption('10');
     await panel.until(async () => (await panel.step()) > before + 20, 'twenty steps');
     assert.ok((await panel.time()) > 0.4);
@@ -22,16 +19,15 @@ describe('the simulation panel: moving through time', () => {
 
   it('steps forward, and steps back to exactly the same state', async () => {
     const panel = await showLeader();
-    const picture = (): Promise<string> => panel.page.locator('.stage svg').innerHTML();
-    await panel.stepForward(3);
+    const shown = () =>
+      Promise.all([panel.asText(), panel.page.locator('.stage svg').innerHTML(), panel.now.innerText()]);
+    await panel.stepBy(3);
     await panel.page.mouse.move(0, 0);
-    const [text, drawing, said] = [await panel.asText(), await picture(), await panel.now.textContent()];
-    await panel.stepForward(7);
-    assert.notEqual(await panel.asText(), text);
-    await panel.stepBack(7);
-    assert.equal(await panel.asText(), text);
-    assert.equal(await picture(), drawing);
-    assert.equal(await panel.now.textContent(), said);
+    const before = await shown();
+    await panel.stepBy(7);
+    assert.notDeepEqual(await shown(), before);
+    await panel.stepBy(-7);
+    assert.deepEqual(await shown(), before);
   });
 
   it('lists a long run without drawing all of it', async () => {
@@ -62,10 +58,7 @@ describe('the simulation panel: moving through time', () => {
       }
       await browser.send('HeapProfiler.collectGarbage');
       const { metrics } = await browser.send('Performance.getMetrics');
-      return (
-        metrics.find(({ name }) => name === 'JSEventListeners')?.value ??
-        assert.fail('The browser does not count them.')
-      );
+      return metrics.find(({ name }) => name === 'JSEventListeners')!.value;
     };
     const soon = await listenersAfter(100);
     const later = await listenersAfter(400);
@@ -95,8 +88,7 @@ describe('the simulation panel: moving through time', () => {
     const places = ({ messages }: Panel) =>
       messages.evaluateAll((all) => all.map((each) => each.getAttribute('transform')));
     const calm = await places(panel);
-    await page.getByLabel('Speed').selectOption('0.1');
-    await panel.button('Play').click();
+    await panel.play(0.1);
     await panel.button('Pause').waitFor();
     const looks = await seen();
     const steps = new Set(looks.map(({ step }) => step)).size;

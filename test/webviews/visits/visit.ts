@@ -122,8 +122,7 @@ export class Visit<C extends PanelContract> {
       case 'enter':
         return (await control()).press('Enter');
       case 'press':
-        for (const key of name.split(' ')) await page.keyboard.press(key);
-        return;
+        return this.panel.press(name);
       case 'fill':
         return (await control()).fill(value);
       case 'choose':
@@ -150,8 +149,7 @@ export class Visit<C extends PanelContract> {
       case 'draw':
         return expectPicture(`${value}.txt`, await (await control()).evaluate(markupOf));
       case 'audit':
-        await this.panel.expectAccessibleInThemes(name || 'html');
-        return this.panel.expectNoSidewaysScroll();
+        return this.panel.audit(name || 'html');
       default:
         throw new Error(`Nobody knows how to "${action}".`);
     }
