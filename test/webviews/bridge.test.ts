@@ -24,11 +24,6 @@ window.ask = (method, params, options) => {
 };
 `;
 
-interface Answer {
-  readonly result?: unknown;
-  readonly error?: string;
-}
-
 describe('the bridge', () => {
   let browser: Browser;
   let script: string;
@@ -37,15 +32,10 @@ describe('the bridge', () => {
   before(async () => {
     browser = await launchChromium();
     const resolveDir = fileURLToPath(new URL('../../webviews/kit/', import.meta.url));
-    const { outputFiles } = await esbuild.build({
-      stdin: { contents: SCRIPT, resolveDir, loader: 'ts' },
-      bundle: true,
-      format: 'iife',
-      // For scripts/mutants.ts.
-      sourcemap: 'inline',
-      write: false,
-    });
-    script = outputFiles[0]?.text ?? '';
+    const stdin = { contents: SCRIPT, resolveDir, loader: 'ts' } as const;
+    // The source map is for scripts/mutants.ts.
+    const built = await esbuild.build({ stdin, bundle: true, format: 'iife', sourcemap: 'inline', write: false });
+    script = built.outputFiles[0]!.text;
   });
   after(() => browser.close());
   beforeEach(async () => {
@@ -60,191 +50,115 @@ describe('the bridge', () => {
   });
   afterEach(() => page.close());
 
-  const sent = (): Promise<unknown> => page.evaluate('sent');
-  const answers = (): Promise<readonly Answer[]> => page.evaluate('answers');
+  const list = (name: 'sent' | 'kept' | 'answers') => page.evaluate<unknown[]>(name);
+  const last = async (name: 'sent' | 'kept') => (await list(name)).at(-1);
   const state = (): Promise<unknown> => page.evaluate('bridge.state.value');
-  const fault = (): Promise<string | null> => page.evaluate('bridge.fault.value');
+  const fault = (): Promise<string> => page.evaluate('String(bridge.fault.value)');
+  const lastError = (): Promise<string> => page.evaluate('answers.at(-1).error');
   /** Resolves when the page has handled the message. */
   const receive = (message: unknown): Promise<unknown> =>
     page.evaluate(`new Promise((done) => {
       addEventListener('message', () => queueMicrotask(done), { once: true });
       postMessage(${JSON.stringify(message)});
     })`);
-  const ready = (): Promise<unknown> =>
-    receive({ kind: 'state', version: PROTOCOL_VERSION, revision: 7, state: { count: 1 }, restore: { saved: 1 } });
+  const FIRST = { kind: 'state', version: PROTOCOL_VERSION, revision: 7, state: { count: 1 }, restore: { saved: 1 } };
+  const READY = { kind: 'ready', version: PROTOCOL_VERSION, knows: undefined };
+  const kept = (saved: number, look?: object) => ({ saved, look, page: 'P' });
 
-  it("gets the panel's layout from the extension, and reports changes", async () => {
+  it("reports that it is ready, receives the state and the panel's layout, and reports changes of the layout", async () => {
     const [before, now] = [{ wide: false }, { wide: true }];
-    await receive({
-      kind: 'state',
-      version: PROTOCOL_VERSION,
-      revision: 7,
-      state: { count: 1 },
-      restore: { saved: 1 },
-      look: before,
-    });
-    assert.deepEqual(await page.evaluate('bridge.look'), before);
+    assert.deepEqual([await list('sent'), await state()], [[READY], null]);
+    await receive({ ...FIRST, look: before });
+    assert.deepEqual([await state(), await page.evaluate('bridge.look')], [{ count: 1 }, before]);
     await page.evaluate(`bridge.remember(${JSON.stringify(now)})`);
-    assert.deepEqual((await page.evaluate<unknown[]>('sent')).at(-1), { kind: 'arranged', look: now });
+    assert.deepEqual(await last('sent'), { kind: 'arranged', look: now });
     // This one was sent before the extension knew about it.
-    await receive({
-      kind: 'state',
-      version: PROTOCOL_VERSION,
-      revision: 7,
-      state: { count: 2 },
-      restore: { saved: 2 },
-      look: before,
-    });
+    await receive({ ...FIRST, state: { count: 2 }, restore: { saved: 2 }, look: before });
     assert.deepEqual(await page.evaluate('bridge.look'), now);
-    assert.deepEqual(await page.evaluate('kept'), [
-      { saved: 1, look: before, page: 'P' },
-      { saved: 1, look: now, page: 'P' },
-      { saved: 2, look: now, page: 'P' },
-    ]);
-  });
-
-  it('reports that it is ready, and receives the state', async () => {
-    assert.deepEqual(await sent(), [{ kind: 'ready', version: PROTOCOL_VERSION, knows: undefined }]);
-    assert.equal(await state(), null);
-    await ready();
-    assert.deepEqual(await state(), { count: 1 });
-    assert.deepEqual(await page.evaluate('kept'), [{ saved: 1, look: undefined, page: 'P' }]);
+    assert.deepEqual(await list('kept'), [kept(1, before), kept(1, now), kept(2, now)]);
   });
 
   it('shows the state in its page, unless the page is shown again', async () => {
-    const first = {
-      kind: 'state',
-      version: PROTOCOL_VERSION,
-      revision: 3,
-      state: { count: 1 },
-      restore: { saved: 1 },
-      look: { wide: true },
-    };
-    const load = async (earlier: unknown): Promise<void> => {
+    const first = JSON.stringify({ ...FIRST, look: { wide: true } });
+    const load = async (earlier: unknown): Promise<unknown> => {
       await page.reload();
-      await page.evaluate(
-        `document.body.innerHTML = ${JSON.stringify(`<script type="application/json" id="state">${JSON.stringify(first)}</script>`)}`,
-      );
-      await page.addScriptTag({
-        content: script.replace('window.kept = []', `window.kept = [${JSON.stringify(earlier)}]`),
-      });
+      await page.evaluate(`document.body.innerHTML = '<script type="application/json" id="state">${first}</script>'`);
+      const content = script.replace('window.kept = []', `window.kept = [${JSON.stringify(earlier)}]`);
+      await page.addScriptTag({ content });
+      return [await state(), await list('sent')];
     };
-    await load({ saved: 0, page: 'of an earlier window' });
-    assert.deepEqual(await state(), { count: 1 });
+    assert.deepEqual(await load({ saved: 0, page: 'of an earlier window' }), [{ count: 1 }, [{ ...READY, knows: 7 }]]);
     assert.deepEqual(await page.evaluate('bridge.look'), { wide: true });
-    assert.deepEqual(await sent(), [{ kind: 'ready', version: PROTOCOL_VERSION, knows: 3 }]);
-    await load((await page.evaluate<readonly unknown[]>('kept')).at(-1));
-    assert.equal(await state(), null);
-    assert.deepEqual(await sent(), [{ kind: 'ready', version: PROTOCOL_VERSION, knows: undefined }]);
+    assert.deepEqual(await load(await last('kept')), [null, [READY]]);
   });
 
-  it('matches answers to requests', async () => {
-    await ready();
-    await page.evaluate('ask("name", null); ask("add", { by: 2 })');
+  it('matches answers and errors to requests, and shows a result that is a state', async () => {
+    await receive(FIRST);
+    await page.evaluate('ask("name", null); ask("add", { by: 2 }); ask("add", { by: 9 })');
     await receive({ kind: 'response', id: 2, revision: 8, result: { count: 3 }, restore: { saved: 2 } });
+    await receive({ kind: 'error', id: 3, message: 'Full.' });
     await receive({ kind: 'response', id: 1, result: 'counter' });
-    assert.deepEqual(await answers(), [{ result: { count: 3 } }, { result: 'counter' }]);
-    assert.deepEqual(await state(), { count: 3 }, 'a result that is a state is shown');
-    assert.deepEqual(await page.evaluate('kept'), [
-      { saved: 1, look: undefined, page: 'P' },
-      { saved: 2, look: undefined, page: 'P' },
-    ]);
+    assert.deepEqual(await list('answers'), [{ result: { count: 3 } }, { error: 'Full.' }, { result: 'counter' }]);
+    assert.deepEqual([await state(), await list('kept')], [{ count: 3 }, [kept(1), kept(2)]]);
   });
 
   it('reports the state that it knows, and applies changes to it', async () => {
-    await ready();
+    const change = (id: number, to: number) => ({ kind: 'change', id, change: { parts: [['count', { to }]] } });
+    await receive(FIRST);
     await page.evaluate('ask("add", { by: 2 })');
-    assert.deepEqual((await page.evaluate<readonly unknown[]>('sent')).at(-1), {
-      kind: 'request',
-      id: 1,
-      method: 'add',
-      params: { by: 2 },
-      knows: 7,
-    });
-    await receive({
-      kind: 'change',
-      id: 1,
-      revision: 8,
-      change: { parts: [['count', { to: 3 }]] },
-      restore: { saved: 2 },
-    });
-    assert.deepEqual(await answers(), [{ result: { count: 3 } }]);
-    assert.deepEqual(await state(), { count: 3 });
-    assert.deepEqual((await page.evaluate<readonly unknown[]>('kept')).at(-1), {
-      saved: 2,
-      look: undefined,
-      page: 'P',
-    });
+    assert.deepEqual(await last('sent'), { kind: 'request', id: 1, method: 'add', params: { by: 2 }, knows: 7 });
+    await receive({ ...change(1, 3), revision: 8, restore: { saved: 2 } });
+    assert.deepEqual(await list('answers'), [{ result: { count: 3 } }]);
+    assert.deepEqual([await state(), await last('kept')], [{ count: 3 }, kept(2)]);
     await page.evaluate('ask("add", { by: 0 }, { timeout: 1 })');
     await page.clock.runFor(2);
     // Nobody waits for this one anymore, so the page doesn't know it, and the next answer will be complete.
-    await receive({ kind: 'change', id: 2, revision: 9, change: { parts: [['count', { to: 4 }]] } });
+    await receive({ ...change(2, 4), revision: 9 });
     await page.evaluate('ask("add", { by: 0 })');
-    assert.deepEqual((await page.evaluate<readonly unknown[]>('sent')).at(-1), {
-      kind: 'request',
-      id: 3,
-      method: 'add',
-      params: { by: 0 },
-      knows: 8,
-    });
+    assert.deepEqual(await last('sent'), { kind: 'request', id: 3, method: 'add', params: { by: 0 }, knows: 8 });
   });
 
-  it('rejects with the message of an error reply', async () => {
-    await page.evaluate('ask("add", { by: 2 })');
-    await receive({ kind: 'error', id: 1, message: 'It is full.' });
-    assert.deepEqual(await answers(), [{ error: 'It is full.' }]);
-  });
+  const CANCELLED = [
+    READY,
+    { kind: 'request', id: 1, method: 'name', params: null, knows: undefined },
+    { kind: 'cancel', id: 1 },
+  ];
 
   it("gives up on an answer that doesn't come, and drops it if it comes late", async () => {
     await page.evaluate('ask("name", null, { timeout: 2000 })');
     await page.clock.runFor(2_001);
-    assert.match((await answers())[0]?.error ?? '', /within 2 seconds/);
     await receive({ kind: 'response', id: 1, result: 'late' });
-    assert.equal((await answers()).length, 1);
-    assert.deepEqual(await sent(), [
-      { kind: 'ready', version: PROTOCOL_VERSION, knows: undefined },
-      { kind: 'request', id: 1, method: 'name', params: null, knows: undefined },
-      { kind: 'cancel', id: 1 },
-    ]);
+    assert.match(await lastError(), /within 2 seconds/);
+    assert.deepEqual(await list('sent'), CANCELLED);
   });
 
-  it('cancels', async () => {
-    await page.evaluate(
-      'window.controller = new AbortController(); ask("name", null, { signal: controller.signal }); controller.abort()',
-    );
-    assert.match((await answers())[0]?.error ?? '', /abort/i);
-    assert.deepEqual((await page.evaluate<readonly unknown[]>('sent')).at(-1), { kind: 'cancel', id: 1 });
-    await page.evaluate('ask("name", null, { signal: controller.signal })');
-    assert.equal(
-      (await page.evaluate<readonly unknown[]>('sent')).length,
-      3,
-      'nothing is sent that was cancelled before',
-    );
+  it('cancels, and sends nothing that was cancelled before', async () => {
+    await page.evaluate('window.asking = new AbortController(); ask("name", null, asking); asking.abort()');
+    assert.match(await lastError(), /abort/i);
+    await page.evaluate('ask("name", null, asking)');
+    assert.deepEqual(await list('sent'), CANCELLED);
   });
 
-  it('shows nothing that violates the contract', async () => {
-    await ready();
-    await receive({ kind: 'state', version: PROTOCOL_VERSION, revision: 7, state: { count: 'many' } });
+  it('shows nothing that violates the contract, until a sound state arrives', async () => {
+    await receive(FIRST);
+    await receive({ ...FIRST, state: { count: 'many' } });
     assert.deepEqual(await state(), { count: 1 });
-    assert.match((await fault()) ?? '', /at count/);
+    assert.match(await fault(), /at count/);
     await receive({ kind: 'gossip' });
-    assert.match((await fault()) ?? '', /does not understand/);
+    assert.match(await fault(), /does not understand/);
     await page.evaluate('ask("name", null)');
     await receive({ kind: 'response', id: 1, result: 42 });
-    assert.match((await answers())[0]?.error ?? '', /can't be shown/);
-    await ready();
-    assert.equal(await fault(), null, 'a sound state mends it');
+    assert.match(await lastError(), /can't be shown/);
+    await receive(FIRST);
+    assert.equal(await fault(), 'null');
   });
 
-  it('reports another version of the extension', async () => {
-    await receive({ kind: 'state', version: PROTOCOL_VERSION + 1, revision: 7, state: { count: 1 } });
-    assert.equal(await state(), null);
-    assert.match((await fault()) ?? '', /another version/);
-  });
-
-  it("reports an extension that doesn't answer", async () => {
+  it("reports an extension that doesn't answer, or has another version", async () => {
     await page.clock.runFor(10_001);
-    assert.match((await fault()) ?? '', /does not answer/);
+    assert.match(await fault(), /does not answer/);
+    await receive({ ...FIRST, version: PROTOCOL_VERSION + 1 });
+    assert.equal(await state(), null);
+    assert.match(await fault(), /another version/);
   });
 
   it('ignores frames inside the page', async () => {
@@ -255,7 +169,6 @@ describe('the bridge', () => {
       frame.srcdoc = '<script>parent.postMessage({ kind: "state", version: ${PROTOCOL_VERSION}, state: { count: 666 } }, "*")</' + 'script>';
       document.body.append(frame);
     })`);
-    assert.equal(await state(), null);
-    assert.equal(await fault(), null);
+    assert.deepEqual([await state(), await fault()], [null, 'null']);
   });
 });

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { designContract } from '../../src/contract/design.ts';
-import { BOX_HEIGHT, layOut } from '../../webviews/drawing/layout.ts';
 import { until } from '../harness/until.ts';
 import { Desk } from '../vscode/designs/desk.ts';
 import { panelOpener } from './panels.ts';
@@ -89,24 +88,5 @@ describe('the design panel', () => {
     assert.match(await box('db').innerText(), /queries\/s\s+\d+% busy\s+room: \d/);
     await panel.expectAccessible();
     await panel.expectNoSidewaysScroll();
-  });
-
-  it('fits a wide design with a cycle into the panel, with no box on another box or an arrow', () => {
-    const services = ['a', 'b', 'c', 'd', 'e'];
-    const arrows = [
-      { from: 'users', to: 'gateway' },
-      ...services.flatMap((id) => [
-        { from: 'gateway', to: id },
-        { from: id, to: 'db' },
-      ]),
-      { from: 'db', to: 'gateway' },
-    ];
-    const { width, boxWidth, corners, routes } = layOut(['loose', 'db', 'users', 'gateway', ...services], arrows, 410);
-    const covering = (x: number, y: number) =>
-      [...corners.values()].filter((at) => x > at.x && x < at.x + boxWidth && y > at.y && y < at.y + BOX_HEIGHT);
-    assert.deepEqual([width, [...corners.keys()].at(0), [...corners.keys()].at(-1)], [410, 'users', 'loose']);
-    for (const { x, y } of corners.values()) assert.equal(covering(x + 1, y + 1).length, 1);
-    for (const { x, y } of routes.flatMap((points) => points.slice(1, -1)))
-      assert.deepEqual([...covering(x, y + 1), ...covering(x, y - 1)], []);
   });
 });

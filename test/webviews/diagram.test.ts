@@ -1,22 +1,8 @@
-/**
- * The diagram frame alone. Under the lesson's policy, it has to draw the same as mermaid does without any restrictions.
- */
+/** Under the lesson's policy, the diagram frame has to draw the same as mermaid does without any restrictions. */
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
-import * as v from 'valibot';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
-import { DrawReply, type DrawRequest } from '../../webviews/diagram/messages.ts';
-
-declare global {
-  interface Window {
-    /** In the page: the port that leads to the frame's script. */
-    diagrams: MessagePort;
-  }
-}
-
-const strict = "default-src 'none'; script-src 'nonce-n'; style-src 'nonce-n'";
-const permissive = "default-src 'none'; script-src 'nonce-n'; style-src 'unsafe-inline'";
+import { draw, openFrame } from './diagram-frame.ts';
 
 const diagrams: Readonly<Record<string, string>> = {
   sequence: `sequenceDiagram
@@ -51,11 +37,8 @@ const diagrams: Readonly<Record<string, string>> = {
     second :after a, 20d`,
 };
 
-const theme = {
-  dark: false,
-  fontFamily: 'monospace',
-  colors: { primaryColor: '#ffffff', primaryTextColor: '#000000', lineColor: '#333333' },
-};
+/** Style attributes that a script sets are in the browser's notation: `rgb(0, 0, 0)` for `#000`. */
+const withoutNotation = (svg: string): string => svg.replace(/ style="[^"]*"/g, '');
 
 describe('the diagram frame', () => {
   let browser: Browser;
@@ -64,8 +47,8 @@ describe('the diagram frame', () => {
 
   before(async () => {
     browser = await launchChromium();
-    strictPage = await openFrame(browser, strict);
-    permissivePage = await openFrame(browser, permissive);
+    strictPage = await openFrame(browser, "'nonce-n'");
+    permissivePage = await openFrame(browser);
   });
   after(() => browser.close());
 
@@ -89,43 +72,3 @@ describe('the diagram frame', () => {
     assert.match(reply.message, /line 3/);
   });
 });
-
-/** A page under the policy with the frame's script in it. */
-async function openFrame(browser: Browser, policy: string): Promise<Page> {
-  const page = await browser.newPage();
-  await page.setContent(`<!doctype html><meta http-equiv="Content-Security-Policy" content="${policy}">`);
-  await page.evaluate(
-    (code) => {
-      const script = document.createElement('script');
-      script.nonce = 'n';
-      script.textContent = code;
-      document.head.append(script);
-      const { port1, port2 } = new MessageChannel();
-      window.postMessage(null, '*', [port2]);
-      window.diagrams = port1;
-    },
-    await readFile(new URL('../../dist/webviews/diagram.js', import.meta.url), 'utf8'),
-  );
-  return page;
-}
-
-async function draw(page: Page, source: string): Promise<DrawReply> {
-  const request: DrawRequest = { id: 1, source, theme };
-  const reply = await page.evaluate(
-    (message) =>
-      new Promise<unknown>((resolve) => {
-        window.diagrams.onmessage = ({ data }) => resolve(data);
-        window.diagrams.postMessage(message);
-      }),
-    request,
-  );
-  return v.parse(DrawReply, reply);
-}
-
-/**
- * Style attributes set by script are in the browser's notation, `rgb(0, 0, 0)` for `#000`. Positions and sizes are left
- * out.
- */
-function withoutNotation(svg: string): string {
-  return svg.replace(/ style="[^"]*"/g, '');
-}

@@ -1,13 +1,11 @@
 /** Exported sequence diagrams in mermaid itself, inside the frame in which lessons draw. */
 import assert from 'node:assert/strict';
-import { readFile } from 'node:fs/promises';
 import type { Browser, Page } from 'playwright-core';
-import * as v from 'valibot';
 import { launchChromium } from '../../scripts/lib/chromium.ts';
 import { toMermaid } from '../../src/sessions/export/mermaid.ts';
 import { raftSimulation } from '../../src/simulations/raft/definition.ts';
-import { DrawReply } from '../../webviews/diagram/messages.ts';
 import { excerptOf, renamed } from '../sessions/export/excerpts.ts';
+import { draw, openFrame } from './diagram-frame.ts';
 
 /** Everything that has a meaning for Mermaid somewhere. */
 const NAMES = [
@@ -35,40 +33,18 @@ describe('exported sequence diagrams', () => {
 
   before(async () => {
     browser = await launchChromium();
-    page = await browser.newPage();
-    await page.setContent('<!doctype html><title>diagrams</title>');
-    const code = await readFile(new URL('../../dist/webviews/diagram.js', import.meta.url), 'utf8');
-    await page.addScriptTag({ content: code });
-    await page.evaluate(() => {
-      const { port1, port2 } = new MessageChannel();
-      window.postMessage(null, '*', [port2]);
-      window.diagrams = port1;
-    });
+    page = await openFrame(browser);
   });
   after(() => browser.close());
 
   /** The texts of the drawing, in order. @throws where mermaid can't read the diagram */
   async function textsOf(source: string): Promise<string[]> {
-    const theme = { dark: false, fontFamily: 'monospace', colors: {} };
-    const reply = v.parse(
-      DrawReply,
-      await page.evaluate(
-        (message) =>
-          new Promise<unknown>((resolve) => {
-            window.diagrams.onmessage = ({ data }) => resolve(data);
-            window.diagrams.postMessage(message);
-          }),
-        { id: 1, source, theme },
-      ),
-    );
+    const reply = await draw(page, source);
     assert.ok(reply.kind === 'drawn', reply.kind === 'failed' ? `${reply.message}\n${source}` : '');
-    return page.evaluate(
-      (svg) =>
-        [...new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text')].map(
-          (text) => text.textContent?.trim() ?? '',
-        ),
-      reply.svg,
-    );
+    return page.evaluate((svg) => {
+      const texts = new DOMParser().parseFromString(svg, 'image/svg+xml').querySelectorAll('text');
+      return [...texts].map(({ textContent }) => textContent.trim());
+    }, reply.svg);
   }
 
   it('are drawn, with every fault', async () => {

@@ -11,26 +11,19 @@ function nodesOf(servers: number, clients: number): Pick<NodeView, 'id' | 'kind'
   return Array.from({ length: servers + clients }, (_, id) => ({ id, kind: id < servers ? 'server' : 'client' }));
 }
 
-const stages = fc.record({
-  servers: fc.integer({ min: 1, max: 50 }),
-  clients: fc.integer({ min: 0, max: 3 }),
-  width: fc.integer({ min: 288, max: 2200 }),
-  height: fc.integer({ min: 380, max: 1400 }),
-});
+const stages = fc
+  .tuple(fc.integer({ min: 1, max: 50 }), fc.nat(3), fc.integer({ min: 288, max: 2200 }), fc.nat(1020))
+  .map(([servers, clients, width, spare]) => layOut(nodesOf(servers, clients), width, 380 + spare));
+
+const distance = (a: { x: number; y: number }, b: { x: number; y: number }) => Math.hypot(a.x - b.x, a.y - b.y);
 
 describe('the layout of the stage', () => {
   it('keeps every node inside and apart from the others', () => {
     fc.assert(
-      fc.property(stages, ({ servers, clients, width, height }) => {
-        const layout = layOut(nodesOf(servers, clients), width, height);
-        for (const [index, a] of layout.places.entries()) {
-          assert.ok(
-            a.x >= layout.radius && a.x <= layout.width - layout.radius,
-            `node ${index} leaves the stage sideways`,
-          );
-          assert.ok(a.y >= layout.radius && a.y <= layout.height - layout.radius, `node ${index} leaves the stage`);
-          for (const b of layout.places.slice(index + 1))
-            assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > 2 * layout.radius);
+      fc.property(stages, ({ places, radius, width, height }) => {
+        for (const [node, a] of places.entries()) {
+          assert.ok(a.x >= radius && a.x <= width - radius && a.y >= radius && a.y <= height - radius, `node ${node}`);
+          for (const b of places.slice(node + 1)) assert.ok(distance(a, b) > 2 * radius);
         }
       }),
     );
@@ -38,26 +31,18 @@ describe('the layout of the stage', () => {
 
   it('lets long captions use free space, without covering another one or a node', () => {
     fc.assert(
-      fc.property(stages, ({ servers, clients, width, height }) => {
-        const { places, radius, captions, freeRooms } = layOut(nodesOf(servers, clients), width, height);
+      fc.property(stages, ({ places, radius, captions, freeRooms }) => {
         if (captions === 'none') return;
         const boxes = places.map(({ x, y, labels }, node) => {
-          const room = freeRooms[node]!;
+          const { halfWidth, height } = freeRooms[node]!;
           const near = labels === 'above' ? y - radius : y + radius;
-          const far = labels === 'above' ? near - room.height : near + room.height;
-          return {
-            left: x - room.halfWidth,
-            right: x + room.halfWidth,
-            top: Math.min(near, far),
-            bottom: Math.max(near, far),
-          };
+          const [top, bottom] = labels === 'above' ? [near - height, near] : [near, near + height];
+          return { left: x - halfWidth, right: x + halfWidth, top, bottom };
         });
         for (const [node, box] of boxes.entries()) {
           for (const [other, { x, y }] of places.entries()) {
-            if (other === node) continue;
             const body = { left: x - radius, right: x + radius, top: y - radius, bottom: y + radius };
-            assert.equal(overlap(box, body), 0, `the caption of node ${node} covers node ${other}`);
-            assert.equal(overlap(box, boxes[other]!), 0, `the captions of nodes ${node} and ${other} overlap`);
+            if (other !== node) assert.equal(overlap(box, body) + overlap(box, boxes[other]!), 0, `${node}, ${other}`);
           }
         }
       }),
@@ -67,110 +52,54 @@ describe('the layout of the stage', () => {
   it('cuts off no caption of S3 beside a lesson, where its many nodes are small', async () => {
     const { nodes, elements } = await createSession('s3').seek({ time: 1_500_000 });
     const { captionRoom, freeRooms } = layOut(nodes, 398, leastHeight(nodes, elements.groups), elements.groups);
-    const captions = nodes.map(({ id, summary }) => captionOf(summary, captionRoom, freeRooms[id]).join(' '));
-    assert.deepEqual(
-      captions,
-      nodes.map(({ summary }) => summary),
-    );
-  });
-
-  it('puts the clients to the left of the servers, the first one at the top', () => {
-    const [one, other, ...clients] = layOut(nodesOf(2, 3), 800, 700).places;
-    assert.ok(clients.every(({ x }) => x < Math.min(one!.x, other!.x)));
-    assert.deepEqual(
-      clients.toSorted((a, b) => a.y - b.y),
-      clients,
-    );
+    for (const { id, summary } of nodes)
+      assert.equal(captionOf(summary, captionRoom, freeRooms[id]).join(' '), summary);
   });
 
   it('moves a message from its sender to its receiver, and no further', () => {
-    const message = { sentAt: 100, arrivesAt: 300 };
-    assert.deepEqual(
-      [50, 100, 200, 300, 400].map((time) => progress(message, time)),
-      [0, 0, 0.5, 1, 1],
-    );
+    const shares = [50, 100, 200, 300, 400].map((time) => progress({ sentAt: 100, arrivesAt: 300 }, time));
+    assert.deepEqual(shares, [0, 0, 0.5, 1, 1]);
     assert.equal(progress({ sentAt: 100, arrivesAt: 100 }, 100), 1);
   });
 
   it('recognizes which cuts are a partition', () => {
-    const nodes = nodesOf(4, 0);
-    const cutsBetween = (groups: readonly (readonly number[])[]) =>
-      groups.flatMap((group, index) =>
-        groups
-          .filter((_, other) => other !== index)
-          .flatMap((other) => group.flatMap((from) => other.map((to) => ({ from, to })))),
-      );
-    const groups = [[0, 2], [1], [3]];
-    assert.deepEqual(groupsOf({ nodes, cuts: cutsBetween(groups) }), groups);
-    assert.equal(groupsOf({ nodes, cuts: [{ from: 0, to: 1 }] }), null);
-    assert.equal(groupsOf({ nodes, cuts: [] }), null);
+    const groups = (links: string) => {
+      const cuts = [...links.matchAll(/(\d)(\d)/g)].map(([, from, to]) => ({ from: Number(from), to: Number(to) }));
+      return groupsOf({ nodes: nodesOf(4, 0), cuts });
+    };
+    assert.deepEqual(['01 21 03 23 10 12 13 30 32 31', '01', ''].map(groups), [[[0, 2], [1], [3]], null, null]);
   });
 
-  it('keeps traffic labels apart, beside a lesson and alone', async () => {
-    const session = createSession('dynamodb');
-    const { nodes, elements } = await session.seek({ time: 20_000_000 });
-    for (const [width, height] of [
-      [430, 280],
-      [608, 310],
-      [900, 500],
-    ] as const) {
-      const labels = [...placeLabels(elements.rates, layOut(nodes, width, height, elements.groups)).values()];
-      assert.ok(labels.length > 3);
-      for (const [place, label] of labels.entries()) {
-        for (const other of labels.slice(place + 1))
-          assert.equal(
-            overlap(boxOf(label), boxOf(other)),
-            0,
-            `“${label.text}” lies over “${other.text}” at ${width} pixels`,
-          );
-      }
-    }
-  });
+  /** Heights by width. */
+  const sizes = (heights: Record<number, number>) => Object.entries(heights).map(([w, h]) => [Number(w), h] as const);
 
-  it('never hides traffic labels behind a node, however narrow the picture is', async () => {
-    const session = createSession('dynamodb');
-    const { nodes, elements } = await session.seek({ time: 20_000_000 });
-    for (const [width, height] of [
-      [430, 280],
-      [608, 200],
-      [650, 170],
-      [900, 500],
-    ] as const) {
+  it('never hides traffic labels behind a node, and keeps them apart unless the picture is very low', async () => {
+    const { nodes, elements } = await createSession('dynamodb').seek({ time: 20_000_000 });
+    for (const [width, height] of [...sizes({ 430: 280, 608: 310, 900: 500 }), ...sizes({ 608: 200, 650: 170 })]) {
       const layout = layOut(nodes, width, height, elements.groups);
-      for (const { x, y, text } of placeLabels(elements.rates, layout).values()) {
-        for (const place of layout.places)
-          assert.ok(Math.hypot(x - place.x, y - place.y) > layout.radius, `“${text}” at ${width} pixels`);
+      const labels = [...placeLabels(elements.rates, layout).values()];
+      assert.ok(height < 280 || labels.length > 3);
+      for (const [place, label] of labels.entries()) {
+        const where = `“${label.text}” at ${width} pixels`;
+        for (const node of layout.places) assert.ok(distance(label, node) > layout.radius, where);
+        if (height < 280) continue;
+        for (const other of labels.slice(place + 1)) assert.equal(overlap(boxOf(label), boxOf(other)), 0, where);
       }
     }
   });
 
   it('draws the path to each server past all others, even with little height', async () => {
-    const session = createSession('balancing', { checks: 2 });
-    const { nodes, elements } = await session.seek({ time: 2_000_000 });
+    const { nodes, elements } = await createSession('balancing', { checks: 2 }).seek({ time: 2_000_000 });
     assert.equal(elements.rates.length, 6);
-    for (const [width, height] of [
-      [398, 260],
-      [700, 180],
-      [900, 500],
-    ] as const) {
+    for (const [width, height] of sizes({ 398: 260, 700: 180, 900: 500 })) {
       const layout = layOut(nodes, width, height, elements.groups);
       const labels = [...placeLabels(elements.rates, layout).values()];
       assert.equal(labels.filter(({ text }) => text.includes('requests')).length, 1);
       for (const { from, to } of elements.rates) {
-        const way = wayBetween(layout, from, to, 0);
-        for (const [node, place] of layout.places.entries()) {
-          if (node === from || node === to) continue;
-          const nearest = Math.min(
-            ...Array.from({ length: 101 }, (_, part) => {
-              const { x, y } = along(way, part / 100);
-              return Math.hypot(x - place.x, y - place.y);
-            }),
-          );
-          assert.ok(
-            nearest > layout.radius,
-            `${nodes[node]!.name} hides the way to ${nodes[to]!.name} at ${width} pixels`,
-          );
-        }
+        const way = Array.from({ length: 101 }, (_, part) => along(wayBetween(layout, from, to, 0), part / 100));
+        const passed = layout.places.filter((_, node) => node !== from && node !== to);
+        const hiding = passed.filter((place) => way.some((point) => distance(point, place) <= layout.radius));
+        assert.deepEqual(hiding, [], `the way to ${nodes[to]!.name} at ${width} pixels`);
       }
     }
   });

@@ -21,28 +21,12 @@ const PALETTE = { ...Object.fromEntries(INKS.map((ink, place) => [ink, COLORS[pl
 /** One of everything. */
 const history = historyOf(
   3,
-  [
-    { time: 0, kind: 'start', node: 0 },
-    { time: 0, kind: 'start', node: 1 },
-    { time: 100_000, kind: 'timer', node: 0 },
-    { time: 100_000, kind: 'note', node: 0, cause: 2, label: 'a becomes <leader> of a long term' },
-    { time: 100_000, kind: 'send', node: 0, cause: 2, to: 1, arrives: 300_000, label: 'ping' },
-    { time: 100_000, kind: 'send', node: 0, cause: 2, to: 2, arrives: 400_000, label: 'ping' },
-    { time: 100_000, kind: 'lose', node: 0, cause: 5 },
-    { time: 200_000, kind: 'note', node: 0, label: 'syncs' },
-    { time: 200_000, kind: 'send', node: 0, cause: 7, to: 0, arrives: 260_000, label: 'self' },
-    { time: 260_000, kind: 'deliver', node: 0, cause: 8 },
-    { time: 300_000, kind: 'deliver', node: 1, cause: 4 },
-    { time: 300_000, kind: 'send', node: 1, cause: 10, to: 0, arrives: 380_000, label: 'pong' },
-    { time: 320_000, kind: 'pause', node: 2 },
-    { time: 380_000, kind: 'deliver', node: 0, cause: 11 },
-    { time: 380_000, kind: 'send', node: 0, cause: 13, to: 2, arrives: 800_000, label: 'ping' },
-    { time: 400_000, kind: 'crash', node: 1 },
-    { time: 420_000, kind: 'partition', node: -1 },
-    { time: 460_000, kind: 'resume', node: 2 },
-    { time: 520_000, kind: 'heal', node: -1 },
-    { time: 540_000, kind: 'restart', node: 1 },
-  ],
+  `0 start 0; 0 start 1; 100ms timer 0; 100ms note 0 ^2 a becomes <leader> of a long term
+  100ms send 0 ^2 >1 @300ms ping; 100ms send 0 ^2 >2 @400ms ping; 100ms lose 0 ^5
+  200ms note 0 syncs; 200ms send 0 ^7 >0 @260ms self; 260ms deliver 0 ^8
+  300ms deliver 1 ^4; 300ms send 1 ^10 >0 @380ms pong; 320ms pause 2
+  380ms deliver 0 ^11; 380ms send 0 ^13 >2 @800ms ping
+  400ms crash 1; 420ms partition -1; 460ms resume 2; 520ms heal -1; 540ms restart 1`,
   {
     roles: [
       { event: 0, node: 0, role: 'candidate', badge: 'C' },
@@ -129,18 +113,11 @@ describe('the files in pictures/', () => {
   });
 
   it('place nodes, captions, links and traffic on stages of every size', () => {
+    const plain = [1, 2, 1, 3, 5, 9, 9, 19, 48].map((servers, at) =>
+      members(servers, [0, 0, 1, 0, 2, 0, 1, 1, 2][at]!),
+    );
     const stages: [Member[], Group[]][] = [
-      ...[
-        [1, 0],
-        [2, 0],
-        [1, 1],
-        [3, 0],
-        [5, 2],
-        [9, 0],
-        [9, 1],
-        [19, 1],
-        [48, 2],
-      ].map(([servers, clients]): [Member[], Group[]] => [members(servers!, clients!), []]),
+      ...plain.map((nodes): [Member[], Group[]] => [nodes, []]),
       [members(3, 3), groups([0, 3], [1, 4], [2, 5])],
       [members(6, 1), groups([0, 1, 2, 3, 4], [5], [])],
       [members(7, 4), groups([0, 1, 2], [3])],

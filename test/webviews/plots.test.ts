@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { plotsContract, type PlotsState } from '../../src/contract/plots.ts';
-import { themeNames, type ThemeName } from './panel-page.ts';
 import { panelOpener } from './panels.ts';
 import { sweepReport } from './reports.ts';
 
@@ -13,58 +12,31 @@ const DONE: PlotsState = {
     points: ['election-timeout-max 150ms', 'election-timeout-max 200ms', 'election-timeout-max 300ms'],
     seeds: { first: 1, last: 2 },
   },
-  hasChanged: false,
+  hasChanged: true,
   complaint: null,
 };
-const BEGUN: PlotsState = { ...DONE, report: null, trials: null, expected: 0, progress: { done: 0, total: 0 } };
 
 describe('the plots panel', () => {
   const open = panelOpener();
 
-  async function show(state: PlotsState, view: { theme?: ThemeName; width?: number } = {}) {
-    const host = { shown: state };
-    const model = { state: async () => host.shown, restoreData: () => null, methods: {} as never };
-    return Object.assign(await open({ panel: 'plots', contract: plotsContract, model, ...view }), { host });
-  }
-
-  it('draws in the colors of the theme', async () => {
-    const { page, setTheme } = await show(DONE, { theme: 'light' });
-    const colors = () =>
-      page
-        .locator('.plot-picture svg')
-        .first()
-        .evaluate((svg) => {
-          const line = svg.querySelector('path[stroke^="var("]');
-          return [
-            getComputedStyle(svg).color,
-            getComputedStyle(svg).fill,
-            line === null ? '' : getComputedStyle(line).stroke,
-            getComputedStyle(document.body).color,
-          ];
-        });
-    const [light, lightFill, lightLine, lightText] = await colors();
-    assert.deepEqual([light, lightFill], [lightText, lightText]);
-    await setTheme('dark');
-    const [dark, , darkLine, darkText] = await colors();
-    assert.equal(dark, darkText);
-    assert.notEqual(dark, light);
-    assert.ok(darkLine?.startsWith('rgb') && lightLine?.startsWith('rgb'));
+  it('draws in the colors of the theme, is accessible in each of them, and fits a narrow panel', async () => {
+    let state = DONE;
+    const model = { state: async () => state, restoreData: () => null, methods: {} as never };
+    const panel = await open({ panel: 'plots', contract: plotsContract, model, width: 320 });
+    const plot = panel.page.locator('.plot-picture[tabindex="0"] svg').first();
+    for (const theme of ['dark', 'light'] as const) {
+      await panel.setTheme(theme);
+      const [text, line, ...own] = await plot.evaluate((svg) => {
+        const { stroke } = getComputedStyle(svg.querySelector('path[stroke^="var("]')!);
+        return [getComputedStyle(document.body).color, stroke, getComputedStyle(svg).color, getComputedStyle(svg).fill];
+      });
+      assert.deepEqual(own, [text, text]);
+      assert.match(line, /^rgb/);
+    }
+    await panel.audit();
+    state = { ...DONE, report: null, trials: null, expected: 0, progress: { done: 2, total: 6 } };
+    await panel.pushState();
+    await panel.sees('2 of 6 runs');
+    await panel.audit();
   });
-
-  for (const theme of themeNames) {
-    it(`is accessible, and fits a narrow panel: ${theme}`, async () => {
-      const { page, expectAccessible, expectNoSidewaysScroll, host, pushState } = await show(
-        { ...DONE, hasChanged: true },
-        { theme, width: 320 },
-      );
-      await page.getByRole('figure').first().waitFor();
-      await expectNoSidewaysScroll();
-      await page.locator('.plot-picture[tabindex="0"]').first().waitFor();
-      await expectAccessible();
-      host.shown = { ...BEGUN, progress: { done: 2, total: 6 } };
-      await pushState();
-      await page.getByText('2 of 6 runs').waitFor();
-      await expectAccessible();
-    });
-  }
 });

@@ -28,16 +28,8 @@ describe('the marks of messages', () => {
   it('are in the legend while they are in the picture, with the latest others', () => {
     const marks = new Marks(() => ({}), signal([]));
     const legendFor = (shown: string): string => marks.legendFor(new Set(shown)).join('');
-    assert.deepEqual(['ab', '', 'cde', 'a', 'f', 'b', 'gfedcba', ''].map(legendFor), [
-      'ab',
-      'ab',
-      'abcde',
-      'abcde',
-      'acdef',
-      'abdef',
-      'abcdefg',
-      'abcde',
-    ]);
+    const legends = ['ab', '', 'cde', 'a', 'f', 'b', 'gfedcba', ''].map(legendFor);
+    assert.deepEqual(legends, ['ab', 'ab', 'abcde', 'abcde', 'acdef', 'abdef', 'abcdefg', 'abcde']);
   });
 
   it('differ in more than color, however many there are', () => {

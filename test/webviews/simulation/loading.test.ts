@@ -61,7 +61,7 @@ describe('the loading of events', () => {
     mock.timers.enable({ apis: ['setTimeout'] });
     const requests = new Requests<SpaceTimePage>();
     const source = new HistorySource(({ from, count }) => requests.add(from, count));
-    const page = (from: number, branch: number) => pageOf([{ time: 0, kind: 'start', node: 0 }], { from, branch });
+    const page = (from: number, branch: number) => pageOf('0 start 0', { from, branch });
     const state = () => [
       source.history.columns.length,
       source.revision.value,
@@ -84,7 +84,7 @@ describe('the loading of events', () => {
     await requests.answer(page(0, 0));
     assert.deepEqual(state(), [0, 4, false, 5]);
     source.require({ nodes: 2, branch: 1, length: 5_000 });
-    await requests.answer(pageOf([], { branch: 1 }));
+    await requests.answer(pageOf('', { branch: 1 }));
     assert.deepEqual(
       requests.asked,
       [0, 1, 2, 2, 0, 0].map((from) => `2000 from ${from}`),

@@ -7,36 +7,20 @@ import { faultyHistory, historyOf } from './histories.ts';
 describe('past and future in the diagram', () => {
   it('follow lines and messages', () => {
     // n0 sends to n1, which then sends to n2; n2 does something before and after.
-    const { causality, columns } = historyOf(3, [
-      { time: 0, kind: 'start', node: 0 },
-      { time: 0, kind: 'start', node: 1 },
-      { time: 0, kind: 'start', node: 2 },
-      { time: 1, kind: 'send', node: 0, cause: 0, to: 1, arrives: 5 },
-      { time: 5, kind: 'deliver', node: 1, cause: 3 },
-      { time: 5, kind: 'send', node: 1, cause: 4, to: 2, arrives: 9 },
-      { time: 6, kind: 'timer', node: 2 },
-      { time: 9, kind: 'deliver', node: 2, cause: 5 },
-      { time: 9, kind: 'partition', node: -1 },
-    ]);
-    const reach = causality.reachOf(4)!;
-    assert.deepEqual([...reach.past], [2, 2, 0]);
-    assert.deepEqual([...reach.future], [2, 2, 2]);
-    assert.equal(reach.pastCount, 3);
-    assert.equal(reach.futureCount, 2);
-    assert.deepEqual(
-      Array.from({ length: 9 }, (_, id) => relationTo(reach, columns, id)),
-      ['past', 'past', 'apart', 'past', 'self', 'future', 'apart', 'future', 'apart'],
+    const { causality, columns } = historyOf(
+      3,
+      `0 start 0; 0 start 1; 0 start 2; 1 send 0 ^0 >1 @5; 5 deliver 1 ^3; 5 send 1 ^4 >2 @9
+      6 timer 2; 9 deliver 2 ^5; 9 partition -1`,
     );
+    const reach = causality.reachOf(4)!;
+    assert.deepEqual([...reach.past, reach.pastCount, ...reach.future, reach.futureCount], [2, 2, 0, 3, 2, 2, 2, 2]);
+    const relations = Array.from({ length: 9 }, (_, id) => relationTo(reach, columns, id));
+    assert.equal(relations.join(' '), 'past past apart past self future apart future apart');
     assert.equal(causality.reachOf(8), null);
   });
 
-  for (const [type, seed] of [
-    ['raft', 1],
-    ['raft', 2],
-    ['paxos', 3],
-    ['two-phase-commit', 4],
-    ['lease', 5],
-  ] as const) {
+  for (const [place, type] of ['raft', 'raft', 'paxos', 'two-phase-commit', 'lease'].entries()) {
+    const seed = place + 1;
     it(`match vector clocks of the whole run: ${type}`, () => {
       const { run, system, history } = faultyHistory(type, seed, 2_500, 97);
       const { trace } = run;
@@ -51,14 +35,8 @@ describe('past and future in the diagram', () => {
         for (let id = 0; id < trace.length; id++) {
           const relation = relationTo(reach, history.columns, id);
           counts[relation]++;
-          const expected =
-            id === chosen
-              ? 'self'
-              : clocks.happensBefore(id, chosen)
-                ? 'past'
-                : clocks.happensBefore(chosen, id)
-                  ? 'future'
-                  : 'apart';
+          const later = clocks.happensBefore(chosen, id) ? 'future' : 'apart';
+          const expected = id === chosen ? 'self' : clocks.happensBefore(id, chosen) ? 'past' : later;
           if (relation !== expected) assert.fail(`event ${id} is ${relation} of ${chosen}, not ${expected}`);
         }
         assert.equal(reach.pastCount, counts.past);

@@ -17,18 +17,17 @@ export function faultyHistory(type: string, seed: number, events: number, size =
   return { ...faulty, history };
 }
 
-export interface MadeEvent {
-  readonly time: number;
-  readonly kind: string;
-  readonly node: number;
-  /** Position of its cause. */
-  readonly cause?: number;
-  readonly label?: string;
-  readonly to?: number;
-  readonly arrives?: number;
-}
+const EVENT = /(\w+) (\w+) (-?\d+)(?: \^(\d+))?(?: >(\d+))?(?: @(\w+))?(?: ([^;\n]+))?/g;
+const timeOf = (text: string): number => Number(text.replace('ms', '000'));
 
-export function pageOf(events: readonly MadeEvent[], changes: Partial<SpaceTimePage> = {}): SpaceTimePage {
+/**
+ * @param text events with semicolons or line breaks between them. Each has a time, a kind and a node, and may have the
+ * position of its `^cause`, a `>receiver`, an `@arrival` and a label: `10 send 0 ^2 >1 @20 ping`.
+ */
+export function pageOf(text: string, changes: Partial<SpaceTimePage> = {}): SpaceTimePage {
+  const events = [...text.matchAll(EVENT)].map(([, time = '', kind = '', node, cause, to, arrives = time, label]) => {
+    return { time: timeOf(time), kind, node: Number(node), cause, to, takes: timeOf(arrives) - timeOf(time), label };
+  });
   const kinds = [...new Set(events.map(({ kind }) => kind))];
   const labels = [...new Set(events.flatMap(({ label }) => (label === undefined ? [] : [label])))];
   return {
@@ -39,18 +38,18 @@ export function pageOf(events: readonly MadeEvent[], changes: Partial<SpaceTimeP
     kinds,
     kindOf: events.map(({ kind }) => kinds.indexOf(kind)),
     nodes: events.map(({ node }) => node),
-    causes: events.map(({ cause }, id) => (cause === undefined ? 0 : id - cause)),
+    causes: events.map(({ cause }, id) => (cause === undefined ? 0 : id - Number(cause))),
     labels,
     labelOf: events.map(({ label }) => (label === undefined ? 0 : labels.indexOf(label) + 1)),
-    ways: events.flatMap(({ time, to, arrives = time }) => (to === undefined ? [] : [to, arrives - time])),
-    delays: events.flatMap(({ time, kind, arrives = time }) => (kind === 'delay' ? [arrives - time] : [])),
+    ways: events.flatMap(({ to, takes }) => (to === undefined ? [] : [Number(to), takes])),
+    delays: events.flatMap(({ kind, takes }) => (kind === 'delay' ? [takes] : [])),
     roles: [],
     cuts: [],
     ...changes,
   };
 }
 
-export function historyOf(nodes: number, events: readonly MadeEvent[], changes: Partial<SpaceTimePage> = {}): History {
+export function historyOf(nodes: number, events: string, changes: Partial<SpaceTimePage> = {}): History {
   const history = new History(nodes);
   history.append(pageOf(events, changes));
   return history;

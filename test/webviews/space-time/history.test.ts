@@ -4,56 +4,31 @@ import { NONE } from '../../../webviews/simulation/space-time/columns.ts';
 import { History } from '../../../webviews/simulation/space-time/history.ts';
 import { destinationOf } from '../../../webviews/simulation/space-time/navigation.ts';
 import { spansBetween } from '../../../webviews/simulation/space-time/spans.ts';
-import { faultyHistory, historyOf, pageOf, type MadeEvent } from './histories.ts';
+import { faultyHistory, historyOf, pageOf } from './histories.ts';
 
-const MESSAGES: readonly MadeEvent[] = [
-  { time: 0, kind: 'start', node: 0 },
-  { time: 0, kind: 'start', node: 1 },
-  { time: 10, kind: 'timer', node: 0, label: 'tick' },
-  { time: 10, kind: 'send', node: 0, cause: 2, to: 1, arrives: 20, label: 'ping' },
-  { time: 10, kind: 'duplicate', node: 0, cause: 3, to: 1, arrives: 30, label: 'ping' },
-  { time: 20, kind: 'deliver', node: 1, cause: 3 },
-  { time: 20, kind: 'send', node: 1, cause: 5, to: 0, arrives: 40, label: 'pong' },
-  { time: 20, kind: 'lose', node: 1, cause: 6 },
-  { time: 25, kind: 'partition', node: -1 },
-  { time: 30, kind: 'deliver', node: 1, cause: 4 },
-];
+const MESSAGES = `0 start 0; 0 start 1; 10 timer 0 tick; 10 send 0 ^2 >1 @20 ping; 10 duplicate 0 ^3 >1 @30 ping
+  20 deliver 1 ^3; 20 send 1 ^5 >0 @40 pong; 20 lose 1 ^6; 25 partition -1; 30 deliver 1 ^4`;
 
 describe('the history of a run in the panel', () => {
   it('knows both ends of each message', () => {
     const { columns } = historyOf(2, MESSAGES);
-    assert.deepEqual(
-      [3, 4, 6].map((send) => columns.endOf(send)),
-      [5, 9, 7],
-    );
-    assert.equal(columns.originOf(4), 3);
-    assert.deepEqual(
-      [5, 9, 7, 3, 2].map((id) => columns.otherEndOf(id)),
-      [3, 4, 6, 5, NONE],
-    );
-    assert.equal(columns.targetOf(6), 0);
-    assert.equal(columns.arrivalOf(4), 30);
-    assert.equal(columns.labelOf(6), 'pong');
+    const ends = [3, 4, 6].map((send) => columns.endOf(send));
+    const otherEnds = [5, 9, 7, 3, 2].map((id) => columns.otherEndOf(id));
+    assert.deepEqual({ ends, otherEnds }, { ends: [5, 9, 7], otherEnds: [3, 4, 6, 5, NONE] });
+    assert.deepEqual([columns.originOf(4), columns.arrivalOf(4)], [3, 30]);
+    assert.deepEqual([columns.targetOf(6), columns.labelOf(6)], [0, 'pong']);
   });
 
   it('knows when a delayed message arrives, delayed once or more, and where it was lost', () => {
-    const delayed: readonly MadeEvent[] = [
-      { time: 0, kind: 'start', node: 0 },
-      { time: 10, kind: 'send', node: 0, cause: 0, to: 1, arrives: 20, label: 'ping' },
-      { time: 10, kind: 'send', node: 0, cause: 0, to: 1, arrives: 25, label: 'ping' },
-      { time: 15, kind: 'delay', node: -1, cause: 1, arrives: 50 },
-      { time: 16, kind: 'delay', node: -1, cause: 2, arrives: 65 },
-      { time: 18, kind: 'delay', node: -1, cause: 1, arrives: 80 },
-      { time: 30, kind: 'drop', node: -1, cause: 2 },
-    ];
-    const history = historyOf(2, delayed);
-    assert.deepEqual(
-      [1, 2].map((send) => history.columns.arrivalOf(send)),
-      [80, 65],
+    const history = historyOf(
+      2,
+      `0 start 0; 10 send 0 ^0 >1 @20 ping; 10 send 0 ^0 >1 @25 ping
+      15 delay -1 ^1 @50; 16 delay -1 ^2 @65; 18 delay -1 ^1 @80; 30 drop -1 ^2`,
     );
+    const { columns } = history;
     assert.deepEqual(
-      [1, 2].map((send) => history.columns.endOf(send)),
-      [NONE, 6],
+      [columns.arrivalOf(1), columns.endOf(1), columns.arrivalOf(2), columns.endOf(2)],
+      [80, NONE, 65, 6],
     );
     const inFlight = (from: number) => {
       const found: number[] = [];
@@ -61,15 +36,8 @@ describe('the history of a run in the panel', () => {
       return found;
     };
     assert.deepEqual([40, 70].map(inFlight), [[1, 2], [1]]);
-    history.append(
-      pageOf([{ time: 80, kind: 'deliver', node: 1 }], {
-        from: delayed.length,
-        origin: 80,
-        times: [0],
-        causes: [delayed.length - 1],
-      }),
-    );
-    assert.deepEqual([history.columns.endOf(1), history.columns.otherEndOf(delayed.length)], [delayed.length, 1]);
+    history.append(pageOf('0 deliver 1', { from: 7, origin: 80, causes: [6] }));
+    assert.deepEqual([columns.endOf(1), columns.otherEndOf(7)], [7, 1]);
     assert.deepEqual([70, 81].map(inFlight), [[1], []]);
   });
 
@@ -106,75 +74,37 @@ describe('the history of a run in the panel', () => {
   });
 
   it('knows how long nodes were down or paused, and the network was cut', () => {
-    const { spans } = historyOf(
-      2,
-      [
-        { time: 0, kind: 'start', node: 0 },
-        { time: 5, kind: 'pause', node: 0 },
-        { time: 8, kind: 'crash', node: 0 },
-        { time: 9, kind: 'partition', node: -1 },
-        { time: 12, kind: 'restart', node: 0 },
-        { time: 15, kind: 'heal', node: -1 },
-        { time: 20, kind: 'pause', node: 0 },
-      ],
-      {
-        roles: [
-          { event: 0, node: 0, role: 'follower', badge: 'F' },
-          { event: 2, node: 0, role: '', badge: '' },
-        ],
-        cuts: [
-          { event: 3, links: [{ from: 0, to: 1 }] },
-          { event: 5, links: [] },
-        ],
-      },
-    );
-    assert.deepEqual(spans.statuses[0], [
-      { from: 5, to: 8, status: 'paused' },
-      { from: 8, to: 12, status: 'crashed' },
-      { from: 20, to: Infinity, status: 'paused' },
-    ]);
-    assert.deepEqual(spans.roles[0], [{ from: 0, to: 8, role: 'follower', badge: 'F' }]);
-    assert.deepEqual(spans.cuts, [{ from: 9, to: 15, links: [{ from: 0, to: 1 }] }]);
-    assert.deepEqual(
-      spansBetween(spans.statuses[0] ?? [], 9, 19).map(({ from }) => from),
-      [8],
-    );
-    assert.deepEqual(spansBetween(spans.statuses[0] ?? [], 13, 19), []);
-    assert.deepEqual(
-      spansBetween(spans.statuses[0] ?? [], 30, 40).map(({ from }) => from),
-      [20],
-    );
+    const events = '0 start 0; 5 pause 0; 8 crash 0; 9 partition -1; 12 restart 0; 15 heal -1; 20 pause 0';
+    const [follower, links] = [{ role: 'follower', badge: 'F' }, [{ from: 0, to: 1 }]];
+    const { spans } = historyOf(2, events, {
+      roles: [follower, { role: '', badge: '' }].map((role, place) => ({ event: 2 * place, node: 0, ...role })),
+      cuts: [links, []].map((cut, place) => ({ event: 3 + 2 * place, links: cut })),
+    });
+    const between = (start: number, end: number) =>
+      spansBetween(spans.statuses[0]!, start, end).map(({ status, from, to }) => `${status} ${from} to ${to}`);
+    assert.deepEqual(between(0, 40), ['paused 5 to 8', 'crashed 8 to 12', 'paused 20 to Infinity']);
+    assert.deepEqual([between(9, 19), between(13, 19)], [['crashed 8 to 12'], []]);
+    assert.deepEqual(between(30, 40), ['paused 20 to Infinity']);
+    assert.deepEqual([spans.roles[0], spans.cuts], [[{ from: 0, to: 8, ...follower }], [{ from: 9, to: 15, links }]]);
   });
 
   describe('moving by keyboard', () => {
     const { columns } = historyOf(2, MESSAGES);
-    const move = (from: number, way: Parameters<typeof destinationOf>[2]): number | null =>
-      destinationOf(columns, from, way);
+    const moves = (way: Parameters<typeof destinationOf>[2], ...starts: number[]) =>
+      starts.map((from) => destinationOf(columns, from, way));
 
     it('visits all events, and stops at the ends', () => {
-      assert.equal(move(NONE, 'next'), 0);
-      assert.equal(move(4, 'next'), 5);
-      assert.equal(move(4, 'previous'), 3);
-      assert.equal(move(0, 'previous'), null);
-      assert.equal(move(9, 'next'), null);
+      assert.deepEqual([...moves('next', NONE, 4, 9), ...moves('previous', 4, 0)], [0, 5, null, 3, null]);
       assert.equal(destinationOf(new History(2).columns, NONE, 'next'), null);
     });
 
     it('goes along a line, and to the other end of a message', () => {
-      assert.equal(move(1, 'later'), 5);
-      assert.equal(move(5, 'earlier'), 1);
-      assert.equal(move(9, 'later'), null);
-      assert.equal(move(3, 'other-end'), 5);
-      assert.equal(move(5, 'other-end'), 3);
-      assert.equal(move(2, 'other-end'), null);
+      assert.deepEqual([...moves('later', 1, 9), ...moves('earlier', 5)], [5, null, 1]);
+      assert.deepEqual(moves('other-end', 3, 5, 2), [5, 3, null]);
     });
 
     it('finds the nearest event in time on the neighboring lines', () => {
-      assert.equal(move(0, 'line-after'), 1);
-      assert.equal(move(2, 'line-after'), 5);
-      assert.equal(move(9, 'line-after'), 8);
-      assert.equal(move(9, 'line-before'), 4);
-      assert.equal(move(2, 'line-before'), null);
+      assert.deepEqual([...moves('line-after', 0, 2, 9), ...moves('line-before', 9, 2)], [1, 5, 8, 4, null]);
     });
   });
 });

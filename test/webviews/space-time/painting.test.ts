@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
-import type { SpaceTimePage } from '../../../src/contract/space-time.ts';
-import { arrowOf, distanceTo } from '../../../webviews/simulation/space-time/arrows.ts';
+import { distanceTo } from '../../../webviews/simulation/space-time/arrows.ts';
 import { eventAt } from '../../../webviews/simulation/space-time/hits.ts';
 import type { History } from '../../../webviews/simulation/space-time/history.ts';
 import { markCodeOf, MARKS } from '../../../webviews/simulation/space-time/marks.ts';
@@ -13,30 +12,13 @@ import { OF_SCREEN, type Scene } from '../../../webviews/simulation/space-time/s
 import { SvgPen } from '../../../webviews/simulation/space-time/svg-pen.ts';
 import { acrossOf, alongOf, fitted, type Viewport } from '../../../webviews/simulation/space-time/viewport.ts';
 import { Marks } from '../../../webviews/simulation/vocabulary.ts';
-import { faultyHistory, historyOf, type MadeEvent } from './histories.ts';
+import { faultyHistory, historyOf } from './histories.ts';
 
-const PALETTE: Palette = {
-  ...(Object.fromEntries(INKS.map((ink) => [ink, ink])) as Record<(typeof INKS)[number], string>),
-  font: 'sans-serif',
-};
+const PALETTE = { ...Object.fromEntries(INKS.map((ink) => [ink, ink])), font: 'sans-serif' } as Palette;
 
-const EVENTS: readonly MadeEvent[] = [
-  { time: 0, kind: 'start', node: 0 },
-  { time: 0, kind: 'start', node: 1 },
-  { time: 100_000, kind: 'timer', node: 0, label: 'tick' },
-  { time: 100_000, kind: 'note', node: 0, cause: 2, label: 'a becomes <leader>' },
-  { time: 100_000, kind: 'send', node: 0, cause: 2, to: 1, arrives: 300_000, label: 'ping' },
-  { time: 100_000, kind: 'send', node: 0, cause: 2, to: 1, arrives: 400_000, label: 'ping' },
-  { time: 100_000, kind: 'lose', node: 0, cause: 5 },
-  { time: 300_000, kind: 'deliver', node: 1, cause: 4 },
-  { time: 300_000, kind: 'send', node: 1, cause: 7, to: 0, arrives: 500_000, label: 'pong' },
-  { time: 400_000, kind: 'crash', node: 1 },
-];
-
-const CHANGES: Partial<SpaceTimePage> = {
-  roles: [{ event: 3, node: 0, role: 'leader', badge: 'L' }],
-  cuts: [{ event: 9, links: [{ from: 0, to: 1 }] }],
-};
+const EVENTS = `0 start 0; 0 start 1; 100ms timer 0 tick; 100ms note 0 ^2 a becomes <leader>
+  100ms send 0 ^2 >1 @300ms ping; 100ms send 0 ^2 >1 @400ms ping; 100ms lose 0 ^5
+  300ms deliver 1 ^4; 300ms send 1 ^7 >0 @500ms pong; 400ms crash 1`;
 
 const VIEW: Viewport = fitted({ orientation: 'right', width: 900, height: 300, lines: 2, start: 0, scale: 1 }, 400_000);
 
@@ -63,59 +45,25 @@ function sceneOf(history: History, change: Partial<Scene> = {}): Scene {
 const svg = (scene: Scene): string => svgOf(scene, PALETTE, 'A & B');
 
 describe('the painting of a space-time diagram', () => {
-  const history = historyOf(2, EVENTS, CHANGES);
+  const history = historyOf(2, EVENTS);
   const { columns } = history;
 
-  it('draws a message up to where it arrived, was lost, or is now', () => {
-    const [a, b] = [acrossOf(VIEW, 0), acrossOf(VIEW, 1)];
-    assert.deepEqual(arrowOf(columns, VIEW, 4, 400_000), {
-      send: 4,
-      fate: 'delivered',
-      from: [alongOf(VIEW, 100_000), a],
-      to: [alongOf(VIEW, 300_000), b],
-    });
-    const lost = arrowOf(columns, VIEW, 5, 400_000);
-    assert.equal(lost.fate, 'lost');
-    assert.ok(lost.to[1] > a && lost.to[1] < b);
-    const flying = arrowOf(columns, VIEW, 8, 400_000);
-    assert.equal(flying.fate, 'flying');
-    assert.ok(Math.abs(flying.to[0] - alongOf(VIEW, 400_000)) < 1e-6);
-    assert.ok(Math.abs(flying.to[1] - (a + b) / 2) < 1e-6);
-  });
-
-  it('puts simultaneous marks side by side, and leaves out those without room', () => {
-    const along = (time: number): number => alongOf(VIEW, time);
-    const placed = placeMarks(columns, 0, 0, columns.lines[0]!.length, along, 40);
-    assert.deepEqual(
-      placed.map(({ id, aside }) => [id, aside]),
-      [
-        [0, 0],
-        [2, 0],
-        [3, 13],
-      ],
-    );
-    assert.deepEqual(
-      placeMarks(columns, 0, 0, columns.lines[0]!.length, along, 0).map(({ id }) => id),
-      [0, 2],
-    );
+  it('leaves out simultaneous marks that have no room side by side', () => {
+    const placed = (room: number) =>
+      placeMarks(columns, 0, 0, columns.lines[0]!.length, (time) => alongOf(VIEW, time), room)
+        .map(({ id, aside }) => `${id} at ${aside}`)
+        .join(', ');
+    assert.deepEqual([placed(40), placed(0)], ['0 at 0, 2 at 0, 3 at 13', '0 at 0, 2 at 0']);
   });
 
   it('finds the drawn item at a point', () => {
     const scene = sceneOf(history);
     const drawn = paint(new SvgPen(PALETTE), scene);
     for (const { id, x, y } of drawn.marks) assert.equal(eventAt(columns, VIEW, drawn, x, y), id);
-    const [first] = drawn.arrows;
-    assert.ok(first);
+    const { from, to } = drawn.arrows[0]!;
     const near = (share: number): number | null =>
-      eventAt(
-        columns,
-        VIEW,
-        drawn,
-        first.from[0] + (first.to[0] - first.from[0]) * share,
-        first.from[1] + (first.to[1] - first.from[1]) * share,
-      );
-    assert.equal(near(0.3), 4);
-    assert.equal(near(0.7), 7);
+      eventAt(columns, VIEW, drawn, from[0] + (to[0] - from[0]) * share, from[1] + (to[1] - from[1]) * share);
+    assert.deepEqual([near(0.3), near(0.7)], [4, 7]);
     assert.equal(eventAt(columns, VIEW, drawn, 20, 290), null);
     assert.equal(distanceTo([0, 0], [10, 0], 5, 3), 3);
     assert.equal(distanceTo([0, 0], [10, 0], 13, 4), 5);

@@ -266,13 +266,7 @@ export const arrangement = simulation(
 );
 
 const EVENTS = pageOf(
-  [
-    { time: 0, kind: 'start', node: 0 },
-    { time: 100_000, kind: 'send', node: 0, cause: 0, to: 1, arrives: 200_000, label: 'Ping' },
-    { time: 200_000, kind: 'deliver', node: 1, cause: 1 },
-    { time: 200_000, kind: 'partition', node: -1 },
-    { time: 300_000, kind: 'crash', node: 1 },
-  ],
+  '0 start 0; 100ms send 0 ^0 >1 @200ms Ping; 200ms deliver 1 ^1; 200ms partition -1; 300ms crash 1',
   { roles: [{ event: 0, node: 0, role: 'leader', badge: 'L' }], cuts: [{ event: 3, links: [{ from: 0, to: 1 }] }] },
 );
 
