@@ -8,8 +8,15 @@ import { describeError, quoted } from './protocol.ts';
 import { malformed, MalformedAnswer, refusal } from './workloads/answers.ts';
 import type { Judgement } from './workloads/workload.ts';
 
+const NO_REQUESTS: Judgement = {
+  verdict: 'undecided',
+  message: 'No client made a request, so there is nothing to judge. Raise the rate, or let the run last longer.',
+  operations: [],
+};
+
 /** @param operations in the order of their invocation */
 export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): Judgement {
+  if (operations.length === 0) return NO_REQUESTS;
   const nameOf = (node: number): string => names[node]!;
   try {
     const judgement = refusal(operations, order.workload, nameOf) ?? order.workload.judge(operations, order, nameOf);
