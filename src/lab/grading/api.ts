@@ -356,6 +356,8 @@ export interface SearchBounds {
   readonly duplications?: number;
   /** How often timers fire, including `sleep` and `setTimeout`. Unlimited by default. */
   readonly timers?: number;
+  /** Only for `bag`: whether every message arrives before any timer fires. */
+  readonly synchronous?: boolean;
 }
 
 export interface BreadthFirstOptions {
