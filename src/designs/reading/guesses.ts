@@ -57,15 +57,25 @@ function guessAtServer(edge: Edge, graph: Graph): Guess | undefined {
     const remedy = `If each request makes all of them, add: %% ${edge.from} -> ${edge.to}: fan-out ${steps}`;
     return { takenFor: `one call, although it is drawn as ${steps} steps`, remedy };
   }
-  const share = shareOf(edge, graph);
+  const shares = sharesOutOf(edge.from, graph);
+  const share = shares.get(edge) ?? shareOf(edge, graph);
   if (share === undefined) return isJoin(edge.to, graph) ? JOIN : undefined;
-  const first = graph.outOf(edge.from).find((other) => shareOf(other, graph) === share) ?? edge;
+  const first = graph.outOf(edge.from).find((other) => shares.get(other) === share) ?? edge;
   return {
-    takenFor: `a path that only ${formatValue('callShare', share)} of requests follow`,
+    takenFor: `a call that only ${formatValue('callShare', share)} of requests make`,
     remedy: `Correct that with a comment such as: %% ${first.from} -> ${first.to}: ${formatPhrase('callShare', 1)}`,
     isAboutWays: true,
     share,
   };
+}
+
+/** By the arrows that leave a box. Each of them asks for the shares of all, and each share looks at all arrows. */
+const knownShares = new WeakMap<readonly Edge[], ReadonlyMap<Edge, number | undefined>>();
+
+function sharesOutOf(id: string, graph: Graph): ReadonlyMap<Edge, number | undefined> {
+  const edges = graph.outOf(id);
+  if (!knownShares.has(edges)) knownShares.set(edges, new Map(edges.map((edge) => [edge, shareOf(edge, graph)])));
+  return knownShares.get(edges)!;
 }
 
 /** Undefined if nothing says that only some requests make the call. Alternatives split the requests between them. */

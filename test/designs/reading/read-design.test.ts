@@ -771,7 +771,7 @@ describe('Reading a design', () => {
         'api --> o[Optional API]',
       ],
       'arrow from "api" to "sqs" for an error path, which we leave out. If every request goes there, change its label.',
-      'arrows from "api" to "stripe" and from "api" to "Optional API" for a path that only 10% of requests follow. Correct that with a comment such as: %% api -> stripe: for 100% of requests',
+      'arrows from "api" to "stripe" and from "api" to "Optional API" for a call that only 10% of requests make. Correct that with a comment such as: %% api -> stripe: for 100% of requests',
     ],
     [
       ['users --> api --> x & y & z --> e[Merge service] --> db'],
@@ -779,7 +779,7 @@ describe('Reading a design', () => {
     ],
     [
       ['users --> api --> a[Agent 1] & b[Agent N] & c[Critic service]'],
-      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for a path that only 50% of requests follow. Correct that with a comment such as: %% api -> a: for 100% of requests',
+      'arrows from "api" to "Agent 1" and from "api" to "Agent N" for a call that only 50% of requests make. Correct that with a comment such as: %% api -> a: for 100% of requests',
     ],
     [
       ['users -->|GET /a| api --> db & s3 & stripe', 'users -->|POST /b| api'],
