@@ -1,5 +1,6 @@
 /** The current branch of a simulation panel as a page. */
 import type { Notebook } from '../contract/simulation.ts';
+import { bookmarksOfBranch } from '../running/run-link.ts';
 import type { Session } from '../sessions/session.ts';
 import type { PageContent, PageRun } from './page.ts';
 
@@ -18,7 +19,7 @@ export async function pageOfPanel(
     // What a scene says is only true of its own run.
     setting: { title, guide, scene: branch === 0 ? scene : null, ...(cards && { cards }) },
     guideStep,
-    bookmarks: bookmarks.flatMap((bookmark) => (bookmark.branch === branch ? [{ ...bookmark, branch: 0 }] : [])),
+    bookmarks: bookmarksOfBranch(bookmarks, branch),
   };
   return { runs: [run] };
 }

@@ -41,6 +41,11 @@ export function linkOf(base: string, run: StoredRun): string | null {
   return data.length > MOST_CHARACTERS ? null : `${base}${LINK_PATH}?v=${LINK_VERSION}&data=${data}`;
 }
 
+/** For a run that is shared without the other branches, so that this one becomes the first. */
+export function bookmarksOfBranch(bookmarks: readonly Bookmark[], branch: number): Bookmark[] {
+  return bookmarks.flatMap((bookmark) => (bookmark.branch === branch ? [{ ...bookmark, branch: 0 }] : []));
+}
+
 /**
  * @param branch the branch of the run
  * @returns a link that includes the branch's bookmarks if they fit; null if the run is too large for a link
@@ -51,10 +56,7 @@ export function linkWithBookmarks(
   { bookmarks }: Pick<Notebook, 'bookmarks'>,
   branch: number,
 ): { readonly link: string; readonly isWhole: boolean } | null {
-  // The stored run has only this branch, so it becomes the first.
-  const own = bookmarks.flatMap((bookmark): Bookmark[] =>
-    bookmark.branch === branch ? [{ ...bookmark, branch: 0 }] : [],
-  );
+  const own = bookmarksOfBranch(bookmarks, branch);
   const whole = own.length === 0 ? null : linkOf(base, { ...run, bookmarks: own });
   if (whole !== null) return { link: whole, isWhole: true };
   const link = linkOf(base, run);
