@@ -100,7 +100,7 @@ function aboutOf(
   { format, events, reorderedBy, passedOver }: ReadEvents,
   leftOut: ReadonlyMap<string, number>,
 ): About {
-  const lines = [`${count} operations of a ${object}, written as ${format}.`];
+  const lines = [`${count} ${count === 1 ? 'operation' : 'operations'} of a ${object}, written as ${format}.`];
   if (reorderedBy !== undefined)
     lines.push(
       `They are in the order of their ${reorderedBy === 'index' ? 'indexes' : 'times'}; the file has another.`,
