@@ -97,7 +97,7 @@ export const rooms: readonly Room[] = [
   {
     path: 'src/lab',
     rooms: [engine, contract, 'src/course', 'src/os'],
-    packages: ['node:', 'valibot', 'sucrase', '@babel/parser'],
+    packages: ['node:', 'valibot', 'sucrase', '@babel/parser', '@babel/types'],
   },
   {
     path: 'src/lab/worker',

@@ -1,7 +1,8 @@
 /** Turns TypeScript into JavaScript with the same lines, and imports into calls of `require`. */
 import { brokenImport, importsOf } from './imports.ts';
 import { resolveImport, type CompiledModule } from './realm/program.ts';
-import { droppedNamespace, overlookedProblem, syntaxProblem } from './syntax-errors.ts';
+import { withSeparateExports } from './separate-exports.ts';
+import { droppedNamespace, syntaxProblem, treeOrProblem } from './syntax-errors.ts';
 import type { Location, SourceFile } from './verdict.ts';
 
 export interface CompileFailure {
@@ -25,6 +26,8 @@ function keep(text: string, code: string): void {
 /** Compiles the entry and everything that it imports. Sucrase is loaded on first use. */
 export async function compile(sources: readonly SourceFile[], entry: string): Promise<Compilation> {
   const { transform } = await import('sucrase');
+  const translate = (text: string): string =>
+    transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true }).code;
   const files = new Map(sources.filter(isCode).map((source) => [source.path, source]));
   if (!files.has(entry))
     return {
@@ -39,9 +42,11 @@ export async function compile(sources: readonly SourceFile[], entry: string): Pr
     try {
       let code = latest.get(text);
       if (code === undefined) {
-        ({ code } = transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true }));
-        const problem = droppedNamespace(text, code) ?? (await overlookedProblem(text));
-        if (problem) return failure(path, problem);
+        code = translate(text);
+        const tree = droppedNamespace(text, code) ?? (await treeOrProblem(text));
+        if ('message' in tree) return failure(path, tree);
+        const separated = withSeparateExports(text, tree);
+        if (separated !== text) code = translate(separated);
       }
       keep(text, code);
       modules.set(path, { path, code });

@@ -1,4 +1,6 @@
 /** Explains syntax errors in a learner's code, at the right position. */
+import type { Program } from '@babel/types';
+
 interface Problem {
   readonly message: string;
   readonly line: number;
@@ -36,11 +38,10 @@ export function syntaxProblem(error: unknown, text: string): Problem {
  * Sucrase skips most of what it removes, so it takes `import type {{ ( Store } from 'dsim'` for an import. Babel's
  * parser reads everything. It continues after semantic errors, which are left to the run.
  */
-export async function overlookedProblem(text: string): Promise<Problem | undefined> {
+export async function treeOrProblem(text: string): Promise<Program | Problem> {
   const { parse } = await import('@babel/parser');
   try {
-    parse(text, { sourceType: 'module', plugins: ['typescript', 'decorators'], errorRecovery: true });
-    return undefined;
+    return parse(text, { sourceType: 'module', plugins: ['typescript', 'decorators'], errorRecovery: true }).program;
   } catch (error) {
     const { message, line, column } = syntaxProblem(error, text);
     // Babel counts columns from 0.
