@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { go, type Language } from '../../../src/lab/languages/language.ts';
+import { go, java, type Language } from '../../../src/lab/languages/language.ts';
 import { ProgramBuilder } from '../../../src/lab/languages/program-builder.ts';
 import type { ProgramCommand } from '../../../src/lab/messages.ts';
 
@@ -26,6 +26,36 @@ describe('the folder with built programs', () => {
     await build('a');
     for (const command of class_) await programBuilder.release(command);
     assert.equal(kept(), 'afghijkl');
+  });
+
+  const complaint = async (language: Language, code: string): Promise<string> => {
+    const built = await programBuilder.build(language, [{ path: 'in/a.x', text: `\n${code}` }]);
+    return built.kind === 'failed' ? `${Object.values(built.location).join(':')} ${built.message}` : built.kind;
+  };
+
+  it("reports a compiler's first complaint about the learner's files", async () => {
+    const compiling = {
+      ...text,
+      build: [process.execPath, '-e', "console.error(fs.readFileSync('in/a.x', 'utf8')); process.exit(1)"],
+    };
+    for (const [output, expected] of Object.entries({
+      'b.x:1:1: ours\n./a.x:12:5: undefined: x\na.x:13:1: more': 'in/a.x:12:5 undefined: x',
+      '/in/a.x:7: error: not found\n  f();\n  ^\n  symbol: f': 'in/a.x:7:3 not found: f',
+      'a.x:7: bad\nf();\nmore': 'in/a.x:7:1 bad',
+      'no linker\nat all': 'solution.txt:1:1 no linker',
+    }))
+      assert.equal(await complaint(compiling, output), expected);
+  });
+
+  it('refuses threads, real time and real chance, but not in comments', async () => {
+    for (const [{ forbidden = [] }, lines] of [
+      [java, ['synchronized (a) {', 'new Thread(a)', 'Thread.sleep(1)', 'System.nanoTime()', 'Math.random()']],
+      [go, ['var a = 1', 'go a()', 'time.Sleep(1)', 'time.Now()']],
+    ] as const)
+      for (const [index, line] of lines.entries()) {
+        assert.equal(await complaint({ ...text, forbidden }, line), `in/a.x:2:1 ${forbidden[index]!.message}`);
+        assert.equal(await complaint({ ...text, forbidden }, `// ${line}`), 'built');
+      }
   });
 
   it("accepts the copies of a language's own files beside a solution", async () => {
