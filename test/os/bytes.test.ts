@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import { gunzipSync } from 'node:zlib';
+import { deflateRawSync, gunzipSync } from 'node:zlib';
+import { deflateSync } from 'fflate';
 import * as inBrowser from '../../src/os/bytes.browser.ts';
 import * as inNode from '../../src/os/bytes.ts';
 
@@ -13,6 +14,12 @@ describe('bytes in Node and in a browser', () => {
       assert.equal(gunzipSync(await gzip(encoded(TEXT))).toString(), TEXT);
       assert.equal(toBase64(await sha256(encoded('abc'))), 'ungWv48Bz+pBQUDeXa4iI7ADYaOWF3qctBD/YfIAFa0=');
     }
+  });
+
+  it('are deflated as far as possible', () => {
+    const bytes = encoded(Array.from({ length: 1_000 }, (_, number) => (number ** 3).toString(2)).join());
+    assert.deepEqual(inNode.deflate(bytes), deflateRawSync(bytes, { level: 9 }));
+    assert.deepEqual(inBrowser.deflate(bytes), deflateSync(bytes, { level: 9 }));
   });
 
   for (const [name, writer, reader] of [

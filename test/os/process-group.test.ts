@@ -91,7 +91,7 @@ describe('a process group', () => {
 
     it("says why the tool can't start", async () => {
       assert.equal((await runToEnd(['./nothing'], { timeout })).failure, 'There is no "./nothing" here.');
-      assert.match((await runToEnd([''], { timeout })).failure ?? '', /^"" can't be started: /);
+      assert.match((await runToEnd(['/'], { timeout })).failure ?? '', /^"\/" can't be started: spawn \/ EACCES\.$/);
     });
   });
 });
