@@ -67,4 +67,24 @@ describe('changes to a solution', () => {
       ],
     );
   });
+
+  it('name their file and place, without comments or the middle of long code', async () => {
+    const [fits, long] = ['a'.repeat(96), 'b'.repeat(98)];
+    const text = `const A = 1;\nfunction f() {\n  const x = !y;\n  ${fits}(\n    // Why.\n);\n  ${long}();\n}\n`;
+    const solution = [
+      { path: 'index.ts', text: "import './b.ts';\n!z;" },
+      { path: 'b.ts', text },
+    ];
+    const changes = await changesOf(solution, 'index.ts', []);
+    assert.deepEqual(
+      changes.map(({ name }) => name),
+      [
+        'index.ts: !z → z',
+        'b.ts: A = 1 → A = 2 * 1',
+        'b.ts: f: !y → y',
+        `b.ts: f: ${'a'.repeat(96)}( ); → nothing`,
+        `b.ts: f: ${'b'.repeat(60)} … ${'b'.repeat(27)}(); → nothing`,
+      ],
+    );
+  });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Change } from '../../../src/check-pack/gaps/change.ts';
 import { changesOf } from '../../../src/check-pack/gaps/changes.ts';
 import { grouped } from '../../../src/check-pack/gaps/groups.ts';
 
@@ -26,5 +27,12 @@ describe('gaps that one new case would probably close', () => {
         [6, 9],
       ],
     );
+  });
+
+  it('are never in different files, or only within code that is still there', () => {
+    const gap = (file: string, line: number, end: number) =>
+      ({ file, line, mistake: `${line}`, range: { start: 0, end } }) as Change;
+    const gaps = [gap('a', 2, 5), gap('a', 1, 9), gap('b', 1, 9)];
+    assert.deepEqual(grouped(gaps), [[gaps[0]], [gaps[1]], [gaps[2]]]);
   });
 });
