@@ -1,0 +1,95 @@
+import assert from 'node:assert/strict';
+import { withReason } from '../../../src/engine/scene/describe.ts';
+import { drawnFaults, SceneRun } from '../../../src/engine/scene/scene-run.ts';
+import type { Stage } from '../../../src/engine/scene/vocabulary.ts';
+import { sceneOf } from '../../../src/scenario/compile/compile.ts';
+import { stageFor } from '../../../src/simulations/stage.ts';
+import { examples } from '../examples.ts';
+
+/** Three Raft servers, for 10 ms: too short for an election, so only the scene makes anything happen. */
+function begun(text: string, changes: Partial<Stage<unknown>> = {}): SceneRun<unknown> {
+  const scene = sceneOf(`scenario "A test" system raft { nodes 3 } until 10ms ${text}`);
+  return new SceneRun(scene, { ...stageFor(scene, 1), ...changes }, 1);
+}
+
+/** What it says, fails at and plots, with times in microseconds. */
+function outcome(text: string, changes?: Partial<Stage<unknown>>): string {
+  const run = begun(text, changes);
+  run.finish();
+  const said = run.remarks.map((remark) => `${remark.time} ${remark.kind === 'say' ? remark.text : ''}`);
+  const failed = run.failures.map(({ time, kind, why }) => `${time} ${kind}: ${why}`);
+  return [...said, ...failed, ...run.measured.map(String)].join(', ') || 'nothing';
+}
+
+describe('a short scene', () => {
+  examples(
+    `
+    includes the last microsecond of a span, and no more
+      every 4ms from 1ms until 5ms { say "a" } at 10ms { say "b" wait 1us say "c" } → 1000 a, 5000 a, 10000 b
+      at 1ms { wait until n1 is crashed within 1ms say "a" } at 2ms { crash n1 } → 2000 a
+      at 1ms { wait until n1 is crashed within 1ms } at 2001us { crash n1 } → 2001 statement: The wait timed out.
+      at 2ms { crash n1 } eventually within 2ms: n1 is crashed eventually within 1999us: n1 is crashed
+        → 2000 claim: It didn't happen in time.
+      at 1ms { crash n1 wait 1ms crash n2 } always: crash happens leads to n3 is crashed within 2ms
+        → 3001 claim: The effect didn't follow in time.
+    runs its strands until none can go on
+      every 1ms until 5ms { say "a" wait 3ms } → 0 a, 3000 a
+      when crash happens as C { say "{C}" } at 1ms { for each n2, n3 as S { crash S say "{S}" } }
+        → 1000 n2, 1000 n3, 1000 n2
+      at 1ms { crash n1 wait 1ms wait until crash happens say "a" } → nothing
+    picks the messages that an action is about
+      at 1ms { fire election of n1, n2 drop all messages from n1 drop all messages to n3 }
+        plot: lost messages at n1 plot: lost messages at n2 → 2, 1
+      at 1ms { fire election of n1 drop message 1 } → 1000 statement: No such message is in flight.
+    plots numbers only
+      at 1ms { crash n1 } plot: time of first crash plot: time of first pause plot "T": term of servers
+        → 1000 statement: "T" can't be plotted: One node's value is asked for, and 3 are meant by "all servers"., 1000,
+        null, null
+      at 1ms { fire election of n1 } plot: sent bytes of RequestVote / sent bytes of RequestVote → 1
+    `,
+    outcome,
+  );
+
+  it('stops before a limit, and can be concluded early, but only once', () => {
+    const run = begun('at 1ms { say "a" } at 2ms { say "b" } finally: n1 is crashed');
+    while (run.advance(2_000));
+    assert.deepEqual([run.time, run.remarks.length, run.failures], [1_000, 1, []]);
+    run.conclude();
+    run.conclude();
+    assert.deepEqual([run.advance(), ...run.failures.map(({ step, time }) => [step, time])], [false, [4, 1_000]]);
+  });
+
+  it("fails at a command that the system rejects, but doesn't hide the system's own errors", () => {
+    const text = 'at 1ms { c1 does "get x" c1 does "get y" }';
+    const rejecting = (Type: ErrorConstructor): Partial<Stage<unknown>> => ({
+      checkCommand(_, told) {
+        if (told.length > 0) throw new Type(JSON.stringify(told));
+      },
+    });
+    assert.equal(outcome(text, rejecting(SyntaxError)), '1000 statement: [{"node":3,"command":"get x"}]');
+    assert.throws(() => outcome(text, rejecting(TypeError)), TypeError);
+  });
+
+  it('says where a property was violated, and when an expected one is not checked', () => {
+    const [step, place] = [2, { file: 'node.ts', line: 3 }];
+    const afterStep = (now: { step: number }) =>
+      now.step === step ? [{ property: 'p', step, message: 'No', place }] : [];
+    const monitor = () => ({ afterStep, capture() {}, restore() {} }) as never;
+    const run = begun('expect violation of election-safety', { watched: [], monitor });
+    run.finish();
+    assert.deepEqual(run.failures[0], { step, time: 0, kind: 'property', what: 'p', why: 'No', claim: null, place });
+    assert.deepEqual([withReason('Safe', 'No.'), withReason('Safe?', 'No.')], ['Safe. No.', 'Safe? No.']);
+    assert.match(withReason('', run.failures[1]!.why), /^It is not checked in this run\./);
+  });
+
+  it('crashes only its own servers at random, or only those that it names', () => {
+    const nodes = [{ kind: 'client' }, { kind: 'server', isExternal: true }, { kind: 'server' }, { kind: 'server' }];
+    const struck = (only: object) => {
+      const faults = { level: 'hostile', from: 0, until: 60_000_000, kinds: ['crash'], ...only } as const;
+      const actions = drawnFaults({ faults }, { system: { nodes } } as never, 1).map(({ action }) => action);
+      assert.ok(!actions.some(({ kind }) => kind === 'pause' || kind === 'partition'));
+      return new Set(actions.flatMap((action) => (action.kind === 'crash' ? action.node : [])));
+    };
+    assert.deepEqual([{}, { nodes: [3] }].map(struck), [new Set([2, 3]), new Set([3])]);
+  });
+});
