@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { createSession } from '../harness/sessions.ts';
 import { RAFT_TIMING } from '../../src/experiments/exploration/raft-timing/exploration.ts';
-import { PanelExploration } from '../../src/vscode/panels/exploration.ts';
+import { PanelExploration, readExploration } from '../../src/vscode/panels/exploration.ts';
 import { linearAxis, logarithmicAxis } from '../../webviews/simulation/timing/axis.ts';
 import { lineOf, marksOf } from '../../webviews/simulation/timing/curve.ts';
 import { looksOf } from '../../webviews/simulation/timing/look.ts';
@@ -17,9 +17,10 @@ describe('the part Timing of the simulation panel', () => {
   let exploration: PanelExploration;
   afterEach(() => exploration.dispose());
 
-  async function show(view: View = {}) {
+  async function show(view: View = {}, saved?: unknown) {
     const runs: unknown[] = [];
-    exploration = new PanelExploration(MEASURING_WORKER, 'raft', RAFT_TIMING, () => void panel.opened.pushState());
+    const push = () => void panel.opened.pushState();
+    exploration = new PanelExploration(MEASURING_WORKER, 'raft', RAFT_TIMING, push, readExploration(saved));
     const panel = await panels.show(createSession('raft'), view, { exploration, opened: runs });
     await panel.tab('Timing');
     const field = (label: string): Locator => panel.page.getByLabel(label, { exact: true });
@@ -49,6 +50,14 @@ describe('the part Timing of the simulation panel', () => {
     await until(() => runs[0], 'the run opens');
     await useByKeyboard(button('Remove: 1. WAN, none of five failed'));
     await page.locator('.timing-plot').waitFor({ state: 'detached' });
+  });
+
+  it('shows its measurements again after a reload', async () => {
+    const before = new PanelExploration(MEASURING_WORKER, 'raft', RAFT_TIMING, () => undefined);
+    before.measure({ values: { ...before.view().presets[0]!.values, trials: 100 } });
+    await until(() => before.saved.measurements[0], 'the measurement ends').finally(() => before.dispose());
+    const { plot } = await show({}, JSON.parse(JSON.stringify(before.saved)));
+    assert.match((await plot.getAttribute('aria-label')) ?? '', /time\. 1\. .*: Elections 100, Shortest /);
   });
 
   it('is accessible in every theme, and fits a narrow panel', async () => {

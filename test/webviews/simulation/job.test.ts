@@ -10,7 +10,7 @@ describe('the simulation panel: shrinking a failure', () => {
     // The job waits until the test lets it go on.
     const { promise: held, resolve: letGo } = Promise.withResolvers<void>();
     const session = await sessionAt(2_000_000, 'raft', VOTES_FOR_ALL, () => held.then(() => setImmediate()));
-    const { page, button, tab, audit, sees, step, asText, untilText } = await show(session);
+    const { page, button, tab, audit, step, asText, untilText } = await show(session);
     await tab('Properties');
     const shrink = page.getByRole('tabpanel').getByRole('button', { name: 'Shrink this failure' });
     await useByKeyboard(shrink);
@@ -20,7 +20,11 @@ describe('the simulation panel: shrinking a failure', () => {
     letGo();
     await button('Dismiss: Shrinking: Leader Completeness').press('Enter');
     await shrink.click();
-    await sees(/What is left: cut n\d → n\d\. If you leave out anything else, it no longer fails\./);
+    const summary = page.locator('.notices').getByText('What is left');
+    assert.equal(
+      await summary.innerText(),
+      'Shrinking: Leader Completeness done: 4 faults became 1, 7 nodes became 5, 1.3 s became 541 ms. Back to the initial values: “Clients”, “Random faults”. What is left: cut n4 → n2. If you leave out anything else, it no longer fails.',
+    );
     await button(/^Branch: Leader Completeness, shrunk/).waitFor();
     await button(`Go to step ${await step()}`).waitFor();
     assert.doesNotMatch(await asText(), /n5/);

@@ -301,6 +301,13 @@ export const spaceTime = simulation(
       'press n',
       'click Time down; click Past and future',
       'focus .space-time-plot; press Shift+ArrowLeft; click As text',
+      'focus .space-time-plot; press N; press P; press M; press Enter; press Alt+n Meta+n Shift+ArrowUp',
+      'press + + + + Home',
+      ['then a later event is selected', { now: [event(4)] }],
+      'focus .space-time-plot; press Shift+ArrowUp; press Shift+ArrowDown',
+      ['then an earlier one', { now: [event(0)] }],
+      'press Shift+ArrowDown; press Shift+ArrowRight',
+      ['then it is as before', { now: [event(2), event(3)] }],
       'click Save picture…',
       'click Cancel; click Both',
       [
