@@ -75,6 +75,19 @@ describe('Editing a design', () => {
     assert.equal(withSetting(text, { from: 'api', to: 'db' }, 'retries', undefined), chart(...lines));
   });
 
+  it('gives a new box the shape of its kind, and an id that is free', () => {
+    const added = (label: string, kind: Kind) => withBox(chart('a2 --> db & db2'), label, kind).text.split('\n')[2];
+    for (const kind of ['cache', 'key-value-store', 'object-store', 'search-index'] as const)
+      assert.equal(added('DB', kind), '  db3[(DB)]');
+    assert.equal(added('Café x2 of my town', 'log'), '  cafe_of_my[[Café x2 of my town]]');
+    assert.equal(added('24', 'outside-service'), '  outside_service[24]');
+  });
+
+  it('counts a primary among the copies in a label, and leaves no label empty', () => {
+    assert.equal(withSetting(chart('users --> db[DB 2x]'), 'db', 'replicas', 3), chart('users --> db[DB 4x]'));
+    assert.equal(withSetting(chart('users --> api[2x]'), 'api', 'servers', undefined), chart('users --> api[api]'));
+  });
+
   it('keeps line endings and indentation', () => {
     const text = 'graph TD\r\n\tusers --> api\r\n\tdb\r\n';
     assert.equal(
