@@ -4,6 +4,7 @@ import type { DataDocument } from '../../src/course/document.ts';
 import { parseJson } from '../../src/course/json-document.ts';
 import { parseYaml } from '../../src/course/yaml-document.ts';
 import { seeds } from '../harness/seeds.ts';
+import { digestOf } from './digest.ts';
 
 const at = ({ line, column }: { line: number; column: number }) => `${line}:${column}`;
 
@@ -19,11 +20,7 @@ describe('JSON with positions', () => {
 
   it('reports each invalid line once', () => {
     const { flaws, value } = parseJson('{\n  "a": 1,,,\n  "b": nope,\n  "c": "x"\n}');
-    assert.deepEqual(
-      flaws.map(({ line }) => line),
-      [2, 3],
-    );
-    assert.equal(value, undefined);
+    assert.deepEqual([flaws.map(({ line }) => line), value], [[2, 3], undefined]);
   });
 
   it('treats a property named __proto__ like any other', () => {
@@ -65,17 +62,19 @@ describe('YAML with positions', () => {
     assert.deepEqual(flawsWith('One', 'One: two'), [
       '4 This is not valid YAML: Nested mappings are not allowed in compact mappings.',
     ]);
+    const lines = text.repeat(3).replaceAll('\nlist:', '').split('\n');
+    const moved = lines.flatMap((line, at) =>
+      [` ${line}`, line.slice(1), `${line}: b`].map((to) => lines.with(at, to)),
+    );
+    assert.equal(digestOf(moved.slice(0, 48).map((each) => parseYaml(each.join('\n')).flaws)), '6ddfe6b2f1f90f09');
   });
 
-  it('suggests how to replace a no-break space', () => {
-    assert.deepEqual(
-      parseYaml('a:\n\tb: 1\n').flaws.map(({ line, remedy }) => [line, remedy]),
-      [[2, 'Indent with spaces.']],
-    );
-    assert.deepEqual(
-      parseYaml('a: 1\nb:\u00a0c\nd: 2\n').flaws.map(({ line, remedy }) => [line, remedy]),
-      [[2, 'Replace the no-break space in this line with an ordinary one.']],
-    );
+  it('suggests how to replace a tab or a no-break space', () => {
+    const remedies = (text: string) => parseYaml(text).flaws.map(({ line, remedy }) => `${line} ${remedy}`);
+    assert.deepEqual(remedies('a:\n\tb: 1\n'), ['2 Indent with spaces.']);
+    assert.deepEqual(remedies('a: 1\nb:\u00a0c\nd: 2\n'), [
+      '2 Replace the no-break space in this line with an ordinary one.',
+    ]);
   });
 });
 

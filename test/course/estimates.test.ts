@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { checkEstimates, type Quantity } from '../../src/course/estimates.ts';
 import type { Estimate } from '../../src/course/model.ts';
+import { digestOf } from './digest.ts';
 
 const estimate = (id: string, unit: string, times: Estimate['times'], more: Partial<Estimate> = {}): Estimate => ({
   id,
@@ -21,11 +22,8 @@ const check = (given: readonly string[]) =>
 
 describe('the numbers of a candidate', () => {
   it('have to follow from each other', () => {
-    assert.deepEqual(check(['5,000', '200 ms', '100']).at(-1), [
-      '100',
-      false,
-      "5,000 /s × 200 ms ÷ 1,000 = 1,000. Little's law.",
-    ]);
+    const because = "5,000 /s × 200 ms ÷ 1,000 = 1,000. Little's law.";
+    assert.deepEqual(check(['5,000', '200 ms', '100']).at(-1), ['100', false, because]);
     assert.equal(check(['5k', '200', '1000']).at(-1)?.[1], true);
     assert.equal(check(['10,000/s', '300', '3,000']).at(-1)?.[1], true, 'Their own numbers count, not ours.');
   });
@@ -43,9 +41,15 @@ describe('the numbers of a candidate', () => {
   });
 
   it('are wrong if no choice for an empty box leads to them', () => {
-    assert.deepEqual(
-      ['60', '100', '2000', '3000'].map((inFlight) => check(['5000', '', inFlight]).at(-1)?.[1]),
-      [false, true, true, false],
+    const isRight = (inFlight: string) => check(['5000', '', inFlight]).at(-1)?.[1];
+    assert.deepEqual(['69', '70', '2800', '2801'].map(isRight), [false, true, true, false]);
+    const more = [[], ['latency']].map((over) =>
+      estimate('more', 'GB', ['rate'], { over, within: [1, 2 + over.length] }),
+    );
+    const given = ['1', '13', '2500', '7500 gb', '7501'].map((text) => [' ', '', '', text, text]);
+    assert.equal(
+      digestOf(given.map((texts) => checkEstimates([...LOAD, ...more], texts, new Map()))),
+      '1dd3b2e645ca7944',
     );
   });
 

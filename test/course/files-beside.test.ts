@@ -32,13 +32,8 @@ describe('the files beside a scenario', () => {
   });
 
   it("are listed, and a folder that doesn't exist has none", () => {
-    assert.deepEqual(
-      entriesIn(disk.folder).toSorted((left, right) => left.name.localeCompare(right.name)),
-      [
-        { name: 'pack', isFolder: true },
-        { name: 'secret.md', isFolder: false },
-      ],
-    );
+    const entries = entriesIn(disk.folder).map(({ name, isFolder }) => `${name} ${isFolder}`);
+    assert.deepEqual(entries.sort(), ['pack true', 'secret.md false']);
     assert.deepEqual(entriesIn(disk.at('none')), []);
   });
 

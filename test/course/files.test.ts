@@ -2,21 +2,12 @@ import assert from 'node:assert/strict';
 import { decode, decodeExactly } from '../../src/course/files.ts';
 
 /** As programs save "Zürich". */
-const SAVED: readonly (readonly [name: string, bytes: Uint8Array])[] = [
-  ['UTF-8', Buffer.from('Zürich')],
-  ['UTF-8 with a mark', Buffer.from('\ufeffZürich')],
-  ['UTF-16 with a mark', Buffer.from('\ufeffZürich', 'utf16le')],
-  ['UTF-16 without one', Buffer.from('Zürich', 'utf16le')],
-  ['UTF-16 in the other order', Buffer.from('\ufeffZürich', 'utf16le').swap16()],
-  ['UTF-16 in the other order without a mark', Buffer.from('Zürich', 'utf16le').swap16()],
-];
-
 describe('reading text', () => {
-  for (const [name, bytes] of SAVED) {
-    it(`understands ${name}`, () => {
-      assert.equal(decodeExactly(bytes), 'Zürich');
-    });
-  }
+  it('understands UTF-8 and both orders of UTF-16, with a mark and without', () => {
+    for (const text of ['Zürich', '\ufeffZürich'])
+      for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()])
+        assert.equal(decodeExactly(bytes), 'Zürich');
+  });
 
   it('refuses an old Windows encoding if every letter counts', () => {
     const bytes = Buffer.from('Zürich', 'latin1');

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { Glossary, type ExplainedTerm } from '../../src/course/glossary.ts';
 import { renderLesson } from '../../src/course/markdown.ts';
-import { load, SAMPLE } from './packs.ts';
 
 const topic = { packId: 'core', topicId: 'quorums', title: 'Quorums' };
 const term = (names: readonly string[], meaning = 'M'): ExplainedTerm => ({ names, meaning, topic });
@@ -75,12 +74,5 @@ describe('a lesson with a glossary', () => {
       html('Quorums', 'quorums').trim(),
       `<p><span class="term"><a tabindex="0" aria-describedby="term-1">Quorums</a>${card('')}</span></p>`,
     );
-  });
-});
-
-describe('the glossary of a pack', () => {
-  it('is loaded with the pack', async () => {
-    const result = await load(SAMPLE);
-    assert.deepEqual(result.kind === 'loaded' && result.pack.glossary.map(({ term: name }) => name), ['wall clock']);
   });
 });

@@ -37,10 +37,7 @@ describe('a course of several packs', () => {
       [source('/a', 'a', '"A"'), source('/b', 'b', '3'), source('/c', 'c', '"C"')],
       ENVIRONMENT,
     );
-    assert.deepEqual(
-      results.map(({ kind }) => kind),
-      ['loaded', 'faulty', 'loaded'],
-    );
+    assert.equal(results.map(({ kind }) => kind).join(), 'loaded,faulty,loaded');
   });
 
   it('counts a folder that is listed twice once', async () => {

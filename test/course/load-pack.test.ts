@@ -2,7 +2,19 @@ import assert from 'node:assert/strict';
 import { loadPack } from '../../src/course/load-pack.ts';
 import type { Entry } from '../../src/course/files.ts';
 import { packOf } from './loaded.ts';
-import { BUILT_IN, ENVIRONMENT, listed, load, memoryFiles, SAMPLE, spoiled, without, type Files } from './packs.ts';
+import {
+  ASSESSMENT,
+  BUILT_IN,
+  ENVIRONMENT,
+  listed,
+  load,
+  memoryFiles,
+  SAMPLE,
+  spoiled,
+  without,
+  type Files,
+} from './packs.ts';
+import { digestOf } from './digest.ts';
 
 const TOPIC = 'topics/clocks/topic.json';
 const LESSON = 'topics/clocks/lesson.md';
@@ -120,9 +132,15 @@ describe('a fault in a pack', () => {
     assert.deepEqual([result.kind, result.title], ['faulty', 'A sample']);
   });
 
-  it('leaves a pack without a title the name of its folder', async () => {
-    const result = await load({ ...SAMPLE, 'pack.json': '{' });
-    assert.equal(result.kind === 'faulty' && result.title, 'sample');
+  it('is told in the same place and words as before, and leaves the same of the pack, whichever line has it', async () => {
+    const results = [await load({ ...SAMPLE, ...ASSESSMENT })];
+    for (const file of ['pack.json', TOPIC, EXERCISE, QUESTIONS] as const)
+      for (const [place, line] of SAMPLE[file].split('\n').entries()) {
+        const changed = ['', ` ${line}`, line.replace(/: ("[^"]*"|\w.*\b)/, place % 2 ? ': []' : ': "z"')][place % 3]!;
+        results.push(await load({ ...SAMPLE, [file]: SAMPLE[file].split('\n').with(place, changed).join('\n') }));
+      }
+    for (const file of Object.keys(SAMPLE)) results.push(await load(without(file)));
+    assert.deepEqual([results[1]?.title, digestOf(results)], ['sample', '2b3aa4eb26d249da']);
   });
 });
 
@@ -161,8 +179,11 @@ describe("files that aren't regular files", () => {
     );
   });
 
-  it("cause a single problem if the folder itself can't be listed", async () => {
+  it("cause a problem for each folder that can't be listed", async () => {
     const refusal = "The folder can't be read: reading it is not permitted.";
     assert.equal(await problemsWith(() => Promise.reject(new Error(refusal))), `pack.json:1 ${refusal}`);
+    const inside = (folder: string) =>
+      folder.endsWith('/images') ? Promise.reject(new Error('No.')) : files.list(folder);
+    assert.match(await problemsWith(inside), /^topics\/clocks\/images:1 No\.\n/);
   });
 });

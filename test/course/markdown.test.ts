@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { renderLesson, renderSnippet, type LessonContext } from '../../src/course/markdown.ts';
 import { seeds } from '../harness/seeds.ts';
+import { digestOf } from './digest.ts';
 
 const CONTEXT: LessonContext = {
   packId: 'core',
@@ -87,9 +88,9 @@ describe('a lesson as HTML', () => {
     const rendered = lesson(
       '```mermaid\n%% alt: A to B\ngraph LR\n```\n\n- ```mermaid\n  graph LR\n  accDescr {\n    C\n    to D\n  }\n  ```\n',
     );
-    assert.deepEqual(
-      rendered.diagrams.map(({ alternative }) => alternative),
-      ['A to B', 'C to D'],
+    assert.equal(
+      rendered.diagrams.map(({ line, alternative }) => `${line} ${alternative}`).join(),
+      '2 A to B,7 C to D',
     );
     assert.match(rendered.html, /<div class="diagram" data-diagram="0"><\/div>/);
     assert.match(rendered.html, /<div class="diagram" data-diagram="1"><\/div>/);
@@ -102,10 +103,8 @@ describe('a lesson as HTML', () => {
       { source: 'scenario "A"\n', line: 2 },
       { source: 'scenario "<B>"\n', line: 8 },
     ]);
-    assert.match(
-      rendered.html,
-      /<div class="scenario" data-scenario="0"><\/div>\n<p>Text.<\/p>\n<div class="scenario" data-scenario="1"><\/div>/,
-    );
+    const place = (number: number) => `<div class="scenario" data-scenario="${number}"></div>\n`;
+    assert.equal(rendered.html, `${place(0)}<p>Text.</p>\n${place(1)}`);
   });
 
   it('tells the author about an image without a text, and a link to no heading', () => {
@@ -113,6 +112,12 @@ describe('a lesson as HTML', () => {
       '1:5 The image "images/a.png" has no text for those who cannot see it.',
     ]);
     assert.deepEqual(flaws('[x](#nowhere)'), ['1:5 There is no heading "#nowhere" here.']);
+    const long = [79, 80].map((length) => `[x](#${'y'.repeat(length)})`).join('\n');
+    const untidy = `${long} [a]()\n\n[b](#%E0%A4) ![ c ](./a//c.png) ![](d.png) ![e](e) [f](topic:f)\n\n~~~ mermaid\n~~~`;
+    assert.equal(
+      digestOf([lesson(untidy), renderSnippet(untidy), lesson('| a |\n| :-: |\n| 1 |\n\n1. b')]),
+      '83f495040f899dfd',
+    );
   });
 });
 
@@ -154,18 +159,9 @@ describe('a hostile lesson', () => {
   }
 
   it('has no raw HTML', () => {
-    for (const source of [
-      '<script>alert(1)</script>',
-      'a <img src=x onerror=alert(1)> b',
-      '<!-- c -->',
-      '<style>*{}</style>',
-      '<?php ?>',
-      '<![CDATA[x]]>',
-      '<a href="javascript:alert(1)">x</a>',
-      '&lt;script&gt;alert(1)&lt;/script&gt;',
-    ]) {
-      assert.doesNotMatch(html(source), /<(?!\/?p>)/, source);
-    }
+    const scripts = ['<script>alert(1)</script>', 'a <img src=x onerror=alert(1)> b', '<a href="javascript:a()">x</a>'];
+    const others = ['<!-- c -->', '<style>*{}</style>', '<?php ?>', '<![CDATA[x]]>', '&lt;script&gt;a&lt;/script&gt;'];
+    for (const source of [...scripts, ...others]) assert.doesNotMatch(html(source), /<(?!\/?p>)/, source);
   });
 
   it('has only the links that were written as links', () => {
@@ -201,12 +197,11 @@ describe('a hostile lesson', () => {
     );
   });
 
-  it("doesn't keep the machine busy", () => {
-    const started = process.cpuUsage();
-    const signs = ['[', '![', '>', '*a_', '(', '`', '- ', '<', '[a](', '| ', '&', '\\', '# ', '``` ', '[]()'];
-    for (const piece of [...signs, '![](x.png)']) lesson(piece.repeat(5_000));
-    const { user, system } = process.cpuUsage(started);
-    assert.ok(user + system < 10_000_000, `took ${(user + system) / 1000} ms of processor time`);
+  it('is read to its end after so many open marks that a parser that backtracks would never get there', () => {
+    const signs = ['[', '![', '>', '*a_', '(', '`', '<', '[a](', '| ', '&', '\\', '# ', '[]()', '![](x.png)'];
+    for (const sign of [...signs, '``` '])
+      assert.match(html(`${sign.repeat(5_000)}\n\nEnd`), /End\n?(<\/\w+>)+$/, sign);
+    assert.equal(html('- '.repeat(5_000) + 'a').match(/<ul>/g)?.length, 50, 'Nesting stops at 100 levels.');
   });
 });
 

@@ -29,15 +29,10 @@ describe('a pack on disk', () => {
     );
   }
 
-  it('is loaded', async () => {
-    const result = await loadPack(nodeFiles(at('pack')), BUILT_IN, ENVIRONMENT);
-    assert.deepEqual(result.problems, []);
-  });
-
-  it('may itself be reached by a link', async function () {
+  it('is loaded, even if it is reached by a link', async function () {
     await link(this, at('pack'), at('linked'));
     const result = await loadPack(nodeFiles(at('linked')), BUILT_IN, ENVIRONMENT);
-    assert.equal(result.kind, 'loaded');
+    assert.deepEqual([result.kind, result.problems], ['loaded', []]);
   });
 
   it('accepts links inside of it, and refuses those that lead out or nowhere', async function () {
@@ -76,15 +71,11 @@ describe('a pack on disk', () => {
   });
 
   it("explains in plain words which file can't be read", async () => {
-    await assert.rejects(nodeFiles(at('pack')).read('missing.md', 100), {
-      message: `"missing.md" can't be read: it does not exist.`,
-    });
-    await assert.rejects(nodeFiles(at('pack')).read('topics', 100), {
-      message: `"topics" can't be read: it is not a file.`,
-    });
-    await assert.rejects(nodeFiles(at('missing')).list(''), {
-      message: "The folder can't be read: it does not exist.",
-    });
+    const [files, missing] = [nodeFiles(at('pack')), nodeFiles(at('missing'))];
+    await assert.rejects(files.read('missing.md', 100), { message: `"missing.md" can't be read: it does not exist.` });
+    await assert.rejects(files.read('topics', 100), { message: `"topics" can't be read: it is not a file.` });
+    await assert.rejects(files.list('pack.json'), /The folder "pack.json" can't be read: it is not a folder/);
+    await assert.rejects(missing.list(''), { message: "The folder can't be read: it does not exist." });
   });
 
   it('reads files up to the limit, and no longer ones', async () => {

@@ -152,6 +152,15 @@ describe('progress that several windows record', () => {
     assert.deepEqual(Object.keys(open().current.items), ['core/clocks/question/b']);
   });
 
+  it('merges old files only once there are more than 20', async () => {
+    time = 2 * 86_400_000;
+    for (let index = 0; index < 22; index++) {
+      await answer(open(), 'a');
+      for (const name of fs.readdirSync(folder)) fs.utimesSync(path.join(folder, name), 0, 0);
+      assert.equal(fs.readdirSync(folder).length, index < 21 ? index + 1 : 2);
+    }
+  });
+
   it("leaves today's files alone, however many there are", async () => {
     for (let index = 0; index < 25; index++) await answer(open(), 'a');
     assert.equal(fs.readdirSync(folder).length, 25);

@@ -5,10 +5,12 @@ import {
   answered,
   caseStates,
   graded,
+  hasFailed,
   itemProgress,
   itemState,
   lessonKey,
   marked,
+  merged,
   NO_PROGRESS,
   parseProgress,
   rated,
@@ -16,6 +18,8 @@ import {
   started,
   type Progress,
 } from '../../src/course/progress.ts';
+import { joined } from '../../src/course/progress-journal.ts';
+import { digestOf } from './digest.ts';
 
 const lesson = lessonKey({ packId: 'core', topicId: 'clocks' });
 const exercise = { kind: 'exercise', packId: 'core', topicId: 'clocks', itemId: 'counter' } as const;
@@ -48,10 +52,7 @@ describe('progress', () => {
   it('of a question keeps the answers with their times, and follows the latest', () => {
     const wrong = answered(NO_PROGRESS, question, false, 10);
     const right = answered(wrong, question, true, 20);
-    const reviews = [
-      { at: 10, right: false },
-      { at: 20, right: true },
-    ];
+    const reviews = [10, 20].map((at) => ({ at, right: at === 20 }));
     assert.deepEqual(itemProgress(right, question), { kind: 'question', state: 'done', changedAt: 20, reviews });
     assert.equal(itemState(answered(right, question, false, 30), question), 'in-progress');
   });
@@ -72,6 +73,24 @@ describe('progress', () => {
     const item = itemProgress(progress, question);
     assert.ok(item?.kind === 'question');
     assert.deepEqual([item.reviews.length, item.reviews[0]?.at, item.reviews.at(-1)?.at], [100, 21, 120]);
+  });
+
+  it('is merged and joined as before, after any two changes', () => {
+    const changes = (before: Progress, now: number) => [
+      ...[lesson, exercise, question].map((key) => started(before, key, now)),
+      ...[true, false].flatMap((is) => [marked(before, lesson, is, now), answered(before, question, is, now)]),
+      ...(['passed', 'errored', 'skipped'] as const).map((state) =>
+        graded(before, exercise, ['a'], [{ id: 'a', state }], now),
+      ),
+      rated(before, question, 'hard', now),
+    ];
+    const results = changes(NO_PROGRESS, 2).flatMap((one) =>
+      [...changes(one, 1), ...changes(NO_PROGRESS, 2), ...changes(one, 3)].map((other) => [
+        [other, merged(one, other), hasFailed(other, exercise), hasFailed(other, question)],
+        Object.entries(other.items).map(([id, item]) => joined(id, one.items[id], item)),
+      ]),
+    );
+    assert.equal(digestOf(results), 'f31f7f33ae1c942f');
   });
 
   it('of items with the same name in different packs, topics and kinds is separate', () => {
@@ -140,14 +159,12 @@ describe('stored progress', () => {
 
   it('is kept aside a second time without losing the first', async () => {
     const storage = new MemoryStorage();
-    for (const stored of ['first', 'second']) {
-      await storage.set('progress', stored);
+    const both = ['first', 'second'].map((value) => ({ at: 5, value }));
+    for (const { value } of both) {
+      await storage.set('progress', value);
       await new ProgressStore(storage, () => 5).update(open);
     }
-    assert.deepEqual(storage.get('progress.keptAside'), [
-      { at: 5, value: 'first' },
-      { at: 5, value: 'second' },
-    ]);
+    assert.deepEqual(storage.get('progress.keptAside'), both);
   });
 
   it('of a newer version is never overwritten: this version reads what it understands, and continues beside it', async () => {
@@ -160,19 +177,15 @@ describe('stored progress', () => {
     await store.update((progress, now) => answered(progress, question, true, now));
     await store.update((progress, now) => started(progress, exercise, now));
     assert.deepEqual(storage.get('progress'), newer);
-    assert.deepEqual(
-      [lesson, question, exercise].map((key) => itemState(store.current, key)),
-      ['done', 'done', 'in-progress'],
-    );
+    const states = [lesson, question, exercise].map((key) => itemState(store.current, key));
+    assert.deepEqual(states, ['done', 'done', 'in-progress']);
     assert.ok([...storage.values.keys()].every((key) => SYNCED_KEYS.includes(key)));
   });
 
   it('keeps the sound parts of a damaged record', () => {
     const { items } = answered(started(NO_PROGRESS, lesson, 1), question, true, 2);
-    const { progress, complete } = parseProgress({
-      version: 1,
-      items: { ...items, broken: { kind: 'question', state: 'done' } },
-    });
+    const broken = { kind: 'question', state: 'done' };
+    const { progress, complete } = parseProgress({ version: 1, items: { ...items, broken } });
     assert.deepEqual([progress.items, complete], [items, false]);
   });
 

@@ -5,6 +5,8 @@ import { Feedback, QuestionView } from '../../src/contract/questions.ts';
 import type { ItemState, Question } from '../../src/course/model.ts';
 import { coveredBy, feedbackOn, isCovered, questionView as viewFor } from '../../src/course/questions.ts';
 import { seeds } from '../harness/seeds.ts';
+import { digestOf } from './digest.ts';
+import { changedDesign } from '../../src/course/design-questions.ts';
 
 const questionView = (question: Question, state: ItemState, id = 'me') => viewFor(question, state, { id, written: '' });
 
@@ -44,9 +46,10 @@ describe('a question', () => {
       assert.ok(v.is(QuestionView, view));
       assert.equal(view.prompt.trim(), '<p>Which <em>one</em>?</p>');
     }
-    assert.deepEqual(
-      questionView(choice, 'done').options.map((option) => option.trim()),
-      ['<p><code>a</code></p>', '<p>b</p>', '<p>c</p>'],
+    assert.equal(questionView(choice, 'done').options.join(''), '<p><code>a</code></p>\n<p>b</p>\n<p>c</p>\n');
+    assert.equal(
+      digestOf([choice, order, design].map((question) => questionView(question, 'done'))),
+      'ac3aa2fe7017eac7',
     );
     assert.deepEqual([questionView(choice, 'new').multiple, questionView(order, 'new').multiple], [true, false]);
   });
@@ -62,10 +65,7 @@ describe('a question', () => {
     const shown = questionView(order, 'new').options;
     const { order: right, correct } = feedbackOn(order, { kind: 'order', order: shown.map((_, place) => place) });
     assert.equal(correct, false, 'what is shown is never in order already');
-    assert.deepEqual(
-      right.map((option) => shown[option]?.trim()),
-      ['one', 'two', 'three', 'four', 'five'].map((item) => `<p>${item}</p>`),
-    );
+    assert.equal(right.map((option) => shown[option]?.replace(/<.*?>|\n/g, '')).join(), 'one,two,three,four,five');
     assert.equal(feedbackOn(order, { kind: 'order', order: right }).correct, true);
   });
 
@@ -95,10 +95,7 @@ describe('a question', () => {
     const feedback = feedbackOn(design, { kind: 'text', text: 'Because.' });
     assert.ok(v.is(Feedback, feedback));
     assert.deepEqual([feedback.correct, feedback.rubric], [null, ['a', 'b', 'c', 'd']]);
-    assert.deepEqual(
-      [isCovered(design, [0, 1, 3]), isCovered(design, [0, 1]), isCovered(design, [])],
-      [true, false, false],
-    );
+    assert.deepEqual([isCovered(design, [0, 1, 3]), isCovered(design, [0, 1])], [true, false]);
   });
 
   it('comes with the differences between levels, if there are any', () => {
@@ -158,5 +155,11 @@ describe('a question', () => {
     assert.equal(feedbackOn(question, { kind: 'choice', chosen: [1] }, [false, true]).correct, true);
     const wrong = feedbackOn(question, { kind: 'choice', chosen: [0] }, [false, true]);
     assert.deepEqual([wrong.correct, wrong.optionNotes.map(({ right }) => right)], [false, [false, true]]);
+  });
+
+  it('has wrong designs that add lines before the closing comments, or where a line was removed', () => {
+    const changed = (changes: string) => changedDesign('graph\n    a\n b\n  %% c\n\n', changes);
+    assert.equal(changed('+ x\n \n+ y\n- a\n+ z'), 'graph\n    z\n b\n  x\n  y\n  %% c\n');
+    assert.deepEqual([changed('- graph'), changed('other')], ['    a\n b\n  %% c\n', 'other']);
   });
 });

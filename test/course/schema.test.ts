@@ -6,10 +6,11 @@ import fc from 'fast-check';
 import { toJsonSchema } from '@valibot/to-json-schema';
 import { parse } from 'yaml';
 import { parseJson } from '../../src/course/json-document.ts';
-import { fileSchemas } from '../../src/course/schema.ts';
+import { fileSchemas, FORMAT_VERSION } from '../../src/course/schema.ts';
 import { validate } from '../../src/course/validate.ts';
 import { seeds } from '../harness/seeds.ts';
 import { ASSESSMENT, SAMPLE } from './packs.ts';
+import { digestOf } from './digest.ts';
 
 type Kind = keyof typeof fileSchemas;
 
@@ -74,6 +75,12 @@ describe('the schemas of pack files', () => {
         return part;
       });
     }
+  });
+
+  it('keep the limits, defaults and words of this version of the format', () => {
+    const forEditors = Object.values(fileSchemas).map((schema) => toJsonSchema(schema, { typeMode: 'input' }));
+    const remedies = JSON.stringify(fileSchemas).match(/"message":"[^"]*"/g);
+    assert.deepEqual([FORMAT_VERSION, digestOf([forEditors, remedies])], ['0.1.8', '1ccb70e4562b5643']);
   });
 });
 

@@ -2,6 +2,9 @@ import assert from 'node:assert/strict';
 import { entriesOf, SearchIndex, type Entry } from '../../src/course/search.ts';
 import { packOf } from './loaded.ts';
 import { load, memoryFiles, SAMPLE, spoiled, type Files } from './packs.ts';
+import { meaningsIn, stem } from '../../src/course/search-words.ts';
+import { SYNONYMS } from '../../src/course/synonyms.ts';
+import { digestOf } from './digest.ts';
 
 async function indexOf(files: Files): Promise<SearchIndex> {
   return SearchIndex.of(await entriesOf(packOf(await load(files)), memoryFiles(files)));
@@ -91,23 +94,14 @@ describe('the search through the course', () => {
     assert.deepEqual(index.find('  '), []);
   });
 
-  it('shows the sentence in which the words were found', async () => {
-    const index = await SearchIndex.of([
-      entry('lesson', 'Locks', 'A lock is lent. Every grant has a fencing token. The store checks it.'),
-    ]);
-    const excerpt = (query: string): string | undefined => index.find(query)[0]?.excerpt;
-    assert.equal(excerpt('fencing'), 'Every grant has a fencing token. The store checks it.');
-    assert.equal(excerpt('lent'), 'A lock is lent. Every grant has a fencing token. The store checks it.');
-    assert.equal(excerpt('stores'), 'The store checks it.');
-  });
-
-  it('shows it even if the word is written differently there', async () => {
+  it('shows the sentence in which the words were found, even if they are written differently there', async () => {
     const index = await SearchIndex.of([
       entry('lesson', 'Locks', 'First a lock. Fencing is next. Replicas have copies. Then more.'),
       entry('term', 'lease', 'A lock that ends. Its holder renews it.'),
     ]);
     const excerpt = (query: string): string | undefined => index.find(query)[0]?.excerpt;
     assert.equal(excerpt('fencing'), 'Fencing is next. Replicas have copies. Then more.');
+    assert.equal(excerpt('first'), 'First a lock. Fencing is next. Replicas have copies. Then more.');
     assert.equal(excerpt('copy'), 'Replicas have copies. Then more.');
     assert.equal(excerpt('renews'), 'A lock that ends. Its holder renews it.', 'A term is explained in full.');
   });
@@ -115,5 +109,36 @@ describe('the search through the course', () => {
   it('ends a long excerpt after a word', async () => {
     const index = await SearchIndex.of([entry('lesson', 'Locks', `Fencing ${'token '.repeat(50)}`)]);
     assert.equal(index.find('fencing')[0]?.excerpt, `Fencing${' token'.repeat(32)}…`);
+  });
+
+  it('reduces words to their meanings', () => {
+    const meanings = meaningsIn('The pods still timed out at once, tried stopping maxWait queries');
+    assert.equal(meanings.join(' '), 'server timeout concurrent try stop maxwait max wait query');
+    assert.equal(['The', 'bus', 'keys', 'class', 'copies'].map(stem).join(), ',bus,key,class,copy');
+    assert.equal(digestOf(SYNONYMS.flat().map(meaningsIn)), '67fa13ea1a7d5d6c');
+  });
+
+  it('ranks many results as before, and lists at most 50', async () => {
+    const words = 'lock lease queue crash retry clock vote stale shard'.split(' ');
+    const text = (seed: number) =>
+      [...digestOf(seed).slice(0, 2 + (seed % 5))].map((digit) => words[parseInt(digit, 16)] ?? 'it.').join(' ');
+    const entries = Array.from({ length: 120 }, (_, id) => ({
+      ...entry(id % 3 ? 'lesson' : 'question', words[id % 20] ?? `${id}`, text(id)),
+      topicId: `${id % 10}`,
+      ...(id < 10 && { itemId: null, symptoms: [text(id + 200), text(id + 301)] }),
+    }));
+    const index = await SearchIndex.of(entries);
+    const queries = [
+      'lok',
+      'lokk',
+      'loc vot',
+      'leese queu',
+      'dead',
+      'old job',
+      ...Array.from({ length: 30 }, (_, id) => text(id)),
+    ];
+    assert.equal(index.find('lock lease queue crash unknown').length, 50);
+    const sample = await entriesOf(packOf(await load(SAMPLE)), memoryFiles(SAMPLE));
+    assert.equal(digestOf([sample, queries.map((query) => index.find(query))]), 'e2802353743bf63b');
   });
 });

@@ -5,19 +5,8 @@ const texts = (answer: string): string[] => sentencesOf(answer).map(({ text }) =
 
 describe('the sentences of an answer', () => {
   it('end with a full stop or with the line', () => {
-    assert.deepEqual(
-      texts(
-        'Ask first. 50 GB is approx. 40 writes/s. 5 TB are more. Estimate 3.5 TB, e.g. for a month.\r\n\n- shard by code\n---\n- cache',
-      ),
-      [
-        'Ask first.',
-        '50 GB is approx. 40 writes/s.',
-        '5 TB are more.',
-        'Estimate 3.5 TB, e.g. for a month.',
-        '- shard by code',
-        '- cache',
-      ],
-    );
+    const prose = ['Ask first.', '50 GB is approx. 40 writes/s.', '5 TB are more.', 'Say 3.5 TB, e.g. for a month.'];
+    assert.deepEqual(texts(`${prose.join(' ')}\r\n\n- shard\n---\n- cache`), [...prose, '- shard', '- cache']);
   });
 
   it('cover one point each, and more if they are long', () => {

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { decide, type Flaw, type Performance } from '../../../src/course/interview/decision.ts';
+import { digestOf } from '../digest.ts';
 
 /** Twenty points, of which the first is essential, and these many from the first on are met. */
 const pointsWith = (met: number, first = 0): Performance['points'] =>
@@ -36,10 +37,7 @@ describe('the decision after an interview', () => {
     const designs = [flaws(), flaws('untried'), flaws('outage', 'anomaly'), flaws('overload'), flaws('damage')];
     assert.deepEqual(designs.map(gradeOf), ['hire', 'borderline', 'no-hire', 'no-hire', 'no-hire']);
     assert.equal(gradeOf(flaws('loss', 'outage')), 'strong-no-hire');
-    assert.deepEqual(
-      [1, 2].map((wrongNumbers) => gradeOf({ wrongNumbers })),
-      ['hire', 'borderline'],
-    );
+    assert.deepEqual([gradeOf({ wrongNumbers: 1 }), gradeOf({ wrongNumbers: 2 })], ['hire', 'borderline']);
   });
 
   it('gives a design that passes some credit, but no offer', () => {
@@ -48,5 +46,24 @@ describe('the decision after an interview', () => {
       ['no-hire', 'borderline', 'borderline'],
     );
     assert.equal(gradeOf({ ...flaws(), points: pointsWith(0), opinion: 'flattery' }), 'borderline');
+  });
+
+  it('has the same counts and reasons as before, at each level and for each score', () => {
+    const decisions = (['mid', 'senior', 'principal'] as const).flatMap((level) =>
+      Array.from({ length: 63 }, (_, seed) => {
+        const [points, opinion] = [
+          pointsWith(seed % 21, seed % 2),
+          ([undefined, 'no-hire', 'flattery'] as const)[seed % 5],
+        ];
+        return decide({
+          level,
+          points,
+          opinion,
+          wrongNumbers: seed % 8 ? 0 : 3,
+          ...(seed % 4 > 2 ? flaws('outage') : flaws()),
+        });
+      }),
+    );
+    assert.equal(digestOf(decisions), 'ddf050011ce5fd79');
   });
 });

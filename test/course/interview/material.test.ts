@@ -1,5 +1,10 @@
 import assert from 'node:assert/strict';
 import { chatPrompt, quoted } from '../../../src/course/interview/material.ts';
+import { conversationPrompt } from '../../../src/course/interview/conversation.ts';
+import { ownSystem } from '../../../src/course/interview/own-system.ts';
+import { reviewPrompts } from '../../../src/course/interview/review.ts';
+import { stepsOf } from '../../../src/course/practice/interview.ts';
+import { digestOf } from '../digest.ts';
 
 describe("a candidate's words", () => {
   it("can't end their own quotation", () => {
@@ -10,67 +15,36 @@ describe("a candidate's words", () => {
   });
 });
 
-describe('a prompt for any assistant', () => {
-  it('has the question, its rubric and the answer', () => {
-    const question = {
-      questionId: 'shop',
-      kind: 'design',
-      difficulty: 'advanced',
-      prompt: 'Design a *shop*.\n',
-      rubric: ['Asks first', 'Draws second'],
-      estimates: [],
-      turns: [],
-      solution: 'Like this.',
-      references: [],
-      mistakes: [],
-      followUps: [],
-    } as const;
-    const prompt = chatPrompt([
-      { question, answer: 'A queue.\nAnd a cache.', numbers: ['Orders a second: 50 /s'], wrongNumbers: ["It's 5."] },
-      { question, answer: 'Two queues.', numbers: [], wrongNumbers: [] },
-    ]);
+describe('the prompts for a model', () => {
+  const question = {
+    ...ownSystem('a shop'),
+    prompt: ' Why?\n',
+    rubric: ['Asks', 'Draws'],
+    solution: 'So.\n',
+  };
+  const first = { question, answer: 'A queue.\nA cache.', numbers: ['Orders: 50 /s'], wrongNumbers: ["It's 5."] };
+  const second = { question, answer: 'Two queues.', numbers: [], wrongNumbers: [] };
+
+  it('have each question, its rubric and the answer', () => {
+    const asked = (step: number) =>
+      `## Question ${step}\n\nWhy?\n\n### What a good answer contains\n\n${2 * step - 1}. Asks\n${2 * step}. Draws\n\n### One good answer, among others\n\nSo.\n\n### What the candidate answered`;
     assert.equal(
-      prompt.slice(prompt.indexOf('## Question 1')),
-      `## Question 1
+      chatPrompt([first, second]).replace(/^.*?(?=## Question 1)/s, ''),
+      `${asked(1)}\n\n> A queue.\n> A cache.\n> Orders: 50 /s\n\n### Wrong numbers, found by calculating\n\n- It's 5.\n\n${asked(2)}\n\n> Two queues.\n`,
+    );
+  });
 
-Design a *shop*.
-
-### What a good answer contains
-
-1. Asks first
-2. Draws second
-
-### One good answer, among others
-
-Like this.
-
-### What the candidate answered
-
-> A queue.
-> And a cache.
-> Orders a second: 50 /s
-
-### Wrong numbers, found by calculating
-
-- It's 5.
-
-## Question 2
-
-Design a *shop*.
-
-### What a good answer contains
-
-3. Asks first
-4. Draws second
-
-### One good answer, among others
-
-Like this.
-
-### What the candidate answered
-
-> Two queues.
-`,
+  it("keep their words for a conversation, a drawing and a system of the learner's own", () => {
+    const own = ownSystem(' Build a *web* shop! ');
+    const drawn = ['a', 'a', 'b'].map((design) => ({ ...first, design, transcript: '| Hi.', happened: 'It ran.' }));
+    const topics = ['x', 'y'].map((topicId) => ({ topicId, title: topicId.toUpperCase() }));
+    const reviews = [null, 'mid' as const].map((level) =>
+      reviewPrompts({ answers: [...drawn, second], level, topics }),
+    );
+    assert.match(own.prompt, /^Design a web shop\.\n/);
+    assert.equal(
+      digestOf([stepsOf(own), chatPrompt(drawn), reviews, conversationPrompt([question, question, own], 'senior')]),
+      '66fd559dcf3239c9',
     );
   });
 });

@@ -6,13 +6,18 @@ describe('past interviews', () => {
 
   it('are found among written answers, the oldest first', () => {
     const written = Object.fromEntries([writtenInterview(interview(20)), writtenInterview(interview(3))]);
-    assert.deepEqual(pastInterviews({ ...written, 'core/chat/question/why': 'Because.' }), [
-      interview(3),
-      interview(20),
-    ]);
+    const other = { 'core/chat/question/why': JSON.stringify(interview(1)) };
+    assert.deepEqual(pastInterviews({ ...written, ...other }), [interview(3), interview(20)]);
   });
 
   it("are left out if they can't be read", () => {
     assert.deepEqual(pastInterviews({ 'interview/1': '{', 'interview/2': '{"at":2}' }), []);
+  });
+
+  it('get their share from the score, which earlier versions kept in the panel', () => {
+    const earlier = { ...interview(1), panel: { review: { decision: { points: 1, of: 4 } } } };
+    const written = [earlier, { ...earlier, at: 2, score: { points: 3, of: 4 } }].map(writtenInterview);
+    const scores = pastInterviews(Object.fromEntries(written)).map(({ share, score }) => `${share} ${score?.points}`);
+    assert.deepEqual(scores, ['0.25 1', '0.75 3']);
   });
 });

@@ -1,21 +1,15 @@
 import assert from 'node:assert/strict';
 import type { Answered } from '../../../src/course/interview/material.ts';
 import { readReview, reviewPrompt, reviewPrompts } from '../../../src/course/interview/review.ts';
+import { ownSystem } from '../../../src/course/interview/own-system.ts';
 
 const step = (answer: string, ...rubric: string[]): Answered => ({
   question: {
-    questionId: 'limiter',
-    kind: 'design',
-    difficulty: 'advanced',
-    prompt: 'Design a rate limiter.',
+    ...ownSystem('a rate limiter'),
     rubric,
-    estimates: [],
-    turns: [],
+    essential: [],
     levels: { mid: 'Counts.', senior: 'Shares the count.', principal: 'Asks what it protects.' },
     solution: 'A token bucket for each customer.',
-    references: [],
-    mistakes: [],
-    followUps: [],
   },
   answer,
   numbers: [],
@@ -49,11 +43,7 @@ describe('a review', () => {
     assert.deepEqual(points, [
       [
         { verdict: 'met', quote: 'Each customer has a “token bucket”.', note: 'Right.' },
-        {
-          verdict: 'partly',
-          quote: 'One script refills it and takes a token, so no two servers take the last one.',
-          note: '',
-        },
+        { verdict: 'partly', quote: steps[0]?.answer.split('\n')[1], note: '' },
         { verdict: 'missed', quote: '', note: 'Clients have to know.' },
       ],
       [{ verdict: 'met', quote: 'Use Redis.', note: '' }],
@@ -130,14 +120,8 @@ describe('a review', () => {
   });
 
   it("is refused if it isn't a review", () => {
-    for (const text of [
-      '',
-      "I can't help with that.",
-      '{"points": []}',
-      '{"points": [{"point": 1, "verdict": "perfect"}], "summary": "So."}',
-      '{"points": [',
-      '} {',
-    ])
+    const wrong = [reply([{ verdict: 'perfect' }]), reply([], { summary: ' ' })];
+    for (const text of ['', "I can't help with that.", '{"points": []}', '{"points": [', '} {', ...wrong])
       assert.throws(() => readReview(text, { answers: steps, level: null, topics: [] }), SyntaxError, text);
   });
 });
@@ -157,11 +141,8 @@ describe('the prompts for smaller models', () => {
   it("leave out the interviewer's words, then the solution, and never the candidate's", () => {
     const answers = [{ ...step('Use Redis.', 'Store'), transcript: '| Interviewer: Where?\n\n> Use Redis.' }];
     const parts = ['Interviewer: Where?', 'A token bucket for each customer.', '> Use Redis.'];
-    assert.deepEqual(
-      reviewPrompts({ answers, level: null, topics: [] }).map((prompt) =>
-        parts.filter((part) => prompt.includes(part)),
-      ),
-      [parts, parts.slice(1), parts.slice(2)],
-    );
+    const prompts = reviewPrompts({ answers, level: null, topics: [] });
+    const found = prompts.map((prompt) => parts.filter((part) => prompt.includes(part)));
+    assert.deepEqual(found, [parts, parts.slice(1), parts.slice(2)]);
   });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { ownSystem } from '../../../src/course/interview/own-system.ts';
 import type { PastInterview } from '../../../src/course/interview/past.ts';
 import type { Assessment, Pack } from '../../../src/course/model.ts';
 import { interviewGoal, withGoal } from '../../../src/course/practice/goal.ts';
@@ -72,6 +73,20 @@ describe('weak topics', () => {
   it('are those of wrong answers, and those that a reviewer recommends', () => {
     const panel = { set: { questions }, review: { practice: ['c'] } };
     assert.deepEqual(weakTopics(progress, [pack], pastInterview(at, panel)), [c, b]);
+  });
+
+  it('are those whose cues begin a word in a missed point, in any turn of a design', () => {
+    const own = { ...designs, questions: [ownSystem('a shop')] };
+    const topics = Object.entries({ a: 'SAYS', b: 'names', c: 'stimates' }).map(([id, cue]) => ({ id, cues: [cue] }));
+    const cued = { modules: [{ topics: [a, b, c, own] }], interview: { topics } } as unknown as Pack;
+    const set = { questions: [{ packId: 'core', topicId: 'designs', questionId: 'own-system' }] };
+    const weak = (turn: string, ...met: number[]) =>
+      weakTopics(
+        NO_PROGRESS,
+        [cued],
+        pastInterview(1, { set, covered: { [`1/core/designs/question/own-system${turn}`]: met } }),
+      );
+    assert.deepEqual([weak('', 0, 4, 5), weak('/1', 1), weak('/2')], [[b, a], [b], [a]]);
   });
 
   it("are none if the interview can't be read", () =>
