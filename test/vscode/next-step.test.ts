@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { answered, graded, itemsOf, marked } from '../../src/course/progress.ts';
-import { commandId } from '../../src/vscode/commands.ts';
+import { COMMAND_PREFIX } from '../../src/vscode/commands.ts';
 import { Catalog } from '../../src/vscode/course/catalog.ts';
 import { NextStep } from '../../src/vscode/course/next-step.ts';
 import { ProgressService } from '../../src/vscode/course/progress-service.ts';
@@ -15,7 +15,7 @@ describe('the next step in buttons and links', () => {
     const next = new NextStep(vscode, { current: catalog }, progress);
     const seen: unknown[] = [];
     for (const key of catalog.topics.flatMap(({ topic }) => itemsOf(topic))) {
-      seen.push([await next.title(), (await next.command())?.command]);
+      seen.push(`${await next.title()}: ${(await next.command())?.command.replace(COMMAND_PREFIX, '')}`);
       const { kind } = key;
       await progress.update((before, now) => {
         if (kind === 'question') return answered(before, { ...key, kind }, true, now);
@@ -24,15 +24,8 @@ describe('the next step in buttons and links', () => {
           : marked(before, { ...key, kind }, true, now);
       });
     }
-    const questions = ['Questions on Order', commandId('openQuestions')];
-    assert.deepEqual(seen, [
-      ['Clocks', commandId('openLesson')],
-      ['Tick', commandId('openSimulation')],
-      ['Counter', commandId('openExercise')],
-      questions,
-      questions,
-      questions,
-    ]);
+    const questions = Array<string>(3).fill('Questions on Order: openQuestions');
+    assert.deepEqual(seen, ['Clocks: openLesson', 'Tick: openSimulation', 'Counter: openExercise', ...questions]);
     assert.deepEqual([await next.title(), await next.command()], [null, undefined]);
   });
 });

@@ -4,32 +4,18 @@ import { Tryouts } from '../../../src/vscode/designs/tryouts.ts';
 
 describe("the runs of a candidate's design", () => {
   const design = 'flowchart LR\n  users --> api';
-  const entries = ['', 'Ten times as many.'].map((change, id) => ({
-    id: `${id}`,
-    change,
-    design,
-    conditions: undefined,
-  }));
+  const entries = ['', 'More.'].map((change, id) => ({ id: `${id}`, change, design, conditions: undefined }));
 
   /** @param flaws those of the design as it was asked for, then under the change if that has run */
   function after(...flaws: readonly Flaw['kind'][][]): Tryouts {
-    const found = flaws.map((kinds) => ({
-      design,
-      texts: [],
-      summary: '',
-      results: [],
-      flaws: kinds.map((kind) => ({ kind, reason: '' })),
-    }));
+    const ran = { design, texts: [], summary: '', results: [] };
+    const found = flaws.map((kinds) => ({ ...ran, flaws: kinds.map((kind) => ({ kind, reason: '' })) }));
     return new Tryouts({} as never, () => {}, Object.fromEntries(found.entries()));
   }
 
   it('count a flaw under a later change only if it harms data for the first time', async () => {
-    const runs = [
-      after(),
-      after([], ['overload']),
-      after(['outage'], ['overload', 'loss']),
-      after(['damage'], ['loss']),
-    ];
+    const later = [after([], ['overload']), after(['outage'], ['overload', 'loss']), after(['damage'], ['loss'])];
+    const runs = [after(), ...later];
     assert.deepEqual(
       runs.map((each) => each.flaws(entries)?.map(({ kind }) => kind)),
       [['untried'], [], ['outage', 'loss'], ['damage']],

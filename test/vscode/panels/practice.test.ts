@@ -5,6 +5,7 @@ import { spoiled } from '../../course/packs.ts';
 import { until } from '../../harness/until.ts';
 import { fakeModel } from '../fake.ts';
 import { learnerWith, nextChange, signal, type Learner } from './kinds.ts';
+import { Calls } from '../calls.ts';
 
 describe('practice in the question panel', () => {
   let learner: Learner;
@@ -107,5 +108,21 @@ describe('practice in the question panel', () => {
     assert.equal(endsAt, Number(questions[0]?.id.split('/')[0]) + 45 * 60_000);
     assert.equal((await (await learner.open(subject, panel.restoreData())).state()).endsAt, endsAt);
     await assert.rejects(learner.open({ interview: 'design' }), /No loaded pack has such questions/);
+  });
+
+  it("ignores what its page doesn't offer, and opens a design only after an answer", async () => {
+    const [calls, { methods }] = [new Calls(), await open()];
+    for (const name of ['converse', 'say', 'finish', 'write'] as const)
+      assert.equal((await methods[name](null as never, signal)).isPractice, true);
+    await methods.openDesign({ index: 0 }, signal);
+    await methods.answer({ kind: 'choice', chosen: [0] }, signal);
+    await methods.openDesign({ index: 1 }, signal);
+    assert.deepEqual(learner.opened, ['design 1']);
+    for (const subject of [
+      { packId: 'sample', topicId: 'clocks' },
+      { interview: 'design', past: 1 },
+    ] as const)
+      await calls.outcome(learner.open(subject));
+    calls.check('00085dbd', 'No loaded pack has questions on the topic', 'are no longer in any loaded pack');
   });
 });

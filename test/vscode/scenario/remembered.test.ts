@@ -3,6 +3,7 @@ import type { Scene } from '../../../src/engine/scene/scene.ts';
 import { Consent } from '../../../src/vscode/scenario/consent.ts';
 import { ProgramWords } from '../../../src/vscode/scenario/program-words.ts';
 import { createFake, createMemento } from '../fake.ts';
+import { runServiceFor } from '../run-service.ts';
 
 describe('what a workspace remembers of programs', () => {
   it('is that the latest hundred may start, unless it was untrusted then', async () => {
@@ -28,5 +29,13 @@ describe('what a workspace remembers of programs', () => {
     const programs = Object.keys(words.all);
     assert.deepEqual([told, programs.length, programs[0], programs.at(-2)], [22, 20, '/2', '/0']);
     assert.deepEqual(words.all['/20'], shown.slice(0, 300));
+  });
+
+  it("is the latest eight runs that can't be repeated", async () => {
+    const runs = createMemento();
+    const service = runServiceFor(createFake().vscode, runs);
+    const names: unknown[] = [];
+    for (let run = 0; run < 10; run++) names.push((await service.keep({ session: {} } as never)).recorded);
+    assert.deepEqual(runs.keys(), names.slice(2));
   });
 });

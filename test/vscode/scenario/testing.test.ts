@@ -8,6 +8,7 @@ import { until } from '../../harness/until.ts';
 import { runServiceFor } from '../run-service.ts';
 import { ResultStatus } from '../../../src/vscode/testing/result-status.ts';
 import { CancellationTokenSource, createFake, createMemento, FakeUri } from '../fake.ts';
+import { Calls } from '../calls.ts';
 
 /** The Testing view. A run ignores every report but `failed`. @param more replaces services */
 function testingIn(vscode: VsCode, more: object = {}, failed?: TestRun['failed']) {
@@ -94,5 +95,30 @@ never: some node has trem > 5
     await testing.run({} as TestRunRequest);
     assert.deepEqual(shown, ['This scenario starts a program on your computer. Start it?']);
     testing.dispose();
+  });
+
+  it('are found on disk and in editors, by their titles, and skipped if they are unreadable', async () => {
+    const [calls, { vscode, files }] = [new Calls(), createFake()];
+    const found = ['b', 'a', 'gone', 'c', 'pack/s'].map((name) => FakeUri.file(`/${name}.dsim`));
+    const findFiles = async (...args: unknown[]) => (calls.note(...args), found);
+    const documentIn = (scheme: string) => ({ uri: new FakeUri(scheme, '/o'), languageId: 'dsim', getText: () => '' });
+    const textDocuments = ['git', 'virtual'].map(documentIn);
+    for (const name of ['a', 'b', 'c', 'pack/s']) files.set(`/${name}.dsim`, name === 'c' ? '' : 'scenario "Twin"');
+    const topic = (title: string, root: string, kind: string) => ({
+      pack: { root },
+      topic: { packId: 'p', topicId: title, title, examples: [{ kind, file: 's.dsim' }] },
+    });
+    const topics = [topic('Mine', '/pack', 'scene'), topic('Guided', '/pack', 'guided'), topic('Theirs', '/', 'scene')];
+    const results = ['/pack', '/'].map((root) => ({ root, origin: { kind: root === '/' ? 'built-in' : 'folder' } }));
+    const course = { onDidChange: () => calls.to(''), catalog: async () => ({ results, topics }) };
+    const { controller, items } = testingIn(vscode, { course, log: calls.to('log') });
+    Object.assign(vscode.workspace, { findFiles, textDocuments, workspaceFolders: [textDocuments[1]] });
+    // The first topic and its scene are deleted after the first round.
+    for (let round = 0; round < 2; round++, topics.shift(), found.pop()) {
+      await controller.resolveHandler?.(undefined);
+      for (const [id, item] of controller.items) calls.note(id, item.sortText, item.description, item.children.size);
+      calls.note(items.all());
+    }
+    calls.check('8c001e72', '1 Twin /a.dsim', '1 c.dsim', 'virtual:///o', '2 Mine', "gone.dsim can't be read");
   });
 });

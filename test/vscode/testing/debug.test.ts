@@ -13,16 +13,12 @@ describe('debugging', () => {
 
   it('without a debugger offers to install one, or to repeat the run in a terminal', async () => {
     const missing = 'Debugging needs the extension "Go" (golang.go), which is not installed or is disabled.';
+    const [unknown, repeat] = ['VS Code has no debugger for solutions in Rust.', 'Repeat This Run in a Terminal'];
     const repeats = ['distributedSystemsMastery.repeatFailingRun', 'the test'];
     for (const [language, message, answer, command] of [
       [go, missing, 'Install', ['workbench.extensions.installExtension', 'golang.go']],
-      [go, missing, 'Repeat This Run in a Terminal', repeats],
-      [
-        { ...go, id: 'own', title: 'Rust' },
-        'VS Code has no debugger for solutions in Rust.',
-        'Repeat This Run in a Terminal',
-        repeats,
-      ],
+      [go, missing, repeat, repeats],
+      [{ ...go, id: 'own', title: 'Rust' }, unknown, repeat, repeats],
     ] as const) {
       const fake = createFake();
       fake.answers.message = answer;
@@ -44,10 +40,7 @@ describe('debugging', () => {
     };
     const ended = new fake.vscode.EventEmitter<object>();
     const started = Promise.withResolvers<Record<string, unknown>>();
-    const startDebugging = async (_: unknown, configuration: Record<string, unknown>) => (
-      started.resolve(configuration),
-      accepts
-    );
+    const startDebugging = async (_: unknown, given: Record<string, unknown>) => (started.resolve(given), accepts);
     Object.assign(fake.vscode, { debug: { startDebugging, onDidTerminateDebugSession: ended.event } });
     Object.assign(fake.vscode.extensions, { getExtension: () => ({ activate: async () => api }) });
     Object.assign(fake.vscode.workspace, { getWorkspaceFolder() {} });

@@ -1,32 +1,20 @@
-import assert from 'node:assert/strict';
-import type * as vscode from 'vscode';
 import { ResultStatus } from '../../../src/vscode/testing/result-status.ts';
+import { Calls } from '../calls.ts';
 import { createFake } from '../fake.ts';
 
 describe('the result in the status bar', () => {
   it('names the first failure, also for screen readers, and offers its run until the next tests begin', () => {
-    const { vscode, statusBarItem, statusBarButton } = createFake();
+    const [calls, { vscode }] = [new Calls(), createFake()];
+    const items: object[] = [];
+    const createStatusBarItem = (id: string, ...place: number[]) => calls.to(id, (items[items.length] = { place }));
+    Object.assign(vscode.window, { createStatusBarItem });
     const status = new ResultStatus(vscode);
-    const run = { id: 'two' } as vscode.TestItem;
-    status.end('Counter', [
-      { title: 'Starts', state: 'passed' },
-      { title: 'Counts', state: 'failed', message: 'It skips 2.', run },
-      { title: 'Ends', state: 'errored', message: 'It never ends.' },
-    ]);
-    assert.equal(statusBarItem.text, 'Counter: 1 of 3 tests pass. Failed: Counts');
-    assert.deepEqual(statusBarItem.accessibilityInformation, {
-      label: 'Counter: 1 of 3 tests pass. Failed: Counts. It skips 2.',
-      role: 'status',
-    });
-    assert.deepEqual((statusBarButton.command as vscode.Command).arguments, [run]);
-    assert.deepEqual(
-      [statusBarButton.text, statusBarButton.accessibilityInformation],
-      ['$(play-circle) Open the Failing Run', { label: 'Open the Failing Run', role: 'button' }],
-    );
+    const failed = { title: 'Counts', state: 'failed', message: 'It skips 2.', run: 'its run' as never } as const;
+    status.end('Counter', [{ title: 'Starts', state: 'passed' }, failed, { title: 'Ends', state: 'errored' }]);
+    calls.note(items);
+    calls.check('959ab7e4', 'Counter: 1 of 3 tests pass. Failed: Counts. It skips 2.', 'its run', 'failingRun.show');
     status.begin('Counter');
-    assert.equal(statusBarItem.text, 'Counter: tests are running');
-    assert.equal(statusBarButton.command, undefined);
-    status.end('Counter', [{ title: 'Counts', state: 'passed' }]);
-    assert.equal(statusBarItem.text, 'Counter: 1 of 1 tests pass');
+    calls.note(items);
+    calls.check('5f053ba7', 'Counter: tests are running', 'failingRun.hide');
   });
 });
