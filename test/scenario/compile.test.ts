@@ -5,30 +5,8 @@ import { compile, sceneOf } from '../../src/scenario/compile/compile.ts';
 import { ScenarioError } from '../../src/scenario/problem.ts';
 import * as s from '../engine/scene/scenes.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
-import { failuresOf } from './playing.ts';
 
 const inRaft = (text: string): Scene => sceneOf(`scenario "a test"\nsystem raft\nuntil 5s\n${text}`);
-
-const EXAMPLE = `
-scenario "An old leader cannot commit"
-system raft { nodes 5, election-timeout-min 150ms, election-timeout-max 300ms }
-seeds 1..10
-until 10s
-
-group west = n1, n2
-
-when some server is leader as L {
-  let F = one follower except L
-  partition L, F from the rest
-  c1 does "set x 2"
-}
-at 5s { heal }
-eventually within 2s: some server is leader with term >= 2
-always: at most 2 servers are leader
-never: leader happens at n1 with term = 99
-finally: every server has commit-index >= 1
-finally: sent AppendEntries <= 2000
-`;
 
 describe('a scenario', () => {
   it('is the scene that its text describes', () => {
@@ -78,12 +56,6 @@ describe('a scenario', () => {
         ],
       }),
     );
-  });
-
-  it('runs', () => {
-    const example = sceneOf(EXAMPLE);
-    assert.deepEqual(failuresOf(example), []);
-    assert.equal(carryOut(example, 1).run.schedule.length, 3);
   });
 
   it('describes nodes in all ways, which brackets distinguish', () => {

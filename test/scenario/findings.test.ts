@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { batchResult } from '../../src/scenario/batch.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { findingsOf } from '../../src/scenario/findings.ts';
 
@@ -39,6 +40,15 @@ describe("the findings of a scenario's runs", () => {
       null,
       'No node was ever "king". They show no roles: a field called "role" or "state" would hold one.',
     ]);
+  });
+
+  it('give the verdict of the first run at each point that has one', () => {
+    const at = (point: string, ...verdict: string[]) => ({
+      point,
+      tally: batchResult(0, [{ seed: 1, failures: [], doubts: [], values: [], verdict }]),
+    });
+    const { verdict } = findingsOf(sceneOf('scenario "A" system raft'), [at('', 'A.'), at('b'), at('c', 'C.')]);
+    assert.deepEqual(verdict, ['A.', 'With c:', 'C.']);
   });
 
   it('list some points and sentences if there are many', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { evaluateClaims } from '../../src/scenario/outcomes.ts';
+import { claimResults, evaluateClaims, sceneWith } from '../../src/scenario/outcomes.ts';
 
 const RUN = `scenario "A leader crashes"
 system raft { nodes 3 }
@@ -18,5 +18,12 @@ describe('the next events in a run', () => {
       () => evaluateClaims(`${RUN}\nnever: some server is leader`, ['never: some server is crashed']),
       /does not go as its scenario says/,
     );
+  });
+
+  it('are unknown if a statement fails or a check is undecided', () => {
+    const at = { step: 1, time: 1, what: '', claim: 0 };
+    const failure = { ...at, kind: 'statement', what: 'A.', why: 'B.', claim: null } as const;
+    assert.throws(() => claimResults({ failures: [failure], doubts: [] }, sceneWith(RUN, []), []), /says: A\. B\.$/);
+    assert.throws(() => claimResults({ failures: [], doubts: [at] }, sceneWith(RUN, []), []), /could not be decided/);
   });
 });

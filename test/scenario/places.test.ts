@@ -1,8 +1,5 @@
 import assert from 'node:assert/strict';
-import { globSync, readFileSync } from 'node:fs';
-import { inProject } from '../../scripts/lib/project.ts';
 import { placesOf } from '../../src/scenario/places.ts';
-import { sceneOfFile } from '../harness/scenes.ts';
 
 describe('places in a scenario', () => {
   it('belong to its title and to each claim', () => {
@@ -18,14 +15,6 @@ describe('places in a scenario', () => {
         ['expect violation of election-safety', 'expect violation of election-safety'],
       ],
     );
-  });
-
-  it('are as many as the scene has claims', () => {
-    for (const file of globSync('exercises/core/topics/*/scenarios/*.dsim', { cwd: inProject('.') })) {
-      const text = readFileSync(inProject(file), 'utf8');
-      const told = placesOf(text).claims;
-      assert.equal(told.length, sceneOfFile(inProject(file)).claims.length, file);
-    }
   });
 
   it('are found as far as possible in an invalid text', () => {

@@ -37,6 +37,17 @@ plot: sent requestVote + lag of n1`;
     ]);
   });
 
+  it('are listed up to a dozen', () => {
+    const text = 'scenario "" system "./mine" at 1s { drop all ping delay all pong by 1s fire tick of n0 }';
+    const timers = [...'abcdefghijklm'].map((name) => word('timer', name));
+    assert.deepEqual(toldOf(text, timers).flat(), [
+      '1:46: No node has sent a message "ping". They send nothing at all.',
+      '1:61: No node has sent a message "pong". They send nothing at all.',
+      '1:77: No node has set a timer "tick". They set a, b, c, d, e, f, g, h, i, j, k, l and 1 more.',
+    ]);
+    assert.match(toldOf(text, timers.slice(1)).join(), /, l and m\.$/);
+  });
+
   it("aren't checked before the program has run, or in a built-in system", () => {
     assert.deepEqual(toldOf('scenario ""\nsystem "./mine"\nnever: some node has trem > 5', undefined), []);
     assert.deepEqual(toldOf('scenario ""\nsystem raft\nnever: some node has trem > 5', SHOWN), []);

@@ -60,6 +60,9 @@ describe('the text of a scenario with a service', () => {
     [`${SYSTEM} client http { read: GET "/" ${WRITE} }`, 'Put {key} into the path, or into a body after "with".'],
     [`${SYSTEM} client "./c" until 6min`, 'A service runs in real time, for at most 300s.'],
     [`${SYSTEM} client "./c" faults rough only clock at 1s { slow n0 by 1ms }`, SIMULATED, SIMULATED],
+    [`${SYSTEM} client "./c" until 5min at 1s { crash n0 pause n1 crash n2 while writing }`, SIMULATED],
+    [`${SYSTEM} client "./c" at 1s { corrupt-disk n0 fire a of n0 }`, SIMULATED, SIMULATED],
+    [`${SYSTEM} client "./c" at 1s { drop message 1 delay message 1 by 1s }`, SIMULATED, SIMULATED],
   ])
     it(`says: ${complaints[0]}`, () => assert.deepEqual(complaintsOf(text!), complaints));
 });

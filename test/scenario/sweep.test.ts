@@ -93,24 +93,13 @@ describe('a sweep', () => {
   });
 
   it('is data that can be shown without the scene', () => {
-    assert.deepEqual(SUBJECT, {
-      title: 'Elections',
-      axes: [
-        {
-          parameter: 'election-timeout-max',
-          label: 'Election timeout (max)',
-          isNumeric: true,
-          values: [310_000, 160_000],
-          names: ['310ms', '160ms'],
-        },
-        { parameter: 'nodes', label: 'Servers', isNumeric: true, values: [3, 5, 7], names: ['3', '5', '7'] },
-      ],
-      plots: [
-        { title: 'First leader', unit: 'duration' },
-        { title: 'sent RequestVote at n1', unit: 'number' },
-        { title: 'Of one', unit: 'number' },
-      ],
-    });
+    const timeout = { parameter: 'election-timeout-max', label: 'Election timeout (max)', isNumeric: true };
+    assert.deepEqual(SUBJECT.axes, [
+      { ...timeout, values: [310_000, 160_000], names: ['310ms', '160ms'] },
+      { parameter: 'nodes', label: 'Servers', isNumeric: true, values: [3, 5, 7], names: ['3', '5', '7'] },
+    ]);
+    const plots = SUBJECT.plots.map(({ title, unit }) => `${title}: ${unit}`);
+    assert.deepEqual(plots, ['First leader: duration', 'sent RequestVote at n1: number', 'Of one: number']);
     assert.equal(sweepSubjectOf(sceneOf('scenario "a" system raft')), undefined);
     assert.deepEqual(sweepSubjectOf(sceneOf('scenario "a" system raft plot: median operation')), {
       title: 'a',

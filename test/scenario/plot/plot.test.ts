@@ -8,6 +8,7 @@ import { svgOf, svgsOf } from '../../../src/scenario/plot/svg.ts';
 import { tableLines, tablesOf } from '../../../src/scenario/plot/table.ts';
 import { pointsOf, resultOf, sweepSubjectOf, type SweepResult } from '../../../src/scenario/sweep.ts';
 import type { Trial } from '../../../src/scenario/trial.ts';
+import { digest } from '../tables.ts';
 
 const FAILURES: Trial['failures'] = [{ step: 0, time: 0, kind: 'claim', what: '', why: '', claim: 0 }];
 const DOUBTS: Trial['doubts'] = [{ step: 0, time: 0, what: '', claim: 0 }];
@@ -110,6 +111,7 @@ describe('the results of a sweep', () => {
     );
     assert.equal(marks.size, 12);
     assert.ok(places(svgOf([many])).every((place) => place >= 0 && place <= 1_000));
+    assert.equal(digest([svgOf([many]), svgsOf(many), svgsOf(COUNTS), tablesOf(COUNTS)]), '37884b7530a8f181');
   });
 
   it('are a narrow picture of each plot for a page', () => {
@@ -123,6 +125,15 @@ describe('the results of a sweep', () => {
         (svg) => svg.match(/role="img"/g)?.length === 1 && places(svg).every((place) => place >= 0 && place <= 560),
       ),
     );
+  });
+
+  it('have a legend only for what needs one, and a unit that follows from the calculation', () => {
+    const one = result('sweep nodes 3, 5 sweep batch 2 plot: 0 - 1', [[-2.12345, 1], [null]], (point) => point === 1);
+    const texts = [...svgOf([one]).matchAll(/>([^<]+)<\/text>/g)].map(([, text]) => text);
+    assert.equal(texts.join(' | '), '0 - 1 | -3 | -2 | -1 | 0 | 1 | 3 | 5 | Servers | no value');
+    const all = result('plot: 1s + 1s plot: 2 * 1s plot: 1s / 2 plot: 1s / 1s plot: completed operations', [[1.5]]);
+    assert.equal(all.plots.map(({ unit }) => unit).join(' '), 'duration duration duration number number');
+    assert.equal(digest([svgOf([one]), svgOf([all]), svgOf([result('', [[1]], () => true)])]), '8977d80d960ba1a9');
   });
 
   it('are drawn even if there is only one point, or if none has a value', () => {
