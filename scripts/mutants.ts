@@ -79,7 +79,7 @@ async function measure(place: string, recorded: readonly Recording[]): Promise<v
 function summaryOf(place: string, verdicts: readonly Verdict[]): string {
   const [tests, compiler] = ['tests', 'compiler'].map((who) => verdicts.filter((by) => by === who).length);
   const share = Math.floor((100 * (tests! + compiler!)) / verdicts.length);
-  return `${place}: ${share} % of ${verdicts.length} changes were noticed, ${tests} by tests and ${compiler} more by the compiler. Left out: ${leftOut.get(place) ?? 0}.`;
+  return `${place}: ${share} % of ${verdicts.length} changes were noticed, ${compiler} by the compiler and ${tests} more by tests. Left out: ${leftOut.get(place) ?? 0}.`;
 }
 
 mkdirSync(recordingsFolder, { recursive: true });

@@ -1,12 +1,27 @@
 /**
- * Runs the steps of a plan until a test fails: `node play.ts PLAN PROGRESS`. The file PROGRESS always says what is
- * running, so that even a crash or an endless loop is put down to a test.
+ * Runs the steps of each plan that it is sent until a test fails: `play.ts PROGRESS`. The file PROGRESS always says what
+ * is running, so that even a crash or an endless loop is put down to a test.
  */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { availableParallelism, loadavg } from 'node:os';
+import { setImmediate } from 'node:timers/promises';
 import { beforeEachPage, onBrowser } from './browsers.ts';
+import { reload } from './reloading.ts';
 import type { Step } from './selection.ts';
 import { loadTests, runTests } from './tests.ts';
+import { allow } from './watchdog.ts';
+
+export interface Plan {
+  readonly steps: readonly Step[];
+  /** The changed file, and all that lead to it. */
+  readonly outdated: readonly string[];
+}
+
+export interface Outcome {
+  readonly hasPassed: boolean;
+  /** Whether the tests have left nothing running that could disturb later ones. */
+  readonly isTidy: boolean;
+}
 
 export interface Progress {
   readonly file: string;
@@ -14,13 +29,16 @@ export interface Progress {
   readonly title?: string;
 }
 
+/** Tests that take this many times their usual processor time, after loading, are in an endless loop. */
+const [SLOWDOWN, SECONDS_TO_LOAD] = [2, 10];
+
 /** A test that has waited this many milliseconds for something to happen hangs. Waiting for a core doesn't count. */
 const PATIENCE = 40_000;
 
 /** A test in a browser fails by waiting for something that never shows up. It gets this many seconds beyond its usual time. */
 const SECONDS_TO_SHOW_UP = 4;
 
-const [plan = '', progress = ''] = process.argv.slice(2);
+const [progress = ''] = process.argv.slice(2);
 let began = performance.eventLoopUtilization();
 let [hasBrowser, usualSeconds] = [false, 0];
 
@@ -42,10 +60,9 @@ function tell(now: Progress): void {
   began = performance.eventLoopUtilization();
 }
 
-setInterval(() => hangs() && process.exit(1), 1_000).unref();
-
-for (const { file, titles, seconds } of JSON.parse(readFileSync(plan, 'utf8')) as readonly Step[]) {
+async function passes({ file, titles, seconds }: Step): Promise<boolean> {
   [hasBrowser, usualSeconds] = [false, seconds];
+  allow(SECONDS_TO_LOAD + SLOWDOWN * seconds);
   tell({ file });
   const mocha = await loadTests(file);
   if (titles) mocha.grep(new RegExp(`^(${titles.map((title) => title.replaceAll(/\W/g, '\\$&')).join('|')})$`));
@@ -55,7 +72,25 @@ for (const { file, titles, seconds } of JSON.parse(readFileSync(plan, 'utf8')) a
     runner.on('test', (test) => tell({ file, title: test.fullTitle() }));
     runner.on('fail', () => (hasFailed = true));
   });
-  if (hasFailed) process.exit(1);
+  mocha.dispose();
+  return !hasFailed;
 }
-// A test that leaves a handle open must not keep the process alive.
-process.exit(0);
+
+async function play({ steps, outdated }: Plan): Promise<Outcome> {
+  reload(outdated);
+  const before = process.getActiveResourcesInfo().length;
+  const watch = setInterval(() => hangs() && process.exit(1), 1_000).unref();
+  let hasPassed = true;
+  for (const step of steps) hasPassed &&= await passes(step);
+  clearInterval(watch);
+  await setImmediate();
+  return { hasPassed, isTidy: !hasBrowser && process.getActiveResourcesInfo().length <= before };
+}
+
+process.on('message', (plan: Plan) => {
+  play(plan).then(
+    (outcome) => process.send!(outcome),
+    () => process.exit(1),
+  );
+});
+process.on('disconnect', () => process.exit(1));

@@ -1,12 +1,14 @@
 /** Runs one test file at a time in this process, without output. */
+import { pathToFileURL } from 'node:url';
 import Mocha from 'mocha';
 import '../../test/harness/seeded.ts';
 
 /** No test has a timeout, because a busy machine must not make it fail. */
 export async function loadTests(file: string): Promise<Mocha> {
   const mocha = new Mocha({ reporter: Mocha.reporters.Base, timeout: 0 });
-  mocha.addFile(file);
-  await mocha.loadFilesAsync();
+  // Mocha itself would load a file only once in a process.
+  mocha.suite.emit('pre-require', globalThis, file, mocha);
+  await import(pathToFileURL(file).href);
   mocha.suite.eachTest((test) => test.timeout(0));
   return mocha;
 }

@@ -4,11 +4,12 @@ import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { textOf, type Change } from './changes.ts';
 import type { Copy } from './copy.ts';
 import type { Step } from './selection.ts';
+import type { Scope } from './type-checker.ts';
 
 export type Verdict = 'tests' | 'compiler' | 'nobody';
 
 export class Trials {
-  private readonly copy: Pick<Copy, 'with' | 'firstFailure' | 'compiles'>;
+  private readonly copy: Pick<Copy, 'with' | 'firstFailure' | 'startOver' | 'compiles'>;
   private readonly journal: string;
   /** Hashes of what is known, such as "these tests pass with this text". */
   private readonly facts: Set<string>;
@@ -20,8 +21,10 @@ export class Trials {
   }
 
   async verdictOn(change: Change, steps: readonly Step[]): Promise<Verdict> {
+    if (this.isRejected(change, 'file')) return 'compiler';
     if (await this.isNoticed(change, steps)) return 'tests';
-    return (await this.isRejected(change)) ? 'compiler' : 'nobody';
+    // Outside of functions, a change can alter a type that other files use, as it does in a schema.
+    return change.isStatic && this.isRejected(change, 'product') ? 'compiler' : 'nobody';
   }
 
   private async isNoticed(change: Change, steps: readonly Step[]): Promise<boolean> {
@@ -33,8 +36,8 @@ export class Trials {
     for (const { fingerprint, titles } of open.slice(0, place)) this.note('passes', text, fingerprint, titles);
     const failed = open[place];
     if (!failed) return false;
-    if (!(await this.isSound(failed, failure?.title))) {
-      console.error(`${failed.file} also fails without a change, so it doesn't count: ${failure?.title ?? ''}`);
+    if (!(await this.isCausedBy(change, failed, failure?.title))) {
+      console.error(`${failed.file} fails for another reason, so it doesn't count: ${failure?.title ?? ''}`);
       return this.isNoticed(change, open.slice(place + 1));
     }
     this.note('fails', text, failed.fingerprint);
@@ -42,21 +45,23 @@ export class Trials {
   }
 
   /** A failure proves nothing unless the same test passes without the change. */
-  private async isSound(step: Step, title: string | undefined): Promise<boolean> {
-    if (this.knows('is sound', step.fingerprint, title)) return true;
-    if (await this.copy.firstFailure([title === undefined ? step : { ...step, titles: [title] }])) return false;
-    this.note('is sound', step.fingerprint, title);
-    return true;
+  private async isCausedBy(change: Change, step: Step, title: string | undefined): Promise<boolean> {
+    const fails = async (): Promise<boolean> =>
+      (await this.copy.firstFailure([title === undefined ? step : { ...step, titles: [title] }])) !== undefined;
+    if (!(await fails())) return true;
+    // This change or an earlier one may have spoiled the modules that stay loaded.
+    this.copy.startOver();
+    return !(await fails()) && this.copy.with(change, fails);
   }
 
-  private async isRejected(change: Change): Promise<boolean> {
-    return !(await this.compiles(change)) && this.compiles({ ...change, edits: [] });
+  private isRejected(change: Change, scope: Scope): boolean {
+    return !this.compiles(change, scope) && this.compiles({ ...change, edits: [] }, scope);
   }
 
-  private async compiles(change: Change): Promise<boolean> {
-    const text = hash('sha1', `${change.isStatic ? 'everywhere' : ''}${textOf(change)}`);
+  private compiles(change: Change, scope: Scope): boolean {
+    const text = hash('sha1', `${scope}${textOf(change)}`);
     if (!this.knows('compiles', text) && !this.knows('is rejected', text))
-      this.note((await this.copy.with(change, () => this.copy.compiles(change))) ? 'compiles' : 'is rejected', text);
+      this.note(this.copy.compiles(change, scope) ? 'compiles' : 'is rejected', text);
     return this.knows('compiles', text);
   }
 

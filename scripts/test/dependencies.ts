@@ -66,6 +66,18 @@ export function dependsOn(test: string, changed: readonly string[], simulations?
   });
 }
 
+/** A file, and those of the candidates that depend on it. */
+export function dependentsOf(changed: string, candidates: readonly string[]): ReadonlySet<string> {
+  const users = Map.groupBy(
+    candidates.flatMap((user) => namedIn(user).map((named) => ({ user, named }))),
+    ({ named }) => named,
+  );
+  const all = new Set([changed]);
+  for (const file of all)
+    for (const named of [file, ...foldersOf(file)]) for (const { user } of users.get(named) ?? []) all.add(user);
+  return all;
+}
+
 function foldersOf(file: string): readonly string[] {
   const folder = path.posix.dirname(file);
   return folder === '.' ? [] : [folder, ...foldersOf(folder)];

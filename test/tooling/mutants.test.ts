@@ -156,7 +156,8 @@ describe('the measurement of the tests', () => {
         runs += steps.length;
         return steps.find(({ file }) => file === 'broken' || (file === 'sharp' && isChanged));
       },
-      compiles: async () => true,
+      startOver: () => undefined,
+      compiles: () => true,
     };
     const verdictOf = (...files: readonly string[]) =>
       new Trials(copy, path.join(folder, 'journal')).verdictOn(
