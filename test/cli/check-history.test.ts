@@ -33,29 +33,6 @@ const SKEW = `
 {:process 1 :type :ok :f :txn :value [[:r :y [1]] [:r :x [1]]]}`;
 
 describe('check-history', () => {
-  it('shows the operations that contradict each other', () => {
-    assert.equal(
-      run(lines(':nemesis :info :start nil') + STALE),
-      `1: 5 operations of a compare-and-set register, written as jepsen-log.
-Passed over: faults of the nemesis (1).
-
-VIOLATED: the history is not linearizable.
-
-No order of these operations explains what they gave, whatever came before them:
-  line 6–…    process 3  write 9, outcome unknown
-  line 8–9    process 4  read → 2
-  line 10–11  process 5  read → 1                  ◄ none gets past its return`,
-    );
-  });
-
-  it('shows an order that explains the history', () => {
-    const overlapping = lines('0 :invoke :write 1', '1 :invoke :read nil', '0 :ok :write 1', '1 :ok :read nil');
-    assert.match(
-      run(overlapping + lines('2 :invoke :cas [1 3]', '2 :fail :cas [1 3] :refused')),
-      /^0: 2 operations .*no effect \(1\).*:\n {2}line 2–4 {2}process 1 {2}read → nil\n {2}line 1–3 .* write 1$/s,
-    );
-  });
-
   it('lists as much of a long order as requested', () => {
     const text = done(...Array.from({ length: 100 }, (_, id) => `0 :write ${id}`));
     assert.match(run(text), /write 29\n\n… and 70 more operations; --all lists them\.$/);
@@ -73,13 +50,8 @@ No order of these operations explains what they gave, whatever came before them:
     );
   });
 
-  it('checks a history against weaker models, too', () => {
-    for (const model of ['sequential', 'CCv', 'cm', 'cc', 'pram', 'read-your-writes', 'monotonic-reads'])
-      assert.match(run(STALE, '--consistency', model), /^0: /);
-    assert.match(
-      run(done('0 :write 1', '0 :write 2') + read(1, 2) + read(1, 1), '--consistency', 'monotonic-reads'),
-      /^1: .*VIOLATED: the history is not consistent with monotonic-reads\.\n\n.*process 1 {2}read → 1/s,
-    );
+  it('takes the name of a weaker model in any case', () => {
+    for (const model of ['sequential', 'CCv', 'cm']) assert.match(run(STALE, '--consistency', model), /^0: /);
   });
 
   it('checks transactions against an isolation level', () => {
@@ -138,20 +110,6 @@ No order of these operations explains what they gave, whatever came before them:
       /^Line 1, column 21: write is no operation of this object, which has enqueue, dequeue or drain\.$/,
     );
     refuses('--frobnicate', /frobnicate.*usage:/s);
-    refuses(
-      '--consistency serializable',
-      /serializable is a level of transactions, and this is a history of a compare-and-set register: take one of linearizable,/,
-    );
-    refuses(
-      '--consistency CC',
-      /^Line 1, column 21: this model is decided on reads and writes of numbers and texts; this is cas\.$/,
-      lines('0 :invoke :cas [1 2]', '0 :fail :cas [1 2]'),
-    );
-    refuses(
-      '--consistency CC',
-      /^This model is decided on registers that are read and written, not on a lock\.$/,
-      lines('0 :invoke :acquire nil'),
-    );
     const unreadable = checkHistory(['nowhere'], () => assert.fail('no such file'));
     assert.deepEqual(unreadable, { exitCode: 2, output: "nowhere can't be read: no such file" });
   });

@@ -34,22 +34,11 @@ describe('dsim maelstrom', () => {
     const line =
       'test -w broadcast --bin bin/node --concurrency 3 --topology tree --latency 1.5 --availability 0.9 -- --time-limit';
     const { values, command } = optionsIn(line.split(' '));
-    const { workload: _, ...order } = orderOf(values);
+    const { workload: _, schedule, latency, time, recovery, ...order } = orderOf(values);
     assert.deepEqual(command, ['bin/node', '--time-limit']);
-    assert.deepEqual(order, {
-      seed: 1,
-      nodes: 5,
-      clients: 3,
-      consistency: 'strict-serializable',
-      rate: 5,
-      time: 10_000_000,
-      recovery: 10_000_000,
-      latency: { kind: 'constant', mean: 1_500 },
-      loss: 0,
-      topology: 'tree2',
-      availability: 0.9,
-      schedule: [],
-    });
+    assert.deepEqual([schedule, latency, time, recovery], [[], { kind: 'constant', mean: 1_500 }, 1e7, 1e7]);
+    const defaults = { seed: 1, nodes: 5, consistency: 'strict-serializable', rate: 5, loss: 0 };
+    assert.deepEqual(order, { ...defaults, clients: 3, topology: 'tree2', availability: 0.9 });
   });
 
   it("ends the logs, but not the run, if one can't be written", () => {

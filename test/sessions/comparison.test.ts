@@ -17,18 +17,10 @@ describe('comparing branches', () => {
     const { session, time } = await withBranch();
     const comparison = v.parse(v.strictObject(ComparisonView.entries), await session.compare(0));
     const moment = `${(time / 1e6).toFixed(3)} s`;
-    assert.deepEqual(
-      [comparison.branch, comparison.commonSteps, comparison.here?.step, comparison.there?.step],
-      [0, 120, 121, 121],
-    );
-    assert.equal(comparison.here?.title, 'n1 crashes');
-    assert.ok(
-      comparison.text.startsWith(
-        `Both are the same for 120 steps, up to ${moment}. Then in “crash n1 at ${moment}”: n1 crashes at ${moment}. In “first run”: `,
-      ),
-      comparison.text,
-    );
-    assert.ok(comparison.text.includes(comparison.there?.title ?? '?'));
+    const { branch, commonSteps, here, there, text } = comparison;
+    assert.deepEqual([branch, commonSteps, here?.step, there?.step, here?.title], [0, 120, 121, 121, 'n1 crashes']);
+    const start = `Both are the same for 120 steps, up to ${moment}. Then in “crash n1 at ${moment}”: n1 crashes at ${moment}.`;
+    assert.equal(text, `${start} In “first run”: ${there!.title} at ${(there!.time / 1e6).toFixed(3)} s.`);
     await session.selectBranch(0);
     const other = await session.compare(1);
     assert.deepEqual([other.here, other.there], [comparison.there, comparison.here]);

@@ -16,15 +16,8 @@ describe('finding events', () => {
     const { eventChoices } = await createSession('raft').snapshot();
     const kinds = eventChoices.flatMap(({ kind }) => kind ?? []).filter((kind) => kind !== 'note');
     assert.deepEqual(kinds.sort(), EVENT_KINDS.filter((kind) => kind !== 'note').sort());
-    assert.ok(
-      eventChoices.some(({ note }) => note === 'leader'),
-      'a note of Raft',
-    );
-    assert.equal(
-      new Set(eventChoices.map(({ label }) => label)).size,
-      eventChoices.length,
-      'no two are called the same',
-    );
+    assert.equal(eventChoices.filter(({ note }) => note === 'leader').length, 1);
+    assert.equal(new Set(eventChoices.map(({ label }) => label)).size, eventChoices.length);
   });
 
   it('visits exactly the matching events, forward and back', async () => {

@@ -11,15 +11,9 @@ describe('an event that a simulation has no words for', () => {
       const { title, explanation } = narrateFault(event, nameOf, () => ({ type: 'ping', label: 'ping 7', fields: [] }));
       return `${title} — ${explanation}`;
     };
-    const envelope = { from: 1, to: 2 };
+    const messages = (['deliver', 'duplicate', 'lose'] as const).map((kind) => told(kind, { from: 1, to: 2 }));
     assert.deepEqual(
-      [
-        told('command', 'work'),
-        told('note', { done: 1 }),
-        told('deliver', envelope),
-        told('duplicate', envelope),
-        told('lose', envelope),
-      ],
+      [told('command', 'work'), told('note', { done: 1 }), ...messages],
       [
         'n2 takes up: work — n2 got this command while it was paused or busy, and carries it out now.',
         'n2: {"done":1} — n2 reports {"done":1}.',

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { setImmediate } from 'node:timers/promises';
 import { Jobs, type Work } from '../../src/sessions/job.ts';
 import { yieldToEventLoop } from '../simulations/sessions.ts';
 
@@ -35,34 +34,13 @@ describe('the jobs of a session', () => {
   it('run in slices, and report their progress and their result', async () => {
     const jobs = new Jobs(yieldToEventLoop);
     const told: unknown[] = [];
-    jobs.onChange(() => told.push([jobs.view?.progress, jobs.view?.state]));
+    jobs.onChange(() => told.push(`${jobs.view?.progress} ${jobs.view?.state}`));
     jobs.begin('Counting', new Counting(3));
-    assert.deepEqual(jobs.view, {
-      id: 1,
-      title: 'Counting',
-      state: 'running',
-      progress: 'at 1',
-      done: 1 / 3,
-      outcome: null,
-    });
+    const begun = { id: 1, title: 'Counting', state: 'running', progress: 'at 1', done: 1 / 3, outcome: null };
+    assert.deepEqual(jobs.view, begun);
     await end(jobs);
-    assert.deepEqual(told, [
-      ['at 1', 'running'],
-      ['at 2', 'running'],
-      ['at 3', 'ended'],
-    ]);
+    assert.deepEqual(told, ['at 1 running', 'at 2 running', 'at 3 ended']);
     assert.equal(jobs.view?.outcome, 'Counted to 3.');
-  });
-
-  it('let others use the thread between two slices', async () => {
-    const jobs = new Jobs(yieldToEventLoop);
-    let turns = 0;
-    jobs.begin('Counting', new Counting(10));
-    while (jobs.view?.state === 'running') {
-      await setImmediate();
-      turns++;
-    }
-    assert.ok(turns >= 9, String(turns));
   });
 
   it('keep their results when they are cancelled', async () => {

@@ -15,28 +15,15 @@ describe('the methods of a panel that its session answers', () => {
       new Proxy({} as Session, { get: (_, name: string) => call(name) }),
       call('named') as never,
     );
-    assert.deepEqual(
-      Object.fromEntries(Object.entries(methods).map(([name, method]) => [name, method(request as never)])),
-      {
-        seek: 'named(seek(request))',
-        playOn: 'named(seek(request))',
-        act: 'named(act(request))',
-        predict: 'predict(from)',
-        selectBranch: 'named(selectBranch(branch))',
-        arrange: 'named(arrange(request))',
-        extendRun: 'named(extendRun())',
-        events: 'events(from, count)',
-        findEvent: 'findEvent(request)',
-        waypoints: 'waypoints(until)',
-        inspectEvent: 'inspectEvent(event)',
-        spaceTime: 'spaceTime(request)',
-        why: 'why(node, label)',
-        compare: 'compare(branch)',
-        shrink: 'named(shrink(property))',
-        prevent: 'named(prevent(property))',
-        openCounterfactual: 'named(openCounterfactual(request))',
-        endJob: 'named(endJob())',
-      },
+    const told = Object.entries(methods).map(
+      ([name, method]) => `${name}: ${method(request as never) as unknown as string}`,
     );
+    const expected = `seek: named(seek(request)); playOn: named(seek(request)); act: named(act(request));
+      predict: predict(from); selectBranch: named(selectBranch(branch)); arrange: named(arrange(request));
+      extendRun: named(extendRun()); events: events(from, count); findEvent: findEvent(request);
+      waypoints: waypoints(until); inspectEvent: inspectEvent(event); spaceTime: spaceTime(request);
+      why: why(node, label); compare: compare(branch); shrink: named(shrink(property));
+      prevent: named(prevent(property)); openCounterfactual: named(openCounterfactual(request)); endJob: named(endJob())`;
+    assert.deepEqual(told, expected.split(/;\s+/));
   });
 });

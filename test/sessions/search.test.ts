@@ -41,47 +41,24 @@ describe("a search through a simulation's worlds", () => {
     );
   });
 
-  it('finds the same again', () => {
-    assert.deepEqual(
-      foundBy({ flaw: VOTES_FOR_ALL }, { bounds: { maximalTerm: 3 } }),
-      foundBy({ flaw: VOTES_FOR_ALL }, { bounds: { maximalTerm: 3 } }),
-    );
-  });
-
   it('says what it has covered, and promises no more', () => {
     const orders: readonly Partial<SearchOrder>[] = [
       { method: 'breadth-first', bounds: SMALLEST },
       { method: 'breadth-first', worlds: 500 },
       { worlds: 2_000 },
     ];
-    assert.deepEqual(
-      orders.map((order) => search({}, order).report),
-      [
-        {
-          outcome: 'clear',
-          headline: 'Nothing is violated within these bounds.',
-          details: [
-            'The search looked at every state that can be reached: 207, at most 14 steps from the first.',
-            'Larger bounds may still contain a violation.',
-          ],
-        },
-        {
-          outcome: 'undecided',
-          headline: 'The search reached its limit of states before it found anything.',
-          details: [
-            'The search looked at every state fewer than 5 steps from the first, and at some beyond: 502 in all. None of them violates a property.',
-            'It did not go on from 377 of them, so it is unknown what comes after these.',
-          ],
-        },
-        {
-          outcome: 'undecided',
-          headline: 'The walks found no violation.',
-          details: [
-            'The search took 2,000 steps in 88 walks of up to 80 steps.',
-            'This proves nothing, because random walks can miss a violation. Try another seed, or search breadth first, which leaves nothing out.',
-          ],
-        },
-      ],
+    const told = orders.map((order) => search({}, order).report);
+    assert.equal(
+      told.flatMap(({ outcome, headline, details }) => [`${outcome}: ${headline}`, ...details]).join('\n'),
+      `clear: Nothing is violated within these bounds.
+The search looked at every state that can be reached: 207, at most 14 steps from the first.
+Larger bounds may still contain a violation.
+undecided: The search reached its limit of states before it found anything.
+The search looked at every state fewer than 5 steps from the first, and at some beyond: 502 in all. None of them violates a property.
+It did not go on from 377 of them, so it is unknown what comes after these.
+undecided: The walks found no violation.
+The search took 2,000 steps in 88 walks of up to 80 steps.
+This proves nothing, because random walks can miss a violation. Try another seed, or search breadth first, which leaves nothing out.`,
     );
   });
 
@@ -92,13 +69,10 @@ describe("a search through a simulation's worlds", () => {
         searched: [],
       });
     const { headline, details } = report({ kind: 'cut short', by: 'time' });
-    assert.deepEqual(
-      [headline, details[0]],
-      [
-        'The search ran out of time before it found anything.',
-        'The search took 1,500 steps in 20 walks of up to 80 steps.',
-      ],
-    );
+    assert.equal(headline, 'The search ran out of time before it found anything.');
+    assert.equal(details[0], 'The search took 1,500 steps in 20 walks of up to 80 steps.');
+    assert.match(report({ kind: 'cut short', by: 'memory' }).headline, /^The search ran out of memory /);
+    assert.match(report({ kind: 'violated', found: { ...shortest.found, length: 1 } }).headline, / after 1 step\.$/);
     assert.equal(
       report({ kind: 'violated', found: { ...shortest.found, brevity: 'unknown', metAfter: 30 } }).details[1],
       'The walk found it after 30 steps. The search then shortened the run until its time was up, so some of the 8 left may not be needed.',

@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
+import { feedbackOf } from '../../../src/cli/grade/feedback.ts';
 import { gradescopeOf } from '../../../src/cli/grade/gradescope.ts';
-import { junitOf, tableOf } from '../../../src/cli/grade/outputs.ts';
+import { jsonOf, junitOf, tableOf } from '../../../src/cli/grade/outputs.ts';
 import { chosen } from '../../../src/cli/grade/regrade.ts';
 import { csvOf, readSheet, updated } from '../../../src/cli/grade/spreadsheet.ts';
+import { hashText } from '../../engine/hash.ts';
 import { BROKEN, EXERCISE, HOSTILE, UNLIKE } from './results.ts';
 
 describe('the results of a class with points', () => {
@@ -80,14 +82,6 @@ How many fail each case:
     );
   });
 
-  it('are in the spreadsheet, with every failure in the remark', () => {
-    const [, ana] = csvOf(grades).split('\r\n');
-    assert.match(
-      ana!,
-      /^"Ana",0\.5,4\.5,1,4,"counts: It <script>.*; secret: A secret\.","failed","passed","skipped","failed",/,
-    );
-  });
-
   it('count a case that was not run as an error, and have a line of limited length for each learner', () => {
     assert.equal(junitOf(grades).split('\n')[1], '<testsuites name="Counter" tests="5" failures="2" errors="2">');
     const rowOf = (length: number) =>
@@ -137,12 +131,18 @@ How many fail each case:
     );
   });
 
-  it("include the learners' ids on a platform", () => {
-    const [one, other] = grades.grades;
-    const rows = csvOf({ ...grades, grades: [{ ...one!, id: '4100' }, other!] }).split('\r\n');
-    assert.deepEqual(
-      rows.slice(0, 3).map((row) => row.split(',').slice(0, 3).join()),
-      ['\ufeff"learner","id","points"', '"Ana","4100",0.5', '"Ben","",0'],
-    );
+  it('show every detail in every format, with and without points', () => {
+    const cases = HOSTILE.cases.map((each) => ({ ...each, story: { steps: ['x'], isWhole: false } }));
+    const wording = ((text: string) => `1. ${text}`) as never;
+    const dots = { ...HOSTILE, learner: '..', id: '7', isLate: true, cases, wording };
+    const more = [dots, HOSTILE, BROKEN, BROKEN, BROKEN];
+    const textsOf = (some: typeof EXERCISE.cases) => {
+      const all = { ...grades, exercise: { ...EXERCISE, cases: some }, grades: more };
+      const files = [tableOf, jsonOf, junitOf, gradescopeOf, csvOf].map((write) => write(all));
+      return [...files, csvOf(all, true), ...feedbackOf(all.exercise, all.grades, new Set())].join();
+    };
+    const texts = textsOf(EXERCISE.cases) + textsOf(EXERCISE.cases.slice(2));
+    assert.match(texts, /learner\.md,[^]*1\\\. It has to count[^]*What happened last[^]*Ben \(3\)\.md/);
+    assert.equal(hashText(texts), 'adaa8b898d8e37c3');
   });
 });

@@ -73,4 +73,19 @@ export class LamportClock {
     const { published } = similaritiesAmong({ Ana: solution!.text, Ben: `${solution!.text}\nx = 1` }, python);
     assert.deepEqual([...published], ['Ana']);
   });
+
+  it('need four fifths in common, and come with their three longest parts, the closest pair first', () => {
+    const line = (at: number) => `x = a${(125 + at).toString(5).replace(/./g, (digit) => ` ${'+-*/%'[+digit]} a`)};`;
+    const changed = (every: number) => Array.from({ length: 90 }, (_, at) => (at % every === 1 ? 'f();' : line(at)));
+    const texts = Object.fromEntries([99, 40, 19, 11, 5].map((every) => [every, changed(every).join('\n')]));
+    const told = similaritiesAmong(texts).pairs.map(
+      (pair) => `${pair.learners.join()} ${pair.share.toFixed(2)} ${pair.places.join(' ')}`,
+    );
+    assert.equal(
+      told.join('\n').replaceAll('index.ts:', ''),
+      `40,99 0.96 1-42,1-42 42-82,42-82 82-90,82-90
+19,99 0.92 1-21,1-21 21-40,21-40 40-59,40-59
+11,99 0.85 1-13,1-13 13-24,13-24 24-35,24-35`,
+    );
+  });
 });

@@ -197,4 +197,33 @@ describe('the submissions of a class', () => {
       silvacarla: "clocks.rar isn't a zip archive. Hand in a zip archive, or the files themselves.",
     });
   });
+
+  it('are found among other files, or explained', async () => {
+    const layouts = `a/index.ts a/b/index.ts, index.ts x/lamport-clocks/index.ts, a/b/my.ts, a.ts b.ts, Index.ts b.ts,
+      a.py, a.py b.py, a.htm, a.pdf, readme.md, a.ipynb, a.rs, e d c b a, f e d c b a`.split(/,\s+/);
+    for (const [at, layout] of layouts.entries())
+      for (const file of layout.split(' ')) disk.write({ [file]: `${SOLUTION} //${file}` }, `layouts/${at}`);
+    const told = (await readSubmissions(disk.at('layouts'), exercise)).map(({ code }) =>
+      typeof code === 'string'
+        ? code.split(/\. Hand|: rename/)[0]
+        : `${code.entry}: ${code.sources.map(({ path, text }) => `${path} from ${text.split('//')[1]}`).join(', ')}`,
+    );
+    assert.equal(
+      told.join('\n'),
+      `index.ts: b/index.ts from a/b/index.ts, index.ts from a/index.ts
+index.ts: index.ts from x/lamport-clocks/index.ts
+my.ts: my.ts from a/b/my.ts
+There is no index.ts, only a.ts, b.ts
+index.ts: index.ts from Index.ts, b.ts from b.ts
+solution.py: solution.py from a.py
+There is no solution.py, only a.py, b.py
+a.htm is a web page
+a.pdf is a document, not source code
+There is no index.ts, only readme.md
+a.ipynb is a notebook
+a.rs is written in another language
+There is no index.ts, only a, b, c, d, e
+There is no index.ts, only a, b, c, d, e and 1 more`,
+    );
+  });
 });

@@ -3,14 +3,8 @@ import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
 import { narratePrinted, requestsAt } from '../../../src/sessions/learner/requests.ts';
 
 describe('the record of a program that ran on its own', () => {
-  const request = (from: number, isWrong = false) => ({
-    client: 3,
-    label: 'read',
-    result: '1',
-    from,
-    to: from + 5,
-    isWrong,
-  });
+  const read = { client: 3, label: 'read', result: '1' };
+  const request = (from: number, isWrong: boolean) => ({ ...read, from, to: from + 5, isWrong });
 
   it('shows a request from its beginning, and its result from its end', () => {
     const open = { id: 0, client: 3, label: 'read', result: null, from: 10, to: null, problem: null };
@@ -22,28 +16,17 @@ describe('the record of a program that ran on its own', () => {
   });
 
   it('shows the latest 60 requests, and earlier ones that are wrong', () => {
-    const shown = requestsAt(
-      Array.from({ length: 70 }, (_, at) => request(at, at === 4)),
-      100,
-    );
+    const requests = Array.from({ length: 70 }, (_, at) => request(at, at === 4));
+    const shown = requestsAt(requests, 100);
     assert.deepEqual([shown.length, shown[0]?.id, shown[1]?.id, shown[1]?.problem], [61, 4, 10, null]);
   });
 
   it('tells what its timers stand for', () => {
     const told = (payload: string, kind = 'timer') =>
       narratePrinted({ kind, node: 1, payload } as TraceEvent, (node) => `n${node}`);
-    assert.deepEqual(
-      [told('no answer'), told('read_ok to c2 (17)'), told('tick'), told('no answer', 'command')],
-      [
-        { title: 'n1 gives up on its request', explanation: '', reference: null },
-        {
-          title: 'n1 sends “read_ok” to c2',
-          explanation: 'The program on n1 sent this at this moment, and the network takes it from here.',
-          reference: null,
-        },
-        undefined,
-        undefined,
-      ],
-    );
+    const explanation = 'The program on n1 sent this at this moment, and the network takes it from here.';
+    assert.deepEqual(told('no answer'), { title: 'n1 gives up on its request', explanation: '', reference: null });
+    assert.deepEqual(told('read_ok to c2 (17)'), { title: 'n1 sends “read_ok” to c2', explanation, reference: null });
+    assert.deepEqual([told('tick'), told('no answer', 'command')], [undefined, undefined]);
   });
 });

@@ -47,21 +47,10 @@ describe('the explanation of how to prevent a violation', () => {
     const failure = { at: 500_000, message: 'Two values.' };
     const verdict = (failed: boolean, changed: Partial<typeof run> | { readonly property: null } = {}): string =>
       verdictOf({ failure: failed ? failure : null } as never, { ...run, ...changed });
-    assert.deepEqual(
-      [
-        verdict(true),
-        verdict(false),
-        verdict(false, { until: 2_000_000 }),
-        verdict(true, { property: null }),
-        verdict(false, { property: null }),
-      ],
-      [
-        '“Agreement” is still violated, at 0.500 s. Two values.',
-        '“Agreement” holds at that moment.',
-        '“Agreement” holds, at least until 2.000 s.',
-        "At 1.000 s it still can't continue: Two values.",
-        'At 1.000 s it can continue.',
-      ],
-    );
+    assert.equal(verdict(true), '“Agreement” is still violated, at 0.500 s. Two values.');
+    assert.equal(verdict(false), '“Agreement” holds at that moment.');
+    assert.equal(verdict(false, { until: 2_000_000 }), '“Agreement” holds, at least until 2.000 s.');
+    assert.equal(verdict(true, { property: null }), "At 1.000 s it still can't continue: Two values.");
+    assert.equal(verdict(false, { property: null }), 'At 1.000 s it can continue.');
   });
 });
