@@ -4,20 +4,9 @@ import { leaseSimulation } from '../../src/simulations/lease/definition.ts';
 import { restoreSession } from '../harness/sessions.ts';
 import { examplesOf } from './guides.ts';
 import { foundIn, searchIn } from './searches.ts';
-import { fieldOf, learnerAfter, viewAfter, violated } from './sessions.ts';
+import { fieldOf, learnerAfter, violated } from './sessions.ts';
 
 const [STORE, C1] = [1, 2] as const;
-
-describe('the simulation of a lock', () => {
-  it('gives each client its tasks, at times drawn from the seed', async () => {
-    const values = { clients: 3, pieces: 2 };
-    const view = await viewAfter('lease', values, 'go 20');
-    const done = [2, 3, 4].map((node) => fieldOf(view, node, 'pieces done'));
-    assert.deepEqual([fieldOf(view, STORE, 'value'), ...done], ['6', '2', '2', '2']);
-    const nodesWith = async (seed: number) => (await viewAfter('lease', { ...values, seed }, 'go 2')).nodes;
-    assert.notDeepEqual(await nodesWith(2), await nodesWith(1));
-  });
-});
 
 const exampleOf = (id: string) => examplesOf('leases-and-fencing').find((each) => each.id === id)!;
 

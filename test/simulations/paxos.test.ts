@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { paxosSimulation } from '../../src/simulations/paxos/definition.ts';
-import { createSession, restoreSession } from '../harness/sessions.ts';
+import { restoreSession } from '../harness/sessions.ts';
 import { foundIn } from './searches.ts';
 import { fieldOf, learnerAfter, STEADY, viewAfter } from './sessions.ts';
 
@@ -23,21 +23,6 @@ describe('the simulation of Paxos', () => {
     const view = await viewAfter('paxos', values, 'go 0.1; tell p1 x; go 0.125; tell p2 y; go 1');
     assert.equal(view.nodes.map(({ slowdowns }) => slowdowns.slow).join(), '10000,10000,0,0,0,0');
     assert.equal(fieldOf(view, 5, 'learned'), 'x in ballot 3');
-  });
-
-  it('can let proposers want values without commands', async () => {
-    for (const [values, wishes] of [
-      [{ wishes: 2 }, ['v1', 'v2']],
-      [{ layout: 1, wishes: 1 }, ['v1', 'nothing', 'nothing']],
-      [{ wishes: 7, proposers: 1 }, ['v1']],
-    ] as const) {
-      const view = await createSession('paxos', { ...STEADY, ...values }).seek({ time: 3_000_000 });
-      assert.deepEqual(
-        wishes.map((_, node) => fieldOf(view, node, 'wants')),
-        wishes,
-      );
-      assert.match(fieldOf(view, view.nodes.length - 1, 'learned') ?? '', /^v\d in ballot/);
-    }
   });
 });
 

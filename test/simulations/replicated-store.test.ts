@@ -20,6 +20,25 @@ describe('the simulation of a replicated store', () => {
     assert.deepEqual(await latencies(1), [[163, 82], [110]]);
   });
 
+  it('charts the latency of each request, even if there are more than other charts have points', async () => {
+    const { series, operations } = await elementsAfter(
+      { store: 5, requests: 20 },
+      `go 1; ${'tell c1 read x; '.repeat(90)}go 60`,
+    );
+    const answered = operations.flatMap(({ client, from, to }) =>
+      to === null ? [] : { client, point: [to, to - from] },
+    );
+    const expected = [3, 4, 5].map((id) => answered.filter(({ client }) => client === id).map(({ point }) => point));
+    assert.deepEqual(
+      expected.map(({ length }) => length),
+      [210, 120, 120],
+    );
+    assert.deepEqual(
+      series.map(({ points }) => points),
+      expected,
+    );
+  });
+
   it('shows what remains of CAP in each region', async () => {
     const letters = async (seconds: number, values: Values) =>
       (await elementsAfter(values, `${seconds > 1 ? `${CUT}; ` : ''}go ${seconds}`)).groups.map(({ note }) => note);

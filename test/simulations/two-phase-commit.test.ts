@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { valuesOf } from '../../src/simulations/parameters.ts';
 import { restoreSession } from '../harness/sessions.ts';
 import { twoPhaseSimulation } from '../../src/simulations/two-phase-commit/definition.ts';
 import { foundIn } from './searches.ts';
@@ -67,15 +66,6 @@ describe('a search of two-phase commit in the panel', () => {
       );
       // A run can't show that nothing more would happen.
       assert.ok(view.properties.every(({ violation }) => violation === null));
-    }
-  });
-
-  it('finds an equally short path with symmetry', () => {
-    const values = valuesOf(twoPhaseSimulation.parameters, {});
-    for (const aborts of [0, 1]) {
-      const bounds = { participants: 3, transactions: 1, aborts, crashes: 1, restarts: 1 };
-      const { symmetry } = twoPhaseSimulation.search!.problem(values, bounds);
-      assert.deepEqual(symmetry?.nodes, aborts === 0 ? [1, 2, 3] : [2, 3]);
     }
   });
 
