@@ -42,8 +42,7 @@ describe('the browser tests of a change', () => {
       'test/webviews/panels.test.ts',
       'test/webviews/pictures.test.ts',
       'test/webviews/simulation/simulation.test.ts',
-      'test/webviews/space-time/painting.test.ts',
-      'test/webviews/space-time/viewport.test.ts',
+      ...['gestures', 'painting', 'sweep', 'viewport'].map((name) => `test/webviews/space-time/${name}.test.ts`),
     ],
     'src/simulations/lease/definition.ts': [],
   };
