@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
+import { sceneOf } from '../../src/scenario/compile/compile.ts';
 import { createSession } from '../harness/sessions.ts';
+import { failuresOf } from '../scenario/playing.ts';
 import { learnerAfter } from './sessions.ts';
 
 describe('the Raft simulation', () => {
@@ -8,6 +10,14 @@ describe('the Raft simulation', () => {
     await assert.rejects(learner.follow('tell c1 add n7'), /There is no server n7: the servers are n1 to n6/);
     await assert.rejects(learner.follow('tell c1 members n1 x'), /a server is named n1, n2 and so on, not "x"/);
     await learner.follow('tell c1 add n6');
+  });
+
+  it('has no term for a last entry that is damaged', () => {
+    const scene = sceneOf(`scenario "Damage" system raft { nodes 3 } seeds 1 until 3s
+      at 1s { c1 does "set x 1" }
+      at 2s { crash n1 corrupt-disk n1 restart n1 }
+      finally: n2 has last-log-term > 0 and not (n1 has last-log-term > 0)`);
+    assert.deepEqual(failuresOf(scene), []);
   });
 
   it('refuses a choice that it doesn’t have, and more readers than clients', async () => {

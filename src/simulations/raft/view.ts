@@ -52,7 +52,9 @@ export const RAFT_FIELDS = [
     ofServer
       .number('log-length', 'The index of the last entry of its log.', ({ log }) => log.lastIndex)
       .shownAs('log length'),
-    ofServer.number('last-log-term', 'The term of the last entry of its log.', ({ log }) => log.lastTerm),
+    ofServer.number('last-log-term', 'The term of the last entry of its log.', ({ log }) =>
+      log.isEndDamaged ? undefined : log.lastTerm,
+    ),
     ofServer
       .number(
         'snapshot-index',

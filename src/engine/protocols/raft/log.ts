@@ -67,6 +67,10 @@ export class RaftLog extends Stateful {
     return this.store.log.length;
   }
 
+  get isEndDamaged(): boolean {
+    return this.lastIndex !== this.state.baseIndex && !this.store.log.at(this.lastIndex - 1);
+  }
+
   get lastTerm(): Term {
     return this.termAt(this.lastIndex);
   }
