@@ -37,9 +37,12 @@ export function cursorAt(text: string, offset: number, origin: Origin = {}): Cur
   );
   if (isComment || isText || isUnfinished) return undefined;
 
-  const start =
-    offset -
-    (/('[^'\r\n]*|[A-Za-z_][\w-]*|-?\d[\w.%]*)$/.exec(text.slice(Math.max(0, offset - 200), offset))?.[0].length ?? 0);
+  // A quote inside a finished name or text doesn't begin a word.
+  const quoted = tokens.findLast(
+    ({ image, startOffset }) => /^['"]/.test(image) && startOffset + image.length <= offset,
+  );
+  const from = Math.max(quoted ? quoted.startOffset + quoted.image.length : 0, offset - 200);
+  const start = offset - (/('[^'\r\n]*|[A-Za-z_][\w-]*|-?\d[\w.%]*)$/.exec(text.slice(from, offset))?.[0].length ?? 0);
   const before = tokens.filter((token) => token.startOffset + token.image.length <= start);
   const parts = splitIntoParts(before);
   const part = partBefore(parts.at(-1)!);

@@ -35,6 +35,8 @@ describe('the cursor in a scenario', () => {
       ['goal $ <|>', 'goal'],
       ['until -1.5m<|>', 'until'],
       ["at 1s { crash 'Zone a<|>", 'at 1s { crash'],
+      ["at 1s { crash 'a b', <|>", "at 1s { crash 'a b' ,"],
+      [`at 1s { say "It's over" crash <|>`, `at 1s { say "It's over" crash`],
       ['schedule { at 1s heal at 2s heal at 3s network as at first <|>', 'schedule { at 3s network as at first'],
       ['at 1s { wait 2s } at 3s { <|>', 'at 1s { wait 2s } at 3s {'],
       ["group a = n1\nat 1s { let a let 'b c'\n let = <|>\ngroup d = n2", "at 1s { let a let 'b c' let =", 'a,d,b c'],
