@@ -56,8 +56,8 @@ const CONTINUED: Readonly<Record<string, string>> = {
   'Distribution.kind': '(',
 };
 
-/** If one of these rules can begin here, the text before it may be complete. */
-const BEGINNINGS = new Set(['Part', 'Statement', 'Entry']);
+/** The text before the cursor may be complete if a block can end there, or a part such as `goal` can begin. */
+const AFTER_COMPLETE = new Set(['}', 'goal']);
 
 export class Completion implements CompletionProvider {
   readonly completionOptions = { triggerCharacters: [' ', '"', '/'] };
@@ -72,13 +72,7 @@ export class Completion implements CompletionProvider {
     // Typing a space triggers suggestions unasked. Where the text may be complete there are none, because Enter would
     // accept one by mistake instead of starting a new line.
     const isUnasked = context?.triggerKind === CompletionTriggerKind.TriggerCharacter;
-    if (
-      !cursor ||
-      (isUnasked &&
-        cursor.expectations.some(({ rules }) =>
-          rules.some(({ rule }, index) => BEGINNINGS.has(rule) && index <= 2 && rules[0]!.property === undefined),
-        ))
-    )
+    if (!cursor || (isUnasked && cursor.expectations.some(({ token }) => AFTER_COMPLETE.has(token))))
       return { isIncomplete: false, items: [] };
     const range = { start: textDocument.positionAt(cursor.start), end: position };
     const written = text.slice(cursor.start, offset);

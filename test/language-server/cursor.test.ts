@@ -138,8 +138,8 @@ describe('all that is offered at the cursor', () => {
       assert.equal(await hasAny(text), false, text);
       assert.equal(await hasAny(text, CompletionTriggerKind.Invoked), true, text);
     }
-    assert.equal(await hasAny('at 1s { c1 does'), true);
-    assert.equal(await hasAny('at 1s { drop'), true);
+    for (const text of ['at 1s { c1 does', 'at 1s { drop', 'scenario "a"\nsystem', 'faults', 'schedule { at 1s'])
+      assert.equal(await hasAny(text), true, text);
     assert.deepEqual(language.lsp.CompletionProvider!.completionOptions, { triggerCharacters: [' ', '"', '/'] });
   });
 });
