@@ -18,7 +18,7 @@ import {
 import { DefaultRenameProvider } from 'langium/lsp';
 import { LSPErrorCodes, ResponseError, type RenameParams, type WorkspaceEdit } from 'vscode-languageserver';
 import type { Analysis } from '../scenario/compile/compile.ts';
-import { isAwait, isGroup, isLet, isWhen } from '../scenario/language/generated/ast.ts';
+import { isAwait, isEach, isEachCondition, isGroup, isLet, isWhen } from '../scenario/language/generated/ast.ts';
 import { findRole } from '../scenario/setting.ts';
 import { writeName } from '../scenario/spelling.ts';
 import { analysisOf } from './analysis.ts';
@@ -33,7 +33,7 @@ export function declarationAt(leaf: CstNode, { links }: Analysis): AstNode | und
 }
 
 function gives(node: AstNode): boolean {
-  return isGroup(node) || isLet(node) || isWhen(node) || isAwait(node);
+  return isGroup(node) || isLet(node) || isWhen(node) || isAwait(node) || isEach(node) || isEachCondition(node);
 }
 
 /** Only the compiler knows the names, so Langium's own index of references stays empty. */

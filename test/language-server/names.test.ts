@@ -24,6 +24,8 @@ const names: readonly (readonly [title: string, text: string])[] = [
   ],
   ['a "wait until" name', inRaft('at 1s {\n  wait until n1 is up as <|N|>\n  repeat 2 times { crash <|N<|>|> }\n}')],
   ['a name that is given again', inRaft('at 1s {\n  let F = n1\n  crash F\n  let <|F|> = n2\n  crash <|F<|>|>\n}')],
+  ['the name in a loop', inRaft('at 1s { for each servers as <|<|>S|> { crash <|S|> } }')],
+  ['the name in a "for each" condition', inRaft('always: for each servers as <|<|>S|>: <|S|> is up')],
 ];
 
 describe('names in a scenario', () => {
