@@ -37,6 +37,8 @@ describe('a short scene', () => {
       when crash happens as C { say "{C}" } at 1ms { for each n2, n3 as S { crash S say "{S}" } }
         → 1000 n2, 1000 n3, 1000 n2
       at 1ms { crash n1 wait 1ms wait until crash happens say "a" } → nothing
+      at 1ms { crash n1 } at 3ms { wait until n1 is crashed say "b" } → nothing
+      at 1ms { crash n1 } at 3ms { wait until n1 is crashed say "b" } at 5ms { } → 5000 b
     picks the messages that an action is about
       at 1ms { fire election of n1, n2 drop all messages from n1 drop all messages to n3 }
         plot: lost messages at n1 plot: lost messages at n2 → 2, 1
