@@ -66,7 +66,7 @@ const FILES: Record<string, string> = {
 
 /** Every word of these parts is left out, and replaced by others. → The digest of all problems and their fixes. */
 const TYPOS = `
-group a = n1, n2⏎at 1s {⏎let 'b' = a⏎repeat 2 times { crash 'b' } // so⏎say "a" }⏎never: a is up → 82dbeeb93a35db84
+group a = n1, n2⏎at 1s {⏎let 'b' = a⏎repeat 2 times { crash 'b' } // so⏎say "a" }⏎never: a is up → 62ef6b4aa6d02f6b
 schedule {⏎at 1s cut n1 to n2⏎at 2s heal⏎}⏎when n1 is up as L {⏎crash L⏎}⏎until 5 Secs → 390e011b3aa2975b
 never: ( vote of n1 != n2 ) and time of first leader ≥ median operation⏎seeds 1 → 2b056c549ecafad8
 sweep loss from 1% to 2% by 1%⏎expect violation of election-safety⏎goal 'it' // so → db5fafc09cd99053

@@ -85,6 +85,7 @@ schedule { at 2s «delay first AppendEntries by 5ms» }
 at 1s { delay first «AppendEntrys» by 5ms } → There is no message "AppendEntrys". Did you mean "AppendEntries"?
 at 1s { delay all messages by «0ms» } → A time above 0 is needed here, not "0ms".
 at 1s { delay all messages by «5» } → Write a time such as 150ms instead of "5".
+at 1s { delay all messages by «"soon"» } → Write a time such as 150ms instead of "soon".
 at 1s { delay «heal» }
   → "heal" can't stand here. Messages are needed: "first AppendEntries from n1 to n2", "all messages to n3" or "message
     17".

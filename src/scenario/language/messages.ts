@@ -49,9 +49,9 @@ export function strangeText(found: string): string {
 export const END_OF_TEXT = 'the end of the text';
 
 export function show({ image, tokenType }: Token): string {
-  return tokenType.name === 'EOF' || image === ''
-    ? END_OF_TEXT
-    : `"${image.length > 40 ? `${image.slice(0, 40)}…` : image}"`;
+  if (tokenType.name === 'EOF' || image === '') return END_OF_TEXT;
+  const bare = tokenType.name === 'TEXT' ? image.slice(1, -1) : image;
+  return `"${bare.length > 40 ? `${bare.slice(0, 40)}…` : bare}"`;
 }
 
 const VALUES: Readonly<Record<string, string>> = {
