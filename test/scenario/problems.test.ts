@@ -137,6 +137,8 @@ at 1s { network latency 5ms, loss «5ms» } → A share such as 10% is needed he
 at 1s { network latency pareto(minimum 5ms, alpha 2, «alpha 3») } → "alpha" is given twice.
 at 1s { network latency normal(mean 5ms, deviation 1ms, «man» 1ms) }
   → A distribution "normal" has no "man". Did you mean "mean"?
+at 1s { network latency normal(mean 5ms, deviation 1ms, «constructor» 5) }
+  → A distribution "normal" has no "constructor". There are mean, deviation.
 schedule { at 1s «crash 4 of servers» } → There are no 4 of these nodes, but 3.
 finally: 1s «*» 1s = 1s
   → Multiply or divide two numbers, or a time by a number. A time can also be divided by another time.

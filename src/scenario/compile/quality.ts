@@ -70,7 +70,7 @@ function compileDistribution(latency: ast.Distribution, place: Reporting): Laten
   const given = new Map<string, number>();
   for (const argument of latency.arguments) {
     const name = place.problems.word(argument, 'name', argument.name);
-    const unit = wanted[name];
+    const unit = Object.hasOwn(wanted, name) ? wanted[name] : undefined;
     if (unit === undefined)
       place.problems.unknown(argument, 'name', `A distribution "${kind}" has no "${name}".`, name, Object.keys(wanted));
     else if (given.has(name)) place.problems.add(argument, `"${name}" is given twice.`);
