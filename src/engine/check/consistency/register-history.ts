@@ -80,7 +80,7 @@ export function registerHistoryOf(history: History<ForeignInput, unknown>, initi
         };
       default:
         throw new RangeError(
-          `Operation ${id} is a ${input.op}, which reads and writes at once: these models are about reads and writes. Check the history for linearizability or sequential consistency.`,
+          `Operation ${id} is ${input.op === 'append' ? 'an' : 'a'} ${input.op}, which reads and writes at once: these models are about reads and writes. Check the history for linearizability or sequential consistency.`,
         );
     }
   });

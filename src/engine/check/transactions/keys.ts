@@ -85,8 +85,12 @@ function addWrite({ key, kind, writes, writerOf, initialValue }: KeyRecord, site
   writes.push(site);
   const other = writerOf.get(site.value);
   if (kind === 'list' && other) {
+    const who =
+      other.transaction === site.transaction
+        ? `Transaction ${site.transaction} repeatedly appends`
+        : `Transactions ${other.transaction} and ${site.transaction} both append`;
     throw new RangeError(
-      `Transactions ${other.transaction} and ${site.transaction} both append ${show(site.value)} to key ${showKey(key)}: append each value to a list once, so that a read shows who did it.`,
+      `${who} ${show(site.value)} to key ${showKey(key)}: append each value to a list once, so that a read shows who did it.`,
     );
   }
   const isAmbiguous =

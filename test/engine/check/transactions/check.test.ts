@@ -244,7 +244,7 @@ const IMPOSSIBLE = `
       → RangeError: Transactions 0 and 2 both append 1 to key x: append each value to a list once, so that a read shows
       who did it.
     ax1 ax1
-      → RangeError: Transactions 0 and 0 both append 1 to key x: append each value to a list once, so that a read shows
+      → RangeError: Transaction 0 repeatedly appends 1 to key x: append each value to a list once, so that a read shows
       who did it.
   uses a key as a list and as a register
     ax1 | wx2
