@@ -31,9 +31,6 @@ export function fixesAt(stop: Stop): readonly Fix[] {
   if (!token) return [];
   if (expected === 'TEXT') return [quote(text, token)];
   if (expected === 'DURATION' && token.tokenType.name === 'NUMBER') return unitsFor(text, token);
-  // In comparisons, the names of nodes are text.
-  if (token.tokenType.name === 'WORD' && (previous?.image === '=' || previous?.image === '!='))
-    return [{ ...spanOf(token), text: writeText(token.image) }];
   return [];
 }
 

@@ -21,10 +21,6 @@ export class Messages extends AbstractParserErrorMessageProvider {
   override buildNoViableAltMessage({ actual, ruleName }: Options<'buildNoViableAltMessage'>): string {
     return noSuchThing(actual[0], ruleName);
   }
-
-  override buildEarlyExitMessage({ actual, ruleName }: Options<'buildEarlyExitMessage'>): string {
-    return noSuchThing(actual[0], ruleName);
-  }
 }
 
 /** If punctuation or a keyword is missing, it was forgotten. If a value is missing, something else is in its place. */
