@@ -89,6 +89,8 @@ class Rendering {
   private readonly context: LessonContext | null;
   private readonly tokens: Token[];
   private readonly headings = new Set<string>();
+  /** The last number that each repeated heading got. */
+  private readonly numbers = new Map<string, number>();
   private readonly diagrams: Rendered['diagrams'][number][] = [];
   private readonly scenarios: Embedded[] = [];
   private readonly links: (Position & { link: PackLink })[] = [];
@@ -151,8 +153,9 @@ class Rendering {
 
   private unusedHeading(id: string): string {
     if (!this.headings.has(id)) return id;
-    let number = 2;
+    let number = this.numbers.get(id) ?? 2;
     while (this.headings.has(`${id}-${number}`)) number++;
+    this.numbers.set(id, number);
     return `${id}-${number}`;
   }
 
@@ -336,6 +339,7 @@ function createParser(): Parser {
   rules['code_inline'] = (tokens, index) =>
     `<code>${escape(tokens[index]?.content ?? '').replace(/(?<=[A-Za-z]{9}[a-z])(?=[A-Z])/g, '<wbr>')}</code>`;
   rules['fence'] = (tokens, index) => fence(tokens[index]);
+  // A second guard: the default rules would write raw HTML if the parser ever let some through.
   rules['html_block'] = rules['html_inline'] = (tokens, index) => escape(tokens[index]?.content ?? '');
   return markdown;
 }

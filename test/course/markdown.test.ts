@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
 import fc from 'fast-check';
 import { renderLesson, renderSnippet, type LessonContext } from '../../src/course/markdown.ts';
 import { seeds } from '../harness/seeds.ts';
@@ -39,6 +40,15 @@ describe('a lesson as HTML', () => {
       html('# Über time & "order"\n\n## Twice\n\n## Twice\n\n## Twice\n\n### !').replaceAll('\n', ''),
       '<h2 id="section-über-time-order">Über time &amp; &quot;order&quot;</h2><h2 id="section-twice">Twice</h2><h2 id="section-twice-2">Twice</h2><h2 id="section-twice-3">Twice</h2><h3 id="section-">!</h3>',
     );
+  });
+
+  it('numbers equal headings without trying the same numbers again', () => {
+    const has = mock.method(Set.prototype, 'has');
+    const numbered = html(`# a 3\n${'# a\n'.repeat(100)}# a 2`);
+    const lookups = has.mock.callCount();
+    has.mock.restore();
+    assert.match(numbered, /-a-3".*-a".*-a-2".*-a-4".*-a-101".*-a-2-2"/s);
+    assert.ok(lookups < 1_000, `${lookups} lookups`);
   });
 
   it('treats a no-break space after a mark as a space', () => {
