@@ -5,7 +5,7 @@ import type { WrittenQuestion } from './material.ts';
 export function ownSystem(typed: string): WrittenQuestion {
   // Markdown's marks would turn the name into something else.
   const words = typed.replaceAll(/[\\`*_[\]<>~\s]+/gu, ' ').trim();
-  const name = words.replaceAll(/^(?:design|build) |[.!]+$/giu, '');
+  const name = words.replaceAll(/^(?:design|build) | (?=[,.:;!?] )|[ .!]+$/giu, '');
   return {
     questionId: 'own-system',
     kind: 'design',

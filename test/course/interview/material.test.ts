@@ -42,6 +42,7 @@ describe('the prompts for a model', () => {
       reviewPrompts({ answers: [...drawn, second], level, topics }),
     );
     assert.match(own.prompt, /^Design a web shop\.\n/);
+    assert.match(ownSystem('Build a *shop*, in .NET, for *books*!').prompt, /^Design a shop, in \.NET, for books\.\n/);
     assert.equal(
       digestOf([stepsOf(own), chatPrompt(drawn), reviews, conversationPrompt([question, question, own], 'senior')]),
       '66fd559dcf3239c9',
