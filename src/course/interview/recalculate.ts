@@ -26,12 +26,21 @@ export function correctionOf(calculation: Calculation, given: readonly Quantity[
   // "99.9 % of 30 days is 43 minutes of downtime" is about the rest.
   const rests = terms.filter(({ isShare }) => isShare).map(({ amount }) => (meant * Math.abs(1 - amount)) / amount);
   if (rests.some((rest) => isClose(rest, result.amount, GUESS_TOLERANCE))) return null;
-  if ([meant, ...others].some((value) => isClose(value, result.amount, TOLERANCE * slack))) return null;
+  const right = (meant * prefixFactorOf(calculation)) / bitFactorOf(calculation);
+  if ([meant, right, ...others].some((value) => isClose(value, result.amount, TOLERANCE * slack))) return null;
   if (kind === 'capacity' && result.amount > meant && result.amount <= Math.ceil(meant) * SPARES) return null;
   const isExplained = omittedFactors(calculation, given).some((factor) =>
     isClose(meant * factor, result.amount, GUESS_TOLERANCE * slack),
   );
-  return isExplained ? null : meant / bitFactorOf(calculation);
+  return isExplained ? null : right;
+}
+
+/** The 1,000 in "5,000 GB / 1,000 = 5 TB" only changes the prefix. @returns what it divides by; 1 if there is none */
+function prefixFactorOf({ terms, result }: Calculation): number {
+  const isStep = (amount: number): boolean =>
+    amount >= 1e3 && terms.some(({ of, size }) => of === 'bytes' && isClose(size * amount, result.size, 1.03));
+  const divisors = terms.filter(({ of, noun, isDivisor }) => isDivisor && of === 'things' && noun === '');
+  return divisors.find(({ amount }) => isStep(amount))?.amount ?? 1;
 }
 
 /** The 8 in "100 MB/s × 8 = 800 Mbps" only changes the unit. @returns what it multiplies by; 1 if there is none */
