@@ -108,20 +108,23 @@ function delaysOf(incident: Incident): Effect | undefined {
   }
   const until = Math.max(repair, start + GLIMPSE);
   const missed = missedLevel(usual, trial, [start, until]);
-  return (
-    missed && {
-      harm: 'slow',
-      symptom: 'missed goal',
-      weight: (until - start) / 10,
-      text: `${tellLevel(missed)} meanwhile, above the goal for normal operation`,
-      at: start + GLIMPSE,
-    }
-  );
+  if (!missed) return undefined;
+  const isErrors = missed.goal.kind === 'errors';
+  return {
+    harm: isErrors ? 'errors' : 'slow',
+    symptom: 'missed goal',
+    weight: isErrors ? missed.value * (until - start) : (until - start) / 10,
+    text: `${tellLevel(missed)} meanwhile, above the goal for normal operation`,
+    at: start + GLIMPSE,
+  };
 }
 
-/** A tight goal can be missed by less than people notice. */
+/** A tight goal can be missed by less than people notice. Errors matter more than delays. */
 export function missedLevel(usual: Baseline, trial: Trial, span: Span): Level | undefined {
-  return levelsOf(trial, span).find(({ isMet, value }, goal) => !isMet && value > 1.5 * usual.levels[goal]!.value);
+  const missed = levelsOf(trial, span).filter(
+    ({ isMet, value }, goal) => !isMet && value > 1.5 * usual.levels[goal]!.value,
+  );
+  return missed.find(({ goal }) => goal.kind === 'errors') ?? missed[0];
 }
 
 function recoveryOf(incident: Incident, bad: readonly number[], effect: Omit<Effect, 'at'>): Effect {
