@@ -67,21 +67,17 @@ export class ScenarioItems {
       const group = items.get(id) ?? this.controller.createTestItem(id, topic.title);
       group.sortText = `2 ${topic.title}`;
       items.add(group);
-      for (const scenario of scenarios) {
-        keep(scenario);
-        this.place(scenario, group.children);
-      }
+      scenarios.forEach(keep);
+      group.children.replace(scenarios.map((scenario) => this.place(scenario, group.children)));
     }
     for (const id of left) this.remove(id);
-    for (const [id] of items) if (!groups.has(id) && !this.scenarios.has(id)) items.delete(id);
+    for (const [id, item] of items) if (!groups.has(id) && !this.isScenario(item)) items.delete(id);
   }
 
   /** @param others scenarios that may have the same title */
   add(scenario: ListedScenario, others: readonly ListedScenario[] = []): vscode.TestItem {
-    const item = this.itemOf(scenario.file) ?? this.place(scenario, this.controller.items);
-    const label = titleIn(scenario);
-    item.label = label;
-    item.sortText = `1 ${label}`;
+    const item = this.place(scenario, this.controller.items);
+    const { label } = item;
     const { workspace } = this.vscode;
     // Screen readers read the description instead of the label, so only ambiguous items have one.
     item.description =

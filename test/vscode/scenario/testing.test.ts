@@ -97,6 +97,19 @@ never: some node has trem > 5
     testing.dispose();
   });
 
+  it('move between their topic and the workspace, and appear once', () => {
+    const { controller, items } = testingIn(createFake().vscode);
+    const [a, b] = ['/a', '/b'].map((path) => ({ file: FakeUri.file(path), text: '' }));
+    const shown = (own: unknown[], ...topics: unknown[][]) => {
+      items.show(own as never, topics.map((scenarios) => ({ topic: { title: 'T' }, scenarios })) as never);
+      return [...controller.items].map(([, { label, children }]) => `${label}${children.size || ''}`).toSorted();
+    };
+    assert.deepEqual(shown([], [a, b]), ['T2']);
+    assert.deepEqual(shown([a, b]), ['a', 'b']);
+    assert.deepEqual(shown([], [a, b]), ['T2']);
+    assert.deepEqual(shown([a], [b]), ['T1', 'a']);
+  });
+
   it('are found on disk and in editors, by their titles, and skipped if they are unreadable', async () => {
     const [calls, { vscode, files }] = [new Calls(), createFake()];
     const found = ['b', 'a', 'gone', 'c', 'pack/s'].map((name) => FakeUri.file(`/${name}.dsim`));
