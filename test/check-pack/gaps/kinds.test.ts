@@ -40,7 +40,7 @@ offByOne: f(a - 1, b * 1, c + 2, 1 + d) ⇒ a
 overflow: f(2 ** a, 3 ** b, 2 * c) ⇒ (1 << a)
 changeNumber: let A = 6 * 1_0, B = g(1), c; () => { let d = 10; g(11, a > 1, a === 2) }
   ⇒ A = 2 * 6 * 1_0 ¦ 11 ¦ a === 3
-takeTheOpposite: f(a.max(), a.floor(), a.ceil(), a.some(), a.every()); a.min
+takeTheOpposite: f(a.max(), a.floor(), a.ceil(), a.some(), a.every(), a.toString()); a.min
   ⇒ a.min ¦ a.ceil ¦ a.floor ¦ a.every ¦ a.some
 takeTheOpposite: f(a.find(), a.findLast(), a.findIndex(), a.findLastIndex())
   ⇒ a.findLast ¦ a.find ¦ a.findLastIndex ¦ a.findIndex

@@ -50,8 +50,8 @@ const OPPOSITES: Readonly<Record<string, string>> = {
 export const takeTheOpposite: Kind = ({ node, around: [parent] }) => {
   if (node.type !== 'MemberExpression' || node.property.type !== 'Identifier' || parent?.type !== 'CallExpression')
     return [];
-  const opposite = OPPOSITES[node.property.name];
-  return opposite === undefined ? [] : [replaced(node.property, opposite, node)];
+  const { name } = node.property;
+  return Object.hasOwn(OPPOSITES, name) ? [replaced(node.property, OPPOSITES[name]!, node)] : [];
 };
 
 /** Skips a step that may seem to change nothing: `max(a, b)` becomes `a`, and `list.filter(…)` is `list`. */
