@@ -75,6 +75,8 @@ confuseNamesakes: class A { n; constructor(n) { this.n = n; f(n) } a(n) { f(n) }
 confuseNamesakes: class A { n; constructor(n) { this.n = n; this.n++; f(n) } } ⇒ f(this.n)
 confuseNamesakes: class A { n; constructor(c) { this.n = c.x; const n = c.x; f(n, d.n) } }
   ⇒ f(this.n, d.n) (same) ¦ f(n, this.n)
+confuseNamesakes: class A { n; constructor(c) { f(c.n); this.n = c.n; g(c.n) } }
+  ⇒ f(this.n) ¦ this.n = this.n ¦ g(this.n) (same)
 confuseNamesakes: class A { #n = this.c.n; m = 1; a() { f(this.c.n) } } ⇒ f(this.#n) (same)
 confuseNamesakes: class A { n; a() { this.n = this.c.n } } ⇒ this.n = this.n`,
   );

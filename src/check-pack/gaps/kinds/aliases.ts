@@ -1,6 +1,6 @@
 /** Recognizes two names for one value. Using one for the other is no mistake. */
 import type { Node } from '@babel/types';
-import { endOf, memberName, nameOf, startOf, type Source, type Spot } from '../syntax.ts';
+import { endOf, isMethod, memberName, nameOf, startOf, type Source, type Spot } from '../syntax.ts';
 
 /** Whether a field surely has the same value at this place as an expression, such as `context.store` or `store`. */
 export function isAlias(field: string, expression: string, spot: Spot, source: Source): boolean {
@@ -9,6 +9,9 @@ export function isAlias(field: string, expression: string, spot: Spot, source: S
     return true;
   const [value, ...others] = valuesOf(field, source);
   if (!value || others.length > 0 || value.around.some((node) => isOtherMethod(node))) return false;
+  // In the constructor, the field has its value only after the assignment.
+  const isBeside = spot.around.some((node) => isMethod(node) && value.around.includes(node));
+  if (isBeside && startOf(spot.node) < endOf(value.node)) return false;
   const origin = local?.origin ?? expression;
   // In other methods, a parameter of the same name is another value.
   if (spot.around.some(isOtherMethod) && !origin.startsWith('this.')) return false;
