@@ -154,7 +154,7 @@ describe('an interview with a language model', () => {
     const points = [{ point: 1, verdict: 'met', quote: 'I ask who buys there.' }];
     replies.push([JSON.stringify({ points, hire: true, summary: 'You ask first.' })]);
     await button('Finish and get the review').click();
-    await page.getByText('Hire (Senior): you covered 1 of 1 points, and 1 are needed.').waitFor();
+    await page.getByText('Hire (Senior): you covered 1 of 1 point, and 1 is needed.').waitFor();
     await page.getByText('You ask first.').waitFor();
     await page.getByText(/^You drew no design, so we can't judge/).waitFor();
     await page.getByText('And then?').waitFor();

@@ -27,7 +27,9 @@ export function DecisionView({ decision }: { readonly decision: Decision }) {
 
 function inWords({ level, grade, points, needed, of }: Decision): string {
   const verdict = `${GRADES[grade].name} (${LEVELS.find(([id]) => id === level)?.[1] ?? ''})`;
-  if (points !== null) return `${verdict}: you covered ${points} of ${of} points, and ${needed} are needed.`;
-  if (grade === 'hire') return `${verdict}, if your text covers ${needed} of ${of} points, with the essential ones.`;
+  const all = of === 1 ? '1 point' : `${of} points`;
+  if (points !== null)
+    return `${verdict}: you covered ${points} of ${all}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed.`;
+  if (grade === 'hire') return `${verdict}, if your text covers ${needed} of ${all}, with the essential ones.`;
   return `${verdict}${grade === 'strong-no-hire' ? '' : ' at best'}, whatever your text covers.`;
 }

@@ -55,7 +55,9 @@ export function useMoves(panel: Panel<QuestionsContract>, drafts: Drafts) {
       (state) => `Question ${state.current + 1} of ${state.questions.length}.`,
     );
   const more = (): Promise<void> =>
-    settle(panel.attempt('more', null), 'question', (state) => `A new set of ${state.questions.length} questions.`);
+    settle(panel.attempt('more', null), 'question', ({ questions }) =>
+      questions.length === 1 ? 'A new question.' : `A new set of ${questions.length} questions.`,
+    );
   const rate = (ease: Ease): Promise<void> =>
     settle(panel.attempt('rate', { ease }), null, (state) =>
       state.comingBack === null ? '' : comesBack(state.comingBack.days),

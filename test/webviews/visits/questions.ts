@@ -177,6 +177,7 @@ export const questions = script(
     ['then it is practice', { isPractice: true }],
     ['then all are right', inStates('done', 'done')],
     ['click Next: Paxos; click New set', {}],
+    ['click New set', { ...inStates('new'), ...to(0) }],
     [
       'then it is an assessment',
       { ...inStates('new', 'new'), ...to(0), isPractice: false, assessment: { isOver: false, results: [] } },
