@@ -45,11 +45,6 @@ export function seenInRuns<Message, Broken>(
   }));
 }
 
-/** A factory for nodes of a class with a bug. */
-export function nodesOf<Args extends unknown[], Node>(Class: new (...args: Args) => Node): (...args: Args) => Node {
-  return (...args) => new Class(...args);
-}
-
 export interface Catch {
   readonly property: string;
   /** Seeds, choices or worlds that it took to find it. */

@@ -21,8 +21,6 @@ export const restart = (time: number, node: NodeId): ScheduledAction => ms(time,
 export const partition = (time: number, ...groups: readonly (readonly NodeId[])[]): ScheduledAction =>
   ms(time, { kind: 'partition', groups });
 
-export const inOrder = (schedule: Schedule): Schedule => schedule.toSorted((one, other) => one.at - other.at);
-
 /** A network in which every message takes 10 ms. */
 export const STEADY = { latency: { kind: 'constant', value: 10 * MILLISECOND } } as const;
 

@@ -14,7 +14,8 @@ import type { NodeView } from '../../../../src/engine/check/search/model.ts';
 import { Disk } from '../../../../src/engine/sim/storage.ts';
 import { Simulator } from '../../../../src/engine/sim/simulator.ts';
 import type { NodeSpec } from '../../../../src/engine/sim/system.ts';
-import { inOrder, STEADY, tell } from '../runs.ts';
+import { STEADY, tell } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 
 const PREPARE: LogRecord = { record: 'prepare', transaction: 'T1', participants: [0, 1] };
 const COMMIT: LogRecord = { record: 'commit', transaction: 'T1' };

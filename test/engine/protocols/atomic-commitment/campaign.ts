@@ -13,7 +13,7 @@ import type { System } from '../../../../src/engine/sim/system.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { examine } from '../../check/examine.ts';
 import { relay } from '../relay.ts';
-import { inOrder } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 import { transactionsAtRandom, type Users } from '../transactions.ts';
 
 export const FAULTS_END = 2 * SECOND;

@@ -12,7 +12,8 @@ import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { groupParameters } from '../../../../src/simulations/commit-over-groups/parameters.ts';
 import { itFinds, verdictOf } from '../hunts.ts';
-import { crash, inOrder, notesIn, restart, runOf, STEADY, tell } from '../runs.ts';
+import { crash, notesIn, restart, runOf, STEADY, tell } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 import { groupMutants } from './mutants.ts';
 
 const [A1, A2, A3] = [0, 1, 2] as const;

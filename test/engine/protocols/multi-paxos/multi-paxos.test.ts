@@ -10,7 +10,8 @@ import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../../src/engine/sim/time.ts';
 import { multiPaxosParameters } from '../../../../src/simulations/multi-paxos/parameters.ts';
 import { itFinds, verdictOf } from '../hunts.ts';
-import { countOf, crash, inOrder, ms, notesIn, restart, STEADY, tell } from '../runs.ts';
+import { countOf, crash, ms, notesIn, restart, STEADY, tell } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 import { multiPaxosMutants } from './mutants.ts';
 
 /** The clients of three servers. */

@@ -12,7 +12,8 @@ import { resourceManagersAlike } from '../../../../src/engine/protocols/paxos-co
 import type { PaxosCommitFactory } from '../../../../src/engine/protocols/paxos-commit/system.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import { deciding, SAFE } from '../atomic-commitment/campaign.ts';
-import { nodesOf, type Quarry, type Way } from '../hunts.ts';
+import type { Quarry, Way } from '../hunts.ts';
+import { making } from '../trials.ts';
 import { hunt, smallTransaction } from './campaign.ts';
 
 class AnswersBeforeForcing extends CommitServer {
@@ -48,8 +49,8 @@ function mutant(name: string, breaks: readonly string[], factory: Partial<PaxosC
   return { name, breaks, seldomBy, hunt: (seed: number) => hunt(seed, factory).violation, monitor, searched };
 }
 
-const server = (Class: typeof CommitServer) => ({ server: nodesOf(Class) });
-const silent = { resourceManager: nodesOf(AsksNobody) };
+const server = (Class: typeof CommitServer) => ({ server: making(Class) });
+const silent = { resourceManager: making(AsksNobody) };
 const split = ['agreement', 'validity'] as const;
 
 /** Enough for one ballot each of two servers that get in each other's way. */

@@ -16,7 +16,8 @@ import {
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { paxosCommitParameters } from '../../../../src/simulations/paxos-commit/parameters.ts';
 import { deciding, SAFE } from '../atomic-commitment/campaign.ts';
-import { assertReduces, itFinds, nodesOf, verdictOf } from '../hunts.ts';
+import { assertReduces, itFinds, verdictOf } from '../hunts.ts';
+import { making } from '../trials.ts';
 import { countOf, runOf, STEADY, tell } from '../runs.ts';
 import { smallTransaction } from './campaign.ts';
 import { paxosCommitMutants } from './mutants.ts';
@@ -95,7 +96,7 @@ describe('a search of Paxos Commit', () => {
         return this.options.servers;
       }
     }
-    assert.equal(decides(1, {}, { server: nodesOf(WaitsForAll) }), 'violated');
+    assert.equal(decides(1, {}, { server: making(WaitsForAll) }), 'violated');
   });
 
   it('reaches the same verdict in fewer states with a reduction', () =>

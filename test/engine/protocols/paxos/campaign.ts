@@ -17,7 +17,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/tim
 import { TOGETHER, paxosParameters } from '../../../../src/simulations/paxos/parameters.ts';
 import { examine, type ExaminationResult } from '../../check/examine.ts';
 import { relay } from '../relay.ts';
-import { inOrder } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 
 const FAULTS_END = 2 * SECOND;
 

@@ -16,7 +16,8 @@ import { PROPOSER_CELL, Proposer } from '../../../../src/engine/protocols/paxos/
 import { acceptorsAlike } from '../../../../src/engine/protocols/paxos/symmetry.ts';
 import type { PaxosFactory } from '../../../../src/engine/protocols/paxos/system.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
-import { nodesOf, type Quarry, type Way } from '../hunts.ts';
+import type { Quarry, Way } from '../hunts.ts';
+import { making } from '../trials.ts';
 import { hunt, smallPaxos, TWO_PROPOSERS, VALUES } from './campaign.ts';
 import { leadsToLearning } from './learning.ts';
 
@@ -102,9 +103,9 @@ function mutant(name: string, breaks: readonly string[], factory: Partial<PaxosF
   return { name, breaks, seldomBy, hunt: (seed: number) => hunt(seed, factory).violation, monitor, searched };
 }
 
-const proposer = (Class: typeof Proposer) => ({ proposer: nodesOf(Class) });
-const acceptor = (Class: typeof Acceptor) => ({ acceptor: nodesOf(Class) });
-const learner = (Class: typeof Learner) => ({ learner: nodesOf(Class) });
+const proposer = (Class: typeof Proposer) => ({ proposer: making(Class) });
+const acceptor = (Class: typeof Acceptor) => ({ acceptor: making(Class) });
+const learner = (Class: typeof Learner) => ({ learner: making(Class) });
 
 const unsafe = ['agreement', 'adoption', 'learning'] as const;
 const unkept = [...unsafe, 'promises-are-kept'] as const;

@@ -12,7 +12,8 @@ import {
 import { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../../src/engine/sim/time.ts';
-import { inOrder, tell } from '../runs.ts';
+import { tell } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 
 export type Options = Partial<RaftParameters> & { readonly seed?: number };
 

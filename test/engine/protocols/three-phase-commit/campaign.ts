@@ -16,7 +16,7 @@ import { MILLISECOND, SECOND, type Micros } from '../../../../src/engine/sim/tim
 import { threePhaseParameters } from '../../../../src/simulations/three-phase-commit/parameters.ts';
 import { transactionsAtRandom } from '../transactions.ts';
 import { FAULTS_END, firstNodes, huntIn } from '../atomic-commitment/campaign.ts';
-import { inOrder } from '../runs.ts';
+import { inOrder } from '../trials.ts';
 
 function drawParameters(random: Random): ThreePhaseParameters {
   const maximumDelay = random.pick([2, 5] as const) * MILLISECOND;

@@ -9,7 +9,8 @@ import type { ThreePhaseFactory } from '../../../../src/engine/protocols/three-p
 import { terminationRule, type State } from '../../../../src/engine/protocols/three-phase-commit/termination.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import { SAFE } from '../atomic-commitment/campaign.ts';
-import { nodesOf, type Quarry } from '../hunts.ts';
+import type { Quarry } from '../hunts.ts';
+import { making } from '../trials.ts';
 import { hunt, smallTransaction } from './campaign.ts';
 
 class LooksAtItselfAlone extends Participant {
@@ -48,7 +49,7 @@ function mutant(name: string, factory: Partial<ThreePhaseFactory>, { bounds, ...
   };
 }
 
-const participant = (Class: typeof Participant) => ({ participant: nodesOf(Class) });
+const participant = (Class: typeof Participant) => ({ participant: making(Class) });
 
 /** Two crashes have to coincide with two certain messages. One run in thousands has that, and few walks do. */
 const twoCrashes: Details = { seldomBy: ['seeds', 'walk'] };

@@ -9,7 +9,8 @@ import { Participant } from '../../../../src/engine/protocols/two-phase-commit/p
 import type { TwoPhaseFactory } from '../../../../src/engine/protocols/two-phase-commit/system.ts';
 import type { NodeId } from '../../../../src/engine/sim/process.ts';
 import { deciding, SAFE } from '../atomic-commitment/campaign.ts';
-import { nodesOf, type Quarry } from '../hunts.ts';
+import type { Quarry } from '../hunts.ts';
+import { making } from '../trials.ts';
 import { ABORTED, hunt, smallTransaction } from './campaign.ts';
 
 class MissesOneVote extends Coordinator {
@@ -70,8 +71,8 @@ function mutant(name: string, breaks: readonly string[], factory: Partial<TwoPha
   return { name, breaks, hunt: (seed: number) => hunt(seed, factory).violation, monitor, searched };
 }
 
-const coordinator = (Class: typeof Coordinator) => ({ coordinator: nodesOf(Class) });
-const participant = (Class: typeof Participant) => ({ participant: nodesOf(Class) });
+const coordinator = (Class: typeof Coordinator) => ({ coordinator: making(Class) });
+const participant = (Class: typeof Participant) => ({ participant: making(Class) });
 
 const split = ['agreement', 'validity'] as const;
 

@@ -9,7 +9,8 @@ import type { Run } from '../../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../../src/engine/sim/schedule.ts';
 import { twoPhaseParameters } from '../../../../src/simulations/two-phase-commit/parameters.ts';
 import { deciding, SAFE } from '../atomic-commitment/campaign.ts';
-import { assertReduces, itFinds, nodesOf, verdictOf } from '../hunts.ts';
+import { assertReduces, itFinds, verdictOf } from '../hunts.ts';
+import { making } from '../trials.ts';
 import { countOf, notesIn, runOf, STEADY, tell } from '../runs.ts';
 import { ABORTED, smallTransaction } from './campaign.ts';
 import { twoPhaseMutants } from './mutants.ts';
@@ -100,7 +101,7 @@ describe('a search of two-phase commit', () => {
         if (!this.state.outcomes.has(transaction)) this.abort(transaction, 'asked-by-a-peer');
       }
     }
-    const model = smallTransaction({ participant: nodesOf(VouchesBeforeForcing) }, { cooperative: true });
+    const model = smallTransaction({ participant: making(VouchesBeforeForcing) }, { cooperative: true });
     const result = new BreadthFirst(model, SAFE).run();
     assert.ok(result.kind === 'violated');
     assert.deepEqual([result.property, result.path.codes.length], ['agreement', 10]);
