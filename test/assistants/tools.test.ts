@@ -25,17 +25,13 @@ function split(text: string) {
   return { told: text.replace(link, 'LINK'), run: runOfLink(query!) };
 }
 
+const textOf = async (...args: Parameters<typeof call>) => (await call(...args)).text;
+
 describe('the tools for assistants', () => {
   it('refuse every scenario that names a program', async () => {
     // A program may be named like a type of simulation.
-    const systems = [
-      'maelstrom "sh -c true"',
-      'maelstrom "maelstrom"',
-      'service "true" client "true"',
-      '"./node.ts"',
-      '"program"',
-      '"raft"',
-    ];
+    const started = ['maelstrom "sh -c true"', 'maelstrom "maelstrom"', 'service "true" client "true"'];
+    const systems = [...started, '"./node.ts"', '"program"', '"raft"'];
     for (const name of ['dsim_run_scenario', 'dsim_find_failing_run'])
       for (const system of systems)
         assert.deepEqual(await call(name, { scenario: `scenario "Try" system ${system} until 1s` }), {
@@ -96,53 +92,41 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
   });
 
   it('say how to correct a mistake', async () => {
-    assert.deepEqual(
-      await call('dsim_run_scenario', { scenario: 'scenario "A"\nsystem lease { client 3 }\nat 1 { heal }' }),
-      {
-        isError: true,
-        text: `The scenario has mistakes (line:column):
+    const scenario = 'scenario "A"\nsystem lease { client 3 }\nat 1 { heal }';
+    assert.deepEqual(await call('dsim_run_scenario', { scenario }), {
+      isError: true,
+      text: `The scenario has mistakes (line:column):
 2:16: There is no parameter "client". Did you mean "clients"? Write: system lease { clients 3 }
 3:4: Write a time such as 150ms instead of "1". Write: at 1ms { heal }
 Mend them, and call the tool again. dsim_describe_simulation with "lease" lists all words and shows an example.`,
-      },
-    );
+    });
   });
 
   it('name the limit that an input exceeds', async () => {
     const refused = async (name: string, input: unknown) => {
       const { text, isError } = await call(name, input);
-      assert.equal(isError, true, text);
-      return text;
+      return isError ? text : assert.fail(text);
     };
-    assert.equal(
+    const told = [
       await refused('dsim_run_scenario', { scenario: 'scenario "A" system lease seeds 1..501' }),
-      'These would be 501 runs, and a call may take 500. Write fewer seeds, such as "seeds 1..20", or fewer values to sweep.',
-    );
-    assert.equal(
       await refused('dsim_run_scenario', { scenario: ' '.repeat(20_001) }),
-      'scenario: A scenario may have 20,000 characters. Shorten it.',
-    );
-    assert.equal(
       await refused('dsim_find_failing_run', { scenario: WORK, seeds: 2_001 }),
-      'seeds: It is at most 2,000.',
-    );
-    assert.equal(
       await refused('dsim_judge_history', { history: ' '.repeat(1_000_001) }),
-      'history: A history may have 1,000,000 characters here. For a longer one, the user can run "dsim check-history FILE".',
-    );
-    assert.equal(
       await refused('dsim_find_failing_run', { scenario: `${WORK} sweep pieces 1, 2` }),
-      'A search takes one system. Leave out "sweep", and set the parameter.',
-    );
-    assert.equal(
       await refused('dsim_describe_simulation', { simulation: 'rift' }),
-      `There is no simulation "rift". There are ${[...simulations.keys()].join(', ')}.`,
-    );
-    assert.equal(await refused('dsim_search_course', 7), 'Invalid type: Expected Object but received 7');
-    assert.equal(
+      await refused('dsim_search_course', 7),
       await refused('dsim_search_course', { query: ' ' }),
+    ];
+    assert.deepEqual(told, [
+      'These would be 501 runs, and a call may take 500. Write fewer seeds, such as "seeds 1..20", or fewer values to sweep.',
+      'scenario: A scenario may have 20,000 characters. Shorten it.',
+      'seeds: It is at most 2,000.',
+      'history: A history may have 1,000,000 characters here. For a longer one, the user can run "dsim check-history FILE".',
+      'A search takes one system. Leave out "sweep", and set the parameter.',
+      `There is no simulation "rift". There are ${[...simulations.keys()].join(', ')}.`,
+      'Invalid type: Expected Object but received 7',
       'query: Say what to look for, such as "fencing token".',
-    );
+    ]);
   });
 
   it('find a run that breaks a claim, and report the shortest one', async () => {
@@ -188,10 +172,10 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
     const { text } = await call('dsim_run_scenario', { scenario });
     assert.match(text, /\nAlso:\n- With seed 1 the property handled-once is violated: /);
     assert.doesNotMatch(text, /held in every run: .*Handled once/);
-    assert.match((await call('dsim_find_failing_run', { scenario, seeds: 5 })).text, /^No run of "Twice" fails: its /);
+    assert.match(await textOf('dsim_find_failing_run', { scenario, seeds: 5 }), /^No run of "Twice" fails: its /);
     const unclaimed = scenario.replace(/never.*/, '');
     assert.match(
-      (await call('dsim_find_failing_run', { scenario: unclaimed, seeds: 5 })).text,
+      await textOf('dsim_find_failing_run', { scenario: unclaimed, seeds: 5 }),
       /^"Twice" fails with seed 1, found after 5 runs\.\nhandled-once\. /,
     );
   });
@@ -212,7 +196,7 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
     ];
     const history = operations.map((operation) => JSON.stringify(operation)).join('\n');
     assert.equal(
-      (await call('dsim_judge_history', { history })).text,
+      await textOf('dsim_judge_history', { history }),
       `3 operations of a compare-and-set register, written as json.
 
 VIOLATED: the history is not linearizable.
@@ -223,7 +207,7 @@ Nobody wrote what this operation gave:
 The history holds if 0 is there at first: set "initial" to 0 if that is so.`,
     );
     assert.match(
-      (await call('dsim_judge_history', { history, initial: 0 })).text,
+      await textOf('dsim_judge_history', { history, initial: 0 }),
       /\nHOLDS: the history is linearizable\.\n/,
     );
     assert.deepEqual(await call('dsim_judge_history', { history: '{"f": "read", "call": 1}' }), {
@@ -233,34 +217,19 @@ The history holds if 0 is there at first: set "initial" to 0 if that is so.`,
   });
 
   it('search the course', async () => {
-    assert.equal(
-      (await call('dsim_search_course', { query: 'old tokens' })).text,
-      'Lesson "Fencing" (topic: Locks)\nThe resource rejects old tokens.',
-    );
-    assert.equal(
-      (await call('dsim_search_course', { query: 'quorum' })).text,
-      'The course has nothing about "quorum". Try other words, or fewer.',
-    );
+    const search = (query: string) => textOf('dsim_search_course', { query });
+    assert.equal(await search('old tokens'), 'Lesson "Fencing" (topic: Locks)\nThe resource rejects old tokens.');
+    assert.equal(await search('quorum'), 'The course has nothing about "quorum". Try other words, or fewer.');
   });
 
   it('give the best three of eight hits in full, up to a limit', async () => {
     const text = `Begin. A lease ends. ${'More. '.repeat(250)}`;
-    const lesson = {
-      kind: 'lesson',
-      packId: 'core',
-      topicId: 'leases',
-      itemId: null,
-      title: 'A',
-      topic: 'B',
-      text,
-    } as const;
+    const lesson = { kind: 'lesson', packId: 'core', itemId: null, title: 'A', topic: 'B', text } as const;
     const index = await SearchIndex.of(Array.from({ length: 9 }, (_, place) => ({ ...lesson, topicId: `${place}` })));
     const answer = await call('dsim_search_course', { query: 'lease' }, undefined, { course: async () => index });
     const [full, short] = [`${text.slice(0, 1_500)}…`, index.find('lease')[0]!.excerpt];
-    assert.equal(
-      answer.text,
-      Array.from({ length: 8 }, (_, place) => `Lesson "A" (topic: B)\n${place < 3 ? full : short}`).join('\n\n'),
-    );
+    const hits = Array.from({ length: 8 }, (_, place) => `Lesson "A" (topic: B)\n${place < 3 ? full : short}`);
+    assert.equal(answer.text, hits.join('\n\n'));
   });
 
   it('say what to do if their time is up', async () => {
@@ -273,10 +242,8 @@ The history holds if 0 is there at first: set "initial" to 0 if that is so.`,
     };
     const timeIsUp = 'The time of 45 s is up. Let less happen in the scenario, end it sooner, or take fewer seeds.';
     const { text } = await call('dsim_run_scenario', { scenario: WORK }, undefined, stopped);
-    assert.deepEqual(
-      [text.split('\n')[1], text.split('\n').at(-1)],
-      [`That is only a part of 3 runs. ${timeIsUp}`, timeIsUp],
-    );
+    const lines = text.split('\n');
+    assert.deepEqual([lines[1], lines.at(-1)], [`That is only a part of 3 runs. ${timeIsUp}`, timeIsUp]);
     assert.deepEqual(await call('dsim_judge_history', { history: '' }, undefined, stopped), {
       isError: true,
       text: 'The history is too hard to decide in time. Take fewer operations, or one key at a time.',

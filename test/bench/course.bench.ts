@@ -6,7 +6,7 @@ import { loadPack } from '../../src/course/load-pack.ts';
 import type { PackOrigin } from '../../src/course/model.ts';
 import { nodeFiles } from '../../src/course/node-files.ts';
 import { indexPack, readIndexed } from '../../src/course/pack-index.ts';
-import type { Row } from './raft.bench.ts';
+import { costRow, median, type Row } from './lib/rows.ts';
 
 const REPETITIONS = 9;
 const root = path.resolve(import.meta.dirname, '../../exercises/core');
@@ -19,20 +19,9 @@ export default async function bench(): Promise<Row[]> {
   const ours = await timed(() => readIndexed(index, root, origin));
   const floor = await timed(() => loadPack(nodeFiles(root), origin, {}));
   await rm(folder, { recursive: true });
-  const middle = REPETITIONS >> 1;
-  return [
-    {
-      name: 'Built-in course, from its index',
-      unit: 'ms',
-      ours: ours[middle]!,
-      floor: floor[middle]!,
-      ratio: floor[middle]! / ours[middle]!,
-      spread: [ours[0]!, ours.at(-1)!],
-    },
-  ];
+  return [costRow('Built-in course, from its index', ours, median(floor))];
 }
 
-/** Sorted. */
 async function timed(work: () => Promise<unknown>): Promise<number[]> {
   const times: number[] = [];
   for (let count = 0; count < REPETITIONS; count++) {
@@ -40,5 +29,5 @@ async function timed(work: () => Promise<unknown>): Promise<number[]> {
     if ((await work()) === null) throw new Error('There is no course.');
     times.push(performance.now() - begin);
   }
-  return times.sort((one, other) => one - other);
+  return times;
 }

@@ -5,7 +5,7 @@
 import { createPool } from '../../src/running/worker-pool.ts';
 import { batchesOf, carryOutBatch, sharesOf, WHOLE } from '../../src/scenario/batch.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
-import type { Row } from './raft.bench.ts';
+import { median, rateRow, secondsOf, stopwatch, type Row } from './lib/rows.ts';
 
 const WORKER = new URL('../../src/running/worker.ts', import.meta.url);
 const RUNS = 400;
@@ -23,26 +23,18 @@ const scene = sceneOf(`
 `);
 const batches = batchesOf(sharesOf([scene.seeds], WHOLE), BATCH);
 
-const perSecond = (begin: bigint): number => RUNS / (Number(process.hrtime.bigint() - begin) / 1e9);
-
-function here(): number {
-  const begin = process.hrtime.bigint();
-  for (const batch of batches) carryOutBatch([scene], batch);
-  return perSecond(begin);
-}
+const here = (): number => RUNS / secondsOf(() => batches.forEach((batch) => carryOutBatch([scene], batch)));
 
 /** Threads are started and warmed up beforehand. */
 async function onThreads(size: number): Promise<() => Promise<number>> {
   const pool = createPool({ script: WORKER, scenes: [scene], size });
   await pool.carryOut(batches, () => undefined);
   return async () => {
-    const begin = process.hrtime.bigint();
+    const seconds = stopwatch();
     await pool.carryOut(batches, () => undefined);
-    return perSecond(begin);
+    return RUNS / seconds();
   };
 }
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
 
 export default async function bench(): Promise<Row[]> {
   here();
@@ -56,12 +48,6 @@ export default async function bench(): Promise<Row[]> {
     floors.push(here());
     for (const [, run, found] of ours) found.push(await run());
   }
-  const floor = median(floors);
-  return ours.map(([name, , found]) => ({
-    name: `Runs of a Raft scenario of 6 s under hostile faults, ${name}`,
-    ours: median(found),
-    floor,
-    ratio: median(found) / floor,
-    spread: [Math.min(...found), Math.max(...found)],
-  }));
+  const title = 'Runs of a Raft scenario of 6 s under hostile faults';
+  return ours.map(([name, , found]) => rateRow(`${title}, ${name}`, found, median(floors)));
 }

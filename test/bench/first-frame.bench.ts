@@ -3,14 +3,12 @@
  * and where the time goes. For comparison, it opens a webview with nothing but a heading in the same window, which
  * shows the editor's share.
  */
-import { spawnSync } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 import type { Frame } from 'playwright-core';
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem } from '../../scripts/lib/chromium.ts';
-import { inProject, root } from '../../scripts/lib/project.ts';
 import { openWorkbench, type Workbench } from '../harness/workbench.ts';
-import type { Row } from './raft.bench.ts';
+import { build, costRow, median, type Row } from './lib/rows.ts';
 
 /** Single openings vary by more than the difference that is measured. */
 const REPETITIONS = 21;
@@ -34,7 +32,7 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
     leaveOut('the first frame', problem);
     return [];
   }
-  build();
+  build('host', 'lab', 'webviews', 'schemas');
   const workbench = await openWorkbench({ extensions: ['bare-webview'] });
   try {
     // The first run of each also loads code: that of the extension, and that of VS Code's own webviews.
@@ -46,61 +44,40 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
       bare.push(await openBare(workbench));
       ours.push(await openRaft(workbench));
     }
+    const row = (name: string, from: keyof Opening, to: keyof Opening, floor = median(spans(bare, from, to))) =>
+      costRow(name, spans(ours, from, to), floor);
+    const cold = 'Raft panel, first time in a window: command to first frame';
     return [
-      row('Raft panel, first time in a window: command to first frame', [total(first)], [total(firstBare)]),
-      row('Raft panel: command to first frame', ours.map(total), bare.map(total)),
-      row('  of that, until its page begins (session loaded, frame made)', ours.map(untilPage), bare.map(untilPage)),
-      row('  of that, until its script runs (page and script loaded)', ours.map(untilScript), bare.map(untilScript)),
-      row(
-        '  of that, until it has the run’s state',
-        ours.map(({ script, state }) => state - script),
-        [0],
-      ),
-      row(
-        '  of that, until the first frame is drawn',
-        ours.map(({ state, drawn }) => drawn - state),
-        bare.map(({ script, drawn }) => drawn - script),
-      ),
+      costRow(cold, [first.drawn - first.begin], firstBare.drawn - firstBare.begin),
+      row('Raft panel: command to first frame', 'begin', 'drawn'),
+      row('  of that, until its page begins (session loaded, frame made)', 'begin', 'page'),
+      row('  of that, until its script runs (page and script loaded)', 'page', 'script'),
+      row('  of that, until it has the run’s state', 'script', 'state', 0),
+      row('  of that, until the first frame is drawn', 'state', 'drawn', median(spans(bare, 'script', 'drawn'))),
     ];
   } finally {
     await workbench.close();
   }
 }
 
-function build(): void {
-  const { status } = spawnSync(
-    process.execPath,
-    [inProject('scripts/build.ts'), '--production', 'host', 'lab', 'webviews', 'schemas'],
-    { cwd: root, stdio: 'inherit' },
-  );
-  if (status !== 0) throw new Error('The extension could not be built.');
-}
-
 const RAFT = 'Cold start: the first election';
-const openRaft = (workbench: Workbench) =>
-  opening(
-    workbench,
-    'Distributed Systems Mastery: Open Simulation',
-    ['Choose a topic', 'Choose a simulation'],
-    RAFT,
-    RAFT,
-  );
-const openBare = (workbench: Workbench) => opening(workbench, 'Bare Webview: Open', ['Choose'], 'Bare', 'Bare');
+const [OPEN, QUESTIONS] = ['Distributed Systems Mastery: Open Simulation', ['Choose a topic', 'Choose a simulation']];
+const openRaft = (workbench: Workbench) => opening(workbench, OPEN, QUESTIONS, RAFT);
+const openBare = (workbench: Workbench) => opening(workbench, 'Bare Webview: Open', ['Choose'], 'Bare');
 
 /** @param questions the titles of the lists to choose from, one after the other */
 async function opening(
   workbench: Workbench,
   command: string,
   questions: readonly string[],
-  entry: string,
   title: string,
 ): Promise<Opening> {
   const { page } = workbench;
   await workbench.command(command);
   let begin = 0;
   for (const question of questions) {
-    await page.locator(`.quick-input-widget input[placeholder^="${question}"]`).fill(entry);
-    await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: entry }).waitFor();
+    await page.locator(`.quick-input-widget input[placeholder^="${question}"]`).fill(title);
+    await page.locator('.quick-input-list .monaco-list-row.focused', { hasText: title }).waitFor();
     begin = Date.now();
     await page.keyboard.press('Enter');
   }
@@ -121,23 +98,6 @@ async function marksOf(frame: Frame): Promise<Omit<Opening, 'begin'>> {
   });
 }
 
-function total({ begin, drawn }: Opening): number {
-  return drawn - begin;
-}
-
-function untilPage({ begin, page }: Opening): number {
-  return page - begin;
-}
-
-function untilScript({ page, script }: Opening): number {
-  return script - page;
-}
-
-function row(name: string, measured: readonly number[], bare: readonly number[]): Row {
-  const [ours, floor] = [median(measured), median(bare)];
-  return { name, unit: 'ms', ours, floor, ratio: floor / ours, spread: [Math.min(...measured), Math.max(...measured)] };
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
+function spans(openings: readonly Opening[], from: keyof Opening, to: keyof Opening): number[] {
+  return openings.map((marks) => marks[to] - marks[from]);
 }

@@ -3,11 +3,9 @@
  * diagram of 100,000 events, and with 50 nodes. A frame may take 8 ms; a ratio above 1 means that it is faster. The
  * figures for playing include the whole panel, and are also measured without the diagram.
  */
-import { spawnSync } from 'node:child_process';
 import type { Browser, Page } from 'playwright-core';
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem, launchChromium } from '../../scripts/lib/chromium.ts';
-import { inProject, root } from '../../scripts/lib/project.ts';
 import { simulationContract } from '../../src/contract/simulation.ts';
 import type { Values } from '../../src/simulations/kit/definition.ts';
 import { createSession } from '../harness/sessions.ts';
@@ -15,7 +13,7 @@ import type { Look } from '../../webviews/simulation/look.ts';
 import { openPanel, type PanelPage } from '../webviews/panel-page.ts';
 import { modelOf } from '../webviews/simulation-model.ts';
 import { scriptPerFrame, steadyFrames } from './lib/frames.ts';
-import type { Row } from './raft.bench.ts';
+import { build, costRow, type Row } from './lib/rows.ts';
 
 const BUDGET_MS = 8;
 const FRAMES = 200;
@@ -49,7 +47,7 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
     leaveOut('frames of the panel', problem);
     return [];
   }
-  build();
+  build('webviews');
   const browser = await launchChromium();
   try {
     const rows = await diagramRows(browser);
@@ -66,15 +64,12 @@ async function diagramRows(browser: Browser): Promise<Row[]> {
   const opened = await openRun(browser, LONG_RUN, 'space-time');
   const { page } = opened;
   const measure = (work: () => Promise<void>): Promise<number[]> => scriptPerFrame(browser, page, work);
+  const pan = () => alternating(page, ['+', 'ArrowRight', '-', 'ArrowLeft']);
   const zoom = (by: number) => () => turning(page, 0, by);
   await page.locator('.space-time-plot').focus();
   await press(page, '0');
   const rows = [
-    ...rowsOf(
-      LONG_RUN,
-      'panning, all of the run in sight',
-      await measure(() => alternating(page, ['+', 'ArrowRight', '-', 'ArrowLeft'])),
-    ),
+    ...rowsOf(LONG_RUN, 'panning, all of the run in sight', await measure(pan)),
     ...rowsOf(LONG_RUN, 'zooming in from the whole run to single events', await measure(zoom(-60))),
     ...rowsOf(LONG_RUN, 'panning by wheel among single events', await measure(() => turning(page, 60, 0))),
     ...rowsOf(LONG_RUN, 'zooming out to the whole run', await measure(zoom(60))),
@@ -90,14 +85,6 @@ async function playingRows(browser: Browser, setting: Setting, picture: Look['pi
   const rows = rowsOf(setting, `playing, ${picture}`, await playing(browser, page));
   await close();
   return rows;
-}
-
-function build(): void {
-  const { status } = spawnSync(process.execPath, [inProject('scripts/build.ts'), '--production', 'webviews'], {
-    cwd: root,
-    stdio: 'inherit',
-  });
-  if (status !== 0) throw new Error('The panels could not be built.');
 }
 
 async function openRun(browser: Browser, { values, time }: Setting, picture: Look['picture']): Promise<PanelPage> {
@@ -154,19 +141,8 @@ async function nextFrame(page: Page): Promise<void> {
 function rowsOf({ name: setting }: Setting, what: string, times: readonly number[]): Row[] {
   const sorted = [...times].sort((a, b) => a - b);
   const at = (share: number): number => sorted[Math.min(sorted.length - 1, Math.floor(share * sorted.length))] ?? NaN;
-  const spread: Row['spread'] = [at(0), at(1)];
-  return [
-    ['median', 0.5],
-    ['99th percentile', 0.99],
-  ].map(([name, share]) => {
-    const ours = at(share as number);
-    return {
-      name: `Frame of ${setting}, ${what}: ${name} of ${times.length}`,
-      unit: 'ms',
-      ours,
-      floor: BUDGET_MS,
-      ratio: BUDGET_MS / ours,
-      spread,
-    };
-  });
+  return Object.entries({ median: 0.5, '99th percentile': 0.99 }).map(([name, share]) => ({
+    ...costRow(`Frame of ${setting}, ${what}: ${name} of ${times.length}`, [at(share)], BUDGET_MS),
+    spread: [at(0), at(1)],
+  }));
 }

@@ -14,7 +14,7 @@ import { languages, type Language } from '../../src/lab/languages/language.ts';
 import { toolchainProblem } from '../../src/lab/languages/toolchain.ts';
 import type { GradeRequest, SourceFile } from '../../src/lab/verdict.ts';
 import { sourceGrader } from '../lab/support.ts';
-import type { Row } from './raft.bench.ts';
+import { costRow, median, type Row } from './lib/rows.ts';
 
 const REPETITIONS = 10;
 /** For the next process to get ready, in milliseconds. */
@@ -38,9 +38,7 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
   };
   const starter: GradeRequest = { ...solution, sources: filesOf(join(folder, 'starter'), '*.ts') };
   const grader = sourceGrader({ warm: true, twoProcesses: true });
-  const measure = async (
-    request: GradeRequest,
-  ): Promise<{ readonly verdict: number; readonly firstFailure: number }> => {
+  const measure = async (request: GradeRequest) => {
     await setTimeout(PAUSE);
     const begin = performance.now();
     let firstFailure = NaN;
@@ -80,10 +78,11 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
   } finally {
     grader.dispose();
   }
+  const row = (name: string, times: readonly number[]) => costRow(name, times, median(none));
   return [
-    row('Lamport clocks: request to verdict', all, none),
-    row('Lamport clocks, starter: request to the first failing case', failing, none),
-    ...others.map(({ language, times }) => row(`Lamport clocks in ${language.title}, compiled`, times, none)),
+    row('Lamport clocks: request to verdict', all),
+    row('Lamport clocks, starter: request to the first failing case', failing),
+    ...others.map(({ language, times }) => row(`Lamport clocks in ${language.title}, compiled`, times)),
   ];
 }
 
@@ -92,13 +91,4 @@ function filesOf(from: string, pattern: string): SourceFile[] {
     path: path.replaceAll('\\', '/'),
     text: readFileSync(join(from, path), 'utf8'),
   }));
-}
-
-function row(name: string, measured: readonly number[], bare: readonly number[]): Row {
-  const [ours, floor] = [median(measured), median(bare)];
-  return { name, unit: 'ms', ours, floor, ratio: floor / ours, spread: [Math.min(...measured), Math.max(...measured)] };
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
 }

@@ -10,7 +10,7 @@ import { checkLinearizability } from '../../src/engine/check/linearizability/che
 import { keyValue, type KeyValueInput } from '../../src/engine/check/linearizability/models.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import { realStore, runOf } from '../engine/check/linearizability/runs.ts';
-import type { Row } from './raft.bench.ts';
+import { median, rateRow, secondsOf, type Row } from './lib/rows.ts';
 
 interface FloorHistory {
   readonly ops: readonly {
@@ -46,14 +46,6 @@ function historyOf({ ops, ev }: FloorHistory): Operation<KeyValueInput, string>[
     returned: returned[id]!,
   }));
 }
-
-function secondsOf(work: () => void): number {
-  const begin = process.hrtime.bigint();
-  work();
-  return Number(process.hrtime.bigint() - begin) / 1e9;
-}
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
 
 /**
  * 2,000 operations of 50 clients on 10 keys. One write in ten is a put, each client repeats its values after ten
@@ -110,12 +102,6 @@ function rowsOf(kind: string, generate: (corrupt: number, seed: number) => Floor
       }
     }
     const name = `Linearizability, ${kind}, ${corrupt ? 'wrong' : 'right'}`;
-    return {
-      name,
-      ours: median(ours),
-      floor: median(floors),
-      ratio: median(ours.map((rate, i) => rate / floors[i]!)),
-      spread: [Math.min(...ours), Math.max(...ours)],
-    };
+    return { ...rateRow(name, ours, median(floors)), ratio: median(ours.map((rate, i) => rate / floors[i]!)) };
   });
 }

@@ -10,7 +10,7 @@ import type { Realm } from '../../src/lab/realm/realm.ts';
 import { atMostOneDecided, twoProposers } from '../lab/learners/paxos-search.ts';
 import { PAXOS } from '../lab/learners/paxos.ts';
 import { sandbox } from '../lab/realm-support.ts';
-import type { Row } from './raft.bench.ts';
+import { rateRow, stopwatch, type Row } from './lib/rows.ts';
 
 /** As many as `t.search` takes by default, and five times as many, which reach more known states. */
 const CHOICES = [20_000, 100_000];
@@ -22,9 +22,9 @@ const options: SearchOptions = { ...twoProposers, invariants: { 'at-most-one': a
 
 function choicesPerSecond(realm: Realm, seed: number, choices: number): number {
   const nodes = new SearchedNodes(realm, options);
-  const begin = process.hrtime.bigint();
+  const seconds = stopwatch();
   const { kind } = new Walk(nodes.model, goalsOf(options), { seed, choices, length: 60, faults: 0.2 }).run();
-  const rate = choices / (Number(process.hrtime.bigint() - begin) / 1e9);
+  const rate = choices / seconds();
   nodes.end();
   if (kind !== 'not found') throw new Error(`The walk with seed ${seed} ended ${kind}, and Paxos is right.`);
   return rate;
@@ -34,16 +34,8 @@ export default async function bench(): Promise<Row[]> {
   const { realm } = await sandbox(PAXOS);
   choicesPerSecond(realm, 0, CHOICES[0]!);
   return CHOICES.map((choices) => {
-    const rates = Array.from({ length: REPETITIONS }, (_, seed) => choicesPerSecond(realm, seed + 1, choices)).sort(
-      (a, b) => a - b,
-    );
-    const ours = rates[rates.length >> 1]!;
-    return {
-      name: `A learner's Paxos, 2 proposers and 3 acceptors, re-run, ${choices.toLocaleString('en')} choices of random walks`,
-      ours,
-      floor: BAR,
-      ratio: ours / BAR,
-      spread: [rates[0]!, rates.at(-1)!],
-    };
+    const rates = Array.from({ length: REPETITIONS }, (_, seed) => choicesPerSecond(realm, seed + 1, choices));
+    const name = `A learner's Paxos, 2 proposers and 3 acceptors, re-run, ${choices.toLocaleString('en')} choices`;
+    return rateRow(`${name} of random walks`, rates, BAR);
   });
 }

@@ -14,7 +14,7 @@ import { CONSENSUS, paxosInvariants, type SafetyKey } from '../../src/engine/pro
 import { Proposer } from '../../src/engine/protocols/paxos/proposer.ts';
 import { paxosSystem } from '../../src/engine/protocols/paxos/system.ts';
 import { TOGETHER, paxosParameters } from '../../src/simulations/paxos/parameters.ts';
-import type { Row } from './raft.bench.ts';
+import { costRow, stopwatch, type Row } from './lib/rows.ts';
 
 const SEEDS = 20;
 const WALK = { length: 60, choices: 1_000_000, faults: 0.2 };
@@ -38,47 +38,26 @@ function wrongPaxos(bounds: Bounds): SearchModel<PaxosMessage> {
   };
 }
 
-interface Found {
-  /** Milliseconds, the shortening included. */
-  readonly time: number;
-  readonly length: number;
-}
-
-function find(bounds: Bounds, keys: readonly SafetyKey[], seed: number): Found {
-  const begin = process.hrtime.bigint();
+/** The time is in milliseconds, the shortening included. */
+function find(bounds: Bounds, keys: readonly SafetyKey[], seed: number) {
+  const seconds = stopwatch();
   const goals = { invariants: paxosInvariants({ layout: LAYOUT, values: VALUES }, keys) };
   const walk = new Walk(wrongPaxos(bounds), goals, { ...WALK, seed });
   const result = walk.run();
   if (result.kind !== 'violated')
     throw new Error(`Nothing was found with seed ${seed} within ${result.choices} choices.`);
   const { path } = minimize(walk.space, goals, result.path, result);
-  return { time: Number(process.hrtime.bigint() - begin) / 1e6, length: path.codes.length };
+  return { time: 1_000 * seconds(), length: path.codes.length };
 }
 
 function rowsOf(name: string, bounds: Bounds, keys: readonly SafetyKey[]): readonly Row[] {
   const found = Array.from({ length: SEEDS }, (_, seed) => find(bounds, keys, seed + 1));
+  const [times, lengths] = [found.map(({ time }) => time), found.map(({ length }) => length)];
   return [
-    rowOf(
-      `${name}: until found and short`,
-      'ms',
-      found.map(({ time }) => time),
-      FLOOR.time,
-    ),
-    rowOf(
-      `${name}: length`,
-      'events',
-      found.map(({ length }) => length),
-      FLOOR.length,
-    ),
+    costRow(`${name}: until found and short`, times, FLOOR.time),
+    costRow(`${name}: length`, lengths, FLOOR.length, 'events'),
   ];
 }
-
-function rowOf(name: string, unit: string, values: readonly number[], floor: number): Row {
-  const ours = median(values);
-  return { name, unit, ours, floor, ratio: floor / ours, spread: [Math.min(...values), Math.max(...values)] };
-}
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
 
 /** A process may crash at any time, and timers may fire any number of times, so there are far more runs to search. */
 const WITH_FAULTS: Bounds = { crashes: 1, restarts: true };

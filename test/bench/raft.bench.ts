@@ -3,9 +3,6 @@
  * floors/floor-raft.js, which runs unchanged beside it, and checked runs per second, compared with its own. Events are
  * deliveries, timers and faults.
  */
-import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { checkLinearizability } from '../../src/engine/check/linearizability/check.ts';
 import { historyOf, keyValueStore } from '../../src/engine/protocols/key-value/history.ts';
 import { RaftSafety } from '../../src/engine/protocols/raft/safety.ts';
@@ -16,17 +13,7 @@ import type { Schedule, ScheduledAction } from '../../src/engine/sim/schedule.ts
 import { Simulator } from '../../src/engine/sim/simulator.ts';
 import { MILLISECOND, SECOND } from '../../src/engine/sim/time.ts';
 import { ClientNotes } from '../engine/protocols/key-value/client-notes.ts';
-
-export interface Row {
-  readonly name: string;
-  /** The unit of both measurements, if it isn't "per second". `ratio` is above 1 if ours is better. */
-  readonly unit?: string;
-  readonly ours: number;
-  readonly floor: number;
-  readonly ratio: number;
-  /** Lowest and highest of our measurements. */
-  readonly spread: readonly [number, number];
-}
+import { rateRow, runFloor, stopwatch, type Row } from './lib/rows.ts';
 
 const SEEDS = 60;
 const REPETITIONS = 6;
@@ -98,23 +85,21 @@ function checkedRun(seed: number): void {
 }
 
 function eventsPerSecond(way: (seed: number) => number): number {
-  const begin = process.hrtime.bigint();
+  const seconds = stopwatch();
   let events = 0;
   for (let seed = 1; seed <= SEEDS; seed++) events += way(seed);
-  return events / (Number(process.hrtime.bigint() - begin) / 1e9);
+  return events / seconds();
 }
 
 function runsPerSecond(): number {
-  const begin = process.hrtime.bigint();
+  const seconds = stopwatch();
   for (let seed = 1; seed <= SEEDS; seed++) checkedRun(seed);
-  return SEEDS / (Number(process.hrtime.bigint() - begin) / 1e9);
+  return SEEDS / seconds();
 }
 
 /** The floor's results: events per second of its bare heap, and its own checked runs per second under faults. */
 async function measureFloor(): Promise<{ readonly heap: number; readonly runs: number }> {
-  const { stdout } = await promisify(execFile)(process.execPath, [
-    fileURLToPath(new URL('floors/floor-raft.js', import.meta.url)),
-  ]);
+  const stdout = await runFloor('floor-raft.js');
   const heap = /bare heap.*events\/s median (\d+)/.exec(stdout)?.[1];
   const runs = /faults=true:.*seeds\(30 sim s\)\/s median ([\d.]+)/.exec(stdout)?.[1];
   if (!heap || !runs) throw new Error(`floor-raft.js printed no line for its bare heap, or for its runs:\n${stdout}`);
@@ -123,9 +108,7 @@ async function measureFloor(): Promise<{ readonly heap: number; readonly runs: n
 
 function row(name: string, floor: number, measure: () => number): Row {
   measure();
-  const rates = Array.from({ length: REPETITIONS }, measure).sort((a, b) => a - b);
-  const ours = rates[rates.length >> 1] ?? NaN;
-  return { name, ours, floor, ratio: ours / floor, spread: [rates[0] ?? NaN, rates.at(-1) ?? NaN] };
+  return rateRow(name, Array.from({ length: REPETITIONS }, measure), floor);
 }
 
 export default async function bench(): Promise<Row[]> {

@@ -3,13 +3,10 @@
  * it, through the public interface. Compared with the structural-hash variant of floors/floor-search.js, which runs
  * unchanged beside it.
  */
-import { execFile } from 'node:child_process';
-import { fileURLToPath } from 'node:url';
-import { promisify } from 'node:util';
 import { BreadthFirst } from '../../src/engine/check/search/breadth-first.ts';
 import type { Invariant } from '../../src/engine/check/search/model.ts';
 import { abstractTwoPhaseCommit, type CommitMessage } from '../engine/protocols/two-phase-commit/abstract.ts';
-import type { Row } from './raft.bench.ts';
+import { median, rateRow, runFloor, stopwatch, type Row } from './lib/rows.ts';
 
 const RESOURCE_MANAGERS = 7;
 const WORLDS = 296_448;
@@ -32,27 +29,22 @@ const consistent: Invariant<CommitMessage> = {
 };
 
 function worldsPerSecond(): number {
-  const begin = process.hrtime.bigint();
+  const seconds = stopwatch();
   const { kind, coverage } = new BreadthFirst(
     { nodes: abstractTwoPhaseCommit(RESOURCE_MANAGERS) },
     { invariants: [consistent] },
   ).run();
   if (kind !== 'exhausted' || coverage.states !== WORLDS)
     throw new Error(`The search ended ${kind} with ${coverage.states} worlds; there are ${WORLDS}.`);
-  return WORLDS / (Number(process.hrtime.bigint() - begin) / 1e9);
+  return WORLDS / seconds();
 }
 
 async function floorPerSecond(): Promise<number> {
-  const { stdout } = await promisify(execFile)(process.execPath, [
-    fileURLToPath(new URL('floors/floor-search.js', import.meta.url)),
-    String(RESOURCE_MANAGERS),
-  ]);
+  const stdout = await runFloor('floor-search.js', String(RESOURCE_MANAGERS));
   const rate = /structural.*= (\d+) unique\/s/.exec(stdout)?.[1];
   if (!rate) throw new Error(`floor-search.js printed no line for its structural hash:\n${stdout}`);
   return Number(rate);
 }
-
-const median = (values: readonly number[]): number => [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
 
 export default async function bench(): Promise<Row[]> {
   worldsPerSecond();
@@ -62,14 +54,5 @@ export default async function bench(): Promise<Row[]> {
     floors.push(await floorPerSecond());
     ours.push(...Array.from({ length: REPETITIONS }, worldsPerSecond));
   }
-  const floor = median(floors);
-  return [
-    {
-      name: 'Two-phase commit, 7 resource managers, breadth-first, one core',
-      ours: median(ours),
-      floor,
-      ratio: median(ours) / floor,
-      spread: [Math.min(...ours), Math.max(...ours)],
-    },
-  ];
+  return [rateRow('Two-phase commit, 7 resource managers, breadth-first, one core', ours, median(floors))];
 }

@@ -5,7 +5,7 @@
 import { Random } from '../../src/engine/sim/random.ts';
 import { Run } from '../../src/engine/sim/run.ts';
 import { longRun, longRunOptions } from '../engine/sim/long-run.ts';
-import type { Row } from './raft.bench.ts';
+import { costRow, median, secondsOf, type Row } from './lib/rows.ts';
 
 const EVENTS = 100_000;
 const POINTS = 100;
@@ -22,27 +22,11 @@ export default async function bench(): Promise<Row[]> {
   const repeats = steps
     .slice(0, REPEATED_POINTS)
     .map((step) => timed(() => new Run(longRunOptions(EVENTS)).advanceTo(step)));
+  const worst = seeks.map((times) => Math.max(...times));
   return [
-    row('Seek in 100,000 events, median of 100 points', seeks.map(median), median(repeats)),
-    row(
-      'Seek in 100,000 events, worst of 100 points',
-      seeks.map((times) => Math.max(...times)),
-      Math.max(...repeats),
-    ),
+    costRow('Seek in 100,000 events, median of 100 points', seeks.map(median), median(repeats)),
+    costRow('Seek in 100,000 events, worst of 100 points', worst, Math.max(...repeats)),
   ];
 }
 
-function row(name: string, measured: readonly number[], floor: number): Row {
-  const ours = median(measured);
-  return { name, unit: 'ms', ours, floor, ratio: floor / ours, spread: [Math.min(...measured), Math.max(...measured)] };
-}
-
-function timed(work: () => unknown): number {
-  const begin = performance.now();
-  work();
-  return performance.now() - begin;
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[values.length >> 1] ?? NaN;
-}
+const timed = (work: () => unknown): number => 1_000 * secondsOf(work);

@@ -6,6 +6,7 @@ import { runProgram } from '../../src/maelstrom/run.ts';
 import { WORKLOADS } from '../../src/maelstrom/workloads/workloads.ts';
 import type { WorkloadName } from '../../src/simulations/maelstrom/choices.ts';
 import { inProject } from '../../scripts/lib/project.ts';
+import { scheduleOf } from '../engine/sim/script.ts';
 import { ORDER } from '../maelstrom/virtual.ts';
 
 const PROGRAMS: readonly `${WorkloadName}.${string}`[] = [
@@ -24,29 +25,13 @@ describe('programs written for Maelstrom', function () {
   this.timeout(60_000);
 
   for (const program of PROGRAMS)
-    for (const [variant, verdict] of [
-      ['right', 'holds'],
-      ['wrong', 'violated'],
-    ] as const)
+    for (const [variant, verdict] of Object.entries({ right: 'holds', wrong: 'violated' }))
       it(`${program}: the ${variant} one ${verdict === 'holds' ? 'passes' : 'fails'}`, async () => {
         const workload = program.split('.')[0] as WorkloadName;
-        const { judgement } = await runProgram(
-          {
-            ...ORDER,
-            workload: WORKLOADS[workload],
-            time: 3 * SECOND,
-            recovery: 3 * SECOND,
-            schedule:
-              workload === 'broadcast'
-                ? [
-                    { at: SECOND, action: { kind: 'partition', groups: [[0], [1, 2]] } },
-                    { at: 2 * SECOND, action: { kind: 'heal' } },
-                  ]
-                : [],
-          },
-          launcher([`./${program}`, variant], inProject('test/fixtures/maelstrom')),
-          realClock(),
-        );
+        const schedule = workload === 'broadcast' ? scheduleOf('1000000 partition 0 1+2, 2000000 heal') : [];
+        const order = { ...ORDER, workload: WORKLOADS[workload], time: 3 * SECOND, recovery: 3 * SECOND, schedule };
+        const launch = launcher([`./${program}`, variant], inProject('test/fixtures/maelstrom'));
+        const { judgement } = await runProgram(order, launch, realClock());
         assert.equal(judgement.verdict, verdict, judgement.message);
       });
 });

@@ -139,49 +139,32 @@ function searchesOf<Message>(problem: SearchProblem<Message>): Searches {
   };
 }
 
-const raftInTheSmall = raftProblem({
-  servers: 3,
-  commands: 1,
-  maximalTerm: 2,
-  maximalLength: 1,
-  crashes: 1,
-  timers: 4,
-});
+const smallRaft = raftProblem({ servers: 3, commands: 1, maximalTerm: 2, maximalLength: 1, crashes: 1, timers: 4 });
+const atomic = { invariants: COMMITMENT_INVARIANTS };
+const smallTwoPhase = {
+  model: twoPhase.smallTransaction(),
+  goals: atomic,
+  symmetry: participantsAlike<TwoPhaseMessage>([1, 2]),
+};
+const managers = resourceManagersOf({ ...paxosCommitParameters({}), resourceManagers: 2 });
+const smallPaxosCommit = {
+  model: paxosCommit.smallTransaction(),
+  goals: atomic,
+  symmetry: resourceManagersAlike(managers),
+};
+const smallGroups = groupProblem(groupParameters({}), { groups: 2, members: 2, crashes: 0, timeouts: 1 });
 
 export const protocols: readonly Protocol[] = [
-  protocol('Raft', raft.hunt, raftInTheSmall, raftQuarries),
-  protocol(
-    'Two-phase commit',
-    twoPhase.hunt,
-    {
-      model: twoPhase.smallTransaction(),
-      goals: { invariants: COMMITMENT_INVARIANTS },
-      symmetry: participantsAlike<TwoPhaseMessage>([1, 2]),
-    },
-    twoPhaseMutants,
-  ),
+  protocol('Raft', raft.hunt, smallRaft, raftQuarries),
+  protocol('Two-phase commit', twoPhase.hunt, smallTwoPhase, twoPhaseMutants),
   protocol(
     'Three-phase commit',
     threePhase.hunt,
-    { model: threePhase.smallTransaction(), goals: { invariants: COMMITMENT_INVARIANTS } },
+    { model: threePhase.smallTransaction(), goals: atomic },
     threePhaseMutants,
   ),
-  protocol(
-    'Paxos Commit',
-    paxosCommit.hunt,
-    {
-      model: paxosCommit.smallTransaction(),
-      goals: { invariants: COMMITMENT_INVARIANTS },
-      symmetry: resourceManagersAlike(resourceManagersOf({ ...paxosCommitParameters({}), resourceManagers: 2 })),
-    },
-    paxosCommitMutants,
-  ),
-  protocol(
-    'Two-phase commit over groups',
-    overGroups.hunt,
-    groupProblem(groupParameters({}), { groups: 2, members: 2, crashes: 0, timeouts: 1 }),
-    groupMutants,
-  ),
+  protocol('Paxos Commit', paxosCommit.hunt, smallPaxosCommit, paxosCommitMutants),
+  protocol('Two-phase commit over groups', overGroups.hunt, smallGroups, groupMutants),
   protocol('Leases', lease.hunt, { model: lease.twoClients(), goals: { invariants: LEASE_INVARIANTS } }, leaseMutants),
   protocol('Event sourcing', bank.hunt, bankProblem(bankParameters({}), TWO_WITHDRAWALS), bankMutants),
   protocol('Saga', saga.hunt, { model: saga.oneOrder(), goals: { invariants: SAGA_INVARIANTS } }, sagaMutants),

@@ -60,11 +60,7 @@ describe('a large search', function () {
   it(`of a million worlds needs less than ${MOST_MEGABYTES} MB, and reports what it has covered`, async () => {
     const script = fileURLToPath(new URL('../engine/check/search/measure-memory.ts', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [script, String(STATES)]);
-    const { kind, coverage, megabytes } = JSON.parse(stdout) as {
-      readonly kind: string;
-      readonly coverage: Coverage;
-      readonly megabytes: number;
-    };
+    const { kind, coverage, megabytes } = JSON.parse(stdout) as { kind: string; coverage: Coverage; megabytes: number };
     recordCampaign({
       campaign: `Search: memory of a search of Raft, below ${MOST_MEGABYTES} MB`,
       count: coverage.states,

@@ -21,12 +21,8 @@ describe('shrinking runs that break Raft', () => {
       const seconds = (performance.now() - begun) / 1000;
       assert.ok(result.kind === 'minimal' || result.kind === 'cut short', result.kind);
       const { parameters, seed, schedule, failure } = result.smallest;
-      const again = new Run({
-        system: subject.build(parameters),
-        seed,
-        schedule,
-        monitor: () => subject.monitor(parameters),
-      });
+      const system = subject.build(parameters);
+      const again = new Run({ system, seed, schedule, monitor: () => subject.monitor(parameters) });
       again.advanceTo(failure.step);
       const failsAlike = again.violations.some(
         ({ property, step }) => property === run.property && step === failure.step,

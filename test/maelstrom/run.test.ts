@@ -5,24 +5,16 @@ import type { Outcome } from '../../src/maelstrom/run.ts';
 import { WORKLOADS } from '../../src/maelstrom/workloads/workloads.ts';
 import { replayRun } from '../../src/sessions/opening.ts';
 import { readStoredRun } from '../../src/sessions/stored-run.ts';
+import { scheduleOf } from '../engine/sim/script.ts';
 import { gossip, programFor, State } from './programs.ts';
 import { play, replyTo, type Instance } from './virtual.ts';
 
-const CUT = [
-  { at: 300_000, action: { kind: 'partition', groups: [[0], [1, 2]] } },
-  { at: 600_000, action: { kind: 'heal' } },
-] as const;
-
-const CRASHES = [200_000, 500_000].flatMap((at) => [
-  { at, action: { kind: 'crash', node: 1 } as const },
-  { at: at + 100, action: { kind: 'restart', node: 1 } as const },
-]);
+const CUT = scheduleOf('300000 partition 0 1+2, 600000 heal');
+const CRASHES = scheduleOf('200000 crash 1, 200100 restart 1, 500000 crash 1, 500100 restart 1');
 
 async function replayed(outcome: Outcome) {
-  const stored = JSON.parse(
-    JSON.stringify(await storedProgramRun('./gossip', WORKLOADS.broadcast, outcome)),
-  ) as unknown;
-  const { session, deviation } = await replayRun(readStoredRun(stored));
+  const stored = JSON.stringify(await storedProgramRun('./gossip', WORKLOADS.broadcast, outcome));
+  const { session, deviation } = await replayRun(readStoredRun(JSON.parse(stored)));
   assert.equal(deviation, null);
   return session;
 }
@@ -43,11 +35,8 @@ describe('a program written for Maelstrom', () => {
       there.properties.map(({ title, violation }) => [title, violation?.message]),
       [['Every value reaches every node', judgement.message]],
     );
-    const operations = there.elements.operations;
-    assert.deepEqual(
-      operations.filter(({ problem }) => problem).map(({ label }) => label),
-      ['broadcast 14', 'read'],
-    );
+    const blamed = there.elements.operations.filter(({ problem }) => problem).map(({ label }) => label);
+    assert.deepEqual(blamed, ['broadcast 14', 'read']);
     assert.equal((await session.seek({ step: record.steps + 10 })).head.step, record.steps, 'nothing comes after it');
   });
 
@@ -131,43 +120,31 @@ describe('a program written for Maelstrom', () => {
     };
     const { judgement } = await play('lin-kv', start, { time: 6_000_000, rate: 30 });
     assert.equal(judgement.verdict, 'violated');
-    const [keys, clients] = [
-      judgement.operations.map(({ request }) => request['key']),
-      judgement.operations.map(({ node }) => node),
+    const [key, isShared] = [
+      judgement.operations[0]!.request['key'],
+      judgement.operations.some(({ node }) => node !== 0),
     ];
-    assert.ok(Number(keys[0]) >= 12 && clients.some((node) => node !== 0), 'on a key that the others use by then');
+    assert.ok(Number(key) >= 12 && isShared, 'on a key that the others use by then');
   });
 
   it('is refused if it never answers a greeting', async () => {
-    await assert.rejects(
-      play('broadcast', () => () => undefined),
-      { message: /^n0 hasn't answered topology\./ },
-    );
+    const silent = play('broadcast', () => () => undefined);
+    await assert.rejects(silent, { message: /^n0 hasn't answered topology\./ });
   });
 
   it('stops when it is told to, and then proves nothing', async () => {
     const stopping = new AbortController();
     const progress = (time: number) => void (time < 500_000 || stopping.abort());
     const { judgement, record } = await play('broadcast', gossip(true), {}, { signal: stopping.signal, progress });
-    assert.deepEqual(judgement, {
-      verdict: 'undecided',
-      message: 'The run ended before all clients were done.',
-      operations: [],
-    });
+    const message = 'The run ended before all clients were done.';
+    assert.deepEqual(judgement, { verdict: 'undecided', message, operations: [] });
     assert.ok(record.until < 600_000);
   });
 
   it('gets only the last reads after the time is up, however low the rate', async () => {
-    const { operations } = await play('broadcast', gossip(false), {
-      nodes: 5,
-      clients: 5,
-      rate: 1,
-      time: 2e6,
-      recovery: 1e7,
-    });
-    assert.deepEqual(
-      operations.filter(({ isLast, invoked }) => !isLast && invoked.time >= 2e6),
-      [],
-    );
+    const slow = { nodes: 5, clients: 5, rate: 1, time: 2e6, recovery: 1e7 };
+    const { operations } = await play('broadcast', gossip(false), slow);
+    const late = operations.filter(({ isLast, invoked }) => !isLast && invoked.time >= 2e6);
+    assert.deepEqual(late, []);
   });
 });

@@ -11,11 +11,8 @@ import { gossip } from './programs.ts';
 import { launchIn, VirtualClock } from './virtual.ts';
 
 function run(text: string) {
-  const scenes = [
-    sceneOf(
-      `scenario "Broadcast"\nsystem maelstrom "./gossip" { workload broadcast, nodes 3, rate 80, recovery 1s }\nuntil 1s\n${text}`,
-    ),
-  ];
+  const system = 'system maelstrom "./gossip" { workload broadcast, nodes 3, rate 80, recovery 1s }';
+  const scenes = [sceneOf(`scenario "Broadcast"\n${system}\nuntil 1s\n${text}`)];
   const clock = new VirtualClock();
   const worker = new SceneWorker(scenes, (scene, seed, signal) =>
     performScene(scene, seed, launchIn(clock, gossip(false)), clock, signal),

@@ -23,16 +23,11 @@ onUnix('a cluster', () => {
   afterEach(() => Promise.all(cleanups.splice(0).map((clean) => clean())));
 
   function begin(command: string, parameters = 'nodes 1', client = HTTP) {
-    const { system } = withProgramFrom(
-      FIXTURES,
-      sceneOf(`scenario "Try" system service "${command}" { ${parameters} } ${client}`),
-    );
+    const scene = sceneOf(`scenario "Try" system service "${command}" { ${parameters} } ${client}`);
+    const { system } = withProgramFrom(FIXTURES, scene);
     const settings = settingsOf({ ...system.parameters, timeout: 10_000_000 });
-    const network = new Network(
-      settings.names.length,
-      { ...NO_DELAY, exempt: [...settings.names.keys()].slice(settings.nodes) },
-      Random.fromSeed(1),
-    );
+    const exempt = [...settings.names.keys()].slice(settings.nodes);
+    const network = new Network(settings.names.length, { ...NO_DELAY, exempt }, Random.fromSeed(1));
     const links = new Links(settings.nodes, () => network, 1);
     const [cluster, stopping] = [new Cluster(system, settings, links), new AbortController()];
     const started = cluster.start(stopping.signal).then(
@@ -54,20 +49,16 @@ onUnix('a cluster', () => {
 
   for (const addresses of ['per-link', 'per-node'])
     it(`cuts the links that the network cuts, with addresses ${addresses}`, async () => {
-      const { cluster, network, links, started, read } = begin(
-        './server.mjs --port {port} --peers {peers} --careless',
-        `nodes 3, addresses ${addresses}`,
-      );
+      const command = './server.mjs --port {port} --peers {peers} --careless';
+      const { cluster, network, links, started, read } = begin(command, `nodes 3, addresses ${addresses}`);
       assert.equal(await started, 'started');
       network.partition([[0], [1, 2]]);
       await cluster.call(3, { type: 'write', key: 'a', value: 1 });
       await cluster.call(4, { type: 'write', key: 'b', value: 2 });
       await until(async () => (await read(5, 'b')) === '2', 'n1 to reach n2');
       assert.deepEqual([await read(3, 'a'), await read(3, 'b'), await read(4, 'a')], ['1', 'nothing', 'nothing']);
-      assert.ok(
-        links.takeTraffic().some(({ from, to }) => from === 1 && to === 2),
-        'it knows who is calling',
-      );
+      const isCallerKnown = links.takeTraffic().some(({ from, to }) => from === 1 && to === 2);
+      assert.ok(isCallerKnown);
       network.heal();
       await until(async () => (await read(4, 'a')) === '1', 'the partition to heal');
     });
@@ -87,11 +78,8 @@ onUnix('a cluster', () => {
       ['n0 0 A B :C :C :D :D DISKS/n0', 'n1 1 E F :G :H :G :H DISKS/n1'],
     );
     await serve(ports[5]!, (_, response) => response.end('F'));
-    assert.equal(
-      await (await fetch(`http://127.0.0.1:${ports[3]}`, { headers: { connection: 'close' } })).text(),
-      'F',
-      'peers reach each other’s second port',
-    );
+    const reply = await fetch(`http://127.0.0.1:${ports[3]}`, { headers: { connection: 'close' } });
+    assert.equal(await reply.text(), 'F', 'peers reach each other’s second port');
     const [disk, pids] = [lines[0]!.split(' ').at(-1)!, cluster.servers.map(({ group }) => group!)];
     assert.ok(existsSync(disk));
     stopping.abort();
@@ -104,11 +92,8 @@ onUnix('a cluster', () => {
   it('follows a redirect to a node’s own port, and no other', async () => {
     const { started, logOf, read } = begin(IDLE, 'nodes 2');
     let visits = 0;
-    const [n0, n1, other] = [
-      await logOf(0),
-      await logOf(1),
-      await serve(0, (_, response) => response.end(String(++visits))),
-    ];
+    const [n0, n1] = [await logOf(0), await logOf(1)];
+    const other = await serve(0, (_, response) => response.end(String(++visits)));
     await serve(n1, ({ url }, response) => response.end(url === '/kv/a' ? 'n1' : ''));
     await serve(n0, ({ url }, response) =>
       response.writeHead(307, { location: `http://127.0.0.1:${url === '/kv/b' ? other : n1}${url}` }).end(),
@@ -135,10 +120,8 @@ onUnix('a cluster', () => {
     const { started, logOf } = begin(IDLE);
     const port = await logOf(0);
     skipAnHour();
-    assert.equal(
-      await started,
-      `After 30 s, n0 doesn't listen on 127.0.0.1:${port}, which is its {port}. Its last lines:\n  ${port}`,
-    );
+    const why = `After 30 s, n0 doesn't listen on 127.0.0.1:${port}, which is its {port}.`;
+    assert.equal(await started, `${why} Its last lines:\n  ${port}`);
   });
 
   it('gives up on a service that refuses every read', async () => {
@@ -150,11 +133,8 @@ onUnix('a cluster', () => {
 
   it('says what keeps it from starting', async () => {
     const port = await serve(0);
-    const old = begin(
-      IDLE,
-      'nodes 1, clients 2, workload transactions',
-      `client "sh -c 'while read line; do echo ok 5; done'"`,
-    );
+    const client = `client "sh -c 'while read line; do echo ok 5; done'"`;
+    const old = begin(IDLE, 'nodes 1, clients 2, workload transactions', client);
     await serve(await old.logOf(0));
     const runs = [
       old,

@@ -15,13 +15,8 @@ type Listener = (...event: [...Parameters<RequestListener>, HttpCaller]) => unkn
 async function ask(access: Access, handle: Listener, plan: Partial<HttpPlan> = {}): Promise<string> {
   const server = createServer((request, response) => handle(request, response, caller));
   const port = await listen(server);
-  const caller = new HttpCaller({
-    client: PLAIN,
-    port,
-    portFor: (other) => (other === port ? port : undefined),
-    timeout: 600_000,
-    ...plan,
-  });
+  const portFor = (other: number) => (other === port ? port : undefined);
+  const caller = new HttpCaller({ client: PLAIN, port, portFor, timeout: 600_000, ...plan });
   const answer = await caller.call(access).finally(() => server.close());
   return `${answer.type} ${describeAnswer(answer)}`;
 }
@@ -49,19 +44,12 @@ describe('a client over HTTP', () => {
   });
 
   it('only counts a write as refused if it certainly was', async () => {
-    assert.deepEqual(
-      await Promise.all([204, 300, 307, 400, 404, 408, 500, 0].map((status) => answerTo(WRITE, status, 'no'))),
-      [
-        'ok ok',
-        'unknown HTTP 300 no',
-        'unknown HTTP 307 no',
-        'fail refused: HTTP 400 no',
-        'fail refused: HTTP 404 no',
-        'unknown HTTP 408 no',
-        'unknown HTTP 500 no',
-        'unknown socket hang up',
-      ],
-    );
+    assert.equal(await answerTo(WRITE, 204, 'no'), 'ok ok');
+    for (const status of [300, 307, 408, 500])
+      assert.equal(await answerTo(WRITE, status, 'no'), `unknown HTTP ${status} no`);
+    for (const status of [400, 404])
+      assert.equal(await answerTo(WRITE, status, 'no'), `fail refused: HTTP ${status} no`);
+    assert.equal(await answerTo(WRITE, 0, 'no'), 'unknown socket hang up');
   });
 
   it('fills in the request, and names the type of its body', async () => {

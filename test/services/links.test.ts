@@ -19,20 +19,13 @@ describe('the links of a service', () => {
     network.link(1, 0).change({ ...NO_DELAY, loss: 1 });
     const [peers, client, unknown] = [links.between(0, 1), links.between(3, 1), links.between(undefined, 2)];
     const ways = [peers.there, peers.there, peers.back, client.there, client.back, unknown.there, unknown.back];
-    assert.deepEqual(
-      [...ways.map((way) => way.send(10)), links.between(0, 2).there.send(0)],
-      [5, 5, 200, 0, 0, 5, 5, 5],
-    );
-    assert.deepEqual(
-      [links.takeTraffic(), links.takeTraffic()],
-      [
-        [
-          { from: 0, to: 1, bytes: 20 },
-          { from: 1, to: 0, bytes: 10 },
-        ],
-        [],
-      ],
-    );
+    const delays = [...ways.map((way) => way.send(10)), links.between(0, 2).there.send(0)];
+    assert.deepEqual(delays, [5, 5, 200, 0, 0, 5, 5, 5]);
+    assert.deepEqual(links.takeTraffic(), [
+      { from: 0, to: 1, bytes: 20 },
+      { from: 1, to: 0, bytes: 10 },
+    ]);
+    assert.deepEqual(links.takeTraffic(), []);
   });
 
   it('queue bytes behind a limited bandwidth', () => {
@@ -44,23 +37,16 @@ describe('the links of a service', () => {
       now = at;
       return links.between(from, to).there.send(100);
     };
-    assert.deepEqual(
-      [send(10, 0, 1), send(40, 0, 1), send(40, 0, 2), send(40, 2, 1), send(900, 0, 1)],
-      [101, 171, 101, 101, 101],
-    );
+    const delays = [send(10, 0, 1), send(40, 0, 1), send(40, 0, 2), send(40, 2, 1), send(900, 0, 1)];
+    assert.deepEqual(delays, [101, 171, 101, 101, 101]);
   });
 
   it('hold back an unknown caller only from a node that is cut off from all others', () => {
     const { network, links } = linksOf();
     const ways = [links.between(0, 2).there, links.between(0, 2).back, links.between(undefined, 2).there];
     const cut = (from: number) => ((network.link(from, 2).blocked = true), ways.map((way) => way.isCut()));
-    assert.deepEqual(
-      [cut(0), cut(1)],
-      [
-        [true, false, false],
-        [true, false, true],
-      ],
-    );
+    assert.deepEqual(cut(0), [true, false, false]);
+    assert.deepEqual(cut(1), [true, false, true]);
     assert.equal(linksOf(1).links.between(undefined, 0).there.isCut(), false);
   });
 });

@@ -52,10 +52,8 @@ describe('a proxy', () => {
       const near = connect(port, HOST).on('error', () => undefined);
       near.write('hello');
       const [far] = (await once(server, 'connection')) as [Socket];
-      await once(
-        far.on('error', () => undefined),
-        'data',
-      );
+      far.on('error', () => undefined);
+      await once(far, 'data');
       end(far);
       await new Promise((resolve) => near.resume().on('close', resolve));
     }

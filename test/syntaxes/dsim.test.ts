@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { inProject } from '../../scripts/lib/project.ts';
 import { textMateOf } from '../../scripts/lib/text-mate.ts';
+import { examples } from '../engine/examples.ts';
 
 interface Pattern {
   readonly name: string;
@@ -13,9 +14,9 @@ interface Pattern {
 const read = (file: string) => readFileSync(inProject(file), 'utf8');
 const { patterns } = JSON.parse(read('syntaxes/dsim.tmLanguage.json')) as { patterns: readonly Pattern[] };
 
-/** The colors of a line: the first pattern that matches at each place, as in an editor. */
-function colored(line: string): [text: string, name: string][] {
-  const found: [string, string][] = [];
+/** The colors of a line: the first pattern that matches at each place, as in an editor. Keywords are bare. */
+function colored(line: string): string {
+  const found: string[] = [];
   for (let position = 0; position < line.length;) {
     const matches = patterns.flatMap(({ name, match, begin, end }) => {
       const pattern = new RegExp(match ?? `${begin}(?:\\\\.|[^"])*(?:${end})`, 'g');
@@ -23,15 +24,13 @@ function colored(line: string): [text: string, name: string][] {
       const result = pattern.exec(line);
       return result && result[0] !== '' ? [{ name, text: result[0], at: result.index }] : [];
     });
-    const first = matches.reduce<(typeof matches)[number] | undefined>(
-      (best, each) => (best && best.at <= each.at ? best : each),
-      undefined,
-    );
+    const [first] = matches.sort((one, other) => one.at - other.at);
     if (!first) break;
-    found.push([first.text, first.name.replace('.dsim', '')]);
+    const name = first.name.replace('.dsim', '');
+    found.push(name === 'keyword.control' ? first.text : `${name}(${first.text})`);
     position = first.at + first.text.length;
   }
-  return found;
+  return found.join(', ');
 }
 
 describe('the colors of scenarios', () => {
@@ -39,37 +38,19 @@ describe('the colors of scenarios', () => {
     assert.equal(read('syntaxes/dsim.tmLanguage.json'), textMateOf(read('src/scenario/language/dsim.tmLanguage.json')));
   });
 
-  it("distinguish keywords from a system's words, text, comments and quantities", () => {
-    const keyword = 'keyword.control';
-    assert.deepEqual(colored('when some server is leader as L { // a "first" one'), [
-      ['when', keyword],
-      ['some', keyword],
-      ['server', keyword],
-      ['is', keyword],
-      ['as', keyword],
-      ['// a "first" one', 'comment.line.double-slash'],
-    ]);
-    assert.deepEqual(colored('c1 does "set x 2 when // not"'), [
-      ['does', keyword],
-      ['"set x 2 when // not"', 'string.quoted.double'],
-    ]);
-    assert.deepEqual(colored('finally: every server has commit-index >= 1'), [
-      ['finally', keyword],
-      ['every', keyword],
-      ['server', keyword],
-      ['has', keyword],
-      ['>=', 'keyword.operator'],
-      ['1', 'constant.numeric'],
-    ]);
-    assert.deepEqual(colored("partition 'the rest' within 150ms loss 10%"), [
-      ['partition', keyword],
-      ["'the rest'", 'variable.other.quoted'],
-      ['within', keyword],
-      ['150ms', 'constant.numeric'],
-      ['loss', keyword],
-      ['10%', 'constant.numeric'],
-    ]);
-  });
+  examples(
+    `
+    distinguish keywords from a system's words, text, comments and quantities
+      when some server is leader as L { // a "first" one
+        → when, some, server, is, as, comment.line.double-slash(// a "first" one)
+      c1 does "set x 2 when // not" → does, string.quoted.double("set x 2 when // not")
+      finally: every server has commit-index >= 1
+        → finally, every, server, has, keyword.operator(>=), constant.numeric(1)
+      partition 'the rest' within 150ms loss 10%
+        → partition, variable.other.quoted('the rest'), within, constant.numeric(150ms), loss, constant.numeric(10%)
+    `,
+    colored,
+  );
 
   it('exist on every line of the library', () => {
     const files = globSync('exercises/core/topics/*/scenarios/*.dsim', { cwd: inProject('.') });

@@ -13,26 +13,10 @@ const isHighlighted = (href: string) =>
   patterns.some(({ match }) => new RegExp(match).exec(`[text](${href})`)?.[0] === href);
 
 describe('the grammar of lesson links', () => {
-  const links = [
-    'topic:raft',
-    'questions:',
-    'questions:time-and-order',
-    'simulation:leader-crash',
-    'simulation:raft/leader-crash',
-    'exercise:lamport-clocks',
-  ];
-  const others = [
-    'https://example.org',
-    'command:quit',
-    'simulation:',
-    'simulation:A',
-    'topic:',
-    'exercise:a/b/c',
-    'topic',
-    'file:raft',
-    'topic:-x',
-    '../raft',
-  ];
+  const items = ['simulation:leader-crash', 'simulation:raft/leader-crash', 'exercise:lamport-clocks'];
+  const links = ['topic:raft', 'questions:', 'questions:time-and-order', ...items];
+  const malformed = ['simulation:', 'simulation:A', 'topic:', 'exercise:a/b/c', 'topic', 'topic:-x'];
+  const others = ['https://example.org', 'command:quit', 'file:raft', '../raft', ...malformed];
 
   it('highlights exactly the valid links of a lesson', () => {
     for (const href of links) assert.ok(parsePackLink(href) && isHighlighted(href), href);

@@ -22,18 +22,14 @@ describe('a trimmed file of the host', () => {
       'dist/b.js': ['dist/c.js'],
     });
     const code = 'import"../a.js";import"../c.js";import"../lazy.js";import{n}from"../named.js";n();';
-    assert.equal(
-      trimmed(code, 'dist/cli/main.js', outputs),
-      'import"../a.js";import"../lazy.js";import{n}from"../named.js";n();',
-    );
+    const left = 'import"../a.js";import"../lazy.js";import{n}from"../named.js";n();';
+    assert.equal(trimmed(code, 'dist/cli/main.js', outputs), left);
   });
 
   it('defines require only if it uses it', () => {
     const using = `${DEFINES_REQUIRE}\nvar r=typeof require<"u"?require:0;`;
     assert.equal(trimmed(using, 'dist/a.js', {}), using);
-    assert.equal(
-      trimmed(`#!/usr/bin/env node\n${DEFINES_REQUIRE}\nrun();`, 'dist/a.js', {}),
-      '#!/usr/bin/env node\nrun();',
-    );
+    const script = `#!/usr/bin/env node\n${DEFINES_REQUIRE}\nrun();`;
+    assert.equal(trimmed(script, 'dist/a.js', {}), '#!/usr/bin/env node\nrun();');
   });
 });

@@ -23,29 +23,15 @@ function lint(file: string, code: string): readonly string[] {
 /** Lints all texts at once, in a checkout that holds nothing but them and the linter's configuration. */
 async function runLinter(): Promise<void> {
   const place = await createPlace(null);
-  for (const part of [
-    'oxlint.config.ts',
-    'scripts/lint',
-    'scripts/lib/project.ts',
-    'tsconfig.json',
-    'tsconfig.base.json',
-  ]) {
-    await cp(inProject(part), path.join(place.folder, part), { recursive: true });
-  }
+  const parts = ['oxlint.config.ts', 'scripts/lint', 'scripts/lib/project.ts', 'tsconfig.json', 'tsconfig.base.json'];
+  for (const part of parts) await cp(inProject(part), path.join(place.folder, part), { recursive: true });
   for (const { file, code } of texts) {
     await mkdir(path.dirname(path.join(place.folder, file)), { recursive: true });
     await writeFile(path.join(place.folder, file), code);
   }
   const output = await new Promise<string>((resolve) => {
-    const program = [
-      inProject('node_modules/oxlint/bin/oxlint'),
-      '--no-ignore=vcs',
-      '--format=json',
-      'src',
-      'test',
-      'webviews',
-      'scripts',
-    ];
+    const folders = ['src', 'test', 'webviews', 'scripts'];
+    const program = [inProject('node_modules/oxlint/bin/oxlint'), '--no-ignore=vcs', '--format=json', ...folders];
     execFile(process.execPath, program, { cwd: place.folder, maxBuffer: 1e8 }, (_error, stdout) => resolve(stdout));
   });
   const { diagnostics } = JSON.parse(output) as Report;
@@ -64,126 +50,85 @@ function allows(file: string, code: string): void {
   it(`${file} allows ${code}`, () => assert.deepEqual(broken, []));
 }
 
+/** Each line of the table has a file, and then what it imports. */
+function importsIn(table: string) {
+  const lines = table.trim().split(/\n */);
+  return lines.map((line) => line.split(' ')).flatMap(([file, ...all]) => all.map((one) => [file!, one] as const));
+}
+
 describe('lint rules', () => {
   before(runLinter);
 
-  const refusedImports: readonly (readonly [file: string, specifier: string])[] = [
-    ['src/engine/sim/x.ts', 'node:fs'],
-    ['src/engine/sim/x.ts', 'valibot'],
-    ['src/engine/sim/x.ts', '../../contract/simulation.ts'],
-    ['src/engine/sim/x.ts', '../check/monitor.ts'],
-    ['src/engine/sim/x.ts', '../protocols/raft/server.ts'],
-    ['src/engine/sim/x.ts', '@stdlib/math-base-special-ln'],
-    ['src/engine/check/x.ts', '../protocols/raft/server.ts'],
-    ['src/engine/check/import/x.ts', 'jsonc-parser'],
-    ['src/engine/protocols/raft/x.ts', '../../../simulations/definition.ts'],
-    ['src/engine/protocols/raft/x.ts', '../../models/numbers.ts'],
-    ['src/engine/models/x.ts', '../../simulations/definition.ts'],
-    ['src/engine/models/x.ts', 'node:fs'],
-    ['src/engine/x.ts', '../contract/simulation.ts'],
-    ['src/simulations/x.ts', '../lab/verdict.ts'],
-    ['src/simulations/x.ts', 'node:path'],
-    ['src/simulations/x.ts', '../sessions/session.ts'],
-    ['src/simulations/x.ts', '../experiments/published/claim.ts'],
-    ['src/experiments/x.ts', '../sessions/session.ts'],
-    ['src/sessions/x.ts', '../experiments/exploration/run.ts'],
-    ['src/scenario/x.ts', '../vscode/host.ts'],
-    ['src/scenario/x.ts', 'node:fs'],
-    ['src/running/x.ts', '../vscode/host.ts'],
-    ['src/running/x.ts', '../lab/verdict.ts'],
-    ['src/os/x.ts', '../course/files.ts'],
-    ['src/designs/reading/x.ts', 'node:fs'],
-    ['src/designs/reading/x.ts', '../../simulations/registry.ts'],
-    ['src/histories/x.ts', '../simulations/registry.ts'],
-    ['src/assistants/x.ts', '../vscode/host.ts'],
-    ['src/assistants/x.ts', 'vscode'],
-    ['src/check-pack/x.ts', '../vscode/host.ts'],
-    ['src/publishing/x.ts', '../lab/grader.ts'],
-    ['src/cli/x.ts', 'fflate'],
-    ['src/language-server/x.ts', '../vscode/host.ts'],
-    ['src/language-server/x.ts', 'node:fs'],
-    ['src/scenario/x.ts', 'langium/lsp'],
-    ['src/course/x.ts', '../engine/sim/time.ts'],
-    ['src/course/x.ts', '../vscode/host.ts'],
-    ['src/course/x.ts', 'ts-fsrs'],
-    ['src/lab/x.ts', '../simulations/definition.ts'],
-    ['src/lab/x.ts', '../vscode/host.ts'],
-    ['src/lab/job/x.ts', 'quickjs-wasi'],
-    ['src/lab/worker/x.ts', 'node:vm'],
-    ['src/cli/x.ts', '../vscode/host.ts'],
-    ['src/contract/x.ts', '../course/model.ts'],
-    ['src/contract/x.ts', 'preact'],
-    ['src/extension.ts', './lab/verdict.ts'],
-    ['webviews/simulation/x.ts', '../../src/course/model.ts'],
-    ['webviews/simulation/x.ts', '../lesson/main.tsx'],
-    ['webviews/simulation/x.ts', '@vscode/webview-ui-toolkit'],
-    ['webviews/kit/x.ts', '@vscode/webview-ui-toolkit'],
-    ['webviews/lesson/x.ts', 'mermaid'],
-    ['webviews/lesson/x.ts', 'node:fs'],
-  ];
+  const refusedImports = importsIn(`
+    src/engine/sim/x.ts node:fs valibot ../../contract/simulation.ts ../check/monitor.ts ../protocols/raft/server.ts
+    src/engine/sim/x.ts @stdlib/math-base-special-ln
+    src/engine/check/x.ts ../protocols/raft/server.ts
+    src/engine/check/import/x.ts jsonc-parser
+    src/engine/protocols/raft/x.ts ../../../simulations/definition.ts ../../models/numbers.ts
+    src/engine/models/x.ts ../../simulations/definition.ts node:fs
+    src/engine/x.ts ../contract/simulation.ts
+    src/simulations/x.ts ../lab/verdict.ts node:path ../sessions/session.ts ../experiments/published/claim.ts
+    src/experiments/x.ts ../sessions/session.ts
+    src/sessions/x.ts ../experiments/exploration/run.ts
+    src/scenario/x.ts ../vscode/host.ts node:fs langium/lsp
+    src/running/x.ts ../vscode/host.ts ../lab/verdict.ts
+    src/os/x.ts ../course/files.ts
+    src/designs/reading/x.ts node:fs ../../simulations/registry.ts
+    src/histories/x.ts ../simulations/registry.ts
+    src/assistants/x.ts ../vscode/host.ts vscode
+    src/check-pack/x.ts ../vscode/host.ts
+    src/publishing/x.ts ../lab/grader.ts
+    src/cli/x.ts fflate ../vscode/host.ts
+    src/language-server/x.ts ../vscode/host.ts node:fs
+    src/course/x.ts ../engine/sim/time.ts ../vscode/host.ts ts-fsrs
+    src/lab/x.ts ../simulations/definition.ts ../vscode/host.ts
+    src/lab/job/x.ts quickjs-wasi
+    src/lab/worker/x.ts node:vm
+    src/contract/x.ts ../course/model.ts preact
+    src/extension.ts ./lab/verdict.ts
+    webviews/simulation/x.ts ../../src/course/model.ts ../lesson/main.tsx @vscode/webview-ui-toolkit
+    webviews/kit/x.ts @vscode/webview-ui-toolkit
+    webviews/lesson/x.ts mermaid node:fs
+  `);
   for (const [file, specifier] of refusedImports) refuses(file, `import '${specifier}';`, 'house(imports)');
 
-  const allowedImports: readonly (readonly [file: string, specifier: string])[] = [
-    ['src/engine/sim/math.ts', '@stdlib/math-base-special-ln'],
-    ['src/engine/check/import/json.ts', 'jsonc-parser'],
-    ['src/engine/protocols/raft/x.ts', '../../sim/time.ts'],
-    ['src/engine/models/x.ts', '../protocols/raft/server.ts'],
-    ['src/engine/models/elections/x.ts', '../../sim/time.ts'],
-    ['src/simulations/x.ts', '../engine/sim/time.ts'],
-    ['src/scenario/x.ts', '../simulations/definition.ts'],
-    ['src/scenario/x.ts', 'langium'],
-    ['src/language-server/x.ts', 'langium/lsp'],
-    ['src/language-server/x.ts', '../scenario/problem.ts'],
-    ['src/course/x.ts', 'valibot'],
-    ['src/course/practice/x.ts', 'ts-fsrs'],
-    ['src/lab/x.ts', '../engine/sim/time.ts'],
-    ['src/vscode/x.ts', '../lab/verdict.ts'],
-    ['src/vscode/x.ts', 'vscode'],
-    ['src/contract/x.ts', 'valibot'],
-    ['webviews/simulation/x.ts', '../kit/panel.tsx'],
-    ['webviews/simulation/x.ts', '../../src/contract/simulation.ts'],
-    ['webviews/kit/toolkit.ts', '@vscode/webview-ui-toolkit'],
-    ['test/host/x.ts', 'vscode'],
-  ];
+  const allowedImports = importsIn(`
+    src/engine/sim/math.ts @stdlib/math-base-special-ln
+    src/engine/check/import/json.ts jsonc-parser
+    src/engine/protocols/raft/x.ts ../../sim/time.ts
+    src/engine/models/x.ts ../protocols/raft/server.ts
+    src/engine/models/elections/x.ts ../../sim/time.ts
+    src/simulations/x.ts ../engine/sim/time.ts
+    src/scenario/x.ts ../simulations/definition.ts langium
+    src/language-server/x.ts langium/lsp ../scenario/problem.ts
+    src/course/x.ts valibot
+    src/course/practice/x.ts ts-fsrs
+    src/lab/x.ts ../engine/sim/time.ts
+    src/vscode/x.ts ../lab/verdict.ts vscode
+    src/contract/x.ts valibot
+    webviews/simulation/x.ts ../kit/panel.tsx ../../src/contract/simulation.ts
+    webviews/kit/toolkit.ts @vscode/webview-ui-toolkit
+    test/host/x.ts vscode
+  `);
   for (const [file, specifier] of allowedImports) allows(file, `import '${specifier}';`);
 
-  for (const code of [
-    "export * from 'node:fs';",
-    "void import('node:fs');",
-    "export type X = import('node:fs').Stats;",
-  ]) {
-    refuses('src/engine/sim/x.ts', code, 'house(imports)');
-  }
+  const indirect = ["export * from 'node:fs';", "void import('node:fs');", "export type X = import('node:fs').Stats;"];
+  for (const code of indirect) refuses('src/engine/sim/x.ts', code, 'house(imports)');
 
   for (const file of ['test/engine/x.ts', 'scripts/x.ts', 'src/lab/x.ts'])
     refuses(file, "import 'vscode';", 'eslint(no-restricted-imports)');
 
-  const inexact: Readonly<Record<string, string>> = {
-    'Math.log(2)': 'eslint(no-restricted-properties)',
-    'Math.exp(2)': 'eslint(no-restricted-properties)',
-    'Math.pow(2, 3)': 'eslint(no-restricted-properties)',
-    'Math.sin(2)': 'eslint(no-restricted-properties)',
-    'Math.cos(2)': 'eslint(no-restricted-properties)',
-    'Math.tan(2)': 'eslint(no-restricted-properties)',
-    'Math.hypot(2, 3)': 'eslint(no-restricted-properties)',
-    'Math.cbrt(2)': 'eslint(no-restricted-properties)',
-    'Math.random()': 'eslint(no-restricted-properties)',
-    "Math['log'](2)": 'eslint(no-restricted-properties)',
-    'Math[name](2)': 'house(exact-math)',
-    'name(Math)': 'house(exact-math)',
-    '2 ** 3': 'house(exact-math)',
-    'name **= 3': 'house(exact-math)',
-    'Date.now()': 'eslint(no-restricted-globals)',
-    'performance.now()': 'eslint(no-restricted-globals)',
-    'setTimeout(name, 1)': 'eslint(no-restricted-globals)',
-    'process.exit()': 'eslint(no-restricted-globals)',
-    'new Intl.NumberFormat()': 'eslint(no-restricted-globals)',
-    'globalThis.name': 'eslint(no-restricted-globals)',
-    "'a'.localeCompare('b')": 'eslint(no-restricted-properties)',
+  const calls = ['log(2)', 'exp(2)', 'pow(2, 3)', 'sin(2)', 'cos(2)', 'tan(2)', 'hypot(2, 3)', 'cbrt(2)', 'random()'];
+  const properties = [...calls.map((call) => `Math.${call}`), "Math['log'](2)", "'a'.localeCompare('b')"];
+  const clocks = ['Date.now()', 'performance.now()', 'setTimeout(name, 1)'];
+  const inexact = {
+    'eslint(no-restricted-properties)': properties,
+    'house(exact-math)': ['Math[name](2)', 'name(Math)', '2 ** 3', 'name **= 3'],
+    'eslint(no-restricted-globals)': [...clocks, 'process.exit()', 'new Intl.NumberFormat()', 'globalThis.name'],
   };
   for (const file of ['src/engine/sim/x.ts', 'src/simulations/x.ts', 'src/scenario/x.ts', 'src/lab/grading/x.ts']) {
-    for (const [code, rule] of Object.entries(inexact))
-      refuses(file, `export let name: any; export const x = () => { ${code}; };`, rule);
+    for (const [rule, codes] of Object.entries(inexact))
+      for (const code of codes) refuses(file, `export let name: any; export const x = () => { ${code}; };`, rule);
   }
 
   // The operations that IEEE 754 defines exactly.

@@ -16,16 +16,11 @@ describe('the pages', () => {
   );
 
   it('show existing pictures, and no other pictures are stored for them', () => {
-    assert.deepEqual(
-      shown.filter((file) => !existsSync(path.join(root, file))),
-      [],
+    const stored = readdirSync(path.join(root, 'media/screenshots')).map((file) =>
+      path.join('media/screenshots', file),
     );
-    assert.deepEqual(
-      readdirSync(path.join(root, 'media/screenshots')).filter(
-        (file) => !shown.includes(path.join('media/screenshots', file)),
-      ),
-      [],
-    );
+    const missing = shown.filter((file) => !existsSync(path.join(root, file)));
+    assert.deepEqual({ missing, unused: stored.filter((file) => !shown.includes(file)) }, { missing: [], unused: [] });
   });
 
   it('have the right counts for the course (else: npm run generate)', async () => {

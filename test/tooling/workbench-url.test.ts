@@ -6,15 +6,11 @@ describe('the address of a workbench', () => {
   const parametersOf = (url: string): Record<string, string> => Object.fromEntries(new URL(url).searchParams);
 
   it('names a folder as the path of a URI, on Windows too', () => {
-    assert.deepEqual(parametersOf(workbenchUrl(server, '/home/ada/my course', undefined, false)), {
-      folder: '/home/ada/my course',
-    });
-    assert.deepEqual(parametersOf(workbenchUrl(server, 'C:\\Users\\Ada\\100% course', undefined, true)), {
-      folder: '/C:/Users/Ada/100% course',
-    });
-    assert.deepEqual(parametersOf(workbenchUrl(server, 'C:\\ada.code-workspace', undefined, true)), {
-      workspace: '/C:/ada.code-workspace',
-    });
+    const named = (place: string, isWindows: boolean) =>
+      parametersOf(workbenchUrl(server, place, undefined, isWindows));
+    assert.deepEqual(named('/home/ada/my course', false), { folder: '/home/ada/my course' });
+    assert.deepEqual(named('C:\\Users\\Ada\\100% course', true), { folder: '/C:/Users/Ada/100% course' });
+    assert.deepEqual(named('C:\\ada.code-workspace', true), { workspace: '/C:/ada.code-workspace' });
     assert.deepEqual(parametersOf(workbenchUrl(server, undefined)), { ew: 'true' });
   });
 

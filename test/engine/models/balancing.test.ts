@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { Balancer } from '../../../src/engine/models/balancing/balancer.ts';
 import { balancingSystem, type BalancingParameters } from '../../../src/engine/models/balancing/system.ts';
 import { itemsOf } from '../../../src/engine/protocols/past.ts';
-import { Run } from '../../../src/engine/sim/run.ts';
-import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
+import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
+import { runOf } from '../protocols/runs.ts';
+import { at, tell } from './runs.ts';
 
 const [BALANCER, S1, S3, S4] = [0, 1, 3, 4];
 /** Its number comes after the six servers, if there is one. */
@@ -27,27 +28,12 @@ const CALM: BalancingParameters = {
   latency: { kind: 'constant', value: MILLISECOND },
 };
 
-const tell = (second: number, node: number, command: string): Schedule[number] => ({
-  at: second * SECOND,
-  action: { kind: 'command', node, command },
-});
-const befall = (second: number, kind: 'crash' | 'restart' | 'pause', node: number): Schedule[number] => ({
-  at: second * SECOND,
-  action: { kind, node } satisfies Action,
-});
-
-function runOf(parameters: Partial<BalancingParameters>, schedule: Schedule, until = 15) {
-  const run = new Run({ system: balancingSystem({ ...CALM, ...parameters }), seed: 1, schedule });
-  run.advanceUntil(until * SECOND);
-  return run;
-}
-
 /**
  * The percentage of requests that were answered in these seconds, and the requests that each server got in the last
  * one.
  */
 function outcomeOf(parameters: Partial<BalancingParameters>, schedule: Schedule, [from, to] = [8, 15]) {
-  const run = runOf(parameters, schedule, to + 0.2);
+  const run = runOf(balancingSystem({ ...CALM, ...parameters }), schedule, (to + 0.2) * SECOND);
   const balancer = run.at(run.steps).nodes[BALANCER]!.life;
   assert.ok(balancer instanceof Balancer);
   const seconds = itemsOf(balancer.tally.state.past).slice(from, to);
@@ -108,17 +94,14 @@ describe('a balancer', () => {
   });
 
   it('loses all servers if deep checks test a shared dependency, unless it panics', () => {
-    const outage = [befall(3, 'crash', HELPER)];
+    const outage = [at(3, `crash ${HELPER}`)];
     assert.equal(outcomeOf({ checks: 'deep' }, outage).answered, 0);
     assert.equal(outcomeOf({ checks: 'deep', panics: true }, outage).answered, 100);
-    assert.equal(outcomeOf({ checks: 'deep' }, [...outage, befall(6, 'restart', HELPER)], [9, 15]).answered, 100);
+    assert.equal(outcomeOf({ checks: 'deep' }, [...outage, at(6, `restart ${HELPER}`)], [9, 15]).answered, 100);
   });
-});
 
-describe('a balanced system', () => {
-  it('needs a balancer and a server', () =>
-    assert.throws(
-      () => balancingSystem({ ...CALM, servers: 0 }),
-      /^RangeError: It takes at least one balancer and one server, not 1 and 0\.$/,
-    ));
+  it('needs a balancer and a server', () => {
+    const why = /^RangeError: It takes at least one balancer and one server, not 1 and 0\.$/;
+    assert.throws(() => balancingSystem({ ...CALM, servers: 0 }), why);
+  });
 });

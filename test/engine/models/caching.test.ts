@@ -5,25 +5,12 @@ import { CACHE, cachingSystem, type CachingParameters } from '../../../src/engin
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { seeds } from '../../harness/seeds.ts';
-
-const CALM: CachingParameters = {
-  writes: 'cache-aside',
-  lifetime: 10 * SECOND,
-  hasJitter: false,
-  hasLeases: false,
-  refreshesEarly: false,
-  isWarm: true,
-  keys: 1,
-  load: 400,
-  updates: 0,
-  workers: 5,
-  latency: { kind: 'constant', value: MILLISECOND },
-};
+import { at, violatedIn } from './runs.ts';
 
 /** Messages overtake each other, values expire, and every key is written all the time. */
 const RESTLESS: CachingParameters = {
-  ...CALM,
+  writes: 'cache-aside',
+  hasLeases: false,
   lifetime: 2 * SECOND,
   hasJitter: true,
   refreshesEarly: true,
@@ -35,22 +22,14 @@ const RESTLESS: CachingParameters = {
   latency: { kind: 'uniform', minimum: MILLISECOND, maximum: 300 * MILLISECOND },
 };
 
-function runOf(parameters: CachingParameters, until: number, seed = 1, schedule: Schedule = []) {
-  const run = new Run({ system: cachingSystem(parameters), seed, schedule, monitor: () => new CacheSafety() });
-  run.advanceUntil(until);
-  return run;
-}
+const violatedBy = (parameters: CachingParameters, schedule: Schedule = []) =>
+  violatedIn(8, (seed) => {
+    const run = new Run({ system: cachingSystem(parameters), seed, schedule, monitor: () => new CacheSafety() });
+    run.advanceUntil(6 * SECOND);
+    return run;
+  });
 
-/** The properties that some run violates. */
-function violatedBy(parameters: CachingParameters, schedule?: Schedule): readonly string[] {
-  const runs = Array.from({ length: seeds(8) }, (_, seed) => runOf(parameters, 6 * SECOND, seed, schedule));
-  return [...new Set(runs.flatMap(({ violations }) => violations.map(({ property }) => property)))].sort();
-}
-
-const RESTART: Schedule = [
-  { at: 3 * SECOND, action: { kind: 'crash', node: CACHE } },
-  { at: 3 * SECOND + 100 * MILLISECOND, action: { kind: 'restart', node: CACHE } },
-];
+const RESTART = [at(3, `crash ${CACHE}`), at(3.1, `restart ${CACHE}`)];
 
 describe('a cache', () => {
   for (const writes of WRITE_POLICIES) {
@@ -67,9 +46,7 @@ describe('a cache', () => {
     assert.deepEqual(restarted('write-through'), []);
     assert.deepEqual(restarted('write-behind'), ['durable-writes', 'fresh-cache']);
   });
-});
 
-describe('a cached system', () => {
   it('needs a key', () =>
-    assert.throws(() => cachingSystem({ ...CALM, keys: 0 }), /^RangeError: There is at least one key, not 0\.$/));
+    assert.throws(() => cachingSystem({ ...RESTLESS, keys: 0 }), /^RangeError: There is at least one key, not 0\.$/));
 });

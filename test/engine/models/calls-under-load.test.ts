@@ -11,24 +11,15 @@ import {
 import { STRATEGIES } from '../../../src/engine/models/contention/backoff.ts';
 import type { Second } from '../../../src/engine/models/calls-under-load/tally.ts';
 import { itemsOf } from '../../../src/engine/protocols/past.ts';
-import type { ScheduledAction } from '../../../src/engine/sim/schedule.ts';
 import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { callsParameters } from '../../../src/simulations/calls-under-load/parameters.ts';
 import { seeds } from '../../harness/seeds.ts';
+import { at, tell } from './runs.ts';
 
-const workersFrom = (second: number, workers: number): ScheduledAction => ({
-  at: second * SECOND,
-  action: { kind: 'command', node: SERVICE, command: `workers ${workers}` },
-});
-const HALF_GONE = [workersFrom(5, 5), workersFrom(10, 10)];
+const HALF_GONE = [tell(5, SERVICE, 'workers 5'), tell(10, SERVICE, 'workers 10')];
 
-function runFor(
-  until: number,
-  changes: Partial<CallsParameters> = {},
-  seed = 1,
-  schedule: readonly ScheduledAction[] = HALF_GONE,
-) {
+function runFor(until: number, changes: Partial<CallsParameters> = {}, seed = 1, schedule = HALF_GONE) {
   const simulator = new Simulator({ system: callsSystem({ ...callsParameters({}), ...changes }), seed, schedule });
   while (simulator.nextTime <= until * SECOND && simulator.advance());
   const clients = simulator.nodes[CLIENTS]!.life;
@@ -76,22 +67,12 @@ describe('a service under load', () => {
   }
 
   describe('with a dependency that has become slow', () => {
-    const slow: ScheduledAction = {
-      at: 5 * SECOND,
-      action: { kind: 'command', node: DEPENDENCY, command: 'latency 5000' },
-    };
+    const slow = tell(5, DEPENDENCY, 'latency 5000');
     const rate = (changes: Partial<CallsParameters>): number =>
       goodput(runFor(60, { hasDependency: true, ...changes }, 1, [slow]).seconds, 40, 60);
 
     it('continues when a clock is set', () => {
-      const clock: ScheduledAction = {
-        at: 6 * SECOND,
-        action: { kind: 'clock', node: DEPENDENCY, offset: 60 * SECOND, drift: 0 },
-      };
-      const fast: ScheduledAction = {
-        at: 7 * SECOND,
-        action: { kind: 'command', node: DEPENDENCY, command: 'latency 10' },
-      };
+      const [clock, fast] = [at(6, `clock ${DEPENDENCY} ${60 * SECOND} 0`), tell(7, DEPENDENCY, 'latency 10')];
       assert.ok(goodput(runFor(60, { hasDependency: true, retries: 0 }, 1, [slow, clock, fast]).seconds, 40, 60) > 65);
     });
 
@@ -100,39 +81,22 @@ describe('a service under load', () => {
   });
 
   describe('with a breaker that is switched off while it probes, and on again', () => {
-    const told = (second: number, node: number, command: string): ScheduledAction => ({
-      at: second * SECOND,
-      action: { kind: 'command', node, command },
-    });
-
     it('calls the service again once it is back', () => {
-      const outage: ScheduledAction[] = [
-        { at: 3 * SECOND, action: { kind: 'crash', node: SERVICE } },
-        told(9, CLIENTS, 'breaker off'),
-        told(11, CLIENTS, 'breaker on'),
-        { at: 12 * SECOND, action: { kind: 'restart', node: SERVICE } },
-      ];
+      const switched = [tell(9, CLIENTS, 'breaker off'), tell(11, CLIENTS, 'breaker on')];
+      const outage = [at(3, `crash ${SERVICE}`), ...switched, at(12, `restart ${SERVICE}`)];
       assert.ok(goodput(runFor(40, { breaker: 'attempts', retries: 0 }, 1, outage).seconds, 30, 39) > 65);
     });
 
     it('calls the dependency again once it is fast', () => {
-      const slowness = [
-        told(5, DEPENDENCY, 'latency 5000'),
-        told(11.7, SERVICE, 'breaker off'),
-        told(14, SERVICE, 'breaker on'),
-        told(15, DEPENDENCY, 'latency 10'),
-      ];
+      const switched = [tell(11.7, SERVICE, 'breaker off'), tell(14, SERVICE, 'breaker on')];
+      const slowness = [tell(5, DEPENDENCY, 'latency 5000'), ...switched, tell(15, DEPENDENCY, 'latency 10')];
       const { service } = runFor(40, { hasDependency: true, hasDependencyBreaker: true, queueLimit: 50 }, 1, slowness);
       assert.equal(service.breaker.state.condition.kind, 'closed');
     });
   });
 
   it('answers nothing while it is paused, and only loses that time', () => {
-    const paused = (second: number, kind: 'pause' | 'resume'): ScheduledAction => ({
-      at: second * SECOND,
-      action: { kind, node: SERVICE },
-    });
-    const { seconds } = runFor(30, { retries: 0 }, 1, [paused(5, 'pause'), paused(8, 'resume')]);
+    const { seconds } = runFor(30, { retries: 0 }, 1, [at(5, `pause ${SERVICE}`), at(8, `resume ${SERVICE}`)]);
     assert.equal(goodput(seconds, 6, 8), 0);
     assert.ok(goodput(seconds, 20, 29) > 55);
   });

@@ -2,10 +2,9 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Backoff, exponential, STRATEGIES, type Strategy } from '../../../src/engine/models/contention/backoff.ts';
 import { contend, contentionSystem, PUBLISHED_CONTENTION } from '../../../src/engine/models/contention/contention.ts';
-import { mean, standardError } from '../../../src/engine/models/numbers.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { MILLISECOND } from '../../../src/engine/sim/time.ts';
-import { assertNear } from './near.ts';
+import { assertMeanNear } from './near.ts';
 
 const LIMITS = { base: 5 * MILLISECOND, cap: 2_000 * MILLISECOND };
 
@@ -63,36 +62,25 @@ describe('contention', () => {
       );
       const times = outcomes.map(({ lastSuccess }) => lastSuccess / MILLISECOND);
       const tries = outcomes.map((outcome) => outcome.calls);
-      assertNear(mean(times), time, 0.06, standardError(times), 'time of the last success');
-      assertNear(mean(tries), calls, 0.02, standardError(tries), 'calls');
+      assertMeanNear(times, time, 0.06, 'time of the last success');
+      assertMeanNear(tries, calls, 0.02, 'calls');
     });
   }
 
-  it('is none with one client: three hops and one call', () => {
-    const latency = { kind: 'constant', value: 10 * MILLISECOND } as const;
-    assert.deepEqual(contend({ ...PUBLISHED_CONTENTION, latency, clients: 1, strategy: 'none' }, 1), {
-      lastSuccess: 30 * MILLISECOND,
-      calls: 1,
-    });
-  });
+  const latency = { kind: 'constant', value: 10 * MILLISECOND } as const;
+  const steadily = (clients: number) => contend({ ...PUBLISHED_CONTENTION, latency, clients, strategy: 'none' }, 1);
+
+  it('is none with one client: three hops and one call', () =>
+    assert.deepEqual(steadily(1), { lastSuccess: 30 * MILLISECOND, calls: 1 }));
 
   it('lets one write of each round take effect if all hops take equally long', () => {
-    const latency = { kind: 'constant', value: 10 * MILLISECOND } as const;
     // Rounds of four hops: with n clients left, n try and one succeeds.
-    assert.deepEqual(contend({ ...PUBLISHED_CONTENTION, latency, clients: 4, strategy: 'none' }, 1), {
-      lastSuccess: 150 * MILLISECOND,
-      calls: 4 + 3 + 2 + 1,
-    });
+    assert.deepEqual(steadily(4), { lastSuccess: 150 * MILLISECOND, calls: 4 + 3 + 2 + 1 });
   });
 
   it('refuses invalid settings', () => {
-    assert.throws(
-      () => contentionSystem({ ...PUBLISHED_CONTENTION, clients: 0, strategy: 'none' }),
-      /At least one client contends, not 0/,
-    );
-    assert.throws(
-      () => contentionSystem({ ...PUBLISHED_CONTENTION, base: 9, cap: 3, clients: 1, strategy: 'none' }),
-      /its cap is not below that: 9 µs and 3 µs/,
-    );
+    const one = { ...PUBLISHED_CONTENTION, clients: 1, strategy: 'none' } as const;
+    assert.throws(() => contentionSystem({ ...one, clients: 0 }), /At least one client contends, not 0/);
+    assert.throws(() => contentionSystem({ ...one, base: 9, cap: 3 }), /its cap is not below that: 9 µs and 3 µs/);
   });
 });

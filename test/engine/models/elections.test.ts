@@ -3,7 +3,7 @@ import { electionTimes, holdElection, type ElectionSetting } from '../../../src/
 import { expectedTerms, splitVoteProbability } from '../../../src/engine/models/elections/split-vote.ts';
 import { ascending, mean, quantile, standardError } from '../../../src/engine/models/numbers.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { assertNear } from './near.ts';
+import { assertMeanNear, assertNear } from './near.ts';
 
 const WAN: ElectionSetting = {
   servers: 5,
@@ -43,13 +43,8 @@ describe('elections', () => {
       assertNear(mean(times), published.mean, 0.03, error, 'mean');
       assertNear(quantile(times, 0.5), published.p50, 0.02, MEDIAN * error, 'median');
       // Only twenty values are above it, so it is off by the distance between a few of them.
-      assertNear(
-        quantile(times, 0.99),
-        published.p99,
-        0.06,
-        (quantile(times, 0.993) - quantile(times, 0.987)) / 3,
-        '99th percentile',
-      );
+      const gap = (quantile(times, 0.993) - quantile(times, 0.987)) / 3;
+      assertNear(quantile(times, 0.99), published.p99, 0.06, gap, '99th percentile');
     });
   }
 
@@ -70,19 +65,11 @@ describe('elections', () => {
   }
 
   it('never end without randomness, and the median falls with more of it and then rises slowly', () => {
-    const median = (minimum: number, maximum: number, elections: number) =>
-      quantile(milliseconds(electionTimes(lan(minimum, maximum), elections)), 0.5);
-    const [none, little, some, more] = [
-      median(150, 150, 5),
-      median(150, 155, 200),
-      median(150, 200, 200),
-      median(150, 300, 200),
-    ];
-    assert.ok(none > 10_000, `${none} ms`);
-    assert.ok(
-      none > little && little > some && some < more && more < 2 * some,
-      `${none}, ${little}, ${some}, ${more} ms`,
-    );
+    const median = (maximum: number, elections = 200) =>
+      quantile(milliseconds(electionTimes(lan(150, maximum), elections)), 0.5);
+    const [none, little, some, more] = [median(150, 5), median(155), median(200), median(300)];
+    const medians = `${none}, ${little}, ${some}, ${more} ms`;
+    assert.ok(none > 10_000 && none > little && little > some && some < more && more < 2 * some, medians);
   });
 
   it('wait until a candidate has written its own vote, and a voter the one that it grants', () => {
@@ -99,10 +86,8 @@ describe('elections', () => {
     const elections = Array.from({ length: 200 }, (_, seed) => holdElection({ ...WAN, failed: 2 }, seed));
     assert.ok(elections.every(({ elected, terms, time }) => elected && terms >= 1 && time > 300 * MILLISECOND));
     const quick = elections.filter(({ terms }) => terms === 1);
-    assert.ok(
-      quick.length > 100 && quick.every(({ time }) => time <= 680 * MILLISECOND),
-      'one timeout and one round trip',
-    );
+    // One timeout and one round trip.
+    assert.ok(quick.length > 100 && quick.every(({ time }) => time <= 680 * MILLISECOND));
     assert.ok(elections.some(({ terms }) => terms > 1));
   });
 
@@ -139,21 +124,14 @@ describe('split votes', () => {
   }
 
   it('are equally likely in a simulation', () => {
-    const range = SECOND;
-    const setting: ElectionSetting = {
-      servers: 5,
-      latency: { kind: 'constant', value: range / 5 },
-      timeout: { minimum: range, maximum: 2 * range },
-      start: 'cold',
-      failed: 1,
-      patience: 60 * SECOND,
-    };
+    const timeout = { minimum: SECOND, maximum: 2 * SECOND };
+    const setting: ElectionSetting = { ...WAN, latency: { kind: 'constant', value: SECOND / 5 }, timeout, failed: 1 };
     const splits = Array.from({ length: 3_000 }, (_, seed): number => (holdElection(setting, seed).terms > 1 ? 1 : 0));
-    assertNear(
-      mean(splits),
+    assertMeanNear(
+      splits,
       splitVoteProbability({ servers: 5, alive: 4 }, 0.2),
       0,
-      standardError(splits),
+
       'share of split votes',
     );
   });
@@ -174,7 +152,7 @@ describe('split votes', () => {
     const setting: ElectionSetting = { ...WAN, latency: { kind: 'constant', value: 0 }, failed: 1 };
     const early = electionTimes(setting, 2_000).map((time): number => (time <= 375 * MILLISECOND ? 1 : 0));
     // Not all four timeouts come after the first quarter of their range.
-    assertNear(mean(early), 1 - 0.75 ** 4, 0, standardError(early), 'share of early elections');
+    assertMeanNear(early, 1 - 0.75 ** 4, 0, 'share of early elections');
   });
 
   it('need a majority that is up, and a valid latency', () => {

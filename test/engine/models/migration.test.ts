@@ -13,7 +13,8 @@ import { rowsIn } from '../../../src/engine/models/migration/table.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { seeds } from '../../harness/seeds.ts';
+import { inOrder } from '../protocols/trials.ts';
+import { tell, violatedIn } from './runs.ts';
 
 const BUSY: MigrationParameters = {
   load: 30,
@@ -26,39 +27,28 @@ const BUSY: MigrationParameters = {
   latency: { kind: 'uniform', minimum: MILLISECOND, maximum: 100 * MILLISECOND },
 };
 
-const SERVERS = [1, 2, 3];
-
-const told = (at: number, node: number, command: string): Schedule[number] => ({
-  at: Math.round(at * SECOND),
-  action: { kind: 'command', node, command },
-});
-
-const deployed = (at: number, release: ReleaseName, servers = SERVERS): Schedule =>
-  servers.map((server) => told(at, server, `deploy ${release}`));
+const deployed = (at: number, release: ReleaseName, servers = [1, 2, 3]): Schedule =>
+  servers.map((server) => tell(at, server, `deploy ${release}`));
 
 function runOf(parameters: MigrationParameters, schedule: Schedule, until: number, seed = 1) {
-  const inOrder = schedule.toSorted((one, other) => one.at - other.at);
   const system = migrationSystem(parameters);
-  const run = new Run({ system, seed, schedule: inOrder, monitor: () => new MigrationSafety() });
+  const run = new Run({ system, seed, schedule: inOrder(schedule), monitor: () => new MigrationSafety() });
   run.advanceUntil(until * SECOND);
   return run;
 }
 
-/** The properties that some run violates. */
-function violatedBy(parameters: MigrationParameters, schedule: Schedule, until: number): readonly string[] {
-  const runs = Array.from({ length: seeds(10) }, (_, seed) => runOf(parameters, schedule, until, seed));
-  return [...new Set(runs.flatMap(({ violations }) => violations.map(({ property }) => property)))].sort();
-}
+const violatedBy = (parameters: MigrationParameters, schedule: Schedule, until: number) =>
+  violatedIn(10, (seed) => runOf(parameters, schedule, until, seed));
 
 const IN_ORDER: Schedule = [
   ...deployed(1, 'write-both'),
-  told(2, BACKFILL, 'copy'),
+  tell(2, BACKFILL, 'copy'),
   ...deployed(6, 'compare'),
   ...deployed(7, 'read-new', [1]),
   ...deployed(8, 'read-new', [2, 3]),
   ...deployed(9, 'new-only', [1]),
   ...deployed(10, 'new-only', [2, 3]),
-  told(11, TABLES.old, 'drop'),
+  tell(11, TABLES.old, 'drop'),
 ];
 
 describe('a move to a new table', () => {
@@ -68,7 +58,7 @@ describe('a move to a new table', () => {
   describe('with a single change', () => {
     const calm = { ...BUSY, changes: 0 };
     /** It comes when the backfill has read the row but hasn't written it yet. */
-    const change = told(2.5, CUSTOMERS, 'change k12 at app3');
+    const change = tell(2.5, CUSTOMERS, 'change k12 at app3');
 
     it('undoes the change if copies replace newer rows', () => {
       assert.deepEqual(violatedBy(calm, [...IN_ORDER, change], 13), []);
@@ -86,9 +76,8 @@ describe('a move to a new table', () => {
       assert.deepEqual(violatedBy(from('read-new'), back('compare'), 6), []);
       assert.deepEqual(violatedBy(from('new-only'), back('read-new'), 6), []);
       assert.deepEqual(violatedBy(from('new-only'), back('compare'), 6), ['current-data']);
-      assert.deepEqual(violatedBy(from('new-only'), [told(2, TABLES.old, 'drop'), ...back('compare')], 6), [
-        'no-missing-data',
-      ]);
+      const dropped = [tell(2, TABLES.old, 'drop'), ...back('compare')];
+      assert.deepEqual(violatedBy(from('new-only'), dropped, 6), ['no-missing-data']);
     });
   });
 });
@@ -98,10 +87,10 @@ describe('customers', () => {
     // app1 writes to the new table, and app3 reads the old one.
     const schedule = [
       ...deployed(0, 'new-only', [1]),
-      told(1, CUSTOMERS, 'change k1 at app1'),
-      told(1.9, CUSTOMERS, 'read k1 at app3'),
-      told(2.5, CUSTOMERS, 'read k1 at app3'),
-      told(2.6, CUSTOMERS, 'read k1 at app1'),
+      tell(1, CUSTOMERS, 'change k1 at app1'),
+      tell(1.9, CUSTOMERS, 'read k1 at app3'),
+      tell(2.5, CUSTOMERS, 'read k1 at app3'),
+      tell(2.6, CUSTOMERS, 'read k1 at app1'),
     ];
     const quiet = { ...BUSY, load: 0, changes: 0, isFilled: true };
     const run = runOf(quiet, schedule, 4);
@@ -112,9 +101,7 @@ describe('customers', () => {
     assert.deepEqual(run.violations.map(({ message }) => message).slice(0, 1), [
       'app3 shows version 1 of k1, more than a second after a customer knew of version 2.',
     ]);
-    assert.deepEqual(
-      [TABLES.old, TABLES.new].map((table) => rowsIn(nodes[table]!.disk)['k1']?.version),
-      [1, 2],
-    );
+    const versions = [TABLES.old, TABLES.new].map((table) => rowsIn(nodes[table]!.disk)['k1']?.version);
+    assert.deepEqual(versions, [1, 2]);
   });
 });

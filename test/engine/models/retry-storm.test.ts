@@ -13,9 +13,10 @@ import { SECOND } from '../../../src/engine/sim/time.ts';
 const OUTAGE_ENDS = 40;
 
 /** The share of queries answered in time in the run's last half minute. */
-function atEnd(setting: StormSetting, seed: number): number {
+function atEnd(changes: Partial<StormSetting>): number {
+  const setting = { ...PUBLISHED_STORM, ...changes };
   const end = setting.until / SECOND - 2;
-  return goodput(runStorm(setting, seed), end - 30, end);
+  return goodput(runStorm(setting, 1), end - 30, end);
 }
 
 describe('a retry storm', () => {
@@ -28,37 +29,30 @@ describe('a retry storm', () => {
   });
 
   it("doesn't happen without retries", () => {
-    assert.equal(atEnd({ ...PUBLISHED_STORM, retries: 0 }, 1), 1);
+    assert.equal(atEnd({ retries: 0 }), 1);
   });
 
   it("doesn't happen with few retries, but does with more than the server can handle", () => {
-    const budget = (perSecond: number): StormSetting => ({
-      ...PUBLISHED_STORM,
-      retryBudget: { perSecond, burst: perSecond },
-    });
-    assert.equal(atEnd(budget(10), 1), 1);
-    assert.ok(atEnd(budget(40), 1) < 0.05);
+    const budget = (perSecond: number) => ({ retryBudget: { perSecond, burst: perSecond } });
+    assert.equal(atEnd(budget(10)), 1);
+    assert.ok(atEnd(budget(40)) < 0.05);
   });
 
   it("ends if the load is cut to half of the server's capacity, but not above that", () => {
-    const cut = (load: number): StormSetting => ({
-      ...PUBLISHED_STORM,
-      cut: { at: 60 * SECOND, load },
-      until: 240 * SECOND,
-    });
-    assert.equal(atEnd(cut(140), 1), 1);
-    assert.equal(atEnd(cut(150), 1), 1);
-    assert.ok(atEnd(cut(170), 1) < 0.05);
+    const cut = (load: number) => ({ cut: { at: 60 * SECOND, load }, until: 240 * SECOND });
+    assert.equal(atEnd(cut(140)), 1);
+    assert.equal(atEnd(cut(150)), 1);
+    assert.ok(atEnd(cut(170)) < 0.05);
   });
 
   it('requires a queue in which requests wait longer than their clients', () => {
-    assert.ok(atEnd({ ...PUBLISHED_STORM, queueLimit: 250 }, 1) > 0.5);
+    assert.ok(atEnd({ queueLimit: 250 }) > 0.5);
   });
 
   it('continues in an unlimited queue until the load is far below half', () => {
-    const unlimited: StormSetting = { ...PUBLISHED_STORM, queueLimit: Infinity, until: 100 * SECOND };
-    assert.ok(atEnd(unlimited, 1) < 0.05);
-    assert.equal(atEnd({ ...unlimited, cut: { at: 41 * SECOND, load: 50 } }, 1), 1);
+    const unlimited = { queueLimit: Infinity, until: 100 * SECOND };
+    assert.ok(atEnd(unlimited) < 0.05);
+    assert.equal(atEnd({ ...unlimited, cut: { at: 41 * SECOND, load: 50 } }), 1);
   });
 
   it('refuses invalid settings', () => {

@@ -14,15 +14,9 @@ const readsWith = (changes: Partial<QuorumSetting>) =>
 
 describe('reads after a write', () => {
   it('see it at once if R + W > N', () => {
-    for (const [readQuorum, writeQuorum] of [
-      [1, 3],
-      [2, 2],
-      [3, 1],
-    ] as const) {
-      assert.ok(
-        readsWith({ readQuorum, writeQuorum }).every(({ freshAfter, reads }) => freshAfter === 0 && reads === 1),
-      );
-    }
+    for (const readQuorum of [1, 2, 3])
+      for (const { freshAfter, reads } of readsWith({ readQuorum, writeQuorum: 4 - readQuorum }))
+        assert.deepEqual([freshAfter, reads], [0, 1]);
   });
 
   it('often miss it with R = W = 1, and see it when they are repeated', () => {

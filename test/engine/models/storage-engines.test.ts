@@ -7,6 +7,8 @@ import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
 import { seeds } from '../../harness/seeds.ts';
+import { inOrder } from '../protocols/trials.ts';
+import { at, tell } from './runs.ts';
 
 const SAFE: StorageParameters = {
   engines: 'both',
@@ -31,14 +33,9 @@ function runOf(parameters: StorageParameters, until: number, seed = 1, schedule:
 
 /** Crashes both engines in the middle of writing, twice, with little time to recover. */
 function crashes(seed: number): Schedule {
-  return [1_000, 1_011]
-    .flatMap((moment) =>
-      [LSM, BTREE].flatMap((node) => [
-        { at: (moment + 7 * seed) * MILLISECOND, action: { kind: 'crash', node, torn: true } as const },
-        { at: (moment + 7 * seed + 3) * MILLISECOND, action: { kind: 'restart', node } as const },
-      ]),
-    )
-    .sort((one, other) => one.at - other.at);
+  const outage = (second: number) =>
+    [LSM, BTREE].flatMap((node) => [at(second, `crash ${node} torn`), at(second + 0.003, `restart ${node}`)]);
+  return inOrder([1, 1.011].flatMap((second) => outage(second + 0.007 * seed)));
 }
 
 /** The engines that lose a confirmed write in some run. */
@@ -59,20 +56,14 @@ describe('storage engines', () => {
   });
 
   it('keep a page that the disk couldn’t write, unless they call fsync again', () => {
-    const schedule = (seed: number): Schedule => [
-      { at: 800 * MILLISECOND, action: { kind: 'command', node: BTREE, command: 'fail next write' } },
-      { at: 800 * MILLISECOND, action: { kind: 'command', node: BTREE, command: 'checkpoint' } },
-      ...crashes(seed),
-    ];
+    const failure = [tell(0.8, BTREE, 'fail next write'), tell(0.8, BTREE, 'checkpoint')];
+    const schedule = (seed: number) => [...failure, ...crashes(seed)];
     assert.deepEqual(losersWith({}, schedule), []);
     assert.deepEqual(losersWith({ afterError: 'retry' }, schedule), ['btree']);
   });
 
   it('write a page once for many changes, if these are to the same rows', () => {
-    const write: Schedule = Array.from({ length: 30 }, (_, place) => ({
-      at: SECOND + place * 10 * MILLISECOND,
-      action: { kind: 'command', node: 0, command: `write k${1 + (place % 3)}` },
-    }));
+    const write = Array.from({ length: 30 }, (_, place) => tell(1 + place / 100, 0, `write k${1 + (place % 3)}`));
     const run = runOf({ ...SAFE, engines: 'btree', writes: 0, reads: 0, logsPages: false }, 6 * SECOND, 1, write);
     const btree = run.at(run.steps).nodes[1]!.life;
     assert.ok(btree instanceof BTreeEngine);
@@ -86,21 +77,16 @@ describe('compaction', () => {
   const shape = { ratio: 2, buffer: 2, last: 2 } as const;
 
   it('keeps the newest version of a row', () => {
-    const [newer, older] = [
-      { keys: [1, 3], versions: [7, 8] },
-      { keys: [2, 3, 4], versions: [1, 2, 3] },
-    ];
+    const newer = { keys: [1, 3], versions: [7, 8] };
+    const older = { keys: [2, 3, 4], versions: [1, 2, 3] };
     assert.deepEqual(merged([newer, older]), { keys: [1, 2, 3, 4], versions: [7, 1, 8, 3] });
   });
 
   it('makes room below before it adds to a full level', () => {
     const [fresh, full, old] = [run(1, 2), run(1, 2, 3, 4), run(5)];
     const levels: Levels = [[fresh], [full], [old]];
-    assert.deepEqual(nextMerge(levels, { ...shape, compaction: 'leveled' }), {
-      level: 1,
-      inputs: [full, old],
-      into: 2,
-    });
+    const merge = nextMerge(levels, { ...shape, compaction: 'leveled' });
+    assert.deepEqual(merge, { level: 1, inputs: [full, old], into: 2 });
     assert.equal(nextMerge(levels, { ...shape, compaction: 'tiered' }), undefined);
     assert.deepEqual(nextMerge([[], [], [full, old]], { ...shape, compaction: 'tiered' })?.into, 2);
   });

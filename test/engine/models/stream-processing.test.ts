@@ -11,8 +11,8 @@ import {
 } from '../../../src/engine/models/stream-processing/system.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
-import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../../src/engine/sim/time.ts';
-import { seeds } from '../../harness/seeds.ts';
+import { MILLISECOND, MINUTE, SECOND } from '../../../src/engine/sim/time.ts';
+import { at, violatedIn } from './runs.ts';
 
 const CALM: StreamParameters = {
   clicks: 60,
@@ -37,11 +37,8 @@ function runOf(parameters: Partial<StreamParameters>, schedule: Schedule = [], s
   return run;
 }
 
-/** The properties that some run violates. */
-function violatedBy(parameters: Partial<StreamParameters>, schedule: Schedule): readonly string[] {
-  const runs = Array.from({ length: seeds(12) }, (_, seed) => runOf(parameters, schedule, seed));
-  return [...new Set(runs.flatMap(({ violations }) => violations.map(({ property }) => property)))].sort();
-}
+const violatedBy = (parameters: Partial<StreamParameters>, schedule: Schedule) =>
+  violatedIn(12, (seed) => runOf(parameters, schedule, seed));
 
 /** Windows, in seconds, with the clicks that are billed for them. */
 function billOf(parameters: Partial<StreamParameters>, schedule: Schedule): Readonly<Record<number, number>> {
@@ -54,16 +51,10 @@ function billOf(parameters: Partial<StreamParameters>, schedule: Schedule): Read
 }
 
 /** Each time after a result and before the checkpoint that follows it. */
-const CRASHES: Schedule = [18, 30].flatMap((at): Schedule => [
-  { at: at * SECOND, action: { kind: 'crash', node: JOB } },
-  { at: (at + 1) * SECOND, action: { kind: 'restart', node: JOB } },
-]);
+const CRASHES = [18, 30].flatMap((second) => [at(second, `crash ${JOB}`), at(second + 1, `restart ${JOB}`)]);
 
 const PHONE1 = 0;
-const TUNNEL: Schedule = [
-  { at: 12 * SECOND, action: { kind: 'cut', from: PHONE1, to: LOG } },
-  { at: 35 * SECOND, action: { kind: 'heal' } },
-];
+const TUNNEL = [at(12, `cut ${PHONE1} ${LOG}`), at(35, 'heal')];
 
 describe('a job that counts clicks', () => {
   for (const output of OUTPUTS)
@@ -78,15 +69,12 @@ describe('a job that counts clicks', () => {
 
   it('loses results that it couldn’t commit in time, and counts again if it can still read the clicks', () => {
     const options = { output: 'transactions', window: 5 * SECOND, transactionTimeout: 21 * SECOND } as const;
-    const silence = (from: Micros): Schedule => [
-      { at: from, action: { kind: 'cut', from: JOB, to: BILL } },
-      { at: 35 * SECOND, action: { kind: 'heal' } },
-    ];
+    const silence = (from: number) => [at(from, `cut ${JOB} ${BILL}`), at(35, 'heal')];
     // The first checkpoint is saved, and its commit never arrives.
-    assert.deepEqual(violatedBy(options, silence(20 * SECOND)), ['no-lost-click']);
+    assert.deepEqual(violatedBy(options, silence(20)), ['no-lost-click']);
     // It waits for a result that never arrives, and meanwhile the whole transaction is aborted.
-    assert.deepEqual(violatedBy(options, silence(11 * SECOND)), []);
-    assert.ok(billOf(options, silence(11 * SECOND))[0]! > 0);
+    assert.deepEqual(violatedBy(options, silence(11)), []);
+    assert.ok(billOf(options, silence(11))[0]! > 0);
   });
 
   it('drops late clicks, or corrects its results', () => {

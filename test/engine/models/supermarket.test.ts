@@ -1,8 +1,7 @@
 import assert from 'node:assert/strict';
-import { mean, standardError } from '../../../src/engine/models/numbers.ts';
 import { fluidTimeInSystem } from '../../../src/engine/models/supermarket/fluid.ts';
 import { supermarketSystem, timeInSystem } from '../../../src/engine/models/supermarket/supermarket.ts';
-import { assertNear } from './near.ts';
+import { assertMeanNear } from './near.ts';
 
 /**
  * The share of queues that hold at least `jobs` jobs: load^((choices^jobs - 1) / (choices - 1)). A job joins a queue of
@@ -59,8 +58,7 @@ describe('the supermarket model', () => {
     [3, 0.5, fluidTimeInSystem(3, 0.5)],
   ] as const) {
     it(`has jobs that stay as long as published: ${choices} of 100 queues, load ${load}`, () => {
-      const measured = times(choices, load);
-      assertNear(mean(measured), published, 0.03, standardError(measured), 'mean time in the system');
+      assertMeanNear(times(choices, load), published, 0.03, 'mean time in the system');
     });
   }
 
@@ -71,12 +69,10 @@ describe('the supermarket model', () => {
   });
 
   it('refuses invalid settings', () => {
-    assert.throws(
-      () => supermarketSystem({ queues: 2, choices: 3, load: 0.5 }),
-      /can't choose among 3 different queues of 2/,
-    );
-    assert.throws(() => supermarketSystem({ queues: 0, choices: 1, load: 0.5 }), /at least one queue, not 0/);
-    assert.throws(() => supermarketSystem({ queues: 2, choices: 1, load: 1.2 }), /A load is below 1/);
-    assert.throws(() => supermarketSystem({ queues: 2, choices: 1, load: 0 }), /Some load comes, not 0/);
+    const using = (queues: number, choices: number, load: number) => () => supermarketSystem({ queues, choices, load });
+    assert.throws(using(2, 3, 0.5), /can't choose among 3 different queues of 2/);
+    assert.throws(using(0, 1, 0.5), /at least one queue, not 0/);
+    assert.throws(using(2, 1, 1.2), /A load is below 1/);
+    assert.throws(using(2, 1, 0), /Some load comes, not 0/);
   });
 });

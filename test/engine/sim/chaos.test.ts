@@ -61,40 +61,20 @@ describe('random faults', () => {
   });
 
   it('only have kinds with a weight, each as often as its weight says', () => {
-    const kindsOf: Readonly<Record<FaultKind, Action['kind']>> = {
-      crash: 'crash',
-      blink: 'crash',
-      torn: 'crash',
-      pause: 'pause',
-      slow: 'slow',
-      'slow-disk': 'slow-disk',
-      clock: 'clock',
-      partition: 'partition',
-      isolate: 'partition',
-      flap: 'partition',
-      cut: 'cut',
-      link: 'link',
-      heal: 'heal',
-      'lose-disk': 'lose-disk',
-      'corrupt-disk': 'corrupt-disk',
-    };
-    for (const [kind, action] of Object.entries(kindsOf)) {
-      const profile: ChaosProfile = { ...SCOPE, maximumDown: 5, interval: SECOND / 10, weights: { [kind]: 1 } };
-      const actions = randomSchedule(Random.fromSeed(3), profile).filter(({ at }) => at < SCOPE.until);
-      assert.ok(actions.length > 100, kind);
-      assert.ok(
-        actions.some((entry) => entry.action.kind === action),
-        kind,
-      );
+    const kindsWith = (seed: number, interval: number, weights: NonNullable<ChaosProfile['weights']>) =>
+      randomSchedule(Random.fromSeed(seed), { ...SCOPE, maximumDown: 5, interval, weights })
+        .filter(({ at }) => at < SCOPE.until)
+        .map(({ action }) => action.kind);
+    const nodeFaults = { crash: 'crash', blink: 'crash', torn: 'crash', pause: 'pause', slow: 'slow', clock: 'clock' };
+    const cuts = { partition: 'partition', isolate: 'partition', flap: 'partition', cut: 'cut' };
+    const diskFaults = { 'slow-disk': 'slow-disk', 'lose-disk': 'lose-disk', 'corrupt-disk': 'corrupt-disk' };
+    const actions: Record<FaultKind, string> = { ...nodeFaults, ...cuts, ...diskFaults, link: 'link', heal: 'heal' };
+    for (const [kind, action] of Object.entries(actions)) {
+      const kinds = kindsWith(3, SECOND / 10, { [kind]: 1 });
+      assert.ok(kinds.length > 100 && kinds.some((each) => each === action), kind);
     }
-    const weighted = randomSchedule(Random.fromSeed(4), {
-      ...SCOPE,
-      maximumDown: 5,
-      interval: SECOND / 100,
-      weights: { heal: 3, slow: 1 },
-    });
-    const count = (kind: Action['kind']) =>
-      weighted.filter(({ action, at }) => action.kind === kind && at < SCOPE.until).length;
+    const weighted = kindsWith(4, SECOND / 100, { heal: 3, slow: 1 });
+    const count = (kind: Action['kind']) => weighted.filter((each) => each === kind).length;
     assert.ok(Math.abs(count('heal') / count('slow') - 3) < 0.3);
   });
 
@@ -103,10 +83,7 @@ describe('random faults', () => {
       const schedule = randomSchedule(Random.fromSeed(seed), chaosOf('hostile', SCOPE));
       const simulator = new Simulator({ system: echoSystem(6), seed, schedule });
       while (simulator.advance());
-      assert.deepEqual(
-        simulator.nodes.map(({ status, slowdowns }) => [status, slowdowns.slow]),
-        NODES.concat(5).map(() => ['up', 0]),
-      );
+      for (const { status, slowdowns } of simulator.nodes) assert.deepEqual([status, slowdowns.slow], ['up', 0]);
       assert.ok(simulator.nodes.every(({ clock }) => clock.read(simulator.now) === simulator.now));
       assert.deepEqual([simulator.network.cuts(), simulator.network.changedLinks()], [[], []]);
     }

@@ -8,19 +8,21 @@ function drain(queue: EventQueue<string>): [number, string][] {
   return popped;
 }
 
+/** Each item is named after its order, unless `items` has a name for it. */
+function queueOf(times: readonly number[], items: Readonly<Record<number, string>> = {}): EventQueue<string> {
+  const queue = new EventQueue<string>();
+  times.forEach((time, order) => queue.push(time, order, 0, items[order] ?? `${order}`));
+  return queue;
+}
+
 const entries = fc.array(fc.nat({ max: 20 }), { maxLength: 400 });
 
 describe('EventQueue', () => {
   it('returns items by time, and simultaneous ones by their order', () => {
     fc.assert(
       fc.property(entries, (times) => {
-        const queue = new EventQueue<string>();
-        times.forEach((time, order) => queue.push(time, order, 0, `${order}`));
-        const expected = times
-          .map((time, order): [number, number] => [time, order])
-          .sort(([a, i], [b, j]) => a - b || i - j)
-          .map(([time, order]): [number, string] => [time, `${order}`]);
-        assert.deepEqual(drain(queue), expected);
+        const expected = times.map((time, order) => [time, `${order}`] as const).sort(([one], [other]) => one - other);
+        assert.deepEqual(drain(queueOf(times)), expected);
       }),
     );
   });
@@ -28,8 +30,7 @@ describe('EventQueue', () => {
   it("continues from a captured state, which later pushes don't change", () => {
     fc.assert(
       fc.property(entries, entries, (before, after) => {
-        const queue = new EventQueue<string>();
-        before.forEach((time, order) => queue.push(time, order, 0, `${order}`));
+        const queue = queueOf(before);
         const state = queue.capture((item) => item);
         after.forEach((time, order) => queue.push(time, 1000 + order, 0, 'later'));
         drain(queue);
@@ -45,14 +46,9 @@ describe('EventQueue', () => {
     fc.assert(
       fc.property(entries, fc.nat(), fc.nat({ max: 25 }), (times, which, time) => {
         fc.pre(times.length > 0);
-        const position = which % times.length;
-        const [queue, expected] = [new EventQueue<string>(), new EventQueue<string>()];
-        times.forEach((due, order) => queue.push(due, order, 0, `${order}`));
+        const [queue, position] = [queueOf(times), which % times.length];
         queue.replace(`${position}`, time, 1, 'another');
-        times.forEach((due, order) =>
-          expected.push(order === position ? time : due, order, 0, order === position ? 'another' : `${order}`),
-        );
-        assert.deepEqual(drain(queue), drain(expected));
+        assert.deepEqual(drain(queue), drain(queueOf(times.with(position, time), { [position]: 'another' })));
       }),
     );
     const queue = new EventQueue<string>();

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import type { Context, Process } from '../../../src/engine/sim/process.ts';
 import { RecordedProcess, ReplayedProcess, type Turn } from '../../../src/engine/sim/recorded-process.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
-import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { System } from '../../../src/engine/sim/system.ts';
+import { scheduleOf } from './script.ts';
 
 /** Draws random numbers, writes, syncs, sends and sets timers, and can't be copied. */
 class Gossip implements Process<unknown> {
@@ -47,13 +47,7 @@ class Gossip implements Process<unknown> {
 
 describe('a recorded process', () => {
   const network = { latency: { kind: 'uniform', minimum: 100, maximum: 9_000 }, loss: 0.1, duplication: 0.2 } as const;
-  const schedule: Schedule = [
-    { at: 20_000, action: { kind: 'crash', node: 1, torn: true } },
-    { at: 25_000, action: { kind: 'restart', node: 1 } },
-    { at: 30_000, action: { kind: 'pause', node: 0 } },
-    { at: 50_000, action: { kind: 'resume', node: 0 } },
-    { at: 60_000, action: { kind: 'command', node: 2, command: 'stop' } },
-  ];
+  const schedule = scheduleOf('20000 crash e1 torn, 25000 restart e1, 30000 pause e0, 50000 resume e0, 60000 e2 stop');
   const runOf = (create: System<unknown>['nodes'][number]['create']): Run<unknown> => {
     const nodes = [0, 1, 2].map((node) => ({ name: `n${node}`, kind: 'server', create }) as const);
     const run = new Run<unknown>({ system: { nodes, network }, seed: 7, schedule, interval: 8 });
@@ -63,7 +57,6 @@ describe('a recorded process', () => {
 
   it('repeats the same events, and can be rewound', () => {
     const lives: Turn[][][] = [[], [], []];
-    const shown: unknown[] = [];
     const original = runOf(
       (context, life) =>
         new RecordedProcess(context, (watched) => new Gossip(watched), (lives[context.node]![life - 1] = []), {
@@ -77,11 +70,8 @@ describe('a recorded process', () => {
     const events = ({ trace }: Run<unknown>) => Array.from({ length: trace.length }, (_, id) => trace.at(id));
     assert.deepEqual(events(original), events(runOf((context) => new Gossip(context))));
     assert.deepEqual(events(replayed), events(original));
-    for (const step of [original.steps, 60, 30]) shown.push(replayed.at(step).nodes.map(({ life }) => life?.show?.()));
-    assert.deepEqual(
-      shown[0],
-      original.at(original.steps).nodes.map(({ life }) => life?.show?.()),
-    );
-    assert.notDeepEqual(shown[2], shown[1]);
+    const shown = (run: Run<unknown>, step: number) => run.at(step).nodes.map(({ life }) => life?.show?.());
+    assert.deepEqual(shown(replayed, original.steps), shown(original, original.steps));
+    assert.notDeepEqual(shown(replayed, 60), shown(replayed, 30));
   });
 });

@@ -16,13 +16,10 @@ describe('a recording', () => {
     for (const step of [1, 400, 1_700, 2_990]) {
       const fork = run.fork(step, run.trace.timeOf(step), { kind: 'partition', groups: [[0]] });
       fork.advanceTo(3_000);
-      const deviation = deviationOf(fork.trace, fingerprintOf(run.trace))!;
+      const { same, other, sameUntil, otherBy } = deviationOf(fork.trace, fingerprintOf(run.trace))!;
       const { common } = compareTraces(run.trace, fork.trace);
-      assert.ok(
-        deviation.same <= common && common < deviation.other,
-        `${deviation.same} ≤ ${common} < ${deviation.other}`,
-      );
-      assert.ok(deviation.other - deviation.same <= 1_000 && deviation.sameUntil <= deviation.otherBy);
+      assert.ok(same <= common && common < other, `${same} ≤ ${common} < ${other}`);
+      assert.ok(other - same <= 1_000 && sameUntil <= otherBy);
     }
   });
 
@@ -32,58 +29,34 @@ describe('a recording', () => {
     const shorter = deviationOf(faultedTrace(2, 400), fingerprint);
     assert.ok(shorter && shorter.same <= faultedTrace(2, 400).length);
     assert.match(describeDeviation(shorter, ENGINE_VERSION), /the same for|another run/);
-    assert.deepEqual(deviationOf(trace, { ...fingerprint, steps: 499 }), {
-      same: trace.length,
-      other: trace.length,
-      sameUntil: trace.timeOf(500),
-      otherBy: trace.timeOf(500),
-    });
+    const atEnd = { same: trace.length, other: trace.length, sameUntil: trace.timeOf(500), otherBy: trace.timeOf(500) };
+    assert.deepEqual(deviationOf(trace, { ...fingerprint, steps: 499 }), atEnd);
     assert.equal(deviationOf(trace, fingerprintOf(trace, 300)), null);
   });
 
   it('finds the place with any interval and length', () => {
     const trace = faultedTrace(4, 300);
     fc.assert(
-      fc.property(
-        fc.integer({ min: 0, max: 300 }),
-        fc.integer({ min: 1, max: 700 }),
-        fc.nat(),
-        (steps, interval, damaged) => {
-          const fingerprint = fingerprintOf(trace, steps, interval);
-          assert.equal(deviationOf(trace, fingerprint), null);
-          const index = damaged % fingerprint.hashes.length;
-          const deviation = deviationOf(trace, {
-            ...fingerprint,
-            hashes: fingerprint.hashes.with(index, 'f'.repeat(16)),
-          });
-          assert.deepEqual(
-            [deviation?.same, deviation?.other],
-            [index * interval, Math.min((index + 1) * interval, fingerprint.events)],
-          );
-        },
-      ),
+      fc.property(fc.nat({ max: 300 }), fc.integer({ min: 1, max: 700 }), fc.nat(), (steps, interval, damaged) => {
+        const fingerprint = fingerprintOf(trace, steps, interval);
+        assert.equal(deviationOf(trace, fingerprint), null);
+        const index = damaged % fingerprint.hashes.length;
+        const hashes = fingerprint.hashes.with(index, 'f'.repeat(16));
+        const { same, other } = deviationOf(trace, { ...fingerprint, hashes })!;
+        assert.deepEqual([same, other], [index * interval, Math.min((index + 1) * interval, fingerprint.events)]);
+      }),
     );
   });
 
   it('explains how a repetition deviates', () => {
     const deviation = { same: 3_000, other: 4_000, sameUntil: 1_204_000, otherBy: 1_500_000 };
-    assert.equal(
-      describeDeviation(deviation, ENGINE_VERSION),
-      'It is the same for 3000 events, up to 1.204 s; one of the next 1000, up to 1.500 s, is another.',
-    );
-    assert.match(
-      describeDeviation(deviation, 99),
-      new RegExp(
-        `^It was recorded by version 99 of the engine, and this is version ${ENGINE_VERSION}\\. It is the same for`,
-      ),
-    );
-    assert.equal(
-      describeDeviation({ ...deviation, other: 3_000 }, ENGINE_VERSION),
-      'It is the same for 3000 events, up to 1.204 s, and then continues in one case and ends in the other.',
-    );
-    assert.equal(
-      describeDeviation({ ...deviation, same: 0 }, ENGINE_VERSION),
-      'It is another run from its first 4000 events on.',
-    );
+    const told = (changes: object, version: number = ENGINE_VERSION) =>
+      describeDeviation({ ...deviation, ...changes }, version);
+    const same = 'It is the same for 3000 events, up to 1.204 s';
+    const versions = `It was recorded by version 99 of the engine, and this is version ${ENGINE_VERSION}.`;
+    assert.equal(told({}), `${same}; one of the next 1000, up to 1.500 s, is another.`);
+    assert.equal(told({}, 99), `${versions} ${told({})}`);
+    assert.equal(told({ other: 3_000 }), `${same}, and then continues in one case and ends in the other.`);
+    assert.equal(told({ same: 0 }), 'It is another run from its first 4000 events on.');
   });
 });

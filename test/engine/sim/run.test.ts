@@ -21,67 +21,38 @@ import { serializeTrace } from './trace-text.ts';
 
 const END = 3 * SECOND;
 
-function chaos(seed: number): Schedule {
-  return randomSchedule(Random.fromSeed(seed).split('chaos'), {
-    nodes: [0, 1, 2, 3, 4],
-    maximumDown: 2,
-    interval: 150 * MILLISECOND,
-    from: 200 * MILLISECOND,
-    until: END - 500 * MILLISECOND,
-  });
-}
+const FAULTS = { maximumDown: 2, interval: 150 * MILLISECOND, from: 200 * MILLISECOND, until: END - 500 * MILLISECOND };
+const chaos = (seed: number) =>
+  randomSchedule(Random.fromSeed(seed).split('chaos'), { nodes: [0, 1, 2, 3, 4], ...FAULTS });
+const lossyRaft = () => raftSystem({ ...DEFAULT_RAFT, thinkTime: 40 * MILLISECOND, loss: 0.05, duplication: 0.02 });
 
 function raftRun(seed: number, schedule: Schedule = chaos(seed)) {
-  const system = raftSystem({ ...DEFAULT_RAFT, thinkTime: 40 * MILLISECOND, loss: 0.05, duplication: 0.02 });
-  return new Run({ system, seed, schedule, monitor: () => new RaftSafety() });
+  return new Run({ system: lossyRaft(), seed, schedule, monitor: () => new RaftSafety() });
 }
 
-const UNRELIABLE: LinkQuality = {
-  latency: { kind: 'uniform', minimum: 0, maximum: 9 },
-  loss: 0.2,
-  duplication: 0.2,
-  reordering: 0.5,
-};
-const IN_ORDER: LinkQuality = {
-  latency: { kind: 'exponential', minimum: 1, mean: 5 },
-  loss: 0,
-  duplication: 0,
-  ordered: true,
-  bandwidth: 300_000,
-};
+const UNEVEN = { latency: { kind: 'uniform', minimum: 1, maximum: 12 }, duplication: 0.2 } as const;
+const QUICK = { kind: 'uniform', minimum: 0, maximum: 9 } as const;
+const SKEWED = { kind: 'exponential', minimum: 1, mean: 5 } as const;
+const UNRELIABLE: LinkQuality = { latency: QUICK, loss: 0.2, duplication: 0.2, reordering: 0.5 };
+const IN_ORDER: LinkQuality = { latency: SKEWED, loss: 0, duplication: 0, ordered: true, bandwidth: 300_000 };
 
-const node = fc.nat({ max: 2 });
+const any = fc.constantFrom;
+const [node, message] = [fc.nat({ max: 2 }), fc.nat({ max: 80 })];
+const command = any('send 1 0', 'send 2 3', 'timer t 4', 'timer t 0', 'save x', 'sync');
 const someAction: fc.Arbitrary<Action> = fc.oneof(
-  fc.record({ kind: fc.constantFrom('crash' as const, 'restart' as const, 'pause' as const, 'resume' as const), node }),
-  fc.record({ kind: fc.constantFrom('cut' as const, 'mend' as const), from: node, to: node }),
-  fc.record({
-    kind: fc.constant('command' as const),
-    node,
-    command: fc.constantFrom('send 1 0', 'send 2 3', 'timer t 4', 'timer t 0', 'save x', 'sync'),
-  }),
-  fc.record({
-    kind: fc.constantFrom('drop' as const, 'copy' as const, 'deliver' as const),
-    message: fc.nat({ max: 80 }),
-  }),
-  fc.record({ kind: fc.constant('delay' as const), message: fc.nat({ max: 80 }), by: fc.constantFrom(1, 4, 10, 60) }),
-  fc.record({ kind: fc.constant('fire' as const), node, timer: fc.constant('t') }),
-  fc.constant({ kind: 'heal' as const }),
-  fc.record({ kind: fc.constant('crash' as const), node, torn: fc.constant(true) }),
-  fc.record({ kind: fc.constant('slow' as const), node, perInput: fc.constantFrom(0, 3, 20) }),
-  fc.record({
-    kind: fc.constant('clock' as const),
-    node,
-    offset: fc.constantFrom(0, -7, 1000),
-    drift: fc.constantFrom(0, 200_000, -200_000),
-  }),
-  fc.record({ kind: fc.constantFrom('lose-disk' as const, 'corrupt-disk' as const), node }),
-  fc.record({ kind: fc.constant('network' as const), quality: fc.constantFrom(null, UNRELIABLE) }),
-  fc.record({
-    kind: fc.constant('link' as const),
-    from: node,
-    to: node,
-    quality: fc.constantFrom(null, UNRELIABLE, IN_ORDER),
-  }),
+  fc.record({ kind: any('crash', 'restart', 'pause', 'resume'), node }),
+  fc.record({ kind: any('cut', 'mend'), from: node, to: node }),
+  fc.record({ kind: any('command'), node, command }),
+  fc.record({ kind: any('drop', 'copy', 'deliver'), message }),
+  fc.record({ kind: any('delay'), message, by: any(1, 4, 10, 60) }),
+  fc.record({ kind: any('fire'), node, timer: any('t') }),
+  any({ kind: 'heal' }),
+  fc.record({ kind: any('crash'), node, torn: any(true) }),
+  fc.record({ kind: any('slow'), node, perInput: any(0, 3, 20) }),
+  fc.record({ kind: any('clock'), node, offset: any(0, -7, 1000), drift: any(0, 200_000, -200_000) }),
+  fc.record({ kind: any('lose-disk', 'corrupt-disk'), node }),
+  fc.record({ kind: any('network'), quality: any(null, UNRELIABLE) }),
+  fc.record({ kind: any('link'), from: node, to: node, quality: any(null, UNRELIABLE, IN_ORDER) }),
 );
 
 /** Faults and commands, many of them at one moment. */
@@ -126,21 +97,18 @@ function stateAt<Message>(run: Run<Message>, step: number): string {
   // The position of an item in the heap doesn't matter. Its content does, and so does the order in which items come
   // out.
   const waiting = [...queue.times].map((time, i) => [time, queue.orders[i], queue.tags[i], queue.items[i]] as const);
-  const timers = checkpoint.nodes.map((node) =>
-    node.timers.map(({ name, firesAt, order, cause }) => [name, firesAt, order, cause]),
-  );
   const messages = waiting
     .filter(([, , , item]) => typeof item !== 'string')
     .sort((a, b) => a[0] - b[0] || (a[1] ?? 0) - (b[1] ?? 0));
-  const nodes = checkpoint.nodes.map(({ disk, ...state }) => ({
+  const nodes = checkpoint.nodes.map(({ disk, timers, ...state }) => ({
     ...state,
-    timers: [],
+    timers: timers.map(({ name, firesAt, order, cause }) => [name, firesAt, order, cause]),
     disk: entriesIn(disk.log),
     cells: [...disk.cells],
   }));
   const maps = (_: string, value: unknown) =>
     value instanceof Map ? [...value] : typeof value === 'symbol' ? value.description : value;
-  return JSON.stringify({ ...rest, nodes, timers, messages }, maps);
+  return JSON.stringify({ ...rest, nodes, messages }, maps);
 }
 
 function scripted(script: string, system = echoSystem(2)): Run<number> {
@@ -168,21 +136,14 @@ describe('Run', () => {
   it('is the same whether it is recorded, watched, or neither', () => {
     const run = raftRun(11);
     run.advanceUntil(END);
-    const bare = new Simulator({
-      system: raftSystem({ ...DEFAULT_RAFT, thinkTime: 40 * MILLISECOND, loss: 0.05, duplication: 0.02 }),
-      seed: 11,
-      schedule: chaos(11),
-    });
+    const bare = new Simulator({ system: lossyRaft(), seed: 11, schedule: chaos(11) });
     while (bare.nextTime <= END) bare.advance();
-    assert.equal(bare.step, run.steps);
-    assert.equal(bare.events, run.trace.length);
-    assert.equal(bare.now, run.trace.timeOf(run.steps));
+    assert.deepEqual([bare.step, bare.events, bare.now], [run.steps, run.trace.length, run.trace.timeOf(run.steps)]);
   });
 
   it('is the same if it is inspected in the middle', () => {
-    const quiet = raftRun(5);
+    const [quiet, disturbed] = [raftRun(5), raftRun(5)];
     quiet.advanceUntil(END);
-    const disturbed = raftRun(5);
     while (disturbed.nextTime <= END) {
       disturbed.advance();
       if (disturbed.steps % 97 === 0) disturbed.at(disturbed.steps >> 1);
@@ -195,9 +156,7 @@ describe('Run', () => {
     const states = [stateAt(run, 0)];
     while (run.steps < 1500 && run.advance()) states.push(stateAt(run, run.steps));
     fc.assert(
-      fc.property(fc.nat({ max: run.steps }), (step) => {
-        assert.equal(stateAt(run, step), states[step]);
-      }),
+      fc.property(fc.nat({ max: run.steps }), (step) => assert.equal(stateAt(run, step), states[step])),
       { numRuns: seeds(200) },
     );
   });
@@ -229,13 +188,11 @@ describe('Run', () => {
 
   describe('a fork', () => {
     it('matches a run of its schedule from the start, wherever it begins and whatever was inspected', () => {
-      const forks = fc.array(
-        fc.record({ ahead: fc.nat({ max: 60 }), within: fc.nat({ max: 3 }), action: someAction }),
-        { minLength: 1, maxLength: 3 },
-      );
+      const fork = fc.record({ ahead: fc.nat({ max: 60 }), within: fc.nat({ max: 3 }), action: someAction });
+      const forks = fc.array(fork, { minLength: 1, maxLength: 3 });
       fc.assert(
         fc.property(fc.integer({ min: 1, max: 400 }), fc.constantFrom(1, 3, 7), forks, (seed, interval, steps) => {
-          const system = echoSystem(3, { latency: { kind: 'uniform', minimum: 1, maximum: 12 }, duplication: 0.2 });
+          const system = echoSystem(3, UNEVEN);
           let run = new Run({ system, seed, schedule: echoChaos(seed), interval });
           run.advanceTo(30);
           for (const { ahead, within, action } of steps) {
@@ -251,24 +208,13 @@ describe('Run', () => {
     });
 
     it('with a delayed message matches a run of its schedule, and begins with the delay unless that was refused', () => {
-      const delays = fc.array(
-        fc.record({
-          ahead: fc.nat({ max: 80 }),
-          within: fc.nat({ max: 3 }),
-          which: fc.nat(),
-          by: fc.integer({ min: 1, max: 40 }),
-        }),
-        { minLength: 1, maxLength: 4 },
-      );
-      let done = 0;
-      let refused = 0;
+      const by = fc.integer({ min: 1, max: 40 });
+      const delay = fc.record({ ahead: fc.nat({ max: 80 }), within: fc.nat({ max: 3 }), which: fc.nat(), by });
+      const delays = fc.array(delay, { minLength: 1, maxLength: 4 });
+      let [done, refused] = [0, 0];
       fc.assert(
         fc.property(fc.integer({ min: 1, max: 400 }), fc.boolean(), delays, (seed, ordered, steps) => {
-          const system = echoSystem(3, {
-            latency: { kind: 'uniform', minimum: 1, maximum: 12 },
-            duplication: 0.2,
-            ordered,
-          });
+          const system = echoSystem(3, { ...UNEVEN, ordered });
           let run = new Run({ system, seed, schedule: traffic(seed), interval: 5 });
           run.advanceTo(80);
           for (const { ahead, within, which, by } of steps) {
@@ -283,11 +229,8 @@ describe('Run', () => {
             run = run.fork(step, at, action);
             run.advanceTo(run.steps + 1);
             const first = run.steps > step ? run.trace.at(run.trace.firstEvent(step + 1)) : undefined;
-            assert.equal(
-              first?.kind === 'delay' && first.cause === id && first.time === at,
-              objection === undefined,
-              objection ?? 'no objection',
-            );
+            const isDelayed = first?.kind === 'delay' && first.cause === id && first.time === at;
+            assert.equal(isDelayed, objection === undefined, objection ?? 'no objection');
             if (objection === undefined) done++;
             else refused++;
             run.advanceTo(run.steps + 20);
@@ -305,11 +248,9 @@ describe('Run', () => {
     it('happens between its step and the next one', () => {
       const run = scripted('50 e0 send 1 1');
       run.advanceTo(3);
-      assert.throws(
-        () => run.fork(3, 61, { kind: 'heal' }),
-        /An action after step 3 happens between 50 µs and 60 µs, not at 61 µs/,
-      );
-      assert.throws(() => run.fork(3, 49, { kind: 'heal' }), /not at 49 µs/);
+      const forkAt = (time: number) => () => run.fork(3, time, { kind: 'heal' });
+      assert.throws(forkAt(61), /An action after step 3 happens between 50 µs and 60 µs, not at 61 µs/);
+      assert.throws(forkAt(49), /not at 49 µs/);
     });
 
     it('shares the past, begins with its action, and leaves the original unchanged', () => {
@@ -329,12 +270,8 @@ describe('Run', () => {
       run.advanceTo(2);
       const fork = run.fork(2, 20, { kind: 'crash', node: 1 });
       fork.advanceTo(10);
-      assert.deepEqual([...fork.trace].map(({ kind, time }) => [kind, time]).slice(2), [
-        ['crash', 20],
-        ['command', 50],
-        ['send', 50],
-        ['refused', 60],
-      ]);
+      const events = [...fork.trace].map(({ kind, time }) => `${kind} ${time}`);
+      assert.deepEqual(events.slice(2), ['crash 20', 'command 50', 'send 50', 'refused 60']);
     });
 
     it('of a fork keeps the changes of both', () => {
@@ -344,10 +281,8 @@ describe('Run', () => {
       once.advanceTo(400);
       const twice = once.fork(350, once.trace.timeOf(350), { kind: 'crash', node: 1 });
       twice.advanceTo(500);
-      assert.deepEqual(
-        [...twice.trace].filter(({ kind }) => kind === 'crash').map(({ node }) => node),
-        [0, 1],
-      );
+      const crashed = [...twice.trace].filter(({ kind }) => kind === 'crash').map(({ node }) => node);
+      assert.deepEqual(crashed, [0, 1]);
     });
 
     it("also works if processes can't be copied", () => {
@@ -371,24 +306,17 @@ describe('Run', () => {
     it('never lets it overtake earlier ones if the link keeps them in order', () => {
       const run = scripted(three, inOrder);
       while (run.advance(5));
-      const [first, second, third] = run
-        .at(run.steps)
-        .messagesInFlight()
-        .map(({ id }): Action => ({ kind: 'deliver', message: id }));
-      assert.throws(() => run.act(5, third!), {
-        name: 'RangeError',
-        message:
-          'The link from e0 to e1 keeps messages in order, and 2 that were sent before this one have yet to arrive: deliver those first.',
-      });
+      const inFlight = run.at(run.steps).messagesInFlight();
+      const [first, second, third] = inFlight.map(({ id }) => actionOf(`deliver ${id}`));
+      const refuses = (why: string) => {
+        const message = `The link from e0 to e1 keeps messages in order, and ${why}`;
+        assert.throws(() => run.act(5, third!), { name: 'RangeError', message });
+      };
+      refuses('2 that were sent before this one have yet to arrive: deliver those first.');
       run.act(5, first!);
-      assert.throws(() => run.act(5, third!), {
-        message:
-          'The link from e0 to e1 keeps messages in order, and one that was sent before this one has yet to arrive: deliver that one first.',
-      });
-      assert.throws(
-        () => run.act(4, second!),
-        /happens at 5 µs at the earliest, where the run has come to, not at 4 µs/,
-      );
+      refuses('one that was sent before this one has yet to arrive: deliver that one first.');
+      const tooEarly = /happens at 5 µs at the earliest, where the run has come to, not at 4 µs/;
+      assert.throws(() => run.act(4, second!), tooEarly);
       assert.throws(() => run.act(5, actionOf('slow e0 -1')), /A slow node takes a whole number/);
       run.act(6, second!);
       run.act(7, third!);

@@ -207,14 +207,12 @@ describe('Simulator', () => {
         this.seen.push('told');
       }
     }
-    const objections = ['1 pause e0', '1 pause e0, 2 e0 go'].map((script) => {
+    const judged = (script: string) => {
       const { simulator, seen } = simulate(script, systemOf(Picky));
       return [simulator.objectionToCommand(0, 'go'), seen(0)];
-    });
-    assert.deepEqual(objections, [
-      [undefined, ['start']],
-      ['Once is enough.', ['start']],
-    ]);
+    };
+    assert.deepEqual(judged('1 pause e0'), [undefined, ['start']]);
+    assert.deepEqual(judged('1 pause e0, 2 e0 go'), ['Once is enough.', ['start']]);
   });
 
   it('records the cause and the details of each event', () => {
@@ -326,23 +324,17 @@ describe('Simulator', () => {
   });
 
   it('can go back to a moment before or after a message was dropped', () => {
-    const simulator = new Simulator({
-      system: echoSystem(3),
-      seed: 1,
-      schedule: scheduleOf('1 e0 send 1 5, 5 drop 4'),
-    });
+    const schedule = scheduleOf('1 e0 send 1 5, 5 drop 4');
+    const simulator = new Simulator({ system: echoSystem(3), seed: 1, schedule });
     const checkpoints = [2, 6].map((time) => {
       while (simulator.advance(time));
       return simulator.capture()!;
     });
-    const inFlight = checkpoints.map((checkpoint) => {
+    const [before, after] = checkpoints.map((checkpoint) => {
       simulator.restore(checkpoint);
       return [simulator.messagesInFlight().map(({ id }) => id), simulator.messageInFlight(4)?.arrivesAt];
     });
-    assert.deepEqual(inFlight, [
-      [[4], 11],
-      [[], undefined],
-    ]);
+    assert.deepEqual({ before, after }, { before: [[4], 11], after: [[], undefined] });
   });
 
   it("stops if time doesn't advance", () => {

@@ -6,7 +6,7 @@ import { seeds } from '../../harness/seeds.ts';
 
 type Write =
   | { kind: 'set'; key: string; value: number }
-  | { kind: 'append'; value: number }
+  | { kind: 'append'; value: unknown }
   | { kind: 'truncate' | 'discard'; position: number }
   | { kind: 'sync' };
 
@@ -19,11 +19,23 @@ const write: fc.Arbitrary<Write> = fc.oneof(
 
 const newDisk = () => new Disk(() => undefined);
 
-function perform(disk: Disk, { kind, ...rest }: Write): void {
-  if (kind === 'sync') disk.sync();
-  if ('key' in rest) disk.set(rest.key, rest.value);
-  else if ('value' in rest) disk.log.append(rest.value);
-  else if ('position' in rest) disk.log[kind === 'truncate' ? 'truncate' : 'discard'](rest.position);
+function perform(disk: Disk, ...writes: readonly Write[]): Disk {
+  for (const step of writes) {
+    if (step.kind === 'sync') disk.sync();
+    else if (step.kind === 'set') disk.set(step.key, step.value);
+    else if (step.kind === 'append') disk.log.append(step.value);
+    else disk.log[step.kind](step.position);
+  }
+  return disk;
+}
+
+/** A disk after writes such as `set 1, append x, discard 1, sync`. Its only cell is `a`. */
+function diskAfter(script: string, disk = newDisk()): Disk {
+  for (const [kind, value] of script.split(', ').map((text) => text.split(' '))) {
+    const [number, isEntry] = [Number(value), kind === 'append'];
+    perform(disk, { kind, key: 'a', value: isEntry ? value : number, position: number } as Write);
+  }
+  return disk;
 }
 
 const faults: Readonly<Record<string, (disk: Disk, random: Random) => unknown>> = {
@@ -51,6 +63,8 @@ function changes(disk: Disk, step: Write): boolean {
   return disk.capture().unsynced.length > length;
 }
 
+const cellOf = (disk: Disk) => [disk.get('a'), disk.isDamaged('a')];
+
 function contents(disk: Disk) {
   const { log } = disk;
   const entries = Array.from({ length: log.length - log.start }, (_, offset) => log.at(log.start + offset));
@@ -76,12 +90,10 @@ describe('Disk', () => {
   it('is as it was when the last sync began, whatever was written while that was running', () => {
     fc.assert(
       fc.property(fc.array(write), fc.array(write), (before, during) => {
-        const disk = newDisk();
-        for (const step of before) perform(disk, step);
+        const disk = perform(newDisk(), ...before);
         const begun = contents(disk);
         const later = during.filter(({ kind }) => kind !== 'sync');
-        const counted = later.filter((step) => changes(disk, step)).length;
-        disk.sync(counted);
+        disk.sync(later.filter((step) => changes(disk, step)).length);
         disk.crash();
         assert.deepEqual(contents(disk), begun);
       }),
@@ -93,14 +105,12 @@ describe('Disk', () => {
       fc.property(fc.array(write, { maxLength: 60 }), (writes) => {
         const disk = newDisk();
         // Each entry is a separate object, so an equal one in its place isn't mistaken for it.
-        for (const step of writes) perform(disk, step.kind === 'append' ? { ...step, value: {} as number } : step);
+        for (const step of writes) perform(disk, step.kind === 'append' ? { ...step, value: {} } : step);
         const { log, syncedLength } = disk;
         const { start, entries } = contents(disk);
         assert.ok(syncedLength <= log.length);
         disk.crash();
-        entries.forEach((entry, offset) =>
-          assert.equal(log.at(start + offset) === entry, start + offset < syncedLength),
-        );
+        entries.forEach((entry, i) => assert.equal(log.at(start + i) === entry, start + i < syncedLength));
       }),
     );
   });
@@ -108,9 +118,7 @@ describe('Disk', () => {
   it('also separates unsynced writes in a captured state', () => {
     fc.assert(
       fc.property(fc.array(write, { maxLength: 30 }), fc.array(writeOrFault, { maxLength: 30 }), (before, after) => {
-        const disk = newDisk();
-        const twin = newDisk();
-        for (const each of [disk, twin]) before.forEach((step) => perform(each, step));
+        const [disk, twin] = [perform(newDisk(), ...before), perform(newDisk(), ...before)];
         const state = disk.capture();
         const random = Random.fromSeed(1);
         after.forEach((step) => take(disk, random, step));
@@ -143,70 +151,53 @@ describe('Disk', () => {
   });
 
   it('shares entries with its copies, but not their later writes', () => {
+    const writers = fc.array(fc.tuple(fc.nat({ max: 3 }), write), { maxLength: 60 });
     fc.assert(
-      fc.property(
-        fc.array(fc.tuple(fc.nat({ max: 3 }), write), { maxLength: 60 }),
-        fc.nat({ max: 60 }),
-        (steps, copyEvery) => {
-          const disks = Array.from({ length: 4 }, () => newDisk());
-          const alone = disks.map(() => newDisk());
-          steps.forEach(([who, step], index) => {
-            const [disk, plain] = [disks[who]!, alone[who]!];
-            if (index % (copyEvery + 1) === copyEvery) {
-              const next = (who + 1) % 4;
-              disks[next]!.restore(disk.capture());
-              // The same without sharing.
-              const { log, ...rest } = plain.capture();
-              alone[next]!.restore({ ...rest, log: { ...log, entries: entriesIn(log) } });
-            }
-            perform(disk, step);
-            perform(plain, step);
-            assert.deepEqual(disks.map(contents), alone.map(contents));
-          });
-          disks.forEach((disk) => disk.crash());
-          alone.forEach((disk) => disk.crash());
+      fc.property(writers, fc.nat({ max: 60 }), (steps, copyEvery) => {
+        const disks = Array.from({ length: 4 }, () => newDisk());
+        const alone = disks.map(() => newDisk());
+        steps.forEach(([who, step], index) => {
+          const [disk, plain] = [disks[who]!, alone[who]!];
+          if (index % (copyEvery + 1) === copyEvery) {
+            const next = (who + 1) % 4;
+            disks[next]!.restore(disk.capture());
+            // The same without sharing.
+            const { log, ...rest } = plain.capture();
+            alone[next]!.restore({ ...rest, log: { ...log, entries: entriesIn(log) } });
+          }
+          perform(disk, step);
+          perform(plain, step);
           assert.deepEqual(disks.map(contents), alone.map(contents));
-        },
-      ),
+        });
+        disks.forEach((disk) => disk.crash());
+        alone.forEach((disk) => disk.crash());
+        assert.deepEqual(disks.map(contents), alone.map(contents));
+      }),
       { numRuns: seeds(300) },
     );
   });
 
   it('reports a sync only if something was written', () => {
     let syncs = 0;
-    const disk = new Disk(() => syncs++);
-    disk.sync();
-    disk.set('a', 1);
-    disk.sync();
-    disk.sync();
+    diskAfter('sync, set 1, sync, sync', new Disk(() => syncs++));
     assert.equal(syncs, 1);
   });
 
   it('counts removals of entries, so readers know when their copy of a log is stale', () => {
-    const { log } = newDisk();
-    log.append(1);
-    log.append(2);
-    assert.equal(log.truncations, 0);
-    log.truncate(2);
-    assert.equal(log.truncations, 0);
-    log.truncate(1);
-    assert.equal(log.truncations, 1);
+    const removals = (more: string) => diskAfter(`append 1, append 2${more}`).log.truncations;
+    assert.deepEqual(['', ', truncate 2', ', truncate 2, truncate 1'].map(removals), [0, 0, 1]);
   });
 
   it('keeps the positions of its log when the beginning is discarded', () => {
-    const { log } = newDisk();
-    for (const value of ['a', 'b', 'c', 'd']) log.append(value);
-    log.discard(2);
+    const disk = diskAfter('append a, append b, append c, append d, discard 2');
+    const { log } = disk;
     assert.deepEqual([log.start, log.length, log.at(1), log.at(2), log.at(3)], [2, 4, undefined, 'c', 'd']);
-    log.truncate(3);
-    log.append('e');
+    diskAfter('truncate 3, append e', disk);
     assert.deepEqual([log.length, log.at(3)], [4, 'e']);
   });
 
   it('continues from a position past its end, or before its beginning, with an empty log', () => {
-    const { log } = newDisk();
-    log.append('a');
-    log.discard(5);
+    const { log } = diskAfter('append a, discard 5');
     assert.deepEqual([log.start, log.length], [5, 5]);
     log.append('f');
     assert.equal(log.at(5), 'f');
@@ -215,27 +206,12 @@ describe('Disk', () => {
   });
 
   it('has some of the writes after a torn crash: a cell is old or new, and a log entry may be damaged', () => {
-    const outcomes = new Set<string>();
-    for (let seed = 0; seed < seeds(200); seed++) {
-      const disk = newDisk();
-      disk.set('a', 1);
-      disk.sync();
-      disk.log.append('x');
-      disk.set('a', 2);
-      disk.log.append('y');
-      const torn = disk.crashTorn(Random.fromSeed(seed));
-      outcomes.add(
-        JSON.stringify([
-          torn,
-          disk.get('a') ?? null,
-          disk.isDamaged('a'),
-          disk.log.length,
-          disk.log.at(0) ?? null,
-          disk.log.isDamaged(disk.log.length - 1),
-        ]),
-      );
-    }
-    assert.deepEqual([...outcomes].sort(), [
+    const outcomes = Array.from({ length: seeds(200) }, (_, seed) => {
+      const disk = diskAfter('set 1, sync, append x, set 2, append y');
+      const [torn, { log }] = [disk.crashTorn(Random.fromSeed(seed)), disk];
+      return JSON.stringify([torn, ...cellOf(disk), log.length, log.at(0), log.isDamaged(log.length - 1)]);
+    });
+    assert.deepEqual([...new Set(outcomes)].sort(), [
       '[{"cell":"a"},1,false,1,"x",false]',
       '[{"cell":"a"},2,false,1,"x",false]',
       '[{"position":0},1,false,1,null,true]',
@@ -244,30 +220,21 @@ describe('Disk', () => {
   });
 
   it('keeps a synced value through one torn crash after another', () => {
-    const disk = newDisk();
-    const random = Random.fromSeed(1);
-    disk.set('a', 0);
-    disk.sync();
+    const [disk, random] = [diskAfter('set 0, sync'), Random.fromSeed(1)];
     for (let value = 1; value <= 50; value++) {
       const before = disk.get('a');
-      disk.set('a', value);
-      disk.crashTorn(random);
+      diskAfter(`set ${value}`, disk).crashTorn(random);
       assert.ok([before, value].includes(disk.get('a')), `round ${value}`);
     }
   });
 
   it('loses a cell that it was overwriting in place', () => {
-    const disk = newDisk();
-    disk.set('a', 1);
-    disk.sync();
-    disk.set('a', 2);
-    assert.deepEqual(disk.crashTorn(Random.fromSeed(1), true), { cell: 'a' });
-    assert.deepEqual([disk.get('a'), disk.isDamaged('a')], [undefined, true]);
+    const disk = diskAfter('set 1, sync, set 2');
+    assert.deepEqual([disk.crashTorn(Random.fromSeed(1), true), ...cellOf(disk)], [{ cell: 'a' }, undefined, true]);
   });
 
   it('forgets that an entry was damaged once the log ends before it', () => {
-    const { log } = newDisk();
-    log.append('a');
+    const { log } = diskAfter('append a');
     log.damage(0);
     assert.ok(log.isDamaged(0));
     log.truncate(0);
@@ -275,44 +242,26 @@ describe('Disk', () => {
   });
 
   it('tears nothing if everything was synced', () => {
-    const disk = newDisk();
-    disk.set('a', 1);
-    disk.sync();
-    assert.equal(disk.crashTorn(Random.fromSeed(1)), null);
-    assert.equal(disk.get('a'), 1);
+    const disk = diskAfter('set 1, sync');
+    assert.deepEqual([disk.crashTorn(Random.fromSeed(1)), disk.get('a')], [null, 1]);
   });
 
   it('can lose any single record to corruption, and is whole again once the record is rewritten', () => {
     const hit = new Set<string>();
     for (let seed = 0; seed < seeds(100); seed++) {
-      const disk = newDisk();
-      disk.set('a', 1);
-      disk.log.append('x');
-      disk.log.append('y');
-      disk.log.discard(1);
-      disk.sync();
-      const record = disk.corrupt(Random.fromSeed(seed));
-      hit.add(JSON.stringify(record));
+      const disk = diskAfter('set 1, append x, append y, discard 1, sync');
+      hit.add(JSON.stringify(disk.corrupt(Random.fromSeed(seed))));
       assert.equal(disk.isDamaged('a'), disk.get('a') === undefined);
       assert.equal(disk.log.isDamaged(1), disk.log.at(1) === undefined);
-      disk.set('a', 2);
-      disk.log.truncate(1);
-      disk.log.append('z');
-      assert.deepEqual(
-        [disk.get('a'), disk.isDamaged('a'), disk.log.at(1), disk.log.isDamaged(1)],
-        [2, false, 'z', false],
-      );
+      diskAfter('set 2, truncate 1, append z', disk);
+      assert.deepEqual([...cellOf(disk), disk.log.at(1), disk.log.isDamaged(1)], [2, false, 'z', false]);
     }
     assert.deepEqual([...hit].sort(), ['{"cell":"a"}', '{"position":1}']);
     assert.equal(newDisk().corrupt(Random.fromSeed(1)), null);
   });
 
   it('is empty once it is lost', () => {
-    const disk = newDisk();
-    disk.set('a', 1);
-    disk.log.append('x');
-    disk.sync();
-    disk.log.append('y');
+    const disk = diskAfter('set 1, append x, sync, append y');
     disk.lose();
     disk.crash();
     assert.deepEqual(contents(disk), { a: undefined, b: undefined, start: 0, entries: [] });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { compareTraces, MOST_DIFFERENCES, sameValue, type Comparison } from '../../../src/engine/sim/trace-compare.ts';
-import { EVENT_CODES, Trace, type TraceView } from '../../../src/engine/sim/trace.ts';
+import { compareTraces, MOST_DIFFERENCES, sameValue } from '../../../src/engine/sim/trace-compare.ts';
+import { EVENT_CODES, type Trace, type TraceView } from '../../../src/engine/sim/trace.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { faultedRun, faultedTrace } from './traces.ts';
+import { faultedRun, faultedTrace, traceOf } from './traces.ts';
 import { serializeEvent } from './trace-text.ts';
 
 /** Compares as text, event by event. */
@@ -12,8 +12,6 @@ function commonAsText(one: TraceView, other: TraceView): number {
   const differs = lines.findIndex((line, index) => line !== others[index]);
   return differs === -1 ? lines.length : differs;
 }
-
-const paths = ({ differences }: Comparison): string[] => differences.map(({ path }) => path.join('.'));
 
 describe('compareTraces', () => {
   it('finds no difference between a run and its repetition', () => {
@@ -36,13 +34,10 @@ describe('compareTraces', () => {
       const run = faultedRun(6, 3_000);
       const fork = run.fork(step, run.trace.timeOf(step), { kind: 'slow', node: 0, perInput: 7 });
       fork.advanceTo(3_000);
-      const comparison = compareTraces(run.trace, fork.trace);
-      assert.equal(comparison.common, run.trace.eventsUntil(step));
-      assert.equal(comparison.commonSteps, step);
-      assert.equal(comparison.one?.step, step + 1);
-      assert.equal(comparison.other?.event.kind, 'slow');
-      assert.equal(paths(comparison)[0], 'kind');
-      assert.equal(comparison.common, commonAsText(run.trace, fork.trace));
+      const { common, commonSteps, one, other, differences } = compareTraces(run.trace, fork.trace);
+      assert.deepEqual([common, commonSteps, one?.step], [run.trace.eventsUntil(step), step, step + 1]);
+      assert.deepEqual([other?.event.kind, differences[0]?.path], ['slow', ['kind']]);
+      assert.equal(common, commonAsText(run.trace, fork.trace));
     }
   });
 
@@ -56,12 +51,8 @@ describe('compareTraces', () => {
   });
 
   it('names the field of the payload', () => {
-    const withMessage = (message: unknown, to = 1, arrivesAt = 20): Trace => {
-      const trace = new Trace();
-      trace.beginStep();
-      trace.append(10, EVENT_CODES.send, 0, -1, { id: 0, from: 0, to, message, sentAt: 10, arrivesAt });
-      return trace;
-    };
+    const withMessage = (message: unknown, to = 1, arrivesAt = 20) =>
+      traceOf([[10, EVENT_CODES.send, 0, -1, { id: 0, from: 0, to, message, sentAt: 10, arrivesAt }]]);
     const comparison = compareTraces(
       withMessage({ type: 'A', entries: [{ term: 1 }, { term: 2 }] }),
       withMessage({ type: 'A', entries: [{ term: 1 }, { term: 3 }], extra: null }),
@@ -80,17 +71,9 @@ describe('compareTraces', () => {
   });
 
   it('notices that a step begins elsewhere', () => {
-    const trace = (...begins: boolean[]): Trace => {
-      const made = new Trace();
-      for (const begin of begins) {
-        if (begin) made.beginStep();
-        made.append(5, EVENT_CODES.sync, 0, 0, null);
-      }
-      return made;
-    };
-    const comparison = compareTraces(trace(true, false, false), trace(true, false, true));
-    assert.equal(comparison.common, 2);
-    assert.deepEqual(comparison.differences, [{ path: ['step'], one: 1, other: 2 }]);
+    const sync: Parameters<Trace['append']> = [5, EVENT_CODES.sync, 0, 0, null];
+    const { common, differences } = compareTraces(traceOf([sync, sync, sync]), traceOf([sync, sync], [sync]));
+    assert.deepEqual([common, differences], [2, [{ path: ['step'], one: 1, other: 2 }]]);
   });
 
   it('is quick, because it reads each event of a long run once', () => {
@@ -123,13 +106,7 @@ describe('sameValue', () => {
 
   it('treats a key without a value as missing, but not null', () => {
     assert.ok(sameValue({ a: undefined }, {}) && sameValue({}, { a: undefined }) && sameValue(NaN, NaN));
-    assert.ok(
-      !sameValue({ a: null }, {}) &&
-        !sameValue({}, { a: null }) &&
-        !sameValue({ a: null }, { a: undefined }) &&
-        !sameValue([], {}) &&
-        !sameValue(null, {}) &&
-        !sameValue([null], [undefined]),
-    );
+    assert.ok(!sameValue({ a: null }, {}) && !sameValue({}, { a: null }) && !sameValue({ a: null }, { a: undefined }));
+    assert.ok(!sameValue([], {}) && !sameValue(null, {}) && !sameValue([null], [undefined]));
   });
 });

@@ -4,16 +4,10 @@ import { sameValue } from '../../../src/engine/sim/trace-compare.ts';
 import { TraceHash } from '../../../src/engine/sim/trace-hash.ts';
 import { EVENT_CODES, Trace } from '../../../src/engine/sim/trace.ts';
 import { seeds } from '../../harness/seeds.ts';
-import { faultedTrace } from './traces.ts';
+import { faultedTrace, traceOf } from './traces.ts';
 import { traceHash } from './trace-text.ts';
 
-function noteOf(payload: unknown): Trace {
-  const trace = new Trace();
-  trace.beginStep();
-  trace.append(10, EVENT_CODES.note, 0, -1, payload);
-  return trace;
-}
-
+const noteOf = (payload: unknown) => traceOf([[10, EVENT_CODES.note, 0, -1, payload]]);
 const plain = fc.jsonValue({ maxDepth: 3 });
 
 describe('traceHash', () => {
@@ -63,17 +57,8 @@ describe('traceHash', () => {
       }),
     );
     const message = { id: 0, from: 0, to: 1, message: 'm', sentAt: 10, arrivesAt: 20 };
-    for (const envelope of [
-      message,
-      { ...message, to: 2 },
-      { ...message, arrivesAt: 21 },
-      { ...message, message: 'n' },
-    ]) {
-      const trace = new Trace();
-      trace.beginStep();
-      trace.append(10, EVENT_CODES.send, 0, -1, envelope);
-      hashes.push(traceHash(trace));
-    }
+    for (const change of [{}, { to: 2 }, { arrivesAt: 21 }, { message: 'n' }])
+      hashes.push(traceHash(traceOf([[10, EVENT_CODES.send, 0, -1, { ...message, ...change }]])));
     assert.equal(new Set(hashes).size, hashes.length);
   });
 

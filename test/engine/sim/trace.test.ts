@@ -14,14 +14,9 @@ class Plainly extends Trace {
   readonly kept: TraceEvent[] = [];
 
   override append(time: number, code: number, node: number, cause: number, payload: unknown): void {
-    this.kept.push({
-      id: this.length,
-      time,
-      kind: EVENT_KINDS[code]!,
-      node: node < 0 ? null : node,
-      cause: cause < 0 ? null : cause,
-      payload,
-    });
+    const orNull = (id: number) => (id < 0 ? null : id);
+    const kind = EVENT_KINDS[code]!;
+    this.kept.push({ id: this.length, time, kind, node: orNull(node), cause: orNull(cause), payload });
     super.append(time, code, node, cause, payload);
   }
 }
@@ -55,10 +50,8 @@ describe('Trace', () => {
     );
     const simulator = new Simulator({ system: echoSystem(2), seed: 1, trace, schedule });
     while (simulator.advance());
-    assert.deepEqual(
-      [...trace].slice(3, 11).map(({ kind }) => kind),
-      ['send', 'duplicate', 'delay', 'delay', 'delay', 'duplicate', 'drop', 'deliver'],
-    );
+    const kinds = [...trace].slice(3, 11).map(({ kind }) => kind);
+    assert.deepEqual(kinds, ['send', 'duplicate', 'delay', 'delay', 'delay', 'duplicate', 'drop', 'deliver']);
     assert.deepEqual([...trace], trace.kept);
   });
 
@@ -91,9 +84,7 @@ describe('Trace', () => {
       assert.equal(trace.stepOf(id), step);
       assert.ok(trace.timeOf(trace.stepAt(time)) === time && trace.stepAt(time) >= step);
     }
-    assert.equal(step, trace.steps);
-    assert.equal(trace.eventsUntil(trace.steps), trace.length);
-    assert.equal(trace.eventsUntil(0), 0);
+    assert.deepEqual([step, trace.eventsUntil(trace.steps), trace.eventsUntil(0)], [trace.steps, trace.length, 0]);
   });
 
   it('is shared by the forks of a run up to where they diverge, and not changed by them', () => {
@@ -102,10 +93,8 @@ describe('Trace', () => {
     for (const step of [0, 1, 700, PAGE_SIZE, 9_000]) {
       const fork = run.fork(step, run.trace.timeOf(step), { kind: 'crash', node: 2 });
       const common = run.trace.eventsUntil(step);
-      assert.ok(
-        common - run.trace.sharedWith(fork.trace) < 2 * PAGE_SIZE,
-        `${run.trace.sharedWith(fork.trace)} of ${common} events are shared`,
-      );
+      const shared = run.trace.sharedWith(fork.trace);
+      assert.ok(common - shared < 2 * PAGE_SIZE, `${shared} of ${common} events are shared`);
       runToEnd(fork);
       assert.ok(run.trace.sharedWith(fork.trace) <= common);
       assert.equal(serializeTrace(run.trace), before);

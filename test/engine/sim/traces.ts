@@ -1,6 +1,6 @@
-/** Traces to read, of faulted Raft clusters. */
+/** Traces to read: of faulted Raft clusters, and made-up ones. */
 import { Run } from '../../../src/engine/sim/run.ts';
-import type { TraceView } from '../../../src/engine/sim/trace.ts';
+import { Trace, type TraceView } from '../../../src/engine/sim/trace.ts';
 import type { RaftMessage } from '../../../src/engine/protocols/raft/messages.ts';
 import { faultedCluster } from '../protocols/raft/campaign.ts';
 
@@ -13,4 +13,14 @@ export function faultedRun(seed: number, steps = 0): Run<RaftMessage> {
 
 export function faultedTrace(seed: number, steps: number): TraceView {
   return faultedRun(seed, steps).trace;
+}
+
+/** Each step is a list of events. */
+export function traceOf(...steps: Parameters<Trace['append']>[][]): Trace {
+  const trace = new Trace();
+  for (const events of steps) {
+    trace.beginStep();
+    for (const event of events) trace.append(...event);
+  }
+  return trace;
 }

@@ -22,10 +22,8 @@ function begun(load: Load, seconds: number, users: (now: number) => number, last
 
 describe('a load', () => {
   it('has a steady rate if it is open, however long calls take', () => {
-    assert.deepEqual(
-      begun(new Load('open', Random.fromSeed(1)), 5, () => 33, 10 * SECOND),
-      [33, 33, 33, 33, 33],
-    );
+    const counts = begun(new Load('open', Random.fromSeed(1)), 5, () => 33, 10 * SECOND);
+    assert.deepEqual(counts, [33, 33, 33, 33, 33]);
   });
 
   it('depends on how fast users get answers if it is closed', () => {
@@ -36,9 +34,6 @@ describe('a load', () => {
 
   it('follows the number of users', () => {
     const counts = begun(new Load('closed', Random.fromSeed(1)), 20, (now) => (now < 10 * SECOND ? 100 : 10));
-    assert.ok(
-      counts.slice(3, 9).every((count) => count > 75) && counts.slice(13).every((count) => count < 15),
-      counts.join(),
-    );
+    assert.ok(Math.min(...counts.slice(3, 9)) > 75 && Math.max(...counts.slice(13)) < 15, counts.join());
   });
 });
