@@ -101,3 +101,5 @@ for (const place of places) {
   if (values.gaps) listGaps(place, recorded);
   else await measure(place, recorded);
 }
+// The compiler and the tests' process would keep this one alive.
+process.exit(0);
