@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import type { Evidence } from '../../src/engine/check/monitor.ts';
 import type { SimulationEvent } from '../../src/lab/grading/api.ts';
 import { Chronicle } from '../../src/lab/grading/chronicle.ts';
 
@@ -20,6 +21,8 @@ const deliver = (node: number, from: number, content: unknown): SimulationEvent 
 });
 
 const on = (kind: SimulationEvent['kind'], node: number): SimulationEvent => ({ kind, node });
+const textsOf = (evidence: readonly Evidence[]) => evidence.map(({ text }) => text);
+const stepsOf = (evidence: readonly Evidence[]) => evidence.map(({ step }) => step);
 
 describe('the events that show a failure', () => {
   it('are the last ones that changed the nodes that it mentions', () => {
@@ -36,11 +39,8 @@ describe('the events that show a failure', () => {
       { step: 3, node: 0, text: 'Server 0 gets “vote, term 1, granted” from server 2: now leader.', value: 'leader' },
       { step: 4, node: 1, text: 'A timer of server 1 fires: now candidate, term 2.', value: 'candidate, term 2' },
     ]);
-    assert.deepEqual(
-      chronicle.evidence(['Nobody leads.', 'server 2: candidate'], 6).map(({ step }) => step),
-      [5],
-      'The values name a node where the message names none.',
-    );
+    // The values name a node where the message names none.
+    assert.deepEqual(stepsOf(chronicle.evidence(['Nobody leads.', 'server 2: candidate'], 6)), [5]);
   });
 
   it('leave out changes of other fields, and report what a crash erased', () => {
@@ -51,14 +51,11 @@ describe('the events that show a failure', () => {
       [{ kind: 'crash', node: 0, lost: [{ key: 'log', isSyncing: false }] }],
       [on('restart', 0), { ...LOG, term: 2, log: [] }],
     ]);
-    assert.deepEqual(
-      chronicle.evidence(['Server 0 has lost its log.'], 5).map(({ text }) => text),
-      [
-        'Server 0 is given a command: now log of 2 entries.',
-        'Server 0 crashes. "log" was written, but not synced.',
-        'Server 0 restarts: now log [].',
-      ],
-    );
+    assert.deepEqual(textsOf(chronicle.evidence(['Server 0 has lost its log.'], 5)), [
+      'Server 0 is given a command: now log of 2 entries.',
+      'Server 0 crashes. "log" was written, but not synced.',
+      'Server 0 restarts: now log [].',
+    ]);
   });
 
   it('are few, and end with the very last event if no node is mentioned', () => {
@@ -66,10 +63,7 @@ describe('the events that show a failure', () => {
       Array.from({ length: 9 }, (_, count) => [deliver(0, 1, {}), { count }] as const),
       ['ann', 'bob'],
     );
-    assert.deepEqual(
-      chronicle.evidence(['ann counts.'], 8).map(({ step }) => step),
-      [6, 7, 8],
-    );
+    assert.deepEqual(stepsOf(chronicle.evidence(['ann counts.'], 8)), [6, 7, 8]);
     assert.deepEqual(chronicleOf([[deliver(1, 0, 'hi')]], ['ann', 'bob']).evidence(['TypeError'], 1), [
       { step: 1, node: 1, text: 'Bob gets “message” from ann.' },
     ]);
@@ -85,15 +79,25 @@ describe('the events that show a failure', () => {
       [deliver(2, 1, { kind: 'accept', ballot: 5 })],
       [deliver(1, 2, { kind: 'accepted' }), { chosen: 'y' }],
     ]);
-    assert.deepEqual(
-      chronicle.evidence(['At most one value is chosen.', 'one\nx and y'], 7).map(({ text }) => text),
-      [
-        'Server 2 gets “accept, ballot 4” from server 0.',
-        'Server 0 gets “accepted” from server 2: now chosen x.',
-        'Server 2 crashes. "value" was written, but not synced.',
-        'Server 2 gets “accept, ballot 5” from server 1.',
-        'Server 1 gets “accepted” from server 2: now chosen y.',
-      ],
-    );
+    assert.deepEqual(textsOf(chronicle.evidence(['At most one value is chosen.', 'one\nx and y'], 7)), [
+      'Server 2 gets “accept, ballot 4” from server 0.',
+      'Server 0 gets “accepted” from server 2: now chosen x.',
+      'Server 2 crashes. "value" was written, but not synced.',
+      'Server 2 gets “accept, ballot 5” from server 1.',
+      'Server 1 gets “accepted” from server 2: now chosen y.',
+    ]);
+  });
+
+  it('name each kind of event, shorten long values, and include the crash before a decisive restart', () => {
+    const told = (...steps: Parameters<typeof chronicleOf>[0]) =>
+      textsOf(chronicleOf(steps).evidence(['server 0'], 9)).join(' ');
+    const long = 'x'.repeat(32);
+    assert.equal(told([on('sync', 0), [long]]), 'The disk of server 0 is synced: now value of 1 entry.');
+    const cut = `${long.slice(1)}…`;
+    assert.equal(told([on('fault', 0), { a: long, b: `${long}x` }]), `Server 0 goes on: now a ${long}, b ${cut}.`);
+    const crash = (['start', 'crash', 'restart'] as const).map((kind, step) => [on(kind, 0), step] as const);
+    assert.equal(told(...crash), 'Server 0 crashes. Server 0 restarts: now value 2.');
+    assert.equal(told(...crash, [on('timer', 0), { a: 1 }]), 'A timer of server 0 fires: now a 1.');
+    assert.deepEqual([told(), told(crash[0]!)], ['', 'Server 0 starts: now value 0.']);
   });
 });

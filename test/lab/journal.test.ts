@@ -125,4 +125,14 @@ describe('the story of a failure', () => {
       isWhole: true,
     });
   });
+
+  it('is whole up to 30 sentences, which may stand for up to 3,999 events', () => {
+    const isWhole = (count: number, period: number) => {
+      const journal = new Journal();
+      for (let serial = 0; serial < count; serial++) journal.callBack('send', [serial % period]);
+      return journal.tell()?.isWhole;
+    };
+    assert.deepEqual([isWhole(30, 7), isWhole(31, 7)], [true, false]);
+    assert.deepEqual([isWhole(3_999, 6), isWhole(4_000, 1)], [true, false]);
+  });
 });

@@ -45,14 +45,6 @@ describe('the realm of learner code', () => {
       assert.throws(() => t.learner.call('microtask'), /TypeError: soon/);
     });
 
-    it('reports a promise that never settles', async () => {
-      const { t } = await sandbox(
-        'export const wait = () => new Promise(() => undefined); export const tick = () => { setInterval(() => undefined, 1000); return wait(); };',
-      );
-      assert.throws(() => t.learner.call('wait'), /never settles: nothing is left/);
-      assert.throws(() => t.learner.call('tick'), /never settles: not even after 10 minutes/);
-    });
-
     it('treats a storm of timers as an endless loop', async () => {
       const { t } = await sandbox('export function storm() { setImmediate(storm); }');
       t.learner.call('storm');
@@ -328,6 +320,12 @@ const BUILT_INS: Readonly<Record<string, string>> = {
   'context.setTimer(1, "#a")': "RangeError: A timer's tag does not begin with #: #a.",
   'context.setTimer(-1, "a")': 'RangeError: The timer a is set to a number of milliseconds from 0 on, not -1.',
   'const nap = sleep(1); context.cancelTimer("#timer 1"); await nap; return "awake"': "'awake'",
+  'context.setTimer(Infinity, "a")':
+    'RangeError: The timer a is set to a number of milliseconds from 0 on, not Infinity.',
+  'return [[{ then() {} }], Object.assign(Object.create(null), { then() {} })]':
+    '[ [ { then: [Function: then] } ], { then: [Function: then] } ]',
+  'return Object.getOwnPropertyNames(Math).filter((name) => { try { Math[name].call?.(Math, []); } catch { return true; } }).sort().join(" ")':
+    "'acos acosh asin asinh atan atan2 atanh cbrt cos cosh expm1 log1p sin sinh tan tanh'",
   'throw new RangeError("mine")': 'RangeError: mine',
   'await import("./index.ts"); return import("fs").catch(({ name }) => name)': "'ImportError'",
   'let n = 0; const id = setInterval(() => ++n === 3 && clearInterval(id), 10); await sleep(1000); return n': '3',

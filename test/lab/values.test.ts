@@ -19,6 +19,8 @@ describe("a learner's value", () => {
     assert.deepEqual(plainOf({ all: [null, 'a', true, 1.5, NaN, undefined, new Set([{ b: 1n }])] }), {
       all: [null, 'a', true, 1.5, 'NaN', 'undefined', 'Set(1) { { b: 1n } }'],
     });
+    const long = 'x'.repeat(130);
+    assert.equal(plainOf(new Set([long])), `Set(1) { '${long}' }`);
   });
 
   it('is named after the smallest type with its fields, unless two fit', () => {
