@@ -28,6 +28,8 @@ const PRECISION = 1.12;
 const LEAST_SHARE = 0.001;
 /** Below this busy share, a part isn't the reason for anything. */
 const STRAINED = 0.7;
+/** Calls that wait for less than this share of their own work wouldn't be much quicker under less load. */
+const SHORT_WAIT = 0.05;
 
 /** @param own the design at the load that it is meant for */
 export function limitOf(own: LoadTest): Limit {
@@ -59,7 +61,12 @@ function estimate(own: LoadTest): number {
 function isSettled(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined, most: number): boolean {
   if (!missed) return met!.load >= most;
   if (met) return missed.load <= PRECISION * met.load;
-  return missed.load <= LEAST_SHARE * own.load || (missed !== own && bottleneckOf(missed) === undefined);
+  return missed.load <= LEAST_SHARE * own.load || (missed !== own && !bottleneckOf(missed) && !hasLines(missed));
+}
+
+/** At a part with few workers, calls wait for each other long before it is strained. */
+function hasLines({ trial, span }: LoadTest): boolean {
+  return awaitedParts(trial.plan).some((part) => trial.mean(part, 'wait', span) > SHORT_WAIT * part.settings.time);
 }
 
 function rowOf(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined): Row {

@@ -28,7 +28,7 @@ export function reachedIn({ boxes, arrows }: Pick<Design, 'boxes' | 'arrows'>): 
   return reached;
 }
 
-/** Why the drawing is no design, and what to do. `isClaimed` if a comment says what one of its boxes is or does. */
+/** Why the drawing is no design, and what to do. `isClaimed` if a comment says what one of its boxes is. */
 export function whyNoDesign(
   chart: Flowchart,
   readings: readonly BoxReading[],

@@ -54,6 +54,11 @@ describe('the limit of a design', () => {
     assertBetween(limitOf(checkUp(design, 80).test).load, 30, 41);
   });
 
+  it('is found below a load at which calls wait for a lone worker that is often idle', () => {
+    const design = designOf('flowchart LR\nusers --> api\n%% api: 1 at a time, 200 ms\n%% users: 9 requests a second');
+    assertBetween(limitOf(checkUp(design, 9).test).load, 2, 3);
+  });
+
   it('is 0 if even one request is too slow', () => {
     const { load, row } = limitOf(checkUp(designOf(small(10, 'goal: p99 below 30 ms')), 10).test);
     assert.equal(load, 0);

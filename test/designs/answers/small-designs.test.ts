@@ -51,8 +51,8 @@ describe('a small design', () => {
         over after 9 s, without the last 100 ms of writes → 100% of "write" requests fail for 1 s, then it recovers by
         itself. (errors, db+lb, 9) | Nobody notices: lb is 10× slower for 10 s. | Each failure is one run at 2 requests
         a second. | 5/6 A zone is gone for 60 s
-      users --> api %% api: 1 at a time, 600 ms → 1 request a second (0.5× the load) → p99 is 2.9 s. Less load doesn't
-        help. (slow, , 122) | A zone is gone for 60 s, and with it api → 100% of requests fail meanwhile, above the goal
+      users --> api %% api: 1 at a time, 600 ms → 0.239 requests a second (0.12× the load) → p99 is 1.4 s. Less load
+        doesn't help. (slow, , 122) | A zone is gone for 60 s, and with it api → 100% of requests fail meanwhile, above the goal
         for normal operation. (errors, api, 6) | api is down for 20 s → 100% of requests fail meanwhile, above the goal
         for normal operation. (errors, api, 6) | Nobody notices: api is 10× slower for 10 s. | Each failure is one run
         at 2 requests a second. | 3/4 A zone is gone for 60 s, and with it api
