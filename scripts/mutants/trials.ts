@@ -44,14 +44,15 @@ export class Trials {
     return true;
   }
 
-  /** A failure proves nothing unless the same test passes without the change. */
+  /** A failure proves nothing unless the same test passes without the change, with the same modules loaded anew. */
   private async isCausedBy(change: Change, step: Step, title: string | undefined): Promise<boolean> {
-    const fails = async (): Promise<boolean> =>
-      (await this.copy.firstFailure([title === undefined ? step : { ...step, titles: [title] }])) !== undefined;
-    if (!(await fails())) return true;
+    const steps = [title === undefined ? step : { ...step, titles: [title] }];
+    const failsWith = async (edits: Change['edits']): Promise<boolean> =>
+      (await this.copy.with({ ...change, edits }, () => this.copy.firstFailure(steps))) !== undefined;
+    if (!(await failsWith([]))) return true;
     // This change or an earlier one may have spoiled the modules that stay loaded.
     this.copy.startOver();
-    return !(await fails()) && this.copy.with(change, fails);
+    return !(await failsWith([])) && failsWith(change.edits);
   }
 
   private isRejected(change: Change, scope: Scope): boolean {

@@ -148,8 +148,8 @@ describe('the measurement of the tests', () => {
     const warned = mock.method(console, 'error', () => undefined).mock;
     let [isChanged, runs] = [false, 0];
     const copy = {
-      async with<Result>(_: Change, act: () => Promise<Result>) {
-        isChanged = true;
+      async with<Result>({ edits }: Change, act: () => Promise<Result>) {
+        isChanged = edits.length > 0;
         return act().finally(() => (isChanged = false));
       },
       async firstFailure(steps: readonly Step[]) {
