@@ -10,7 +10,7 @@ const EXERCISE = 'topics/my-topic/exercises/durable-counter';
 
 describe('dsim check-pack --find-gaps', () => {
   let folder: string;
-  before(() => {
+  beforeEach(() => {
     folder = mkdtempSync(path.join(tmpdir(), 'gaps-'));
     cpSync(inProject('samples/pack'), folder, { recursive: true });
     const tests = path.join(folder, EXERCISE, 'tests/index.ts');
@@ -25,7 +25,7 @@ describe('dsim check-pack --find-gaps', () => {
 `,
     );
   });
-  after(() => rmSync(folder, { recursive: true }));
+  afterEach(() => rmSync(folder, { recursive: true }));
 
   let progress = '';
   const run = (...args: readonly string[]) =>
@@ -66,5 +66,23 @@ describe('dsim check-pack --find-gaps', () => {
     const { exitCode, complaints } = await run('--json', 'gaps.json');
     assert.equal(exitCode, 2);
     assert.match(complaints, /^--json belongs to --find-gaps\./);
+  });
+
+  it('refuses a folder with several packs', async () => {
+    const packs = path.join(folder, 'packs');
+    for (const name of ['a', 'b']) cpSync(path.join(folder, 'pack.json'), path.join(packs, name, 'pack.json'));
+    assert.equal((await runDsim(['check-pack', packs, '--find-gaps'], {})).complaints, `"${packs}" isn't one pack.`);
+  });
+
+  it('groups similar gaps, and reports marks that match no change', async () => {
+    writeFileSync(
+      path.join(folder, EXERCISE, 'harmless.yaml'),
+      '- because: It is gone.\n  changes: |\n    add: a → b\n',
+    );
+    const { printed, written } = await run('--find-gaps', 'durable-counter', '--json', 'gaps.json');
+    assert.match(printed, /gaps-.*harmless\.yaml:3:5: The solution has no place for .*\n {4}Remove the line/);
+    assert.match(printed, /:15:5: No case notices this change, or 1 more like it\.\n/);
+    assert.match(printed, /→ nothing\n {2}add: .* → this\.#store\.sync\(\)\n.* 4 unnoticed in 3 groups\.$/);
+    assert.match(written['gaps.json']!, /"problems": \[\s+\{\s+"file": ".*harmless\.yaml",\s+"line": 3,/);
   });
 });

@@ -1,4 +1,6 @@
 import assert from 'node:assert/strict';
+import { mock } from 'node:test';
+import { repeat } from '../../src/cli/repeat.ts';
 import { exerciseOf } from '../transcripts/kit/exercise.ts';
 import { inTerminal } from '../transcripts/kit/terminal.ts';
 import { linesOf } from '../transcripts/kit/transcript.ts';
@@ -22,5 +24,15 @@ describe('dsim repeat', () => {
       printed.join('\n'),
       /Failed: It <counts>\s+Your program sent a line that isn't JSON: Hello\.[^]*exit code 1$/,
     );
+  });
+
+  it('says so if the exercise takes long to load', async () => {
+    const said: string[] = [];
+    mock.timers.enable({ apis: ['setTimeout'] });
+    const repeating = repeat(['lost', 'a', 'b'], { complain: said.push.bind(said), builtInPack: 'none' } as never);
+    mock.timers.tick(10_000);
+    mock.timers.reset();
+    await assert.rejects(repeating, /There is no exercise "lost"/);
+    assert.match(said.join(), /^Loading the exercise lost is taking/);
   });
 });

@@ -145,4 +145,14 @@ How many fail each case:
     assert.match(texts, /learner\.md,[^]*1\\\. It has to count[^]*What happened last[^]*Ben \(3\)\.md/);
     assert.equal(hashText(texts), 'adaa8b898d8e37c3');
   });
+
+  it('replace rows by name where either side has no id', () => {
+    const addedTo = (rows: string, id?: string) => {
+      const sheet = readSheet(`\nlearner\tid\tcounts\tstarts\tlasts\tsecret\n${rows}`, 'grades.csv', EXERCISE);
+      return updated(sheet, { ...grades, grades: [{ ...BROKEN, learner: 'Zoë Li', id }] }).added.join();
+    };
+    assert.deepEqual([addedTo(' ZOE\u0308  li\t7'), addedTo('Zoë Li', '7'), addedTo('Zoe\t7', '7')], ['', '', '']);
+    assert.deepEqual([addedTo('Zoë Li\t8', '7'), addedTo('Ben')], ['Zoë Li', 'Zoë Li']);
+    assert.throws(() => addedTo('Zoë Li\t7\nZoë Li\t8'), /has several rows for Zoë Li\. Remove all but one\.$/);
+  });
 });
