@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { mock } from 'node:test';
 import { Script } from 'node:vm';
@@ -9,6 +10,7 @@ import { registerPacks, registerPacksAround } from '../../src/programs/packs.ts'
 import { prepareProgram } from '../../src/programs/read-program.ts';
 import type { Reply } from '../../src/running/tasks.ts';
 import { sceneOf } from '../../src/scenario/compile/compile.ts';
+import { Session } from '../../src/sessions/session.ts';
 import { standIns } from '../os/stand-ins.ts';
 
 type AnyKind<All> = { [Key in All extends unknown ? keyof All : never]: Extract<All, Record<Key, unknown>>[Key] };
@@ -20,12 +22,13 @@ describe('the process of a program, played in this one', () => {
   const port = new EventEmitter();
   before(async () => {
     for (const name of ['on', 'once'] as const) mock.method(process, name, port[name].bind(port));
-    await import('../../src/programs/child.ts').finally(() => mock.reset());
+    // The module only adds its listeners when it is loaded, so each port needs a new instance.
+    await import(`${import.meta.resolve('../../src/programs/child.ts')}?${randomUUID()}`).finally(() => mock.reset());
   });
   after(() => registerPacks([]));
 
   async function ask(request: object) {
-    replace(process, { send: (told: { kind: string }) => told.kind === 'progress' || port.emit('answer', told) });
+    replace(process, { send: (told: { kind: string }) => port.emit('answer', told) });
     port.emit('message', request);
     return JSON.parse(JSON.stringify((await once(port, 'answer'))[0])) as Answer;
   }
@@ -69,6 +72,15 @@ describe('the process of a program, played in this one', () => {
     await begin('');
     const verbs = [await verbIn(null), await verbIn(without.saved), await verbIn(saved)];
     assert.deepEqual([without.isUnderWay, ...verbs], [true, [undefined], [undefined], ['Tell']]);
+  });
+
+  it("tells its owner of a job's progress", async () => {
+    await begin('');
+    const { mock: listening } = mock.method(Session.prototype, 'onJobChange');
+    await ask({ kind: 'open', saved: null, values: {} });
+    const told = once(port, 'answer');
+    listening.calls[0]!.arguments[0]();
+    assert.deepEqual(await told, [{ kind: 'progress' }]);
   });
 
   it("reports code that can't be loaded and a rejection that nothing handles, and ends with its owner", async () => {

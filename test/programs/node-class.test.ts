@@ -25,6 +25,7 @@ describe('the class that runs on each node', () => {
     const inGo = 'type M struct{}\ntype A struct{}\nfunc (m *M) OnMessage() {}';
     assert.equal(nodeClassOf(program(code), ['A', 'M', 'Z']), 'M');
     assert.equal(nodeClassOf({ ...program(inGo), language: go }, ['A', 'M']), 'M');
+    assert.throws(() => nodeClassOf({ ...program('type M struct{}'), language: go }, ['M']), /with OnMessage\(\)/);
     assert.throws(
       () => nodeClassOf(program('export class A {}\nexport class B {}', 'onMessage'), ['A', 'B']),
       /no class/,
@@ -40,6 +41,7 @@ describe('the class that runs on each node', () => {
     'export class A { async start() {} }',
     '// TODO: onMessage()\nexport class A {}',
     '/** Has no onMessage(). */\nexport class A {}',
+    '# onMessage()\n"""\nonCommand()\n"""',
     'export class A {\n  onMessages() {}\n}',
   ])
     it(`needs onMessage(), even as the only one: ${JSON.stringify(text)}`, () => {

@@ -1,10 +1,12 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { inProject } from '../../scripts/lib/project.ts';
 import type { ProgramBuilder } from '../../src/lab/languages/program-builder.ts';
 import type { SourceFile } from '../../src/lab/verdict.ts';
 import { writeWholeFolder } from '../../src/os/write-whole.ts';
+import { registerPacksAround } from '../../src/programs/packs.ts';
 import { prepareProgram } from '../../src/programs/read-program.ts';
 
 /** A file that says "unable" or "wrong" can't be built. */
@@ -46,4 +48,17 @@ describe('reading a program', () => {
       rmSync(top, { recursive: true });
       assert.equal(read, expected);
     });
+
+  it('from a pack fails if its simulation has the name of another system', async () => {
+    const top = mkdtempSync(path.join(tmpdir(), 'program-'));
+    cpSync(inProject('samples/pack/pack.json'), path.join(top, 'pack.json'));
+    for (const name of ['maelstrom', 'raft'])
+      cpSync(inProject('samples/pack/simulations/my-simulation'), `${top}/simulations/${name}`, { recursive: true });
+    const problems = await registerPacksAround(['a.dsim', 'b.dsim'].map((file) => path.join(top, file)));
+    rmSync(top, { recursive: true });
+    assert.deepEqual(problems.map(({ message }) => message).sort(), [
+      'Scenarios know another system called "maelstrom".',
+      'There already is a built-in simulation "raft".',
+    ]);
+  });
 });
