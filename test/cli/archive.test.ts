@@ -101,4 +101,14 @@ describe('a tar archive', () => {
         message: "a.tgz can't be unpacked. It may be damaged or encrypted.",
       });
   });
+
+  it('lists empty folders and special files, and may be exactly as large as allowed', async () => {
+    const fine = await tar(
+      { name: 'a/c', body: 'xy' },
+      { name: 'a/', type: 'directory' },
+      { name: 'a/d', type: 'fifo' },
+    );
+    assert.equal(await listed(await archiveFiles('a.tar', fine, 2), 'a'), 'file c, other d');
+    assert.equal(await listed(zipFiles('a.zip', zipSync({ a: {}, 'b\\': strToU8('') }))), 'folder a, folder b');
+  });
 });

@@ -113,4 +113,13 @@ describe('check-history', () => {
     const unreadable = checkHistory(['nowhere'], () => assert.fail('no such file'));
     assert.deepEqual(unreadable, { exitCode: 2, output: "nowhere can't be read: no such file" });
   });
+
+  it('takes every kind of initial value, and only budgets above zero', () => {
+    assert.match(run(read(0, 'true'), '--initial', 'true'), /^0: /);
+    assert.match(run(read(0, 'nil'), '--initial', 'null', '--memory', '1'), /^0: /);
+    assert.equal(run(STALE, '--memory', '0'), '2: --memory takes a number above 0, not 0.');
+    assert.match(run(STALE, '--format', 'xml'), /^2: There is no --format xml; /);
+    assert.match(run(STALE, '--failed-cas', 'x'), /^2: There is no --failed-cas x; there are compared, nothing\.$/);
+    assert.match(run(STALE, 'other'), /^2: One file is checked, not 2\.\n\nusage: /);
+  });
 });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readdirSync } from 'node:fs';
 import { inProject } from '../../scripts/lib/project.ts';
 import { LogFiles } from '../../src/cli/maelstrom/log-files.ts';
 import { runMaelstrom } from '../../src/cli/maelstrom/maelstrom.ts';
@@ -51,6 +52,31 @@ describe('dsim maelstrom', () => {
       /^The nodes' standard error wasn't saved completely: E.*n1\.log'\. Choose another folder with --logs\.$/,
     );
     assert.equal(disk.read('n0.log'), 'Hello.\nHello.\n');
+    disk.remove();
+  });
+
+  it('has an answer to the flags of Maelstrom that it lacks, and to values out of range', () => {
+    const orderIn = (line: string) => orderOf(optionsIn(`-w g-set ${line}`.split(' ')).values);
+    for (const flag of ['--key-count', '--max-txn-length', '--max-writes-per-key'])
+      assert.throws(() => orderIn(`${flag}=3`), new RegExp(`There is no ${flag} here. Clients use three keys`));
+    assert.throws(() => orderIn('--log-net-recv'), /here\. Add --run FILE/);
+    assert.throws(() => orderIn('--test-count 2'), /here\. Run it again with another --seed/);
+    const refused = 'seed=-1 clients=0 clients=0n time=0 time=Infinity fault-interval=0 recovery=-1 latency=-1 loss=-1';
+    for (const flag of `${refused} availability=2 availability=-1 latency-dist=x topology=x consistency=x`.split(' '))
+      assert.throws(() => orderIn(`--${flag}`), new RegExp(`: (There is no )?--${flag.split('=')[0]} (takes a |x;)`));
+    const { seed, recovery, loss, clients } = orderIn('--seed 0 --recovery 0 --loss 100 --nodes 1 --clients 10n');
+    assert.deepEqual([seed, recovery, loss, clients], [0, 0, 1, 10]);
+    assert.deepEqual(orderIn('--faults kill').schedule, orderIn('--faults kill --fault-interval 2.5').schedule);
+    assert.deepEqual(optionsIn(['--bin', 'node', 'a', 'test']).command, ['./node', 'a', 'test']);
+  });
+
+  it('makes the folder for the logs, and ignores lines that arrive after the end', () => {
+    const disk = new Disk();
+    const logs = new LogFiles(disk.at('a/b'));
+    logs.add('n0', 'Early.');
+    logs.close();
+    logs.add('n1', 'Late.');
+    assert.deepEqual(readdirSync(disk.at('a/b')), ['n0.log']);
     disk.remove();
   });
 });

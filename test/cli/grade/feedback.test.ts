@@ -55,4 +55,14 @@ describe('the page for a learner', () => {
     const rendered = markdownIt({ html: true, linkify: true }).render(files.get('_b_Ana__b_ _ _Co__.md')!);
     assert.equal(texts(html), texts(rendered));
   });
+
+  it('escapes whatever would begin a list or a link in Markdown', () => {
+    const shown = ['- a\n b', '+ www.a.org', '12) a: b', '1.5 - 2. c'].map((problem) =>
+      feedbackOf(EXERCISE, [{ ...BROKEN, learner: '. Ben .', problem }], new Set())
+        .get('Ben.md')
+        ?.split('\n\n')
+        .at(3),
+    );
+    assert.deepEqual(shown, ['\\- a b', '\\+ www\\.a.org', '12\\) a: b', '1.5 - 2. c']);
+  });
 });

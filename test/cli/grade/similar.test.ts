@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { findExercise, type Exercise } from '../../../src/cli/grade/exercise.ts';
-import { similaritiesOf, type Similarities } from '../../../src/cli/grade/similar.ts';
+import { groupsOf, similaritiesOf, type Similarities } from '../../../src/cli/grade/similar.ts';
 import { python, type Language } from '../../../src/lab/languages/language.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 
@@ -87,5 +87,16 @@ export class LamportClock {
 19,99 0.92 1-21,1-21 21-40,21-40 40-59,40-59
 11,99 0.85 1-13,1-13 13-24,13-24 24-35,24-35`,
     );
+  });
+
+  it('form one group when a later pair links two groups', () => {
+    const pairs = ['ed', 'cb', 'xy', 'dc', 'ab'].map(([one, other]) => ({ learners: [one, other] }));
+    assert.deepEqual(groupsOf(pairs as never).join(' '), 'a,b,c,d,e x,y');
+  });
+
+  it('name a single line, and are not verbatim if one goes on', () => {
+    const line = own('count').replaceAll('\n', ' ');
+    const [pair] = similaritiesAmong({ Ana: line, Ben: `${line} f();` }).pairs;
+    assert.deepEqual([pair?.isVerbatim, pair?.places], [false, [['index.ts:1', 'index.ts:1']]]);
   });
 });
