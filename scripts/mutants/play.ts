@@ -72,7 +72,6 @@ async function passes({ file, titles, seconds }: Step): Promise<boolean> {
     runner.on('test', (test) => tell({ file, title: test.fullTitle() }));
     runner.on('fail', () => (hasFailed = true));
   });
-  mocha.dispose();
   return !hasFailed;
 }
 

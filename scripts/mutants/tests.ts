@@ -13,8 +13,9 @@ export async function loadTests(file: string): Promise<Mocha> {
   return mocha;
 }
 
-export function runTests(mocha: Mocha, listen: (runner: Mocha.Runner) => void): Promise<void> {
-  return new Promise((resolve) => listen(mocha.run(() => resolve())));
+export async function runTests(mocha: Mocha, listen: (runner: Mocha.Runner) => void): Promise<void> {
+  await new Promise((resolve) => listen(mocha.run(resolve)));
+  mocha.dispose();
 }
 
 export function titlesIn(suite: Mocha.Suite): readonly string[] {
