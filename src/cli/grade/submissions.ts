@@ -73,8 +73,10 @@ async function codeOf(handedIn: HandedIn['files'], original: Exercise): Promise<
     },
   );
   const blank = sources.filter(({ text }) => text.trim() === '');
-  if (blank.length === sources.length)
-    throw new Error(`${blank.map(({ path }) => path).join(', ')} is empty. Hand in the file that holds your solution.`);
+  if (blank.length === sources.length) {
+    const names = `${blank.map(({ path }) => path).join(', ')} ${blank.length > 1 ? 'are' : 'is'}`;
+    throw new Error(`${names} empty. Hand in the file that holds your solution.`);
+  }
   if (isStarter(sources, exercise))
     throw new Error(
       `${exercise.request.entry} is the starter, as it was handed out. Hand in the file that you changed.`,
