@@ -14,12 +14,8 @@ function chronicleOf(
   return chronicle;
 }
 
-const deliver = (node: number, from: number, content: unknown): SimulationEvent => ({
-  kind: 'deliver',
-  node,
-  message: { id: 1, from, to: node, content },
-});
-
+const deliver = (node: number, from: number, content: unknown) =>
+  ({ kind: 'deliver', node, message: { id: 1, from, to: node, content } }) as const;
 const on = (kind: SimulationEvent['kind'], node: number): SimulationEvent => ({ kind, node });
 const textsOf = (evidence: readonly Evidence[]) => evidence.map(({ text }) => text);
 const stepsOf = (evidence: readonly Evidence[]) => evidence.map(({ step }) => step);
@@ -59,11 +55,13 @@ describe('the events that show a failure', () => {
   });
 
   it('are few, and end with the very last event if no node is mentioned', () => {
-    const chronicle = chronicleOf(
-      Array.from({ length: 9 }, (_, count) => [deliver(0, 1, {}), { count }] as const),
-      ['ann', 'bob'],
-    );
+    const counting = Array.from({ length: 9 }, (_, count) => [deliver(0, 1, {}), { count }] as const);
+    const chronicle = chronicleOf(counting, ['ann', 'bob']);
     assert.deepEqual(stepsOf(chronicle.evidence(['ann counts.'], 8)), [6, 7, 8]);
+    const timers = [...'abcdef'].map((value, node) => [on('timer', node), value] as const);
+    const all = chronicleOf(timers, [...'uvwxyz']);
+    for (const about of ['u v w x y z', 'a b c d e f'])
+      assert.deepEqual(stepsOf(all.evidence([about], 6)), [1, 2, 3, 4, 5]);
     assert.deepEqual(chronicleOf([[deliver(1, 0, 'hi')]], ['ann', 'bob']).evidence(['TypeError'], 1), [
       { step: 1, node: 1, text: 'Bob gets “message” from ann.' },
     ]);

@@ -48,11 +48,8 @@ describe('a comparison with a model', () => {
     assert.equal(await differenceOf(RIGHT), undefined);
   });
 
-  const [CREATED, BEGINS, RETURNS] = [
-    'counter = new Counter(store)',
-    'counter.add(1) begins.',
-    'counter.add(1) returns 1.',
-  ];
+  const CREATED = 'counter = new Counter(store)';
+  const [BEGINS, RETURNS] = ['counter.add(1) begins.', 'counter.add(1) returns 1.'];
   const crash = (why: string) => [CREATED, RETURNS, `The machine crashes and restarts. ${why}`, CREATED, RETURNS];
   const IN_MEMORY = counter('this.sum = (this.sum ?? 0) + n; return this.sum;');
   const RACY = counter(
@@ -68,10 +65,8 @@ describe('a comparison with a model', () => {
       const difference = await differenceOf(code, { calls: { add: options.calls['add']! } });
       const failure = difference?.failure;
       assert.ok(failure instanceof ExpectationError);
-      assert.deepEqual(
-        [failure.message, failure.expected, failure.actual, failure.at],
-        ['add() returns the sum of everything added so far, also after a crash.', '2', '1', 'Counter.add'],
-      );
+      const { message, expected, actual, at } = failure;
+      assert.deepEqual([message, expected, actual, at], [options.calls['add']!.rule, '2', '1', 'Counter.add']);
       assert.deepEqual(difference?.story, story);
     });
   }

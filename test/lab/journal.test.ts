@@ -20,22 +20,14 @@ describe('the story of a failure', () => {
       const events = [{ kind: 'crash', node, lost: [{ key: 'vote', isSyncing: false }] }] as const;
       journal.watch({ now, events, inspect: () => undefined, sent: () => 0 }, ['node 0', 'node 1', 'node 2']);
     };
-    crash(1, 5);
-    crash(2, 15);
-    crash(1, 20);
-    crash(1, 40);
+    for (const now of [5, 15, 20, 40]) crash(now === 15 ? 2 : 1, now);
     journal.note('Two votes.');
     journal.note('Node 1 votes again.', { node: 1, at: 30 });
     journal.note('Node 1 votes.', { node: 1, at: 10, value: 'vote 7' });
-    assert.deepEqual(journal.moments(), [
-      { node: 1, at: 10, value: 'vote 7', text: 'Node 1 votes.' },
-      { node: 1, at: 20, text: 'Node 1 crashes. "vote" was written, but not synced.' },
-      { node: 1, at: 30, text: 'Node 1 votes again.' },
-    ]);
-    assert.deepEqual(journal.tell(), {
-      steps: ['Node 1 votes.', 'Node 1 crashes. "vote" was written, but not synced.', 'Node 1 votes again.'],
-      isWhole: true,
-    });
+    const steps = ['Node 1 votes.', 'Node 1 crashes. "vote" was written, but not synced.', 'Node 1 votes again.'];
+    const [first, ...later] = steps.map((text, index) => ({ node: 1, at: 10 + 10 * index, text }));
+    assert.deepEqual(journal.moments(), [{ ...first, value: 'vote 7' }, ...later]);
+    assert.deepEqual(journal.tell(), { steps, isWhole: true });
   });
 
   it('has the order in which things happened, over two lives', () => {
@@ -99,10 +91,8 @@ describe('the story of a failure', () => {
     journal.crash([]);
     for (let serial = 1; serial <= 5_000; serial++) journal.callBack('send', [serial]);
     const { steps, isWhole } = journal.tell()!;
-    assert.deepEqual(
-      [...steps.slice(0, 3), steps.length, isWhole],
-      ['The machine crashes and restarts.', '(Some steps are left out.)', 'Your code calls send(4971).', 32, false],
-    );
+    const first = ['The machine crashes and restarts.', '(Some steps are left out.)', 'Your code calls send(4971).'];
+    assert.deepEqual([steps.slice(0, 3), steps.length, isWhole], [first, 32, false]);
   });
 
   it('tells repeated events once, and keeps its end if it is long', () => {
@@ -120,10 +110,8 @@ describe('the story of a failure', () => {
       short.pass(1_000);
       short.note('A client calls.');
     }
-    assert.deepEqual(short.tell(), {
-      steps: ['1 s passes.', 'A client calls.', 'These 2 things happen 50 times in a row.'],
-      isWhole: true,
-    });
+    const steps = ['1 s passes.', 'A client calls.', 'These 2 things happen 50 times in a row.'];
+    assert.deepEqual(short.tell(), { steps, isWhole: true });
   });
 
   it('is whole up to 30 sentences, which may stand for up to 3,999 events', () => {

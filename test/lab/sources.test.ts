@@ -37,21 +37,11 @@ describe('places in the learner’s files', () => {
 
   it('are found for exports and methods', async () => {
     const sources = await sourcesOf(TEXT);
-    const expected = {
-      Clock: [3, 23],
-      'Clock.tick': [5, 16],
-      'Clock.now': [6, 7],
-      'Clock.receive': [7, 3],
-      'Clock.absent': [3, 23],
-      compare: [9, 24],
-      order: [10, 14],
-      push: [1, 14],
-      absent: [1, 1],
-    };
-    for (const [name, [line, column]] of Object.entries(expected)) {
-      const file = name === 'push' ? 'queue.ts' : 'index.ts';
-      assert.deepEqual(sources.declarationOf(name), { file, line, column }, name);
-    }
+    const at = (name: string) => Object.values(sources.declarationOf(name)).join(':').replace('index.ts:', '');
+    const members = ['Clock.tick', 'Clock.now', 'Clock.receive', 'Clock.absent'];
+    assert.deepEqual(members.map(at), ['5:16', '6:7', '7:3', '3:23']);
+    assert.deepEqual(['Clock', 'compare', 'order'].map(at), ['3:23', '9:24', '10:14']);
+    assert.deepEqual(['push', 'absent'].map(at), ['queue.ts:1:14', '1:1']);
   });
 
   it('keep their line, and find their column again by the text there', async () => {
@@ -65,11 +55,18 @@ describe('places in the learner’s files', () => {
     assert.deepEqual(sources.refine({ ...elsewhere }), elsewhere);
   });
 
+  it('are at the nearest equal word, or else at the word before, or else at the start of the code', () => {
+    const column = (text: string, code: string, at: number) =>
+      new Sources([{ path: 'a', text }], [{ path: 'a', code }], 'a').refine({ file: 'a', line: 1, column: at }).column;
+    assert.deepEqual([column('x + x', '  x', 3), column('x + x', '   x', 4), column('xx', ' x', 2)], [1, 5, 2]);
+    assert.deepEqual([column('a.b', ' a.b', 4), column('1+a', 'a.b', 3), column('call(f)', 'f.call', 3)], [3, 3, 6]);
+    assert.deepEqual([column('  y', 'x', 1), column('a  b', 'a  b', 2)], [3, 2]);
+  });
+
   it('of imports are resolved only inside the exercise', () => {
     const modules = new Map(['index.ts', 'lib/a.ts', 'lib/index.ts', 'lib/b.js'].map((path) => [path, path]));
     const resolve = (from: string, specifier: string) => resolveImport(from, specifier, modules);
-    assert.equal(resolve('index.ts', './lib/a'), 'lib/a.ts');
-    assert.equal(resolve('index.ts', './lib/a.js'), 'lib/a.ts');
+    for (const specifier of ['./lib/a', './lib/a.js']) assert.equal(resolve('index.ts', specifier), 'lib/a.ts');
     assert.equal(resolve('index.ts', './lib'), 'lib/index.ts');
     assert.equal(resolve('lib/a.ts', '../lib/b'), 'lib/b.js');
     assert.equal(resolve('lib/a.ts', '../../index.ts'), 'index.ts');

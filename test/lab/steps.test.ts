@@ -43,28 +43,18 @@ const options = {
 describe('random steps', () => {
   it('are shrunk to the fewest and smallest that fail in the same way, and reported with their effects', async () => {
     const { t, printed } = await sandbox(FORGETFUL);
-    assert.throws(
-      () => t.steps(options),
-      ({ seed, cause }: SeededFailure) =>
-        seed === 1 && (cause as Error).message === 'After 3, the counter shows the sum.',
-    );
-    const steps = [
-      'counter = new Counter()',
-      'counter.add(1) returns 1.',
-      '3,601,001 ms pass.',
-      'counter.add(3) returns 3.',
-    ];
-    assert.deepEqual(t.journal.tell(), { steps, isWhole: true });
+    const message = 'After 3, the counter shows the sum.';
+    const isFirst = ({ seed, cause }: SeededFailure) => seed === 1 && (cause as Error).message === message;
+    assert.throws(() => t.steps(options), isFirst);
+    const after = ['counter.add(1) returns 1.', '3,601,001 ms pass.', 'counter.add(3) returns 3.'];
+    assert.deepEqual(t.journal.tell(), { steps: ['counter = new Counter()', ...after], isWhole: true });
     assert.deepEqual(printed, [[1], [3]], 'Only the run that is told prints.');
   });
 
   it('continue with other seeds as long as nothing fails', async () => {
     const { t } = await sandbox('export class Counter { total = 0; add(n) { return this.total += n; } }');
     const runs: (readonly Step[])[] = [];
-    const recording: typeof run = (world, steps, first) => {
-      runs.push(steps);
-      run(world, steps, first);
-    };
+    const recording: typeof run = (world, steps, first) => (runs.push(steps), run(world, steps, first));
     t.steps({ ...options, runs: 3, steps: 4, run: recording });
     assert.equal(runs.map(({ length }) => length).join(), '4,4,4');
     assert.equal(new Set(runs.flat().map(({ add }) => add)).size > 9, true);
@@ -82,18 +72,16 @@ describe('every run of a few steps', () => {
       run: (_, steps, setting) => void runs.push(`${setting ? 'on' : 'off'} ${steps.join('')}`),
     });
     const pairs = ['a', 'b', 'c'].flatMap((one) => ['a', 'b', 'c'].map((other) => one + other));
-    assert.deepEqual(
-      runs,
-      [['a', 'b', 'c'], pairs].flatMap((texts) => ['off', 'on'].flatMap((on) => texts.map((text) => `${on} ${text}`))),
-    );
+    const inBoth = (texts: string[]) => ['off', 'on'].flatMap((on) => texts.map((text) => `${on} ${text}`));
+    assert.deepEqual(runs, [['a', 'b', 'c'], pairs].flatMap(inBoth));
   });
 
   it('is refused if there are too many', async () => {
     const { t } = await sandbox('');
-    assert.throws(
-      () => t.steps({ every: 4, step: (random) => random.integer(50), run: () => undefined }),
-      new Misuse('There are more than 100000 runs of 3 steps: draw from fewer values, or take fewer steps.'),
-    );
+    const taking = (bound: number) => () => t.steps({ every: 4, step: (random) => random.integer(bound), run() {} });
+    const advice = 'draw from fewer values, or take fewer steps.';
+    assert.throws(taking(50), new Misuse(`There are more than 100000 runs of 3 steps: ${advice}`));
+    assert.throws(taking(100_001), new Misuse(`There are more than 100000 runs of 1 step: ${advice}`));
   });
 });
 
@@ -116,6 +104,7 @@ describe('choices', () => {
       assert.deepEqual(draw(new Choices(choices.made)), drawn);
     }
     assert.deepEqual(draw(new Choices([])), [0, 0, 5, false, true, false, 'a', 0]);
+    assert.deepEqual(draw(new Choices([250_000, 99, 9, 9, 9, 9, 9_999])), [0.25, 9, 7, true, true, false, 'c', 5_000]);
   });
 
   it('stay within their bounds, and reach them', () => {

@@ -1,22 +1,23 @@
 import assert from 'node:assert/strict';
-import { detailsOf, summaryOf } from '../../src/lab/story.ts';
+import { detailsOf, failsCheck, summaryOf } from '../../src/lab/story.ts';
 import type { CaseResult } from '../../src/lab/verdict.ts';
 
-const FAILURE: CaseResult = {
-  id: 'counts',
-  state: 'failed',
-  message: 'The sum survives a crash.',
-  expected: '3',
-  actual: '1',
-  location: { file: 'index.ts', line: 12, column: 3 },
-  durationMs: 1,
-};
+const TOLD = { message: 'The sum survives a crash.', expected: '3', actual: '1' };
+const location = { file: 'index.ts', line: 12, column: 3 };
+const FAILURE: CaseResult = { id: 'counts', state: 'failed', ...TOLD, location, durationMs: 1 };
 
 describe('a failure in words', () => {
   it('has the values on one line if they fit', () => {
     assert.equal(summaryOf(FAILURE), 'The sum survives a crash. Expected: 3. Actual: 1.');
     assert.equal(summaryOf({ ...FAILURE, actual: '{\n  sum: 1\n}' }), 'The sum survives a crash.');
+    for (const half of [{ expected: '1' }, { actual: '1' }])
+      assert.equal(summaryOf({ message: 'No.', ...half }), 'No.');
     assert.equal(summaryOf({ message: 'TypeError: x is not a function' }), 'TypeError: x is not a function');
+  });
+
+  it('comes from a check, unless the code has passed or thrown', () => {
+    const others = [{}, { state: 'passed' as const }, { stack: [] }, { message: 'TypeError: no' }];
+    assert.equal(others.map((other) => failsCheck({ ...FAILURE, ...other })).join(), 'true,false,false,false');
   });
 
   it('has all details, and says whether the story is complete', () => {

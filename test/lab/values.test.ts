@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
+import { show } from '../../src/lab/grading/failures.ts';
 import { plainOf } from '../../src/lab/grading/plain.ts';
 import { comparison } from '../../src/lab/grading/same.ts';
+import { shown } from '../../src/lab/grading/words.ts';
 import { recordWith } from '../../src/lab/languages/records.ts';
 
 describe("a learner's value", () => {
@@ -21,6 +23,18 @@ describe("a learner's value", () => {
     });
     const long = 'x'.repeat(130);
     assert.equal(plainOf(new Set([long])), `Set(1) { '${long}' }`);
+  });
+
+  it('is shortened in a story, and less so in a verdict', () => {
+    const nested = (depth: number): unknown => (depth === 0 ? 0 : [nested(depth - 1)]);
+    const omissions = (write: typeof show, ...values: unknown[]) =>
+      values.map((value) => /\[Array\]|\d+ more \w+|…/.exec(write(value))?.[0] ?? 'none').join(', ');
+    const zeros = (length: number) => new Array<number>(length).fill(0);
+    const text = (length: number) => ['x'.repeat(length)];
+    const wanted = 'none, [Array], 1 more item, 1 more character';
+    assert.equal(omissions(shown, nested(5), nested(6), zeros(21), text(101)), wanted);
+    assert.equal(omissions(show, nested(9), nested(10), zeros(51), text(1_001)), wanted);
+    assert.equal(omissions(shown, [...text(95), ...text(95)], [...text(95), ...text(96)]), 'none, …');
   });
 
   it('is named after the smallest type with its fields, unless two fit', () => {

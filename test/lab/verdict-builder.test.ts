@@ -17,4 +17,10 @@ describe('the verdict of a run that ends early', () => {
     ]);
     assert.deepEqual(heard, ['case-ended', 'case-started', 'case-ended', 'case-ended']);
   });
+
+  it('gives each case the reason why none could run', () => {
+    const told = { message: 'No.', location: { file: 'a', line: 2, column: 3 }, expected: '1', actual: '2' };
+    const { cases } = new VerdictBuilder(['a'], () => undefined).finish({ kind: 'not-repeatable', ...told });
+    assert.deepEqual(cases, [{ id: 'a', state: 'errored', ...told, durationMs: 0 }]);
+  });
 });

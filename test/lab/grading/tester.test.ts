@@ -119,6 +119,7 @@ describe('the tools of a test case', () => {
     for (const key of ['choices', 'length']) search({ walk: { choices: 1, [key]: -1 } }, whole(`walk.${key}`));
     for (const node of [-1, 0.5, 2])
       search({ bounds: { crashable: [node] } }, `The options of a search name node ${node}; there are nodes 0 to 1.`);
+    search({ bounds: { crashes: -1 } }, whole('crashes'));
     search({ walk: { choices: 1, faults: -0.1 } }, 'walk.faults is a number from 0 to 1, not -0.1.');
     const [NONE, walk] = ['nothing was found.', { choices: 4, faults: 1 }];
     search({ breadthFirst: { states: 9 }, walk }, `true 2 All 3 states within the bounds were searched: ${NONE}`);

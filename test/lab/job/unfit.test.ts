@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
+import { SeededFailure } from '../../../src/lab/grading/failures.ts';
 import type { RunContext } from '../../../src/lab/job/run-context.ts';
 import { unfitAfter } from '../../../src/lab/job/unfit.ts';
 import { ProgramEnded } from '../../../src/lab/realm/program-runtime.ts';
@@ -8,7 +9,7 @@ import type { Realm } from '../../../src/lab/realm/realm.ts';
 describe('a case that runs out of time', () => {
   afterEach(() => mock.restoreAll());
 
-  it('blames a call that took more than a quarter of it, or else printing or the machine', async () => {
+  it('blames a call that took more than a quarter of it, or else printing or the machine, unless it has crashed', async () => {
     mock.method(performance, 'now', () => 3_000);
     const context = {
       job: { seconds: 8, language: null, onSlowMachine: 'wait' },
@@ -30,6 +31,16 @@ describe('a case that runs out of time', () => {
       const realm = { stopped: { entered: 'A.f', begun: 1_000, ...stopped } } as Realm;
       const { outcome } = await unfitAfter(new ProgramEnded(), realm, context);
       assert.deepEqual(outcome, { kind: 'timed-out', message, location: 'A.f', ...hangs });
+    }
+    context.sandbox.isInterrupted = async () => false;
+    for (const [entered, said, message] of [
+      [undefined, '', 'Your program ended before any case ran.'],
+      [undefined, 'Gone.', 'Gone.'],
+      ['A.f', '', 'Your program ended while A.f was running.'],
+      ['A.f', 'Gone.', 'Gone.'],
+    ]) {
+      const { outcome } = await unfitAfter(new SeededFailure(1, new ProgramEnded(said)), { entered } as Realm, context);
+      assert.deepEqual(outcome, { kind: 'crashed', message, ...(entered && { method: entered, location: entered }) });
     }
   });
 });

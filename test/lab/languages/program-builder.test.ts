@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { go, java, type Language } from '../../../src/lab/languages/language.ts';
+import { go, java, python, type Language } from '../../../src/lab/languages/language.ts';
 import { ProgramBuilder } from '../../../src/lab/languages/program-builder.ts';
 import type { ProgramCommand } from '../../../src/lab/messages.ts';
 
@@ -26,6 +27,20 @@ describe('the folder with built programs', () => {
     await build('a');
     for (const command of class_) await programBuilder.release(command);
     assert.equal(kept(), 'afghijkl');
+  });
+
+  it("fills in a language's command, and passes on only what toolchains need of the environment", async () => {
+    const names = `PATH HOME USERPROFILE LOCALAPPDATA SystemRoot TEMP TMP TMPDIR JAVA_HOME GOROOT GOCACHE GOTMPDIR GOENV
+      XDG_CACHE_HOME XDG_CONFIG_HOME APPDATA`.split(/\s+/);
+    const [{ env }, passed] = [process, Object.fromEntries(names.map((name) => [name, tmpdir()]))];
+    process.env = { ...passed, EDITOR: 'vi' };
+    const own = { ...text, run: ['{tool}', '-m{memory}'], env: { ...go.env, ...python.env } };
+    const built = await programBuilder.build(own, [], { memory: 7, tool: 'x' }).finally(() => (process.env = env));
+    assert.ok(built.kind === 'built');
+    const inGo = { GO111MODULE: 'off', GOFLAGS: '', GOMAXPROCS: '2', GOMEMLIMIT: '7MiB' };
+    const inPython = { PYTHONHASHSEED: '0', PYTHONDONTWRITEBYTECODE: '1', PYTHONUTF8: '1', TZ: 'UTC' };
+    assert.deepEqual(built.command.env, { ...passed, ...inGo, ...inPython, PYTHONPATH: path.join('/', 'text') });
+    assert.deepEqual([built.command.file, built.command.args], ['x', ['-m7']]);
   });
 
   const complaint = async (language: Language, code: string): Promise<string> => {
@@ -61,15 +76,12 @@ describe('the folder with built programs', () => {
   it("accepts the copies of a language's own files beside a solution", async () => {
     const folder = inProject('src/lab/languages');
     const { build: _, toolchain: __, ...uncompiled } = go;
-    const own = await Promise.all(
-      (go.support ?? []).map(async (name) => ({
-        path: name,
-        text: await readFile(path.join(folder, 'go', name), 'utf8'),
-      })),
-    );
+    const read = async (name: string) => ({ path: name, text: await readFile(path.join(folder, 'go', name), 'utf8') });
+    const own = await Promise.all(go.support!.map(read));
     const shop = new ProgramBuilder(folder);
     const built = await shop.build(uncompiled, [{ path: 'solution.go', text: 'package main\n' }, ...own]);
     await shop.dispose();
     assert.equal(built.kind, 'built', JSON.stringify(built));
+    assert.deepEqual(await shop.build(uncompiled, []), { kind: 'unable', message: 'The build was stopped.' });
   });
 });

@@ -12,7 +12,17 @@ describe('wording in Python', () => {
       'store = new Store(null, () => …)': 'store = Store(None, …)',
       'store.handOff(true) returns false.': 'store.hand_off(True) returns False.',
       '{ isDone: true, messageId: undefined }': "{'isDone': True, 'messageId': None}",
-      '[ true, false ]': '[True, False]',
+      '[ true, false, NaN, -Infinity, Infinity ]': '[True, False, nan, -inf, inf]',
+      "[ 'a\\n'... 3 more characters, Set(2) { 1, 2 }, { term } ]": "['a\\n…', {1, 2}, {term}]",
+      [`[\n[ '${'x'.repeat(76)}' ], 1 ]`]: `[\n  ['${'x'.repeat(76)}'],\n  1\n]`,
+      'may be maps, an array, an empty array. A Map keeps': 'may be dicts, a list, an empty list. A dict keeps',
+      'It returned true, thrown; throws or rejects': 'It returned `True`, raised; raises an exception',
+      '`this.#f()`, this.#a, Promise.race': '`await self._f()`, self._a, asyncio.wait()',
+      'Look with `console.log`, or console.log': 'Look, or print',
+      '`sleep` from `"dsim"` and `Date.now()`': '`sleep()` and `now()` from `dsim`',
+      'It returns a promise, which is rejected if': 'It raises `RemoteError` if',
+      'performance.now(), Math.random(), `f()` rejects':
+        'time.monotonic(), random.random(), `f()` raises `RemoteError`',
       'store.handOff() throws Error: the new store is true to its word':
         'store.hand_off() raises Error: the new store is true to its word',
     }))
@@ -85,9 +95,31 @@ describe('wording in Go', () => {
         'The tests add servers to a `NewRing(3)` with `Add(server)`, and ask OwnersOf().',
       '`await context.store.sync()` waits.': '`context.Store.Sync()` waits.',
       '`send()` rejects when there is no answer.': '`send()` returns an error when there is no answer.',
+      'store.get(key), store.set(), await store.sync()': 'store.Get(key, &value), store.Set(), store.Sync()',
+      'context.send(), context.peers, context.random()': 'context.Send(), context.Peers, context.Random()',
+      'an array, an empty array, outside of the class': 'a slice, an empty slice, outside of the struct',
+      'Your class returns its result or throws its error': 'Your code returns its result and its error',
+      'or throws the error, throws or rejects, Both reject': 'or the error, returns an error, Both return an error',
+      '"await sleep(…)" from "dsim", `sleep` from `dsim`': 'Sleep(…), `Sleep()`',
+      '[ Infinity, -Infinity, Set(2) { 1, 2 } ], { add: a }': '[+Inf -Inf [1 2]], map[add:a]',
+      'may also throw before it returns a promise': 'may also fail right away',
       'add() throws undefined': 'Add() fails with nil',
       'ring.add(1) returns 2.': 'ring.Add(1) returns 2.',
     }))
       assert.equal(say(typescript), inGo);
+  });
+});
+
+describe('wording in Java', () => {
+  it('has its calls, collections and exceptions', () => {
+    for (const [typescript, inJava] of Object.entries({
+      'context.id, store.get(key), `Store`': 'context.id(), store.get(key, type), `Dsim.Store`',
+      'A Map keeps an array, a sorted array': 'A LinkedHashMap keeps a list, a sorted list',
+      'throws or rejects, so it rejects, has to reject': 'throws, so it throws, has to throw',
+      'Both reject, `f()` rejects': 'Both throw a `Dsim.RemoteError`, `f()` throws a `Dsim.RemoteError`',
+      '"await sleep(…)" from "dsim", `sleep` from `dsim`': 'Dsim.sleep(…), `Dsim.sleep()`',
+      'you await f(), you await, console.log': 'you wait for f(), you wait, System.out.println',
+    }))
+      assert.equal(wordingOf(java, [])(typescript), inJava);
   });
 });
