@@ -6,23 +6,13 @@ import { SearchIndex } from '../../src/course/search.ts';
 import { createPool } from '../../src/running/worker-pool.ts';
 
 const script = scenarioWorker();
+const FENCING = { kind: 'lesson', packId: 'core', topicId: 'leases', itemId: 'fencing', title: 'Fencing' } as const;
 
 export const means: Means = {
   pool: (scenes, size) => createPool({ script, scenes, size }),
   threads: 2,
   linkBase: 'vscode://publisher.name',
-  course: () =>
-    SearchIndex.of([
-      {
-        kind: 'lesson',
-        packId: 'core',
-        topicId: 'leases',
-        itemId: 'fencing',
-        title: 'Fencing',
-        topic: 'Locks',
-        text: 'The resource rejects old tokens.',
-      },
-    ]),
+  course: () => SearchIndex.of([{ ...FENCING, topic: 'Locks', text: 'The resource rejects old tokens.' }]),
 };
 
 export function call(

@@ -17,6 +17,7 @@ at 100ms { c1 does "work" }
 finally "The work is done.": store has value = 1
 never: lock has lent-token = 1`;
 
+const TYPES = [...simulations.keys()].join(', ');
 const LINK = /vscode:\/\/publisher\.name\/run\?(\S+)$/;
 
 /** The text without its link, and the run that the link opens. */
@@ -93,6 +94,10 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
 
   it('say how to correct a mistake', async () => {
     const scenario = 'scenario "A"\nsystem lease { client 3 }\nat 1 { heal }';
+    assert.match(
+      await textOf('dsim_run_scenario', { scenario: 'scenario "A"\n}' }),
+      /\n2:1: [^:]*\nMend .*_simulation lists/,
+    );
     assert.deepEqual(await call('dsim_run_scenario', { scenario }), {
       isError: true,
       text: `The scenario has mistakes (line:column):
@@ -103,30 +108,38 @@ Mend them, and call the tool again. dsim_describe_simulation with "lease" lists 
   });
 
   it('name the limit that an input exceeds', async () => {
-    const refused = async (name: string, input: unknown) => {
-      const { text, isError } = await call(name, input);
-      return isError ? text : assert.fail(text);
-    };
-    const told = [
-      await refused('dsim_run_scenario', { scenario: 'scenario "A" system lease seeds 1..501' }),
-      await refused('dsim_run_scenario', { scenario: ' '.repeat(20_001) }),
-      await refused('dsim_find_failing_run', { scenario: WORK, seeds: 2_001 }),
-      await refused('dsim_judge_history', { history: ' '.repeat(1_000_001) }),
-      await refused('dsim_find_failing_run', { scenario: `${WORK} sweep pieces 1, 2` }),
-      await refused('dsim_describe_simulation', { simulation: 'rift' }),
-      await refused('dsim_search_course', 7),
-      await refused('dsim_search_course', { query: ' ' }),
-    ];
-    assert.deepEqual(told, [
-      'These would be 501 runs, and a call may take 500. Write fewer seeds, such as "seeds 1..20", or fewer values to sweep.',
-      'scenario: A scenario may have 20,000 characters. Shorten it.',
-      'seeds: It is at most 2,000.',
-      'history: A history may have 1,000,000 characters here. For a longer one, the user can run "dsim check-history FILE".',
-      'A search takes one system. Leave out "sweep", and set the parameter.',
-      `There is no simulation "rift". There are ${[...simulations.keys()].join(', ')}.`,
-      'Invalid type: Expected Object but received 7',
-      'query: Say what to look for, such as "fencing token".',
-    ]);
+    const lease = (runs: number) => `scenario "A" system lease seeds 1..${runs}`;
+    const pool = () => assert.fail('It is accepted.');
+    for (const [name, input, text] of [
+      ['run_scenario', { scenario: lease(500).padEnd(20_000) }, 'It is accepted.'],
+      [
+        'run_scenario',
+        { scenario: lease(501) },
+        'These would be 501 runs, and a call may take 500. Write fewer seeds, such as "seeds 1..20", or fewer values to sweep.',
+      ],
+      [
+        'run_scenario',
+        { scenario: ' '.repeat(20_001) },
+        'scenario: A scenario may have 20,000 characters. Shorten it.',
+      ],
+      ['find_failing_run', { scenario: WORK, seeds: 2_001 }, 'seeds: It is at most 2,000.'],
+      ['find_failing_run', { scenario: WORK, seeds: 0.5 }, 'seeds: It is a whole number.\nseeds: It is at least 1.'],
+      [
+        'judge_history',
+        { history: ' '.repeat(1_000_001) },
+        'history: A history may have 1,000,000 characters here. For a longer one, the user can run "dsim check-history FILE".',
+      ],
+      [
+        'find_failing_run',
+        { scenario: `${WORK} sweep pieces 1, 2` },
+        'A search takes one system. Leave out "sweep", and set the parameter.',
+      ],
+      ['describe_simulation', { simulation: 'rift' }, `There is no simulation "rift". There are ${TYPES}.`],
+      ['search_course', 7, 'Invalid type: Expected Object but received 7'],
+      ['search_course', { query: ' ' }, 'query: Say what to look for, such as "fencing token".'],
+      ['search_course', { query: 'a'.repeat(201) }, 'query: A query may have 200 characters. Use a few words.'],
+    ] as const)
+      assert.deepEqual(await call(`dsim_${name}`, input, undefined, { pool }), { text, isError: true });
   });
 
   it('find a run that breaks a claim, and report the shortest one', async () => {
@@ -170,6 +183,7 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
       at 100ms { producer does "order A" }
       never "Nobody crashes.": crash happens`;
     const { text } = await call('dsim_run_scenario', { scenario });
+    assert.match(text, /^"Twice" \(messaging\) ran once with seed 1, .*\n1 of them does not go/);
     assert.match(text, /\nAlso:\n- With seed 1 the property handled-once is violated: /);
     assert.doesNotMatch(text, /held in every run: .*Handled once/);
     assert.match(await textOf('dsim_find_failing_run', { scenario, seeds: 5 }), /^No run of "Twice" fails: its /);

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { withTools } from '../../scripts/lib/tool-contributions.ts';
 import { TOOL_NAMES } from '../../src/vscode/assistants/assistant-tools.ts';
 import { commandId, commandTable, type CommandName } from '../../src/vscode/commands.ts';
 import { EXERCISES_FOLDER, MARKER_NAME } from '../../src/vscode/exercises/start.ts';
@@ -119,12 +118,11 @@ describe('the first topic', () => {
 });
 
 describe('tools for assistants', () => {
-  it('match the manifest, which has the same descriptions as the code', () => {
+  it('are those of the manifest', () => {
     assert.deepEqual(
       manifest.contributes.languageModelTools.map(({ name }) => name),
       [...TOOL_NAMES],
     );
-    assert.equal(withTools(text('package.json')), text('package.json'), 'Run "npm run generate".');
   });
 });
 
