@@ -123,9 +123,7 @@ describe('QuickJS in a worker', () => {
         constructor(private store) {}
         f(name) { return this[name](); }
         derived() { throw new Conflict('no'); }
-        lines() { return this.delete('→→', {
-          size: String(1),
-        }); }
+        lines() { return this.delete('→→', { size: String(1) }); }
         delete() { return this.#open(...[1]); }
         #open() { return helpers.open?.(); }
         lost() { Promise.reject(new Error('lost')); return 1; }

@@ -305,9 +305,7 @@ finally: users has errors < 1% and db is keeping-up`,
     );
     yield* terminal.runs(
       'grade counter class --csv grades.csv --json grades.json --junit grades.xml --feedback pages',
-      {
-        isShown: (file) => !file.endsWith('.html') || file.includes('Ben'),
-      },
+      { isShown: (file) => !file.endsWith('.html') || file.includes('Ben') },
     );
     terminal.disk.write({ 'class/Dora/index.ts': counter('this.value += 1;', 1) });
     yield '\nDora hands in again.';

@@ -271,10 +271,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     );
     yield* editor.runs('mockInterview', 'Design a shop');
     yield* waitsFor(editor, 'converse', { model: 'stand-in', level: 'senior' });
-    yield* waitsFor(editor, 'say', {
-      text: 'First I ask who buys there.\n2 TB / 1 TB = 20.',
-      sketch: SHOP,
-    });
+    yield* waitsFor(editor, 'say', { text: 'First I ask who buys there.\n2 TB / 1 TB = 20.', sketch: SHOP });
     yield* waitsFor(editor, 'say', { text: '', sketch: '' });
     yield* editor.reloads();
     yield* waitsFor(editor, 'say', { text: 'I would add more servers behind it.', sketch: '' });
@@ -412,10 +409,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.asks(
       'exportRun',
       { format: 'run', from: 1, to: 1 },
-      {
-        answers: ['workspace/saved.dsim-run.json', 'Open File'],
-        isOver: () => editor.says('editor:'),
-      },
+      { answers: ['workspace/saved.dsim-run.json', 'Open File'], isOver: () => editor.says('editor:') },
     );
     yield* editor.closes();
     yield* editor.runs('openRun', 'workspace/typo.dsim');

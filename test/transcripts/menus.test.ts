@@ -210,10 +210,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.asks(
       'compare',
       {},
-      {
-        answers: ['Bigger'],
-        isOver: ({ comparison }: DesignState) => comparison !== null,
-      },
+      { answers: ['Bigger'], isOver: ({ comparison }: DesignState) => comparison !== null },
     );
     const { comparison } = await editor.waitsUntil<DesignState>(() => true);
     const row = comparison?.rows.findIndex(({ cells }) => cells[1]?.hasRun);

@@ -60,10 +60,7 @@ transcripts(
   './simulations',
   [...simulations.keys(), 'design'],
   (type) => withoutRepeats(playSimulation(type)),
-  (type) => ({
-    simulations: [type],
-    topic: FAILING[type]?.split('/')[0],
-  }),
+  (type) => ({ simulations: [type], topic: FAILING[type]?.split('/')[0] }),
 );
 
 /** Has a part of every behavior, and a timeout that is too short for its payments. */

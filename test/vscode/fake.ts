@@ -254,10 +254,7 @@ export function fakeModel(
 }
 
 /** For an interviewer who only talks. */
-export const noExperiments = {
-  tools: async () => [],
-  carryOut: async () => ({ text: '', isRun: false }),
-};
+export const noExperiments = { tools: async () => [], carryOut: async () => ({ text: '', isRun: false }) };
 
 type EventName = Extract<
   keyof (VsCode['window'] & VsCode['workspace'] & VsCode['extensions'] & VsCode['lm']),

@@ -76,12 +76,7 @@ describe('a database at 70% load that is slow for three seconds', () => {
 describe('a cache', () => {
   const cached = (users: Some, cache: Some, db: Some): Design =>
     design(
-      {
-        users: ['users', users],
-        api: ['service', { blocking: false }],
-        cache: ['cache', cache],
-        db: ['database', db],
-      },
+      { users: ['users', users], api: ['service', { blocking: false }], cache: ['cache', cache], db: ['database', db] },
       'users -> api -> cache, api -> db',
       { requests: [READ] },
     );
@@ -269,9 +264,7 @@ describe("one's own write", () => {
         design(
           { users: 'users', api: 'service', db: ['database', { replicas: 2, replicaReads }] },
           'users -> api -> db',
-          {
-            goals,
-          },
+          { goals },
         ),
         3,
       ).missed;

@@ -4,10 +4,7 @@ import type { Locator } from 'playwright-core';
 import { isFocused } from '../keyboard.ts';
 import { simulationPanels, type Panel } from './panel.ts';
 
-const WAYS = {
-  mouse: (control: Locator) => control.click(),
-  keyboard: (control: Locator) => control.press('Enter'),
-};
+const WAYS = { mouse: (control: Locator) => control.click(), keyboard: (control: Locator) => control.press('Enter') };
 
 /** Buttons to use one after the other, and something visible that each of them changes. */
 type Sequence = readonly [buttons: readonly (string | RegExp)[], seen: (panel: Panel) => Promise<unknown>];

@@ -12,19 +12,9 @@ import {
   CRDT_SET,
   MAJORITY,
   QUORUM,
-  type StoreKind,
 } from '../../../../src/engine/protocols/replicated-store/stores.ts';
 import { hunt } from './campaign.ts';
 import { making, planted } from '../trials.ts';
-
-class ReturnsWhatFewHave extends MajorityReplica {
-  protected override mayReturn(): boolean {
-    return true;
-  }
-}
-
-/** Before a read returns a value, it should store it on a majority of the replicas. */
-export const NO_WRITE_BACK: StoreKind = { ...MAJORITY, replica: making(ReturnsWhatFewHave) };
 
 /** Any two majorities share a replica, but two halves may not. */
 class CountsHalfAsMajority extends MajorityReplica {
