@@ -1,4 +1,5 @@
 import { registerHooks } from 'node:module';
+import type * as original from '../../../src/vscode/scenario/client.ts';
 import { Calls } from '../calls.ts';
 import { createFake } from '../fake.ts';
 
@@ -10,7 +11,9 @@ describe("the editor's side of the language server", () => {
     const hooks = registerHooks({
       resolve: (name, context, next) => next(name === './connection.ts' ? url : name, context),
     });
-    const { startClient } = await import('../../../src/vscode/scenario/client.ts').finally(() => hooks.deregister());
+    // Another test may have failed to load it with the real connection, which Node remembers.
+    const apart = `${import.meta.resolve('../../../src/vscode/scenario/client.ts')}?apart`;
+    const { startClient } = (await import(apart).finally(() => hooks.deregister())) as typeof original;
     const listeners: ((params: object) => unknown)[] = [];
     const listen = (...args: unknown[]) => (listeners.push(args.at(-1) as never), calls.to('listener'));
     let options!: { documentSelector: []; outputChannel: Console; middleware: Record<string, Calls['note']> };
