@@ -82,6 +82,7 @@ async function play({ steps, outdated }: Plan): Promise<Outcome> {
   let hasPassed = true;
   for (const step of steps) hasPassed &&= await passes(step);
   clearInterval(watch);
+  allow(Infinity);
   await setImmediate();
   return { hasPassed, isTidy: !hasBrowser && process.getActiveResourcesInfo().length <= before };
 }

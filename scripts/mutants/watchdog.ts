@@ -1,18 +1,27 @@
-/** Ends this process in an endless loop. The limit is on processor time, so a busy machine changes no result. */
+/** Ends this process when its main thread can't do that: in an endless loop, or in a blocking wait. */
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
 
-const deadline = (
-  isMainThread ? new Float64Array(new SharedArrayBuffer(8)).fill(Infinity) : workerData
-) as Float64Array;
+/** A blocked thread uses no processor time. This is long enough for a busy machine. */
+const LONGEST_MS = 180_000;
+
+/** In processor time, and by the clock. */
+const deadlines = isMainThread
+  ? new Float64Array(new SharedArrayBuffer(16)).fill(Infinity)
+  : (workerData as Float64Array);
 
 function spent(): number {
   const { user, system } = process.cpuUsage();
   return (user + system) / 1e6;
 }
 
+/** @param seconds of processor time, so that a busy machine changes no result */
 export function allow(seconds: number): void {
-  deadline[0] = spent() + seconds;
+  deadlines.set([spent() + seconds, Date.now() + Math.max(LONGEST_MS, 5_000 * seconds)]);
 }
 
-if (isMainThread) new Worker(import.meta.filename, { workerData: deadline }).unref();
-else setInterval(() => spent() > deadline[0]! && process.kill(process.pid, 'SIGKILL'), 200);
+function watch(): void {
+  if (spent() > deadlines[0]! || Date.now() > deadlines[1]!) process.kill(process.pid, 'SIGKILL');
+}
+
+if (isMainThread) new Worker(import.meta.filename, { workerData: deadlines }).unref();
+else setInterval(watch, 200);
