@@ -66,15 +66,6 @@ describe('grading', () => {
     assert.equal(document.isDirty, false);
   });
 
-  it('reads files in UTF-16 as well', async () => {
-    const parts = await extensionParts();
-    await vscode.commands.executeCommand('workbench.action.closeAllEditors');
-    await vscode.workspace.fs.writeFile(entry(), Buffer.from(`\uFEFF${SOLUTION}`, 'utf16le'));
-    const { results } = await gradeFolder(parts, folder());
-    assert.equal(results.get('negative')?.state, 'passed');
-    await write(entry(), SOLUTION);
-  });
-
   it("shows the learner's output, with carriage returns", async () => {
     const parts = await extensionParts();
     await type(
@@ -228,6 +219,16 @@ describe('grading', () => {
     assert.match(editor?.document.uri.path ?? '', /\/exercises\/double\/solution\/index\.ts$/);
     await vscode.commands.executeCommand('type', { text: 'x' });
     assert.equal(editor?.document.isDirty, false);
+  });
+
+  // Last, because an edit right after a write on the disk is in conflict with it, and can't be saved any more.
+  it('reads files in UTF-16 as well', async () => {
+    const parts = await extensionParts();
+    await vscode.commands.executeCommand('workbench.action.closeAllEditors');
+    await vscode.workspace.fs.writeFile(entry(), Buffer.from(`\uFEFF${SOLUTION}`, 'utf16le'));
+    const { results } = await gradeFolder(parts, folder());
+    assert.equal(results.get('negative')?.state, 'passed');
+    await write(entry(), SOLUTION);
   });
 });
 
