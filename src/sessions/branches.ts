@@ -7,6 +7,7 @@ import type { SimulationDefinition, Values } from '../simulations/kit/definition
 import { valuesOf } from '../simulations/parameters.ts';
 import type { SavedSession } from '../simulations/saved.ts';
 import { buildSystem } from '../simulations/system.ts';
+import { ChartMemory } from './chart-past.ts';
 import { checkCommand, commandsIn } from './commands.ts';
 import type { Builder } from './prevention/counterfactuals.ts';
 import type { Runner } from './runner.ts';
@@ -21,6 +22,7 @@ export interface Branch extends Readonly<Origin> {
   readonly values: Values;
   system: System<unknown>;
   run: Run<unknown>;
+  readonly charts: ChartMemory;
   /** The number of steps when the branch was saved. It is repeated that far when it is next shown. */
   readonly reach: number;
 }
@@ -94,7 +96,10 @@ export class Branches {
     const run = rebuilt ? this.newRun(rebuilt, current.values, forked.schedule) : forked;
     run.advanceTo(step + 1);
     if (step === current.run.steps) Object.assign(current, { run, system });
-    else this.push({ parent: this.shown, forkStep: step, label, values: current.values, system, run, reach: 0 });
+    else {
+      const charts = current.charts.forkedAt(step);
+      this.push({ parent: this.shown, forkStep: step, label, values: current.values, system, run, charts, reach: 0 });
+    }
   }
 
   /** Runs the current system with a schedule that the learner has arranged. */
@@ -145,7 +150,14 @@ export class Branches {
   }
 
   private branch(origin: Origin, values: Values, schedule: Schedule, system: System<unknown>): Branch {
-    return { ...origin, values, system, run: this.newRun(system, values, schedule), reach: 0 };
+    return {
+      ...origin,
+      values,
+      system,
+      run: this.newRun(system, values, schedule),
+      charts: new ChartMemory(),
+      reach: 0,
+    };
   }
 
   private build(values: Values): System<unknown> {

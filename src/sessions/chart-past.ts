@@ -3,9 +3,8 @@
  * crashes forgets that. But the chart is the observer's, who doesn't.
  */
 import type { SeriesView } from '../contract/elements.ts';
-import type { Run } from '../engine/sim/run.ts';
 import type { Micros } from '../engine/sim/time.ts';
-import { EVENT_CODES, emptyRow } from '../engine/sim/trace.ts';
+import { EVENT_CODES, emptyRow, type TraceView } from '../engine/sim/trace.ts';
 import { thinned } from '../simulations/kit/series.ts';
 
 /** A line as it was when a crash took its data. */
@@ -17,33 +16,34 @@ interface Kept {
 /** All lines that the run had at a crash, by their keys. Null for those that no crash has touched. */
 type Past = ReadonlyMap<string, Kept | null>;
 
-/** The crashes in the first steps of a run. Steps that have happened never change. */
-interface Crashes {
-  steps: number;
-  readonly pasts: { readonly step: number; readonly past: Past }[];
-}
-
 /** Some charts are drawn from disks. */
 const FORGETTING = new Set<number>([EVENT_CODES.crash, EVENT_CODES['lose-disk'], EVENT_CODES['corrupt-disk']]);
 
-const known = new WeakMap<Run<unknown>, Crashes>();
+/** What the charts of one run remember. Each crash is looked at once, because steps that have happened never change. */
+export class ChartMemory {
+  private steps = 0;
+  private crashes: { readonly step: number; readonly past: Past }[] = [];
 
-/**
- * What the charts have to remember at a step.
- * @param seriesAt the lines that the simulation itself draws after a step. It may move the run's cursor
- */
-export function pastOfCharts(run: Run<unknown>, step: number, seriesAt: (step: number) => readonly SeriesView[]): Past {
-  const crashes = known.get(run) ?? { steps: 0, pasts: [] };
-  known.set(run, crashes);
-  const row = emptyRow();
-  for (; crashes.steps < step; crashes.steps++) {
-    const next = crashes.steps + 1;
-    run.trace.read(run.trace.firstEvent(next), row);
-    if (!FORGETTING.has(row.code)) continue;
-    const past = crashes.pasts.at(-1)?.past ?? new Map();
-    crashes.pasts.push({ step: next, past: afterCrash(past, seriesAt(next - 1), seriesAt(next), row.time) });
+  /** @param seriesAt the lines that the simulation itself draws after a step. It may move the run's cursor */
+  at(trace: TraceView, step: number, seriesAt: (step: number) => readonly SeriesView[]): Past {
+    const row = emptyRow();
+    for (; this.steps < step; this.steps++) {
+      const next = this.steps + 1;
+      trace.read(trace.firstEvent(next), row);
+      if (!FORGETTING.has(row.code)) continue;
+      const past = this.crashes.at(-1)?.past ?? new Map();
+      this.crashes.push({ step: next, past: afterCrash(past, seriesAt(next - 1), seriesAt(next), row.time) });
+    }
+    return this.crashes.findLast((crash) => crash.step <= step)?.past ?? new Map();
   }
-  return crashes.pasts.findLast((each) => each.step <= step)?.past ?? new Map();
+
+  /** The memory of a run that is the same as this one up to a step. */
+  forkedAt(step: number): ChartMemory {
+    const fork = new ChartMemory();
+    fork.steps = Math.min(step, this.steps);
+    fork.crashes = this.crashes.filter((crash) => crash.step <= step);
+    return fork;
+  }
 }
 
 /** Lines keep their order, even while some have no data. */

@@ -19,10 +19,10 @@ export function sessionViewer(
   const choices = eventChoices(definition.vocabulary.events);
   return () => {
     const { position, nextTime, isCutShort } = cursor;
-    const { system, values, run } = branches.current;
+    const { current } = branches;
     const quietUntil = nextTime === Infinity ? position.time : undefined;
     return {
-      ...describeRun(definition, values, system, run, position.step, cursor.told, quietUntil),
+      ...describeRun(definition, current, position.step, cursor.told, quietUntil),
       guide: [],
       scene: null,
       notebook: { answers: {}, predictions: {}, bookmarks: [] },
@@ -31,7 +31,7 @@ export function sessionViewer(
       ownCode: definition.rebuild !== undefined,
       predicts: definition.predict !== undefined,
       eventChoices: choices,
-      parameters: viewParameters(definition.parameters, values),
+      parameters: viewParameters(definition.parameters, current.values),
       bounds: definition.search ? viewParameters(definition.search.bounds, bounds ?? {}) : null,
       search: null,
       exploration: null,

@@ -16,17 +16,11 @@ import type { Run } from '../engine/sim/run.ts';
 import type { Micros } from '../engine/sim/time.ts';
 import type { System } from '../engine/sim/system.ts';
 import { isOfMessage, type Envelope, type EventId, type TraceEvent, type TraceView } from '../engine/sim/trace.ts';
-import type {
-  Field,
-  NameOf,
-  NodeDescription,
-  RunMoment,
-  SimulationDefinition,
-  Values,
-} from '../simulations/kit/definition.ts';
+import type { Field, NameOf, NodeDescription, RunMoment, SimulationDefinition } from '../simulations/kit/definition.ts';
 import { NOT_STARTED } from '../simulations/kit/fields.ts';
 import { formatTime } from '../simulations/kit/format.ts';
-import { pastOfCharts, withPast } from './chart-past.ts';
+import type { Branch } from './branches.ts';
+import { withPast } from './chart-past.ts';
 import { narrateFault } from './faults.ts';
 import { messagesInFlight, messagesLost } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
@@ -58,9 +52,7 @@ type RunView = Pick<
  */
 export function describeRun(
   definition: SimulationDefinition<unknown>,
-  values: Values,
-  system: System<unknown>,
-  run: Run<unknown>,
+  { values, system, run, charts }: Branch,
   step: number,
   told: readonly Command[],
   quietUntil?: Micros,
@@ -71,7 +63,7 @@ export function describeRun(
     ...NO_ELEMENTS,
     ...definition.elements?.({ simulator: run.at(at), values, nameOf, trace, step: at }),
   });
-  const past = definition.elements && pastOfCharts(run, step, (at) => elementsAt(at).series);
+  const past = definition.elements && charts.at(trace, step, (at) => elementsAt(at).series);
   // To most simulations, a node that hasn't started looks like one that is down.
   const describeNode = (node: Node<unknown>): NodeDescription => ({
     ...definition.describeNode(node, nameOf),

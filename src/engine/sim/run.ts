@@ -160,13 +160,15 @@ export class Run<Message> {
     const fork = new Run({ ...this.options, schedule });
     fork.inherit(this, this.markBefore(step));
     fork.advanceTo(step);
+    // People often act several times in a row, and each action would repeat the same steps again.
+    fork.mark();
     return fork;
   }
 
   /** Copies another run's past up to a checkpoint. */
   private inherit(origin: Run<Message>, mark: Mark<Message> | undefined): void {
     if (!mark) return;
-    this.marks = origin.marks.filter(({ step }) => step <= mark.step);
+    this.marks = origin.marks.filter(({ step }) => step <= mark.step && step % origin.interval === 0);
     this.interval = origin.interval;
     this.recorded.copyFrom(origin.recorded, mark.step);
     this.head.restore(mark.checkpoint);
