@@ -34,7 +34,8 @@ export function standardError(values: readonly number[]): number {
 }
 
 export function ascending(values: readonly number[]): number[] {
-  return values.slice().sort((one, other) => one - other);
+  // A typed array sorts without calling a comparison, which is several times as fast.
+  return Array.from(new Float64Array(values).sort());
 }
 
 /**

@@ -80,10 +80,12 @@ export function latencySeries(
   seconds: readonly Pick<Second, 'at' | 'durations'>[],
   meaning: string,
 ): readonly SeriesView[] {
-  const ended = seconds.filter(({ durations }) => durations.length > 0);
+  const ended = seconds.flatMap(({ at, durations }) =>
+    durations.length > 0 ? { at, sorted: ascending(durations) } : [],
+  );
   return [50, 99].map((percent) =>
-    seriesOver(ended, { name: `p${percent}`, chart: 'Latency', meaning, unit: 'duration' }, ({ durations }) =>
-      quantile(ascending(durations), percent / 100),
+    seriesOver(ended, { name: `p${percent}`, chart: 'Latency', meaning, unit: 'duration' }, ({ sorted }) =>
+      quantile(sorted, percent / 100),
     ),
   );
 }

@@ -15,9 +15,12 @@ export function formatValue(value: number, unit: SeriesUnit): string {
   }
 }
 
+/** By the most decimals. Making a format takes far longer than using it. */
+const FORMATS = [0, 1, 2].map((maximumFractionDigits) => new Intl.NumberFormat('en', { maximumFractionDigits }));
+
 /** Three digits are enough for comparisons. */
 function formatNumber(value: number): string {
-  return value.toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : value < 100 ? 1 : 0 });
+  return FORMATS[value < 10 ? 2 : value < 100 ? 1 : 0]!.format(value);
 }
 
 export function latestOf({ points, unit, gaps = [] }: Pick<SeriesView, 'points' | 'unit' | 'gaps'>): string {

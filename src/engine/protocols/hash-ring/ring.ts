@@ -67,6 +67,13 @@ export function keysOf(ring: Ring, node: NodeId): readonly number[] {
   return (known[node] ??= [...POSITIONS.keys()].filter((key) => ownersOf(ring, key).includes(node)));
 }
 
+/** Tells whether a key is one of these. Servers ask that at most steps, and a `Set` takes ten times as long to fill. */
+export function isAmong(keys: readonly number[]): (key: number) => boolean {
+  const flags = new Uint8Array(KEYS);
+  for (const key of keys) flags[key] = 1;
+  return (key) => flags[key] === 1;
+}
+
 /** The share of the ring of which each node keeps a copy. */
 export function sharesOf(ring: Ring): ReadonlyMap<NodeId, number> {
   const shares = new Map<NodeId, number>();

@@ -6,7 +6,7 @@ import { Actor } from '../../sim/actor.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
 import { MILLISECOND, SECOND } from '../../sim/time.ts';
 import type { NumberedRing, RingMessage, RingNote } from './messages.ts';
-import { keysOf, ownersOf } from './ring.ts';
+import { isAmong, keysOf, ownersOf } from './ring.ts';
 
 /** Copying is throttled to leave room for reads. */
 const BATCH = 20;
@@ -54,8 +54,8 @@ export class RingServer extends Actor<RingMessage, RingNote> {
   /** Keys that it should own and has no copy of. */
   get missing(): readonly number[] {
     const ring = (this.state.next ?? this.state.current)?.ring;
-    const held = new Set(this.keys);
-    return ring ? keysOf(ring, this.context.node).filter((key) => !held.has(key)) : [];
+    const isHeld = isAmong(this.keys);
+    return ring ? keysOf(ring, this.context.node).filter((key) => !isHeld(key)) : [];
   }
 
   onMessage(from: NodeId, message: RingMessage): void {
@@ -67,10 +67,8 @@ export class RingServer extends Actor<RingMessage, RingNote> {
         if (!found) this.fetch();
         return;
       }
-      case 'fetch': {
-        const held = new Set(this.keys);
-        return context.send(from, { type: 'copies', keys: message.keys.filter((key) => held.has(key)) });
-      }
+      case 'fetch':
+        return context.send(from, { type: 'copies', keys: message.keys.filter(isAmong(this.keys)) });
       case 'copies':
         return this.onCopies(message.keys);
       case 'prepare':
@@ -118,13 +116,18 @@ export class RingServer extends Actor<RingMessage, RingNote> {
     const { context, missing, state } = this;
     const { current, next } = state;
     if (!current) return;
-    const others = (key: number): readonly NodeId[] =>
-      ownersOf(current.ring, key).filter((owner) => owner !== context.node);
-    const sourceOf = (key: number): NodeId | undefined => others(key)[state.source % others(key).length];
-    const source = missing.map(sourceOf).find((node) => node !== undefined);
+    let source: NodeId | undefined;
+    const keys: number[] = [];
+    for (const key of missing) {
+      const others = ownersOf(current.ring, key).filter((owner) => owner !== context.node);
+      const owner = others[state.source % others.length];
+      source ??= owner;
+      if (owner !== undefined && owner === source) keys.push(key);
+      if (keys.length === BATCH) break;
+    }
     context.cancelTimer('pause');
     if (source !== undefined) {
-      context.send(source, { type: 'fetch', keys: missing.filter((key) => sourceOf(key) === source).slice(0, BATCH) });
+      context.send(source, { type: 'fetch', keys });
       context.setTimer('patience', PATIENCE);
     } else if (next && missing.length === 0) {
       context.send(this.operator, { type: 'ready', version: next.version, fetched: state.fetched });
@@ -134,8 +137,7 @@ export class RingServer extends Actor<RingMessage, RingNote> {
   }
 
   private onCopies(keys: readonly number[]): void {
-    const missing = new Set(this.missing);
-    const news = keys.filter((key) => missing.has(key));
+    const news = keys.filter(isAmong(this.missing));
     this.keep([...this.keys, ...news]);
     this.state.fetched += news.length;
     if (news.length === 0) return;
