@@ -2,6 +2,7 @@
  * What learners are told about short programs, each of which stands for others of its kind. An input begins with
  * index.ts. `>> NAME` begins another file, `>> cases` the test cases, and `>> with` more of the request, as JSON.
  */
+import { readdirSync } from 'node:fs';
 import type { RunRecord } from '../../src/engine/sim/recorded-process.ts';
 import type { CaseResult, GradeRequest, Location } from '../../src/lab/verdict.ts';
 import { gradeInProcess } from '../lab/in-process.ts';
@@ -44,7 +45,9 @@ function* describeRun({ steps, schedule, failure }: RunRecord): Iterable<string>
   yield* failure?.evidence?.map(({ step, text, place }) => `  step ${step}: ${text}${at(place)}`) ?? [];
 }
 
-examples('./grading', ['loading', 'cases', 'stories'], async function* (input) {
+const names = readdirSync(new URL('grading', import.meta.url)).map((name) => name.replace('.txt', ''));
+
+examples('./grading', names, async function* (input) {
   const { outcome, events } = await gradeInProcess(requestOf(input));
   if (outcome.kind !== 'completed') yield outcome.kind;
   for (const event of events) {
