@@ -144,7 +144,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
       case 'error': {
         const { name: errorName, message } = content as { name: string; message: string };
         const error = intrinsics.construct(intrinsics.Error, [message], revive.errorClass(errorName));
-        const descriptor = { __proto__: null, value: errorName, writable: true, configurable: true, enumerable: false };
+        const descriptor = { __proto__: null, value: errorName, writable: true, configurable: true };
         defineProperty(error, 'name', descriptor);
         return error;
       }
@@ -189,7 +189,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
 
   const decodeNode = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
-    if (!isArray(value) && hasOwn(value, '$')) {
+    if (hasOwn(value, '$')) {
       const { $: name, v: content } = value as { $: unknown; v: unknown };
       return decodeTagged(name, content);
     }
@@ -221,7 +221,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
   const describe = (thrown: unknown): string => {
     let isError = false;
     try {
-      isError = typeof thrown === 'object' && thrown !== null && isPrototypeOf(ErrorPrototype, thrown);
+      isError = typeof thrown === 'object' && isPrototypeOf(ErrorPrototype, thrown);
     } catch {
       // A proxy may throw here. It is described like any other value.
     }

@@ -59,7 +59,7 @@ export function createModules(intrinsics: Intrinsics, host: HostBridge, lives: L
      */
     classesOf(value: unknown): string {
       const exports = lives.present()?.modules[entry]?.exports;
-      if (!exports || typeof value !== 'object' || value === null) return '[]';
+      if (!exports || typeof value !== 'object') return '[]';
       const names = intrinsics.keys(exports);
       let text = '';
       for (let i = 0; i < names.length; i++) {
