@@ -83,5 +83,13 @@ describe('a program in another language', () => {
     const message = `Your program sent a line that isn't JSON: ${'x'.repeat(100)}. Does it print to standard output itself?`;
     assert.throws(() => guest.load(5), new ProgramEnded(message));
     assert.equal(guest.describe(1), '{"name":"Error","message":"1","stack":"","instanceOf":[]}');
+    assert.deepEqual([guest.faultOf(new RangeError('a')), guest.faultOf('b')], [new RangeError('a'), new Error('b')]);
+  });
+
+  it('gets null for nothing, and may fail a call', () => {
+    const answers = ['{"ask":"callback","values":[]}', '{"error":{"name":"E","message":"no"},"waits":true}'];
+    const { guest, log } = talking(answers, { callback: 'v' });
+    assert.deepEqual([guest.call(5, 'f', '[]')[0], log.at(-1)], ['t', '{"value":null}']);
+    assert.equal(processProgram(String, 'a.py', new Map()).hasOneNothing, true);
   });
 });
