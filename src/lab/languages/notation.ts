@@ -107,6 +107,6 @@ function textOf(value: Literal | undefined): string {
 
 function enclosed([open, separator, close]: Brackets, parts: readonly string[], mayWrap: boolean): string {
   const line = open + parts.join(separator) + close;
-  if (!mayWrap || (line.length <= WIDTH && !line.includes('\n'))) return line;
+  if (!mayWrap || line.length <= WIDTH) return line;
   return `${open}\n${parts.join(`${separator.trim()}\n`).replace(/^/gm, '  ')}\n${close}`;
 }
