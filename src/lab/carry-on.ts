@@ -26,10 +26,7 @@ export async function runEveryCase(request: GradeRequest, sink: EventSink, run: 
     if (outcome.kind === 'completed') break;
     if (!isInterruption(outcome) || running === undefined || request.untilFailure) return outcome;
     const hangs = outcome.kind === 'timed-out' ? outcome.hangs : undefined;
-    const hadItsTime =
-      seconds === limits.seconds
-        ? hangs !== undefined || running.id === cases[0]
-        : hangs !== undefined && hangs === hanging;
+    const hadItsTime = seconds === limits.seconds ? hangs !== undefined || running.id === cases[0] : hangs === hanging;
     const isOver = outcome.kind !== 'timed-out' || hadItsTime;
     // Otherwise, the case starts over with the whole limit to itself.
     cases = cases.slice(cases.indexOf(running.id) + (isOver ? 1 : 0));

@@ -28,7 +28,7 @@ export function syntaxProblem(error: unknown, text: string): Problem {
       };
   }
   return {
-    message: message.replace(/^Error transforming [^:]*: /, '').replace(/ \(\d+:\d+\)$/, ''),
+    message: message.replace(/ \(\d+:\d+\)$/, ''),
     line: loc?.line ?? 1,
     column: loc?.column ?? 1,
   };

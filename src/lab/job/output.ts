@@ -44,7 +44,7 @@ export class Output implements RealmOutput {
   print(values: readonly unknown[], frame: Frame | undefined, label: string): void {
     const text = shortened((label === '' ? '' : `[${label}] `) + format(...values));
     const printed: Printed = { kind: 'output', text, ...(frame && { location: placeOf(this.refine(frame)) }) };
-    if (this.leftOut.lines === 0 && this.kept.length === 0 && !this.beginning.isFull) {
+    if (!this.beginning.isFull) {
       this.beginning.add(text);
       this.head();
       this.emit(printed);
@@ -66,7 +66,6 @@ export class Output implements RealmOutput {
     }
     if (this.kept.length > 0) this.head();
     for (const printed of this.kept) this.emit(printed);
-    this.kept = [];
   }
 
   private drop(): void {
