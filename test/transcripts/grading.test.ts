@@ -1,13 +1,17 @@
 /**
  * What learners are told about short programs, each of which stands for others of its kind. An input begins with
  * index.ts. `>> NAME` begins another file, `>> cases` the test cases, and `>> with` more of the request, as JSON.
+ * `>> machine` comes last, and describes a `Machine` to grade on.
  */
 import { readdirSync } from 'node:fs';
 import type { RunRecord } from '../../src/engine/sim/recorded-process.ts';
 import type { CaseResult, GradeRequest, Location } from '../../src/lab/verdict.ts';
+import { hashText } from '../engine/hash.ts';
 import { gradeInProcess } from '../lab/in-process.ts';
 import { file, request } from '../lab/support.ts';
 import { examples } from './kit/examples.ts';
+import { onMachine, type Machine } from './kit/grading-machine.ts';
+import { linesOf } from './kit/transcript.ts';
 
 const TICKS = `ticks: (t) => t.expect.equal(t.learner.create('Clock').call('tick'), 1, 'A clock starts at 1.')`;
 
@@ -45,14 +49,30 @@ function* describeRun({ steps, schedule, failure }: RunRecord): Iterable<string>
   yield* failure?.evidence?.map(({ step, text, place }) => `  step ${step}: ${text}${at(place)}`) ?? [];
 }
 
-const names = readdirSync(new URL('grading', import.meta.url)).map((name) => name.replace('.txt', ''));
+/** Shortens the repetitions in a flood of output. */
+function folded(lines: readonly string[]): readonly string[] {
+  return `${lines.join('\n')}\n`
+    .replace(/(.\n?|\n)\1{99,}/g, (all, unit: string) => `${JSON.stringify(unit)} × ${all.length / unit.length} `)
+    .replace(/(?<=^(prints @\S+ ).*\n)(?:\1.*\n){20,}(?=\1)/gm, (all) => `  …, with the digest ${hashText(all)}\n`)
+    .split('\n')
+    .slice(0, -1);
+}
 
-examples('./grading', names, async function* (input) {
-  const { outcome, events } = await gradeInProcess(requestOf(input));
-  if (outcome.kind !== 'completed') yield outcome.kind;
-  for (const event of events) {
-    if (event.kind === 'output') yield `prints${at(event.location)}: ${event.text}`;
+async function* played(input: string): AsyncIterable<string> {
+  const [text = '', machine] = input.split('\n>> machine\n');
+  const events = machine
+    ? await onMachine(requestOf(text), JSON.parse(machine) as Machine)
+    : await gradeInProcess(requestOf(text)).then(({ outcome, events: all }) => [outcome.kind, ...all]);
+  for (const event of events.filter((each) => each !== 'completed')) {
+    if (typeof event === 'string') yield event;
+    else if (event.kind === 'output') yield `prints${at(event.location)}: ${event.text}`;
     else if (event.kind === 'case-ended') yield* describeCase(event.result);
     else if (event.kind === 'recorded') yield* describeRun(event.run);
   }
+}
+
+const names = readdirSync(new URL('grading', import.meta.url)).map((name) => name.replace('.txt', ''));
+
+examples('./grading', names, async function* (input, name) {
+  yield* name === 'output' ? folded(await linesOf(played(input))) : played(input);
 });
