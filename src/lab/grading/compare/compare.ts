@@ -131,7 +131,6 @@ class Comparison<State extends object> {
   /** Compares the calls that have ended with the model. */
   private look(): void {
     const ended = this.open.filter(({ call }) => call.state !== 'pending');
-    if (ended.length === 0) return;
     this.open = this.open.filter((each) => !ended.includes(each));
     for (const { id, call, rule, isDirty, at } of ended) {
       const { error } = call;
@@ -139,15 +138,10 @@ class Comparison<State extends object> {
       const right = this.explanations.end(id, actual);
       if (this.options.crashes && !isDirty) this.lasting.end(id, actual);
       if (right.length === 0) continue;
-      // An exception that the model doesn't expect is its own best explanation, so it is thrown here.
-      if (error && right.every(({ kind }) => kind === 'returned')) void call.value;
       const expected =
         right.length === 1 && right[0]!.kind === 'returned' ? right[0]!.value : right.map(wordsOf).join(' or ');
-      this.t.expect.fail(rule, {
-        expected,
-        actual: error ? `${error.name}: ${error.message}` : actual.value,
-        ...(at !== undefined && { at }),
-      });
+      // An exception that the model doesn't expect is its own best explanation, and reading the value throws it.
+      this.t.expect.fail(rule, { expected, actual: call.value, ...(at !== undefined && { at }) });
     }
   }
 }

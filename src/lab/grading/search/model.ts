@@ -45,7 +45,6 @@ export class SearchedNodes {
 
   end(): void {
     for (const life of this.lives.values()) life.end();
-    this.lives.clear();
   }
 }
 

@@ -23,7 +23,7 @@ export function smallest(plan: Plan, fails: (plan: Plan) => boolean): Plan {
     return left > 0 && fails(candidate);
   };
   let present = withoutEnd(plan, tries);
-  for (let before: Plan | undefined; present !== before && left > 0;) {
+  for (let before: Plan | undefined; present !== before;) {
     before = present;
     const { setting } = present;
     const { items } = shrink(present.steps, (steps) => tries({ setting, steps }));
