@@ -95,6 +95,20 @@ describe('pairs of disturbances', () => {
     assert.deepEqual(tried(many, 102, { more: 10, seed: 105 }), [more[2]]);
   });
 
+  it('count the seeds that pass, and play no run twice to find its pairs', () => {
+    const told: string[] = [];
+    const passed = (seeds: number) => told.push(`${seeds} passed`);
+    const possible = [0, 1].map((place) => ({ place, kind: 'a' }));
+    for (const seeds of [{ passed }, { passed, more: 1 }])
+      tryPairs(
+        Random.fromSeed(1),
+        3,
+        seeds,
+        ({ length }, seed) => (told.push(`${seed ?? 'quiet'}`), length < 2 ? possible : []),
+      );
+    assert.equal(told.join(), '1,1 passed,2,2 passed,3,3 passed,quiet,quiet,4,1 passed');
+  });
+
   it('tell a check that is left out of the story if it is the one that fails', async () => {
     const { t } = await sandbox('export function fail() { throw new Error("no"); }');
     assert.throws(() => t.untold(() => t.learner.call('fail')));

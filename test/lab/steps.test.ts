@@ -3,6 +3,7 @@ import { Random } from '../../src/engine/sim/random.ts';
 import type { Draw, Grading } from '../../src/lab/grading/api.ts';
 import type { SeededFailure } from '../../src/lab/grading/failures.ts';
 import { Choices } from '../../src/lab/grading/steps/choices.ts';
+import { everyPlan } from '../../src/lab/grading/steps/every.ts';
 import { Misuse } from '../../src/lab/realm/judgement.ts';
 import { sandbox } from './realm-support.ts';
 
@@ -50,15 +51,6 @@ describe('random steps', () => {
     assert.deepEqual(t.journal.tell(), { steps: ['counter = new Counter()', ...after], isWhole: true });
     assert.deepEqual(printed, [[1], [3]], 'Only the run that is told prints.');
   });
-
-  it('continue with other seeds as long as nothing fails', async () => {
-    const { t } = await sandbox('export class Counter { total = 0; add(n) { return this.total += n; } }');
-    const runs: (readonly Step[])[] = [];
-    const recording: typeof run = (world, steps, first) => (runs.push(steps), run(world, steps, first));
-    t.steps({ ...options, runs: 3, steps: 4, run: recording });
-    assert.equal(runs.map(({ length }) => length).join(), '4,4,4');
-    assert.equal(new Set(runs.flat().map(({ add }) => add)).size > 9, true);
-  });
 });
 
 describe('every run of a few steps', () => {
@@ -82,6 +74,7 @@ describe('every run of a few steps', () => {
     const advice = 'draw from fewer values, or take fewer steps.';
     assert.throws(taking(50), new Misuse(`There are more than 100000 runs of 3 steps: ${advice}`));
     assert.throws(taking(100_001), new Misuse(`There are more than 100000 runs of 1 step: ${advice}`));
+    assert.equal(everyPlan({ step: (random) => random.integer(100_000), run() {} }, 1).length, 100_000);
   });
 });
 

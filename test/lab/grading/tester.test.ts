@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
-import type { Grading, SearchOptions, SimulationView } from '../../../src/lab/grading/api.ts';
+import { mock } from 'node:test';
+import type { Grading, SearchedWorld, SearchOptions, SimulationView } from '../../../src/lab/grading/api.ts';
 import { FailingRun } from '../../../src/lab/grading/failing-run.ts';
 import { SeededFailure, show, type ExpectationError } from '../../../src/lab/grading/failures.ts';
 import { Disturber } from '../../../src/lab/grading/pairs/disturber.ts';
@@ -44,6 +45,7 @@ describe('the tools of a test case', () => {
     const why = 'is there a timer of 0 ms, or a setImmediate, that sets itself again?';
     const endless = `At 2 ms there is no end of events and time does not go on: ${why}`;
     gives((t) => [t.advance(2), storm(t), t.learner.call('sleep', 1)], `${endless} | sleep`);
+    gives((t) => t.expect.ok(!t.learner.create('Box'), 'No.'), 'No. | Box');
     gives((t) => t.expect.ok(t.learner.create('Box').get('n') === 1, 'No.'), 'No. | Box.n');
     gives((t) => t.expect.equal(t.learner.create('Box').hold('add'), 2, 'No.', { actual: 3 }), 'No. | 2 | 3 | Box.add');
     const failOften = (t: Grading) => times(101, () => t.learner.attempt('fail'));
@@ -72,6 +74,9 @@ describe('the tools of a test case', () => {
     const twice = (t: Tester) => (t.seeds(2, ({ seed }) => seen.push(`seed ${seed}`)), seen.splice(0).join(', '));
     gives(twice, 'seed 3, 1 passed, seed 4, 2 passed', { more: 2, passed: (count) => seen.push(`${count} passed`) });
     for (const [position, wanted] of ['seed 1', 'seed 2', ''].entries()) gives(twice, wanted, { seed: position + 1 });
+    const onlyFirst = (t: Grading) => t.seed === 1 && t.simulate({ nodes: 1, process: 'Box', until: 1 });
+    gives((t) => [t.hasSimulated, t.seeds(2, onlyFirst), t.hasSimulated].join(), 'false,,true');
+    gives((t) => t.steps({ step: () => 0, run: (t) => t.expect.ok(seen.push(0) > 1, 'Only once.') }), 'Only once.');
     const [t, counts] = [new Tester(realm, 1), { steps: 0, pairs: 0 }];
     t.steps({ step: () => 0, run: (_, steps) => (counts.steps += steps.length) });
     t.pairs({ run: (_, disturb) => [counts.pairs++, times(40, () => disturb.pick('a'))] });
@@ -104,6 +109,9 @@ describe('the tools of a test case', () => {
     worlds.clear();
     gives((t) => (t.compare({ ...options, runs: 2, steps: 3 }), ends()), '3 3');
     gives((t) => t.compare({ ...options, every: 3, crashes: true }), 'It counts. | 2 | 1 | Box.add');
+    const states = new Set<object>();
+    const model: typeof add.model = ({ state }) => (states.add(state), ++state.n);
+    gives((t) => (t.compare({ ...options, runs: 1, calls: { add: { ...add, model } } }), states.size), '1');
     const calls = { onCommand: { values: () => ['throw'], model: () => 1, rule: 'No.' } };
     gives((t) => t.compare({ ...options, calls }), 'Error: no');
   });
@@ -132,10 +140,35 @@ describe('the tools of a test case', () => {
     const fails = ({ steps }: Plan) => (tried.push(steps.join()), steps.some(([n]) => n! >= 3));
     assert.deepEqual(smallest({ setting: [], steps: [[7], [1], [1]] }, fails).steps, [[3]]);
     assert.deepEqual(tried.filter(Boolean), ['7', '0', '3', '1', '2', '0', '1', '2']);
+    smallest({ setting: [0], steps: [[0]] }, (plan) => (assert.equal(plan.steps.length, 0), false));
     const long = { setting: new Array<number>(100).fill(1), steps: new Array<number[]>(999).fill([]) };
     let steps = 0;
     smallest(long, (plan) => ((steps += plan.steps.length + 1), false));
     assert.ok(steps >= 49_000 && steps < 50_000, String(steps));
+  });
+
+  it('end every life that they begin, so that no run stays in memory', async () => {
+    const { t, realm } = await sandbox(CODE);
+    const [begin, end] = [mock.method(realm, 'begin').mock, mock.method(realm, 'end').mock];
+    const faults = (['crash', 'restart'] as const).map((kind, at) => ({ at, kind, node: 0 }));
+    for (const process of ['Box', () => ({})]) t.simulate({ nodes: 2, process, faults, until: 2 });
+    t.seeds(1, (world) => world.crash());
+    const invariants = { up: ({ nodes }: SearchedWorld) => t.expect.ok(nodes[0]!.isUp, 'No.') };
+    assert.throws(() => t.search({ nodes: 1, process: 'Box', bounds: { crashes: 1, restarts: true }, invariants }));
+    t.search({ nodes: 1, process: 'Box', bounds: { crashes: 2, restarts: true }, walk: { choices: 9 } });
+    const ended = new Set(end.calls.map((call) => call.arguments[0]));
+    assert.deepEqual(new Set(begin.calls.map(({ result }) => ended.has(result!))), new Set([true]));
+  });
+
+  it('have a clock that replaces timers by name, and never goes back', () => {
+    const { clock, life } = new Tester(realm, 1);
+    for (const delay of [5, 9]) life.machine.setTimer('a', delay);
+    assert.deepEqual(
+      [clock.step(), clock.now, clock.step(), clock.skipTo(3), clock.skipTo(11)],
+      [true, 9, false, 0, 2],
+    );
+    clock.runUntil(4);
+    assert.equal(clock.now, 11);
   });
 
   it('pass on the first five different mistakes that stopped nothing', async () => {
