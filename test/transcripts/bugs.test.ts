@@ -1,4 +1,4 @@
-/** What each protocol's checks say about its planted bugs, in the first run with faults that shows one. */
+/** What each protocol's checks say about its planted bugs, in a run with faults that shows one. */
 import assert from 'node:assert/strict';
 import { groupMutants } from '../engine/protocols/commit-over-groups/mutants.ts';
 import { transactionMutants } from '../engine/protocols/dynamodb-transactions/mutants.ts';
@@ -20,7 +20,7 @@ import { bucketMutants } from '../engine/protocols/s3/mutants.ts';
 import { sagaMutants } from '../engine/protocols/saga/mutants.ts';
 import { threePhaseMutants } from '../engine/protocols/three-phase-commit/mutants.ts';
 import { twoPhaseMutants } from '../engine/protocols/two-phase-commit/mutants.ts';
-import { transcripts } from './kit/transcript.ts';
+import { keptText, transcripts } from './kit/transcript.ts';
 
 type Bug = Pick<Quarry<unknown>, 'name' | 'breaks' | 'hunt' | 'seldomBy'>;
 
@@ -49,11 +49,16 @@ const BUGS: Readonly<Record<string, readonly Bug[]>> = {
 const SEEDS = 500;
 
 transcripts('./bugs', Object.keys(BUGS), (protocol) =>
-  BUGS[protocol]!.filter(({ seldomBy }) => !seldomBy?.includes('seeds')).map(firstViolation),
+  BUGS[protocol]!.filter(({ seldomBy }) => !seldomBy?.includes('seeds')).map((bug) =>
+    violationOf(bug, keptText('bugs', protocol)),
+  ),
 );
 
-function firstViolation({ name, breaks, hunt }: Bug): string {
-  for (let seed = 1; seed <= SEEDS; seed++) {
+/** @param kept names the seed that showed the bug last time. Searching for it again would take most of the time */
+function violationOf({ name, breaks, hunt }: Bug, kept: string): string {
+  const first = Number.parseInt(`\n${kept}`.split(`\n${name}\n  seed `)[1] ?? '1', 10);
+  for (let tried = 0; tried < SEEDS; tried++) {
+    const seed = 1 + ((first - 1 + tried) % SEEDS);
     const violation = hunt(seed);
     if (!violation) continue;
     const { property, step, message } = violation;

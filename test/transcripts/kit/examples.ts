@@ -2,9 +2,7 @@
  * Transcripts that hold their own input, like the data-driven tests of etcd's raft. An example is a title after `=== `,
  * its input, a line `---`, and what comes of it. To add one, write the first three and accept the transcript.
  */
-import { readFileSync } from 'node:fs';
-import path from 'node:path';
-import { linesOf, transcripts, type Lines } from './transcript.ts';
+import { keptText, linesOf, transcripts, type Lines } from './transcript.ts';
 
 /** @param relative as in `transcripts` @param play yields what comes of one example's input */
 export function examples(
@@ -13,8 +11,7 @@ export function examples(
   play: (input: string, name: string) => Lines,
 ): void {
   transcripts(relative, names, async function* (name) {
-    const text = readFileSync(path.join(import.meta.dirname, '..', relative, `${name}.txt`), 'utf8');
-    for (const example of text.split(/^=== /m).slice(1)) {
+    for (const example of keptText(relative, name).split(/^=== /m).slice(1)) {
       const [title, ...lines] = example.slice(0, example.search(/^---$/m)).trimEnd().split('\n');
       yield* [`=== ${title}`, ...lines, '---', ...(await linesOf(play(lines.join('\n'), name))), ''];
     }

@@ -16,6 +16,12 @@ export async function linesOf(played: Lines): Promise<readonly string[]> {
   return lines;
 }
 
+/** Empty if it hasn't been written yet. */
+export function keptText(folder: string, name: string): string {
+  const file = path.join(import.meta.dirname, '..', folder, `${name}.txt`);
+  return existsSync(file) ? readFileSync(file, 'utf8') : '';
+}
+
 /**
  * Declares a test for each of the texts `FOLDER/NAME.txt`.
  * @param relative the folder, written as a path so that `--changed` sees that the test depends on it
@@ -38,11 +44,10 @@ export function transcripts(
       it(`${folder}/${name}`, async () => {
         const lines = await linesOf(play(name));
         const seen = `${lines.join('\n').replaceAll(/ +$/gm, '').trim()}\n`;
-        const file = path.join(place, `${name}.txt`);
         if (accepts) {
           mkdirSync(place, { recursive: true });
-          writeFileSync(file, seen);
-        } else compare(`${folder}/${name}`, existsSync(file) ? readFileSync(file, 'utf8') : '', seen);
+          writeFileSync(path.join(place, `${name}.txt`), seen);
+        } else compare(`${folder}/${name}`, keptText(folder, name), seen);
       });
 
     it(`${folder} has no text that nobody plays`, () => {
