@@ -258,7 +258,7 @@ async function* sampleEvents({ session, view }: Visitor): AsyncIterable<string> 
   for (const [first, ...more] of Map.groupBy(events, patternOf).values()) {
     if (!first) continue;
     const { message } = await session.inspectEvent(first.id);
-    const count = `${more.length + 1}×`;
+    const count = `  ${more.length + 1}×`;
     if (first.kind === 'send' && message) yield `${count} ${first.title} {${describeFields(message.fields)}}`;
     else yield `${count} ${describeEvent(first)}`;
   }

@@ -71,7 +71,7 @@ async function* playScene(
   for (const { target, told } of moments) {
     const view = await session.seek(target);
     yield `\n### ${momentOf(view)}`;
-    yield* told.flatMap(tell);
+    yield* told.flatMap((each) => tell(each, read(`${topic}/scenarios/${id}.dsim`)));
     survey.add([[UNSEEN, [view.nodes, view.elements]]]);
     yield* panel.show(view);
   }
@@ -81,15 +81,17 @@ async function* playScene(
   for (const { text, held } of claims) yield `Claim ${held === null ? 'undecided' : held ? 'held' : 'BROKEN'}: ${text}`;
 }
 
-function tell(told: Told): readonly string[] {
+/** @param source of the scene. Wrong answers and explanations are cut short if it has them word for word */
+function tell(told: Told, source: string): readonly string[] {
+  const brief = (text: string) => (source.includes(`"${text}"`) ? text.replace(/^((?:\S+ ){3}\S+) .*/, '$1...') : text);
   switch (told.kind) {
     case 'say':
       return [`Says: ${told.text}`];
     case 'ask':
       return [
         `Asks: ${told.question}`,
-        ...told.answers.map(({ text, isRight }) => `${isRight ? 'Right' : 'Wrong'}: ${text}`),
-        `Because: ${told.explanation}`,
+        ...told.answers.map(({ text, isRight }) => (isRight ? `Right: ${text}` : `Wrong: ${brief(text)}`)),
+        `Because: ${brief(told.explanation)}`,
       ];
     case 'failure':
       return [`FAILS: ${told.what} ${told.why}`];

@@ -5,7 +5,7 @@ import { linesOf, type Lines } from './transcript.ts';
 export async function* withoutRepeats(played: Lines): AsyncIterable<string> {
   const [sentences, entries] = [new Sentences(), new Entries()];
   const text = (await linesOf(played)).join('\n');
-  for (const line of withBroadcasts(text).split('\n'))
+  for (const line of withSameSources(withBroadcasts(text)).split('\n'))
     yield line.startsWith(' ') ? sentences.shorten(entries.shorten(line)) : line;
 }
 
@@ -17,6 +17,14 @@ function withBroadcasts(text: string): string {
     const receivers = sends.match(/(?<=^ {2}now: \S+ → )\S+(?=:)/gm) ?? [];
     return `  now: ${from} → ${receivers.join(', ')}: ${message}`;
   });
+}
+
+/** The source in a citation at the end of a line. */
+const SOURCE = /(?<=[.?] \[)[^,[\]\n]+(?=, [^[\]\n]+\]$)/gm;
+
+function withSameSources(text: string): string {
+  let last = '';
+  return text.replaceAll(SOURCE, (source) => (source === last ? 'ibid.' : (last = source)));
 }
 
 /** Begins after a subject, a dash or another sentence. */
