@@ -37,6 +37,12 @@ const SEEDS = 'test/harness/seeds.ts';
 /** These reach that file without drawing seeds, so a second run would repeat the first. */
 const WITHOUT_SEEDS = /^test\/(?:transcripts|tooling)\//;
 
+/** Runs everything in the built-in course, which takes longer than all other tests of a small change. */
+const WHOLE_COURSE = 'test/check-pack/core-pack.test.ts';
+
+/** Too slow for `npm test`. The suite `seeds` runs them, and so does `--changed` if a change can reach them. */
+const SLOW = [WHOLE_COURSE, 'test/transcripts/verdicts.test.ts'];
+
 export interface SuiteOptions {
   /** Version of VS Code: of code-server in the host suite, of VS Code in the electron suite. */
   readonly vscode?: string | undefined;
@@ -62,26 +68,13 @@ const definitions = {
   /** Checks all texts for readers against scripts/vocabulary.txt and American English. */
   spelling: { budget: 20, run: () => check('node_modules/cspell/bin.mjs', 'lint', '--no-progress', '--no-summary') },
   typecheck: { budget: 15, run: () => check('scripts/typecheck.ts') },
-  unit: {
-    budget: 240,
-    run: (options) => mocha(unitTests(options), 120_000, options, availableParallelism(), narrowedTo(options.changed)),
-  },
+  unit: { budget: 330, run: unit },
   build: {
     budget: 20,
     run: () => check('scripts/build.ts', '--production', 'host', 'web', 'lab', 'webviews', 'schemas', 'tests'),
   },
   smoke: { budget: 80, run: smoke },
-  seeds: {
-    budget: 300,
-    run: (options) =>
-      mocha(
-        unitTests(options).filter((file) => !WITHOUT_SEEDS.test(file) && dependsOn(file, [SEEDS])),
-        600_000,
-        options,
-        availableParallelism(),
-        { DSM_SEEDS: 'all' },
-      ),
-  },
+  seeds: { budget: 300, run: withAllSeeds },
   package: { budget: 20, run: () => check('scripts/package.ts', '--check') },
   runtimes: { budget: 60, run: (options) => mocha(testFiles('test/runtimes/**/*.test.ts'), 300_000, options) },
   host: { budget: 400, run: host },
@@ -144,16 +137,24 @@ export function testFiles(pattern: string): readonly string[] {
     .sort();
 }
 
-/** Runs everything in the built-in course, which takes longer than all other tests of a small change. */
-const wholeCourse = 'test/check-pack/core-pack.test.ts';
-
-/** All tests that need neither an editor nor a browser, nor much time. */
+/** All tests that need neither an editor nor a browser, and aren't campaigns. */
 export function unitTests({ changed }: SuiteOptions): readonly string[] {
   const elsewhere = ['test/host/', 'test/webviews/', 'test/runtimes/', 'test/full/', 'test/fixtures/'];
   const tests = testFiles('test/**/*.test.ts').filter((file) => !elsewhere.some((folder) => file.startsWith(folder)));
   if (changed === undefined) return tests;
   const isOfCourse = changed.some((file) => file.startsWith('exercises/'));
-  return tests.filter((file) => dependsOn(file, changed) && (file !== wholeCourse || isOfCourse));
+  return tests.filter((file) => dependsOn(file, changed) && (file !== WHOLE_COURSE || isOfCourse));
+}
+
+function unit(options: SuiteOptions): Promise<Counts | undefined> {
+  const tests = unitTests(options).filter((file) => options.changed !== undefined || !SLOW.includes(file));
+  return mocha(tests, 120_000, options, availableParallelism(), narrowedTo(options.changed));
+}
+
+/** The slow files go first, so that none of them keeps a single core busy at the end. */
+function withAllSeeds(options: SuiteOptions): Promise<Counts | undefined> {
+  const random = unitTests(options).filter((file) => !WITHOUT_SEEDS.test(file) && dependsOn(file, [SEEDS]));
+  return mocha([...new Set([...SLOW, ...random])], 600_000, options, availableParallelism(), { DSM_SEEDS: 'all' });
 }
 
 /** More files than this reach every transcript anyway, and might not fit into the environment. */
