@@ -1,7 +1,11 @@
 /** Paths in the checkout. */
 import path from 'node:path';
+import { pathToFileURL } from 'node:url';
 
 export const root = path.resolve(import.meta.dirname, '../..');
+
+/** With a slash at its end. */
+export const rootUrl = pathToFileURL(`${root}/`).href;
 
 /** An absolute path in the checkout. */
 export function inProject(...segments: string[]): string {

@@ -1,7 +1,6 @@
 /** Parts of a text, as V8's coverage reports them. */
 import type { Profiler } from 'node:inspector';
-import { pathToFileURL } from 'node:url';
-import { root } from '../lib/project.ts';
+import { rootUrl } from '../lib/project.ts';
 
 /** From the first offset up to the second, without it. Node replaces types with spaces, so offsets fit the source. */
 export type Range = readonly [start: number, end: number];
@@ -11,12 +10,11 @@ export function executedIn(
   scripts: readonly Profiler.ScriptCoverage[],
   folders = ['src', 'webviews'],
 ): Record<string, readonly Range[]> {
-  const top = `${pathToFileURL(root).href.replace(/\/$/, '')}/`;
   const executed: Record<string, readonly Range[]> = {};
   for (const { url, functions } of scripts) {
-    if (!folders.some((folder) => url.startsWith(`${top}${folder}/`))) continue;
+    if (!folders.some((folder) => url.startsWith(`${rootUrl}${folder}/`))) continue;
     // With a query, a test loads a module a second time.
-    const file = url.slice(top.length).replace(/\?.*/, '');
+    const file = url.slice(rootUrl.length).replace(/\?.*/, '');
     executed[file] = [...(executed[file] ?? []), ...flattened(functions.flatMap(({ ranges }) => ranges))];
   }
   return executed;

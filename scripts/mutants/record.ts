@@ -7,7 +7,8 @@ import { BrowserCoverage } from './browser-coverage.ts';
 import { isOfPanels } from './changes.ts';
 import { executedIn } from './ranges.ts';
 import { fingerprintOf, sourcesOf, type Batch, type Recording } from './recordings.ts';
-import { loadTests, processorSeconds, runTests, titlesIn } from './tests.ts';
+import { processorSeconds } from './processor-time.ts';
+import { loadTests, runTests, titlesIn } from './tests.ts';
 
 /** Asking V8 takes some milliseconds, so quicker tests than this share a batch. */
 const SHORTEST_BATCH = 0.15;

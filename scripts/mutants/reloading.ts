@@ -1,18 +1,16 @@
 /** Lets one process try many changes. Modules that a change can't reach stay loaded, and keep their optimized code. */
 import { registerHooks } from 'node:module';
-import { pathToFileURL } from 'node:url';
-import { root } from '../lib/project.ts';
+import { rootUrl } from '../lib/project.ts';
 
-const top = `${pathToFileURL(root).href.replace(/\/$/, '')}/`;
 let [round, outdated] = [0, new Set<string>()];
 
 registerHooks({
   resolve(specifier, context, next) {
     const found = next(specifier, context);
-    const [file = '', query] = found.url.slice(top.length).split('?');
-    if (!found.url.startsWith(top) || !(file.startsWith('test/') || outdated.has(file))) return found;
+    const [file = '', query] = found.url.slice(rootUrl.length).split('?');
+    if (!found.url.startsWith(rootUrl) || !(file.startsWith('test/') || outdated.has(file))) return found;
     // Node knows a module by its whole URL.
-    return { ...found, url: `${top}${file}?${query === undefined ? '' : `${query}&`}round=${round}` };
+    return { ...found, url: `${rootUrl}${file}?${query === undefined ? '' : `${query}&`}round=${round}` };
   },
 });
 

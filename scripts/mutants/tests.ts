@@ -23,9 +23,3 @@ export function titlesIn(suite: Mocha.Suite): readonly string[] {
   suite.eachTest((test) => titles.push(test.fullTitle()));
   return titles;
 }
-
-/** Of all threads of this process. */
-export function processorSeconds(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-}

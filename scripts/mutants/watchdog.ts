@@ -1,5 +1,6 @@
 /** Ends this process when its main thread can't do that: in an endless loop, or in a blocking wait. */
 import { isMainThread, Worker, workerData } from 'node:worker_threads';
+import { processorSeconds } from './processor-time.ts';
 
 /** A blocked thread uses no processor time. This is long enough for a busy machine. */
 const LONGEST_MS = 180_000;
@@ -9,18 +10,13 @@ const deadlines = isMainThread
   ? new Float64Array(new SharedArrayBuffer(16)).fill(Infinity)
   : (workerData as Float64Array);
 
-function spent(): number {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-}
-
 /** @param seconds of processor time, so that a busy machine changes no result */
 export function allow(seconds: number): void {
-  deadlines.set([spent() + seconds, Date.now() + Math.max(LONGEST_MS, 5_000 * seconds)]);
+  deadlines.set([processorSeconds() + seconds, Date.now() + Math.max(LONGEST_MS, 5_000 * seconds)]);
 }
 
 function watch(): void {
-  if (spent() > deadlines[0]! || Date.now() > deadlines[1]!) process.kill(process.pid, 'SIGKILL');
+  if (processorSeconds() > deadlines[0]! || Date.now() > deadlines[1]!) process.kill(process.pid, 'SIGKILL');
 }
 
 if (isMainThread) new Worker(import.meta.filename, { workerData: deadlines }).unref();
