@@ -15,7 +15,12 @@ export function stem(word: string): string | null {
 
 function singular(word: string): string {
   const plain = word.normalize('NFD').replaceAll(/\p{M}/gu, '').toLowerCase();
-  return plain.length > 3 ? plain.replace(/ies$/, 'y').replace(/([^s])s$/, '$1') : plain;
+  return plain.length > 3
+    ? plain
+        .replace(/ies$/, 'y')
+        .replace(/([^s])s$/, '$1')
+        .replace('queueing', 'queuing')
+    : plain;
 }
 
 /** A course repeats the same few thousand words. */

@@ -115,6 +115,7 @@ describe('the search through the course', () => {
     const meanings = meaningsIn('The pods still timed out at once, tried stopping maxWait queries');
     assert.equal(meanings.join(' '), 'server timeout concurrent try stop maxwait max wait query');
     assert.equal(['The', 'bus', 'keys', 'class', 'copies'].map(stem).join(), ',bus,key,class,copy');
+    assert.deepEqual(meaningsIn('queueing queuing'), meaningsIn('queue queues'));
     assert.equal(digestOf(SYNONYMS.flat().map(meaningsIn)), '67fa13ea1a7d5d6c');
   });
 
