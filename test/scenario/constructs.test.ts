@@ -23,7 +23,7 @@ describe('hovers over a scenario', () => {
       const keywords = AstUtils.streamAllContents(rule).filter(GrammarAST.isKeyword).toArray();
       return keywords.map(({ value }) => constructOf(rule.name, value));
     });
-    assert.equal(digest([explained, constructs]), '2e0d5f3dd5007e6c');
+    assert.equal(digest([explained, constructs]), '1be7ba443c062040');
   });
 
   it('explain the words of a system, and those that all systems share', () => {

@@ -90,7 +90,7 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
   Wait: ['wait 100ms', 'Lets time pass.'],
   Await: [
     'wait until CONDITION within 2s as NAME',
-    'Continues once the condition is true, checking from the next step on. If that takes too long, the scenario fails.',
+    'Waits at least one step, until the condition is true. If that takes too long, the scenario fails.',
   ],
   Repeat: ['repeat 3 times { STATEMENTS }', 'Runs the statements this many times.'],
   Each: [
