@@ -47,7 +47,7 @@ at 1s { crash «the rest» } → "the rest" is what the other groups of a partit
 at 1s { partition «the rest» }
   → A partition parts some nodes from the rest: name the others, as in "partition n1 from the rest".
 at 1s { network «latency 5ms..1ms» }
-  → The maximum latency (1000 µs) is below the minimum (5000 µs): raise it, or lower the other.
+  → The maximum latency (1 ms) is below the minimum (5 ms): raise it, or lower the other.
 at 1s { network latency «normal(mean 5ms)» } → A distribution "normal" needs deviation as well.
 at 1s { network latency «gauss»(mean 5ms) }
   → There is no distribution "gauss". There are exponential, normal, lognormal, pareto.
@@ -118,7 +118,7 @@ sweep loss 1%⏎sweep nodes 3⏎«sweep batch 3»
 «sweep loss from 0% to 30% by 0.1%» → A sweep has 200 values at most: take a greater step.
 «sweep pre-vote from 0 to 1 by 1» → The choices of Pre-vote have no order: name them one by one.
 «sweep election-timeout-max 200ms, 100ms»
-  → With election-timeout-max 100ms: The longest election timeout (100000 µs) is below the shortest (150000 µs): raise
+  → With election-timeout-max 100ms: The longest election timeout (100 ms) is below the shortest (150 ms): raise
     it, or lower the other.
 sweep nodes 3, 5⏎at 1s { crash «n4» } → Nobody is called "n4" here. Did you mean "n1"?
 sweep clients 1, 2⏎finally: c1 is up or «c2» is up → Nobody is called "c2" here. Did you mean "n2"?
@@ -197,7 +197,7 @@ system raft { reads «quick» } → Reads has no such choice. There are through-
 system raft { nodes 5, «nodes 5» } → "nodes" is set twice.
 system raft { «seed» 5 } → Seeds are no parameter here: write "seeds 1..100" in a line of its own.
 «system raft { heartbeat-interval 500ms }»
-  → The heartbeat interval (500000 µs) is not below the shortest election timeout (150000 µs): followers would start
+  → The heartbeat interval (500 ms) is not below the shortest election timeout (150 ms): followers would start
     elections between two heartbeats of a healthy leader.
 system «:»
   → ":" can't stand here. A system is a simulation such as raft, or the path of a program or a design in double quotes.

@@ -27,9 +27,9 @@ type Definition = SimulationDefinition<unknown>;
 
 /** Of the settings, of three batches of random runs, and of rare moments. */
 const DIGESTS: Readonly<Record<string, string>> = {
-  raft: '7709e462 776e9471 000064a3 ef0658e8 b0f5e194',
+  raft: 'f906a6b3 776e9471 000064a3 ef0658e8 b0f5e194',
   paxos: '509bf506 16c9b8ba 60113b4d cb89bfb6 fbac9a5f',
-  'multi-paxos': '8129a270 f08d2571 c1879492 ecf2bf16 ddd560c4',
+  'multi-paxos': '87c20f54 f08d2571 c1879492 ecf2bf16 ddd560c4',
   'two-phase-commit': '77c154ca 64904a0e a9f0183a c8afa4e6 e00bdec0',
   'three-phase-commit': '43c9d86f f6d93126 56f67c5c 6004df5c 9371b7a1',
   'paxos-commit': '05f385c6 19eccad7 94508092 8f3fe024 6955e796',

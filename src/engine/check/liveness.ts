@@ -4,7 +4,7 @@
  */
 import type { Simulator } from '../sim/simulator.ts';
 import { Stateful } from '../sim/stateful.ts';
-import type { Micros } from '../sim/time.ts';
+import { formatDuration, type Micros } from '../sim/time.ts';
 import type { Monitor, Property, Violation } from './monitor.ts';
 
 /** Something that a system must eventually achieve. */
@@ -73,6 +73,6 @@ export function missed({ id, meaning }: Property, within: Micros, step: number):
   return {
     property: id,
     step,
-    message: `Within ${within} µs after all faults had stopped this was not so: ${meaning}`,
+    message: `This goal wasn't reached within ${formatDuration(within)} after the faults stopped: ${meaning}`,
   };
 }

@@ -1,7 +1,7 @@
 /** How long a message takes. All durations are in microseconds, and results are non-negative integers. */
 import { exp, ln } from './math.ts';
 import type { Random } from './random.ts';
-import type { Micros } from './time.ts';
+import { formatDuration, type Micros } from './time.ts';
 
 export type Latency =
   | { readonly kind: 'constant'; readonly value: Micros }
@@ -91,7 +91,7 @@ export function validateLatency(latency: Latency): void {
     }
     if (latency.maximum < latency.minimum) {
       throw new RangeError(
-        `The maximum latency (${latency.maximum} µs) is below the minimum (${latency.minimum} µs): raise it, or lower the other.`,
+        `The maximum latency (${formatDuration(latency.maximum)}) is below the minimum (${formatDuration(latency.minimum)}): raise it, or lower the other.`,
       );
     }
   }

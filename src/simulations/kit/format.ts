@@ -1,13 +1,7 @@
 /** Formats numbers for people. */
-import { MILLISECOND, MINUTE, SECOND, type Micros } from '../../engine/sim/time.ts';
+import type { Micros } from '../../engine/sim/time.ts';
 
-/** `90 min`, `1.204 s`, `15 ms`, `300 µs`, without trailing zeros. */
-export function formatDuration(duration: Micros): string {
-  if (duration >= 10 * MINUTE) return `${trim(duration / MINUTE)} min`;
-  if (duration >= SECOND) return `${trim(duration / SECOND)} s`;
-  if (duration >= MILLISECOND) return `${trim(duration / MILLISECOND)} ms`;
-  return `${duration} µs`;
-}
+export { formatDuration } from '../../engine/sim/time.ts';
 
 /** A time within a run, in seconds with milliseconds. */
 export function formatTime(time: Micros): string {
@@ -16,7 +10,7 @@ export function formatTime(time: Micros): string {
 
 /** `25 %`, `0.5 %` */
 export function formatProbability(probability: number): string {
-  return `${trim(probability * 100)} %`;
+  return `${Number((probability * 100).toFixed(3))} %`;
 }
 
 /** `1,234,567` */
@@ -39,8 +33,4 @@ export const onOff = (isOn: boolean): string => (isOn ? 'on' : 'off');
 /** `n1, n2 and n3`; `nobody` if there are none. */
 export function inWords(words: readonly string[], last: 'and' | 'or'): string {
   return words.length < 2 ? (words[0] ?? 'nobody') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
-}
-
-function trim(value: number): string {
-  return String(Number(value.toFixed(3)));
 }

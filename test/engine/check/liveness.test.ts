@@ -28,7 +28,7 @@ describe('liveness', () => {
   it("is violated if the goal isn't reached in time", () => {
     const { violation, reachedAfter, simulator } = examination('990 e0 timer late 200');
     assert.equal(violation?.property, 'heard');
-    assert.match(violation?.message ?? '', /Within 50 µs .*: Node 1 has heard of one more 5\./);
+    assert.match(violation?.message ?? '', /within 50 µs after the faults stopped: Node 1 has heard of one more 5\./);
     assert.equal(reachedAfter, undefined);
     assert.ok(simulator.now <= 1050);
   });

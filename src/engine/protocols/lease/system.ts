@@ -3,7 +3,7 @@ import type { ClockSetting } from '../../sim/clock.ts';
 import type { Latency } from '../../sim/latency.ts';
 import type { Context, Process } from '../../sim/process.ts';
 import type { NodeSpec, System } from '../../sim/system.ts';
-import type { Micros } from '../../sim/time.ts';
+import { formatDuration, type Micros } from '../../sim/time.ts';
 import { LeaseClient, type ClientOptions } from './client.ts';
 import { LockService, type LockServiceOptions } from './lock-service.ts';
 import type { LeaseMessage, LeaseNote } from './messages.ts';
@@ -76,6 +76,6 @@ function validate({ clients, leaseDuration, maximumDrift }: LeaseParameters): vo
   if (!Number.isInteger(clients) || clients < 1) throw new RangeError(`There is at least one client, not ${clients}.`);
   if (clientTerm(leaseDuration, maximumDrift) < 1)
     throw new RangeError(
-      `Of a lease of ${leaseDuration} µs nothing is left where clocks drift by ${maximumDrift} parts per million: make it longer.`,
+      `A clock drift of ${maximumDrift} parts per million uses up the whole lease of ${formatDuration(leaseDuration)}: make the lease longer.`,
     );
 }

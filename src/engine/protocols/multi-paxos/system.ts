@@ -2,6 +2,7 @@
 import type { Latency } from '../../sim/latency.ts';
 import type { Context, Process } from '../../sim/process.ts';
 import type { NodeSpec, System } from '../../sim/system.ts';
+import { formatDuration } from '../../sim/time.ts';
 import type { ClientOptions } from '../key-value/client.ts';
 import { MultiPaxosClient } from './client.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from './messages.ts';
@@ -67,12 +68,12 @@ function validate({
   if (!isCount(retained, 0)) throw new RangeError(`Before a snapshot 0 slots are kept or more, not ${retained}.`);
   if (electionTimeoutMax < electionTimeoutMin) {
     throw new RangeError(
-      `The longest election timeout (${electionTimeoutMax} µs) is below the shortest (${electionTimeoutMin} µs): raise it, or lower the other.`,
+      `The longest election timeout (${formatDuration(electionTimeoutMax)}) is below the shortest (${formatDuration(electionTimeoutMin)}): raise it, or lower the other.`,
     );
   }
   if (heartbeatInterval >= electionTimeoutMin) {
     throw new RangeError(
-      `The heartbeat interval (${heartbeatInterval} µs) is not below the shortest election timeout (${electionTimeoutMin} µs): ` +
+      `The heartbeat interval (${formatDuration(heartbeatInterval)}) is not below the shortest election timeout (${formatDuration(electionTimeoutMin)}): ` +
         'followers would begin ballots between two heartbeats of a healthy leader.',
     );
   }

@@ -2,7 +2,7 @@
 import type { Latency } from '../../sim/latency.ts';
 import type { Context, Process } from '../../sim/process.ts';
 import type { NodeSpec, System } from '../../sim/system.ts';
-import { MILLISECOND, type Micros } from '../../sim/time.ts';
+import { formatDuration, MILLISECOND, type Micros } from '../../sim/time.ts';
 import { RaftClient } from './client.ts';
 import { serverName } from './commands.ts';
 import type { RaftMessage, RaftNote } from './messages.ts';
@@ -119,12 +119,12 @@ function validate(parameters: RaftParameters): void {
   }
   if (electionTimeoutMax < electionTimeoutMin) {
     throw new RangeError(
-      `The longest election timeout (${electionTimeoutMax} µs) is below the shortest (${electionTimeoutMin} µs): raise it, or lower the other.`,
+      `The longest election timeout (${formatDuration(electionTimeoutMax)}) is below the shortest (${formatDuration(electionTimeoutMin)}): raise it, or lower the other.`,
     );
   }
   if (heartbeatInterval >= electionTimeoutMin) {
     throw new RangeError(
-      `The heartbeat interval (${heartbeatInterval} µs) is not below the shortest election timeout (${electionTimeoutMin} µs): ` +
+      `The heartbeat interval (${formatDuration(heartbeatInterval)}) is not below the shortest election timeout (${formatDuration(electionTimeoutMin)}): ` +
         'followers would start elections between two heartbeats of a healthy leader.',
     );
   }

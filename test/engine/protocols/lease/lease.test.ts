@@ -42,7 +42,7 @@ describe('the term of a lease', () => {
 describe('a lock with leases and fencing', () => {
   it('reports invalid parameters', () => {
     assert.throws(() => locking('', { clients: 0 }), /at least one client, not 0/);
-    assert.throws(() => locking('', { leaseDuration: 10, maximumDrift: 999_000 }), /lease of 10 µs nothing is left/);
+    assert.throws(() => locking('', { leaseDuration: 10, maximumDrift: 999_000 }), /uses up the whole lease of 10 µs/);
   });
 
   it('expires early or late if the clock is set, unless it uses a monotonic clock', () => {
