@@ -13,8 +13,7 @@ describe('the deadline of an unsupervised child', () => {
 
   it("doesn't affect work that ends in time, or its exceptions", () => {
     let runs = 0;
-    withDeadline(() => void runs++, 5);
-    withDeadline(() => void runs++, null);
+    for (const seconds of [5, null]) withDeadline(() => void runs++, seconds);
     assert.equal(runs, 2);
     assert.throws(() => withDeadline(() => assert.fail(new RangeError('mine')), 5), new RangeError('mine'));
   });

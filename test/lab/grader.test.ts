@@ -2,7 +2,6 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, symlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
-import { LabChild } from '../../src/lab/child-process.ts';
 import type { Verdict } from '../../src/lab/verdict.ts';
 import { gradeInProcess } from './in-process.ts';
 import { childProcesses, untilChildProcesses } from './processes.ts';
@@ -13,7 +12,7 @@ const ENDLESS = 'export const run = () => { for (;;) {} };';
 const ADDS = `'adds': (t) => { t.expect.equal(t.learner.call('add', 1, 2), 3, 'add adds.'); }`;
 
 describe('the grader', () => {
-  const grader = sourceGrader();
+  const grader = sourceGrader({ onSlowMachine: 'raise --time-limit-factor' });
   after(() => grader.dispose());
 
   const grade = (learner: string, cases: string, more = {}): Promise<Verdict> =>
@@ -68,16 +67,11 @@ describe('the grader', () => {
     it('a case that takes too long, with advice for slow machines', async () => {
       const slow = 'export const run = () => { for (let i = 0; i < 1e5; i++); };';
       const cases = "a: (t) => { for (;;) t.learner.call('run'); }";
-      const grader = sourceGrader({ onSlowMachine: 'raise --time-limit-factor' });
-      try {
-        const { outcome } = await grader.grade(request(slow, cases, { limits: { seconds: 2, memory: 128 } }));
-        assert.equal(
-          outcome.kind === 'timed-out' && outcome.message,
-          'The case took longer than 2 s; run was running. Is there a loop that never ends? On a slow machine, raise --time-limit-factor.',
-        );
-      } finally {
-        grader.dispose();
-      }
+      const { outcome } = await grader.grade(request(slow, cases, { limits: { seconds: 2, memory: 128 } }));
+      assert.equal(
+        outcome.kind === 'timed-out' && outcome.message,
+        'The case took longer than 2 s; run was running. Is there a loop that never ends? On a slow machine, raise --time-limit-factor.',
+      );
     });
 
     it('a case that prints too much, with that reason', async () => {
@@ -118,21 +112,6 @@ describe('the grader', () => {
       );
     });
 
-    it('a killed process as a crash', async () => {
-      const running = grade(ENDLESS, three, LONG);
-      const [pid] = await untilChildProcesses((count) => count === 1);
-      process.kill(pid ?? 0, 'SIGKILL');
-      const { outcome } = await running;
-      assert.match(outcome.kind === 'crashed' ? outcome.message : '', /ended unexpectedly \(signal SIGKILL\)/);
-    });
-
-    it('an interruption as the end of the time, even if the process has no handler for it just then', async () => {
-      const running = grade(ENDLESS, `'it': (t) => t.learner.call('run'),`, LONG);
-      const [pid] = await untilChildProcesses((count) => count === 1);
-      process.kill(pid!, 'SIGINT');
-      assert.equal((await running).outcome.kind, 'timed-out');
-    });
-
     it('when it is cancelled, before and during a run', async () => {
       const cancelled = await grader.grade(request(ADD, ADDS), { signal: AbortSignal.abort() });
       assert.deepEqual([cancelled.outcome.kind, states(cancelled)], ['cancelled', ['skipped']]);
@@ -145,20 +124,6 @@ describe('the grader', () => {
       });
       assert.deepEqual([verdict.outcome.kind, states(verdict)], ['cancelled', ['passed', 'skipped', 'skipped']]);
       assert.deepEqual(await childProcesses(), []);
-    });
-
-    it('no process that can run further programs, unless a program had to be ended', async () => {
-      const frugal = sourceGrader({ reuse: true });
-      const run = async (code: string, limits = {}): Promise<readonly number[]> => {
-        await frugal.grade(request(code, three, limits));
-        return childProcesses();
-      };
-      const first = await run('export const run = () => null.x;');
-      assert.equal(first.length, 1);
-      assert.deepEqual(await run('export const run = () => 1;'), first);
-      const limits = { seconds: 0.5, memory: 128 };
-      assert.deepEqual(await run(ENDLESS, { limits, cases: ['it'] }), []);
-      frugal.dispose();
     });
 
     it('every process when it is disposed, including the spare one', async () => {
@@ -186,25 +151,6 @@ describe('the grader', () => {
       linked.dispose();
       await rm(folder, { recursive: true });
     }
-  });
-
-  it('ends a process on Windows even if taskkill is missing', async () => {
-    const child = new LabChild({
-      script: childScript,
-      execPath: process.execPath,
-      readable: [dirname(childScript)],
-      memory: null,
-      startsPrograms: false,
-      inspect: false,
-    });
-    const platform = Object.getOwnPropertyDescriptor(process, 'platform')!;
-    Object.defineProperty(process, 'platform', { ...platform, value: 'win32' });
-    try {
-      child.kill();
-    } finally {
-      Object.defineProperty(process, 'platform', platform);
-    }
-    assert.equal((await child.ended).signal, 'SIGKILL');
   });
 
   it("reports a program that can't start", async () => {

@@ -17,7 +17,7 @@ function running(first: Outcome, second: Outcome) {
     { hear: (event) => heard.push(event.kind === 'case-started' ? event.id : event.kind) },
     async ({ cases }, { signal }, hearer) => {
       signals.push(signal);
-      hearer.hear(PRINTED);
+      if (cases.includes('a') || second.kind !== 'cancelled') hearer.hear(PRINTED);
       if (cases.includes('a')) await new Promise((resolve) => setImmediate(resolve));
       for (const id of cases) hearer.hear({ kind: 'case-started', id });
       return cases.includes('a') ? first : second;
@@ -30,7 +30,7 @@ describe('cases in two processes', () => {
   const COMPLETED: Outcome = { kind: 'completed' };
 
   it('are reported in their order, with earlier output once, and end as the second part does', async () => {
-    for (const second of [COMPLETED, { kind: 'crashed', message: 'gone' } as const]) {
+    for (const second of [COMPLETED, { kind: 'crashed', message: 'gone' }, { kind: 'cancelled' }] as const) {
       const { outcome, heard } = running(COMPLETED, second);
       assert.deepEqual([await outcome, heard], [second, ['output', 'a', 'b', 'c', 'd']]);
     }
@@ -47,7 +47,7 @@ describe('cases in two processes', () => {
     assert.equal(canSplit(ASKED), true);
     const { language: _, ...typescript } = ASKED;
     assert.equal(canSplit(typescript), false);
-    for (const more of [{ seed: 3 }, { cases: ['a', 'b'] }, { untilFailure: true }])
-      assert.equal(canSplit({ ...ASKED, ...more }), false);
+    for (const more of [{ seed: 3 }, { cases: ['a', 'b'] }, { untilFailure: true }, { record: {} }, { replay: {} }])
+      assert.equal(canSplit({ ...ASKED, ...more } as GradeRequest), false);
   });
 });

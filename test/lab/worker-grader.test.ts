@@ -1,5 +1,8 @@
 /** What needs no browser. The rest is in test/runtimes/grader.test.ts. */
 import assert from 'node:assert/strict';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import { randomUUID } from 'node:crypto';
+import { registerHooks } from 'node:module';
 import { mock } from 'node:test';
 import { isDeepStrictEqual as inNode } from 'node:util';
 import { Worker } from 'node:worker_threads';
@@ -7,81 +10,53 @@ import fc from 'fast-check';
 import { labWorker } from '../../scripts/build/parts.ts';
 import { bundled } from '../../scripts/lib/bundled.ts';
 import { ErrorValue, Opaque } from '../../src/lab/realm/wire.ts';
-import type { GradeEvent, GradeRequest, Verdict } from '../../src/lab/verdict.ts';
+import type { GradeEvent, Grader, GradeRequest, Verdict } from '../../src/lab/verdict.ts';
 import { createWorkerGrader, type GradingWorker } from '../../src/lab/worker-grader.ts';
 import { isDeepStrictEqual } from '../../src/lab/worker/util.ts';
+import { play, pretend, stopPretending } from './child/machine.ts';
 import { gradeInProcess } from './in-process.ts';
 import { calling, request, timeless } from './support.ts';
 
-/** Does nothing but what the test makes it say. */
-class Puppet implements GradingWorker {
-  private readonly listeners = new Map<string, (event: never) => void>();
-  isTerminated = false;
-  postMessage(): void {}
-  terminate(): void {
-    this.isTerminated = true;
-  }
-  addEventListener(type: string, listener: (event: never) => void): void {
-    this.listeners.set(type, listener);
-  }
-  say(type: 'message' | 'error', event: object = {}): void {
-    this.listeners.get(type)?.(event as never);
-  }
-}
-
-function puppetGrader() {
-  const workers: Puppet[] = [];
-  const start = (): GradingWorker => workers[workers.push(new Puppet()) - 1]!;
-  return { workers, grader: createWorkerGrader({ start }) };
-}
-
 describe('the grader with workers', () => {
-  const asked = request('', 'one: (t) => {}');
-
-  it("reports a script that can't be loaded, and tries a new worker for the next run", async () => {
-    const { workers, grader } = puppetGrader();
-    const offline = grader.grade(asked);
-    workers[0]!.say('error');
-    assert.deepEqual((await offline).outcome, {
-      kind: 'crashed',
-      message: 'The worker that runs your code failed. Check your connection, and run it again.',
-    });
-    workers[1]!.say('error');
-    const online = grader.grade(asked);
-    workers[2]!.say('message', { data: { kind: 'ended', outcome: { kind: 'completed' } } });
-    assert.deepEqual((await online).outcome, { kind: 'completed' });
-    grader.dispose();
-    assert.equal(workers.map(({ isTerminated }) => isTerminated).join(), 'true,true,true,true');
-  });
-
-  it("gives up on a worker that doesn't start, or doesn't end", async () => {
-    const { workers, grader } = puppetGrader();
-    mock.timers.enable({ apis: ['setTimeout'] });
-    try {
-      const silent = grader.grade(asked);
-      mock.timers.tick(120_000);
-      assert.deepEqual((await silent).outcome, {
-        kind: 'crashed',
-        message: 'The worker that runs your code did not start within 120 s. Check your connection, and run it again.',
+  afterEach(stopPretending);
+  const AGAIN = 'Check your connection, and run it again.';
+  const RUN = 'grade → start 1, order 1: buy another';
+  for (const [title, script] of Object.entries({
+    "reports a script that can't be loaded, and tries a new worker for the next run": `${RUN}; fail 1 → end 1, end 1, start 2, The worker that runs your code failed. ${AGAIN}; fail 2 → end 2; grade → start 3, order 3: buy another; fail 3 404 → end 3, end 3, start 4, The worker that runs your code failed (404). ${AGAIN}; dispose → end 4; dispose`,
+    "gives up on a worker that doesn't start, or doesn't end": `${RUN}; wait 119999; wait 1 → end 1, start 2, The worker that runs your code did not start within 120 s. ${AGAIN}; grade → order 2: buy another; say 2 begun; wait 2009999; wait 1 → end 2, start 3, Your code did not finish within 2000 s: is there a loop that never ends?`,
+    'ignores a worker after its run, and keeps one spare': `${RUN}; grade → start 2, order 2: buy another; say 1 event → output; say 1 ended → end 1, start 3, completed; say 1 event; cancel → end 2, cancelled; wait 120000; fail 1 → end 1, end 1; grade → cancelled; dispose → end 3`,
+    'ends a run when it is disposed, and starts nothing afterwards': `${RUN}; dispose → end 1, cancelled; grade → cancelled`,
+  }))
+    it(title, async () => {
+      const [log, abort, listeners] = [
+        [] as string[],
+        new AbortController(),
+        new Map<string, (event: never) => void>(),
+      ];
+      const start = (): GradingWorker => {
+        const id = [...listeners.keys()].filter((key) => key.startsWith('error')).length + 1;
+        log.push(`start ${id}`);
+        return {
+          postMessage: ({ onSlowMachine }) => log.push(`order ${id}: ${onSlowMachine}`),
+          terminate: () => log.push(`end ${id}`),
+          addEventListener: (type: string, listener: (event: never) => void) => listeners.set(type + id, listener),
+        };
+      };
+      const grader = createWorkerGrader({ start, onSlowMachine: 'buy another' });
+      const options = { signal: abort.signal, onEvent: ({ kind }: GradeEvent) => kind === 'output' && log.push(kind) };
+      const content = { event: { kind: 'output', text: '' }, outcome: { kind: 'completed' } };
+      pretend(process.platform);
+      await play(script, log, {
+        async grade() {
+          const { outcome } = await grader.grade(request('', 'one: (t) => {}'), options);
+          log.push('message' in outcome ? outcome.message : outcome.kind);
+        },
+        say: (id, kind) => listeners.get(`message${id}`)!({ data: { kind, ...content } } as never),
+        fail: (id, message) => listeners.get(`error${id}`)!({ message } as never),
+        cancel: () => abort.abort(),
+        dispose: () => grader.dispose(),
       });
-      const stuck = grader.grade(asked);
-      workers[1]!.say('message', { data: { kind: 'begun' } });
-      mock.timers.tick(2_009_999);
-      assert.equal(workers[1]!.isTerminated, false);
-      mock.timers.tick(1);
-      assert.equal((await stuck).outcome.kind, 'timed-out');
-    } finally {
-      mock.timers.reset();
-    }
-  });
-
-  it('ends a run when it is disposed, and starts nothing afterwards', async () => {
-    const { workers, grader } = puppetGrader();
-    const running = grader.grade(asked);
-    grader.dispose();
-    const kinds = [(await running).outcome.kind, (await grader.grade(asked)).outcome.kind];
-    assert.deepEqual([kinds, workers.map(({ isTerminated }) => isTerminated)], [['cancelled', 'cancelled'], [true]]);
-  });
+    });
 });
 
 /** What a Web Worker has, for a thread of Node. */
@@ -102,20 +77,42 @@ function startThread(): GradingWorker {
   };
 }
 
+/** Runs the worker's script in this thread. @returns starts what looks like a worker */
+async function loadHere(): Promise<() => GradingWorker> {
+  const source = "import fs from 'node:fs'; export default fs.readFileSync(new URL(import.meta.url));";
+  const hooks = registerHooks({
+    load: (url, how, next) =>
+      url.endsWith('.wasm') ? { format: 'module', source, shortCircuit: true } : next(url, how),
+  });
+  const [grader, addEventListener] = [new AsyncLocalStorage<(event: never) => void>(), mock.fn()];
+  const postMessage = (data: unknown) => grader.getStore()!({ data } as never);
+  Object.assign(globalThis, { addEventListener, postMessage, reportError: assert.ifError });
+  await import(`${import.meta.resolve('../../src/lab/worker/main.ts')}?${randomUUID()}`).finally(() =>
+    hooks.deregister(),
+  );
+  const [type, receive] = addEventListener.mock.calls[0]!.arguments as [string, (event: object) => void];
+  return (listeners = new Map<string, (event: never) => void>()) => ({
+    postMessage: (data) => grader.run(listeners.get(type)!, receive, { data }),
+    terminate: () => undefined,
+    addEventListener: listeners.set.bind(listeners),
+  });
+}
+
 describe('QuickJS in a worker', () => {
-  const worker = createWorkerGrader({ start: startThread });
-  after(() => worker.dispose());
+  let worker: Grader;
+  before(async () => (worker = createWorkerGrader({ start: await loadHere() })));
+  afterEach(stopPretending);
+  after(() => ['addEventListener', 'postMessage', 'reportError'].map((key) => Reflect.deleteProperty(global, key)));
 
   /** Asserts that the verdict and all events are those of V8. */
-  async function gradeInBoth(asked: GradeRequest): Promise<Verdict> {
+  async function gradeInBoth(asked: GradeRequest, grader = worker): Promise<Verdict> {
     const events: GradeEvent[] = [];
-    const verdict = await worker.grade(asked, { onEvent: (event) => events.push(event) });
+    const verdict = await grader.grade(asked, { onEvent: (event) => events.push(event) });
     assert.deepEqual(timeless({ ...verdict, events }), timeless(await gradeInProcess(asked)));
     return verdict;
   }
 
-  it('reports the same errors at the same places, and prints the same', async () => {
-    const learner = `class Refusal extends Error { constructor(why) { super(why); } }
+  const MISTAKES = `class Refusal extends Error { constructor(why) { super(why); } }
       class Conflict extends Refusal {}
       class Box { constructor() { throw new RangeError('→ ' + String(1)); } }
       const helpers = { open: () => [1].map(() => new Box()) };
@@ -132,11 +129,16 @@ describe('QuickJS in a worker', () => {
         prints() { console.log('%s:', 'a', new Map([[1, { b: [new Set([2n]), -0] }]]), new Date(), () => 1); return 1; }
         async saves() { await this.store.sync(); return [Math.log(2), Date.now(), Math.random()]; }
       }`;
-    const names = ['derived', 'lines', 'lost', 'caught', 'timer', 'prints', 'saves'];
-    const { cases } = await gradeInBoth(calling(learner, names));
-    const passed = cases.filter(({ state }) => state === 'passed').map(({ id }) => id);
-    assert.deepEqual(passed, ['caught', 'prints']);
-  });
+
+  for (const place of ['here', 'as a bundle'])
+    it(`reports the same errors at the same places, and prints the same, ${place}`, async () => {
+      const bundle = createWorkerGrader({ start: startThread });
+      const names = ['derived', 'lines', 'lost', 'caught', 'timer', 'prints', 'saves'];
+      const { cases } = await gradeInBoth(calling(MISTAKES, names), place === 'here' ? worker : bundle);
+      bundle.dispose();
+      const passed = cases.filter(({ state }) => state === 'passed').map(({ id }) => id);
+      assert.deepEqual(passed, ['caught', 'prints']);
+    });
 
   it('finds the line of a mistake that the engine words itself, and runs no code from strings', async () => {
     const learner = `export class A {\n f(name) {\n if (name === 'text') return eval('1');\n return this.log.length;\n } }`;
@@ -153,6 +155,22 @@ describe('QuickJS in a worker', () => {
   it("explains code that can't be loaded", async () => {
     for (const learner of ['export class A { f( }', 'export class A {\n f() { await this.g(); } }'])
       assert.equal((await gradeInBoth(calling(learner, ['one']))).outcome.kind, 'compile-error');
+    const { outcome } = await worker.grade(request('const f = () => { await g(); };', 'one: (t) => {}'));
+    assert.deepEqual('location' in outcome && outcome.location, { file: 'index.ts', line: 1, column: 19 });
+  });
+
+  it('ends a case at a limit, even if the test catches the error', async () => {
+    let now = 0;
+    mock.method(performance, 'now', () => (now += 20));
+    const learner = 'export const hang = () => { for (;;); }, hoard = () => Array(1e7).fill(1), idle = () => 1;';
+    for (const [body, message] of Object.entries({
+      "try { t.learner.call('hang'); } catch {}": /^hang did not return within 2 s/,
+      "t.learner.call('hoard')": /^Your code needed more than the 8 MB/,
+      "for (;;) t.learner.call('idle')": /^The case took longer than 40 s.* raise the setting/,
+    })) {
+      const asked = request(learner, `a: (t) => { ${body} }`, { limits: { seconds: 2, memory: 8 } });
+      assert.match((await worker.grade(asked)).cases[0]!.message, message);
+    }
   });
 });
 

@@ -18,6 +18,8 @@ const BODIES = [
   'class A { constructor() { this.e = f(); } } class B extends A {} return new B(1).e;',
   'const A = class C { m() { function g() { return f(); } return g(); } }; new Map; new (Set); return new A().m();',
   'function g() { return f(); }f(); class A { m() { let a = 1\nthis.x = a; return g(); } } return new A().m();',
+  'const o = { g: () => f }, n = null; return (n?.(1), o?.g()?.(1));',
+  'const o = { m() { return [0].map(()=>f())[0]; }, n: function () { return o.m(); } }; return o.n();',
 ];
 
 describe('a stack of QuickJS', () => {
