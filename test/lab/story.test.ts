@@ -9,15 +9,18 @@ const FAILURE: CaseResult = { id: 'counts', state: 'failed', ...TOLD, location, 
 describe('a failure in words', () => {
   it('has the values on one line if they fit', () => {
     assert.equal(summaryOf(FAILURE), 'The sum survives a crash. Expected: 3. Actual: 1.');
-    assert.equal(summaryOf({ ...FAILURE, actual: '{\n  sum: 1\n}' }), 'The sum survives a crash.');
+    for (const long of ['expected', 'actual']) assert.equal(summaryOf({ ...FAILURE, [long]: '{\n}' }), TOLD.message);
     for (const half of [{ expected: '1' }, { actual: '1' }])
       assert.equal(summaryOf({ message: 'No.', ...half }), 'No.');
     assert.equal(summaryOf({ message: 'TypeError: x is not a function' }), 'TypeError: x is not a function');
   });
 
   it('comes from a check, unless the code has passed or thrown', () => {
-    const others = [{}, { state: 'passed' as const }, { stack: [] }, { message: 'TypeError: no' }];
-    assert.equal(others.map((other) => failsCheck({ ...FAILURE, ...other })).join(), 'true,false,false,false');
+    const happened = ['Error: no', 'IOException: no', 'f never settles: no', 'f has not settled yet: no'];
+    const messages = [...happened, 'At 1 ms there is no end of events and', 'It throws an Error: no'];
+    const others = [{ state: 'passed' as const }, { stack: [] }, ...messages.map((message) => ({ message }))];
+    const checks = others.filter((other) => failsCheck({ ...FAILURE, ...other }));
+    assert.deepEqual(checks, [{ message: 'It throws an Error: no' }]);
   });
 
   it('has all details, and says whether the story is complete', () => {
@@ -27,5 +30,7 @@ describe('a failure in words', () => {
       detailsOf({ ...FAILURE, seed: 4, story: { steps, isWhole: false } }),
       ['Where: index.ts:12', 'Expected: 3', 'Actual: 1', 'What happened last:', ...numbered, 'Seed: 4'].join('\n'),
     );
+    const bare = { id: '', state: 'failed', message: '', durationMs: 1 } as const;
+    assert.equal(detailsOf({ ...bare, story: { steps: ['A.'], isWhole: true } }), 'What happened: 1. A.');
   });
 });

@@ -16,12 +16,15 @@ describe('the line behind a step', () => {
       () => [did('write', 9), call('A.tell', () => did('send', 9, 7))],
       () => [call('A.check'), places.beginStep(), call('A.first'), call('A.second')],
       () => [call('A.get'), did('send', 8)],
-      () => [],
+      () => [places.did('sync', () => assert.fail('A sync needs no lines.'))],
+      () => [call('A.tell', () => [call('B.tell'), did('send', 9, 10)])],
+      () => [did('write', 12, 11), did('write', 5, 11)],
+      () => [did('write', 9, 12)],
     ];
     steps.forEach((work, step) => [work(), places.endStep(step)]);
     const at = (sentence: string) =>
       steps.map((_, step) => places.at(step, sentence)).map((place) => place?.file || place?.line);
-    assert.deepEqual(at('wait, tell, get'), [2, 5, 5, 9, 'A.first', 8, undefined]);
-    assert.deepEqual(at('wait(), tell(), get()'), [2, 'A.wait', 'A.wait', 7, 'A.first', 'A.get', undefined]);
+    assert.equal(at('wait, tell, get').join(), '2,5,5,9,A.first,8,,10,11,12');
+    assert.equal(at('wait(), tell(), get()').join(), '2,A.wait,A.wait,7,A.first,A.get,,10,11,12');
   });
 });
