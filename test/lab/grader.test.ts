@@ -112,6 +112,21 @@ describe('the grader', () => {
       );
     });
 
+    it('a killed process as a crash', async () => {
+      const running = grade(ENDLESS, three, LONG);
+      const [pid] = await untilChildProcesses((count) => count === 1);
+      process.kill(pid ?? 0, 'SIGKILL');
+      const { outcome } = await running;
+      assert.match(outcome.kind === 'crashed' ? outcome.message : '', /ended unexpectedly \(signal SIGKILL\)/);
+    });
+
+    it('an interruption as the end of the time, even if the process has no handler for it just then', async () => {
+      const running = grade(ENDLESS, `'it': (t) => t.learner.call('run'),`, LONG);
+      const [pid] = await untilChildProcesses((count) => count === 1);
+      process.kill(pid!, 'SIGINT');
+      assert.equal((await running).outcome.kind, 'timed-out');
+    });
+
     it('when it is cancelled, before and during a run', async () => {
       const cancelled = await grader.grade(request(ADD, ADDS), { signal: AbortSignal.abort() });
       assert.deepEqual([cancelled.outcome.kind, states(cancelled)], ['cancelled', ['skipped']]);
@@ -124,6 +139,20 @@ describe('the grader', () => {
       });
       assert.deepEqual([verdict.outcome.kind, states(verdict)], ['cancelled', ['passed', 'skipped', 'skipped']]);
       assert.deepEqual(await childProcesses(), []);
+    });
+
+    it('no process that can run further programs, unless a program had to be ended', async () => {
+      const frugal = sourceGrader({ reuse: true });
+      const run = async (code: string, limits = {}): Promise<readonly number[]> => {
+        await frugal.grade(request(code, three, limits));
+        return childProcesses();
+      };
+      const first = await run('export const run = () => null.x;');
+      assert.equal(first.length, 1);
+      assert.deepEqual(await run('export const run = () => 1;'), first);
+      const limits = { seconds: 0.5, memory: 128 };
+      assert.deepEqual(await run(ENDLESS, { limits, cases: ['it'] }), []);
+      frugal.dispose();
     });
 
     it('every process when it is disposed, including the spare one', async () => {
