@@ -146,6 +146,8 @@ class Recorder<Message> {
   private failure: { readonly step: number; readonly error: unknown } | undefined;
   /** The steps in which something happened at a node, by node and time. */
   private readonly steps = new Map<string, number>();
+  /** By node: the last state that it has shown in its present life. */
+  private readonly states: unknown[] = [];
   private readonly chronicle: Chronicle;
   private readonly codePlaces: CodePlaces;
 
@@ -165,7 +167,6 @@ class Recorder<Message> {
     // Both the state of a node and a learner's messages are wire text.
     const shown = (text: unknown): unknown => plainOf(decode(String(text)));
     const describe = {
-      shown,
       message: typeof options.process === 'string' ? shown : plainOf,
       did: (kind: Deed[0]) => this.codePlaces.did(kind, () => realm.callSites()),
     };
@@ -175,7 +176,9 @@ class Recorder<Message> {
       watch: (context, life, create) => {
         const turns: Turn[] = [];
         this.lives[context.node]![life - 1] = turns;
-        return new RecordedProcess(context, create, turns, describe);
+        this.states[context.node] = undefined;
+        const keep = (text: unknown): unknown => (this.states[context.node] = shown(text));
+        return new RecordedProcess(context, create, turns, { ...describe, shown: keep });
       },
     });
   }
@@ -256,8 +259,7 @@ class Recorder<Message> {
     // A sync ends with a timer of the machine, which the learner never set.
     const event = events.ofStep.find(({ kind }) => kind === 'sync') ?? events.ofStep[0];
     this.codePlaces.endStep(simulator.step);
-    if (event && event.node >= 0)
-      this.chronicle.add(simulator.step, event, this.lives[event.node]!.at(-1)?.findLast(({ shown }) => shown)?.shown);
+    if (event && event.node >= 0) this.chronicle.add(simulator.step, event, this.states[event.node]);
     for (const { node } of events.ofStep) {
       const key = keyOf(node, simulator.now);
       if (!this.steps.has(key)) this.steps.set(key, simulator.step);

@@ -49,7 +49,7 @@ describe('the failing run', () => {
     let lives = 0;
     const process: SimulationOptions<unknown>['process'] = (node) => {
       const tick = () => node.setTimer(1, '');
-      return lives++ === 0 ? {} : { onStart: tick, onTimer: tick, inspect: () => node.now };
+      return lives++ === 0 ? {} : { onStart: tick, onTimer: tick };
     };
     const { steps, until } = (await failing({ process, until: 50_005 }, () => 1)).run.record();
     assert.deepEqual([steps, until], [50_000, 49_999_000]);
