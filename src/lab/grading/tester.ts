@@ -107,9 +107,10 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   advance(milliseconds: number): void {
-    const { clock } = this.bench;
-    this.judgingStorms(() => clock.runUntil(clock.now + micros(milliseconds)));
-    this.journal.pass(milliseconds);
+    const end = this.clock.now + micros(milliseconds);
+    // Step by step, so that the story tells how much time has passed before each thing that happens.
+    while (this.clock.nextTime <= end) this.step();
+    this.idleUntil(end);
   }
 
   crash(): void {
