@@ -121,13 +121,9 @@ describe('an exploration in a panel', () => {
 
   it('begins with the first preset', () => {
     const view = viewExploration(DIVES, null, []);
-    assert.deepEqual(
-      view.parameters.map(({ name, value }) => [name, value]),
-      [
-        ['cold', 0],
-        ['trials', 1_000],
-        ['seed', 0],
-      ],
+    assert.equal(
+      view.parameters.map(({ name, value }) => `${name} ${value}`).join(', '),
+      'cold 0, trials 1000, seed 0',
     );
     assert.deepEqual(
       viewExploration(DIVES, { cold: 1, trials: 20, seed: 7 }, []).parameters.map(({ value }) => value),
@@ -204,28 +200,11 @@ describe('an exploration in a panel', () => {
 
   it('only knows that abandoned trials take longer', () => {
     const cells = (givenUp: number) => viewExploration(DIVES, null, [{ ...warm, givenUp }]).measurements[0]?.cells;
-    assert.deepEqual(cells(0), [
-      '1,000',
-      '1 ms',
-      '501 ms',
-      '100 ms',
-      '500 ms',
-      '750 ms',
-      '900 ms',
-      '990 ms',
-      '1000 ms',
-    ]);
-    assert.deepEqual(cells(100), [
-      '1,000',
-      '1 ms',
-      '≥ 501 ms',
-      '100 ms',
-      '500 ms',
-      '750 ms',
-      '900 ms',
-      '≥ 990 ms',
-      '≥ 1000 ms',
-    ]);
+    assert.equal(cells(0)?.join(' | '), '1,000 | 1 ms | 501 ms | 100 ms | 500 ms | 750 ms | 900 ms | 990 ms | 1000 ms');
+    assert.equal(
+      cells(100)?.join(' | '),
+      '1,000 | 1 ms | ≥ 501 ms | 100 ms | 500 ms | 750 ms | 900 ms | ≥ 990 ms | ≥ 1000 ms',
+    );
     assert.ok(
       cells(1_000)
         ?.slice(1)

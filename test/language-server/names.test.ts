@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
+import type { Range } from 'vscode-languageserver';
 import { language, edited, inRaft, open, type Opened } from './editor.ts';
 
 const { DefinitionProvider, ReferencesProvider, DocumentHighlightProvider, RenameProvider } = language.lsp;
 
 const at = ({ uri, position }: Opened) => ({ textDocument: { uri }, position });
+
+/** In the order of the text. */
+const rangesOf = (found: readonly { range: Range }[]): Range[] =>
+  found.map(({ range }) => range).sort(({ start: a }, { start: b }) => a.line - b.line || a.character - b.character);
 
 /** The marked ranges are all uses of the name at the position. The first one defines it. */
 const names: readonly (readonly [title: string, text: string])[] = [
@@ -41,32 +46,15 @@ describe('names in a scenario', () => {
         start: opened.positionAt(start),
         end: opened.positionAt(end),
       });
-      const inOrder = <T extends { range: { start: { line: number; character: number } } }>(all: readonly T[]) =>
-        [...all].sort(
-          (one, other) =>
-            one.range.start.line - other.range.start.line || one.range.start.character - other.range.start.character,
-        );
 
       const [definition] = (await DefinitionProvider!.getDefinition(document, params)) ?? [];
       assert.deepEqual(definition?.targetSelectionRange, rangeOf(stretches[0]!));
-      const references = await ReferencesProvider!.findReferences(document, {
-        ...params,
-        context: { includeDeclaration: true },
-      });
-      assert.deepEqual(
-        inOrder(references).map(({ range }) => range),
-        stretches.map(rangeOf),
-      );
-      const uses = await ReferencesProvider!.findReferences(document, {
-        ...params,
-        context: { includeDeclaration: false },
-      });
-      assert.equal(uses.length, stretches.length - 1);
+      const references = async (includeDeclaration: boolean) =>
+        ReferencesProvider!.findReferences(document, { ...params, context: { includeDeclaration } });
+      assert.deepEqual(rangesOf(await references(true)), stretches.map(rangeOf));
+      assert.equal((await references(false)).length, stretches.length - 1);
       const highlights = await DocumentHighlightProvider!.getDocumentHighlight(document, params);
-      assert.deepEqual(
-        inOrder(highlights ?? []).map(({ range }) => range),
-        stretches.map(rangeOf),
-      );
+      assert.deepEqual(rangesOf(highlights ?? []), stretches.map(rangeOf));
       const change = await RenameProvider!.rename(document, { ...params, newName: 'other name' });
       const expected = stretches
         .toReversed()

@@ -3,6 +3,7 @@ import { readDesign } from '../../../src/designs/reading/read-design.ts';
 import { DICTIONARY } from '../../../src/designs/reading/vocabulary.ts';
 import { planOf } from '../../../src/engine/designs/plan.ts';
 import { edited } from '../../../src/vscode/designs/edits.ts';
+import { rows } from '../../scenario/rows.ts';
 import { chart, designOf } from '../drawings.ts';
 
 /** Such as `users:users api:service | users>api api~db`, where `~` doesn't wait. */
@@ -17,6 +18,305 @@ function summaryOf(...lines: readonly string[]): string {
 
 const arrowsOf = (...lines: readonly string[]): string =>
   summaryOf('users --> api', ...lines).split('| users>api ')[1] ?? '';
+
+const linesOf = (drawing: string): string[] => drawing.split('; ');
+
+/** A kind, and boxes that have it. */
+const KINDS = rows(`
+worker → [Order queue worker], [Fargate: worker], [Cassandra cleanup job]
+service → [User Service], [Order service<br>PostgreSQL], [Runtime<br>direct code deploy], [SQLAlchemy], [Pricing],
+  [Inventory API], [Headless browser], [App replica 2], [Click service x12], [Web and workers], [Local LLM],
+  [Pod replica 3], [HTTP stream], [SQL tuning agent], [PDF export], [Qwen via Ollama], [Fraud check<br>device ID],
+  [Listener (TLS)], [PyPDF], [Mongo migrator], [Coupon registry], [Ollama provider], [Tax]:::primary, [Token broker],
+  [Worker admin tools], [Frontend replicas], [(Ranking backend)], [Login provider<br>/oauth/token], [CLI 2]
+database → [(Users)], [fa:fa-database Orders], [Read replica 2], [(Audit log)], [Order outbox], [(json-server)],
+  [(List of files)]
+outside-service → [Payment gateway], [rates.example.com], [Cognito user pool], [Weather API], [(Brokerage API)],
+  [Public geocoder], [External identity authority], [News sources], [LLM], [Company CRM], [Customer webhook URL],
+  [Acme mail service], [Card gateway], [Google Identity Services], [Tax]:::external, [Netlify]
+key-value-store → [Database (DynamoDB)]
+log → [Message queue<br>Kafka]
+cache → [Session store: Redis], [订单缓存], [(Cached feeds)], [Redis external]
+queue → [(Redis / BullMQ)], [SQS / EventBridge], @{ shape: das }, [Redis / job queue], [SQS: jobs and dead letters],
+  [IoT broker]
+balancer → [Application<br>Load Balancer]
+function → [Order service<br>Lambda], [Flask<br>Azure Function], [Lambda signup form]
+object-store → [Private S3 frontend], [S3 snapshots], [Storage<br>photos], [(uploads/)], [Firebase Storage],
+  [(reports/*)], [(Storage<br>blobs)], [Scanned PDF storage], [Local storage], [data/rates.json]
+gateway → [API网关], [Token bucket]
+cdn → [CloudFront + WAF], [Edge location]
+users → [Mobile client], [React frontend]
+search-index → [Support knowledge base]
+left out → [Grafana dashboard], [SignupRequest], [Redux store], [OTel collector], [Nightly MySQL dump], [Frontend CD],
+  [Gitea], [(IndexedDB)], [Systems Manager], [Dead-letter queue], ["@shop/pricing"]
+connection-server → [Socket.IO gateway]
+`);
+
+/** A title, a drawing, and its summary. */
+const DESIGNS = rows(`
+users without a telling name → h[Household] --> cdn
+  → h:users cdn:cdn | h>cdn
+a frontend that nobody calls → web[Web app] --> api
+  → web:users api:service | web>api
+a frontend on the device → user --> f[React app] --> api
+  → f:users api:service | f>api
+a frontend on a server → user --> f[Next.js] --> api
+  → user:users f:service api:service | user>f f>api
+a portal before a gateway → user --> portal --> gateway
+  → portal:users gateway:gateway | portal>gateway
+the insides of a frontend → subgraph Frontend [Vue frontend]; a[Pages] --> b[State store]; end; b --> api
+  → a:users api:service | a>api
+services that are named like people or stores → client --> gw --> a[Users] & b[Store]
+  → client:users gw:gateway a:service b:service | client>gw gw>a gw>b
+a person who is called a worker → w[Field worker] --> f[Next.js] --> api
+  → w:users f:service api:service | w>f f>api
+a service that is called "users" → browser --> api --> users & a[A service] & b[B service]
+  → browser:users api:service users:service a:service b:service | browser>api api>users api>a api>b
+the client of a frontend on a server → user --> f[Next.js] --> c[Orders client] --> mysql
+  → user:users f:service c:service mysql:database | user>f f>c c>mysql
+a feature of a gateway → user --> gateway --> api; gateway --- r[Rate limiting]
+  → user:users gateway:gateway api:service | user>gateway gateway>api
+numbered servers → user --> lb --> S2 & S3 & S1
+  → user:users lb:balancer S2:service S3:service S1:service | user>lb lb>S2 lb>S3 lb>S1
+a gateway with a database → user --> gateway --> db & queue
+  → user:users gateway:service db:database queue:queue | user>gateway gateway>db gateway>queue
+Redis as a queue → user --> api --> redis --> worker
+  → user:users api:service redis:queue worker:worker | user>api api>redis redis>worker
+boxes that requests pass → user --> dns --> firewall --> api
+  → user:users api:service | user>api
+the internet as users → internet --> lb
+  → internet:users lb:balancer | internet>lb
+the internet as a provider → user --> api --> internet
+  → user:users api:service internet:outside-service | user>api api>internet
+a release beside the design → user --> api --> db; developer --> github --> api; db --> t[Nightly vacuum]
+  → user:users api:service db:database | user>api api>db
+boxes in a subgraph of providers → user --> api --> m; subgraph External services; m[Maps API]; end
+  → user:users api:service m:outside-service | user>api api>m
+boxes in the subgraph of a cloud → user --> api --> billing; subgraph AWS Cloud; api; billing; end
+  → user:users api:service billing:service | user>api api>billing
+the services of an app → subgraph Flutter client; a[Screens] --> b[Sync manager]; end; b --> api
+  → b:users api:service | b>api
+an answer that takes a detour → f[React app] --> api --> r[Renderer] --> f
+  → f:users api:service r:service | f>api api>r
+an answer between subgraphs
+  → subgraph Frontend; pages; end; subgraph b [Backend]; r[Router] --> db; end; Frontend --> b; b --> Frontend
+  → pages:users r:service db:database | r>db pages>r
+a drawing of answers → db --> api --> cdn --> user
+  → db:database api:service cdn:cdn user:users | api>db cdn>api user>cdn
+a provider that sends requests → user --> gateway --> api; stripe --> gateway
+  → user:users gateway:gateway api:service stripe:users | user>gateway gateway>api stripe>gateway
+code that wraps a provider or a store → user --> a[Provider adapter] --> stripe; a --> l[Database layer] --> mysql
+  → user:users a:service stripe:outside-service l:service mysql:database | user>a a>stripe a>l l>mysql
+Redis that a worker reads → user --> api --> redis; worker --> redis
+  → user:users api:service redis:queue worker:worker | user>api api>redis redis>worker
+the code with which a frontend calls its API → f[Vue pages] --> c[Client-side services] --> api
+  → c:users api:service | c>api
+modules that are named like monitoring → user --> api --> alerts & grafana; subgraph Modules; alerts; grafana; end
+  → user:users api:service alerts:service | user>api api>alerts
+a list of technologies → user --> a[Python]; b[TypeScript 5]; c[Billing]
+  → user:users a:service c:service | user>a
+what a crawler visits → user --> c[Price scraper] --> s[Shops] & db
+  → user:users c:service s:outside-service db:database | user>c c>s c>db
+a provider that sends people back to the frontend → user --> f[Next.js] --> api --> bank --> f
+  → user:users f:service api:service bank:outside-service | user>f f>api api>bank bank>f
+a second source of load, with a way in of its own → user --> api; k[Kiosk] --> t[Ticket service]
+  → user:users api:service k:users t:service | user>api k>t
+a stage that takes its work from a store → user --> api; kafka --> s3 --> spark
+  → user:users api:service kafka:log s3:object-store spark:worker | user>api kafka>s3 s3>spark
+an answer at the end of a chain of services → user --> api --> a[Pricing] --> b[Rounding] --> api
+  → user:users api:service a:service b:service | user>api api>a a>b
+a worker that reports back → user --> api --> a[Pricing] --> worker --> api
+  → user:users api:service a:service worker:worker | user>api api>a a>worker worker>api
+a Service in front of pods → user --> s[Service] --> a[Pod 1] & b[Pod 2]
+  → user:users s:balancer a:service b:service | user>s s>a s>b
+a service that is named like monitoring → user --> gateway --> alerts --> mysql
+  → user:users gateway:gateway alerts:service mysql:database | user>gateway gateway>alerts alerts>mysql
+data on a device, and a store's disk → phone --> sqlite & api; api --> db --> v[Data volume]
+  → phone:users api:service db:database | phone>api api>db
+a named Service in front of pods with ports
+  → user --> s[Service: cart-svc] --> a[Cart pod 1<br>:80] & b[Cart pod 2<br>:80]
+  → user:users s:balancer a:service b:service | user>s s>a s>b
+a ClusterIP in front of pods → user --> s[ClusterIP Service] --> a[Pod 1] & b[Pod 2]
+  → user:users s:balancer a:service b:service | user>s s>a s>b
+what a browser stores → subgraph Browser; v[Views] --> r[Redux] --> d[(Drafts)]; v --> f[(Firestore)]; end
+  → v:users f:key-value-store | v>f
+the services of a phone app → subgraph Android app; s[Screens] --> p[Sync service]; end; p --> api
+  → p:users api:service | p>api
+a desktop program → d[Desktop editor] --> api
+  → d:users api:service | d>api
+a host that points at its app → user --> api; h[Heroku] --> api
+  → user:users api:service | user>api
+a host in front of its proxy → user --> h[EC2 instance] --> nginx --> api
+  → user:users nginx:balancer api:service | user>nginx nginx>api
+a host that stands for its app → user --> h[Cloud Run] --> api
+  → user:users h:service api:service | user>h h>api
+a single box that is named like a step → user --> submit --> db; submit --> o[OpenAI]
+  → user:users submit:service db:database o:outside-service | user>submit submit>db submit>o
+a pool of connections → user --> api --> p[DB connection pool] --> mysql
+  → user:users api:service p:service mysql:database | user>api api>p p>mysql
+endpoints among functions → user --> a; subgraph Cloud Functions; a[Orders API]; end
+  → user:users a:function | user>a
+an unknown name among outside services → user --> api --> stripe & k[Kwikship] & v[Validation]
+  → user:users api:service stripe:outside-service k:outside-service v:service | user>api api>stripe api>k api>v
+a box by its class → user --> api --> s[Sessions]; class s,other cache
+  → user:users api:service s:cache | user>api api>s
+a box by the label of its arrow → user --> api -->|SQL| l[Ledger]
+  → user:users api:service l:database | user>api api>l
+a worker at the edge → user --> worker --> kv
+  → user:users worker:function kv:key-value-store | user>worker worker>kv
+an agent that calls the API → user --> api; a[Billing agent] --> api
+  → user:users api:service a:users | user>api a>api
+a store's tables → user --> api --> mysql --> t[Order tables]
+  → user:users api:service mysql:database | user>api api>mysql
+a drawing that begins at its balancer → lb --> api
+  → lb:balancer api:service users:users | lb>api users>lb
+a drawing that begins at its API → api & cron --> db
+  → api:service cron:worker db:database users:users | api>db cron>db users>api
+the collections of a store → user --> api --> c[(carts)]; subgraph MongoDB; c; end
+  → user:users api:service c:key-value-store | user>api api>c
+a box that only monitors → user --> api -->|metrics| a[Actuator]
+  → user:users api:service | user>api
+code that is named after its store → user --> api --> i[Database ingestion] --> mysql
+  → user:users api:service i:service mysql:database | user>api api>i i>mysql
+an id that is short for its label → user --> api --> PG[Policy gate]
+  → user:users api:service PG:service | user>api api>PG
+the client of a provider → c[Slack client] --> api
+  → c:users api:service | c>api
+a frontend that is named after workers → f[Workers UI] --> api
+  → f:users api:service | f>api
+webhooks as the load → g[GitHub webhooks] --> api
+  → g:users api:service | g>api
+a step that is named like monitoring → user --> api --> m[Sales metrics] --> mysql; api --> metrics
+  → user:users api:service m:service mysql:database | user>api api>m m>mysql
+a service that is named after a queue → user --> lb --> q[Queue service] & api --> r[Redis: queue, carts]
+  → user:users lb:balancer q:service api:service r:key-value-store | user>lb lb>q lb>api q>r api>r
+a box whose caller is not what it says → user --> m[Sales metrics] --> api --> c[Quote creator] --> mysql
+  → user:users m:service api:service c:service mysql:database | user>m m>api api>c c>mysql
+a diamond that picks one of its arrows → user --> api --> p{Plan} --> mysql & mongodb
+  → user:users api:service p:balancer mysql:database mongodb:key-value-store | user>api api>p p>mysql p>mongodb
+a service that is drawn as a diamond → user --> p{Shop} --> mysql & redis
+  → user:users p:service mysql:database redis:cache | user>p p>mysql p>redis
+scripts beside the design → user --> lb --> api --> db; a[clean.py] --> b[fit.py]
+  → user:users lb:balancer api:service db:database | user>lb lb>api api>db
+a list of versions → user --> api; a[Leaflet 1.9]; b[MySQL 8.4]
+  → user:users api:service b:database | user>api
+the code in front of a cylinder → user --> api --> t[MySQL unit of work] --> o[(Orders)]
+  → user:users api:service t:service o:database | user>api api>t t>o
+what adapters and parsers talk to
+  → user --> api --> a[Fare adapter] & p[Tram parser]; a --> r[Railcorp]; p --> t[Tram timetables]
+  → user:users api:service a:service p:service r:outside-service t:outside-service | user>api api>a api>p a>r p>t
+a frontend's folders → c[Components] --> f[src/lib/http] --> api
+  → f:users api:service | f>api
+telemetry on its way to a log → user --> api --> t[Ride telemetry] --> kafka
+  → user:users api:service kafka:log | user>api api>kafka
+a registry on the only way to a service → user --> gateway --> eureka --> api --> db
+  → user:users gateway:gateway api:service db:database | user>gateway gateway>api api>db
+a worker's steps that are named like operations → user --> queue --> worker --> git --> metrics --> db
+  → user:users queue:queue worker:worker git:service metrics:service db:database
+    | user>queue queue>worker worker>git git>metrics metrics>db
+Docker that points at its stores → user --> api --> mysql; d[Docker services] --> mysql
+  → user:users api:service mysql:database | user>api api>mysql
+a caller of the only API → d[Dispatcher] --> api
+  → d:users api:service | d>api
+users by their id → client[Shop GraphQL] --> r[Resolver]
+  → client:users r:service | client>r
+a frontend at the end of a line → backend <--> f[Vue pages]
+  → backend:service f:users | f>backend
+a box that is only known by its protocol → user -->|HTTPS| g[Game]
+  → user:users g:service | user>g
+a box beyond the cloud that holds its caller → user --> api --> n[Notary] & b[Billing service]; subgraph AWS; api; end
+  → user:users api:service n:outside-service b:service | user>api api>n api>b
+what an index is built from → user --> api --> qdrant; s[Source code] --> indexer --> e[Vector embeddings] --> qdrant
+  → user:users api:service qdrant:search-index indexer:worker | user>api api>qdrant indexer>qdrant
+code that stands for one of several implementations
+  → user --> api --> p[Mail port] --> sendgrid & mailgun; api --> r[Order router] --> db[(Orders)] & stripe
+  →
+    user:users api:service p:balancer sendgrid:outside-service mailgun:outside-service r:service db:database stripe:outside-service
+    | user>api api>p p>sendgrid p>mailgun api>r r>db r>stripe
+a gateway that has each request checked on its only way → user --> gateway --> api; gateway -->|verify token| keycloak
+  → user:users gateway:service api:service keycloak:service | user>gateway gateway>api gateway>keycloak
+Redis as the only store of several services, and a store that is partitioned by key
+  → user --> a[Cart API] & b[Stock API] --> redis; user --> api --> s["Link store, partitioned by key"]
+  → user:users a:service b:service redis:key-value-store api:service s:key-value-store
+    | user>a user>b a>redis b>redis user>api api>s
+a webhook, a watcher, presence, and a box that is only planned
+  → user --> api --> stripe & r[Redis presence] & w[Stock watcher] & f[Future search]; stripe -->|webhook| api; w --> db
+  → user:users api:service stripe:outside-service r:key-value-store w:worker db:database
+    | user>api api>stripe api>r api~w stripe~api w>db
+a proxy that asks before it passes on, and what an arrow calls cached
+  → user --> gateway --> p[Pool] & u[Upstream server]; u -->|cached for 1 h| Prices
+  → user:users gateway:service p:service u:service Prices:cache | user>gateway gateway>p gateway>u u>Prices
+a manager among monitors → user --> api; subgraph Care; r[Recovery manager] --> api; h[Health monitor]; m[Metrics]; end
+  → user:users api:service | user>api
+a fallback in the code, and data that comes with the app
+  → user --> api --> c{Engine} --> a[Fast model]; c -->|fallback| b[Slow model]; api --> d[Offline dataset]
+  → user:users api:service c:balancer a:service b:service | user>api api>c c>a
+a health check → user --> api --> h["/healthz"]
+  → user:users api:service | user>api
+a note → user --> api; note[Only on mobile]
+  → user:users api:service | user>api
+comments that correct it → a --> b --> redis & c; %% a: users; %% redis: a key-value store; %% c: left out
+  → a:users b:service redis:key-value-store | a>b b>redis
+`);
+
+/** A title, what is drawn after `users --> api`, and the arrows that it stands for. */
+const ARROWS = rows(`
+answers → api --> db; db --> api; api -.-> users → api>db
+data that flows to its reader → db --> api → api>db
+changes that trigger a function → api --> s3 --> lambda → api>s3 s3>lambda
+lines without heads → db --- api; billing[Billing service] <--> api → api>db api>billing
+a worker that polls → api --> queue; worker -->|polls| queue → api>queue queue>worker
+a worker without a label → api --> queue; worker --> queue → api>queue queue>worker
+a scheduler that sends → api --> queue --> worker; cron --> queue → api>queue queue>worker cron>queue
+publishing and subscribing → api <--> kafka → api>kafka kafka>api
+reads and writes → api -->|writes| primary; api -->|reads| replica → api>primary(writes) api>replica(reads)
+both on two arrows → api -->|writes| db; api -->|reads| db → api>db
+both in other words → api -->|write / fetch| db → api>db
+a replica that follows → api --> primary; replica -->|replicates from| primary → api>primary primary>replica
+a background job → api --> w[Celery worker] → api~w
+a job for queue workers → api --> w[Queue workers] → api~w
+a database's log of changes → db -->|binlog| worker → db>worker
+an async library → api -->|async ORM| db; api -->|asyncio| cache → api>db api>cache
+a table of jobs → api --> db; worker -->|claims| db → api>db db>worker
+a provider that users sign in with → okta --> users → users>okta
+a dotted miss → api --> cache -. miss .-> db → api>cache cache>db
+a dotted question → api -. reads .-> db; api -. gRPC .-> b[B service] → api>db(reads) api>b
+an answer from far behind → api --> lambda -->|302| users → api>lambda
+a push from far behind → api --> lambda -->|push| users → api>lambda lambda>users
+data that flows on through a store → api --> qdrant --> r[Ranker] → api>qdrant api>r
+a provider's webhook → api --> stripe; stripe -->|webhook| api → api>stripe stripe~api
+work in the background → api --> r[Resizer]; subgraph Background pipeline; r; end → api~r
+an API that nobody calls and that sends → api --> queue; a[Admin API] --> queue → api>queue a>queue
+a dotted lookup in a cache → api -. cache .-> redis; api -. upload .-> s3 → api>redis api>s3
+a job for cron → api --> c[Cron engine] → api~c
+an outbox worker → api --> db; w[Outbox worker] --> db → api>db db>w
+an answer after branches have met → api --> a & b --> c[Merger] --> api → api>a api>b a>c b>c
+data that flows on through a model → api --> openai --> c[Checker] → api>openai api>c
+models behind a choice → api --> m{Model} --> groq & cohere --> c[Checker] → api>m m>groq m>cohere api>c
+a solid message → api -->|async| mail → api~mail
+arrows that carry nothing → api --> db; api ~~~ cache; api --x queue; api -->|metrics| kafka; api --> api → api>db
+arrows to and from a subgraph
+  → api --> back; subgraph back; a[A service] --> b[B service] --> cache; c[C service]; end; back --> db
+  → api>a api>c a>b b>cache b>db c>db
+`);
+
+/** A drawing, the arrows that we guess, our doubt, the label that it suggests, and the arrows with that label. */
+const GUESSES = rows(`
+api --> a[A service] --> b[B service]; b --> api → api>a a>b
+  → from "B service" to "api" for the answer to an earlier call → callback → api>a a>b b>api
+api --> kafka; b[B service] --> kafka → api>kafka kafka>b
+  → from "B service" to "kafka" for a consumer that reads messages → publishes → api>kafka b>kafka
+api --> db; db --> b[B service] → api>db api>b
+  → from "db" to "B service" for data that its caller passes on → events → api>db db>b
+api --> stripe; stripe --> b[B service] → api>stripe api>b
+  → from "stripe" to "B service" for data that its caller passes on → webhook → api>stripe stripe>b
+api --> pgbouncer --> db; db --> b[B service] → api>pgbouncer pgbouncer>db b>db
+  → from "db" to "B service" for the result of a query → events → api>pgbouncer pgbouncer>db db>b
+api --> db; db --> r[(Reports)] → api>db db>r
+  → from "db" to "Reports" for replication → CDC → api>db db>r
+api --> redis; redis --> b[B service] → api>redis redis>b
+  → from "redis" to "B service" for the call after a cache miss → miss → api>redis redis>b
+`);
 
 describe('Reading a design', () => {
   it('reads a shop, and says why', () => {
@@ -57,585 +357,17 @@ describe('Reading a design', () => {
     ]);
   });
 
-  for (const [box, kind] of [
-    ['[Order queue worker]', 'worker'],
-    ['[User Service]', 'service'],
-    ['[(Users)]', 'database'],
-    ['[Payment gateway]', 'outside-service'],
-    ['[Database (DynamoDB)]', 'key-value-store'],
-    ['[Message queue<br>Kafka]', 'log'],
-    ['[Session store: Redis]', 'cache'],
-    ['[(Redis / BullMQ)]', 'queue'],
-    ['[SQS / EventBridge]', 'queue'],
-    ['[Application<br>Load Balancer]', 'balancer'],
-    ['[Order service<br>PostgreSQL]', 'service'],
-    ['[Order service<br>Lambda]', 'function'],
-    ['[Runtime<br>direct code deploy]', 'service'],
-    ['[Private S3 frontend]', 'object-store'],
-    ['[S3 snapshots]', 'object-store'],
-    ['[SQLAlchemy]', 'service'],
-    ['[订单缓存]', 'cache'],
-    ['[rates.example.com]', 'outside-service'],
-    ['[fa:fa-database Orders]', 'database'],
-    ['@{ shape: das }', 'queue'],
-    ['[API网关]', 'gateway'],
-    ['[CloudFront + WAF]', 'cdn'],
-    ['[Cognito user pool]', 'outside-service'],
-    ['[Pricing]', 'service'],
-    ['[Weather API]', 'outside-service'],
-    ['[Inventory API]', 'service'],
-    ['[(Brokerage API)]', 'outside-service'],
-    ['[Public geocoder]', 'outside-service'],
-    ['[Headless browser]', 'service'],
-    ['[Mobile client]', 'users'],
-    ['[App replica 2]', 'service'],
-    ['[Read replica 2]', 'database'],
-    ['[Storage<br>photos]', 'object-store'],
-    ['[Token bucket]', 'gateway'],
-    ['[Fargate: worker]', 'worker'],
-    ['[(Cached feeds)]', 'cache'],
-    ['[External identity authority]', 'outside-service'],
-    ['[Redis external]', 'cache'],
-    ['[News sources]', 'outside-service'],
-    ['[(uploads/)]', 'object-store'],
-    ['[(Audit log)]', 'database'],
-    ['[Cassandra cleanup job]', 'worker'],
-    ['[React frontend]', 'users'],
-    ['[Click service x12]', 'service'],
-    ['[Web and workers]', 'service'],
-    ['[Flask<br>Azure Function]', 'function'],
-    ['[LLM]', 'outside-service'],
-    ['[Local LLM]', 'service'],
-    ['[Company CRM]', 'outside-service'],
-    ['[Edge location]', 'cdn'],
-    ['[Firebase Storage]', 'object-store'],
-    ['[Order outbox]', 'database'],
-    ['[Pod replica 3]', 'service'],
-    ['[Customer webhook URL]', 'outside-service'],
-    ['[Acme mail service]', 'outside-service'],
-    ['[Card gateway]', 'outside-service'],
-    ['[Google Identity Services]', 'outside-service'],
-    ['[HTTP stream]', 'service'],
-    ['[Support knowledge base]', 'search-index'],
-    ['[(reports/*)]', 'object-store'],
-    ['[(Storage<br>blobs)]', 'object-store'],
-    ['[SQL tuning agent]', 'service'],
-    ['[PDF export]', 'service'],
-    ['[Qwen via Ollama]', 'service'],
-    ['[Grafana dashboard]', undefined],
-    ['[Fraud check<br>device ID]', 'service'],
-    ['[Listener (TLS)]', 'service'],
-    ['[PyPDF]', 'service'],
-    ['[SignupRequest]', undefined],
-    ['[(json-server)]', 'database'],
-    ['[Redux store]', undefined],
-    ['[Mongo migrator]', 'service'],
-    ['[Lambda signup form]', 'function'],
-    ['[Socket.IO gateway]', 'connection-server'],
-    ['[Redis / job queue]', 'queue'],
-    ['[SQS: jobs and dead letters]', 'queue'],
-    ['[Scanned PDF storage]', 'object-store'],
-    ['[Local storage]', 'object-store'],
-    ['[(List of files)]', 'database'],
-    ['[Coupon registry]', 'service'],
-    ['[Ollama provider]', 'service'],
-    ['[Tax]:::external', 'outside-service'],
-    ['[Tax]:::primary', 'service'],
-    ['[OTel collector]', undefined],
-    ['[Nightly MySQL dump]', undefined],
-    ['[Frontend CD]', undefined],
-    ['[Gitea]', undefined],
-    ['[(IndexedDB)]', undefined],
-    ['[Systems Manager]', undefined],
-    ['[Dead-letter queue]', undefined],
-    ['[Token broker]', 'service'],
-    ['[IoT broker]', 'queue'],
-    ['[Worker admin tools]', 'service'],
-    ['[Frontend replicas]', 'service'],
-    ['[(Ranking backend)]', 'service'],
-    ['[Login provider<br>/oauth/token]', 'service'],
-    ['[CLI 2]', 'service'],
-    ['[Netlify]', 'outside-service'],
-    ['[data/rates.json]', 'object-store'],
-    ['["@shop/pricing"]', undefined],
-  ] as const)
-    it(`takes ${box} for the kind ${kind}`, () => {
-      assert.equal(designOf(chart(`users --> api --> it${box}`)).boxes[2]?.kind, kind);
-    });
+  for (const [kind, boxes = ''] of KINDS)
+    for (const box of boxes.split(', '))
+      it(`reads ${box} as: ${kind}`, () => {
+        assert.equal(designOf(chart(`users --> api --> it${box}`)).boxes[2]?.kind ?? 'left out', kind);
+      });
 
-  for (const [name, lines, summary] of [
-    ['users without a telling name', ['h[Household] --> cdn'], 'h:users cdn:cdn | h>cdn'],
-    ['a frontend that nobody calls', ['web[Web app] --> api'], 'web:users api:service | web>api'],
-    ['a frontend on the device', ['user --> f[React app] --> api'], 'f:users api:service | f>api'],
-    ['a frontend on a server', ['user --> f[Next.js] --> api'], 'user:users f:service api:service | user>f f>api'],
-    ['a portal before a gateway', ['user --> portal --> gateway'], 'portal:users gateway:gateway | portal>gateway'],
-    [
-      'the insides of a frontend',
-      ['subgraph Frontend [Vue frontend]', 'a[Pages] --> b[State store]', 'end', 'b --> api'],
-      'a:users api:service | a>api',
-    ],
-    [
-      'services that are named like people or stores',
-      ['client --> gw --> a[Users] & b[Store]'],
-      'client:users gw:gateway a:service b:service | client>gw gw>a gw>b',
-    ],
-    [
-      'a person who is called a worker',
-      ['w[Field worker] --> f[Next.js] --> api'],
-      'w:users f:service api:service | w>f f>api',
-    ],
-    [
-      'a service that is called "users"',
-      ['browser --> api --> users & a[A service] & b[B service]'],
-      'browser:users api:service users:service a:service b:service | browser>api api>users api>a api>b',
-    ],
-    [
-      'the client of a frontend on a server',
-      ['user --> f[Next.js] --> c[Orders client] --> mysql'],
-      'user:users f:service c:service mysql:database | user>f f>c c>mysql',
-    ],
-    [
-      'a feature of a gateway',
-      ['user --> gateway --> api', 'gateway --- r[Rate limiting]'],
-      'user:users gateway:gateway api:service | user>gateway gateway>api',
-    ],
-    [
-      'numbered servers',
-      ['user --> lb --> S2 & S3 & S1'],
-      'user:users lb:balancer S2:service S3:service S1:service | user>lb lb>S2 lb>S3 lb>S1',
-    ],
-    [
-      'a gateway with a database',
-      ['user --> gateway --> db & queue'],
-      'user:users gateway:service db:database queue:queue | user>gateway gateway>db gateway>queue',
-    ],
-    [
-      'Redis as a queue',
-      ['user --> api --> redis --> worker'],
-      'user:users api:service redis:queue worker:worker | user>api api>redis redis>worker',
-    ],
-    ['boxes that requests pass', ['user --> dns --> firewall --> api'], 'user:users api:service | user>api'],
-    ['the internet as users', ['internet --> lb'], 'internet:users lb:balancer | internet>lb'],
-    [
-      'the internet as a provider',
-      ['user --> api --> internet'],
-      'user:users api:service internet:outside-service | user>api api>internet',
-    ],
-    [
-      'a release beside the design',
-      ['user --> api --> db', 'developer --> github --> api', 'db --> t[Nightly vacuum]'],
-      'user:users api:service db:database | user>api api>db',
-    ],
-    [
-      'boxes in a subgraph of providers',
-      ['user --> api --> m', 'subgraph External services', 'm[Maps API]', 'end'],
-      'user:users api:service m:outside-service | user>api api>m',
-    ],
-    [
-      'boxes in the subgraph of a cloud',
-      ['user --> api --> billing', 'subgraph AWS Cloud', 'api', 'billing', 'end'],
-      'user:users api:service billing:service | user>api api>billing',
-    ],
-    [
-      'the services of an app',
-      ['subgraph Flutter client', 'a[Screens] --> b[Sync manager]', 'end', 'b --> api'],
-      'b:users api:service | b>api',
-    ],
-    [
-      'an answer that takes a detour',
-      ['f[React app] --> api --> r[Renderer] --> f'],
-      'f:users api:service r:service | f>api api>r',
-    ],
-    [
-      'an answer between subgraphs',
-      [
-        'subgraph Frontend',
-        'pages',
-        'end',
-        'subgraph b [Backend]',
-        'r[Router] --> db',
-        'end',
-        'Frontend --> b',
-        'b --> Frontend',
-      ],
-      'pages:users r:service db:database | r>db pages>r',
-    ],
-    [
-      'a drawing of answers',
-      ['db --> api --> cdn --> user'],
-      'db:database api:service cdn:cdn user:users | api>db cdn>api user>cdn',
-    ],
-    [
-      'a provider that sends requests',
-      ['user --> gateway --> api', 'stripe --> gateway'],
-      'user:users gateway:gateway api:service stripe:users | user>gateway gateway>api stripe>gateway',
-    ],
-    [
-      'code that wraps a provider or a store',
-      ['user --> a[Provider adapter] --> stripe', 'a --> l[Database layer] --> mysql'],
-      'user:users a:service stripe:outside-service l:service mysql:database | user>a a>stripe a>l l>mysql',
-    ],
-    [
-      'Redis that a worker reads',
-      ['user --> api --> redis', 'worker --> redis'],
-      'user:users api:service redis:queue worker:worker | user>api api>redis redis>worker',
-    ],
-    [
-      'the code with which a frontend calls its API',
-      ['f[Vue pages] --> c[Client-side services] --> api'],
-      'c:users api:service | c>api',
-    ],
-    [
-      'modules that are named like monitoring',
-      ['user --> api --> alerts & grafana', 'subgraph Modules', 'alerts', 'grafana', 'end'],
-      'user:users api:service alerts:service | user>api api>alerts',
-    ],
-    [
-      'a list of technologies',
-      ['user --> a[Python]', 'b[TypeScript 5]', 'c[Billing]'],
-      'user:users a:service c:service | user>a',
-    ],
-    [
-      'what a crawler visits',
-      ['user --> c[Price scraper] --> s[Shops] & db'],
-      'user:users c:service s:outside-service db:database | user>c c>s c>db',
-    ],
-    [
-      'a provider that sends people back to the frontend',
-      ['user --> f[Next.js] --> api --> bank --> f'],
-      'user:users f:service api:service bank:outside-service | user>f f>api api>bank bank>f',
-    ],
-    [
-      'a second source of load, with a way in of its own',
-      ['user --> api', 'k[Kiosk] --> t[Ticket service]'],
-      'user:users api:service k:users t:service | user>api k>t',
-    ],
-    [
-      'a stage that takes its work from a store',
-      ['user --> api', 'kafka --> s3 --> spark'],
-      'user:users api:service kafka:log s3:object-store spark:worker | user>api kafka>s3 s3>spark',
-    ],
-    [
-      'an answer at the end of a chain of services',
-      ['user --> api --> a[Pricing] --> b[Rounding] --> api'],
-      'user:users api:service a:service b:service | user>api api>a a>b',
-    ],
-    [
-      'a worker that reports back',
-      ['user --> api --> a[Pricing] --> worker --> api'],
-      'user:users api:service a:service worker:worker | user>api api>a a>worker worker>api',
-    ],
-    [
-      'a Service in front of pods',
-      ['user --> s[Service] --> a[Pod 1] & b[Pod 2]'],
-      'user:users s:balancer a:service b:service | user>s s>a s>b',
-    ],
-    [
-      'a service that is named like monitoring',
-      ['user --> gateway --> alerts --> mysql'],
-      'user:users gateway:gateway alerts:service mysql:database | user>gateway gateway>alerts alerts>mysql',
-    ],
-    [
-      "data on a device, and a store's disk",
-      ['phone --> sqlite & api', 'api --> db --> v[Data volume]'],
-      'phone:users api:service db:database | phone>api api>db',
-    ],
-    [
-      'a named Service in front of pods with ports',
-      ['user --> s[Service: cart-svc] --> a[Cart pod 1<br>:80] & b[Cart pod 2<br>:80]'],
-      'user:users s:balancer a:service b:service | user>s s>a s>b',
-    ],
-    [
-      'a ClusterIP in front of pods',
-      ['user --> s[ClusterIP Service] --> a[Pod 1] & b[Pod 2]'],
-      'user:users s:balancer a:service b:service | user>s s>a s>b',
-    ],
-    [
-      'what a browser stores',
-      ['subgraph Browser', 'v[Views] --> r[Redux] --> d[(Drafts)]', 'v --> f[(Firestore)]', 'end'],
-      'v:users f:key-value-store | v>f',
-    ],
-    [
-      'the services of a phone app',
-      ['subgraph Android app', 's[Screens] --> p[Sync service]', 'end', 'p --> api'],
-      'p:users api:service | p>api',
-    ],
-    ['a desktop program', ['d[Desktop editor] --> api'], 'd:users api:service | d>api'],
-    ['a host that points at its app', ['user --> api', 'h[Heroku] --> api'], 'user:users api:service | user>api'],
-    [
-      'a host in front of its proxy',
-      ['user --> h[EC2 instance] --> nginx --> api'],
-      'user:users nginx:balancer api:service | user>nginx nginx>api',
-    ],
-    [
-      'a host that stands for its app',
-      ['user --> h[Cloud Run] --> api'],
-      'user:users h:service api:service | user>h h>api',
-    ],
-    [
-      'a single box that is named like a step',
-      ['user --> submit --> db', 'submit --> o[OpenAI]'],
-      'user:users submit:service db:database o:outside-service | user>submit submit>db submit>o',
-    ],
-    [
-      'a pool of connections',
-      ['user --> api --> p[DB connection pool] --> mysql'],
-      'user:users api:service p:service mysql:database | user>api api>p p>mysql',
-    ],
-    [
-      'endpoints among functions',
-      ['user --> a', 'subgraph Cloud Functions', 'a[Orders API]', 'end'],
-      'user:users a:function | user>a',
-    ],
-    [
-      'an unknown name among outside services',
-      ['user --> api --> stripe & k[Kwikship] & v[Validation]'],
-      'user:users api:service stripe:outside-service k:outside-service v:service | user>api api>stripe api>k api>v',
-    ],
-    [
-      'a box by its class',
-      ['user --> api --> s[Sessions]', 'class s,other cache'],
-      'user:users api:service s:cache | user>api api>s',
-    ],
-    [
-      'a box by the label of its arrow',
-      ['user --> api -->|SQL| l[Ledger]'],
-      'user:users api:service l:database | user>api api>l',
-    ],
-    [
-      'a worker at the edge',
-      ['user --> worker --> kv'],
-      'user:users worker:function kv:key-value-store | user>worker worker>kv',
-    ],
-    [
-      'an agent that calls the API',
-      ['user --> api', 'a[Billing agent] --> api'],
-      'user:users api:service a:users | user>api a>api',
-    ],
-    [
-      "a store's tables",
-      ['user --> api --> mysql --> t[Order tables]'],
-      'user:users api:service mysql:database | user>api api>mysql',
-    ],
-    ['a drawing that begins at its balancer', ['lb --> api'], 'lb:balancer api:service users:users | lb>api users>lb'],
-    [
-      'a drawing that begins at its API',
-      ['api & cron --> db'],
-      'api:service cron:worker db:database users:users | api>db cron>db users>api',
-    ],
-    [
-      'the collections of a store',
-      ['user --> api --> c[(carts)]', 'subgraph MongoDB', 'c', 'end'],
-      'user:users api:service c:key-value-store | user>api api>c',
-    ],
-    ['a box that only monitors', ['user --> api -->|metrics| a[Actuator]'], 'user:users api:service | user>api'],
-    [
-      'code that is named after its store',
-      ['user --> api --> i[Database ingestion] --> mysql'],
-      'user:users api:service i:service mysql:database | user>api api>i i>mysql',
-    ],
-    [
-      'an id that is short for its label',
-      ['user --> api --> PG[Policy gate]'],
-      'user:users api:service PG:service | user>api api>PG',
-    ],
-    ['the client of a provider', ['c[Slack client] --> api'], 'c:users api:service | c>api'],
-    ['a frontend that is named after workers', ['f[Workers UI] --> api'], 'f:users api:service | f>api'],
-    ['webhooks as the load', ['g[GitHub webhooks] --> api'], 'g:users api:service | g>api'],
-    [
-      'a step that is named like monitoring',
-      ['user --> api --> m[Sales metrics] --> mysql', 'api --> metrics'],
-      'user:users api:service m:service mysql:database | user>api api>m m>mysql',
-    ],
-    [
-      'a service that is named after a queue',
-      ['user --> lb --> q[Queue service] & api --> r[Redis: queue, carts]'],
-      'user:users lb:balancer q:service api:service r:key-value-store | user>lb lb>q lb>api q>r api>r',
-    ],
-    [
-      'a box whose caller is not what it says',
-      ['user --> m[Sales metrics] --> api --> c[Quote creator] --> mysql'],
-      'user:users m:service api:service c:service mysql:database | user>m m>api api>c c>mysql',
-    ],
-    [
-      'a diamond that picks one of its arrows',
-      ['user --> api --> p{Plan} --> mysql & mongodb'],
-      'user:users api:service p:balancer mysql:database mongodb:key-value-store | user>api api>p p>mysql p>mongodb',
-    ],
-    [
-      'a service that is drawn as a diamond',
-      ['user --> p{Shop} --> mysql & redis'],
-      'user:users p:service mysql:database redis:cache | user>p p>mysql p>redis',
-    ],
-    [
-      'scripts beside the design',
-      ['user --> lb --> api --> db', 'a[clean.py] --> b[fit.py]'],
-      'user:users lb:balancer api:service db:database | user>lb lb>api api>db',
-    ],
-    [
-      'a list of versions',
-      ['user --> api', 'a[Leaflet 1.9]', 'b[MySQL 8.4]'],
-      'user:users api:service b:database | user>api',
-    ],
-    [
-      'the code in front of a cylinder',
-      ['user --> api --> t[MySQL unit of work] --> o[(Orders)]'],
-      'user:users api:service t:service o:database | user>api api>t t>o',
-    ],
-    [
-      'what adapters and parsers talk to',
-      ['user --> api --> a[Fare adapter] & p[Tram parser]', 'a --> r[Railcorp]', 'p --> t[Tram timetables]'],
-      'user:users api:service a:service p:service r:outside-service t:outside-service | user>api api>a api>p a>r p>t',
-    ],
-    ["a frontend's folders", ['c[Components] --> f[src/lib/http] --> api'], 'f:users api:service | f>api'],
-    [
-      'telemetry on its way to a log',
-      ['user --> api --> t[Ride telemetry] --> kafka'],
-      'user:users api:service kafka:log | user>api api>kafka',
-    ],
-    [
-      'a registry on the only way to a service',
-      ['user --> gateway --> eureka --> api --> db'],
-      'user:users gateway:gateway api:service db:database | user>gateway gateway>api api>db',
-    ],
-    [
-      "a worker's steps that are named like operations",
-      ['user --> queue --> worker --> git --> metrics --> db'],
-      'user:users queue:queue worker:worker git:service metrics:service db:database | user>queue queue>worker worker>git git>metrics metrics>db',
-    ],
-    [
-      'Docker that points at its stores',
-      ['user --> api --> mysql', 'd[Docker services] --> mysql'],
-      'user:users api:service mysql:database | user>api api>mysql',
-    ],
-    ['a caller of the only API', ['d[Dispatcher] --> api'], 'd:users api:service | d>api'],
-    ['users by their id', ['client[Shop GraphQL] --> r[Resolver]'], 'client:users r:service | client>r'],
-    ['a frontend at the end of a line', ['backend <--> f[Vue pages]'], 'backend:service f:users | f>backend'],
-    ['a box that is only known by its protocol', ['user -->|HTTPS| g[Game]'], 'user:users g:service | user>g'],
-    [
-      'a box beyond the cloud that holds its caller',
-      ['user --> api --> n[Notary] & b[Billing service]', 'subgraph AWS', 'api', 'end'],
-      'user:users api:service n:outside-service b:service | user>api api>n api>b',
-    ],
-    [
-      'what an index is built from',
-      ['user --> api --> qdrant', 's[Source code] --> indexer --> e[Vector embeddings] --> qdrant'],
-      'user:users api:service qdrant:search-index indexer:worker | user>api api>qdrant indexer>qdrant',
-    ],
-    [
-      'code that stands for one of several implementations',
-      ['user --> api --> p[Mail port] --> sendgrid & mailgun', 'api --> r[Order router] --> db[(Orders)] & stripe'],
-      'user:users api:service p:balancer sendgrid:outside-service mailgun:outside-service r:service db:database stripe:outside-service | user>api api>p p>sendgrid p>mailgun api>r r>db r>stripe',
-    ],
-    [
-      'a gateway that has each request checked on its only way',
-      ['user --> gateway --> api', 'gateway -->|verify token| keycloak'],
-      'user:users gateway:service api:service keycloak:service | user>gateway gateway>api gateway>keycloak',
-    ],
-    [
-      'Redis as the only store of several services, and a store that is partitioned by key',
-      ['user --> a[Cart API] & b[Stock API] --> redis', 'user --> api --> s["Link store, partitioned by key"]'],
-      'user:users a:service b:service redis:key-value-store api:service s:key-value-store | user>a user>b a>redis b>redis user>api api>s',
-    ],
-    [
-      'a webhook, a watcher, presence, and a box that is only planned',
-      [
-        'user --> api --> stripe & r[Redis presence] & w[Stock watcher] & f[Future search]',
-        'stripe -->|webhook| api',
-        'w --> db',
-      ],
-      'user:users api:service stripe:outside-service r:key-value-store w:worker db:database | user>api api>stripe api>r api~w stripe~api w>db',
-    ],
-    [
-      'a proxy that asks before it passes on, and what an arrow calls cached',
-      ['user --> gateway --> p[Pool] & u[Upstream server]', 'u -->|cached for 1 h| Prices'],
-      'user:users gateway:service p:service u:service Prices:cache | user>gateway gateway>p gateway>u u>Prices',
-    ],
-    [
-      'a manager among monitors',
-      ['user --> api', 'subgraph Care', 'r[Recovery manager] --> api', 'h[Health monitor]', 'm[Metrics]', 'end'],
-      'user:users api:service | user>api',
-    ],
-    [
-      'a fallback in the code, and data that comes with the app',
-      ['user --> api --> c{Engine} --> a[Fast model]', 'c -->|fallback| b[Slow model]', 'api --> d[Offline dataset]'],
-      'user:users api:service c:balancer a:service b:service | user>api api>c c>a',
-    ],
-    ['a health check', ['user --> api --> h["/healthz"]'], 'user:users api:service | user>api'],
-    ['a note', ['user --> api', 'note[Only on mobile]'], 'user:users api:service | user>api'],
-    [
-      'comments that correct it',
-      ['a --> b --> redis & c', '%% a: users', '%% redis: a key-value store', '%% c: left out'],
-      'a:users b:service redis:key-value-store | a>b b>redis',
-    ],
-  ] as const)
-    it(`reads ${name}`, () => {
-      assert.equal(summaryOf(...lines), summary);
-    });
+  for (const [name, drawing = '', summary] of DESIGNS)
+    it(`reads ${name}`, () => assert.equal(summaryOf(...linesOf(drawing)), summary));
 
-  for (const [name, lines, arrows] of [
-    ['answers', ['api --> db', 'db --> api', 'api -.-> users'], 'api>db'],
-    ['data that flows to its reader', ['db --> api'], 'api>db'],
-    ['changes that trigger a function', ['api --> s3 --> lambda'], 'api>s3 s3>lambda'],
-    ['lines without heads', ['db --- api', 'billing[Billing service] <--> api'], 'api>db api>billing'],
-    ['a worker that polls', ['api --> queue', 'worker -->|polls| queue'], 'api>queue queue>worker'],
-    ['a worker without a label', ['api --> queue', 'worker --> queue'], 'api>queue queue>worker'],
-    ['a scheduler that sends', ['api --> queue --> worker', 'cron --> queue'], 'api>queue queue>worker cron>queue'],
-    ['publishing and subscribing', ['api <--> kafka'], 'api>kafka kafka>api'],
-    [
-      'reads and writes',
-      ['api -->|writes| primary', 'api -->|reads| replica'],
-      'api>primary(writes) api>replica(reads)',
-    ],
-    ['both on two arrows', ['api -->|writes| db', 'api -->|reads| db'], 'api>db'],
-    ['both in other words', ['api -->|write / fetch| db'], 'api>db'],
-    [
-      'a replica that follows',
-      ['api --> primary', 'replica -->|replicates from| primary'],
-      'api>primary primary>replica',
-    ],
-    ['a background job', ['api --> w[Celery worker]'], 'api~w'],
-    ['a job for queue workers', ['api --> w[Queue workers]'], 'api~w'],
-    ["a database's log of changes", ['db -->|binlog| worker'], 'db>worker'],
-    ['an async library', ['api -->|async ORM| db', 'api -->|asyncio| cache'], 'api>db api>cache'],
-    ['a table of jobs', ['api --> db', 'worker -->|claims| db'], 'api>db db>worker'],
-    ['a provider that users sign in with', ['okta --> users'], 'users>okta'],
-    ['a dotted miss', ['api --> cache -. miss .-> db'], 'api>cache cache>db'],
-    ['a dotted question', ['api -. reads .-> db', 'api -. gRPC .-> b[B service]'], 'api>db(reads) api>b'],
-    ['an answer from far behind', ['api --> lambda -->|302| users'], 'api>lambda'],
-    ['a push from far behind', ['api --> lambda -->|push| users'], 'api>lambda lambda>users'],
-    ['data that flows on through a store', ['api --> qdrant --> r[Ranker]'], 'api>qdrant api>r'],
-    ["a provider's webhook", ['api --> stripe', 'stripe -->|webhook| api'], 'api>stripe stripe~api'],
-    ['work in the background', ['api --> r[Resizer]', 'subgraph Background pipeline', 'r', 'end'], 'api~r'],
-    ['an API that nobody calls and that sends', ['api --> queue', 'a[Admin API] --> queue'], 'api>queue a>queue'],
-    ['a dotted lookup in a cache', ['api -. cache .-> redis', 'api -. upload .-> s3'], 'api>redis api>s3'],
-    ['a job for cron', ['api --> c[Cron engine]'], 'api~c'],
-    ['an outbox worker', ['api --> db', 'w[Outbox worker] --> db'], 'api>db db>w'],
-    ['an answer after branches have met', ['api --> a & b --> c[Merger] --> api'], 'api>a api>b a>c b>c'],
-    ['data that flows on through a model', ['api --> openai --> c[Checker]'], 'api>openai api>c'],
-    ['models behind a choice', ['api --> m{Model} --> groq & cohere --> c[Checker]'], 'api>m m>groq m>cohere api>c'],
-    ['a solid message', ['api -->|async| mail'], 'api~mail'],
-    [
-      'arrows that carry nothing',
-      ['api --> db', 'api ~~~ cache', 'api --x queue', 'api -->|metrics| kafka', 'api --> api'],
-      'api>db',
-    ],
-    [
-      'arrows to and from a subgraph',
-      [
-        'api --> back',
-        'subgraph back',
-        'a[A service] --> b[B service] --> cache',
-        'c[C service]',
-        'end',
-        'back --> db',
-      ],
-      'api>a api>c a>b b>cache b>db c>db',
-    ],
-  ] as const)
-    it(`reads ${name}`, () => {
-      assert.equal(arrowsOf(...lines), arrows);
-    });
+  for (const [name, drawing = '', arrows] of ARROWS)
+    it(`reads ${name}`, () => assert.equal(arrowsOf(...linesOf(drawing)), arrows));
 
   it("doesn't take a warehouse for a replica", () => {
     const replicas = (arrow: string) =>
@@ -694,63 +426,14 @@ describe('Reading a design', () => {
     ]);
   });
 
-  for (const [lines, doubt, guessed, corrected, arrows] of [
-    [
-      ['api --> a[A service] --> b[B service]', 'b --> api'],
-      'from "B service" to "api" for the answer to an earlier call',
-      'api>a a>b',
-      'callback',
-      'api>a a>b b>api',
-    ],
-    [
-      ['api --> kafka', 'b[B service] --> kafka'],
-      'from "B service" to "kafka" for a consumer that reads messages',
-      'api>kafka kafka>b',
-      'publishes',
-      'api>kafka b>kafka',
-    ],
-    [
-      ['api --> db', 'db --> b[B service]'],
-      'from "db" to "B service" for data that its caller passes on',
-      'api>db api>b',
-      'events',
-      'api>db db>b',
-    ],
-    [
-      ['api --> stripe', 'stripe --> b[B service]'],
-      'from "stripe" to "B service" for data that its caller passes on',
-      'api>stripe api>b',
-      'webhook',
-      'api>stripe stripe>b',
-    ],
-    [
-      ['api --> pgbouncer --> db', 'db --> b[B service]'],
-      'from "db" to "B service" for the result of a query',
-      'api>pgbouncer pgbouncer>db b>db',
-      'events',
-      'api>pgbouncer pgbouncer>db db>b',
-    ],
-    [
-      ['api --> db', 'db --> r[(Reports)]'],
-      'from "db" to "Reports" for replication',
-      'api>db db>r',
-      'CDC',
-      'api>db db>r',
-    ],
-    [
-      ['api --> redis', 'redis --> b[B service]'],
-      'from "redis" to "B service" for the call after a cache miss',
-      'api>redis redis>b',
-      'miss',
-      'api>redis redis>b',
-    ],
-  ] as const)
+  for (const [drawing = '', guessed, doubt, corrected, arrows] of GUESSES)
     it(`says that it took the arrow ${doubt}, until the label that it suggests is there`, () => {
       const doubtsOf = (...drawn: readonly string[]) => {
         const reading = readDesign(chart('users --> api', ...drawn));
         return reading.isDesign ? reading.doubts.filter((text) => text.startsWith('We took')).join() : '';
       };
-      const labeled = [lines[0], lines[1].replace('-->', `-->|${corrected}|`)];
+      const lines = linesOf(drawing);
+      const labeled = [lines[0]!, lines[1]!.replace('-->', `-->|${corrected}|`)];
       assert.match(doubtsOf(...lines), new RegExp(`^We took the arrow ${doubt}\\. If .* label it "${corrected}"\\.$`));
       assert.deepEqual([arrowsOf(...lines), arrowsOf(...labeled), doubtsOf(...labeled)], [guessed, arrows, '']);
     });
@@ -886,13 +569,8 @@ describe('Reading a design', () => {
       ),
     );
     assert.deepEqual(
-      boxes.map(({ zone, region }) => [zone, region]),
-      [
-        [undefined, undefined],
-        ['us-east-1a', 'us-east-1'],
-        [undefined, 'us-east-1'],
-        [undefined, 'Tokyo'],
-      ],
+      boxes.map(({ zone = 'no zone', region = 'no region' }) => `${zone} in ${region}`),
+      ['no zone in no region', 'us-east-1a in us-east-1', 'no zone in us-east-1', 'no zone in Tokyo'],
     );
   });
 
