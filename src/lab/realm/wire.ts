@@ -121,7 +121,7 @@ function encodeObject(value: object): string {
   if (value instanceof Opaque) return tag('opaque', JSON.stringify(value.text));
   if (value instanceof Error || value instanceof ErrorValue)
     return tag('error', JSON.stringify({ name: value.name, message: value.message }));
-  if (value instanceof Date) return tag('date', String(value.getTime()));
+  if (value instanceof Date) return tag('date', Number.isNaN(value.getTime()) ? '"NaN"' : String(value.getTime()));
   if (value instanceof Map) return tag('map', `[${[...value].map((entry) => encode(entry)).join(',')}]`);
   if (value instanceof Set) return tag('set', encode([...value]));
   if (Array.isArray(value)) return `[${Array.from(value, encode).join(',')}]`;

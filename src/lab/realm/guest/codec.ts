@@ -91,7 +91,8 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
           });
           return tag('set', `[${text}]`);
         }
-        if (isA(getTime, value)) return tag('date', `${getTime(value)}`);
+        if (isA(getTime, value))
+          return tag('date', intrinsics.isFinite(getTime(value)) ? `${getTime(value)}` : '"NaN"');
         if (typeof (value as { then?: unknown }).then === 'function')
           return refuse('[Promise]', 'a promise is not its value; await it first');
       }
@@ -138,7 +139,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
       case 'bigint':
         return BigInt(content as string);
       case 'date':
-        return new intrinsics.Date(content as number);
+        return new intrinsics.Date(+(content as number | string));
       case 'object':
         return decodeFields(content as Record<string, unknown>);
       case 'error': {
