@@ -35,8 +35,8 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
     readonly depth: number;
   }
 
-  const tag = (name: string, content: string): string => `{"$":"${name}","v":${content}}`;
-  const opaque = (text: string): string => tag('opaque', stringify(text));
+  const tagged = (name: string, content: string): string => `{"$":"${name}","v":${content}}`;
+  const untagged = (name: string, content: string): string => (name === 'undefined' ? name : content);
 
   const isA = (brand: (value: unknown) => unknown, value: object): boolean => {
     try {
@@ -54,12 +54,13 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
 
   /**
    * @param lossy describes values that can't travel, to show or compare them; otherwise they are an error
+   * @param tag writes what JSON can't express; `untagged` is for people to read
    * @throws TypeError that says what can't travel
    */
-  const encode = (root: unknown, lossy: boolean): string => {
+  const encode = (root: unknown, lossy: boolean, tag = tagged): string => {
     let size = 0;
     const refuse = (text: string, why: string): string => {
-      if (lossy) return opaque(text);
+      if (lossy) return tag('opaque', stringify(text));
       throw new TypeError(`${text} is no plain data: ${why}.`);
     };
     const encodeObject = (value: object, parent: Path | undefined): string => {
@@ -211,7 +212,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
       return typeof value === 'string'
         ? value
         : typeof value === 'object' && value !== null
-          ? encode(value, true)
+          ? encode(value, true, untagged)
           : String(value);
     } catch {
       return 'a value that throws when it is looked at';
