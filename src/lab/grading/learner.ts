@@ -28,7 +28,7 @@ export function createLearner(place: Place): Learner {
     create(name, ...values) {
       place.called(name);
       const { life, journal } = place;
-      const object = journal?.create(name, values);
+      const object = journal?.create(name, asSeen(values));
       return createObject(place, life, life.construct(name, values), name, object);
     },
     hold<Value>(value: Value): Held<Value> {
@@ -37,6 +37,11 @@ export function createLearner(place: Place): Learner {
     },
     ...createCallers(place, '', undefined, (name, values) => place.life.call(name, values)),
   };
+}
+
+/** Arguments for the journal. A held value may change before the story is told, so it is kept as the test last saw it. */
+function asSeen(values: readonly unknown[]): readonly unknown[] {
+  return values.map((value) => (value instanceof HeldRef ? (value as HeldRef).seen : value));
 }
 
 /** @param task its value is the handle */
@@ -58,7 +63,7 @@ function createObject(
     hold<Value>(method: string, ...values: unknown[]): Held<Value> {
       const name = `${className}.${method}`;
       place.called(name);
-      const call = { object, name: method, values };
+      const call = { object, name: method, values: asSeen(values) };
       place.journal?.call(call);
       const task = life.invokeAndHold(handle, method, values);
       place.wait(task, name);
@@ -85,7 +90,7 @@ function createCallers(
   const start = <Value>(name: string, ...values: unknown[]): Call<Value> => {
     place.called(prefix + name);
     const { journal } = place;
-    const call = { object, name, values };
+    const call = { object, name, values: asSeen(values) };
     journal?.call(call);
     const task = begin(name, values);
     task.whenSettled((settled) => {

@@ -50,7 +50,7 @@ export class HeldRef<Value = unknown> {
   readonly handle: number;
   private readonly read: () => Value;
   /** The value as it was last seen. It may no longer exist when it is shown. */
-  private seen: Value;
+  seen: Value;
   constructor(handle: number, read: () => Value) {
     this.handle = handle;
     this.read = read;
