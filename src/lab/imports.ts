@@ -65,9 +65,10 @@ function offers(code: string, text: string, name: string): boolean {
   return isExported.test(code) || new RegExp(`\\b(?:interface|type)\\s+${literal(name)}(?![\\w$])`).test(text);
 }
 
-/** The position of an import, or of a name in its braces. @param end the position of the module's name */
+/** The position of an import or re-export, or of a name in its braces. @param end the position of the module's name */
 function placeOf(text: string, end: number, name?: string): { line: number; column: number } {
-  const start = Math.max(0, text.lastIndexOf('import', end));
+  const keywords = [...text.matchAll(/\b(?:import|export)\b/g)];
+  const start = keywords.findLast(({ index }) => index <= end)?.index ?? 0;
   const named = name === undefined ? -1 : text.slice(start, end).search(new RegExp(`\\b${literal(name)}\\b`));
   const before = text.slice(0, start + Math.max(0, named)).split('\n');
   return { line: before.length, column: before.at(-1)!.length + 1 };
