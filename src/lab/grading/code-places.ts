@@ -27,6 +27,7 @@ const RANKS: Readonly<Partial<Record<Deed[0], number>>> = { write: 2, send: 1 };
 
 export class CodePlaces {
   private readonly declarationOf: (name: string) => CodePlace;
+  private readonly placeOf: (frame: CodePlace) => CodePlace;
   private readonly steps = new Map<number, Step>();
   private present = newStep();
   /** The call that has begun and not yet returned or waited. */
@@ -34,8 +35,10 @@ export class CodePlaces {
   /** The lines from which each line was reached. The test counts as a caller, too. */
   private readonly callers = new Map<string, Set<string>>();
 
-  constructor(declarationOf: (name: string) => CodePlace) {
+  /** @param placeOf finds a place of the compiled code in the learner's own text */
+  constructor(declarationOf: (name: string) => CodePlace, placeOf = (frame: CodePlace) => frame) {
     this.declarationOf = declarationOf;
+    this.placeOf = placeOf;
   }
 
   /** Forgets the calls of the checks between two steps. */
@@ -93,7 +96,8 @@ export class CodePlaces {
    * call, doesn't tell what happened, but the line that calls it does.
    */
   private tellingOf(lines: Lines): CodePlace | undefined {
-    return lines.find((line) => (this.callers.get(keyOf(line))?.size ?? 0) < 2) ?? lines.at(-1);
+    const frame = lines.find((line) => (this.callers.get(keyOf(line))?.size ?? 0) < 2) ?? lines.at(-1);
+    return frame && this.placeOf(frame);
   }
 }
 

@@ -34,8 +34,13 @@ interface Telling {
   readonly moments: readonly ToldMoment[];
 }
 
-/** Finds the declaration of an export or a method in the learner's code. */
-type DeclarationOf = (name: string) => CodePlace;
+/** Finds places in the learner's own text. */
+interface Sources {
+  /** The declaration of an export or a method. */
+  declarationOf(name: string): CodePlace;
+  /** The place of a frame, whose column is in the compiled code. */
+  placeOf(frame: CodePlace): CodePlace;
+}
 
 /** Runs the case. @returns what it throws; undefined if it passes */
 type RunCase = (way: Way) => unknown;
@@ -44,7 +49,7 @@ export class FailingRun {
   private readonly runCase: RunCase;
   private readonly seed: number | undefined;
   private readonly tell: (failure: unknown) => Telling;
-  private readonly declarationOf: DeclarationOf;
+  private readonly sources: Sources;
   private readonly failure: unknown;
   /** How many simulations the case runs until it fails. The last one matters. */
   readonly simulations: number;
@@ -52,16 +57,11 @@ export class FailingRun {
   private readonly isShortest: boolean;
 
   /** @param seed the failure's seed, if it has one @param tell describes the failure of the latest run */
-  constructor(
-    runCase: RunCase,
-    seed: number | undefined,
-    tell: (failure: unknown) => Telling,
-    declarationOf: DeclarationOf,
-  ) {
+  constructor(runCase: RunCase, seed: number | undefined, tell: (failure: unknown) => Telling, sources: Sources) {
     this.runCase = runCase;
     this.seed = seed;
     this.tell = tell;
-    this.declarationOf = declarationOf;
+    this.sources = sources;
     let simulations = 0;
     let isShortest = false;
     this.failure = runCase({
@@ -85,7 +85,10 @@ export class FailingRun {
   record(schedule?: Schedule): RunRecord {
     let recorded: ((telling: Telling | undefined) => RunRecord) | undefined;
     const failure = this.runLast((realm, seed, options, called) => {
-      const codePlaces = new CodePlaces(this.declarationOf);
+      const codePlaces = new CodePlaces(
+        (name) => this.sources.declarationOf(name),
+        (frame) => this.sources.placeOf(frame),
+      );
       const recorder = new Recorder(realm, seed, options, called, schedule, codePlaces);
       recorded = (telling) => recorder.result(telling);
       realm.watchCall = (name, begin) => codePlaces.call(name, begin);

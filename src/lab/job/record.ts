@@ -48,7 +48,7 @@ export function tellCase(realm: Realm, recorded: Omit<Recorded, 'order'>, source
   return (
     evidence && {
       steps: evidence.map(({ text }) => text),
-      places: evidence.map(({ place }) => (place ? sources.placeOf(place) : null)),
+      places: evidence.map(({ place }) => place ?? null),
       isWhole: true,
     }
   );
@@ -81,6 +81,6 @@ function failingRun(
       const { message, expected = '', actual = '' } = described;
       return { message: summaryOf(described), about: [message, `${expected}\n${actual}`], moments };
     },
-    (name) => sources.declarationOf(name),
+    sources,
   );
 }

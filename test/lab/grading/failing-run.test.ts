@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import type { SimulationOptions } from '../../../src/lab/grading/api.ts';
 import { FailingRun } from '../../../src/lab/grading/failing-run.ts';
 import { Tester } from '../../../src/lab/grading/tester.ts';
+import { Sources } from '../../../src/lab/job/sources.ts';
 import { sandbox } from '../realm-support.ts';
 
 const CODE = `export class A { constructor(c) { c.send(0, new Set([1])); } onMessage() {}
@@ -17,7 +18,7 @@ async function failing(more: Partial<SimulationOptions<unknown>>, failureOf: (n:
     return failureOf(counts.runs++);
   };
   const tell = () => ({ message: 'No.', about: [], moments: [] });
-  return { realm, counts, run: new FailingRun(runCase, undefined, tell, (file) => ({ file, line: 1, column: 1 })) };
+  return { realm, counts, run: new FailingRun(runCase, undefined, tell, new Sources([], [], 'index.ts')) };
 }
 
 describe('the failing run', () => {

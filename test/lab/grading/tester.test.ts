@@ -193,7 +193,8 @@ describe('the tools of a test case', () => {
         }
       };
       const tell = () => ({ message: 'No.', about: ['node 0'], moments: t.journal.moments() });
-      const run = new FailingRun(runCase, undefined, tell, (file) => ({ file, line: 0, column: 1 }));
+      const declarationOf = (file: string) => ({ file, line: 0, column: 1 });
+      const run = new FailingRun(runCase, undefined, tell, { declarationOf, placeOf: (frame) => frame });
       const record = run.record();
       const { failure, steps, until } = record;
       const told = failure?.evidence?.map(({ step, value, place }) => `${step} ${value} at ${place?.line}`).join(', ');
