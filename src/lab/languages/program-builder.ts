@@ -117,12 +117,15 @@ export class ProgramBuilder {
     if (forbidden) return forbidden;
     for (const file of language.beside ?? [])
       await copyFile(path.join(this.languages, language.id, file), path.join(solution, file));
-    for (const step of [
-      () => this.prepare(language, solution),
-      () => language.build && this.run(this.command(language, language.build, solution)),
-    ]) {
-      const ending = await step();
-      if (ending?.failure !== undefined) return failureOf(ending, language, sources);
+    const shared = await this.prepare(language, solution);
+    const ending =
+      shared?.failure === undefined
+        ? await (language.build && this.run(this.command(language, language.build, solution)))
+        : shared;
+    if (ending?.failure !== undefined) {
+      // Neither says anything about the code, so the next run tries again.
+      if (ending === shared || ending.isTimedOut) this.built.delete(key);
+      return failureOf(ending, language, sources);
     }
     const command = this.command(language, language.run, solution, start);
     const { runtime = command.file } = await this.installationOf(language);

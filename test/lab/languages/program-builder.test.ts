@@ -139,11 +139,20 @@ describe('the builder of programs', () => {
     assert.equal(await complaint(go), 'built');
   });
 
+  it('tries again after a failure to build what solutions share', async () => {
+    machine.tools[''] = ['', 'disk full', 1];
+    assert.match(await complaint(java), /disk full/);
+    machine.tools = INSTALLED;
+    assert.equal(await complaint(java), 'built');
+  });
+
   it('ends a compiler after three minutes, or when it is disposed of', async () => {
     mock.timers.enable({ apis: ['setTimeout'] });
     machine.tools = { cc: () => mock.timers.tick(180_000) };
     assert.equal(await complaint(compiled), 'solution.txt:1:1 The compiler did not end within 3 minutes.');
     mock.timers.reset();
+    machine.tools = INSTALLED;
+    assert.equal(await complaint(compiled), 'built');
     machine.tools = { cc: () => builder.dispose() };
     assert.equal(await complaint(compiled, 'another'), 'solution.txt:1:1 "cc" was ended by SIGKILL.');
     assert.equal(await complaint(text), 'unable: The build was stopped.');
