@@ -229,9 +229,9 @@ function firstError(
 ): { readonly message: string; readonly location: Location } {
   const lines = output.split(/\r?\n/);
   for (const [index, line] of lines.entries()) {
-    const [, name = '', at = '1', column, message = ''] =
-      /^(?:\.[\\/]|.*[\\/])?([^\\/:]+):(\d+)(?::(\d+))?:\s*(?:error:\s*)?(.+)$/.exec(line) ?? [];
-    const source = sources.find(({ path: file }) => file === name || file.endsWith(`/${name}`));
+    const [, folder = '', name = '', at = '1', column, message = ''] =
+      /^(\.[\\/]|.*[\\/])?([^\\/:]+):(\d+)(?::(\d+))?:\s*(?:error:\s*)?(.+)$/.exec(line) ?? [];
+    const source = sourceAt(folder, name, sources);
     if (!source) continue;
     const [caret = '', symbol = ''] = lines.slice(index + 2);
     const [, missing] = /^\s*symbol:\s*(.+)$/.exec(symbol) ?? [];
@@ -246,4 +246,12 @@ function firstError(
   }
   const message = output.trim().split('\n', 1)[0] || otherwise;
   return { message, location: { file: entry, line: 1, column: 1 } };
+}
+
+/** The file that a compiler names. Among files of the same name, it is the one with the longest matching path. */
+function sourceAt(folder: string, name: string, sources: readonly SourceFile[]): SourceFile | undefined {
+  const reported = `/${folder.replaceAll('\\', '/')}${name}`;
+  const named = sources.filter(({ path: file }) => `/${file}`.endsWith(`/${name}`));
+  const matching = named.filter(({ path: file }) => reported.endsWith(`/${file}`));
+  return matching.sort((one, other) => other.path.length - one.path.length)[0] ?? named[0];
 }

@@ -29,7 +29,7 @@ describe('the builder of programs', () => {
     return built.kind === 'built' ? built.command : assert.fail(built.message);
   };
   const complaint = async (language: Language, code = ''): Promise<string> => {
-    const sources = ['in/a.x', 'b.x'].map((name) => ({ path: name, text: code }));
+    const sources = ['in/a.x', 'b.x', 'in/b.x'].map((name) => ({ path: name, text: code }));
     const built = await builder.build(language, sources);
     if (built.kind === 'built') return 'built';
     return `${built.kind === 'failed' ? Object.values(built.location).join(':') : 'unable:'} ${built.message}`;
@@ -123,6 +123,7 @@ describe('the builder of programs', () => {
       [go, '', 'b.x:3:8: cannot find package "x" in any of:', `b.x:3:8 cannot find package "x". ${advice}`],
       [java, '', 'b.x:1: error: package x does not exist', `b.x:1:1 package x does not exist. ${advice}`],
       [java, '', '/in/a.x:7: error: not found\n  f();\n  ^\n  symbol: f', 'in/a.x:7:3 not found: f'],
+      [java, '', 'C:\\work\\in\\b.x:2: error: bad', 'in/b.x:2:1 bad'],
       [compiled, '', '', 'solution.txt:1:1 "cc" exited with code 1.'],
     ] as const) {
       machine.tools[''] = [stdout, stderr, 1];
