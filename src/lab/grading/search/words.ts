@@ -53,8 +53,21 @@ function sending({ kind }: Step, before: WorldView<string>, after: WorldView<str
     known.set(message, left - 1);
     if (left <= 0) receivers.set(message.message, [...(receivers.get(message.message) ?? []), message.to]);
   }
-  const parts = [...receivers].map(
-    ([message, to]) => `${shown(decode(message))} to ${to.length === 1 ? 'node' : 'nodes'} ${listed(to.map(String))}`,
+  const parts = [...receivers].flatMap(([message, to]) =>
+    addressed(to).map((whom) => `${shown(decode(message))} ${whom}`),
   );
   return parts.length === 0 ? '' : `${kind === 'timer' || kind === 'disk' ? ': it' : ' and'} sends ${listed(parts)}`;
+}
+
+/** `to nodes 0 and 2`, `twice to node 1`: one phrase for all nodes that get a message equally often. */
+function addressed(receivers: readonly number[]): readonly string[] {
+  const byTimes = new Map<number, string[]>();
+  for (const node of new Set(receivers)) {
+    const times = receivers.filter((each) => each === node).length;
+    byTimes.set(times, [...(byTimes.get(times) ?? []), String(node)]);
+  }
+  return [...byTimes].map(([times, nodes]) => {
+    const often = times === 1 ? '' : times === 2 ? 'twice ' : `${times} times `;
+    return `${often}to ${nodes.length === 1 ? 'node' : 'nodes'} ${listed(nodes)}`;
+  });
 }
