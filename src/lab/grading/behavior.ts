@@ -18,8 +18,9 @@ export function createBehaviorProcess<Message>(
   context: Context<Message, unknown>,
   create: CreateBehavior<Message>,
   called: (name: string) => void,
+  sync?: SimulationOptions<Message>['sync'],
 ): EndingProcess {
-  const life = realm.begin(machineOf(context, (to, message) => context.send(to, decode(message) as Message)));
+  const life = realm.begin(machineOf(context, (to, message) => context.send(to, decode(message) as Message), sync));
   const learner = createLearner({
     life,
     called,

@@ -198,7 +198,7 @@ function createProcess<Message>(
     called(process);
     return new LearnerProcess(realm, context, process, sync);
   }
-  return createBehaviorProcess(realm, context as Context<Message, unknown>, process, called);
+  return createBehaviorProcess(realm, context as Context<Message, unknown>, process, called, sync);
 }
 
 function micros(milliseconds: number): number {
