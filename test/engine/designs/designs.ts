@@ -13,24 +13,35 @@ import { Simulator } from '../../../src/engine/sim/simulator.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import type { Trace } from '../../../src/engine/sim/trace.ts';
 
-export type Boxes = Readonly<Record<string, Kind | readonly [Kind, Partial<Settings>]>>;
+/** The kinds that some common names stand for. */
+const USUAL: Readonly<Record<string, Kind>> = {
+  api: 'service',
+  db: 'database',
+  replica: 'database',
+  lb: 'balancer',
+  redis: 'cache',
+  files: 'object-store',
+  table: 'key-value-store',
+  index: 'search-index',
+  payments: 'outside-service',
+  bank: 'outside-service',
+};
 
-/** @param arrows such as `users -> api -> db, api ~> queue`, where `~>` is dotted */
-export function design(boxes: Boxes, arrows: string, rest: Partial<Design> = {}): Design {
-  return {
-    boxes: Object.entries(boxes).map(([id, box]): Box => {
-      const [kind, settings] = typeof box === 'string' ? [box, {}] : box;
-      return { id, label: id, kind, settings };
-    }),
-    arrows: arrowsIn(arrows),
-    requests: [],
-    goals: [],
-    ...rest,
-  };
+export type BoxSettings = Readonly<Record<string, Partial<Settings>>>;
+
+/**
+ * @param drawing such as `users -> api -> db, api ~> mail:service`, where `~>` is dotted. A box's kind follows its name
+ * unless the name implies it. Boxes are numbered as they first appear, so a list of them in front sets another order.
+ */
+export function design(drawing: string, settings: BoxSettings = {}, rest: Partial<Design> = {}): Design {
+  const boxes = new Map<string, Box>();
+  for (const [id = '', kind = USUAL[id] ?? id] of drawing.match(/\w[\w:-]*/g)!.map((word) => word.split(':')))
+    if (!boxes.has(id)) boxes.set(id, { id, label: id, kind: kind as Kind, settings: settings[id] ?? {} });
+  return { boxes: [...boxes.values()], arrows: arrowsIn(drawing), requests: [], goals: [], ...rest };
 }
 
 export function arrowsIn(text: string): Arrow[] {
-  return [...text.matchAll(/(\w+) ([-~])> (?=(\w+))/g)].map(([, from, line, to]) => ({
+  return [...text.matchAll(/(\w+)(?::[\w-]+)? ([-~])> (?=(\w+))/g)].map(([, from, line, to]) => ({
     from: from!,
     to: to!,
     waits: line === '-',
@@ -40,21 +51,24 @@ export function arrowsIn(text: string): Arrow[] {
 
 export const READ: RequestKind = { name: 'read', share: 1, writes: false, charges: false, way: [] };
 export const ORDER: RequestKind = { name: 'order', share: 1, writes: true, charges: true, way: [] };
+export const READS = { requests: [READ] };
 
-/** At a second: a box, and `crash`, `restart`, `lose-disk` or a command. */
-export type Event = readonly [second: number, box: string, what: string];
+/** `1 db crash, 2.5 api slow 10x`, or a list of those: a second, a box, and a fault or a command. */
+type Events = string | readonly string[];
 
-export function simulatorOf(subject: Design, events: readonly Event[] = [], scale = 1, trace?: Trace) {
-  const schedule = events.map(([second, id, what]) => {
+export function simulatorOf(subject: Design, events: Events = [], scale = 1, trace?: Trace) {
+  const schedule = [...String(events).matchAll(/([\d.]+) (\w+) ([^,]+)/g)].map(([, second, id = '', what = '']) => {
     const node = nodeOf(subject, id);
     const isFault = what === 'crash' || what === 'restart' || what === 'lose-disk';
     const action: Action = isFault ? { kind: what, node } : { kind: 'command', node, command: what };
-    return { at: second * SECOND, action };
+    return { at: Number(second) * SECOND, action };
   });
   return new Simulator({ system: designSystem(subject, scale), seed: 1, schedule, ...(trace && { trace }) });
 }
 
-export function run(subject: Design, seconds: number, events: readonly Event[] = [], scale = 1) {
+type Measurement = Exclude<keyof Second, 'arrows' | 'requests' | 'oldest'>;
+
+export function run(subject: Design, seconds: number, events: Events = [], scale = 1) {
   const simulator = simulatorOf(subject, events, scale);
   const monitor = designMonitor(subject, scale);
   const violations: Violation[] = [];
@@ -70,12 +84,7 @@ export function run(subject: Design, seconds: number, events: readonly Event[] =
     missed: [...new Set(violations.map(({ property }) => property))],
     users: (since = 0, until = seconds) => experienceOf(usersSeconds(simulator, since * SECOND, until * SECOND)),
     /** The mean of a box's measurement over some seconds. */
-    mean(
-      id: string,
-      field: Exclude<keyof Second, 'arrows' | 'requests' | 'oldest'>,
-      since = 0,
-      until = seconds,
-    ): number {
+    mean(id: string, field: Measurement, since = 0, until = seconds): number {
       const all = secondsOf(simulator, nodeOf(subject, id), since * SECOND).filter(({ at }) => at < until * SECOND);
       return all.reduce((sum, second) => sum + second[field], 0) / all.length;
     },
@@ -90,19 +99,18 @@ function nodeOf({ boxes }: Design, id: string): number {
 export function shop(rate: number): Design {
   const servers = (each: number): number => Math.ceil(rate / each);
   return design(
+    `users, lb, api, redis, db, search:search-index, queue, worker, files, payments;
+    users -> lb -> api -> redis, api -> db, api ~> queue -> worker -> payments, worker -> search, worker -> files`,
     {
-      users: ['users', { rate, keys: 5 * rate, hotKey: Math.min(0.01, 200 / rate) }],
-      lb: ['balancer', { servers: servers(100_000) }],
-      api: ['service', { servers: servers(1_500) }],
-      redis: ['cache', { servers: servers(50_000) }],
-      db: ['database', { servers: servers(7_000) }],
-      search: ['search-index', { servers: servers(10_000) }],
-      queue: 'queue',
-      worker: ['worker', { servers: servers(800) }],
-      files: ['object-store', { servers: servers(20_000) }],
-      payments: 'outside-service',
+      users: { rate, keys: 5 * rate, hotKey: Math.min(0.01, 200 / rate) },
+      lb: { servers: servers(100_000) },
+      api: { servers: servers(1_500) },
+      redis: { servers: servers(50_000) },
+      db: { servers: servers(7_000) },
+      search: { servers: servers(10_000) },
+      worker: { servers: servers(800) },
+      files: { servers: servers(20_000) },
     },
-    'users -> lb -> api -> redis, api -> db, api ~> queue -> worker -> payments, worker -> search, worker -> files',
   );
 }
 

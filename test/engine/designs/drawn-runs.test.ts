@@ -10,7 +10,7 @@ import { planOf, showsWrites } from '../../../src/engine/designs/plan.ts';
 import { CALL_SETTINGS, SETTINGS, type SettingName } from '../../../src/engine/designs/settings.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
-import { ORDER, READ, simulatorOf, type Event } from './designs.ts';
+import { ORDER, READ, simulatorOf } from './designs.ts';
 
 const VALUES = { count: [1, 2, 3], rate: [5, 20], duration: [1_000, 50_000, 250_000], share: [0, 0.5, 1] };
 const OFTEN: readonly Kind[] = ['service', 'database', 'database', 'database', 'cache', 'cache', 'queue', 'worker'];
@@ -41,12 +41,12 @@ function drawDesign(random: Random): Design {
 function shortRun(random: Random): unknown {
   const [drawn, scale] = [drawDesign(random), random.pick([1, 1, 2])];
   const { parts } = planOf(drawn);
-  const events: Event[] = [];
+  const events: string[] = [];
   for (let at = 0.5; at < 3.5; at += 0.25) {
     const part = random.pick(parts)!;
     const what = random.pick([...commandsOf(part).filter((each) => each !== 'load 10x'), 'crash'])!;
-    events.push([at, part.box.id, what]);
-    if (what === 'crash') events.push([at + 0.25, part.box.id, 'restart']);
+    events.push(`${at} ${part.box.id} ${what}`);
+    if (what === 'crash') events.push(`${at + 0.25} ${part.box.id} restart`);
   }
   const [simulator, monitor] = [simulatorOf(drawn, events, scale), designMonitor(drawn, scale)];
   const seen: unknown[] = [];

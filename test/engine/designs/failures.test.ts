@@ -3,39 +3,26 @@ import assert from 'node:assert/strict';
 import type { Design, Goal } from '../../../src/engine/designs/design.ts';
 import type { Settings } from '../../../src/engine/designs/settings.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { assertBetween, design, ORDER, READ, run, type Event } from './designs.ts';
+import { assertBetween, design, ORDER, READS, run } from './designs.ts';
 
 type Some = Partial<Settings>;
 
 describe('a database at 70% load that is slow for three seconds', () => {
-  const HICCUP: readonly Event[] = [
-    [2, 'db', 'slow 10x'],
-    [5, 'db', 'slow 1x'],
-  ];
-  const after = (api: Some, db: Some = {}) =>
-    run(
-      design(
-        {
-          users: ['users', { rate: 70 }],
-          api: ['service', { blocking: false, timeout: 500 * MILLISECOND, ...api }],
-          db: ['database', { workers: 2, time: 20 * MILLISECOND, ...db }],
-        },
-        'users -> api -> db',
-        { requests: [READ] },
-      ),
-      40,
-      HICCUP,
-    );
+  const after = (api: Some, db: Some = {}) => {
+    const subject = design('users -> api -> db', {
+      users: { rate: 70 },
+      api: { blocking: false, timeout: 500 * MILLISECOND, ...api },
+      db: { workers: 2, time: 20 * MILLISECOND, ...db },
+    });
+    return run({ ...subject, ...READS }, 40, '2 db slow 10x, 5 db slow 1x');
+  };
 
   it('catches up without retries', () => {
     const result = after({});
     assertBetween(result.mean('db', 'arrivals', 3, 8), 60, 80);
     assert.equal(result.users(20).errors, 0);
-    const story = result.notes.filter(({ note }) => note === 'saturated' || note === 'caught-up');
-    assert.deepEqual(
-      story.map(({ note }) => note),
-      ['saturated', 'caught-up'],
-    );
+    const story = result.notes.map(({ note }) => note).filter((note) => note === 'saturated' || note === 'caught-up');
+    assert.deepEqual(story, ['saturated', 'caught-up']);
   });
 
   it('gets four times the queries with three retries, and stays overloaded long after', () => {
@@ -75,16 +62,12 @@ describe('a database at 70% load that is slow for three seconds', () => {
 
 describe('a cache', () => {
   const cached = (users: Some, cache: Some, db: Some): Design =>
-    design(
-      { users: ['users', users], api: ['service', { blocking: false }], cache: ['cache', cache], db: ['database', db] },
-      'users -> api -> cache, api -> db',
-      { requests: [READ] },
-    );
+    design('users -> api -> cache, api -> db', { users, api: { blocking: false }, cache, db }, READS);
 
   it('lets a stampede through when a hot key is missing, unless it has one loader per key', () => {
     const queries = (oneLoader: boolean): number => {
       const subject = cached({ rate: 500, hotKey: 1 }, { hitRate: 1, oneLoader }, { time: 200_000, variation: 0 });
-      const result = run(subject, 2, [[1, 'cache', 'empty']]);
+      const result = run(subject, 2, '1 cache empty');
       assert.equal(result.mean('db', 'arrivals', 0, 1), 0);
       return result.mean('db', 'arrivals', 1);
     };
@@ -93,10 +76,11 @@ describe('a cache', () => {
   });
 
   const restarted = (db: Some) =>
-    run(cached({ rate: 400, keys: 1_000 }, {}, { workers: 1, time: 20 * MILLISECOND, ...db }), 45, [
-      [3, 'cache', 'crash'],
-      [3.1, 'cache', 'restart'],
-    ]);
+    run(
+      cached({ rate: 400, keys: 1_000 }, {}, { workers: 1, time: 20 * MILLISECOND, ...db }),
+      45,
+      '3 cache crash, 3.1 cache restart',
+    );
 
   it('never warms up again if every query times out', () => {
     const result = restarted({});
@@ -114,20 +98,11 @@ describe('a card', () => {
   const goals: Goal[] = [{ kind: 'charged-once' }];
 
   it('is charged twice when a slow call is retried, but not with an idempotency key', () => {
-    const pay = (idempotencyKey: boolean) =>
-      run(
-        design(
-          {
-            users: ['users', { rate: 20 }],
-            api: ['service', { timeout: 300 * MILLISECOND, retries: 2, idempotencyKey }],
-            mail: 'outside-service',
-            payments: 'outside-service',
-          },
-          'users -> api -> payments, api ~> mail',
-          { requests: [ORDER], goals },
-        ),
-        10,
-      );
+    const pay = (idempotencyKey: boolean) => {
+      const settings = { users: { rate: 20 }, api: { timeout: 300 * MILLISECOND, retries: 2, idempotencyKey } };
+      const drawing = 'users, api, mail:outside-service, payments; users -> api -> payments, api ~> mail';
+      return run(design(drawing, settings, { requests: [ORDER], goals }), 10);
+    };
     const [violation] = pay(false).violations;
     assert.match(violation!.message, /^payments charged the card twice for request \d+ \("order"\)\.$/);
     assert.equal(violation!.evidence!.filter(({ text }) => text.includes('charges the card')).length, 2);
@@ -137,24 +112,12 @@ describe('a card', () => {
   });
 
   it('is charged twice when a worker crashes before it acknowledges, but not with an idempotency key', () => {
-    const missed = (idempotencyKey: boolean) =>
-      run(
-        design(
-          {
-            users: ['users', { rate: 30 }],
-            queue: ['queue', { visibilityTimeout: 2 * SECOND }],
-            worker: ['worker', { idempotencyKey }],
-            payments: 'outside-service',
-          },
-          'users -> queue -> worker -> payments',
-          { requests: [ORDER], goals: [...goals, { kind: 'nothing-lost' }] },
-        ),
-        8,
-        [
-          [2, 'worker', 'crash'],
-          [3, 'worker', 'restart'],
-        ],
-      ).missed;
+    const missed = (idempotencyKey: boolean) => {
+      const settings = { users: { rate: 30 }, queue: { visibilityTimeout: 2 * SECOND }, worker: { idempotencyKey } };
+      const rest = { requests: [ORDER], goals: [...goals, { kind: 'nothing-lost' } as const] };
+      const subject = design('users -> queue -> worker -> payments', settings, rest);
+      return run(subject, 8, '2 worker crash, 3 worker restart').missed;
+    };
     assert.deepEqual(missed(false), ['charged-once']);
     assert.deepEqual(missed(true), []);
   });
@@ -162,22 +125,11 @@ describe('a card', () => {
 
 describe('an accepted order', () => {
   const rest = { requests: [ORDER], goals: [{ kind: 'nothing-lost' }] } as const;
-  const outage = (box: string): Event[] => [
-    [1, box, 'crash'],
-    [3, box, 'restart'],
-  ];
-  const queued = (arrow: string, queue: Some = {}): Design =>
-    design(
-      {
-        users: ['users', { rate: 50 }],
-        api: 'service',
-        queue: ['queue', { visibilityTimeout: SECOND, ...queue }],
-        worker: 'worker',
-        db: 'database',
-      },
-      `users -> api ${arrow} queue -> worker -> db`,
-      rest,
-    );
+  const outage = (box: string) => `1 ${box} crash, 3 ${box} restart`;
+  const queued = (arrow: string, queue: Some = {}): Design => {
+    const settings = { users: { rate: 50 }, queue: { visibilityTimeout: SECOND, ...queue } };
+    return design(`users -> api ${arrow} queue -> worker -> db`, settings, rest);
+  };
 
   it('is lost if the queue is down and nobody waits for its answer, but not if the service does', () => {
     assert.match(
@@ -196,13 +148,7 @@ describe('an accepted order', () => {
   });
 
   it('waits on the disk of a queue that crashes with a backlog', () => {
-    const events: Event[] = [
-      [0.5, 'db', 'crash'],
-      [2, 'queue', 'crash'],
-      [4, 'db', 'restart'],
-      [4, 'queue', 'restart'],
-    ];
-    const { missed, notes } = run(queued('->'), 8, events);
+    const { missed, notes } = run(queued('->'), 8, '0.5 db crash, 2 queue crash, 4 db restart, 4 queue restart');
     const stored = new Set(notes.flatMap((note) => (note.note === 'stored' ? note.request.id : [])));
     assert.deepEqual(missed, []);
     assert.deepEqual(
@@ -211,12 +157,11 @@ describe('an accepted order', () => {
     );
   });
 
-  const stored = (db: Some): Design =>
-    design({ users: 'users', api: 'service', db: ['database', db] }, 'users -> api -> db', rest);
+  const stored = (db: Some): Design => design('users -> api -> db', { db }, rest);
 
   it('is lost in a failover, unless replication is synchronous', () => {
     const failOver = (synchronous: boolean) =>
-      run(stored({ replicas: 1, failover: 2 * SECOND, synchronous }), 8, [[1, 'db', 'fail over']]);
+      run(stored({ replicas: 1, failover: 2 * SECOND, synchronous }), 8, '1 db fail over');
     assert.deepEqual(failOver(false).missed, ['nothing-lost']);
     const safe = failOver(true);
     assert.deepEqual(safe.missed, []);
@@ -225,21 +170,10 @@ describe('an accepted order', () => {
 
   for (const failure of ['crash', 'lose 1']) {
     it(`is lost when callers turn to a replica that is drawn as a box (${failure}), unless that is synchronous`, () => {
-      const missed = (synchronous: boolean) =>
-        run(
-          design(
-            {
-              users: 'users',
-              api: 'service',
-              db: ['database', { failover: SECOND, synchronous }],
-              replica: 'database',
-            },
-            'users -> api -> db ~> replica',
-            rest,
-          ),
-          5,
-          [[1, 'db', failure]],
-        ).missed;
+      const missed = (synchronous: boolean) => {
+        const subject = design('users -> api -> db ~> replica', { db: { failover: SECOND, synchronous } }, rest);
+        return run(subject, 5, `1 db ${failure}`).missed;
+      };
       assert.deepEqual(missed(false), ['nothing-lost']);
       assert.deepEqual(missed(true), []);
     });
@@ -247,84 +181,51 @@ describe('an accepted order', () => {
 
   it("survives a database's crash, but not the loss of its only disk", () => {
     assert.deepEqual(run(stored({}), 5, outage('db')).missed, []);
-    const events: Event[] = [
-      [1, 'db', 'crash'],
-      [2, 'db', 'lose-disk'],
-    ];
-    assert.deepEqual(run(stored({}), 3, events).missed, ['nothing-lost']);
+    assert.deepEqual(run(stored({}), 3, '1 db crash, 2 db lose-disk').missed, ['nothing-lost']);
   });
 });
 
 describe("one's own write", () => {
   const goals: Goal[] = [{ kind: 'own-writes' }];
+  const missed = (drawing: string, db: Some = {}, seconds = 3) =>
+    run(design(drawing, { db }, { goals }), seconds).missed;
 
   it('is missing from a replica, but not from the primary', () => {
-    const missed = (replicaReads: boolean) =>
-      run(
-        design(
-          { users: 'users', api: 'service', db: ['database', { replicas: 2, replicaReads }] },
-          'users -> api -> db',
-          { goals },
-        ),
-        3,
-      ).missed;
-    assert.deepEqual(missed(true), ['own-writes']);
-    assert.deepEqual(missed(false), []);
+    assert.deepEqual(missed('users -> api -> db', { replicas: 2, replicaReads: true }), ['own-writes']);
+    assert.deepEqual(missed('users -> api -> db', { replicas: 2, replicaReads: false }), []);
   });
 
   it('is missing from a replica that is drawn as a box, unless that keeps up', () => {
-    const missed = (lag: number) =>
-      run(
-        design(
-          { users: 'users', api: 'service', db: ['database', { lag }], replica: 'database' },
-          'users -> api -> db ~> replica, api -> replica',
-          { goals },
-        ),
-        3,
-      ).missed;
-    assert.deepEqual(missed(SECOND), ['own-writes']);
-    assert.deepEqual(missed(MILLISECOND), []);
+    assert.deepEqual(missed('users -> api -> db ~> replica, api -> replica', { lag: SECOND }), ['own-writes']);
+    assert.deepEqual(missed('users -> api -> db ~> replica, api -> replica', { lag: MILLISECOND }), []);
   });
 
   it('is read from the service that took it, and not expected of static files', () => {
-    const services = design(
-      { users: 'users', gateway: 'gateway', a: 'service', b: 'service', dbA: 'database', dbB: 'database' },
-      'users -> gateway -> a -> dbA, gateway -> b -> dbB',
-      { goals },
-    );
-    const result = run(services, 10);
+    const boxes = 'users, gateway, a:service, b:service, dbA:database, dbB:database';
+    const result = run(design(`${boxes}; users -> gateway -> a -> dbA, gateway -> b -> dbB`, {}, { goals }), 10);
     assert.deepEqual(result.missed, []);
     assertBetween(result.mean('a', 'arrivals'), 42, 58);
-    const boxes = { users: 'users', cdn: 'cdn', files: 'object-store', api: 'service', db: 'database' } as const;
-    assert.deepEqual(run(design(boxes, 'users -> cdn -> files, users -> api -> db', { goals }), 3).missed, []);
-    assert.deepEqual(run(design(boxes, 'users -> cdn -> api, users -> api -> db', { goals }), 3).missed, [
-      'own-writes',
-    ]);
+    assert.deepEqual(missed('users -> cdn -> files, users -> api -> db'), []);
+    assert.deepEqual(missed('users, cdn, files; users -> cdn -> api, users -> api -> db'), ['own-writes']);
   });
 
   it('is in a cache that writes go through', () => {
-    const subject = design(
-      { users: 'users', api: 'service', cache: 'cache', db: 'database' },
-      'users -> api -> cache, api -> db',
-      { goals },
-    );
-    assert.deepEqual(run(subject, 5).missed, []);
+    assert.deepEqual(missed('users -> api -> cache, api -> db', {}, 5), []);
   });
 });
 
 describe('a post that is copied to 20 followers', () => {
   const feeds = (partitions: number, scale = 1) => {
     const drawn = design(
+      'users -> queue -> copier:worker -> feeds:database',
       {
-        users: ['users', { rate: 100, hotKey: 0 }],
-        queue: 'queue',
-        copier: ['worker', { fanOut: 20, time: MILLISECOND, timeout: 30 * SECOND }],
-        feeds: ['database', { servers: partitions }],
+        users: { rate: 100, hotKey: 0 },
+        copier: { fanOut: 20, time: MILLISECOND, timeout: 30 * SECOND },
+        feeds: { servers: partitions },
       },
-      'users -> queue -> copier -> feeds',
       { requests: [ORDER], goals: [{ kind: 'done', below: 2 * SECOND }] },
     );
-    return run(drawn, 20, [], scale);
+    return run(drawn, 20, '', scale);
   };
 
   it('makes 20 times the work, at any scale', () => {
@@ -344,20 +245,11 @@ describe('a post that is copied to 20 followers', () => {
 });
 
 describe('a write that is retried because its store is slow', () => {
-  const missed = (users: Some, api: Some) =>
-    run(
-      design(
-        {
-          users: ['users', { timeout: 200 * MILLISECOND, retries: 1, ...users }],
-          api: ['service', api],
-          db: 'database',
-        },
-        'users -> api -> db',
-        { requests: [ORDER], goals: [{ kind: 'stored-once' }] },
-      ),
-      3,
-      [[1, 'db', 'slow 10x']],
-    ).missed;
+  const missed = (users: Some, api: Some) => {
+    const settings = { users: { timeout: 200 * MILLISECOND, retries: 1, ...users }, api };
+    const subject = design('users -> api -> db', settings, { requests: [ORDER], goals: [{ kind: 'stored-once' }] });
+    return run(subject, 3, '1 db slow 10x').missed;
+  };
 
   it('is stored twice, unless it has a key from somewhere on its way', () => {
     const keyed = { idempotencyKey: true };

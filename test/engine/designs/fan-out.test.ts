@@ -5,21 +5,20 @@ import type { Design } from '../../../src/engine/designs/design.ts';
 import type { Settings } from '../../../src/engine/designs/settings.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import { MILLISECOND } from '../../../src/engine/sim/time.ts';
-import { assertBetween, design, ORDER, READ, run, type Boxes } from './designs.ts';
+import { assertBetween, design, ORDER, READ, run, type BoxSettings } from './designs.ts';
 
 const MEAN = 20 * MILLISECOND;
 const LEAF = { time: MEAN, variation: 1, workers: Infinity };
 
-function rooted(root: Partial<Settings>, leaves: Boxes, request = READ): Design {
-  return design(
-    { users: ['users', { rate: 400 }], root: ['service', { time: 0, workers: Infinity, ...root }], ...leaves },
-    ['users -> root', ...Object.keys(leaves).map((id) => `root -> ${id}`)].join(', '),
-    { requests: [request] },
-  );
+/** @param leaves the boxes that the root calls, each with its settings */
+function rooted(root: Partial<Settings>, leaves: BoxSettings, request = READ): Design {
+  const calls = Object.keys(leaves).map((id) => `root -> ${id}${id.startsWith('leaf') ? ':service' : ''}`);
+  const settings = { users: { rate: 400 }, root: { time: 0, workers: Infinity, ...root }, ...leaves };
+  return design(['users -> root:service', ...calls].join(', '), settings, { requests: [request] });
 }
 
-const services = (count: number, settings: Partial<Settings> = LEAF): Boxes =>
-  Object.fromEntries(Array.from({ length: count }, (_, index) => [`leaf${index}`, ['service', settings] as const]));
+const services = (count: number, settings: Partial<Settings> = LEAF): BoxSettings =>
+  Object.fromEntries(Array.from({ length: count }, (_, index) => [`leaf${index}`, settings]));
 
 /** What the messages between users, root and a leaf take. */
 const travel = (): number => run(rooted({}, services(1, { time: 0 })), 1).users().mean;
@@ -52,8 +51,7 @@ describe('a fan-out', () => {
 
   it('fails as often as it asks the shard that is gone', () => {
     const errors = (fanOut: number): number =>
-      run(rooted({ fanOut }, { index: ['search-index', { servers: 10 }] }), 4, [[0, 'index', 'lose 1']]).users(2)
-        .errors;
+      run(rooted({ fanOut }, { index: { servers: 10 } }), 4, '0 index lose 1').users(2).errors;
     assertBetween(errors(1), 0.06, 0.14);
     assertBetween(errors(5), 0.44, 0.56);
     assert.equal(errors(10), 1);
@@ -66,18 +64,15 @@ describe('calls in parallel', () => {
   });
 
   it('take as long as one call instead of their sum, and still spare a store after a hit', () => {
-    const parts: Boxes = { cache: 'cache', db: 'database', ...services(3, { time: MEAN, variation: 0 }) };
+    const parts = { cache: {}, db: {}, ...services(3, { time: MEAN, variation: 0 }) };
     const [inTurn, atOnce] = [false, true].map((parallel) => run(rooted({ parallel }, parts), 2));
     assertBetween((inTurn!.users().mean - atOnce!.users().mean) / MEAN, 2, 2.2);
     assertBetween(atOnce!.mean('db', 'arrivals'), 5, 40);
   });
 
   it('leave a write in doubt if one of them fails, and go on after the repair', () => {
-    const subject = rooted({ parallel: true, workers: 1_000 }, { db: 'database', ...services(2) }, ORDER);
-    const result = run(subject, 6, [
-      [0, 'db', 'crash'],
-      [3, 'db', 'restart'],
-    ]);
+    const subject = rooted({ parallel: true, workers: 1_000 }, { db: {}, ...services(2) }, ORDER);
+    const result = run(subject, 6, '0 db crash, 3 db restart');
     assert.equal(result.users(1, 3).unknown, 1);
     assert.equal(result.users(5).errors, 0);
   });
@@ -97,23 +92,12 @@ describe('a call that only some requests make', () => {
     });
 
   it("is drawn anew at each box, and a write that doesn't make it isn't lost", () => {
-    const [root, middle] = [0.5, 0.2].map((callShare) => ['service', { callShare, time: 0 }] as const);
-    const subject = design(
-      { users: ['users', { rate: 400 }], root: root!, middle: middle!, db: 'database' },
-      'users -> root -> middle -> db',
-      { requests: [ORDER], goals: [{ kind: 'nothing-lost' }] },
-    );
+    const settings = { users: { rate: 400 }, root: { callShare: 0.5, time: 0 }, middle: { callShare: 0.2, time: 0 } };
+    const rest = { requests: [ORDER], goals: [{ kind: 'nothing-lost' }] } as const;
+    const subject = design('users -> root:service -> middle:service -> db', settings, rest);
     const result = run(subject, 6);
     assertBetween(arrivals(result, 'db')[0]!, 0.08, 0.12);
-    assert.deepEqual(
-      [
-        result.missed,
-        run(subject, 2, [
-          [1, 'db', 'crash'],
-          [1.5, 'db', 'lose-disk'],
-        ]).missed,
-      ],
-      [[], ['nothing-lost']],
-    );
+    assert.deepEqual(result.missed, []);
+    assert.deepEqual(run(subject, 2, '1 db crash, 1.5 db lose-disk').missed, ['nothing-lost']);
   });
 });

@@ -12,7 +12,7 @@ const LEVELS = [
 
 /** Each word is a second: how many requests succeeded, were refused, and timed out. */
 function reported(text: string): string {
-  const monitor = designMonitor(design({ users: 'users' }, '', { requests: [ORDER], goals: LEVELS }));
+  const monitor = designMonitor(design('users', {}, { requests: [ORDER], goals: LEVELS }));
   const disk = Object.assign(new Map(), { sync() {} });
   const found = text.split(' ').flatMap((counts, at) => {
     const [yes, no = 0, unknown = 0] = counts.split('/').map(Number);
@@ -52,14 +52,16 @@ describe('a goal about many requests', () => {
 /** Each step is what a box notes about one order, or the end of a second. Findings list the steps of their evidence. */
 function followed(text: string): string {
   const goals = (['nothing-lost', 'charged-once', 'stored-once'] as const).map((kind) => ({ kind }));
-  const stores = { db: 'database', copy: 'database', files: 'object-store' } as const;
-  const boxes = { users: 'users', api: 'service', ...stores, bank: 'outside-service' } as const;
-  const drawn = design(boxes, 'users -> api -> db ~> copy, api -> files, api -> bank', { requests: [ORDER], goals });
+  const drawn = design(
+    'users -> api -> db ~> copy:database, api -> files, api -> bank',
+    {},
+    { requests: [ORDER], goals },
+  );
   const [monitor, request] = [designMonitor(drawn), { id: 7, kind: 0, key: 0, at: 0 }];
   let now = 0;
   const found = text.split(', ').flatMap((words, step) => {
     const [box, note] = words.split(' ');
-    const lastNode = Object.keys(boxes).indexOf(box!);
+    const lastNode = drawn.boxes.findIndex(({ id }) => id === box);
     if (box === 'second') now += SECOND;
     const lastNotes = lastNode < 0 ? [] : [{ note, request, lost: [request], callee: 2 }];
     const messagesInFlight = () => (note === 'sending' ? [{ message: { type: 'call', request } }] : []);

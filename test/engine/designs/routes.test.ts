@@ -31,18 +31,16 @@ describe('the way of a request', () => {
   });
 
   it('goes through a cache that is drawn in front of a store', () => {
-    const subject = design(
-      { users: 'users', api: 'service', cache: 'cache', db: 'database' },
-      'users -> api -> cache -> db',
-    );
+    const subject = design('users -> api -> cache -> db');
     for (const request of [READ, ORDER])
       assert.deepEqual(way(subject, request), ['users: api', 'api: cache', 'cache: db']);
   });
 
   it('writes past a cache that loads from the store only if it has an arrow to that store itself', () => {
-    const boxes = { users: 'users', api: 'service', cache: 'cache', db: 'database', mail: 'service' } as const;
     const ofApi = (arrows: string) =>
-      [READ, ORDER].map((request) => way(design(boxes, `users -> api -> cache, ${arrows}`), request)[1]);
+      [READ, ORDER].map(
+        (request) => way(design(`users, api, cache, db, mail:service; users -> api -> cache, ${arrows}`), request)[1],
+      );
     assert.deepEqual(['cache -> db, api -> db', 'cache -> db, api -> mail', 'cache -> mail'].map(ofApi), [
       ['api: lookup cache, db?, put ~cache?', 'api: db, put cache'],
       ['api: lookup cache, mail?, put ~cache?', 'api: mail, cache'],
@@ -51,8 +49,7 @@ describe('the way of a request', () => {
   });
 
   it('replicates a write whose way is stated, and takes no other arrow of the store', () => {
-    const boxes = { users: 'users', api: 'service', db: 'database', copy: 'database', index: 'search-index' } as const;
-    const subject = design(boxes, 'users -> api -> db -> copy, db -> index');
+    const subject = design('users -> api -> db -> copy:database, db -> index');
     const stated = (request: RequestKind) => way(subject, { ...request, way: arrowsIn('api -> db') });
     assert.deepEqual([READ, ORDER].map(stated), [
       ['users: api', 'api: db else copy'],
@@ -61,47 +58,36 @@ describe('the way of a request', () => {
   });
 
   it('reads a cache that is drawn with dots', () => {
-    const boxes = { users: 'users', api: 'service', cache: 'cache', db: 'database' } as const;
-    assert.equal(
-      way(design(boxes, 'users -> api ~> cache, api -> db'), READ)[1],
-      'api: lookup cache, db?, put ~cache?',
-    );
-    assert.equal(way(design(boxes, 'users -> api -> cache ~> db'), READ)[2], 'cache: db');
+    assert.equal(way(design('users -> api ~> cache, api -> db'), READ)[1], 'api: lookup cache, db?, put ~cache?');
+    assert.equal(way(design('users -> api -> cache ~> db'), READ)[2], 'cache: db');
   });
 
   it('keeps writes away from a CDN if there is another way', () => {
-    const boxes = { users: 'users', cdn: 'cdn', files: 'object-store', api: 'service' } as const;
-    const beside = design(boxes, 'users -> cdn -> files, users -> api');
+    const beside = design('users -> cdn -> files, users -> api');
     assert.deepEqual(way(beside, READ), ['users: api or cdn', 'cdn: files']);
     assert.deepEqual(way(beside, ORDER), ['users: api']);
-    assert.deepEqual(way(design(boxes, 'users -> cdn -> files, cdn -> api'), ORDER), ['users: cdn', 'cdn: api']);
+    assert.deepEqual(way(design('users -> cdn -> files, cdn -> api'), ORDER), ['users: cdn', 'cdn: api']);
   });
 
   it('reads from replicas and writes to their primary', () => {
-    const subject = design(
-      { users: 'users', api: 'service', db: 'database', a: 'database', b: 'database' },
-      'users -> api -> db -> a, db -> b, api -> a, api -> b',
-    );
+    const subject = design('users -> api -> db -> a:database, db -> b:database, api -> a, api -> b');
     assert.deepEqual(way(subject, READ), ['users: api', 'api: a or b else db']);
     assert.deepEqual(way(subject, ORDER), ['users: api', 'api: db else a else b', 'db: ~a, ~b']);
   });
 
   it('lets workers compete for a queue, and gives each reader of a log everything', () => {
     const consumers = (bus: 'queue' | 'log') =>
-      way(design({ users: 'users', bus, a: 'worker', b: 'worker' }, 'users -> bus -> a, bus -> b'), ORDER)[1];
+      way(design(`users -> bus:${bus} -> a:worker, bus -> b:worker`), ORDER)[1];
     assert.deepEqual([consumers('queue'), consumers('log')], ['bus: a or b', 'bus: a, b']);
   });
 
   it('makes one call for two arrows to the same box', () => {
-    const subject = design({ users: 'users', api: 'service', db: 'database' }, 'users -> api -> db, api -> db');
+    const subject = design('users -> api -> db, api -> db');
     assert.equal(way(subject, ORDER)[1], 'api: db');
   });
 
   it('ends a cycle with a last delivery', () => {
-    const subject = design(
-      { users: 'users', sockets: 'connection-server', chat: 'service' },
-      'users -> sockets -> chat -> sockets -> users',
-    );
+    const subject = design('users -> sockets:connection-server -> chat:service -> sockets -> users');
     assert.deepEqual(way(subject, READ), ['users: sockets', 'sockets: chat']);
     assert.deepEqual(way(subject, ORDER), ['users: sockets', 'sockets: chat, ~users.', 'chat: ~sockets.']);
   });

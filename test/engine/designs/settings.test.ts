@@ -4,7 +4,7 @@ import { slotsFor } from '../../../src/engine/designs/components/pool.ts';
 import { planOf } from '../../../src/engine/designs/plan.ts';
 import { SETTINGS } from '../../../src/engine/designs/settings.ts';
 import { examples } from '../examples.ts';
-import { design } from './designs.ts';
+import { arrowsIn, design } from './designs.ts';
 
 describe('the settings of a box', () => {
   examples(
@@ -25,11 +25,12 @@ describe('the settings of a box', () => {
   );
 
   it('may reach their limits, also on an arrow, but no command goes past them', () => {
-    const drawn = design({ users: 'users', api: ['service', { servers: 10_000 }] }, 'users -> api');
+    const drawn = design('users -> api', { api: { servers: 10_000 } });
     assert.equal(commandsOf(planOf(drawn).parts[1]!).join(), 'slow 10x,slow 1x,lose 1,bring back,servers 10000');
     const arrows = [{ ...drawn.arrows[0]!, settings: { retries: 101 } }];
     assert.throws(() => planOf({ ...drawn, arrows }), /: users -> api: "Retries" must be between 0 and 100, not 101/);
-    assert.throws(() => planOf(design({ users: 'users' }, 'db -> users')), /: db -> users: the design has no box "db"/);
+    const dangling = { ...design('users'), arrows: arrowsIn('db -> users') };
+    assert.throws(() => planOf(dangling), /: db -> users: the design has no box "db"/);
   });
 
   it('give a scaled pool up to 32 slots, unless a slot would take more than 300 ms to come free', () => {

@@ -6,19 +6,15 @@ import { secondsOf } from '../../../src/engine/designs/measurements.ts';
 import { planOf } from '../../../src/engine/designs/plan.ts';
 import { designSystem } from '../../../src/engine/designs/system.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { assertBetween, design, ORDER, READ, run, shop, type Event } from './designs.ts';
+import { arrowsIn, assertBetween, design, ORDER, READ, READS, run, shop } from './designs.ts';
 
 describe('a design that runs', () => {
   for (const kind of Object.keys(KINDS).filter((each) => each !== 'users') as Kind[]) {
     it(`answers with the kind ${kind}, and again after a crash and its commands`, () => {
-      const subject = design({ users: ['users', { rate: 30 }], box: kind }, 'users -> box');
+      const subject = design(`users -> box:${kind}`, { users: { rate: 30 } });
       const commands = commandsOf(planOf(subject).parts[1]!).filter((command) => command !== 'fail over');
-      const events: Event[] = [
-        [3, 'box', 'crash'],
-        [4, 'box', 'restart'],
-        ...commands.map((command, index): Event => [5 + index / 10, 'box', command]),
-      ];
-      const result = run(subject, 14, events);
+      const events = commands.map((command, index) => `${5 + index / 10} box ${command}`);
+      const result = run(subject, 14, ['3 box crash', '4 box restart', ...events]);
       assert.deepEqual([result.users(0, 3).errors, result.users(12).errors], [0, 0]);
       assertBetween(result.users(8, 9).unknown, 0.3, 0.7);
       assertBetween(result.users(12).percentile(99), 20 * MILLISECOND, SECOND);
@@ -26,12 +22,8 @@ describe('a design that runs', () => {
   }
 
   it('says who waits for whom', () => {
-    const subject = design(
-      { users: 'users', api: ['service', { workers: 50 }], db: ['database', { time: 100_000, workers: 100 }] },
-      'users -> api -> db',
-      { requests: [READ] },
-    );
-    const result = run(subject, 20);
+    const settings = { api: { workers: 50 }, db: { time: 100_000, workers: 100 } };
+    const result = run(design('users -> api -> db', settings, READS), 20);
     const waiting = secondsOf(result.simulator, 1).map(({ arrows }) => arrows[0]!.waiting);
     assertBetween(waiting.reduce((sum, each) => sum + each) / waiting.length, 9.5, 10.5);
     // A thread is held for the service's own 20 ms and for the query.
@@ -39,64 +31,43 @@ describe('a design that runs', () => {
   });
 
   it('loses the requests of a lost server until the health check notices', () => {
-    const subject = design(
-      { users: ['users', { rate: 200, timeout: SECOND }], api: ['service', { servers: 4, healthCheck: 3 * SECOND }] },
-      'users -> api',
-    );
-    const result = run(subject, 8, [[1, 'api', 'lose 1']]);
+    const settings = { users: { rate: 200, timeout: SECOND }, api: { servers: 4, healthCheck: 3 * SECOND } };
+    const result = run(design('users -> api', settings), 8, '1 api lose 1');
     assertBetween(result.users(2, 5).errors, 0.2, 0.3);
     assert.equal(result.users(6).errors, 0);
   });
 
   it('stops sending to a crashed box if it has a choice, and comes back to it', () => {
-    const subject = design({ users: 'users', lb: 'balancer', a: 'service', b: 'service' }, 'users -> lb -> a, lb -> b');
-    const result = run(subject, 24, [
-      [1, 'a', 'crash'],
-      [19, 'a', 'restart'],
-    ]);
+    const subject = design('users -> lb -> a:service, lb -> b:service');
+    const result = run(subject, 24, '1 a crash, 19 a restart');
     assertBetween(result.users(6, 11).errors, 0.4, 0.6);
     assert.equal(result.users(17).errors, 0);
     assertBetween(result.mean('a', 'arrivals', 21), 40, 60);
   });
 
   it('writes to a replica that is drawn as a box once its primary has been silent for the failover time', () => {
-    const subject = design(
-      {
-        users: ['users', { rate: 20 }],
-        api: 'service',
-        db: ['database', { failover: 3 * SECOND }],
-        replica: 'database',
-      },
-      'users -> api -> db ~> replica',
-      { requests: [ORDER] },
-    );
-    const result = run(subject, 8, [[1, 'db', 'crash']]);
+    const settings = { users: { rate: 20 }, db: { failover: 3 * SECOND } };
+    const subject = design('users -> api -> db ~> replica', settings, { requests: [ORDER] });
+    const result = run(subject, 8, '1 db crash');
     assert.deepEqual([result.users(2, 4).errors, result.users(6).errors], [1, 0]);
   });
 
   it("throttles a hot key's partition, however many there are", () => {
-    const subject = design(
-      { users: ['users', { rate: 400, hotKey: 0.5 }], table: ['key-value-store', { servers: 100, rateLimit: 100 }] },
-      'users -> table',
-    );
-    assertBetween(run(subject, 8).users(2).errors, 0.22, 0.28);
+    const settings = { users: { rate: 400, hotKey: 0.5 }, table: { servers: 100, rateLimit: 100 } };
+    assertBetween(run(design('users -> table', settings), 8).users(2).errors, 0.22, 0.28);
   });
 
   it('gives a log one reader per partition', () => {
-    const consumed = (servers: number): number => {
-      const subject = design(
-        { users: 'users', log: ['log', { servers }], worker: ['worker', { servers: 8, workers: 1 }] },
-        'users -> log -> worker',
-      );
-      return run(subject, 10).mean('worker', 'arrivals');
-    };
+    const worker = { servers: 8, workers: 1 };
+    const consumed = (servers: number) =>
+      run(design('users -> log -> worker', { log: { servers }, worker }), 10).mean('worker', 'arrivals');
     assertBetween(consumed(2), 37, 43);
     assertBetween(consumed(8), 90, 110);
   });
 
   it('pays for cold starts when the load jumps', () => {
-    const subject = design({ users: 'users', handler: 'function' }, 'users -> handler');
-    const result = run(subject, 6, [[3, 'users', 'load 10x']]);
+    const subject = design('users -> handler:function');
+    const result = run(subject, 6, '3 users load 10x');
     assertBetween(result.users(0, 3).percentile(90), 0, 100 * MILLISECOND);
     assertBetween(result.users(3, 4).percentile(90), 200 * MILLISECOND, SECOND);
   });
@@ -105,11 +76,8 @@ describe('a design that runs', () => {
     const goals = [READ, ORDER].map(
       ({ name }) => ({ kind: 'latency', percentile: 99, below: 100_000, request: name }) as const,
     );
-    const subject = design(
-      { users: 'users', api: ['service', { variation: 0 }], bank: ['outside-service', { variation: 0 }] },
-      'users -> api -> bank',
-      { requests: [READ, ORDER], goals },
-    );
+    const settings = { api: { variation: 0 }, bank: { variation: 0 } };
+    const subject = design('users -> api -> bank', settings, { requests: [READ, ORDER], goals });
     const { missed, violations } = run(subject, 11);
     assert.deepEqual(missed, ['p99-order']);
     assert.deepEqual(
@@ -119,14 +87,14 @@ describe('a design that runs', () => {
   });
 
   it('names what is wrong with a design or a command', () => {
-    assert.throws(() => designSystem(design({ api: 'service' }, '')), /needs users/);
-    assert.throws(() => designSystem(design({ users: 'users' }, 'users -> api')), /has no box "api"/);
+    assert.throws(() => designSystem(design('api')), /needs users/);
+    assert.throws(() => designSystem({ ...design('users'), arrows: arrowsIn('users -> api') }), /has no box "api"/);
     assert.throws(
-      () => designSystem(design({ users: 'users', api: ['service', { servers: 0 }] }, '')),
+      () => designSystem(design('users, api', { api: { servers: 0 } })),
       /api: "Servers" must be between 1 and 10000, not 0/,
     );
     assert.throws(() => designSystem(shop(1), 0.5), { message: 'A request stands for at least one, not for 0.5.' });
-    const { simulator } = run(design({ users: 'users' }, ''), 1);
+    const { simulator } = run(design('users'), 1);
     assert.equal(simulator.objectionToCommand(0, ' Load  2.5X'), undefined);
     const commands = ['load 1000x', 'load 1001x', 'slow 0.5 ×', 'lose 1', 'lose 0', 'lose 1.5', 'servers 10000'];
     assert.deepEqual(
@@ -140,7 +108,7 @@ describe('a design that runs', () => {
 describe('one request that stands for several', () => {
   it('keeps the busy shares and the response times', () => {
     const exact = run(shop(2_000), 5);
-    const scaled = run(shop(2_000), 50, [], 10);
+    const scaled = run(shop(2_000), 50, '', 10);
     for (const { id } of shop(2_000).boxes) {
       const busy = exact.mean(id, 'busy', 1);
       assertBetween(scaled.mean(id, 'busy', 1), 0.85 * busy, 1.15 * busy, id);
@@ -153,19 +121,14 @@ describe('one request that stands for several', () => {
   for (const scale of [4, 30, 100]) {
     it(`breaks at the same load, at a scale of ${scale}`, () => {
       const served = (rate: number) =>
-        run(
-          design({ users: ['users', { rate }], db: 'database' }, 'users -> db', { requests: [READ] }),
-          12 + scale,
-          [],
-          scale,
-        ).users(10);
+        run(design('users -> db', { users: { rate } }, READS), 12 + scale, '', scale).users(10);
       assert.equal(served(2_900).errors, 0);
       assertBetween(served(4_000).errors, 0.15, 0.25);
     });
   }
 
   it('carries a million requests a second', () => {
-    const result = run(shop(1_000_000), 4, [], 400);
+    const result = run(shop(1_000_000), 4, '', 400);
     assert.deepEqual(result.missed, []);
     assertBetween(result.users(1).requests / 3, 970_000, 1_030_000);
   });

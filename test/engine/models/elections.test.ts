@@ -127,13 +127,7 @@ describe('split votes', () => {
     const timeout = { minimum: SECOND, maximum: 2 * SECOND };
     const setting: ElectionSetting = { ...WAN, latency: { kind: 'constant', value: SECOND / 5 }, timeout, failed: 1 };
     const splits = Array.from({ length: 3_000 }, (_, seed): number => (holdElection(setting, seed).terms > 1 ? 1 : 0));
-    assertMeanNear(
-      splits,
-      splitVoteProbability({ servers: 5, alive: 4 }, 0.2),
-      0,
-
-      'share of split votes',
-    );
+    assertMeanNear(splits, splitVoteProbability({ servers: 5, alive: 4 }, 0.2), 0, 'share of split votes');
   });
 
   it('are certain if messages take all the time, and impossible if they take none', () => {

@@ -5,40 +5,40 @@ import { clientHistory, type ClientHistory } from '../../../src/engine/scene/cli
 import { medianOf, RunningClients } from '../../../src/engine/scene/clients.ts';
 import type { Truth } from '../../../src/engine/scene/truth.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
-
-type Command =
-  | { readonly op: 'set'; readonly key: string; readonly value: number }
-  | { readonly op: 'get'; readonly key: string };
-
-const set = (value: number): Command => ({ op: 'set', key: 'x', value });
-const get: Command = { op: 'get', key: 'x' };
+import { examples } from '../examples.ts';
 
 let events = 0;
 function note(time: number, node: number, payload: unknown): TraceEvent {
   return { id: events++, time, kind: 'note', node, cause: null, payload };
 }
-const begin = (time: number, node: number, command: Command) =>
-  note(time, node, { note: 'invoked', serial: 1, command });
-const end = (time: number, node: number, command: Command, value: number | null) =>
-  note(time, node, { note: 'completed', serial: 1, command, result: { value } });
 
-const STORE = clientHistory(keyValueStore, { isOfHistory: isOfCommands, historyOf });
-
-/** The values of the conditions on histories after each event. */
-function truths(...all: readonly TraceEvent[]): readonly (readonly [Truth, Truth])[] {
-  const clients = new RunningClients(STORE);
-  return all.map((event) => {
-    clients.take(event);
-    return [clients.keepTo('linearizable'), clients.keepTo('sequentially consistent')];
+/** `1 c5 set 7, 2 c5 set 7 = 7, 3 c6 get`: a time, a client, and the command that it begins, or ends with a result. */
+function notesOf(text: string): TraceEvent[] {
+  return [...text.matchAll(/(\d+) c(\d) (\w+)(?: (\d))?(?: = (\w+))?/g)].map(([, time, client, op, value, result]) => {
+    const command = { op, key: 'x', ...(value && { value: Number(value) }) };
+    const stage = result
+      ? { note: 'completed', result: { value: JSON.parse(result) as unknown } }
+      : { note: 'invoked' };
+    return note(Number(time), Number(client), { ...stage, serial: 1, command });
   });
 }
 
+const STORE = clientHistory(keyValueStore, { isOfHistory: isOfCommands, historyOf });
+
+/** Which models the history satisfies after each event. */
+function satisfied(text: string): string {
+  const clients = new RunningClients(STORE);
+  const names: Record<string, string> = { 'true,true': 'both', 'false,true': 'sequential', 'false,false': 'neither' };
+  const after = (event: TraceEvent) => {
+    clients.take(event);
+    const truths = [clients.keepTo('linearizable'), clients.keepTo('sequentially consistent')].join();
+    return names[truths] ?? truths;
+  };
+  return notesOf(text).map(after).join(' ');
+}
+
 /** A history with this many operations, answered by `answers`. It counts how often it is judged. */
-function judged(answers: (operations: number) => Truth): {
-  readonly clients: RunningClients;
-  readonly times: () => number;
-  readonly take: (name: string) => void;
-} {
+function judged(answers: (operations: number) => Truth) {
   let times = 0;
   const history: ClientHistory = {
     object: 'a test',
@@ -54,36 +54,23 @@ function judged(answers: (operations: number) => Truth): {
     },
   };
   const clients = new RunningClients(history);
-  return { clients, times: () => times, take: (payload) => clients.take(note(events, 5, payload)) };
+  return { clients, times: () => times, take: (payload: string) => clients.take(note(events, 5, payload)) };
 }
 
 describe("the observations of a run's clients", () => {
-  it('are checked against a consistency model', () => {
-    const stale = [begin(1, 5, set(1)), end(2, 5, set(1), 1), begin(3, 6, get), end(4, 6, get, null)];
-    assert.deepEqual(truths(...stale), [
-      [true, true],
-      [true, true],
-      [true, true],
-      [false, true],
-    ]);
-    const lost = [begin(1, 5, set(1)), end(2, 5, set(1), 1), begin(3, 5, get), end(4, 5, get, null)];
-    assert.deepEqual(truths(...lost).at(-1), [false, false]);
-  });
-
-  it('treat an operation that an answer triggered as later, even if no time has passed', () => {
-    const stale = [begin(1, 5, set(1)), end(2, 5, set(1), 1), begin(2, 6, get), end(4, 6, get, null)];
-    assert.deepEqual(truths(...stale).at(-1), [false, true]);
-    const overlapping = [begin(1, 5, set(1)), begin(2, 6, get), end(2, 5, set(1), 1), end(4, 6, get, null)];
-    assert.deepEqual(truths(...overlapping).at(-1), [true, true]);
-  });
-
-  it('may become sequential again when a read value is written later, but never linearizable again', () => {
-    assert.deepEqual(truths(begin(1, 5, get), end(2, 5, get, 7), begin(3, 6, set(7))), [
-      [true, true],
-      [false, false],
-      [false, true],
-    ]);
-  });
+  examples(
+    `
+    are checked against a consistency model
+      1 c5 set 1, 2 c5 set 1 = 1, 3 c6 get, 4 c6 get = null → both both both sequential
+      1 c5 set 1, 2 c5 set 1 = 1, 3 c5 get, 4 c5 get = null → both both both neither
+    treat an operation that an answer triggered as later, even if no time has passed
+      1 c5 set 1, 2 c5 set 1 = 1, 2 c6 get, 4 c6 get = null → both both both sequential
+      1 c5 set 1, 2 c6 get, 2 c5 set 1 = 1, 4 c6 get = null → both both both both
+    may become sequential again when a read value is written later, but never linearizable again
+      1 c5 get, 2 c5 get = 7, 3 c6 set 7 → both neither sequential
+    `,
+    satisfied,
+  );
 
   it('are judged again only if the verdict may have changed', () => {
     const { clients, times, take } = judged((operations) => operations < 5);
@@ -143,17 +130,9 @@ describe("the observations of a run's clients", () => {
     const measures = (nodes?: readonly number[]) =>
       (['completed', 'shortest', 'median', 'longest'] as const).map((what) => clients.measure(what, nodes));
     assert.deepEqual(measures(), [0, undefined, undefined, undefined]);
-    for (const event of [
-      begin(10, 5, set(1)),
-      begin(12, 6, get),
-      end(15, 5, set(1), 1),
-      begin(20, 5, get),
-      end(32, 6, get, 1),
-      begin(40, 6, get),
-      end(41, 6, get, 1),
-      begin(50, 5, set(2)),
-    ])
-      clients.take(event);
+    const text =
+      '10 c5 set 1, 12 c6 get, 15 c5 set 1 = 1, 20 c5 get, 32 c6 get = 1, 40 c6 get, 41 c6 get = 1, 50 c5 set 2';
+    for (const event of notesOf(text)) clients.take(event);
     assert.deepEqual(measures(), [3, 1, 5, 20]);
     assert.deepEqual(measures([6]), [2, 1, 10.5, 20]);
     assert.deepEqual(measures([5]), [1, 5, 5, 5]);

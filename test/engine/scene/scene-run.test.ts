@@ -1,42 +1,23 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { SceneRun } from '../../../src/engine/scene/scene-run.ts';
-import type { Claim, NodeSet, Strand } from '../../../src/engine/scene/scene.ts';
+import type { Claim, MessagePattern, Statement, Strand } from '../../../src/engine/scene/scene.ts';
 import { Run } from '../../../src/engine/sim/run.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
 import { stageFor } from '../../../src/simulations/stage.ts';
 import { examples } from '../examples.ts';
-import {
-  act,
-  at,
-  claim,
-  crash,
-  event,
-  except,
-  is,
-  ms,
-  named,
-  nodes,
-  pick,
-  play,
-  restart,
-  role,
-  say,
-  scene,
-  servers,
-  some,
-  union,
-  wait,
-  when,
-  whenever,
-} from './scenes.ts';
+import * as s from './scenes.ts';
 import { traceHash } from '../sim/trace-text.ts';
 import { told } from './told.ts';
 
 const failures = ({ failures: found }: SceneRun<unknown>) => found.map(({ kind, what, why }) => [kind, what, why]);
 
-const leads = some(servers, is('leader'));
+const leads = s.some(s.servers, s.is('leader'));
+const ANY: MessagePattern = { type: null, from: null, to: null, which: 'first', sentBy: null };
+const every = (interval: number): Strand['begin'] => ({ kind: 'every', interval, from: 0, until: null });
+const network = (value: number, more = {}) =>
+  s.act({ kind: 'network', quality: { latency: { kind: 'constant', value }, loss: 0, duplication: 0, ...more } });
 
 describe('a scene', () => {
   examples(
@@ -139,25 +120,20 @@ describe('a scene', () => {
   );
 
   it('lists the names that it knows if it is given another', () => {
-    assert.deepEqual(failures(play({ until: ms(20), strands: [at(10, crash(named('n9')))] })), [
+    assert.deepEqual(failures(s.play({ until: s.ms(20), strands: [s.at(10, s.crash(s.named('n9')))] })), [
       ['statement', '', 'Nobody is called "n9" here; there are n1, n2, n3, n4, n5, c1.'],
     ]);
   });
 
   it('names nodes in what it says and asks', () => {
     const asked = '{C} or {F}?';
-    const { remarks } = play({
-      until: SECOND,
-      strands: [
-        at(
-          100,
-          { kind: 'name', name: 'C', nodes: union(named('n1'), named('c1')) },
-          { kind: 'name', name: 'F', nodes: role('leader') },
-          say('{C}, {F}, {D}, {}'),
-          { kind: 'ask', question: asked, answers: [{ text: asked, isRight: true }], explanation: asked },
-        ),
-      ],
-    });
+    const statements: Statement[] = [
+      { kind: 'name', name: 'C', nodes: s.union(s.named('n1'), s.named('c1')) },
+      { kind: 'name', name: 'F', nodes: s.role('leader') },
+      s.say('{C}, {F}, {D}, {}'),
+      { kind: 'ask', question: asked, answers: [{ text: asked, isRight: true }], explanation: asked },
+    ];
+    const { remarks } = s.play({ until: SECOND, strands: [s.at(100, ...statements)] });
     const filled = 'n1, c1 or no node?';
     assert.deepEqual(
       remarks.map(({ step: _, time: __, ...remark }) => remark),
@@ -169,18 +145,17 @@ describe('a scene', () => {
   });
 
   it('delays messages by a given time, even if a link keeps them in order', () => {
-    const messages = { type: 'AppendEntries', from: named('L'), to: null, which: 'all', sentBy: null } as const;
+    const messages = { ...ANY, type: 'AppendEntries', from: s.named('L'), which: 'all' } as const;
+    const delaying = s.when(
+      leads,
+      'L',
+      s.act({ kind: 'copy', messages }),
+      s.act({ kind: 'delay', messages, by: s.ms(40) }),
+    );
     for (const ordered of [false, true]) {
-      const network = act({
-        kind: 'network',
-        quality: { latency: { kind: 'constant', value: ms(10) }, loss: 0, duplication: 0, ordered },
-      });
-      const { run, failures: found } = play({
+      const { run, failures: found } = s.play({
         until: SECOND,
-        strands: [
-          at(1, network),
-          when(leads, 'L', act({ kind: 'copy', messages }), act({ kind: 'delay', messages, by: ms(40) })),
-        ],
+        strands: [s.at(1, network(s.ms(10), { ordered })), delaying],
       });
       assert.deepEqual(found, []);
       const events = [...run.trace];
@@ -188,7 +163,7 @@ describe('a scene', () => {
       assert.equal(new Set(delays.map(({ cause }) => cause)).size, 8);
       assert.equal(delays.length, 8);
       for (const { cause, payload } of delays) {
-        const due = (events[cause!]!.payload as Envelope).arrivesAt + ms(40);
+        const due = (events[cause!]!.payload as Envelope).arrivesAt + s.ms(40);
         assert.equal((payload as Envelope).arrivesAt, due);
         assert.equal(events.find((each) => each.kind === 'deliver' && each.cause === cause)?.time, due);
       }
@@ -198,26 +173,17 @@ describe('a scene', () => {
   it('fails if a property of the system is violated, unless that is its purpose', () => {
     // n2 votes for n1, forgets it in a crash, and votes for n3 in the same term.
     const deliver = (type: string, from: string, to: string) =>
-      act({ kind: 'deliver', messages: { type, from: named(from), to: named(to), which: 'first', sentBy: null } });
+      s.act({ kind: 'deliver', messages: { ...ANY, type, from: s.named(from), to: s.named(to) } });
     const stands = (candidate: string) => [
-      act({ kind: 'fire', nodes: named(candidate), timer: 'election' }),
+      s.act({ kind: 'fire', nodes: s.named(candidate), timer: 'election' }),
       deliver('RequestVote', candidate, 'n2'),
       deliver('RequestVoteReply', 'n2', candidate),
     ];
-    const heldBack = act({
-      kind: 'network',
-      quality: { latency: { kind: 'constant', value: 60 * SECOND }, loss: 0, duplication: 0 },
-    });
+    const forgets = [s.crash(s.named('n2')), s.restart(s.named('n2'))];
+    const strands = [s.at(10, network(60 * SECOND), ...stands('n1'), ...forgets, ...stands('n3'))];
     const votesTwice = (flaw: number, claims: readonly Claim[]) =>
-      failures(
-        play({
-          parameters: { nodes: 3, flaw },
-          until: ms(20),
-          strands: [at(10, heldBack, ...stands('n1'), crash(named('n2')), restart(named('n2')), ...stands('n3'))],
-          claims,
-        }),
-      );
-    const expected = [claim('two leaders', { kind: 'violated', property: 'election-safety' })];
+      failures(s.play({ parameters: { nodes: 3, flaw }, until: s.ms(20), strands, claims }));
+    const expected = [s.claim('two leaders', { kind: 'violated', property: 'election-safety' })];
     assert.deepEqual(votesTwice(2, []), [
       ['property', 'election-safety', 'n3 became leader of term 1, but n1 already led that term.'],
     ]);
@@ -226,99 +192,71 @@ describe('a scene', () => {
   });
 
   it("doesn't run forever", () => {
-    const endless: readonly (readonly [string, Strand])[] = [
-      ['rounds', at(100, { kind: 'repeat', times: 1_000_000_000, body: [] })],
-      ['statements at one time', { begin: { kind: 'every', interval: 0, from: 0, until: null }, then: [] }],
-      ['steps that bring each other about', whenever(event('crash'), null, restart(named('n1')), crash(named('n1')))],
-      [
-        'messages that are doubled again and again',
-        at(300, {
-          kind: 'repeat',
-          times: 60,
-          body: [act({ kind: 'copy', messages: { type: null, from: null, to: null, which: 'all', sentBy: null } })],
-        }),
-      ],
-    ];
-    for (const [what, strand] of endless) {
-      const strands = what.startsWith('steps')
-        ? [strand, { begin: { kind: 'every', interval: 1, from: 0, until: null }, then: [] } as const]
-        : [strand];
-      assert.throws(
-        () => play({ until: 20 * SECOND, strands }),
-        /^EndlessScene: It has not come to its end after 1 million steps/,
-        what,
-      );
-    }
+    const again = s.whenever(s.event('crash'), null, s.restart(s.named('n1')), s.crash(s.named('n1')));
+    const copy = s.act({ kind: 'copy', messages: { ...ANY, which: 'all' } });
+    const endless: Record<string, Strand[]> = {
+      rounds: [s.at(100, { kind: 'repeat', times: 1_000_000_000, body: [] })],
+      'statements at one time': [{ begin: every(0), then: [] }],
+      'steps that bring each other about': [again, { begin: every(1), then: [] }],
+      'messages that are doubled again and again': [s.at(300, { kind: 'repeat', times: 60, body: [copy] })],
+    };
+    const error = /^EndlessScene: It has not come to its end after 1 million steps/;
+    for (const [what, strands] of Object.entries(endless))
+      assert.throws(() => s.play({ until: 20 * SECOND, strands }), error, what);
   });
 
   it('names its broken claims', () => {
-    const { failures } = play({
-      until: SECOND,
-      claims: [
-        claim('one', { kind: 'finally', condition: some(servers, is('up')) }),
-        claim('same', { kind: 'finally', condition: some(servers, is('crashed')) }),
-        claim('same', { kind: 'violated', property: 'election-safety' }),
-      ],
-    });
-    assert.deepEqual(
-      failures.map((failure) => failure.claim),
-      [1, 2],
-    );
+    const claims = [
+      s.claim('one', { kind: 'finally', condition: s.some(s.servers, s.is('up')) }),
+      s.claim('same', { kind: 'finally', condition: s.some(s.servers, s.is('crashed')) }),
+      s.claim('same', { kind: 'violated', property: 'election-safety' }),
+    ];
+    const broken = s.play({ until: SECOND, claims }).failures.map((failure) => failure.claim);
+    assert.deepEqual(broken, [1, 2]);
   });
 
   it('exports a schedule that repeats the same run by itself', () => {
-    const target = fc.constantFrom<NodeSet[]>(
-      named('n1'),
-      named('n2'),
-      role('leader'),
-      role('follower'),
-      pick(2, servers),
-    );
+    const targets = [s.named('n1'), s.named('n2'), s.role('leader'), s.role('follower'), s.pick(2, s.servers)];
+    const target = fc.constantFrom(...targets);
     const statement = fc.oneof(
-      target.map(crash),
-      target.map(restart),
-      target.map((of) => act({ kind: 'pause', nodes: of })),
-      target.map((of) => act({ kind: 'resume', nodes: of })),
-      target.map((of) => act({ kind: 'partition', groups: [of, except(nodes, of)] })),
-      fc.constant(act({ kind: 'heal' })),
-      fc.constant(act({ kind: 'command', nodes: named('c1'), command: 'add x 1' })),
-      fc.constant(
-        act({ kind: 'deliver', messages: { type: null, from: null, to: null, which: 'first', sentBy: null } }),
-      ),
-      fc.integer({ min: 0, max: 300 }).map(wait),
+      target.map(s.crash),
+      target.map(s.restart),
+      target.map((of) => s.act({ kind: 'pause', nodes: of })),
+      target.map((of) => s.act({ kind: 'resume', nodes: of })),
+      target.map((of) => s.act({ kind: 'partition', groups: [of, s.except(s.nodes, of)] })),
+      fc.constant(s.act({ kind: 'heal' })),
+      fc.constant(s.act({ kind: 'command', nodes: s.named('c1'), command: 'add x 1' })),
+      fc.constant(s.act({ kind: 'deliver', messages: ANY })),
+      fc.integer({ min: 0, max: 300 }).map(s.wait),
     );
     const begin = fc.oneof(
-      fc.integer({ min: 0, max: 1_500 }).map((time): Strand['begin'] => ({ kind: 'at', time: ms(time) })),
+      fc.integer({ min: 0, max: 1_500 }).map((time): Strand['begin'] => ({ kind: 'at', time: s.ms(time) })),
+      fc.integer({ min: 50, max: 500 }).map((interval) => every(s.ms(interval))),
       fc
-        .integer({ min: 50, max: 500 })
-        .map((interval): Strand['begin'] => ({ kind: 'every', interval: ms(interval), from: 0, until: null })),
-      fc
-        .constantFrom(leads, event('election'), event('crash'), some(servers, is('crashed')))
+        .constantFrom(leads, s.event('election'), s.event('crash'), s.some(s.servers, s.is('crashed')))
         .chain((condition) =>
           fc.boolean().map((again): Strand['begin'] => ({ kind: 'when', condition, as: 'X', again })),
         ),
     );
-    const strand = fc.record({ begin, then: fc.array(statement, { maxLength: 4 }) });
-    fc.assert(
-      fc.property(
-        fc.array(strand, { maxLength: 4 }),
-        fc.integer({ min: 0, max: 50 }),
-        fc.boolean(),
-        (strands, seed, hasFaults) => {
-          const made = {
-            until: 2 * SECOND,
-            parameters: { thinkTime: ms(40) },
-            strands,
-            faults: hasFaults ? ({ level: 'hostile', from: ms(100), until: ms(1_800) } as const) : null,
-          };
-          const { run } = play(made, seed);
-          const stage = stageFor(scene(made), seed);
-          const again = new Run({ system: stage.system, seed, schedule: run.schedule });
-          again.advanceTo(run.steps);
-          assert.equal(traceHash(again.trace), traceHash(run.trace));
-        },
-      ),
-      { numRuns: 60, seed: 20_261_124 },
+    const someStrands = fc.array(fc.record({ begin, then: fc.array(statement, { maxLength: 4 }) }), { maxLength: 4 });
+    const hostile = { level: 'hostile', from: s.ms(100), until: s.ms(1_800) } as const;
+    const repeats = fc.property(
+      someStrands,
+      fc.integer({ min: 0, max: 50 }),
+      fc.boolean(),
+      (strands, seed, hasFaults) => {
+        const made = {
+          until: 2 * SECOND,
+          parameters: { thinkTime: s.ms(40) },
+          strands,
+          faults: hasFaults ? hostile : null,
+        };
+        const { run } = s.play(made, seed);
+        const again = new Run({ system: stageFor(s.scene(made), seed).system, seed, schedule: run.schedule });
+        again.advanceTo(run.steps);
+        assert.equal(traceHash(again.trace), traceHash(run.trace));
+      },
     );
+    fc.assert(repeats, { numRuns: 60, seed: 20_261_124 });
   });
 });

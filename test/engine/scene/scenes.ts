@@ -6,6 +6,7 @@ import {
   type Condition,
   type NodeSet,
   type Predicate,
+  type Quantity,
   type Scene,
   type SceneAction,
   type Statement,
@@ -32,24 +33,10 @@ export const has = (field: string, by: '=' | '>=' | '>', value: Value): Predicat
   by,
   value: { kind: 'literal', value },
 });
-export const some = (of: NodeSet, are: Predicate): Condition => ({
-  kind: 'nodes',
-  quantity: { kind: 'at least', count: 1 },
-  of,
-  are,
-});
-export const every = (of: NodeSet, are: Predicate): Condition => ({
-  kind: 'nodes',
-  quantity: { kind: 'every' },
-  of,
-  are,
-});
-export const atMost = (count: number, of: NodeSet, are: Predicate): Condition => ({
-  kind: 'nodes',
-  quantity: { kind: 'at most', count },
-  of,
-  are,
-});
+const counting = (quantity: Quantity, of: NodeSet, are: Predicate): Condition => ({ kind: 'nodes', quantity, of, are });
+export const some = (of: NodeSet, are: Predicate) => counting({ kind: 'at least', count: 1 }, of, are);
+export const every = (of: NodeSet, are: Predicate) => counting({ kind: 'every' }, of, are);
+export const atMost = (count: number, of: NodeSet, are: Predicate) => counting({ kind: 'at most', count }, of, are);
 export const event = (
   name: string,
   at: NodeSet | null = null,

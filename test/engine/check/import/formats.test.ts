@@ -32,13 +32,8 @@ function randomEvents(random: Random): HistoryEvent[] {
     }
     const type = random.pick(['ok', 'ok', 'ok', 'fail', 'info'] as const);
     const timedOut = type === 'info' || (type === 'fail' && before.f !== 'cas');
-    events.push({
-      ...before,
-      type,
-      line,
-      value: timedOut ? null : type === 'ok' && before.f === 'read' ? random.integer(5) : before.value,
-      error: timedOut ? 'timed-out' : undefined,
-    });
+    const value = timedOut ? null : type === 'ok' && before.f === 'read' ? random.integer(5) : before.value;
+    events.push({ ...before, type, line, value, error: timedOut ? 'timed-out' : undefined });
     open.delete(process);
     if (type === 'info') processes[slot] = String(next++);
   }
@@ -48,29 +43,24 @@ function randomEvents(random: Random): HistoryEvent[] {
 const edn = (value: unknown): string =>
   Array.isArray(value) ? `[${value.map(edn).join(' ')}]` : value === null ? 'nil' : JSON.stringify(value);
 
+/** Writes each event on a line of its own. */
+const lines = (write: (event: HistoryEvent, index: number) => string) => (events: readonly HistoryEvent[]) =>
+  events.map(write).join('\n');
+
 const WRITERS: Readonly<Record<string, (events: readonly HistoryEvent[]) => string>> = {
-  'EDN maps, one a line': (events) => events.map(ednLine).join('\n'),
+  'EDN maps, one a line': lines(ednLine),
   'EDN maps in a vector': (events) => `[${events.map((event) => `#jepsen.history.Op${ednLine(event)}`).join('\n ')}]`,
-  'log lines': (events) =>
-    events
-      .map(
-        ({ type, f, value, process, error }) =>
-          `INFO  jepsen.util - ${process}\t:${type}\t:${f}\t${error === undefined ? edn(value) : `:${String(error as string)}`}`,
-      )
-      .join('\n'),
-  'log lines with a date and a thread': (events) =>
-    events
-      .map(
-        ({ type, f, value, process, error }) =>
-          `2024-05-01 12:00:00,123{GMT} INFO [jepsen worker ${process}] jepsen.util: ${process} :${type} :${f} ${error === undefined ? edn(value) : `${edn(value)} :${String(error as string)}`}`,
-      )
-      .join('\n'),
-  'JSON lines': (events) =>
-    events
-      .map(({ type, f, value, process, error }, index) =>
-        JSON.stringify({ index, time: index * 1000, type, f, value, process: Number(process), error }),
-      )
-      .join('\n'),
+  'log lines': lines(({ type, f, value, process, error }) => {
+    const outcome = error === undefined ? edn(value) : `:${error as string}`;
+    return `INFO  jepsen.util - ${process}\t:${type}\t:${f}\t${outcome}`;
+  }),
+  'log lines with a date and a thread': lines(({ type, f, value, process, error }) => {
+    const operation = `${process} :${type} :${f} ${edn(value)}${error === undefined ? '' : ` :${error as string}`}`;
+    return `2024-05-01 12:00:00,123{GMT} INFO [jepsen worker ${process}] jepsen.util: ${operation}`;
+  }),
+  'JSON lines': lines(({ type, f, value, process, error }, index) =>
+    JSON.stringify({ index, time: index * 1000, type, f, value, process: Number(process), error }),
+  ),
 };
 
 function ednLine({ type, f, value, process, error }: HistoryEvent, index = 0): string {
@@ -95,17 +85,14 @@ describe('a random history', () => {
 
   it('is read, or refused with a position, however it is damaged', () => {
     const outcomes = { read: 0, refused: 0 };
+    const debris = [[], ['"'], ['['], ['}'], ['\\'], ['#'], [':'], ['\n'], ['nil'], ['9'], [';']];
     const ways = Object.values(WRITERS);
     for (let seed = 1; seed <= seeds(600); seed++) {
       const random = Random.fromSeed(seed).split('broken');
       const characters = [...random.pick(ways)!(randomEvents(random))];
       for (let damage = random.between(1, 3); damage > 0; damage--) {
         const at = random.integer(characters.length);
-        characters.splice(
-          at,
-          random.integer(3),
-          ...random.pick([[], ['"'], ['['], ['}'], ['\\'], ['#'], [':'], ['\n'], ['nil'], ['9'], [';']] as const)!,
-        );
+        characters.splice(at, random.integer(3), ...random.pick(debris)!);
       }
       try {
         read(characters.join(''));

@@ -59,13 +59,9 @@ export function compareOracles(history: TransactionHistory): void {
  */
 function isSettled(history: TransactionHistory): boolean {
   const counted = history.filter(({ status }) => status !== 'aborted').flatMap(({ operations }) => operations);
-  if (
-    counted.some(
-      ({ op, value }) =>
-        op === 'write' || (op === 'read' && value !== undefined && value !== null && !Array.isArray(value)),
-    )
-  )
-    return false;
+  const isOfRegister = ({ op, value }: MicroOperation) =>
+    op === 'write' || (op === 'read' && !Array.isArray(value ?? []));
+  if (counted.some(isOfRegister)) return false;
   const seen = new Set(
     counted
       .filter(({ op }) => op === 'read')
@@ -77,13 +73,8 @@ function isSettled(history: TransactionHistory): boolean {
   return new Set(unseen).size === unseen.length;
 }
 
-export interface RandomHistory {
-  readonly history: TransactionHistory;
-  readonly kind: 'list' | 'register';
-}
-
 /** A history of some database, with a few invented reads. */
-export function randomHistory(random: Random): RandomHistory {
+export function randomHistory(random: Random) {
   const kind = random.pick(['list', 'register'] as const);
   const database = random.pick(Object.keys(DATABASES) as DatabaseName[])!;
   const workload = {
@@ -96,9 +87,8 @@ export function randomHistory(random: Random): RandomHistory {
     losses: 0.1,
     endsWithReads: random.chance(0.5),
   };
-  let history: Transaction[] = simulate(database, workload, random);
-  if (random.chance(0.4)) history = spoil(history, kind, random);
-  return { history, kind };
+  const history = simulate(database, workload, random);
+  return { history: random.chance(0.4) ? spoil(history, kind, random) : history, kind };
 }
 
 function spoil(history: readonly Transaction[], kind: 'list' | 'register', random: Random): Transaction[] {

@@ -18,6 +18,8 @@ import { seeds } from '../../../harness/seeds.ts';
 const DATA = WW | WR;
 const ALL = DATA | RW | PROCESS;
 
+type Kinds = Pick<Sought, 'first' | 'rest'>;
+
 describe('the search for cycles', () => {
   it('finds the same components and shortest cycles as trying everything, with and without relays', () => {
     const found = { cycles: 0, none: 0 };
@@ -35,13 +37,8 @@ describe('the search for cycles', () => {
             new Set([...places].map((place) => place >> 1).filter((vertex) => vertex < graph.transactions)).size > 1,
           );
         const search = new CycleSearch(graph, new Budget(1e6));
-        const kinds =
-          walk.kinds === DATA
-            ? [{ first: WR, rest: DATA }]
-            : [
-                { first: RW, rest: DATA },
-                { first: RW, rest: walk.kinds },
-              ];
+        const kinds: Kinds[] =
+          walk.kinds === DATA ? [{ first: WR, rest: DATA }] : [DATA, ALL].map((rest) => ({ first: RW, rest }));
         for (const sought of kinds) {
           const shortest = shortestOf(graph, walk, sought);
           const lengths = components.members.map((_, component) => {
@@ -65,14 +62,11 @@ describe('the search for cycles', () => {
     for (let vertex = 0; vertex < 1000; vertex++) ring.add(vertex, (vertex + 1) % 1000, WW);
     const graph = ring.build();
     const components = componentsOf(graph, { kinds: WW, separated: false });
-    const sought = { first: WW, rest: WW };
-    const poor = new CycleSearch(graph, new Budget(5000)).shortest(components, 0, { ...sought, isCertain: true });
+    const within = (budget: number, isCertain: boolean) =>
+      new CycleSearch(graph, new Budget(budget)).shortest(components, 0, { first: WW, rest: WW, isCertain });
+    const [poor, rich] = [within(5000, true), within(1e8, true)];
     assert.ok(poor.kind === 'found' && !poor.isShortest && poor.links.length === 1000);
-    assert.deepEqual(
-      new CycleSearch(graph, new Budget(5000)).shortest(components, 0, { ...sought, isCertain: false }),
-      { kind: 'unfinished' },
-    );
-    const rich = new CycleSearch(graph, new Budget(1e8)).shortest(components, 0, { ...sought, isCertain: true });
+    assert.deepEqual(within(5000, false), { kind: 'unfinished' });
     assert.ok(rich.kind === 'found' && rich.isShortest && rich.links.length === 1000);
   });
 
@@ -84,11 +78,8 @@ describe('the search for cycles', () => {
     const graph = chain.build();
     assert.deepEqual(componentsOf(graph, { kinds: DATA, separated: false }).members, []);
     const components = componentsOf(graph, { kinds: ALL, separated: true });
-    const result = new CycleSearch(graph, new Budget(1e7)).shortest(components, 0, {
-      first: RW,
-      rest: DATA,
-      isCertain: false,
-    });
+    const sought = { first: RW, rest: DATA, isCertain: false };
+    const result = new CycleSearch(graph, new Budget(1e7)).shortest(components, 0, sought);
     assert.ok(result.kind === 'found' && result.links.length === size && result.isShortest);
   });
 });
@@ -114,14 +105,8 @@ function randomGraph(random: Random): Graph {
   return graph.build();
 }
 
-interface Direct {
-  readonly from: number;
-  readonly to: number;
-  readonly kind: number;
-}
-
 /** The dependencies that edges and relays represent, including those of transactions on themselves. */
-function dependenciesOf({ transactions, first, target, kind }: Graph): Direct[] {
+function dependenciesOf({ transactions, first, target, kind }: Graph) {
   const outOf = (vertex: number): number[] => [...target.subarray(first[vertex], first[vertex + 1])];
   const endsOf = (vertex: number): number[] => (vertex < transactions ? [vertex] : outOf(vertex).flatMap(endsOf));
   return Array.from({ length: transactions }, (_, from) => from).flatMap((from) =>
@@ -130,23 +115,17 @@ function dependenciesOf({ transactions, first, target, kind }: Graph): Direct[] 
 }
 
 /** The length of the shortest closed walk that begins with one kind and continues with others. */
-function shortestOf(graph: Graph, walk: Walk, { first, rest }: Pick<Sought, 'first' | 'rest'>): number {
+function shortestOf(graph: Graph, walk: Walk, { first, rest }: Kinds): number {
   const dependencies = dependenciesOf(graph).filter(({ from, to, kind }) => from !== to && (kind & walk.kinds) !== 0);
+  const follows = (next: (typeof dependencies)[0], last: typeof next) =>
+    next.from === last.to && !(walk.separated && last.kind === RW && next.kind === RW);
   let shortest = Infinity;
   for (const begin of dependencies.filter(({ kind }) => (kind & first) !== 0)) {
     let level = [begin];
     const seen = new Set<string>();
     for (let length = 1; level.length > 0 && length < shortest; length++) {
-      if (level.some((last) => last.to === begin.from && !(walk.separated && last.kind === RW && begin.kind === RW)))
-        shortest = length;
-      level = level.flatMap((last) =>
-        dependencies.filter(
-          (next) =>
-            next.from === last.to &&
-            (next.kind & rest) !== 0 &&
-            !(walk.separated && last.kind === RW && next.kind === RW),
-        ),
-      );
+      if (level.some((last) => follows(begin, last))) shortest = length;
+      level = level.flatMap((last) => dependencies.filter((next) => follows(next, last) && (next.kind & rest) !== 0));
       level = level.filter(({ to, kind }) => !seen.has(`${to} ${kind === RW}`) && seen.add(`${to} ${kind === RW}`));
     }
   }
@@ -176,20 +155,13 @@ function verifyComponents(graph: Graph, walk: Walk, of: Int32Array): void {
   }
 }
 
-function verifyCycle(
-  graph: Graph,
-  walk: Walk,
-  { first, rest }: Pick<Sought, 'first' | 'rest'>,
-  links: readonly Link[],
-): void {
+function verifyCycle(graph: Graph, walk: Walk, { first, rest }: Kinds, links: readonly Link[]): void {
   const dependencies = dependenciesOf(graph);
   links.forEach(({ from, to, kind }, i) => {
     const following = links[(i + 1) % links.length]!;
     assert.equal(to, following.from);
     assert.ok((kind & (i === 0 ? first : rest)) !== 0);
-    assert.ok(
-      dependencies.some((dependency) => dependency.from === from && dependency.to === to && dependency.kind === kind),
-    );
+    assert.ok(dependencies.some((each) => each.from === from && each.to === to && each.kind === kind));
     assert.ok(!(walk.separated && kind === RW && following.kind === RW));
   });
 }

@@ -11,8 +11,10 @@ import type {
 import type { RegisterAssumption } from '../../../../src/engine/check/transactions/registers.ts';
 import type { Level } from '../../../../src/engine/check/transactions/levels.ts';
 import { permutations } from '../kit.ts';
+import { valuesOf } from './witnesses.ts';
 
 type Content = Value | null | readonly Value[];
+type Order = 'none' | 'process' | 'real-time';
 
 interface Edge {
   readonly from: number;
@@ -30,18 +32,15 @@ export function levelsByDefinition(
   registers: RegisterAssumption = 'none',
 ): ReadonlySet<Level> {
   const levels = new Set<Level>();
-  const orders = { process: processOrder(history), 'real-time': realTimeOrder(history) };
-  const forward = { none: [], sequential: orders.process, linearizable: [...orders.process, ...orders['real-time']] }[
-    registers
-  ];
+  const orders = { process: constraintsOf(history, 'process'), both: constraintsOf(history, 'real-time') };
+  const forward = { none: [], sequential: orders.process, linearizable: orders.both }[registers];
   for (const committed of commitments(history)) {
     for (const order of permutations(committed)) {
       if (!goForward(history, order, forward)) continue;
       if (!areWritesExplained(history, order)) continue;
       levels.add('read-uncommitted');
       if (isLinearExtension(order, orders.process)) levels.add('strong-session-read-uncommitted');
-      if (isLinearExtension(order, orders.process) && isLinearExtension(order, orders['real-time']))
-        levels.add('strong-read-uncommitted');
+      if (isLinearExtension(order, orders.both)) levels.add('strong-read-uncommitted');
       const graph = serializationGraph(history, order);
       if (!graph) continue;
       const { edges, isInternallyConsistent } = graph;
@@ -53,7 +52,7 @@ export function levelsByDefinition(
         'strong-session-snapshot-isolation',
         'strong-session-serializable',
       ]);
-      judge(levels, edges, isInternallyConsistent, among([...orders.process, ...orders['real-time']]), [
+      judge(levels, edges, isInternallyConsistent, among(orders.both), [
         'strong-read-committed',
         'strong-snapshot-isolation',
         'strict-serializable',
@@ -93,19 +92,12 @@ function judge(
 
 /** Adya's G-cursor: one anti-dependency and write-dependencies, all of one key. */
 function losesUpdate(edges: readonly Edge[]): boolean {
-  return edges.some(
-    (edge) =>
-      edge.kind === 'rw' &&
-      reaches(
-        edge.to,
-        edge.from,
-        edges.filter(({ kind, key }) => kind === 'ww' && key === edge.key),
-      ),
-  );
+  const writesOf = (of?: Key) => edges.filter(({ kind, key }) => kind === 'ww' && key === of);
+  return edges.some(({ kind, from, to, key }) => kind === 'rw' && reaches(to, from, writesOf(key)));
 }
 
 /** Whether some serial execution explains every read. */
-export function isSerializable(history: TransactionHistory, order: 'none' | 'process' | 'real-time' = 'none'): boolean {
+export function isSerializable(history: TransactionHistory, order: Order = 'none'): boolean {
   const constraints = constraintsOf(history, order);
   return commitments(history).some((committed) =>
     permutations(committed).some((serial) => isLinearExtension(serial, constraints) && runsSerially(history, serial)),
@@ -131,10 +123,7 @@ function execute(state: Map<Key, Content>, operation: MicroOperation): boolean {
  * Whether some order of beginnings and commits explains the history: each transaction reads the state at its beginning
  * with its own writes on top, and no two overlapping transactions write the same key.
  */
-export function isSnapshotIsolated(
-  history: TransactionHistory,
-  order: 'none' | 'process' | 'real-time' = 'none',
-): boolean {
+export function isSnapshotIsolated(history: TransactionHistory, order: Order = 'none'): boolean {
   const constraints = constraintsOf(history, order);
   const keysWritten = history.map(
     ({ operations }) => new Set(operations.filter(({ op }) => op !== 'read').map(({ key }) => key)),
@@ -168,34 +157,20 @@ export function isSnapshotIsolated(
 
 /** Every set of transactions that may be those that committed. */
 function commitments(history: TransactionHistory): number[][] {
-  return [...history.keys()].reduce<number[][]>(
-    (sets, id) => {
-      const { status } = history[id]!;
-      if (status === 'aborted') return sets;
-      const withIt = sets.map((set) => [...set, id]);
-      return status === 'committed' ? withIt : [...sets, ...withIt];
-    },
-    [[]],
-  );
+  let sets: number[][] = [[]];
+  for (const [id, { status }] of history.entries())
+    if (status !== 'aborted') sets = [...(status === 'committed' ? [] : sets), ...sets.map((set) => [...set, id])];
+  return sets;
 }
 
-function processOrder(history: TransactionHistory): Edge[] {
-  return pairs(
-    history,
-    (a, b) =>
-      history[a]!.process === history[b]!.process &&
-      history[a]!.completed <= history[b]!.invoked &&
-      (history[a]!.invoked < history[b]!.invoked || a < b),
-  );
-}
-
-function realTimeOrder(history: TransactionHistory): Edge[] {
-  return pairs(history, (a, b) => history[a]!.completed < history[b]!.invoked);
-}
-
-function constraintsOf(history: TransactionHistory, order: 'none' | 'process' | 'real-time'): Edge[] {
+function constraintsOf(history: TransactionHistory, order: Order): Edge[] {
   if (order === 'none') return [];
-  return order === 'process' ? processOrder(history) : [...processOrder(history), ...realTimeOrder(history)];
+  const ofProcesses = pairs(history, (a, b) => {
+    const [one, other] = [history[a]!, history[b]!];
+    return one.process === other.process && one.completed <= other.invoked && (one.invoked < other.invoked || a < b);
+  });
+  if (order === 'process') return ofProcesses;
+  return [...ofProcesses, ...pairs(history, (a, b) => history[a]!.completed < history[b]!.invoked)];
 }
 
 /** A transaction with an unknown outcome may take effect late. */
@@ -220,11 +195,8 @@ function isLinearExtension(order: readonly number[], constraints: readonly Edge[
  * that contradict each other.
  */
 function areWritesExplained(history: TransactionHistory, order: readonly number[]): boolean {
-  const written = new Set(
-    history.flatMap(({ operations }) =>
-      operations.filter(({ op }) => op !== 'read').map(({ key, value }) => `${key} ${String(value)}`),
-    ),
-  );
+  const writes = history.flatMap(({ operations }) => operations).filter(({ op }) => op !== 'read');
+  const written = new Set(writes.map(({ key, value }) => `${key} ${String(value)}`));
   const readsOf = (id: number) =>
     history[id]!.operations.filter(({ op, value }) => op === 'read' && value !== undefined && value !== null);
   const reads = order.flatMap(readsOf);
@@ -232,11 +204,10 @@ function areWritesExplained(history: TransactionHistory, order: readonly number[
   if (reads.some((read) => new Set(valuesOf(read)).size < valuesOf(read).length)) return false;
   const sureReads = order.filter((id) => history[id]!.status === 'committed').flatMap(readsOf);
   return [...new Set(reads.filter(({ value }) => Array.isArray(value)).map(({ key }) => key))].every((key) => {
-    const list = order.flatMap((id) =>
-      history[id]!.operations.filter((operation) => operation.op === 'append' && operation.key === key).map(
-        ({ value }) => value as Value,
-      ),
-    );
+    const list = order
+      .flatMap((id) => history[id]!.operations)
+      .filter((each) => each.op === 'append' && each.key === key)
+      .map(({ value }) => value);
     const shown = (all: readonly MicroOperation[]) =>
       all.filter((read) => read.key === key).map((read) => valuesOf(read).filter((value) => list.includes(value)));
     const isContradictory = shown(sureReads).some((one) =>
@@ -282,18 +253,11 @@ function serializationGraph(
         continue;
       }
       if (value === undefined) continue;
-      if (
-        history[id]!.operations.slice(position).some(
-          (later) => later.op !== 'read' && later.key === key && valuesOf(operation).includes(later.value),
-        )
-      )
-        return undefined;
+      const later = history[id]!.operations.slice(position).filter((each) => each.op !== 'read' && each.key === key);
+      if (later.some((write) => valuesOf(operation).includes(write.value as Value))) return undefined;
       if (view.has(key) && !sameContent(view.get(key)!, value)) isInternallyConsistent = false;
       if (written.has(key)) {
-        if (
-          Array.isArray(value) &&
-          !isPrefix(value as readonly Value[], listOf(versions.get(key)?.at(-1)?.content ?? null))
-        )
+        if (Array.isArray(value) && !isPrefix(value, listOf(versions.get(key)?.at(-1)?.content ?? null)))
           return undefined;
         continue;
       }
@@ -318,25 +282,16 @@ function goForward(history: TransactionHistory, order: readonly number[], constr
       history[writer]!.operations.findLast((operation) => operation.op === 'write' && operation.key === key)?.value;
     const installed = [null, ...order.map(finalOf).filter((value) => value !== undefined)];
     const operations = history[id]!.operations.filter((operation) => operation.key === key);
-    const external = operations.slice(
-      0,
-      operations.findIndex(({ op }) => op === 'write') === -1
-        ? undefined
-        : operations.findIndex(({ op }) => op === 'write'),
-    );
+    const firstWrite = operations.findIndex(({ op }) => op === 'write');
+    const external = firstWrite === -1 ? operations : operations.slice(0, firstWrite);
     const values = [
       ...external.map(({ value }) => value).filter((value) => value !== undefined && value !== finalOf(id)),
       finalOf(id),
     ];
     return values.map((value) => installed.indexOf(value as Value)).filter((position) => position >= 0);
   };
-  const keys = new Set(
-    history.flatMap(({ operations }) =>
-      operations
-        .filter(({ op, value }) => op === 'write' || (op === 'read' && !Array.isArray(value)))
-        .map(({ key }) => key),
-    ),
-  );
+  const isOfRegister = ({ op, value }: MicroOperation) => op === 'write' || (op === 'read' && !Array.isArray(value));
+  const keys = new Set(history.flatMap(({ operations }) => operations.filter(isOfRegister).map(({ key }) => key)));
   return constraints.every(
     ({ from, to }) =>
       !order.includes(from) ||
@@ -367,18 +322,13 @@ function hasCycle(edges: readonly Edge[], vertices: readonly number[]): boolean 
 function sameContent(one: Content, other: Content): boolean {
   const [a, b] = [one ?? [], other ?? []];
   if (!Array.isArray(a) || !Array.isArray(b)) return a === b;
-  return a.length === b.length && isPrefix(a as readonly Value[], b as readonly Value[]);
-}
-
-function valuesOf({ value }: MicroOperation): readonly Value[] {
-  if (Array.isArray(value)) return value as readonly Value[];
-  return value === undefined || value === null ? [] : [value as Value];
+  return a.length === b.length && isPrefix(a, b);
 }
 
 function listOf(content: Content): readonly Value[] {
   return Array.isArray(content) ? (content as readonly Value[]) : [];
 }
 
-function isPrefix(values: readonly Value[], list: readonly Value[]): boolean {
+function isPrefix(values: readonly unknown[], list: readonly unknown[]): boolean {
   return values.length <= list.length && values.every((value, i) => value === list[i]);
 }

@@ -53,7 +53,7 @@ function verifyDependency(history: TransactionHistory, { kind, from, to, evidenc
   if (kind === 'rw') assert.ok(!valuesOf(before).includes(after.value as Value), meaning);
 }
 
-function valuesOf({ value }: MicroOperation): readonly Value[] {
+export function valuesOf({ value }: MicroOperation): readonly Value[] {
   if (Array.isArray(value)) return value as readonly Value[];
   return value === undefined || value === null ? [] : [value as Value];
 }

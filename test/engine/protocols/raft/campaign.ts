@@ -235,20 +235,11 @@ function drawWishes(random: Random, { operators, operations, faultsStop }: Condi
 
 function drawWish(random: Random, op: UserCommand['op'], servers: number): string {
   const server = random.integer(servers);
-  switch (op) {
-    case 'members': {
-      const chosen = Array.from({ length: servers }, (_, id) => id).filter(() => random.chance(0.5));
-      return formatCommand({ op, servers: chosen.length > 0 ? chosen : [server] });
-    }
-    case 'add-server':
-    case 'remove-server':
-    case 'transfer':
-      return formatCommand({ op, server });
-    case 'snapshot':
-      return formatCommand({ op, server: random.chance(0.5) ? null : server });
-    default:
-      throw new RangeError(`Operators do not ask for "${op}".`);
-  }
+  if (op === 'add-server' || op === 'remove-server' || op === 'transfer') return formatCommand({ op, server });
+  if (op === 'snapshot') return formatCommand({ op, server: random.chance(0.5) ? null : server });
+  if (op !== 'members') throw new RangeError(`Operators do not ask for "${op}".`);
+  const chosen = Array.from({ length: servers }, (_, id) => id).filter(() => random.chance(0.5));
+  return formatCommand({ op, servers: chosen.length > 0 ? chosen : [server] });
 }
 
 /** @returns the first violation in a run with faults, if there is one */
