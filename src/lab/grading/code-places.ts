@@ -25,9 +25,16 @@ interface Step extends Deeds {
 /** A write explains more than a message. Timers and syncs explain little. */
 const RANKS: Readonly<Partial<Record<Deed[0], number>>> = { write: 2, send: 1 };
 
+/** Finds places in the learner's own text. */
+export interface Sources {
+  /** The declaration of an export or a method. */
+  declarationOf(name: string): CodePlace;
+  /** The place of a frame, whose column is in the compiled code. */
+  placeOf(frame: CodePlace): CodePlace;
+}
+
 export class CodePlaces {
-  private readonly declarationOf: (name: string) => CodePlace;
-  private readonly placeOf: (frame: CodePlace) => CodePlace;
+  private readonly sources: Sources;
   private readonly steps = new Map<number, Step>();
   private present = newStep();
   /** The call that has begun and not yet returned or waited. */
@@ -35,10 +42,8 @@ export class CodePlaces {
   /** The lines from which each line was reached. The test counts as a caller, too. */
   private readonly callers = new Map<string, Set<string>>();
 
-  /** @param placeOf finds a place of the compiled code in the learner's own text */
-  constructor(declarationOf: (name: string) => CodePlace, placeOf = (frame: CodePlace) => frame) {
-    this.declarationOf = declarationOf;
-    this.placeOf = placeOf;
+  constructor(sources: Sources) {
+    this.sources = sources;
   }
 
   /** Forgets the calls of the checks between two steps. */
@@ -88,7 +93,7 @@ export class CodePlaces {
     if (!named && lines.length > 0) return this.tellingOf(lines);
     // A value that a method returns after a wait was written before.
     const call = named ?? calls.find((each) => each.lines.length > 0) ?? calls[0];
-    return call && (this.tellingOf(call.lines) ?? this.declarationOf(call.name));
+    return call && (this.tellingOf(call.lines) ?? this.sources.declarationOf(call.name));
   }
 
   /**
@@ -97,7 +102,7 @@ export class CodePlaces {
    */
   private tellingOf(lines: Lines): CodePlace | undefined {
     const frame = lines.find((line) => (this.callers.get(keyOf(line))?.size ?? 0) < 2) ?? lines.at(-1);
-    return frame && this.placeOf(frame);
+    return frame && this.sources.placeOf(frame);
   }
 }
 

@@ -2,7 +2,7 @@
  * Finds the simulation in which a case fails, shrinks it and records it. Each attempt runs the case again up to that
  * simulation, because its checks may have state.
  */
-import type { CodePlace, Evidence } from '../../engine/check/monitor.ts';
+import type { Evidence } from '../../engine/check/monitor.ts';
 import { shrink } from '../../engine/check/shrink.ts';
 import { removable } from '../../engine/check/shrinking/repairs.ts';
 import { RecordedProcess, type Deed, type RunRecord, type Turn } from '../../engine/sim/recorded-process.ts';
@@ -12,7 +12,7 @@ import { MILLISECOND, type Micros } from '../../engine/sim/time.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode } from '../realm/wire.ts';
 import { Chronicle } from './chronicle.ts';
-import { CodePlaces } from './code-places.ts';
+import { CodePlaces, type Sources } from './code-places.ts';
 import { reasonOf, SeededFailure, TIMES } from './failures.ts';
 import type { ToldMoment } from './journal.ts';
 import { plainOf } from './plain.ts';
@@ -32,14 +32,6 @@ interface Telling {
   /** Texts that may name nodes, the most specific one first. */
   readonly about: readonly string[];
   readonly moments: readonly ToldMoment[];
-}
-
-/** Finds places in the learner's own text. */
-interface Sources {
-  /** The declaration of an export or a method. */
-  declarationOf(name: string): CodePlace;
-  /** The place of a frame, whose column is in the compiled code. */
-  placeOf(frame: CodePlace): CodePlace;
 }
 
 /** Runs the case. @returns what it throws; undefined if it passes */
@@ -85,10 +77,7 @@ export class FailingRun {
   record(schedule?: Schedule): RunRecord {
     let recorded: ((telling: Telling | undefined) => RunRecord) | undefined;
     const failure = this.runLast((realm, seed, options, called) => {
-      const codePlaces = new CodePlaces(
-        (name) => this.sources.declarationOf(name),
-        (frame) => this.sources.placeOf(frame),
-      );
+      const codePlaces = new CodePlaces(this.sources);
       const recorder = new Recorder(realm, seed, options, called, schedule, codePlaces);
       recorded = (telling) => recorder.result(telling);
       realm.watchCall = (name, begin) => codePlaces.call(name, begin);

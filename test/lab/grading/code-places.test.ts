@@ -4,7 +4,7 @@ import { Task } from '../../../src/lab/realm/task.ts';
 
 describe('the line behind a step', () => {
   it('is its first write, or else its first send, outside of shared helpers, or else the method that ran', () => {
-    const places = new CodePlaces((file) => ({ file, line: 0, column: 1 }));
+    const places = new CodePlaces({ declarationOf: (file) => ({ file, line: 0, column: 1 }), placeOf: (at) => at });
     const did = (kind: 'write' | 'send', ...lines: number[]) =>
       places.did(kind, () => lines.map((line) => ({ file: '', line, column: 1 })));
     const call = (name: string, work?: () => void, task = new Task()) => places.call(name, () => (work?.(), task));
