@@ -204,7 +204,7 @@ describe('a session', () => {
       await assert.rejects(session.configure({ loss: 7 }), /Loss is between 0 % and 100 %, not 700 %/);
       await assert.rejects(
         session.configure({ latencyMin: 20_000 }),
-        /maximum latency \(15000 µs\) is below the minimum/,
+        /maximum latency \(15 ms\) is below the minimum/,
       );
       await assert.rejects(
         session.configure({ heartbeatInterval: 200_000 }),

@@ -302,7 +302,7 @@ class Box:
     );
     assert.deepEqual(
       runs.map(({ failure }) => failure?.evidence?.map(({ place }) => place)),
-      [[{ name: 'on_timer', file: 'solution.py', line: 10, column: 1 }]],
+      [[{ file: 'solution.py', line: 10, column: 9 }]],
     );
   });
 

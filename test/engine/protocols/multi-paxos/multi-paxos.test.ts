@@ -134,7 +134,7 @@ describe('Multi-Paxos', () => {
       [{ snapshotInterval: -1 }, /0 slots \(no snapshots\) or more, not -1/],
       [{ retained: NaN }, /0 slots are kept or more, not NaN/],
       [{ electionTimeoutMax: 1 }, /longest election timeout \(1 µs\) is below/],
-      [{ heartbeatInterval: SECOND }, /heartbeat interval \(1000000 µs\) is not below/],
+      [{ heartbeatInterval: SECOND }, /heartbeat interval \(1 s\) is not below/],
     ];
     for (const [parameters, error] of broken) assert.throws(() => run([], parameters), error);
     assert.throws(() => run([tell(1, CLIENT, 'put x 1')]), /A command is "set KEY NUMBER".*"put x 1" is none of them/);
