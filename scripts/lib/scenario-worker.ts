@@ -2,11 +2,17 @@ import { bundled } from './bundled.ts';
 
 /** The thread that carries out scenarios and judges histories. */
 export function scenarioWorker(): string {
-  return bundled('src/running/worker.ts', 'scenario-worker.mjs', {
+  return bundledThread('src/running/worker.ts', 'scenario-worker');
+}
+
+export function bundledThread(entry: string, name: string): string {
+  return bundled(entry, `${name}.mjs`, {
     platform: 'node',
     target: 'node24',
     format: 'esm',
     // As in scripts/build/parts.ts.
     mainFields: ['module', 'main'],
+    // Libraries in CommonJS require Node's own modules.
+    banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);" },
   });
 }

@@ -202,10 +202,7 @@ describe('a session', () => {
       const before = await session.seek({ step: 50 });
       await assert.rejects(session.configure({ nodes: 2 }), /Servers is between 3 and 50, not 2/);
       await assert.rejects(session.configure({ loss: 7 }), /Loss is between 0 % and 100 %, not 700 %/);
-      await assert.rejects(
-        session.configure({ latencyMin: 20_000 }),
-        /maximum latency \(15 ms\) is below the minimum/,
-      );
+      await assert.rejects(session.configure({ latencyMin: 20_000 }), /maximum latency \(15 ms\) is below the minimum/);
       await assert.rejects(
         session.configure({ heartbeatInterval: 200_000 }),
         /heartbeat interval .* not below the shortest election timeout/,

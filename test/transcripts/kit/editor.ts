@@ -6,7 +6,7 @@ import { setImmediate } from 'node:timers/promises';
 import type * as vscode from 'vscode';
 import { labChild, programChild } from '../../../scripts/lib/lab-child.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
+import { bundledThread, scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import type { DesignState } from '../../../src/contract/design.ts';
 import type { HostMessage } from '../../../src/contract/protocol.ts';
 import type { SimulationView } from '../../../src/contract/simulation.ts';
@@ -91,8 +91,6 @@ export class Editor {
       'dist/lab-child.cjs': labChild(),
       'dist/program-child.js': programChild(),
       'dist/scenario-worker.js': scenarioWorker(),
-      'dist/check-worker.js': inProject('src/vscode/authoring/check-worker.ts'),
-      'dist/search-worker.js': inProject('src/vscode/search/worker.ts'),
     }))
       symlinkSync(target, disk.at('extension', name));
     this.context = {
@@ -114,6 +112,11 @@ export class Editor {
       },
     });
     this.parts = this.activate();
+  }
+
+  /** Only the transcripts that need one of these threads pay for its bundle. */
+  installThread(name: 'check-worker' | 'search-worker', entry: string): void {
+    symlinkSync(bundledThread(entry, name), this.disk.at(`extension/dist/${name}.js`));
   }
 
   /** Makes a pack the built-in course. @param pack its files, or its folder */
