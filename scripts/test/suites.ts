@@ -41,7 +41,7 @@ const WITHOUT_SEEDS = /^test\/(?:transcripts|tooling)\//;
 const WHOLE_COURSE = 'test/check-pack/core-pack.test.ts';
 
 /** Too slow for `npm test`. The suite `seeds` runs them, and so does `--changed` if a change can reach them. */
-const SLOW = [WHOLE_COURSE, 'test/transcripts/verdicts.test.ts'];
+const SLOW = [WHOLE_COURSE, ...['verdicts', 'languages', 'packs'].map((name) => `test/transcripts/${name}.test.ts`)];
 
 export interface SuiteOptions {
   /** Version of VS Code: of code-server in the host suite, of VS Code in the electron suite. */
