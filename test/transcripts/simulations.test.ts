@@ -20,6 +20,7 @@ import { FAULT_PARAMETERS } from '../../src/simulations/kit/fault-level.ts';
 import { NETWORK_PARAMETERS } from '../../src/simulations/kit/network-parameters.ts';
 import { simulationOfType, simulations } from '../../src/simulations/registry.ts';
 import { formatMoment } from '../../webviews/simulation/time.ts';
+import { hashText } from '../engine/hash.ts';
 import { createSession, restoreSession } from '../harness/sessions.ts';
 import { fitting } from '../simulations/fitting.ts';
 import { Learner } from '../simulations/guides.ts';
@@ -307,7 +308,7 @@ function outcomeOf(view: SimulationView): readonly Fact[] {
 }
 
 /** Goes back to the first message in flight, and does to it what can be done. */
-async function* branchOff({ session }: Visitor): AsyncIterable<string> {
+async function* branchOff({ session, view }: Visitor): AsyncIterable<string> {
   const sent = await session.findEvent({ kind: 'send', note: null, node: null, from: null, direction: 'on' });
   if ('none' in sent) return;
   const message = (await session.seek({ step: sent.step })).messages[0]?.id ?? 0;
@@ -322,7 +323,9 @@ async function* branchOff({ session }: Visitor): AsyncIterable<string> {
   for (const format of ['mermaid', 'shiviz'] as const) {
     const { fileName, text, remark } = await session.exportRun({ format, from: sent.step + 1, to: cursor.step });
     yield joined([`Exported as ${fileName}`, remark], ': ');
-    yield text.trimEnd().replaceAll(/^/gm, '  ');
+    // It tells the same events as the diagram.
+    const isRepeat = format === 'shiviz' && view.simulationId !== 'lease';
+    yield isRepeat ? `  digest: ${hashText(text).slice(0, 8)}` : text.trimEnd().replaceAll(/^/gm, '  ');
   }
   await session.selectBranch(0);
 }

@@ -81,17 +81,19 @@ async function* playScene(
   for (const { text, held } of claims) yield `Claim ${held === null ? 'undecided' : held ? 'held' : 'BROKEN'}: ${text}`;
 }
 
-/** @param source of the scene. Wrong answers and explanations are cut short if it has them word for word */
+/** @param source of the scene. Wrong answers and explanations are left out if it has them word for word */
 function tell(told: Told, source: string): readonly string[] {
-  const brief = (text: string) => (source.includes(`"${text}"`) ? text.replace(/^((?:\S+ ){3}\S+) .*/, '$1...') : text);
+  const unlessQuoted = (label: string, text: string) => (source.includes(`"${text}"`) ? [] : [`${label}: ${text}`]);
   switch (told.kind) {
     case 'say':
       return [`Says: ${told.text}`];
     case 'ask':
       return [
         `Asks: ${told.question}`,
-        ...told.answers.map(({ text, isRight }) => (isRight ? `Right: ${text}` : `Wrong: ${brief(text)}`)),
-        `Because: ${brief(told.explanation)}`,
+        ...told.answers.flatMap(({ text, isRight }, at, all) =>
+          isRight ? `Right (${at + 1} of ${all.length}): ${text}` : unlessQuoted('Wrong', text),
+        ),
+        ...unlessQuoted('Because', told.explanation),
       ];
     case 'failure':
       return [`FAILS: ${told.what} ${told.why}`];
