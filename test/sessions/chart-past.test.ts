@@ -38,6 +38,11 @@ describe('a chart', () => {
       }
       const { elements } = await session.snapshot();
       assert.deepEqual((await restoreSession(session.save()).snapshot()).elements, elements);
+      // A branch remembers the first crash, and has its own instead of the second.
+      await session.seek({ time: 8.5 * SECOND });
+      await session.act({ kind: 'crash', node });
+      const branched = await session.seek({ time: 14 * SECOND });
+      assert.deepEqual((await restoreSession(session.save()).snapshot()).elements, branched.elements);
     });
   }
 
