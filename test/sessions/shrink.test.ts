@@ -66,7 +66,8 @@ describe('a failure that a session shrinks', () => {
     const { session, after } = await shrunk();
     const restored = await restoreSession(session.save()).snapshot();
     assert.deepEqual(restored, { ...after, job: null });
-    const exported = await session.exportRun({ format: 'run', from: 1, to: after.head.step });
+    // A run is exported whole, whatever steps are given.
+    const exported = await session.exportRun({ format: 'run', from: 1, to: after.head.step + 1 });
     assert.equal((await replayRun(JSON.parse(exported.text) as unknown)).deviation, null);
     assert.match((await session.compare(0)).text, /In “first run”: /);
     await session.seek({ step: 5 });
@@ -106,6 +107,7 @@ describe('a failure that a session shrinks', () => {
   it('is as small as it has become when the learner stops shrinking', async () => {
     const { session, before, property } = await shrinking();
     while (!/faults became/.test((await session.snapshot()).job?.progress ?? '')) await yieldToEventLoop();
+    assert.match((await session.snapshot()).job?.progress ?? '', / so far; \d+ runs tried\.$/);
     await session.endJob();
     const after = await endOfJob(session);
     assert.equal(after.job?.state, 'cancelled');

@@ -20,6 +20,12 @@ describe('the Raft simulation', () => {
     assert.deepEqual(failuresOf(scene), []);
   });
 
+  it('counts the majority of the latest configuration when it is stuck', async () => {
+    const script = 'go 1; crash n1; go 2; tell c1 add n4; go 4; crash n2; crash n3; crash n4; go 5';
+    const { view } = await learnerAfter('raft', { nodes: 3, spares: 1 }, script);
+    assert.match(view.stuck?.why ?? '', /takes answers from 3 of n1, n2, n3 and n4\./);
+  });
+
   it('refuses a choice that it doesn’t have, and more readers than clients', async () => {
     const session = createSession('raft');
     await assert.rejects(

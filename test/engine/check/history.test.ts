@@ -37,6 +37,10 @@ describe('the events of a history', () => {
     );
   });
 
+  it('may come from operations that are listed in any order', () => {
+    assert.doesNotThrow(() => validateHistory([operation(0, 6, 9), operation(0, 0, 5)]));
+  });
+
   it('are refused for an impossible history', () => {
     assert.throws(
       () => validateHistory([operation(0, NaN, 3)]),

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Design, Goal } from '../../../src/engine/designs/design.ts';
 import type { Settings } from '../../../src/engine/designs/settings.ts';
 import { MILLISECOND, SECOND } from '../../../src/engine/sim/time.ts';
-import { assertBetween, design, ORDER, READS, run } from './designs.ts';
+import { assertBetween, design, ORDER, READ, READS, run } from './designs.ts';
 
 type Some = Partial<Settings>;
 
@@ -57,6 +57,14 @@ describe('a database at 70% load that is slow for three seconds', () => {
 
   it("doesn't recover with backoff alone, which only delays the same retries", () => {
     assert.equal(after({ retries: 3, backoff: 100 * MILLISECOND }).users(30).errors, 1);
+  });
+});
+
+describe('a database without replicas', () => {
+  it('keeps the latest write to a key, even if an earlier one finishes after it', () => {
+    const settings = { users: { rate: 200, hotKey: 1 }, db: { time: MILLISECOND, writeTime: 50 * MILLISECOND } };
+    const subject = design('users -> db', settings, { requests: [READ, ORDER], goals: [{ kind: 'own-writes' }] });
+    assert.deepEqual(run(subject, 2).missed, []);
   });
 });
 

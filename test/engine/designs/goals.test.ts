@@ -3,7 +3,7 @@ import { designMonitor } from '../../../src/engine/designs/goals.ts';
 import { experienceOf, recordSecond } from '../../../src/engine/designs/measurements.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { examples } from '../examples.ts';
-import { design, ORDER } from './designs.ts';
+import { design, ORDER, run } from './designs.ts';
 
 const LEVELS = [
   { kind: 'errors', below: 0.1 },
@@ -38,6 +38,11 @@ describe('a goal about many requests', () => {
     `,
     reported,
   );
+
+  it('applies by default if a design states none', () => {
+    const slow = design('users -> api', { users: { rate: 5 }, api: { time: 2 * SECOND } });
+    assert.notDeepEqual(run(slow, 12).missed, []);
+  });
 
   it('counts timeouts as errors, and leaves refusals out of the times', () => {
     const endings = { yes: 6, no: 2, unknown: 2, durations: new Map().set(50, 2).set(10, 6), totalDuration: 160 };

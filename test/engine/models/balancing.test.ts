@@ -1,5 +1,7 @@
 import assert from 'node:assert/strict';
 import { Balancer } from '../../../src/engine/models/balancing/balancer.ts';
+import { Health } from '../../../src/engine/models/balancing/health.ts';
+import { EJECTION, ERRORS_IN_A_ROW } from '../../../src/engine/models/balancing/settings.ts';
 import { balancingSystem, type BalancingParameters } from '../../../src/engine/models/balancing/system.ts';
 import { itemsOf } from '../../../src/engine/protocols/past.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
@@ -98,6 +100,18 @@ describe('a balancer', () => {
     assert.equal(outcomeOf({ checks: 'deep' }, outage).answered, 0);
     assert.equal(outcomeOf({ checks: 'deep', panics: true }, outage).answered, 100);
     assert.equal(outcomeOf({ checks: 'deep' }, [...outage, at(6, `restart ${HELPER}`)], [9, 15]).answered, 100);
+  });
+
+  it('ejects a server for longer the second time, unless it has succeeded in between', () => {
+    const health = new Health(() => undefined);
+    const afterEjection = () => {
+      for (let errors = 0; errors < ERRORS_IN_A_ROW; errors++) health.failed(S1, [S1], 0);
+      health.readmit(EJECTION);
+      return health.troubleOf(S1);
+    };
+    afterEjection();
+    health.succeeded(S1);
+    assert.deepEqual([afterEjection(), afterEjection()], [undefined, 'ejected']);
   });
 
   it('needs a balancer and a server', () => {

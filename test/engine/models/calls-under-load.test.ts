@@ -38,6 +38,13 @@ const after = (changes: Partial<CallsParameters>, seed: number): number =>
   goodput(runFor(60, changes, seed).seconds, 40, 60);
 
 describe('a service under load', () => {
+  it('gives a payment the place of the only page in its queue', () => {
+    const { service } = runFor(0, { workers: 0, queueLimit: 1, shedding: 'pages' });
+    const attempts = [false, true].map((isPayment, id) => ({ id, isPayment }));
+    service.onMessage(CLIENTS, { type: 'calls', attempts });
+    assert.deepEqual([service.state.waiting, service.state.rejected], [[attempts[1]], [0]]);
+  });
+
   for (let seed = 1; seed <= seeds(20); seed++) {
     it(`hasn't recovered from five bad seconds after 120 s, with seed ${seed}`, () => {
       const { seconds, service } = runFor(120, {}, seed);

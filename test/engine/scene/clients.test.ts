@@ -98,9 +98,12 @@ describe("the observations of a run's clients", () => {
       assert.equal(clients.keepTo('linearizable'), true);
     }
     assert.equal(times(), 66);
+    take('completed');
+    clients.keepTo('linearizable');
     const before = times();
     take('completed');
     clients.keepTo('linearizable');
+    assert.equal(times(), before);
     clients.complete();
     clients.keepTo('linearizable');
     assert.equal(times(), before + 1);

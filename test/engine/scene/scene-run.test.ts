@@ -70,6 +70,8 @@ describe('a scene', () => {
     waits for what it is told to, and fails if that doesn't happen in time
       at 10ms { wait until some server is leader within 1s as L crash L say "after" } → 238 crash n1, 238 "after"
       at 10ms { wait until some server is leader within 1ms say "never" } → 11 statement fails: The wait timed out.
+      at 10ms { crash n1 wait 1ms wait until crash happens within 1ms }
+        → 10 crash n1, 12 statement fails: The wait timed out.
     compares no value that nobody has, and reports ambiguous ones
       when term of leader > 0 { say "somebody leads" } always: term of leader > 0
         → 0 claim fails: It is false. Seen: term of nodes that are leader is not there., 238 "somebody leads"

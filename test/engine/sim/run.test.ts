@@ -141,6 +141,12 @@ describe('Run', () => {
     assert.deepEqual([bare.step, bare.events, bare.now], [run.steps, run.trace.length, run.trace.timeOf(run.steps)]);
   });
 
+  it('takes the steps at the very time that it advances to', () => {
+    const run = raftRun(1, [{ at: 7, action: { kind: 'crash', node: 0 } }]);
+    run.advanceUntil(7);
+    assert.equal(run.at(run.steps).nodes[0]!.status, 'crashed');
+  });
+
   it('is the same if it is inspected in the middle', () => {
     const [quiet, disturbed] = [raftRun(5), raftRun(5)];
     quiet.advanceUntil(END);

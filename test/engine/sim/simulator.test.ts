@@ -348,4 +348,9 @@ describe('Simulator', () => {
       /e0 keeps time at 7 µs: 100000 steps without an end. Does it set a timer of 0 µs/,
     );
   });
+
+  it('records a crash before the messages that it loses', () => {
+    const { trace } = simulate('5 pause e1, 6 e0 send 1 5, 50 crash e1');
+    assert.deepEqual([trace.at(trace.length - 2).kind, trace.at(trace.length - 1).kind], ['crash', 'refused']);
+  });
 });

@@ -73,6 +73,7 @@ describe('Trace', () => {
     for (const id of [-1, 1, 0.5, NaN]) assert.throws(() => trace.at(id), /the trace has events 0 to 0/);
     assert.throws(() => trace.read(1, emptyRow()), /There is no event 1/);
     assert.throws(() => trace.firstEvent(2), /There is no step 2: the run has steps 1 to 1/);
+    assert.throws(() => trace.firstEvent(0), /There is no step 0/);
   });
 
   it('finds steps by event and by time, over many pages', () => {

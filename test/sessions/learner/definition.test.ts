@@ -3,6 +3,7 @@ import type { RunRecord } from '../../../src/engine/sim/recorded-process.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { Grader } from '../../../src/lab/verdict.ts';
 import { learnerSimulation } from '../../../src/sessions/learner/definition.ts';
+import { parseRecord } from '../../../src/sessions/learner/record.ts';
 import { sessionOf, type Session } from '../../../src/sessions/session.ts';
 import { request, sourceGrader } from '../../lab/support.ts';
 
@@ -65,6 +66,11 @@ describe('a learner’s failing run in the panel', function () {
         [2, ['crash', 'restart']],
       ],
     );
+  });
+
+  it('still knows its clients and external nodes when it is read back', () => {
+    const { clients, external } = parseRecord({ ...records[0], clients: [1], external: [0] });
+    assert.deepEqual([clients, external], [[1], [0]]);
   });
 
   it('is explained in a few events, each at its line, in the verdict as well', async () => {
@@ -162,6 +168,8 @@ describe('a learner’s failing run in the panel', function () {
     assert.deepEqual([other.branches.length, other.nodes[0]!.status], [2, 'crashed']);
     const later = await session.seek({ time: 90_000 });
     assert.equal(later.nodes[1]!.fields[0]!.value, '0', 'nobody is left who could tell it anything after its crash');
+    const { learner } = await session.shared();
+    assert.ok(learner?.run.schedule.some(({ action }) => action.kind === 'crash' && action.node === 0));
     const first = await session.selectBranch(0);
     assert.notEqual(first.nodes[1]!.fields[0]!.value, '0');
   });

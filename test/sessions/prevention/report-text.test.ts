@@ -32,6 +32,7 @@ describe('the explanation of how to prevent a violation', () => {
     const another = { simulation: 'Paxos Commit' } as PreventionView['beyond'];
     const cases = [
       [{ needed: [] }, 'No setting here would have prevented it.'],
+      [{ beyond: { ...another!, simulation: null } }, 'No setting here would have prevented it.'],
       [{ remedies: helps, beyond: another }, 'This would have prevented it: a fencing token.'],
       [
         { remedies: helps.slice(0, 1) },

@@ -311,6 +311,16 @@ describe('the check of transactions', () => {
     assert.deepEqual([anomalies, names], [[skew], ['G-single', ...isA]]);
   });
 
+  it('infers no order of versions from two reads in one transaction', () => {
+    assert.match(outcomeOf('wx1 | wx2 | rx=1 rx=2 | rx=2 rx=1 (sequential)'), /^internal: /);
+  });
+
+  it('leaves a read of an unknown value out of what a transaction has contradicted', () => {
+    const reads = [undefined, null].map((value) => ({ op: 'read', key: 'x', value }) as const);
+    const history = [transaction('', { operations: [{ op: 'write', key: 'x', value: 1 }, ...reads] })];
+    assert.match(checkTransactions(history).anomalies[0]!.meaning, /wrote x = 1/);
+  });
+
   it('names the transactions that it assumes to have committed', () => {
     const [skew] = checkTransactions(concurrent('?ax1 ay1', 'rx1 ry')).anomalies;
     assert.deepEqual(skew?.assumed, [0]);

@@ -45,6 +45,15 @@ describe('a small Raft cluster', () => {
     assert.ok(median(0.15) < median(1) / 2, `${median(0.15)} and ${median(1)}`);
   });
 
+  it('says where two logs hold different entries of the same term', () => {
+    const { violation } = raftProblem(SMALLEST).goals.invariants!.find(({ id }) => id === 'log-matching')!;
+    const nodes = [1, 2].map((session) => {
+      const entries = [{ term: 3, kind: 'command', request: { session } }];
+      return { name: `n${session}`, disk: { cells: new Map(), log: { start: 0, count: 1, entries } } };
+    });
+    assert.equal(violation({ nodes } as never), 'The logs of n1 and n2 hold different entries of term 3 at index 1.');
+  });
+
   it('reports which number is out of range', () => {
     assert.throws(() => raftProblem({ ...SMALLEST, servers: 0 }), /at least one server, not 0/);
     assert.throws(() => raftProblem({ ...SMALLEST, maximalTerm: 0 }), /latest term is a whole number from 1 on, not 0/);

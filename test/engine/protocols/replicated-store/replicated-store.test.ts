@@ -146,6 +146,9 @@ describe('Amazon’s stores', () => {
   it('report a conflict in a strong global table only if nothing can have been written', () => {
     const script = '1s c1 write x 1; 1s c2 write x 2; 1150 isolate s1 c1; 2500 heal; 3s c3 read x';
     assert.equal(store(GLOBAL_TABLE_STRONG, script).answers, 'c2 conflict, c1 no-majority, c3 1');
+    // Ireland's refusal arrives after Oregon has agreed, when the write is under way.
+    const late = '1s c1 write x 1; 1s c3 write x 2; 1120 isolate s1 c1';
+    assert.equal(store(GLOBAL_TABLE_STRONG, late).answers, 'c3 conflict, c1 no-majority');
   });
 
   it('let writes to different items of a strong global table go on', () =>
