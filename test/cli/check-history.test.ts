@@ -102,6 +102,7 @@ describe('check-history', () => {
       /^Line 1, column 1: process 0 completes read, which it has not invoked\.$/,
       '{:process 0 :type :ok :f :read}',
     );
+    refuses('--all', /^Transactions 0 and 1 both append 1 to key x/, SKEW.replaceAll(':append :y', ':append :x'));
     refuses('--model tree', /^There is no --model tree; there are register,/);
     refuses('--moves many', /^--moves takes a number above 0, not many\.$/);
     refuses('--initial [1]', /^--initial takes a number, a text, true, false or null, not \[1\]\.$/);

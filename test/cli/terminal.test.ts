@@ -6,6 +6,7 @@ import { mock } from 'node:test';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { inProject } from '../../scripts/lib/project.ts';
+import { scenarioWorker } from '../../scripts/lib/scenario-worker.ts';
 import { main } from '../../src/cli/terminal.ts';
 import { childScript } from '../lab/support.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
@@ -24,7 +25,8 @@ describe('dsim in a terminal', () => {
     const once = mock.method(process, 'once', () => process);
     process.argv = ['node', 'dsim', ...args];
     try {
-      await main({ scripts: { grading: childScript }, builtInPack: inProject('samples/pack') } as never);
+      const scripts = { grading: childScript, scenarios: scenarioWorker() };
+      await main({ scripts, builtInPack: inProject('samples/pack') } as never);
       if (error)
         for (const stream of [stdout, stderr]) stream.emit('error', Object.assign(new Error(error), { code: error }));
       (once.mock.calls[0]!.arguments[1] as () => void)();
@@ -52,6 +54,14 @@ describe('dsim in a terminal', () => {
 2 | !a/x.txt is no JSON
 2 | !*.none can't be read: there is no such file.`,
     );
+  });
+
+  it('shows no count for work of unknown length', async () => {
+    const disk = new Disk();
+    disk.write({ 'a.dsim': 'scenario "A" system raft until 1ms finally: some server is leader' });
+    const said = await run(['run', disk.at('a.dsim'), '--jobs', '1'], { isTTY: true });
+    disk.remove();
+    assert.match(said, /!⌫A: shrinking the run with seed 1 \|/);
   });
 
   it('serves an assistant until it hangs up', async () => {

@@ -75,6 +75,12 @@ describe('a program on a node', () => {
     });
   });
 
+  it('sends at a time at which nothing else happens', async () => {
+    const look = (at: number) => ({ at, action: { kind: 'command', node: 1, command: 'look' } }) as const;
+    const { seen } = await play([[1_000, 0, from('a', 'b', {})]], [look(1_000), look(1_001)]);
+    assert.match(seen[2]!, /^1102 b: /);
+  });
+
   it('sends late while it is paused, and never from an earlier life', async () => {
     const prints = [
       [1_500, 0, from('a', 'b', { type: 'late' })],

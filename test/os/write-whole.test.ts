@@ -80,6 +80,13 @@ describe('writing a whole file', () => {
     }
   });
 
+  it("doesn't replace its user's own read-only file", () => {
+    fs.chmodSync(folder, 0o777);
+    const message = withoutRoom("asNobody(); process.umask(0o222); writeWhole('mine', 'a'); writeWhole('mine', 'b')");
+    assert.match(message, /^mine can't be written: you don't have permission/);
+    assert.equal(read('mine'), 'a');
+  });
+
   it('writes to a file in a read-only folder, but not to a read-only file', () => {
     fs.writeFileSync(at('locked'), 'earlier', { mode: 0o444 });
     fs.chmodSync(at('old'), 0o666);

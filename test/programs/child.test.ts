@@ -68,6 +68,7 @@ describe('the process of a program, played in this one', () => {
     const { value: file } = await call('exportRun', { format: 'run', from: 0, to: 0 });
     assert.deepEqual([file.language, file.text], ['json', `${JSON.stringify((await call('shared')).value)}\n`]);
     assert.match(file.text, /"exercise":"Your code"/);
+    assert.equal((await call('predict', { from: 0 })).value, null);
     assert.equal((await call('act', { kind: 'restart', node: 0 })).isRange, true);
     await begin('');
     const verbs = [await verbIn(null), await verbIn(without.saved), await verbIn(saved)];

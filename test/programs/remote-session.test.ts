@@ -96,7 +96,7 @@ describe('the session of a program', () => {
 
   it('leaves no process behind when new code fails, and keeps telling of progress', async () => {
     const did: string[] = [];
-    const codes = ['broken', 'first', 'first', 'unbuilt', 'broken', 'second', 'second'];
+    const codes = ['broken', 'first', 'first', 'unbuilt', 'broken', 'second', 'second', 'third'];
     const started: { onProgress(): void }[] = [];
     const start = async (): Promise<RunningProgram> => {
       const code = codes.shift()!;
@@ -119,13 +119,13 @@ describe('the session of a program', () => {
     session.onJobChange(() => did.push('progress'));
     for (const seed of [1, 2, 3, 4]) await session.configure({ seed }).catch(({ message }: Error) => did.push(message));
     started.at(-1)!.onProgress();
-    await session.isOutdated();
+    assert.deepEqual([await session.isOutdated(), await session.isOutdated()], [false, true]);
     session.close();
     assert.deepEqual(did.join('; ').split(/; (?=open)/), [
       'open broken {}; end broken',
       'open first {"nodes":2}; end first; call first [{"seed":1}]; end unbuilt; unbuilt',
       'open broken {"nodes":3}; end broken; The program was ended.',
-      'open second {"nodes":3}; end first; call second [{"seed":4}]; progress; end second; end second',
+      'open second {"nodes":3}; end first; call second [{"seed":4}]; progress; end second; end third; end second',
     ]);
   });
 });

@@ -114,6 +114,7 @@ describe('a link to a moment of a run', () => {
     ['is empty', '', /doesn't contain a run/],
     ['has lost its data', 'v=1', /doesn't contain a run/],
     ['is of another version', packed({}, '3'), /is of version 3; this version of the extension reads versions up to 2/],
+    ['has an endless version', packed({}, '9'.repeat(99)), /is of version 9{20};/],
     [
       'is too long',
       `v=1&data=${'A'.repeat(MOST_CHARACTERS + 1)}`,

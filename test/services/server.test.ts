@@ -97,6 +97,18 @@ onUnix('the process of a node', () => {
     );
   });
 
+  it('waits for a port that is about to be released', async () => {
+    const other = createServer();
+    ports.push(await listen(other));
+    let now = 0;
+    mock.method(performance, 'now', () => {
+      if ((now += 500) === 1_500) other.close();
+      return now;
+    });
+    await server.start().finally(() => other.close());
+    assert.deepEqual(errors, []);
+  });
+
   it('names a port that stays taken', async () => {
     const other = createServer();
     ports.push(await listen(other));

@@ -100,7 +100,8 @@ describe('the assembled extension', () => {
     return panel;
   }
 
-  it('registers every command of the table', () => {
+  it('registers every command of the table, and a handler for links', () => {
+    assert.ok(fake.alive().includes('URI handler'));
     assert.deepEqual(
       [...fake.commands.keys()].sort(),
       (Object.keys(commandTable) as CommandName[]).map(commandId).sort(),

@@ -117,6 +117,8 @@ describe('a mock interview in the question panel', () => {
     assert.deepEqual(states.toSorted(), ['done', 'in-progress']);
     const past = pastInterviews(learner.written.all).map(({ title, share }) => [title, share]);
     assert.deepEqual(past, [['Mock interview: technical round', 0.5]]);
+    const { interview, runs } = await panel.state();
+    assert.deepEqual([interview?.toJudge, runs], [[], undefined], 'numbers leave nothing to judge or run');
   });
 
   it('is in progress until each answer is judged, and only then followed by another one', async () => {

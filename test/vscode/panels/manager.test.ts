@@ -33,6 +33,15 @@ describe('a panel', () => {
     );
   });
 
+  it('is announced when it opens and when it closes', async () => {
+    const { manager, panels } = managed(() => ({}));
+    const counts: number[] = [];
+    manager.onDidChange(() => counts.push(manager.panels.length));
+    await manager.open('talk', 1);
+    panels[0]!.dispose();
+    assert.deepEqual(counts, [1, 0]);
+  });
+
   it('learns of a change that it missed while it was hidden', async () => {
     const changed = new (createFake().vscode.EventEmitter)();
     const { manager, panels } = managed(() => ({ onDidChange: changed.event }));
@@ -163,12 +172,13 @@ describe('a panel that is closed or requested at an awkward moment', () => {
   }
 
   it('is restored correctly, however early it is closed again', async () => {
-    const { manager, closed, panels, ready } = slowPanels();
+    const { manager, closed, panels, ready, shown } = slowPanels();
     await closed.keep('lesson "talk"', { saved: 'half of it' });
     const first = manager.open('talk', 1);
     await settled();
     panels[0]?.dispose();
     await Promise.all([first, ready()]);
+    assert.deepEqual(shown, []);
     await Promise.all([manager.open('talk', 1), ready()]);
     assert.equal(panels[1]?.title, 'talk: half of it');
   });

@@ -23,6 +23,8 @@ describe('a prediction that was wrong', () => {
     );
     await simulation.methods.setDown({ ...notebook, bookmarks: [] }, signal);
     simulation.dispose();
+    const correct = { ...notebook, predictions: { ...notebook.predictions, '1.1': true } };
+    assert.deepEqual(newlyMissed(notebook, correct, null, prediction), [], 'only a new wrong answer counts');
 
     const practice = await learner.open({ practice: null });
     const { questions, current } = await practice.state();

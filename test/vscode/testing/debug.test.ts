@@ -59,6 +59,7 @@ describe('debugging', () => {
     ] as const)
       assert.deepEqual({ ...(await attached(language)).configuration, runId: undefined }, { ...common, ...expected });
     assert.deepEqual([(await attached(python)).tool, (await attached(go)).tool], ['/libs', '/bin/dlv']);
+    assert.equal((await attached(go)).configuration['debugAdapter'], 'dlv-dap');
   });
 
   it('ends the run with its own session, or if the debugger refuses', async () => {

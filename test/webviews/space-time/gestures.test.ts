@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
 import { listenForGestures } from '../../../webviews/simulation/space-time/gestures.ts';
+import { pressKey } from '../../../webviews/simulation/space-time/keys.ts';
 import { standIn } from '../globals.ts';
 
 /** Events are `type x y pointer`, with changes. The diagram's corner is at 10, 20, and an event is drawn at its x. */
@@ -52,5 +53,15 @@ describe('gestures in the diagram', () => {
   ];
   it('select, pan and zoom until the diagram is closed, and let the page scroll once the whole run is shown', () => {
     for (const [input, expected] of CASES) assert.equal(effectsOf(...input), expected, input[0]);
+  });
+});
+
+describe('the page keys in the diagram', () => {
+  it('pan equally far in both directions', () => {
+    const pans: number[] = [];
+    const view = signal({ orientation: 'down', width: 300, height: 400, lines: 2 });
+    for (const key of ['PageDown', 'PageUp'])
+      pressKey({ key } as never, { view, pan: (by: number) => pans.push(by) } as never);
+    assert.equal(pans[1], -pans[0]!);
   });
 });
