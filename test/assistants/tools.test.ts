@@ -77,6 +77,12 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
     assert.ok(run.session.cursor.time > 100_000, 'It opens at the failure.');
   });
 
+  it('list no claims for a scenario that has none', async () => {
+    const text = await textOf('dsim_run_scenario', { scenario: 'scenario "A" system lease seeds 1 until 1s' });
+    assert.match(text, /^"A" \(lease\) ran /);
+    assert.doesNotMatch(text, /Claims:/);
+  });
+
   it('report only the first of many events of a kind, and the measurements of a sweep', async () => {
     const { text } = await call('dsim_run_scenario', {
       scenario: `scenario "Sizes" system raft { clients 1, think-time 20ms } seeds 1..2 until 3s
@@ -98,6 +104,8 @@ Opens this run in VS Code (give the user this link, unchanged): LINK`,
       await textOf('dsim_run_scenario', { scenario: 'scenario "A"\n}' }),
       /\n2:1: [^:]*\nMend .*_simulation lists/,
     );
+    // The fix leaves an empty line, so there is nothing to write.
+    assert.doesNotMatch(await textOf('dsim_run_scenario', { scenario: 'scenario "A" system lease\n§' }), /Write:/);
     assert.deepEqual(await call('dsim_run_scenario', { scenario }), {
       isError: true,
       text: `The scenario has mistakes (line:column):

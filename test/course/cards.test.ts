@@ -5,7 +5,7 @@ import * as v from 'valibot';
 import { Card, withOwnCards } from '../../src/contract/cards.ts';
 import { sessionOf } from '../../src/scenario/session.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
-import { restoreSession } from '../harness/sessions.ts';
+import { createSession, restoreSession } from '../harness/sessions.ts';
 import { sceneOfFile } from '../harness/scenes.ts';
 
 const topics = new URL('../../exercises/core/topics/', import.meta.url);
@@ -18,6 +18,12 @@ describe('cards', () => {
       names.filter((name) => v.is(Card, name)),
       names.slice(0, 3),
     );
+  });
+
+  it('include the key ranges only if those are named', async () => {
+    const view = await createSession('dynamodb').seek({ step: 1 });
+    const shown = (card: string) => withOwnCards({ ...view, cards: [card] }).elements.ranges.length;
+    assert.deepEqual([shown('ranges'), shown('tables')], [1, 0]);
   });
 
   it('that a scene of the course names appear in its run', async () => {

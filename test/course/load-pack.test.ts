@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { loadPack } from '../../src/course/load-pack.ts';
+import { loadOwnSimulations, loadPack } from '../../src/course/load-pack.ts';
 import type { Entry } from '../../src/course/files.ts';
 import { packOf } from './loaded.ts';
 import {
@@ -9,6 +9,7 @@ import {
   listed,
   load,
   memoryFiles,
+  problemsOf,
   SAMPLE,
   spoiled,
   without,
@@ -28,6 +29,24 @@ describe('loading a pack', () => {
     assert.equal((await loadPack(files, BUILT_IN, ENVIRONMENT)).problems.length, 1);
     assert.deepEqual((await loadPack(files, BUILT_IN, {})).problems, []);
   });
+
+  it('reports a circle of prerequisites once, and not for a topic that only depends on it', async () => {
+    const problems = await listed(spoiled(TOPIC, '"prerequisites": []', '"prerequisites": ["clocks"]'));
+    assert.match(problems.join('\n'), /^.* in a circle: clocks needs clocks\.$/);
+  });
+
+  it('checks the Markdown in the options of a question', async () => {
+    const problems = await listed(spoiled(QUESTIONS, 'text: That one', 'text: See ![a clock](clock.svg)'));
+    assert.match(problems.join('\n'), /An image can only stand in a lesson/);
+  });
+
+  it('asks for "a number" where something else is written', async () => {
+    const [problem] = await problemsOf(spoiled(EXERCISE, '"id": "counts"', '"id": "counts", "points": "ten"'));
+    assert.equal(problem?.remedy, 'Write a number.');
+  });
+
+  it("reports only the simulations' problems if it loads only those", async () =>
+    assert.deepEqual((await loadOwnSimulations(memoryFiles({ 'pack.json': '{' }), {})).problems, []));
 
   it('accepts a module that has no topics yet', async () => {
     const module = '{ "id": "later", "title": "Later", "description": "What comes next.", "topics": [] }';

@@ -30,8 +30,8 @@ describe('a lesson as HTML', () => {
     );
     assert.equal(html('3. a\n4. b').replaceAll('\n', ''), '<ol start="3"><li>a</li><li>b</li></ol>');
     assert.match(
-      html('| a | b |\n| :-- | --: |\n| 1 | 2 |'),
-      /<th class="align-left">a<\/th>\s*<th class="align-right">b<\/th>/,
+      html('| a | b | c |\n| :-- | --: | --- |\n| 1 | 2 | 3 |'),
+      /<th class="align-left">a<\/th>\s*<th class="align-right">b<\/th>\s*<th>c<\/th>/,
     );
   });
 

@@ -119,6 +119,7 @@ describe('Editing a design', () => {
   }).timeout(60_000);
 
   it('removes a box with all that refers to it', () => {
+    assert.equal(withoutBox(chart('cache; users --> api'), 'cache'), chart('users --> api'));
     assert.equal(
       withoutBox(BUSY, 'api'),
       chart(
@@ -161,6 +162,7 @@ describe('Editing a design', () => {
     assert.throws(() => withoutBox(text, 'x'), /^RangeError: The drawing has no box "x"\.$/);
     assert.throws(() => withSetting(text, 'api', 'servers', 0), /"Servers" must be between 1 and 10,000/);
     assert.throws(() => withLabel(text, 'api', ' '), /A label needs between 1 and 200 characters/);
+    assert.throws(() => withLabel(text, 'api', 'a'.repeat(201)), /A label needs between 1 and 200 characters/);
     assert.throws(() => withArrow(text, 'api', 'api'), /two different boxes/);
     assert.throws(() => withoutArrow(text, 'users', 'db'), /No arrow is drawn straight/);
     assert.throws(() => withBox('pie', 'API', 'service'), /no Mermaid flowchart/);

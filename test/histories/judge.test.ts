@@ -31,6 +31,25 @@ describe('judging a queue that is drained', () => {
   );
 });
 
+describe('judging a history with options', () => {
+  it('suggests the first value that was read as the initial one, unless that is given', () => {
+    const hinted = (text: string, options?: Partial<JudgeOptions>) => judge(logOf(text), options).hint?.value;
+    assert.equal(hinted('write 1 = fail; read 2 = fail; read nil = ok "a"'), 'a');
+    assert.equal(hinted('write [:x 1]; read [:y nil] = ok [:y 7]'), 7);
+    assert.equal(hinted('read nil = ok 7', { initial: 0 }), undefined);
+  });
+
+  it('refuses a compare-and-set for a model of reads and writes, even in the first line', () =>
+    assert.throws(() => judge(logOf('cas [1 2]'), { consistency: 'PRAM' }), /Line 1\b.*this is cas\.$/));
+
+  it('lists the levels that it could not decide in its details', () => {
+    const { finding } = judge(
+      logOf('txn [[:w :x 1] [:w :y 1]]; txn [[:w :x 1] [:w :y 2]]; txn [[:r :x 1] [:r :y nil]]'),
+    );
+    assert.match(JSON.stringify(finding.details()), /"undecided":\[[^\]]*"read-committed"/);
+  });
+});
+
 describe('judging a history in people’s own words', () => {
   type Writer = (client: number, op: string, value: number, start: number, end: number) => object;
   const stamp = (second: number) => `2025-03-01T12:00:${10 + second}.5Z`;

@@ -93,6 +93,8 @@ describe('all that is offered at the cursor', () => {
     it(`is right for ${JSON.stringify(text)}`, async () =>
       assert.equal((await offers(text)).map(({ label }) => label).join(', '), labels));
 
+  it('is nothing for a statement outside any block', () => assert.deepEqual(cursorAt('clock ', 6)?.expectations, []));
+
   const labelsLike = async (pattern: RegExp, text: string) =>
     (await offers(text)).flatMap(({ label }) => (pattern.test(label) ? [label] : [])).join(', ');
 
@@ -126,6 +128,7 @@ describe('all that is offered at the cursor', () => {
     assert.equal(await item("group 'a b' = n1\nat 1s { crash <|>", "'a b'"), "'a b'|6|0|name|a b'|false");
     assert.equal(await item("group 'a b' = n1\nat 1s { crash 'a<|>", "'a b'"), "'a b'|6|0|name||false");
     assert.equal(await item('scenario "a"\ngroup west = n1\nat 1s { crash <|>', 'west'), 'west|6|0|name||false');
+    assert.equal(await item('at 1s { <|>', 'restart'), 'restart|14|2|||true');
     assert.equal(await item('never: <|>', 'n1'), 'n1|6|1|server||false');
     assert.equal(await item('never: <|>', 'term of'), 'term of |5|1|number||true');
     assert.equal(await item('scenario "a"\nsystem raft { nodes <|>', '5'), '5|12|0|3 to 50, at first 5||true');

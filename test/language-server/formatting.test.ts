@@ -60,6 +60,7 @@ describe('formatting a scenario', () => {
       'schedule{at 1s crash n1\nat 2s after event 5 heal}',
       'schedule {\n  at 1s crash n1\n  at 2s after event 5 heal\n}\n',
     ],
+    ['a brace on its own line', 'at 1s\n{\nheal\n}', 'at 1s\n  {\n  heal\n}\n'],
     ['empty blocks', 'at 1s {\n}', 'at 1s {}\n'],
   ];
   for (const [title, text, tidy] of tidied)

@@ -157,5 +157,7 @@ describe('the programs beside a scenario', () => {
     assert.equal(await count(text, address), 2);
     assert.deepEqual(await fixes(running('lib/node.py', 'never: n1 has <|>weight = 1'), undefined, address), []);
     assert.equal(await count(running('gone.py'), 'remote:/new.dsim'), 0);
+    // Two slashes begin a network path on Windows, so it isn't looked up.
+    assert.equal(await count(running(`/${URI.parse(address).path}.py`), address), 0);
   });
 });

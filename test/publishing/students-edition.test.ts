@@ -82,6 +82,7 @@ describe("a pack's edition for students", () => {
       memoryFiles({
         ...own,
         ...kept,
+        'pack.json': own['pack.json']!.replace('"my-topic"', '"my-topic", "unwritten"'),
         [lesson]: `${own[lesson]}\n![A queue](../../pictures/queue.png)\n`,
         'grades.csv': 'Ana,1',
         'submissions/canvas.zip': 'PK',
@@ -108,6 +109,8 @@ describe("a pack's edition for students", () => {
       const { warnings } = await studentsEdition(memoryFiles({ ...own, ...more }));
       return warnings.map(({ file, message }) => `${file.replace(FOLDER, '…')}: ${message}`).join('\n');
     };
+    const hidden = { ...(await sample('hidden')), [`${FOLDER}/solution/counter.ts`]: solution };
+    assert.equal(await warningsWith({ ...hidden, [`${FOLDER}/tests/secret.ts`]: solution }), '');
     const copy = 'This has 100 % of the solution of "Durable counter".';
     for (const [file, text, message] of [
       ['simulations/total/node.ts', solution.replaceAll('Counter', 'Total').replaceAll('amount', 'n'), copy],
@@ -135,8 +138,9 @@ describe("a pack's edition for students", () => {
   });
 
   it('loads without complaints, from a folder and from an extension', async () => {
-    const edition = await studentsEdition(memoryFiles(await sample('hidden')));
+    const edition = await studentsEdition(memoryFiles({ ...(await sample('hidden')), LICENSE: 'MIT' }));
     const packed = unzipSync(vsixOf(edition));
+    assert.doesNotMatch(new TextDecoder().decode(packed['[Content_Types].xml']), /Extension="[^.]/);
     const inExtension = Object.entries(packed).flatMap(([path, bytes]) =>
       path.startsWith('extension/pack/') ? [[path.slice('extension/pack/'.length), bytes] as const] : [],
     );

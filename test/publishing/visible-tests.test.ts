@@ -23,7 +23,7 @@ export default cases({
   // Everybody sees this.
   first: (t) => t.expect.equal(LIMIT, 3, 'a, b'), // and this
   // Nobody should know that it storms.
-  'the-secret': (t) => hard(t),
+  'the-secret': (t) => hard(t), // nor this
   last(t) {
     t.crash();
   },

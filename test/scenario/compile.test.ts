@@ -3,12 +3,22 @@ import type { Scene } from '../../src/engine/scene/scene.ts';
 import { SECOND } from '../../src/engine/sim/time.ts';
 import { compile, sceneOf } from '../../src/scenario/compile/compile.ts';
 import { ScenarioError } from '../../src/scenario/problem.ts';
+import { registerSimulations } from '../../src/simulations/own-simulations.ts';
 import * as s from '../engine/scene/scenes.ts';
 import { carryOut } from '../../src/scenario/trial.ts';
 
 const inRaft = (text: string): Scene => sceneOf(`scenario "a test"\nsystem raft\nuntil 5s\n${text}`);
 
 describe('a scenario', () => {
+  afterEach(() => registerSimulations([]));
+
+  it('prefers a simulation of a pack that is called "design"', () => {
+    const words = { parameters: [], roles: {}, fields: {}, messages: {}, prints: {}, claims: [] };
+    const description = { title: 'Design', nodes: { minimum: 1, maximum: 5, initial: 2 }, ...words };
+    registerSimulations([{ type: 'own/design', root: '/own', program: 'node.ts', description }]);
+    assert.equal(sceneOf('scenario "a" system design').system.type, 'own/design');
+  });
+
   it('is the scene that its text describes', () => {
     const L = s.named('L');
     const F = s.named('F');

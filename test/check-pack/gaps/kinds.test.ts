@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { applied, appliedTo } from '../../../src/check-pack/gaps/change.ts';
+import { applied, appliedTo, inserted } from '../../../src/check-pack/gaps/change.ts';
 import * as conditions from '../../../src/check-pack/gaps/kinds/conditions.ts';
 import * as memory from '../../../src/check-pack/gaps/kinds/memory.ts';
 import * as restarts from '../../../src/check-pack/gaps/kinds/restarts.ts';
@@ -30,6 +30,11 @@ function shows(told: 'new code' | 'old code' | 'whole file', examples: string): 
 }
 
 describe('the kinds of mistakes', () => {
+  it('may insert text at both ends of what they replace', () => {
+    const edits = [inserted(0, '('), { start: 0, end: 1, text: 'new' }, inserted(1, ')')];
+    assert.equal(applied('a;', edits), '(new);');
+  });
+
   shows(
     'new code',
     `
@@ -69,6 +74,7 @@ confuseNamesakes: class A { n = 0; a() { const { n } = this; this.n++; f(n) } b(
   ⇒ f(this.n) ¦ f(this.n) (same)
 confuseNamesakes: class A { n; a() { const n = this.n; for (;;) f(n) } b() { const n = this.n; g(() => f(n)) } }
   ⇒ f(this.n) ¦ f(this.n)
+confuseNamesakes: class A { n; a(n) { const { x } = this; f(n) } } ⇒ f(this.n)
 confuseNamesakes: class A { n = 0; a() { const n = this.n; this.g(); f(n) } } ⇒ f(this.n) (same)
 confuseNamesakes: class A { n; constructor(n) { this.n = n; f(n) } a(n) { f(n) } #b(n) { f(n) } }
   ⇒ f(this.n) (same) ¦ f(this.n) ¦ f(this.n)

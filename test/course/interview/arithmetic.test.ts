@@ -30,6 +30,14 @@ describe('the numbers in an answer', () => {
       assert.deepEqual(wrongIn(other, { ask, given: '39 /s' }), [], other);
   });
 
+  it('are left alone if a rate has no unit of time', () => {
+    for (const text of ['For 30 days at 2 GB that is 9 GB.', '2,000 requests / 50 servers = 4 minutes'])
+      assert.deepEqual(wrongIn(text), [], text);
+  });
+
+  it('may be a range with a factor at both ends', () =>
+    assert.equal(quantitiesIn('from 500k to 2 million users').length, 1));
+
   for (const topic of ['design-scenarios', 'migrations']) {
     it(`are right in our own solutions: ${topic}`, () => {
       const Text = v.object({ prompt: v.string(), solution: v.string() });

@@ -68,6 +68,11 @@ function* variantsOf(drawing: string): Iterable<string> {
 }
 
 describe('The rules of thumb', () => {
+  it('leave an external API outside, even if its label names a path', () => {
+    const { boxes } = readDesign(chart('user --> api --> it["External API<br/>/v1/charges"]'));
+    assert.equal(boxes.at(-1)!.kind, 'outside-service');
+  });
+
   for (const [group, table] of Object.entries(GROUPS))
     it(`about ${group} apply to their examples, and end where they did`, () => {
       const [digest, ...rows] = table.replaceAll(/\bU\b/g, 'user --> api').split(/\n +| \| /);

@@ -68,7 +68,7 @@ describe('The parser of flowcharts', () => {
         'c["`**API**`"]',
         'd[(Orders (old))]',
         'e@{ label: "Cache", shape: cyl }',
-        'f[First] --> f[Last] --> g',
+        'f[(First)] --> f[Last] --> g',
       ),
     );
     assert.deepEqual(

@@ -132,7 +132,7 @@ describe('shrinking of scenarios', () => {
       'scenario "Long" system raft { nodes 3 } until 6s faults hostile from 100ms until 6s finally: occurrences of crash < 5',
     );
     const run = carryOut(scene, 1);
-    const found = shrinkScene(scene, 1, run, run.failures[0]!, 1);
+    const found = shrinkScene(scene, 1, run, run.failures[0]!, run.run.steps);
     assert.deepEqual([found?.ending, found?.tries], ['cut short', 50]);
     assert.match(
       describeShrinking(scene, 1, run, found),
