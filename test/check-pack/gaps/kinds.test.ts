@@ -76,6 +76,7 @@ confuseNamesakes: class A { n; a() { const n = this.n; for (;;) f(n) } b() { con
   ⇒ f(this.n) ¦ f(this.n)
 confuseNamesakes: class A { n; a(n) { const { x } = this; f(n) } } ⇒ f(this.n)
 confuseNamesakes: class A { n = 0; a() { const n = this.n; this.g(); f(n) } } ⇒ f(this.n) (same)
+confuseNamesakes: class A { #n = 0; a() { const n = this.#n; this.g(); f(n) } } ⇒ f(this.#n) (same)
 confuseNamesakes: class A { n; constructor(n) { this.n = n; f(n) } a(n) { f(n) } #b(n) { f(n) } }
   ⇒ f(this.n) (same) ¦ f(this.n) ¦ f(this.n)
 confuseNamesakes: class A { n; constructor(n) { this.n = n; this.n++; f(n) } } ⇒ f(this.n)
