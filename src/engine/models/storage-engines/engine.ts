@@ -2,7 +2,6 @@
  * What storage engines have in common: a disk that does one thing at a time, a log that is written first, and
  * background work that competes with the clients.
  */
-import type { Past } from '../../protocols/past.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
 import { SECOND } from '../../sim/time.ts';
 import { oneOf, whole, type Settings } from '../calls-under-load/settings.ts';
@@ -26,10 +25,6 @@ export interface Totals {
   readonly rowsWritten: number;
   readonly reads: number;
   readonly pagesRead: number;
-}
-
-export interface EngineSecond extends Totals {
-  readonly at: number;
 }
 
 export interface Cost {
@@ -57,8 +52,6 @@ type Task =
 interface EngineState<Options> {
   options: Options;
   totals: Totals;
-  /** The totals at the end of each second. */
-  past: Past<EngineSecond> | null;
   jobs: readonly Job[];
   task: Task | null;
   wasChore: boolean;
@@ -76,7 +69,6 @@ export abstract class StorageEngine<Options extends EngineOptions, Own = unknown
     this.state = {
       options,
       totals: { rows: 0, rowsWritten: 0, reads: 0, pagesRead: 0 },
-      past: null,
       jobs: [],
       task: null,
       wasChore: false,
@@ -100,7 +92,6 @@ export abstract class StorageEngine<Options extends EngineOptions, Own = unknown
   protected endSecond(): void {
     const { context, state } = this;
     if (state.options.sync === 'every-second') context.store.sync();
-    state.past = { latest: { at: context.now(), ...state.totals }, before: state.past };
     this.begin();
   }
 
