@@ -1,3 +1,4 @@
+import { DEFINES_REQUIRE } from '../build/chunks.ts';
 import { bundled } from './bundled.ts';
 
 /** The thread that carries out scenarios and judges histories. */
@@ -12,7 +13,6 @@ export function bundledThread(entry: string, name: string): string {
     format: 'esm',
     // As in scripts/build/parts.ts.
     mainFields: ['module', 'main'],
-    // Libraries in CommonJS require Node's own modules.
-    banner: { js: "const require = process.getBuiltinModule('node:module').createRequire(import.meta.url);" },
+    banner: { js: DEFINES_REQUIRE },
   });
 }
