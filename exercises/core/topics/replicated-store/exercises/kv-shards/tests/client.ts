@@ -108,7 +108,7 @@ export class KvClient implements Client {
   }
 
   inspect(): unknown {
-    return { waiting: this.call ? say(this.call) : 'nothing', seq: this.seq };
+    return this.call ? { seq: this.seq, request: say(this.call) } : { seq: this.seq };
   }
 
   private get group(): number {
