@@ -36,6 +36,7 @@ function* describeCase(result: CaseResult): Iterable<string> {
   const notes = `${seed === undefined ? '' : ` with seed ${seed}`}${hasRun ? ', has a run' : ''}${at(location)}`;
   yield `${id} ${state}${notes}${message && `: ${message.replaceAll('\n\n', '\n  ')}`}`;
   if (expected !== undefined || actual !== undefined) yield `  expected ${expected}, actual ${actual}`;
+  if (result.hint !== undefined) yield `  hint: ${result.hint}`;
   if (stack) yield `  stack: ${stack.map((frame) => frame.name + at(frame)).join(', ')}`;
   if (story?.isWhole === false) yield '  …';
   yield* story?.steps.map((step, index) => `  ${index + 1}. ${step}${at(story.places?.[index])}`) ?? [];

@@ -30,13 +30,16 @@ function* sentencesIn(input: string) {
 
 function* reworded(input: string): Iterable<string> {
   for (const { sentence, language, code } of sentencesIn(input)) {
-    const say = instructionWording(language, 'index.ts', [{ path: language.entry, text: code.join('\n') }]);
+    const say = instructionWording(language ?? undefined, 'index.ts', [
+      { path: language.entry, text: code.join('\n') },
+    ]);
     const said = say(sentence.replaceAll('⏎', '\n'));
     yield said === sentence ? '(the same)' : said;
   }
 }
 
 examples(new URL('./wording/sentences.txt', import.meta.url), reworded);
+examples(new URL('./wording/variants.txt', import.meta.url), reworded);
 examples(new URL('./wording/values.txt', import.meta.url), reworded);
 examples(new URL('./wording/declarations.txt', import.meta.url), function* (input) {
   for (const { sentence, id, language, code } of sentencesIn(input))

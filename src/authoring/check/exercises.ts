@@ -14,6 +14,7 @@ import { readSources, replacesFile, sourcesOfMutant, sourcesOfVariant } from './
 import { PatchFault } from './patch.ts';
 import type { Report } from './report.ts';
 import { triedInVain } from './toothless.ts';
+import { checkVariants } from './variants.ts';
 
 export interface Grading {
   readonly files: PackFiles;
@@ -50,7 +51,10 @@ export function checksOfExercise(
   );
   if (exercise.isForStudents) return [() => checked.starter([]), ...inLanguages];
   return [
-    () => checkMarks(exercise, grading.files, report),
+    async () => {
+      await checkVariants(exercise, grading.files, report);
+      await checkMarks(exercise, grading.files, report);
+    },
     () => checked.solution('solution'),
     ...(alternative ? [() => checked.solution(ALTERNATIVE)] : []),
     () => checked.starter(cases),

@@ -37,6 +37,8 @@ export interface CaseResult {
   readonly location?: Location | undefined;
   readonly stack?: readonly Frame[] | undefined;
   readonly story?: Story | undefined;
+  /** The test's hint for this way of failing, as it is written: with its variants for other languages. */
+  readonly hint?: string | undefined;
   /** The seed of the run that failed. */
   readonly seed?: number | undefined;
   /** Whether it failed after simulating nodes, so the run can be recorded. */

@@ -19,6 +19,7 @@ const PY_MUTANT = `${PYTHON}/mutants/m/solution.py`;
 /** Each program begins with its own results in the cases "one" and "two". `@` adds the file in which it fails. */
 const FINE = {
   'e/exercise.json': SETTINGS,
+  'e/README.md': 'Count.',
   [STARTER]: '// passed failed',
   [SOLUTION]: '// passed passed\nexport const A = 1;',
   [MUTANT]: '// failed passed',

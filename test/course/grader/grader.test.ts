@@ -41,7 +41,7 @@ describe('the grader', () => {
       [
         'a loop that waits for the clock',
         '() => { for (const start = Date.now(); Date.now() < start + 5; ); }',
-        'It waits for the clock in a loop, but time stands still while your code runs. Wait with "await sleep(…)" from "dsim" instead.',
+        'It waits for the clock in a loop, but time stands still while your code runs. Wait with `await sleep(…)` instead.',
       ],
     ]) {
       it(`${name} at the limit`, async () => {

@@ -282,6 +282,8 @@ export interface Details {
   readonly actual?: unknown;
   /** The export or method at fault, such as `LamportClock.receive`. By default, the one that was called last. */
   readonly at?: string;
+  /** A hint for this way of failing. Learners read it in place of the case's first hint. */
+  readonly hint?: string;
 }
 
 export interface SimulationOptions<Message> {

@@ -14,6 +14,7 @@ export function createExpect(
       expected: 'expected' in details ? show(details.expected) : undefined,
       actual: 'actual' in details ? show(details.actual) : undefined,
       at: details.at ?? lastCall(),
+      hint: details.hint,
       thrown: thrown(),
     });
   };

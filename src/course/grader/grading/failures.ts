@@ -8,6 +8,7 @@ export class ExpectationError extends Judgement {
   readonly actual: string | undefined;
   /** The export or method at fault. */
   readonly at: string | undefined;
+  readonly hint: string | undefined;
   /** Errors that earlier calls of the learner's code threw. */
   readonly thrown: readonly LearnerError[];
 
@@ -17,13 +18,15 @@ export class ExpectationError extends Judgement {
       expected,
       actual,
       at,
+      hint,
       thrown = [],
-    }: Partial<Pick<ExpectationError, 'expected' | 'actual' | 'at' | 'thrown'>> = {},
+    }: Partial<Pick<ExpectationError, 'expected' | 'actual' | 'at' | 'hint' | 'thrown'>> = {},
   ) {
     super(message);
     this.expected = expected;
     this.actual = actual;
     this.at = at;
+    this.hint = hint;
     this.thrown = thrown;
   }
 }

@@ -25,6 +25,7 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
       message: failure.message + suspicionIn(failure.thrown),
       ...(failure.expected === undefined ? {} : { expected: failure.expected }),
       ...(failure.actual === undefined ? {} : { actual: failure.actual }),
+      ...(failure.hint === undefined ? {} : { hint: failure.hint }),
       ...(at === undefined ? {} : { location: sources.declarationOf(at) }),
     };
   }

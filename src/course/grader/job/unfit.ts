@@ -67,7 +67,7 @@ function overdue(realm: Realm, { job, sources, sandbox }: RunContext): Outcome {
   if (performance.now() - begun > (seconds * 1_000) / 4) {
     const why =
       clockReads > MANY_CLOCK_READS
-        ? 'It waits for the clock in a loop, but time stands still while your code runs. Wait with "await sleep(…)" from "dsim" instead.'
+        ? 'It waits for the clock in a loop, but time stands still while your code runs. Wait with `await sleep(…)` instead.'
         : 'Is there an infinite loop?';
     const message = `${method} did not return within ${seconds} s. ${why}`;
     return { kind: 'timed-out', message, location, hangs: method };

@@ -1,12 +1,28 @@
-/** Instructions and hints that were written for TypeScript, in the words of another language. */
+/** Instructions and hints, which are written for TypeScript, as learners of any language read them. */
 import type { SourceFile } from '../verdict.ts';
-import type { Language } from './language.ts';
+import { languages, type Language } from './language.ts';
+import { chooseVariants, passagesOf } from './variants.ts';
 import { wordingOf, type Wording } from './wording.ts';
 
-/** @param entry the file that the texts name @param starter what the learner begins with */
-export function instructionWording(language: Language, entry: string, starter: readonly SourceFile[]): Wording {
-  const wording = wordingOf(language, starter);
-  const say = (text: string): string =>
-    wording(text.replaceAll(entry, language.entry).replace(/^```(?:ts|typescript)$/gm, `\`\`\`${language.id}`));
+export const LANGUAGE_IDS: readonly string[] = languages.map(({ id }) => id);
+
+/**
+ * @param language undefined for TypeScript
+ * @param entry the file that the texts name
+ * @param sources the learner's code, or the starter
+ */
+export function instructionWording(
+  language: Language | undefined,
+  entry: string,
+  sources: readonly SourceFile[],
+): Wording {
+  const translate = language ? translatorFor(language, entry, sources) : (text: string): string => text;
+  const say = (text: string): string => chooseVariants(passagesOf(text, LANGUAGE_IDS), language?.id ?? '', translate);
   return ((text) => text && say(text)) as Wording;
+}
+
+function translatorFor(language: Language, entry: string, sources: readonly SourceFile[]): (text: string) => string {
+  const wording = wordingOf(language, sources);
+  return (text) =>
+    wording(text.replaceAll(entry, language.entry).replace(/^```(?:ts|typescript)$/gm, `\`\`\`${language.id}`));
 }

@@ -1,7 +1,7 @@
 /** The languages in which a solution can be written, beside TypeScript. */
 import { capitalized } from '../../../shared/util/text.ts';
 
-/** A language, or a program of the learner's own. `dialects.ts` has its words. */
+/** A language, or a program of the learner's own. `dialects.ts` has its identifiers. */
 export interface Language {
   /** As in the folder `languages/ID` of an exercise. */
   readonly id: string;

@@ -1,4 +1,5 @@
 /** Texts of a verdict in the words of the learner's language. */
+import { literal } from '../patterns.ts';
 import type { CaseResult, Outcome, SourceFile } from '../verdict.ts';
 import { dialects, type Dialect } from './dialects.ts';
 import { nameIn, type Language } from './language.ts';
@@ -13,18 +14,35 @@ const VALUE = /(?<![\w\])])[[{]|\b(?:Map|Set)\(\d+\) \{|(?<=^|[(`]|, |returns )'
 /** Stands for a value while the words around it are translated. */
 const MARK = '\ufffc';
 
-/** Writes terms, names and values as the learner's language does. */
+/** `true` and `false` where they are values, and not English words. */
+const BOOLEAN = /(?<=^|`|return(?:s|ed) |[:([,] ?)(?:true|false)(?=$|[`.,)\]]| [\]}])/g;
+
+/** Writes identifiers, names and values as the learner's language does. */
 export function wordingOf(language: Language, sources: readonly SourceFile[]): Wording {
   const dialect = dialects[language.id];
   if (!dialect) return ((text) => text?.replace(/\bundefined\b/g, 'null')) as Wording;
   const writer = writerFor(dialect, sources);
+  const translate = identifiersOf(dialect);
   const rename = namesOf(language, dialect, sources);
   const say = (text: string): string => {
     const { prose, values } = withoutValues(text.replaceAll(MARK, ''), writer);
-    const said = dialect.phrases.reduce((before, [pattern, own]) => before.replace(pattern, own), prose);
+    const said = translate(prose);
     return rename(said).replace(new RegExp(`${MARK}(\\d+)${MARK}`, 'g'), (_, index: string) => values[Number(index)]!);
   };
   return ((text) => text && say(text)) as Wording;
+}
+
+/** Replaces all identifiers in one pass, so no entry of a dialect depends on another one. */
+function identifiersOf({ identifiers, construction, notation }: Dialect): (text: string) => string {
+  const whole = (name: string): string =>
+    `${/^\w/.test(name) ? '\\b' : ''}${literal(name)}${/\w$/.test(name) ? '\\b' : ''}`;
+  const longestFirst = Object.keys(identifiers).toSorted((one, other) => other.length - one.length);
+  const known = new RegExp(longestFirst.map(whole).join('|'), 'g');
+  return (text) =>
+    text
+      .replace(known, (name) => identifiers[name] ?? name)
+      .replace(/\bnew (?=[A-Z]\w*\()/g, construction)
+      .replace(BOOLEAN, (word) => notation.words[word] ?? word);
 }
 
 function writerFor({ notation, records, enums }: Dialect, sources: readonly SourceFile[]): LiteralWriter {

@@ -131,18 +131,22 @@ export class ExerciseActions {
    * notifications cut long texts off.
    * @param caseId the case that failed, whose hints come first; any other id stands for the whole exercise
    */
-  async showHint({ found }: GradableCopy, caseId: string): Promise<void> {
+  async showHint(copy: GradableCopy, caseId: string): Promise<void> {
+    const { found } = copy;
     const { window, l10n } = this.services.vscode;
     const { exercise } = found;
     const wording = await wordingFor(found);
     const failed = exercise.cases.filter(({ id }) => id === caseId);
-    const ofCases = (failed.length > 0 ? failed : exercise.cases).flatMap(({ hints = [] }) => hints);
-    const hints = failed.length > 0 ? [...ofCases, ...exercise.hints] : [...exercise.hints, ...ofCases];
+    const hints =
+      failed.length > 0
+        ? [...this.services.testing.failingRuns.hintsOf(copy, caseId), ...exercise.hints]
+        : [...exercise.hints, ...exercise.cases.flatMap((each) => each.hints ?? [])];
     if (hints.length === 0) {
       void window.showInformationMessage(l10n.t('"{0}" has no hints.', exercise.title));
       return;
     }
-    const key = [exercise.packId, exercise.topicId, exercise.exerciseId, ...failed.map(({ id }) => id)].join('/');
+    // Another failure has another first hint, so the hints start over.
+    const key = [exercise.packId, exercise.topicId, exercise.exerciseId, failed[0]?.id, hints[0]].join('/');
     const next = l10n.t('Next Hint');
     let choice: string | undefined = next;
     while (choice === next) {

@@ -55,12 +55,11 @@ export async function readInstructions(found: FoundExercise): Promise<string> {
   return wording(text);
 }
 
-/** Writes names in hints and instructions as the learner's language does. */
+/** Chooses the variants of hints and instructions for the learner's language, and writes names as it does. */
 export async function wordingFor(found: FoundExercise): Promise<Wording> {
   const language = languageOf(found.exercise);
-  if (!language) return (text) => text;
   const { instructionWording } = await import('../../../course/grader/languages/instructions.ts');
-  return instructionWording(language, 'index.ts', await readStarter(found));
+  return instructionWording(language, found.exercise.entry, language ? await readStarter(found) : []);
 }
 
 /** The instructions as safe HTML. @param imageUrl returns the address of a file in the pack */

@@ -82,6 +82,8 @@ export class FailingRuns {
   private readonly services: FailingRunServices;
   private readonly failures = new Map<string, Failure>();
   private readonly calls = new Map<string, FailedCalls>();
+  /** What the test has said about each case's latest failure. */
+  private readonly hints = new Map<string, string | undefined>();
   /** The copy that was graded last. */
   private graded: GradableCopy | undefined;
 
@@ -98,6 +100,7 @@ export class FailingRuns {
     this.failures.get(key)?.stop.abort();
     this.failures.delete(key);
     this.calls.delete(key);
+    this.hints.set(key, result.hint);
     this.graded = copy;
     if (!hasRun && result.story) this.calls.set(key, { copy, result });
     if (!hasRun) return;
@@ -115,6 +118,13 @@ export class FailingRuns {
       ...(request.more !== undefined && { more: request.more }),
     };
     this.failures.set(key, { name, copy, request: { ...request, cases: [id], seed }, stop: new AbortController() });
+  }
+
+  /** The hints for a case, beginning with the one for its latest failure. */
+  hintsOf(copy: GradableCopy, caseId: string): readonly string[] {
+    const latest = this.hints.get(keyOf(copy, caseId));
+    const { hints = [] } = copy.found.exercise.cases.find(({ id }) => id === caseId) ?? {};
+    return [...new Set([latest ?? [], hints].flat())];
   }
 
   /** Starts recording a run that the learner will probably open. */
@@ -173,7 +183,8 @@ export class FailingRuns {
     ]);
     const { folder, found } = failure.copy;
     const { title: exercise, cases } = found.exercise;
-    const { title, description, hints = [] } = cases.find(({ id }) => id === name.caseId)!;
+    const { title, description } = cases.find(({ id }) => id === name.caseId)!;
+    const hints = this.hintsOf(failure.copy, name.caseId);
     const wording = await wordingFor(found);
     const recordAgain = async (schedule: Schedule): Promise<RunRecord> =>
       (await this.record(failure, { schedule })).run;

@@ -1,6 +1,7 @@
 /** Converts the results of grading for the Testing view. */
 import type * as vscode from 'vscode';
-import { storyText } from '../../../course/grader/story.ts';
+import type { Wording } from '../../../course/grader/languages/wording.ts';
+import { failsCheck, storyText } from '../../../course/grader/story.ts';
 import type { CaseResult, Frame, Location, Story } from '../../../course/grader/verdict.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
@@ -69,18 +70,26 @@ const DATA = /^(-?\d[\d.e+_]*$|[[{]|(?:[A-Z][\w.]*|map|set)[([{])/;
 /**
  * A failure has one message, because VS Code gives each its own row.
  * @param printed the program's output in this case
+ * @param wording writes the hint for the learner's language
  */
 export function testMessage(
   vscode: VsCode,
   copy: GradableCopy,
   result: CaseResult,
   printed: readonly string[],
+  wording: Wording,
 ): vscode.TestMessage {
   const message = isPlainComparison(copy, result)
     ? comparisonMessage(vscode, copy, result)
-    : storyMessage(vscode, copy, result, printed);
+    : storyMessage(vscode, copy, result, printed, wording(hintFor(copy, result)));
   message.location = locationOf(vscode, copy, result);
   return message;
+}
+
+/** A case's hints are about its checks, so they don't fit an exception or a limit. */
+function hintFor({ found: { exercise } }: GradableCopy, result: CaseResult): string | undefined {
+  const ofCase = exercise.cases.find(({ id }) => id === result.id)?.hints?.[0];
+  return result.hint ?? (failsCheck(result) ? ofCase : undefined);
 }
 
 /**
@@ -89,7 +98,7 @@ export function testMessage(
  */
 function isPlainComparison({ found: { exercise } }: GradableCopy, result: CaseResult): boolean {
   const { expected = '', actual = '', hasRun } = result;
-  const hasHints = exercise.cases.some(({ hints = [] }) => hints.length > 0);
+  const hasHints = result.hint !== undefined || exercise.cases.some(({ hints = [] }) => hints.length > 0);
   return DATA.test(expected) && DATA.test(actual) && !hasRun && !hasHints;
 }
 
@@ -110,8 +119,8 @@ function storyMessage(
   copy: GradableCopy,
   result: CaseResult,
   printed: readonly string[],
+  hint: string | undefined,
 ): vscode.TestMessage {
-  const hint = copy.found.exercise.cases.find(({ id }) => id === result.id)?.hints?.[0];
   const [failure = '', ...details] = sectionsOf(vscode, copy, partsOf(vscode, result, printed, hint));
   // A button of VS Code's own would be at the end of the message, out of sight.
   const command = commandId('openFailingRun');

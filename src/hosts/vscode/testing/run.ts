@@ -3,6 +3,7 @@ import type * as vscode from 'vscode';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import { graded, itemState } from '../../../course/progress/progress.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
+import type { Wording } from '../../../course/grader/languages/wording.ts';
 import type {
   CaseResult,
   DebugOptions,
@@ -14,6 +15,7 @@ import type {
 import type { FoundExercise } from '../course/catalog.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import { Disposables } from '../disposables.ts';
+import { wordingFor } from '../exercises/pack-content.ts';
 import { saveSources } from '../exercises/sources.ts';
 import type { VsCode } from '../host.ts';
 import type { FailingRuns } from './failing-runs.ts';
@@ -107,13 +109,17 @@ async function grade(
   const { exercise } = copy.found;
   await saveSources(vscode, copy.folder);
   const ids = cases.map(({ id }) => id);
-  const [ordinary, grader] = await Promise.all([gradeRequest(vscode, copy, ids), services.grader()]);
+  const [ordinary, grader, wording] = await Promise.all([
+    gradeRequest(vscode, copy, ids),
+    services.grader(),
+    wordingFor(copy.found),
+  ]);
   const request =
     more === undefined
       ? ordinary
       : { ...ordinary, more, limits: { ...ordinary.limits, seconds: ordinary.limits.seconds * PATIENCE_WITH_MORE } };
   const byId = new Map(cases.map((item) => [item.id, item]));
-  const report = new Report(vscode, run, copy, byId, ended, only !== undefined);
+  const report = new Report(vscode, run, copy, wording, byId, ended, only !== undefined);
   const hear = (event: GradeEvent): void => {
     if (event.kind === 'case-ended' && !only) failingRuns.ended(copy, request, event.result);
     report.hear(event);
@@ -164,6 +170,7 @@ class Report {
   private readonly vscode: VsCode;
   private readonly run: vscode.TestRun;
   private readonly copy: GradableCopy;
+  private readonly wording: Wording;
   private readonly items: ReadonlyMap<string, vscode.TestItem>;
   private readonly ended: Set<string>;
   private readonly isPart: boolean;
@@ -175,6 +182,7 @@ class Report {
     vscode: VsCode,
     run: vscode.TestRun,
     copy: GradableCopy,
+    wording: Wording,
     items: ReadonlyMap<string, vscode.TestItem>,
     ended: Set<string>,
     isPart: boolean,
@@ -182,6 +190,7 @@ class Report {
     this.vscode = vscode;
     this.run = run;
     this.copy = copy;
+    this.wording = wording;
     this.items = items;
     this.ended = ended;
     this.isPart = isPart;
@@ -235,7 +244,8 @@ class Report {
       case 'errored': {
         // VS Code shows the output of all cases first, and that of one case when the user selects it.
         this.run.appendOutput(terminalLines(`\n✗ ${item.label}\n${reportOf(this.vscode, result)}`), undefined, item);
-        this.run[result.state](item, [testMessage(this.vscode, this.copy, result, this.printed)], result.durationMs);
+        const message = testMessage(this.vscode, this.copy, result, this.printed, this.wording);
+        this.run[result.state](item, [message], result.durationMs);
         return;
       }
     }

@@ -38,7 +38,7 @@ describe('a case that runs out of time', () => {
       ...timedOut,
       hangs: 'A.f',
       message:
-        'A.f did not return within 8 s. It waits for the clock in a loop, but time stands still while your code runs. Wait with "await sleep(…)" from "dsim" instead.',
+        'A.f did not return within 8 s. It waits for the clock in a loop, but time stands still while your code runs. Wait with `await sleep(…)` instead.',
     }));
 
   it('blames printing from 1,000 lines on', async () =>

@@ -60,7 +60,7 @@ describe('the texts of all exercises', () => {
             return found === undefined ? [] : [`${exercise.id}: "${found}" in: ${line}`];
           });
       });
-      assert.deepEqual(left, [], `Add a phrase to src/course/grader/languages/dialects.ts:\n${left.join('\n')}`);
+      assert.deepEqual(left, [], `Reword these, or give them a variant (docs/authors.md):\n${left.join('\n')}`);
     });
   }
 });

@@ -8,6 +8,7 @@ import { reportOf, testMessage } from '../../../../src/hosts/vscode/testing/mess
 import { createFake, FakeUri } from '../fake.ts';
 
 const { vscode } = createFake();
+const asWritten = (text) => text;
 const copyOf = (exercise: object) =>
   ({
     folder: FakeUri.file('/work'),
@@ -34,7 +35,7 @@ const RESULT: CaseResult = {
 describe('the message of a failed case', () => {
   it('is a comparison only for data, in an exercise without hints for cases and a test without a simulation', () => {
     const isCompared = (of: GradableCopy, result: Partial<CaseResult>): boolean =>
-      testMessage(vscode, of, { ...RESULT, ...result }, []).expectedOutput !== undefined;
+      testMessage(vscode, of, { ...RESULT, ...result }, [], asWritten).expectedOutput !== undefined;
     const plain = copyOf({ cases: [{ id: 'restart' }] });
     assert.ok(isCompared(plain, { expected: '-3', actual: '2.5' }));
     assert.ok(isCompared(plain, { expected: '[ 1 ]', actual: '{}' }));
@@ -46,7 +47,7 @@ describe('the message of a failed case', () => {
   });
 
   it('tells the story first, links its events, and treats none of them as Markdown', () => {
-    const whole = testMessage(vscode, copy, RESULT, ['tick 0', '# tick 1']);
+    const whole = testMessage(vscode, copy, { ...RESULT, stack: undefined }, ['tick 0', '# tick 1'], asWritten);
     const html = Object.assign(new MarkdownIt(), { validateLink: () => true }).render(
       (whole.message as MarkdownString).value,
     );
@@ -72,9 +73,37 @@ describe('the message of a failed case', () => {
     ]);
   });
 
+  describe('has a hint that fits', () => {
+    const hintOf = (result: Partial<CaseResult>, wording = asWritten): string | undefined => {
+      const { message } = testMessage(vscode, copy, { ...RESULT, stack: undefined, ...result }, [], wording);
+      return /\*\*Hint:?\*\*:? (.*)/.exec((message as MarkdownString).value)?.[1].replaceAll('&nbsp;', ' ');
+    };
+
+    it("prefers the test's hint to the case's", () => {
+      assert.equal(hintOf({ hint: 'Who waits for the sync?' }), 'Who waits for the sync?');
+    });
+
+    it('has none for an exception or a limit', () => {
+      assert.deepEqual([hintOf({ stack: RESULT.stack }), hintOf({ state: 'errored' })], [undefined, undefined]);
+    });
+
+    it("writes it for the learner's language", () => {
+      assert.equal(
+        hintOf({}, (text) => text.replace('disk', 'drive')),
+        'What is on the drive?',
+      );
+    });
+  });
+
   it('says so if it has only the end of the story, and of the output', () => {
     const printed = Array.from({ length: 21 }, (_, line) => `${line}`);
-    const { message } = testMessage(vscode, copy, { ...RESULT, story: { steps: ['Go.'], isWhole: false } }, printed);
+    const { message } = testMessage(
+      vscode,
+      copy,
+      { ...RESULT, story: { steps: ['Go.'], isWhole: false } },
+      printed,
+      asWritten,
+    );
     assert.match(
       (message as MarkdownString).value,
       /\*\*What happened last\*\*[^]*\*\*Printed last\*\* {2}\n1 {2}\n[^]*\n20$/,

@@ -62,7 +62,7 @@ function expectMajority(t: Grading, servers: number, election: Election, history
 function reasonWithoutMessages({ node, term, began }: Election, history: History): string {
   return history.deliveriesTo(node, 0, began.step).length === 0
     ? 'nobody has voted for it'
-    : `it has got no message in this term. If it was elected in an earlier one, it has entered term ${term} before it began to lead. Look at the term again after each await`;
+    : `it has got no message in this term. If it was elected in an earlier one, it has entered term ${term} before it began to lead. Look at the term again after each wait`;
 }
 
 /** What it has counted although it is no vote of this term, or no further one. */

@@ -1,0 +1,56 @@
+/** Finds variants for other languages that learners would never read. */
+import { positionFinder } from '../../course/pack/document.ts';
+import { joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
+import type { Exercise } from '../../course/pack/model.ts';
+import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
+import { LANGUAGE_IDS } from '../../course/grader/languages/instructions.ts';
+import { labeledComments, passagesOf } from '../../course/grader/languages/variants.ts';
+import { nearest } from '../../simulation/scenario/nearest.ts';
+import type { Report } from './report.ts';
+
+interface Mistake {
+  readonly offset: number;
+  readonly message: string;
+  readonly remedy: string;
+}
+
+export async function checkVariants({ folder }: Exercise, files: PackFiles, report: Report): Promise<void> {
+  for (const name of ['README.md', 'exercise.json']) {
+    const file = joinPath(folder, name);
+    const text = await readText(files, file, LARGEST_FILE);
+    const positionOf = positionFinder(text);
+    for (const { offset, message, remedy } of [...misspelled(text), ...misplaced(text)])
+      report(file, positionOf(offset), message, remedy);
+  }
+}
+
+/** A label that resembles no language is a note of the author's. */
+function misspelled(text: string): readonly Mistake[] {
+  return labeledComments(text).flatMap(({ languages, offset }) =>
+    languages.flatMap((label) => {
+      const meant = label === 'golang' ? 'go' : nearest(label, LANGUAGE_IDS);
+      if (meant === undefined || meant === label) return [];
+      return { offset, message: `There is no language "${label}".`, remedy: `Write "${meant}".` };
+    }),
+  );
+}
+
+function misplaced(text: string): readonly Mistake[] {
+  return passagesOf(text, LANGUAGE_IDS).flatMap(({ text: statement, variants }) =>
+    variants.flatMap(({ languages, offset }, position) => {
+      if (statement === '')
+        return {
+          offset,
+          message: 'This variant has nothing to replace.',
+          remedy: 'Move it behind the sentence, table cell or code block that it replaces.',
+        };
+      const repeated = languages.find((id) => variants.slice(0, position).some((each) => each.languages.includes(id)));
+      if (repeated === undefined) return [];
+      return {
+        offset,
+        message: `This statement already has a variant for "${repeated}".`,
+        remedy: 'Join the two, or move this one behind the statement that it replaces.',
+      };
+    }),
+  );
+}
