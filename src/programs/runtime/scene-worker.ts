@@ -23,6 +23,8 @@ export interface Performance {
   readonly failures: readonly SceneFailure[];
   /** What its clients' history shows, line by line. */
   readonly verdict?: readonly string[];
+  /** Whether that history breaks a consistency model. */
+  readonly hasAnomaly?: boolean;
   /** If it knows more than the scene's run. */
   readonly coverage?: Coverage;
   /** @param failure the moment at which the run opens */

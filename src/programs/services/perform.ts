@@ -52,6 +52,7 @@ export async function performScene(
     record,
     failures: scenery.failures,
     verdict: account.lines,
+    hasAnomaly: verdict !== undefined && verdict.breaches.length > 0,
     // Without a verdict, the run has failed and said why.
     coverage: { ...scenery.coverage(), ...(!verdict && { untested: [] }) },
     stored: (failure) => stored(scene, record, account, failure),

@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { besideFile } from '../../../course/pack/files-beside.ts';
-import { reasonFor } from '../../../engine/scene/describe.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
+import { ProgramError } from '../../../programs/runtime/program.ts';
 import { performWithService } from '../../../programs/services/perform.ts';
 import type { StoreCode } from '../../../programs/serving/store-code.ts';
 import { writeWholeFolder } from '../../../shared/os/write-whole.ts';
@@ -11,6 +11,7 @@ import { compile } from '../../../simulation/scenario/compile/compile.ts';
 import { INTERRUPTED, type CommandContext } from '../command-context.ts';
 import { writePage } from '../page.ts';
 import { UsageError } from '../usage-error.ts';
+import { conclusionOf, pointsAtCode, undecided } from './conclusion.ts';
 import { CHECK_SECONDS, FILES, readmeOf, scenarioOf } from './texts.ts';
 
 const DEFAULT_NAME = 'raft-store';
@@ -30,23 +31,34 @@ export async function checkStore(
   );
   const stopping = new AbortController();
   const forget = context.onInterrupt(() => stopping.abort());
-  const run = await performWithService(sceneOf(scenario, folder, context), 1, stopping.signal).finally(forget);
+  const files = program.sources.map(({ path: file }) => file);
+  const run = await performWithService(sceneOf(scenario, folder, context), 1, stopping.signal)
+    .catch((error: unknown) => {
+      if (error instanceof ProgramError && !pointsAtCode(error.message, files)) return undecided(error.message);
+      throw error;
+    })
+    .finally(forget);
   if (stopping.signal.aborted) return INTERRUPTED;
+  if ('exitCode' in run) {
+    // The servers never started, so there is no run to save.
+    context.print(`\n${run.lines.join('\n')}`);
+    return run.exitCode;
+  }
 
-  const [failure] = run.failures;
-  const result = [...(run.verdict ?? []), failure ? `The check failed. ${reasonFor(failure)}` : 'The check passed.'];
+  const { exitCode, lines } = conclusionOf(run, files);
+  const result = [...(run.verdict ?? []), ...lines];
   context.print(`\n${result.join('\n')}\n`);
   writeWholeFolder(out, [
     ...program.sources.map(({ path: file, text }) => [file, text] as const),
     [FILES.readme, readmeOf(program, groups, result)],
     [FILES.scenario, scenario],
-    [FILES.run, JSON.stringify(await run.stored(failure))],
+    [FILES.run, JSON.stringify(await run.stored(run.hasAnomaly ? undefined : run.failures[0]))],
     ['.gitignore', '.data/\n'],
   ]);
   const page = ['--title', 'A key-value store on Raft, under faults', '--out', path.join(out, FILES.page)];
   await writePage([path.join(out, FILES.run), ...page], context);
   context.print(`${out} also has your code, a ${FILES.readme}, the scenario ${FILES.scenario} and the saved run.`);
-  return failure ? 1 : 0;
+  return exitCode;
 }
 
 function unusedName(): string {

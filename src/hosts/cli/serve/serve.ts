@@ -23,7 +23,8 @@ const USAGE = `usage: dsim serve FOLDER [options]
                  runs only server N, for a scenario of your own
   --help         prints this
 
-exit code: 0 it was stopped or the check passed, 1 the check failed, 2 the input is bad or your code threw`;
+exit code: 0 it was stopped or the check passed, 1 the check failed, 2 the input is bad or your code threw,
+           3 the check is undecided`;
 
 const OPTIONS = {
   port: { type: 'string', default: String(FIRST_PORT) },
