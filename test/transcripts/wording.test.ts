@@ -31,7 +31,7 @@ function* sentencesIn(input: string) {
 function* reworded(input: string): Iterable<string> {
   for (const { sentence, language, code } of sentencesIn(input)) {
     const say = instructionWording(language ?? undefined, 'index.ts', [
-      { path: language.entry, text: code.join('\n') },
+      { path: language?.entry, text: code.join('\n') },
     ]);
     const said = say(sentence.replaceAll('⏎', '\n'));
     yield said === sentence ? '(the same)' : said;
