@@ -7,6 +7,7 @@ import {
   restartsFromSnapshot,
   retriesAfterSnapshot,
   snapshotArrivesLate,
+  snapshotEndsBeforeLog,
   staysSmall,
   votesWithEmptyLog,
 } from './snapshots.ts';
@@ -33,6 +34,8 @@ export default cases({
   },
 
   'late-snapshot': (t) => t.seeds(2, snapshotArrivesLate),
+
+  'later-entries': (t) => t.seeds(15, (t) => snapshotEndsBeforeLog(t, 3 * t.seed)),
 
   elections: (t) => t.seeds(12, (t) => votesWithEmptyLog(t, 12 + t.seed)),
 

@@ -9,9 +9,11 @@ export const DISK = 20_000;
 const VALUE = 400;
 const OVERFLOW = 50;
 
+const largeValue = (write: number): string => `${write}-`.repeat(VALUE).slice(0, VALUE);
+
 /** Client 4 overwrites one key again and again. */
 export function askToFill(story: Story, writes = OVERFLOW, key = 'blob'): void {
-  const operations = Array.from({ length: writes }, (_, write) => put(key, `${write}-`.repeat(VALUE).slice(0, VALUE)));
+  const operations = Array.from({ length: writes }, (_, write) => put(key, largeValue(write)));
   story.askAsOne(4, `put ${writes} large values into "${key}"`, operations);
 }
 
@@ -145,6 +147,31 @@ export function snapshotArrivesLate(t: Grading): void {
   story.pass(100);
   story.heal();
   story.do(4, get('cart'), get('blob'));
+}
+
+/**
+ * A follower has four new entries, but its answers are slow. With some number of writes before, the leader takes a snapshot
+ * within the first three and sends it. The fourth is then committed by that follower's copy, and the leader crashes.
+ */
+export function snapshotEndsBeforeLog(t: Grading, writes: number): void {
+  const story = new Story(t, { network: { latency: [1, 1] } });
+  const leader = fill(story, writes);
+  const [follower, third] = story.peersOf(leader);
+  story.pass(60);
+  story.delay([follower], [leader], 100);
+  story.delay([third], [leader], 20);
+  for (const client of [1, 2, 3])
+    story.askAsOne(client, 'put a large value into "blob"', [{ ...put('blob', largeValue(-client)), first: leader }]);
+  story.pass(8);
+  story.cut([leader], [third]);
+  story.ask(4, { ...append('cart', 'a1'), first: leader });
+  story.pass(75);
+  story.cut([leader], [follower]);
+  story.pass(45);
+  story.crash(leader);
+  story.delay([follower, third], [leader], 0);
+  story.heal();
+  story.finish('cart');
 }
 
 /** With some number of writes, the follower has just taken a snapshot, and its log is empty when it's asked to vote. */
