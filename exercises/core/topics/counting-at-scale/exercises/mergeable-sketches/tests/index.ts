@@ -27,6 +27,25 @@ function expectDistinct(t: Grading, sketch: LearnerObject, precision: number, ex
   );
 }
 
+/** Sketches on each side of the two conditions for linear counting. `counts` says how many registers are 0, 1, 2 and so on. */
+const REGISTERS = [
+  { counts: [0, 0, 0, 0, 0, 0, 0, 0, 100, 28], hint: 'Check α and the sum in the raw estimate.' },
+  {
+    counts: [30, 50, 48],
+    hint: 'The raw estimate is below 2.5 × m, and some registers are 0. So use linear counting.',
+  },
+  { counts: [0, 128], hint: 'No register is 0, so linear counting would divide by zero. Use the raw estimate.' },
+  { counts: [2, 0, 126], hint: 'Some registers are 0, but the raw estimate is above 2.5 × m. So it counts as it is.' },
+];
+
+function estimateOf(registers: readonly number[]): number {
+  const size = registers.length;
+  const sum = registers.reduce((before, register) => before + 1 / (1 << register), 0);
+  const raw = ((0.7213 / (1 + 1.079 / size)) * size * size) / sum;
+  const empty = registers.filter((register) => register === 0).length;
+  return raw <= 2.5 * size && empty > 0 ? size * Math.log(size / empty) : raw;
+}
+
 /** Ten popular pages with nearly all of the views, and many pages with a few. */
 function viewsOf(t: Grading): Counts {
   const count = (rank: number): number => (rank < 10 ? t.random.between(9_000, 11_000) : t.random.between(1, 5));
@@ -87,6 +106,24 @@ export default cases({
       for (const count of [0, 1, 30, 1_000])
         expectDistinct(t, hyperLogLogOf(t, 12, namesOf(t, 'visitor', count)), 12, count);
     });
+  },
+
+  'exact-formula': (t) => {
+    for (const { counts, hint } of REGISTERS) {
+      const registers = counts.flatMap((count, value) => new Array<number>(count).fill(value));
+      const sketch = t.learner.create('HyperLogLog', 7);
+      t.untold(() => sketch.call('merge', registers));
+      t.note(
+        `It merges 128 registers: ${counts.flatMap((count, value) => (count > 0 ? `${count} are ${value}` : [])).join(', ')}.`,
+      );
+      const [estimate, exact] = [sketch.call('estimate'), estimateOf(registers)];
+      t.expect.ok(
+        // An estimate may be rounded.
+        typeof estimate === 'number' && Math.abs(estimate - exact) < 1,
+        'The estimate follows from the registers, by the formulas in the instructions.',
+        { expected: `about ${Math.round(exact)}`, actual: estimate, hint },
+      );
+    }
   },
 
   'returning-visitors': (t) => {

@@ -88,6 +88,7 @@ class Machine {
     expect.ok(workerOf(id) === this.#worker, "An ID has its own worker's number, or it can collide with another's.", {
       expected: `worker ${this.#worker}`,
       actual: fieldsOf(id),
+      hint: 'An ID is timestamp × 4,096 + worker × 64 + sequence. A sequence number above 63 runs into the worker.',
     });
     expect.ok(id > this.#last, 'Each ID is larger than those of all earlier calls.', {
       expected: `an ID after ${fieldsOf(Math.max(0, this.#last))}`,
@@ -152,7 +153,10 @@ export default cases({
         machine.moveClock(-60_000);
         machine.crash();
         const skipped = timestampOf(machine.next()) - last;
-        t.expect.ok(skipped <= 2_000, 'A restart skips at most 2,000 ms of timestamps.', { actual: `${skipped} ms` });
+        t.expect.ok(skipped <= 2_000, 'A restart skips at most 2,000 ms of timestamps.', {
+          actual: `${skipped} ms`,
+          hint: 'A restart begins at the limit that you have saved. How far ahead do you reserve?',
+        });
       }
     });
   },

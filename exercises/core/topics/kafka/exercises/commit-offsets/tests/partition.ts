@@ -115,6 +115,8 @@ export class Partition {
     if (earlier && earlier.offset < offset)
       this.fail(
         `Records with one key wait for each other. Offset ${offset} starts before ${earlier.offset} is finished.`,
+        RECEIVE,
+        'Keep a line for each key. You may forget a line only when its last record is finished.',
       );
     this.expectPromptStart(record, before);
     const fate = this.options.handle?.(record) ?? 'succeeds';
@@ -130,6 +132,8 @@ export class Partition {
     if (open && offset > open.offset)
       this.fail(
         `Only finished work is committed. If the consumer crashes after committing ${offset}, offset ${open.offset} is lost.`,
+        RECEIVE,
+        'Keep track of the unfinished offsets, including those that wait or have failed. The lowest one is as far as you may commit.',
       );
     if (offset < this.first)
       this.fail(
@@ -146,6 +150,8 @@ export class Partition {
     if (back > 0)
       this.fail(
         `The committed offset never goes back. The commit of ${stored[back]} arrives after that of ${stored[back - 1]}.`,
+        RECEIVE,
+        'Two commits on their way can arrive in either order. What if there is only ever one?',
       );
     return this.answer(attempt, fate, 'no answer');
   }
@@ -157,6 +163,8 @@ export class Partition {
       if (now - before.endsAt > A_SECOND)
         this.fail(
           `A record is tried again within a second. Offset ${offset} has waited for ${Math.round(now - before.endsAt)} ms.`,
+          RECEIVE,
+          'How long is your longest pause before a retry?',
         );
       return;
     }
@@ -165,6 +173,8 @@ export class Partition {
     if (now - ready > RIGHT_AWAY)
       this.fail(
         `A record only waits for earlier ones with its key. Offset ${offset} could have started ${Math.round(now - ready)} ms ago.`,
+        RECEIVE,
+        'What was this record waiting for? Records with other keys must not hold it up, however many there are.',
       );
   }
 
@@ -178,6 +188,8 @@ export class Partition {
     if (waited > A_SECOND)
       this.fail(
         `Progress is committed within a second, also after a failed commit. Offset ${next.offset} has waited for ${Math.round(waited)} ms.`,
+        RECEIVE,
+        'Commit whenever the lowest unfinished offset moves, and again soon after a commit has failed.',
       );
   }
 
@@ -228,7 +240,7 @@ export class Partition {
     return fate === 'fails' || fate === 'unanswered' ? t.failAfter(endsAt - t.now, error) : t.after(endsAt - t.now);
   }
 
-  private fail(rule: string, at = RECEIVE): never {
-    return this.t.expect.fail(rule, { at });
+  private fail(rule: string, at = RECEIVE, hint?: string): never {
+    return this.t.expect.fail(rule, { at, ...(hint !== undefined && { hint }) });
   }
 }

@@ -71,15 +71,26 @@ export function releaseAtRandom(t: Grading): void {
 
 function expectRollout(t: Grading, history: readonly Schema[], next: Schema): void {
   const clash = clashOf(history, next);
-  const unread = history.findIndex((old) => !canRead(next, old));
-  const lost = history.findIndex((old) => !canRead(old, next));
+  const unread = history.findIndex((old) => obstacleTo(next, old) !== undefined);
+  const lost = history.findIndex((old) => obstacleTo(old, next) !== undefined);
   const [ifRead, ifNot] = unread < 0 ? ['any-order', 'readers-first'] : ['writers-first', 'incompatible'];
-  const backward = unread < 0 ? 'can read all earlier ones' : `can't read version ${unread + 1}`;
-  const forward = lost < 0 ? 'all of them can read it' : `version ${lost + 1} can't read it`;
+  const backward =
+    unread < 0
+      ? 'The new version can read all earlier ones.'
+      : `The new version can't read version ${unread + 1}, which ${obstacleTo(next, history[unread]!)}.`;
+  const forward =
+    lost < 0
+      ? 'All earlier versions can read the new one.'
+      : `Version ${lost + 1} can't read the new one, which ${obstacleTo(history[lost]!, next)}.`;
   t.expect.equal(
     t.learner.call('rollout', history, next),
     clash ? 'incompatible' : lost < 0 ? ifRead : ifNot,
-    clash ?? `The new version ${backward}, and ${forward}.`,
+    clash ?? `${backward} ${forward}`,
+    {
+      hint: clash
+        ? 'Look for wrong values first, in all earlier versions. They make a change incompatible even if every read succeeds.'
+        : 'Only a required field of the reader can make a read fail. Check each one against every earlier version, in both directions.',
+    },
   );
 }
 
@@ -97,14 +108,17 @@ function clashOf(history: readonly Schema[], next: Schema): string | undefined {
   return undefined;
 }
 
-function canRead(reader: Schema, writer: Schema): boolean {
-  return reader.every((field) => {
+/** What the writer does that makes the reader fail, and in which field. Undefined if it can read every message. */
+function obstacleTo(reader: Schema, writer: Schema): string | undefined {
+  for (const field of reader.filter((each) => each.default === undefined)) {
+    const required = `the required field "${field.name}" (number ${field.number})`;
     const written = writer.find(({ number }) => number === field.number);
-    const possible = written
-      ? [...valuesOf(written), ...(written.default === undefined ? [] : [undefined])]
-      : [undefined];
-    return possible.every((value) => read(field, value) !== undefined);
-  });
+    if (!written) return `doesn't have ${required}`;
+    if (written.default !== undefined) return `may leave out ${required}`;
+    const unknown = valuesOf(written).find((value) => read(field, value) === undefined);
+    if (unknown !== undefined) return `may write the unknown value "${unknown}" into ${required}`;
+  }
+  return undefined;
 }
 
 /** One release writes a message. The other one reads it, and changes some of the fields that it knows. */

@@ -1,5 +1,6 @@
 /** Random events at one process, as many as three at once, and crashes in between. */
 import type { Call, Draw, Grading, LearnerObject } from 'dsim/grading';
+import { HINTS } from './hints.ts';
 import { timestamp, type Timestamp } from './history.ts';
 
 interface Step {
@@ -14,6 +15,8 @@ interface Event {
   readonly kind: 'tick' | 'receive';
   readonly sent: number;
   readonly call: Call;
+  /** Whether another call ran while this one did. */
+  overlaps: boolean;
 }
 
 /** Such a clock could still count for years. */
@@ -96,9 +99,11 @@ class Life {
   }
 
   begin(kind: Event['kind'], sent: number): void {
+    const waiting = this.events.filter(({ call }) => call.state === 'pending');
+    for (const event of waiting) event.overlaps = true;
     const call =
       kind === 'tick' ? this.clock.start('tick') : this.clock.start('receive', { counter: sent, process: 1 });
-    this.events.push({ kind, sent, call });
+    this.events.push({ kind, sent, call, overlaps: waiting.length > 0 });
   }
 
   /** @returns the next life */
@@ -121,7 +126,7 @@ class Life {
     let highest = earlier;
     // After a crash a clock may skip numbers, so its first timestamp says where it goes on.
     let counter = this.earlier === undefined ? 0 : undefined;
-    for (const { kind, sent, call } of events) {
+    for (const { kind, sent, call, overlaps } of events) {
       const least = kind === 'receive' ? sent : 0;
       if (counter !== undefined) counter = Math.max(counter, least) + 1;
       if (call.state === 'pending') continue;
@@ -132,15 +137,20 @@ class Life {
           expected: `a counter above ${earlier}`,
           actual: `counter ${stamp.counter}`,
           at,
+          hint: HINTS.restart,
         });
       if (kind === 'receive' && stamp.counter <= sent)
         t.expect.fail('A receipt comes after the sending.', {
           expected: `a counter above ${sent}`,
           actual: `counter ${stamp.counter}`,
           at,
+          hint: HINTS.receive,
         });
       counter ??= stamp.counter;
-      t.expect.equal(stamp, { counter, process } satisfies Timestamp, RULES[kind], { at });
+      t.expect.equal(stamp, { counter, process } satisfies Timestamp, RULES[kind], {
+        at,
+        hint: overlaps ? HINTS.overlap : HINTS[kind],
+      });
       highest = Math.max(highest, counter);
     }
     return highest;
@@ -149,7 +159,10 @@ class Life {
   expectAnswers(): void {
     const late = this.events.find(({ call }) => call.state === 'pending');
     if (late)
-      this.t.expect.fail(`${late.kind}() has not returned after ${PATIENCE} ms.`, { at: `LamportClock.${late.kind}` });
+      this.t.expect.fail(`${late.kind}() has not returned after ${PATIENCE} ms.`, {
+        at: `LamportClock.${late.kind}`,
+        hint: HINTS.waiting,
+      });
   }
 }
 

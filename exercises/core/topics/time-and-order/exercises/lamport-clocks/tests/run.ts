@@ -1,4 +1,5 @@
 import type { Fault, Grading, SimulatedNode } from 'dsim/grading';
+import { HINTS } from './hints.ts';
 import { History, timestamp, type Happening, type Timestamp } from './history.ts';
 
 interface Message {
@@ -26,9 +27,10 @@ export function runProcesses(t: Grading, processes: number, until: number, fault
   if (overdue) {
     const { kind, process: node, at } = overdue;
     t.note(`Node ${node} calls ${kind}().`, { node, at, value: `${kind}() is pending` });
-    t.expect.fail(`${kind}() has not returned after ${PATIENCE} ms: its promise has to resolve.`, {
+    t.expect.fail(`${kind}() has not returned after ${PATIENCE} ms.`, {
       expected: 'a timestamp',
-      actual: 'a pending promise',
+      actual: 'the call is still waiting',
+      hint: HINTS.waiting,
       at: `LamportClock.${kind}`,
     });
   }
@@ -88,8 +90,20 @@ export function expectClockCondition(t: Grading, history: History): void {
     a.process === b.process
       ? 'Each event of a node needs a larger counter than the event before it.'
       : 'Receiving comes after sending, so it needs a larger counter than the message has.',
-    { expected: `a counter above ${a.stamp.counter}`, actual: counter(b), at: `LamportClock.${b.kind}` },
+    {
+      expected: `a counter above ${a.stamp.counter}`,
+      actual: counter(b),
+      at: `LamportClock.${b.kind}`,
+      hint: hintFor(a, b),
+    },
   );
+}
+
+/** @param b has a counter that should be above that of `a` */
+function hintFor(a: Required<Happening>, b: Required<Happening>): string {
+  if (a.process !== b.process) return HINTS.receive;
+  if (a.life !== b.life) return HINTS.restart;
+  return b.at <= a.stampedAt ? HINTS.overlap : HINTS[b.kind];
 }
 
 const WHAT = { tick: 'has a local event', receive: 'receives a message' } as const;

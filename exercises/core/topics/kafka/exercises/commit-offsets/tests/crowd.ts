@@ -1,0 +1,30 @@
+/** One large batch: hundreds of keys are slow, and hundreds of records wait for the last of them. */
+import type { Draw, Grading } from 'dsim/grading';
+import { Partition, PATIENCE } from './partition.ts';
+
+const FIRST = 40;
+
+/** Nearly always the most. It's drawn all the same, because a failure then shrinks to the smallest number that fails. */
+const mostly = (random: Draw, most: number): number => Math.min(most, random.integer(100 * most));
+
+export function consumeCrowd(t: Grading): void {
+  t.steps({
+    runs: 1,
+    steps: 1,
+    step: (random) => ({ keys: 1 + mostly(random, 599), waiting: mostly(random, 300) }),
+    run(t, steps) {
+      for (const { keys, waiting } of steps) {
+        const partition = new Partition(t, {
+          first: FIRST,
+          handle: ({ offset }) => (offset < FIRST + keys ? 'slow' : 'succeeds'),
+        });
+        if (keys + waiting > 5)
+          t.note(`A batch has ${keys} slow records with different keys, and then ${waiting} more with the last key.`);
+        partition.deliver(Array.from({ length: keys + waiting }, (_, place) => `key ${Math.min(place, keys - 1)}`));
+        partition.deliver('z');
+        t.advance(2 * PATIENCE);
+        partition.expectSettled();
+      }
+    },
+  });
+}
