@@ -13,10 +13,12 @@ describe('the conclusion of dsim serve --check', () => {
   it('is undecided if the servers were only too slow, and gives cause and remedy', () => {
     const { exitCode, lines } = conclude([NO_LEADER, 'This run has no verdict.']);
     assert.equal(exitCode, 3);
-    assert.match(
-      lines.join('\n'),
-      /^The check is undecided.*\n.*No server became the leader\.\n.*Close other programs/,
-    );
+    assert.match(lines.join('\n'), /^The check is undecided.*\nNo server became the leader\.\n.*Close other programs/);
+  });
+
+  it('names the claim that the servers were too slow for', () => {
+    const failures = [{ kind: 'claim', what: 'A shard moves.', why: 'It never was true.' }];
+    assert.equal(conclusionOf({ failures }, []).lines[1], 'The run ended before this was true: A shard moves.');
   });
 
   it('fails a wrong answer, even if the servers were slow as well', () => {

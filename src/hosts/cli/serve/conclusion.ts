@@ -19,10 +19,11 @@ export function conclusionOf(
   files: readonly string[],
 ): Conclusion {
   if (hasAnomaly) return { exitCode: FAILED, lines: ["The check failed. The clients' history isn't linearizable."] };
-  const reasons = failures.map(reasonFor);
-  const exception = reasons.find((reason) => pointsAtCode(reason, files));
+  const exception = failures.map(reasonFor).find((reason) => pointsAtCode(reason, files));
   if (exception !== undefined) return { exitCode: FAILED, lines: [`The check failed. ${exception}`] };
-  return reasons[0] === undefined ? { exitCode: PASSED, lines: ['The check passed.'] } : undecided(reasons[0]);
+  const [first] = failures;
+  if (!first) return { exitCode: PASSED, lines: ['The check passed.'] };
+  return undecided(first.kind === 'claim' ? `The run ended before this was true: ${first.what}` : reasonFor(first));
 }
 
 /** A server whose code has thrown says where, as in `(raft.ts:12)`. */
@@ -35,7 +36,7 @@ export function undecided(reason: string): Conclusion {
     exitCode: UNDECIDED,
     lines: [
       "The check is undecided. No client got a wrong answer, but the servers didn't get through the scenario in time.",
-      `What happened: ${reason}`,
+      reason,
       'On a busy machine, even correct servers miss their heartbeats. Close other programs, and run the check again.',
       "If it stays undecided on an idle machine, run the exercise's tests, which don't depend on the machine's speed.",
     ],
