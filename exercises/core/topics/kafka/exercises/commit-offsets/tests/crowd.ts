@@ -19,7 +19,7 @@ export function consumeCrowd(t: Grading): void {
           handle: ({ offset }) => (offset < FIRST + keys ? 'slow' : 'succeeds'),
         });
         if (keys + waiting > 5)
-          t.note(`A batch has ${keys} slow records with different keys, and then ${waiting} more with the last key.`);
+          t.note(`A batch has a slow record for each key (${keys} in all), and then ${waiting} more for the last key.`);
         partition.deliver(Array.from({ length: keys + waiting }, (_, place) => `key ${Math.min(place, keys - 1)}`));
         partition.deliver('z');
         t.advance(2 * PATIENCE);
