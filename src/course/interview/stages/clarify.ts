@@ -18,6 +18,10 @@ const ASKING = new Set(
   ),
 );
 
+/** After a subject, these add nothing: "the latency target" is about latency, and not about a link's target. */
+const FRAMING = new Set(rootsIn('requirement goal target budget constraint guarantee expectation'));
+const SUBJECT_WORDS = new Set(Object.values(SUBJECTS).flatMap((words) => words.split(', ').map(phraseOf)));
+
 /** People ask several questions in one breath. */
 export function questionsIn(typed: string): string[] {
   return typed
@@ -31,17 +35,21 @@ export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
   const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
   const same = facts.find((fact) => lettersOf(fact.question) === lettersOf(question));
   if (same) return [same];
-  const asked = ` ${phraseOf(question)} `;
+  const roots = phraseOf(question).split(' ');
+  const telling = roots.filter(
+    (root, place) => !(FRAMING.has(root) && place > 0 && SUBJECT_WORDS.has(roots[place - 1]!)),
+  );
+  const asked = ` ${telling.join(' ')} `;
   const found = facts.map((fact) => [...termsOf(fact)].filter(([term]) => asked.includes(` ${term} `)));
-  /** A term that several facts have tells them apart less well. */
-  const spreadOf = (term: string): number =>
-    found.flat().reduce((sum, [other, weight]) => sum + (other === term ? weight : 0), 0);
+  /** A term that several facts have tells them apart less well. A passing mention doesn't weaken a fact's own subject. */
+  const spreadOf = (term: string, own: number): number =>
+    found.flat().reduce((sum, [other, weight]) => sum + (other === term && weight > own / 2 ? weight : 0), 0);
   const [best, next, third] = facts
     .map((fact, place) => ({
       fact,
       score: found[place]!.reduce(
         (sum, [term, weight]) =>
-          sum + (weight * term.replace(/^how /u, '').split(' ').length) / Math.max(1, spreadOf(term)),
+          sum + (weight * term.replace(/^how /u, '').split(' ').length) / Math.max(1, spreadOf(term, weight)),
         0,
       ),
     }))

@@ -5,6 +5,8 @@ const fact = (id, question, answer, about = [], words = []) => ({ id, question, 
 const FACTS = [
   fact('traffic', 'How many orders are there?', 'We get 5,000 orders a second.', ['traffic']),
   fact('latency', 'How fast does an order have to be?', 'An order takes at most 200 ms.', ['latency']),
+  fact('scope', 'What does it have to do?', 'Customers order.', ['scope']),
+  fact('audience', 'Who gets offers?', 'Everybody. The rest is out of scope.', [], ['target']),
   fact('returns', 'Can customers return an order?', 'Returns are out of scope.', [], ['refund', 'send back']),
 ];
 
@@ -12,6 +14,9 @@ describe('a clarifying question', () => {
   for (const [question, id] of [
     ["What's the expected QPS?", 'traffic'],
     ['p99 target', 'latency'],
+    ['What are the latency requirements?', 'latency'],
+    ['What are the requirements?', 'scope'],
+    ['What is in scope?', 'scope'],
     ['Throughput and latency?', 'traffic and latency'],
     ['Do we handle refunds?', 'returns'],
     ['Can I assume that nobody will send back an item?', 'returns'],
