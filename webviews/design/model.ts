@@ -3,6 +3,7 @@ import { signal, type Signal } from '@preact/signals';
 import type { DesignContract, RunRef } from '../../src/shared/contract/design.ts';
 import type { Playback } from '../../src/shared/contract/live.ts';
 import type { Params } from '../../src/shared/contract/protocol.ts';
+import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import type { Panel } from '../kit/panel.tsx';
 
 export interface Model extends Panel<DesignContract> {
@@ -27,14 +28,14 @@ export function createModel(panel: Panel<DesignContract>): Model {
     async play(what) {
       latest = what;
       playback.value = 'running';
-      const played = await panel.attempt('play', what);
+      const played = await panel.attempt('play', what, { timeout: LONGEST_RUN_MS });
       if (latest === what && playback.value === 'running') playback.value = played;
     },
     isOpening,
     async openRun(run) {
       if (isOpening.value) return;
       isOpening.value = true;
-      await panel.attempt('openRun', run);
+      await panel.attempt('openRun', run, { timeout: LONGEST_RUN_MS });
       isOpening.value = false;
     },
   };
