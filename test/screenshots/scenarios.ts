@@ -16,6 +16,8 @@ import {
   title,
   treeItem,
 } from '../host/ui/learner.ts';
+import { showBrokenDesign, showVerdict } from './design.ts';
+import { closeSideBar, hideSideBar } from './side-bar.ts';
 
 export interface ScreenshotScenario {
   /** The pictures are <name>-light.png, <name>-dark.png, <name>-hc-dark.png and <name>-hc-light.png. */
@@ -34,11 +36,11 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'space-time', prepare: showSpaceTime },
   { name: 'search', prepare: showSearch },
   { name: 'scenario', prepare: showScenario },
-  { name: 'design', prepare: showDesign },
+  { name: 'design', prepare: showBrokenDesign },
   { name: 'exercise', prepare: showFailingExercise },
   { name: 'failing-run', prepare: showFailingRun },
   { name: 'questions', prepare: showQuestions },
-  { name: 'interview', prepare: showInterview },
+  { name: 'verdict', prepare: showVerdict },
   { name: 'walkthrough', prepare: showWalkthrough },
 ];
 
@@ -62,7 +64,7 @@ async function showLessonBesideScene(workbench: Workbench): Promise<void> {
   await goToMoment(await drawn(workbench, 'Failover in a partition loses a write'), 4);
 }
 
-export async function showScene(workbench: Workbench, scene: string, moment: number): Promise<Frame> {
+async function showScene(workbench: Workbench, scene: string, moment: number): Promise<Frame> {
   await closeSideBar(workbench);
   const frame = await openSimulation(workbench, scene);
   await goToMoment(frame, moment);
@@ -70,25 +72,11 @@ export async function showScene(workbench: Workbench, scene: string, moment: num
 }
 
 /** Continues to one of the moments that a scene explains; the first is 1. */
-export async function goToMoment(frame: Frame, moment: number): Promise<void> {
+async function goToMoment(frame: Frame, moment: number): Promise<void> {
   for (let told = 2; told <= moment; told++) {
     await frame.getByRole('button', { name: 'Next', exact: true }).click();
     await frame.getByText(`Scene · ${told} of`).waitFor();
   }
-}
-
-/**
- * Shows the topics first, because the extension is running after that. If it opened a list of its own later, that list
- * would take the click that is meant for the next one.
- */
-async function closeSideBar(workbench: Workbench): Promise<void> {
-  await showTopics(workbench);
-  await hideSideBar(workbench);
-}
-
-async function hideSideBar(workbench: Workbench): Promise<void> {
-  await workbench.command('View: Toggle Primary Side Bar Visibility');
-  await workbench.page.locator('.part.sidebar').waitFor({ state: 'hidden' });
 }
 
 /** A close look at an election, and what could have caused it. */
@@ -131,7 +119,7 @@ async function showScenario(workbench: Workbench): Promise<void> {
 }
 
 /** Grades a server that votes for everybody who asks. The message of the case that catches it is open in the results. */
-export async function showFailingExercise(workbench: Workbench): Promise<void> {
+async function showFailingExercise(workbench: Workbench): Promise<void> {
   const { page } = workbench;
   const exercise = 'Raft: leader election';
   const folder = 'exercises/core/topics/raft/exercises/raft-election';
@@ -164,10 +152,6 @@ export async function showFailingExercise(workbench: Workbench): Promise<void> {
 /** The learner's own server, at the moment when a second one is elected. */
 async function showFailingRun(workbench: Workbench): Promise<void> {
   await showFailingExercise(workbench);
-  await openFailingRun(workbench);
-}
-
-export async function openFailingRun(workbench: Workbench): Promise<void> {
   await workbench.page.locator('.part.panel a', { hasText: 'Open the Failing Run' }).click();
   const frame = await drawn(workbench, 'Your code: A term has at most one leader');
   await frame.getByRole('region', { name: 'Violation', exact: true }).waitFor();
@@ -183,34 +167,6 @@ async function showQuestions(workbench: Workbench): Promise<void> {
   await frame.getByRole('button', { name: 'Check answer', exact: true }).click();
   await frame.getByText('It gives up availability only where it has to.').waitFor();
   await frame.getByRole('heading', { name: 'CAP and PACELC' }).scrollIntoViewIfNeeded();
-}
-
-/** A design with too few servers, beside its text. */
-async function showDesign(workbench: Workbench): Promise<Frame> {
-  const shop = [
-    'flowchart LR',
-    '  users[30,000 requests/s] --> lb[Load balancer]',
-    '  lb --> api[API x2]',
-    '  api --> redis[(Redis)]',
-    '  api --> db[(PostgreSQL)]',
-    '  api -.-> queue[[Orders queue]]',
-    '  queue --> worker[Worker]',
-  ];
-  await writeFile(path.join(folderOf(workbench), 'shop.mmd'), `${shop.join('\n')}\n`);
-  await closeSideBar(workbench);
-  await openFile(workbench, 'shop.mmd');
-  await workbench.page.getByText('Run This Design').click();
-  const frame = await drawn(workbench, 'Design: shop.mmd');
-  await frame.getByText('the design misses').waitFor();
-  return frame;
-}
-
-/** A design scenario as an interviewer puts it. */
-async function showInterview(workbench: Workbench): Promise<void> {
-  await closeSideBar(workbench);
-  await workbench.command(title('Mock Interview'));
-  await workbench.page.locator('.quick-input-list .monaco-list-row').first().click();
-  await drawn(workbench, 'Mock interview: design');
 }
 
 async function showWalkthrough(workbench: Workbench): Promise<void> {

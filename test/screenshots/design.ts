@@ -1,0 +1,125 @@
+/** The steps of the front pages' pictures: draw a design, watch it break, and get a verdict. */
+import { writeFile } from 'node:fs/promises';
+import path from 'node:path';
+import type { Frame } from 'playwright-core';
+import type { Workbench } from '../harness/workbench.ts';
+import { choose, drawn, openFile, title } from '../host/ui/learner.ts';
+import { closeSideBar } from './side-bar.ts';
+
+/** Each box after the one that calls it. */
+export const SHOP = [
+  ['Shoppers', 'Load balancer'],
+  ['Load balancer', 'API x12'],
+  ['API x12', 'Orders queue'],
+  ['Orders queue', 'Workers x7'],
+  ['API x12', 'PostgreSQL'],
+  ['API x12', 'Redis'],
+];
+
+const boxOf = (frame: Frame, name: string) =>
+  frame.locator('.react-flow__node', { hasText: new RegExp(name.replace(' ', '\\s*')) });
+const buttonOf = (frame: Frame, name: string) => frame.getByRole('button', { name, exact: true });
+
+/** A whiteboard with only the users on it. */
+export async function openShop(workbench: Workbench): Promise<Frame> {
+  const start = 'flowchart LR\n  users[Shoppers]\n  %% users: 20,000 requests/s\n';
+  await writeFile(path.join(workbench.workspace!, 'shop.mmd'), start);
+  await closeSideBar(workbench);
+  await openFile(workbench, 'shop.mmd');
+  await workbench.command(title('Run This Design'));
+  return drawn(workbench, 'Design: shop.mmd');
+}
+
+export async function addBox(frame: Frame, caller: string, name: string): Promise<void> {
+  await boxOf(frame, caller).click();
+  const field = frame.getByPlaceholder(`${caller} →`);
+  await field.fill(name);
+  await field.press('Enter');
+  await boxOf(frame, name).waitFor();
+}
+
+export async function tidyUp(frame: Frame): Promise<void> {
+  await buttonOf(frame, 'Tidy up').click();
+  await frame.getByText('the design meets both goals').waitFor();
+}
+
+export async function openMenuOfCache(frame: Frame): Promise<void> {
+  await boxOf(frame, 'Redis').click({ button: 'right' });
+  await frame.getByRole('menuitem', { name: 'Crash it' }).waitFor();
+}
+
+/** Stops when the API has run out of threads. */
+export async function crashCache(frame: Frame): Promise<void> {
+  await frame.getByRole('menuitem', { name: 'Crash it' }).click();
+  await frame.getByRole('list', { name: 'Chain of causes' }).getByRole('button').nth(1).click();
+}
+
+export async function showBrokenDesign(workbench: Workbench): Promise<void> {
+  const frame = await openShop(workbench);
+  for (const [caller, name] of SHOP) await addBox(frame, caller, name);
+  await tidyUp(frame);
+  await openMenuOfCache(frame);
+  await crashCache(frame);
+}
+
+const SHORTENER = `flowchart LR
+  users[Users] --> cdn[CDN] --> api["Link service<br/>in both regions"]
+  api -- "GET /{code}" --> cache[(Redis)]
+  api --> db[("DynamoDB global table<br/>random code, conditional write")]`;
+
+/** The review of a mock interview that went well. */
+export async function showVerdict(workbench: Workbench): Promise<void> {
+  await closeSideBar(workbench);
+  await choose(workbench, 'Mock Interview', 'Design a URL shortener');
+  const frame = await drawn(workbench, 'Mock interview: design');
+  const press = (name: string) => buttonOf(frame, name).click();
+  const write = (name: string, text: string) => frame.getByRole('textbox', { name, exact: true }).fill(text);
+  const estimate = async (...numbers: string[]) => {
+    for (const [place, number] of numbers.entries()) await frame.locator('.estimates input').nth(place).fill(number);
+  };
+
+  await press('Start');
+  for (const question of [
+    'How many links a day? Do they expire?',
+    'What is the latency target? Where are the users?',
+  ]) {
+    await frame.getByPlaceholder('Ask a clarifying question').fill(question);
+    await press('Ask');
+    await frame.getByText(question.split('? ')[1]).waitFor();
+  }
+  await write('Sum up the requirements', 'Create and redirect, with 100 reads for each write. Links never change.');
+  await press('Next: Estimates');
+  await estimate('40', '10k', '20', '200');
+  await press('Next: API');
+  await write('Your endpoints, one on each line', 'POST /links {url} -> 201 {code}\nGET /{code} -> 302');
+  await press('Next: Data model');
+  await write('Your tables, with their keys', 'links(code PK, url, owner_id, created_at)');
+  await press('Next: High-level design');
+  await write(
+    'Explain your drawing',
+    'The CDN caches each redirect. A miss reaches the service in the same region, which reads its replica of the table. A new code is seven random characters, written only if absent.',
+  );
+  await press('Mermaid text');
+  await write('Your design as a Mermaid flowchart', SHORTENER);
+  await press('Hand in the design');
+
+  for (const step of [1, 2]) {
+    await frame.getByRole('heading', { name: `Walkthrough, ${step} of 2` }).waitFor();
+    await frame.getByRole('button', { name: 'Confirm', disabled: false }).click();
+  }
+  for (const failure of ['is down for', 'loses 1 of']) {
+    await frame.getByText(failure).first().waitFor();
+    await frame.getByText('Errors, until the cause is gone').click();
+    await press('Predict and run it');
+    await press('Continue');
+  }
+  await write('Your answer', 'The CDN takes most of it, and the table is partitioned by code.');
+  await estimate('100k', '6000');
+  await press('Answer');
+  await frame.getByText('expire after a day').waitFor();
+  await write('Your answer', 'The caches did, so each copy gets a TTL that ends with the link.');
+  await press('Answer');
+  await write('Sum up', 'We accept rough click counts from the logs of the CDN. Creation is rate-limited by account.');
+  await press('Finish and get the review');
+  await frame.getByRole('heading', { name: 'Your review' }).waitFor();
+}
