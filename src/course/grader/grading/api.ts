@@ -56,6 +56,11 @@ export interface Grading {
    * with pairs of them. Each run is on a new machine, and the first that fails has the fewest disturbances.
    */
   pairs(options: PairsOptions): void;
+  /**
+   * Plays many random histories in which calls overlap, each on a new machine. Any action may begin wherever the
+   * learner's code waits. A failing history is shrunk to the fewest actions, overlaps and faults.
+   */
+  histories(options: HistoriesOptions): void;
   /** Leaves what happens in `work` out of the story, unless it fails. That suits a check that you repeat all the time. */
   untold<Result>(work: () => Result): Result;
   /**
@@ -120,6 +125,8 @@ export interface Chance {
 export interface Draw extends Chance {
   /** An integer from 0 to `most`, of any order of magnitude. That suits durations and amounts. */
   upTo(most: number): number;
+  /** Any combination of these fields, from none to all: `{ status, ...random.optional({ retryAfter: 500 }) }`. */
+  optional<Fields extends object>(fields: Fields): Partial<Fields>;
 }
 
 export interface StepsOptions<Step, Setting> {
@@ -160,6 +167,45 @@ export interface Disturb {
 
 /** What may happen while the learner's code waits, such as a crash or another request, by names that you choose. */
 export type Events = Readonly<Record<string, () => unknown>>;
+
+export interface HistoriesOptions {
+  /** How many histories, each with a seed of its own; 100 by default. */
+  readonly runs?: number;
+  /** Actions in each history; 20 by default. */
+  readonly steps?: number;
+  /** Makes the learner's object and your model, calls `history.play` once, and checks the outcome through `expect`. */
+  readonly run: (t: Grading, history: History) => void;
+}
+
+export interface History {
+  /** Draws the setting of the whole history, such as the options of the learner's object. */
+  readonly random: Draw;
+  /**
+   * Says whether something goes wrong here, such as `pick('lost', 'slow')` in a function that the learner's code calls.
+   * @returns one of the kinds, or undefined. Before the first action and after the last one, nothing goes wrong.
+   */
+  pick<Kind extends string>(...kinds: readonly Kind[]): Kind | undefined;
+  /** Takes random actions at random moments. Then it waits for the open calls, for as long as `patience` allows. */
+  play(options: PlayOptions): void;
+}
+
+export interface PlayOptions {
+  /**
+   * What callers and the world may do, by names that you choose. An action draws its arguments, starts a call, and
+   * returns that call or a list of calls. One named `crash` also comes right after an answer while writes are unsynced.
+   */
+  readonly actions: Readonly<Record<string, (random: Draw) => unknown>>;
+  /** Called after each action, and whenever a wait of the learner's code has ended. */
+  readonly check?: () => void;
+  /** Up to twelve pauses that may come between two actions, in milliseconds. Earlier ones are more likely. */
+  readonly pauses?: readonly number[];
+  /** How long an action waits for open calls at most, in milliseconds; 1,000 by default. */
+  readonly patience?: number;
+  /** Actions begin only at multiples of this many milliseconds. That suits a model that compares times. */
+  readonly grain?: number;
+  /** Calls `check` at least this often, in milliseconds. That suits a test that settles `deferred` promises there. */
+  readonly tick?: number;
+}
 
 export interface CompareOptions<State extends object> {
   /** How many runs, each with a seed of its own; 100 by default. */

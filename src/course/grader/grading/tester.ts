@@ -12,6 +12,7 @@ import type {
   Fault,
   FaultOptions,
   Grading,
+  HistoriesOptions,
   Learner,
   NotedMoment,
   PairsOptions,
@@ -26,6 +27,7 @@ import { compare } from './compare/compare.ts';
 import { createExpect } from './expect.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
 import { drawCrashes, drawFaults } from './faults.ts';
+import { runHistory } from './histories/histories.ts';
 import { Journal, type Answer } from './journal.ts';
 import { createLearner, type Place } from './learner.ts';
 import { Disturber, type Disturbed } from './pairs/disturber.ts';
@@ -34,7 +36,7 @@ import { comparison, type IsSame } from './same.ts';
 import { search } from './search/search.ts';
 import { simulate, type Simulated } from './simulation.ts';
 import { everyPlan } from './steps/every.ts';
-import { randomPlan, runSteps, type Attempt } from './steps/steps.ts';
+import { randomPlan, runSteps, type Attempts, type Body } from './steps/steps.ts';
 import { StormError } from './storm.ts';
 import { nodeNames } from './words.ts';
 
@@ -185,15 +187,14 @@ export class Tester implements Grading, Place, Disturbed {
     this.seeds(plans?.length ?? options.runs ?? RUNS, (t) => {
       const world = t as Tester;
       const plan = plans?.[world.seed - 1] ?? randomPlan(world.random.split('steps'), options);
-      const attempt: Attempt = (body) => {
-        try {
-          world.within(world.seed, body);
-          return undefined;
-        } catch (failure) {
-          return failure instanceof Error ? failure : new Error(String(failure));
-        }
-      };
-      runSteps(plan, options, (body) => this.realm.quietly(() => attempt(body)), attempt);
+      runSteps(plan, options, world.attempts());
+    });
+  }
+
+  histories(options: HistoriesOptions): void {
+    this.seeds(options.runs ?? RUNS, (t) => {
+      const world = t as Tester;
+      runHistory(world.random.split('histories'), options, world.attempts());
     });
   }
 
@@ -273,7 +274,7 @@ export class Tester implements Grading, Place, Disturbed {
     return this.lastCall;
   }
 
-  // The methods of `Disturbed`, for `t.pairs`.
+  // The methods of `Disturbed`, for `t.pairs` and `t.histories`.
 
   get clock() {
     return this.bench.clock;
@@ -327,6 +328,18 @@ export class Tester implements Grading, Place, Disturbed {
       error === undefined ? deferred.resolve(value) : deferred.reject(error),
     );
     return new ScheduledRef(deferred.promise.id, answer);
+  }
+
+  private attempts(): Attempts {
+    const aloud = (body: Body): Error | undefined => {
+      try {
+        this.within(this.seed, body);
+        return undefined;
+      } catch (failure) {
+        return failure instanceof Error ? failure : new Error(String(failure));
+      }
+    };
+    return { aloud, quietly: (body) => this.realm.quietly(() => aloud(body)) };
   }
 
   /** Runs the body with a tester of its own, and takes over its journal. */

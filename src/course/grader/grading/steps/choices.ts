@@ -44,6 +44,15 @@ export class Choices implements Draw {
     return this.choose(Math.min(Number(`1e${digits}`), most + 1));
   }
 
+  optional<Fields extends object>(fields: Fields): Partial<Fields> {
+    return Object.fromEntries(Object.entries(fields).filter(() => this.chance(0.5))) as Partial<Fields>;
+  }
+
+  /** A number below the bound, drawn with odds of the caller's own. */
+  biased(bound: number, draw: () => number): number {
+    return this.keep('next' in this.source ? draw() : this.repeated(bound), bound);
+  }
+
   /** The next combination when all of them are tried in order; undefined after the last. */
   following(): readonly number[] | undefined {
     const position = this.made.findLastIndex((choice, at) => choice < this.bounds[at]! - 1);

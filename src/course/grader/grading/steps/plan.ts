@@ -9,15 +9,15 @@ export interface Plan {
   readonly steps: readonly Drawn[];
 }
 
-/** The most steps in all attempts together. */
 const MOST_STEPS = 50_000;
 
 /**
  * Shrinks a plan to the fewest steps and the smallest numbers that still fail for the same reason.
  * @param plan one that fails
+ * @param budget the most steps in all attempts together
  */
-export function smallest(plan: Plan, fails: (plan: Plan) => boolean): Plan {
-  let left = MOST_STEPS;
+export function smallest(plan: Plan, fails: (plan: Plan) => boolean, budget = MOST_STEPS): Plan {
+  let left = budget;
   const tries = (candidate: Plan): boolean => {
     left -= candidate.steps.length + 1;
     return left > 0 && fails(candidate);

@@ -2,13 +2,20 @@
 import { reasonOf } from '../failures.ts';
 import type { Grading, StepsOptions } from '../api.ts';
 import type { Random } from '../../../../engine/sim/random.ts';
+import type { Stage } from '../histories/player.ts';
 import { Choices } from './choices.ts';
 import { smallest, type Drawn, type Plan } from './plan.ts';
 
 const STEPS = 50;
 
-/** Runs the body with a new tester, each time with the same seed. @returns what it throws */
-export type Attempt = (body: (t: Grading) => void) => Error | undefined;
+export type Body = (t: Grading & Stage) => void;
+
+/** Run a body with a new tester, each time with the same seed, and return what it throws. */
+export interface Attempts {
+  /** Without output. */
+  quietly(body: Body): Error | undefined;
+  aloud(body: Body): Error | undefined;
+}
 
 /** Draws a random run. */
 export function randomPlan<Step, Setting>(random: Random, options: StepsOptions<Step, Setting>): Plan {
@@ -18,17 +25,8 @@ export function randomPlan<Step, Setting>(random: Random, options: StepsOptions<
   };
 }
 
-/**
- * @param quietly runs an attempt without output
- * @param aloud runs the final attempt, with output
- * @throws the failure of the smallest run
- */
-export function runSteps<Step, Setting>(
-  plan: Plan,
-  options: StepsOptions<Step, Setting>,
-  quietly: Attempt,
-  aloud: Attempt,
-): void {
+/** @throws the failure of the smallest run */
+export function runSteps<Step, Setting>(plan: Plan, options: StepsOptions<Step, Setting>, attempts: Attempts): void {
   const runOf =
     ({ setting, steps }: Plan) =>
     (t: Grading): void =>
@@ -37,11 +35,21 @@ export function runSteps<Step, Setting>(
         steps.map((drawn) => draw(drawn, options.step).value),
         draw(setting, options.setting).value,
       );
-  const failure = quietly(runOf(plan));
-  if (failure === undefined) return;
+  const failure = attempts.quietly(runOf(plan));
+  if (failure) failWithSmallest(plan, failure, runOf, attempts);
+}
+
+/** Shrinks a run that has failed, and repeats the smallest one with output. */
+export function failWithSmallest(
+  plan: Plan,
+  failure: Error,
+  runOf: (plan: Plan) => Body,
+  attempts: Attempts,
+  budget?: number,
+): never {
   const reason = reasonOf(failure);
-  const fewest = smallest(plan, (candidate) => reasonOf(quietly(runOf(candidate))) === reason);
-  throw aloud(runOf(fewest)) ?? failure;
+  const fewest = smallest(plan, (candidate) => reasonOf(attempts.quietly(runOf(candidate))) === reason, budget);
+  throw attempts.aloud(runOf(fewest)) ?? failure;
 }
 
 function draw<Value>(
