@@ -1,39 +1,45 @@
-/** Reads and writes at random, on a database that is slow and fails now and then. */
-import type { Grading } from 'dsim/grading';
+/** Reads and writes, each while any other one waits, on a database that is slow and fails now and then. */
+import type { Grading, History } from 'dsim/grading';
 import { Callers } from './callers.ts';
 import type { Treatment } from './database.ts';
 
 const MINUTE = 60_000;
+const KEYS = ['apple', 'apple pie', 'Apple'] as const;
 
-interface Step extends Treatment {
-  readonly kind: 'get' | 'put';
-  readonly key: string;
-  /** Until the next step. */
-  readonly pause: number;
-}
+const TREATMENTS = {
+  quick: { fate: 'answered', takes: 10, isLate: true },
+  slow: { fate: 'answered', takes: 100, isLate: true },
+  'slow to answer': { fate: 'answered', takes: 70, isLate: false },
+  stuck: { fate: 'answered', takes: 2 * MINUTE, isLate: true },
+  failed: { fate: 'failed', takes: 5, isLate: true },
+  'slow to fail': { fate: 'failed', takes: 40, isLate: true },
+  'stuck, and then failed': { fate: 'failed', takes: 2 * MINUTE, isLate: true },
+  unanswered: { fate: 'unanswered', takes: 10, isLate: false },
+  'slow and unanswered': { fate: 'unanswered', takes: 90, isLate: true },
+} as const satisfies Record<string, Treatment>;
+const [QUICK, ...FAULTS] = Object.keys(TREATMENTS) as (keyof typeof TREATMENTS)[];
 
 export function callAtRandom(t: Grading): void {
-  t.steps({
-    runs: 300,
-    steps: 20,
-    step: (random): Step => ({
-      kind: random.pick(['get', 'put', 'get']),
-      key: random.pick(['apple', 'apple pie', 'apple', 'Apple', 'apple']),
-      fate: random.pick(['answered', 'answered', 'failed', 'unanswered']),
-      takes: random.pick([10, 5, 40, 100, 2 * MINUTE]),
-      isLate: random.chance(0.5),
-      pause: random.pick([200, 0, 7, 30, 0, 7, MINUTE]),
-    }),
-    run,
-  });
+  t.histories({ runs: 250, steps: 16, run });
 }
 
-function run(t: Grading, steps: readonly Step[]): void {
+function run(t: Grading, history: History): void {
   const callers = new Callers(t);
-  for (const { kind, key, pause, ...treatment } of steps) {
-    callers.database.treat = () => treatment;
-    callers[kind](key);
-    t.advance(pause);
-  }
+  const keys = KEYS.slice(0, history.random.pick([1, 1, 3])) as [string, ...string[]];
+  callers.database.treat = () => TREATMENTS[history.pick(...FAULTS) ?? QUICK!];
+  history.play({
+    actions: {
+      get: (random) => callers.get(random.pick(keys)),
+      put: (random) => callers.put(random.pick(keys)),
+      'put and get'(random) {
+        const key = random.pick(keys);
+        return [callers.put(key), callers.get(key)];
+      },
+    },
+    pauses: [50, MINUTE],
+  });
+  callers.expectRight();
+  // All is quiet: the first of these gets the latest value, and the second one gets it from memory.
+  for (const key of keys) for (let time = 0; time < 2; time++) callers.get(key).wait();
   callers.expectRight();
 }

@@ -23,18 +23,22 @@ export class Callers {
     this.cache = this.database.open();
   }
 
-  put(key: string): void {
+  put(key: string): Call {
     const value = `${key} ${this.writes.length + 1}`;
-    this.writes.push({ key, value, call: this.cache.start('put', key, value) });
+    const call = this.cache.start('put', key, value);
+    this.writes.push({ key, value, call });
+    return call;
   }
 
-  get(key: string): void {
+  get(key: string): Call {
     this.expectWritten();
     // A write that failed may have happened or not.
     const oldest = this.writes
       .filter((write) => write.key === key && write.call.state !== 'pending')
       .reduce((latest, { value }) => (this.database.isAsNew(key, value, latest) ? value : latest), `${key} 0`);
-    this.readings.push({ key, oldest, from: this.t.now, call: this.cache.start('get', key) });
+    const call = this.cache.start('get', key);
+    this.readings.push({ key, oldest, from: this.t.now, call });
+    return call;
   }
 
   /** Waits for all calls, and judges their results. */

@@ -1,4 +1,5 @@
 import { cases, type Grading, type LearnerObject } from 'dsim/grading';
+import { mergeViewsAtRandom, mergeVisitorsAtRandom } from './histories.ts';
 
 type Counts = ReadonlyMap<string, number>;
 
@@ -106,6 +107,7 @@ export default cases({
       for (const count of [0, 1, 30, 1_000])
         expectDistinct(t, hyperLogLogOf(t, 12, namesOf(t, 'visitor', count)), 12, count);
     });
+    expectDistinct(t, hyperLogLogOf(t, 14, namesOf(t, 'visitor', 3_000)), 14, 3_000);
   },
 
   'exact-formula': (t) => {
@@ -153,6 +155,7 @@ export default cases({
         'Merged sketches give the same estimate as one sketch that has seen all of their items.',
       );
     });
+    mergeVisitorsAtRandom(t);
   },
 
   'never-too-low': (t) => {
@@ -186,6 +189,7 @@ export default cases({
       t.note('The first sketch merges its counters.');
     }
     expectWithinBound(t, dashboard, 50, 4, new Map([...views].map(([page, count]) => [page, 3 * count])));
+    mergeViewsAtRandom(t);
   },
 
   'different-sizes': (t) => {
@@ -195,5 +199,8 @@ export default cases({
     const views = new Map([['home', 3]]);
     expectRefusal(t, countMinOf(t, 4, 2, views), 'counters', countMinOf(t, 3, 2, views), 'width');
     expectRefusal(t, countMinOf(t, 4, 2, views), 'counters', countMinOf(t, 4, 1, views), 'depth');
+    expectRefusal(t, countMinOf(t, 4, 2, views), 'counters', countMinOf(t, 5, 2, views), 'width');
+    expectRefusal(t, countMinOf(t, 4, 2, views), 'counters', countMinOf(t, 4, 3, views), 'depth');
+    expectRefusal(t, countMinOf(t, 4, 2, views), 'counters', countMinOf(t, 2, 4, views), 'shape');
   },
 });

@@ -94,10 +94,9 @@ export class Shop {
     );
   }
 
-  /** What the log says. */
-  total(product: string, release: Release = 1): number {
-    return this.sales
-      .flat()
+  /** What the log says. @param through counts only this sale, and those before it in its partition */
+  total(product: string, release: Release = 1, through?: Pick<Sale, 'partition' | 'offset'>): number {
+    return (through ? this.sales[through.partition]!.slice(0, through.offset) : this.sales.flat())
       .filter((sale) => sale.product === product)
       .reduce((sum, sale) => sum + valueOf(sale, release), 0);
   }

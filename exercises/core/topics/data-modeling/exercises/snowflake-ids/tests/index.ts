@@ -1,103 +1,6 @@
-import { cases, type Call, type Grading, type LearnerObject } from 'dsim/grading';
-
-const START = 400_000_000_000;
-const HOUR = 3_600_000;
-/** Long enough for any sync, and far too short for a clock that is behind to catch up. */
-const PATIENCE = 500;
-
-const timestampOf = (id: number): number => Math.floor(id / 4_096);
-const workerOf = (id: number): number => Math.floor(id / 64) % 64;
-const fieldsOf = (id: number): string => `timestamp ${timestampOf(id)}, worker ${workerOf(id)}, sequence ${id % 64}`;
-
-/** A machine with the learner's generator and a wall clock. It checks the order of all IDs that it gets. */
-class Machine {
-  readonly #t: Grading;
-  readonly #worker: number;
-  #generator: LearnerObject;
-  #offset = START;
-  /** While this is set, the clock shows it. */
-  #stoppedAt: number | undefined;
-  #calls: Call[] = [];
-  #last = -1;
-
-  constructor(t: Grading, worker: number) {
-    this.#t = t;
-    this.#worker = worker;
-    this.#generator = this.#boot();
-  }
-
-  get time(): number {
-    return this.#stoppedAt ?? this.#offset + Math.floor(this.#t.now);
-  }
-
-  stopClock(): void {
-    this.#stoppedAt = this.time;
-    this.#t.note(`The clock stands still at ${this.time}.`);
-  }
-
-  moveClock(by: number): void {
-    this.#offset += by;
-    if (this.#stoppedAt !== undefined) this.#stoppedAt += by;
-    this.#t.note(`The clock jumps ${by < 0 ? 'back' : 'ahead'} by ${Math.abs(by)} ms, to ${this.time}.`);
-  }
-
-  /** Makes overlapping calls, and doesn't wait for them. */
-  start(count: number): void {
-    for (let call = 0; call < count; call++) this.#calls.push(this.#generator.start('next'));
-  }
-
-  /** Waits for the calls that are under way, and returns their IDs. */
-  finish(): number[] {
-    const deadline = this.#t.now + PATIENCE;
-    while (this.#calls.some(({ state }) => state === 'pending')) {
-      this.#t.expect.ok(
-        this.#t.now < deadline,
-        `next() is still waiting after ${PATIENCE} ms. Don't wait for the clock.`,
-      );
-      this.#t.advance(5);
-    }
-    return this.#collect();
-  }
-
-  next(): number {
-    this.start(1);
-    return this.finish()[0]!;
-  }
-
-  crash(): void {
-    this.#collect();
-    this.#t.crash();
-    this.#generator = this.#boot();
-  }
-
-  #boot(): LearnerObject {
-    const clock = (): number => this.time;
-    return this.#t.learner.create('IdGenerator', this.#worker, this.#t.callback(clock), this.#t.learner.store);
-  }
-
-  #collect(): number[] {
-    const calls = this.#calls.filter(({ state }) => state !== 'pending');
-    this.#calls = [];
-    return calls.map(({ value }) => this.#checked(value));
-  }
-
-  #checked(value: unknown): number {
-    const { expect } = this.#t;
-    expect.ok(Number.isSafeInteger(value), 'next() returns a whole number of at most 53 bits.', { actual: value });
-    const id = value as number;
-    expect.ok(workerOf(id) === this.#worker, "An ID has its own worker's number, or it can collide with another's.", {
-      expected: `worker ${this.#worker}`,
-      actual: fieldsOf(id),
-      hint: 'An ID is timestamp × 4,096 + worker × 64 + sequence. A sequence number above 63 runs into the worker.',
-    });
-    expect.ok(id > this.#last, 'Each ID is larger than those of all earlier calls.', {
-      expected: `an ID after ${fieldsOf(Math.max(0, this.#last))}`,
-      actual: fieldsOf(id),
-    });
-    this.#last = id;
-    return id;
-  }
-}
+import { cases } from 'dsim/grading';
+import { callAtRandom } from './histories.ts';
+import { HOUR, Machine, START, timestampOf } from './machine.ts';
 
 export default cases({
   'follows-the-clock': (t) => {
@@ -151,6 +54,11 @@ export default cases({
         machine.moveClock(t.random.between(1, 900));
         const last = timestampOf(machine.next());
         machine.moveClock(-60_000);
+        // A restart without a call gives no reason to skip further.
+        for (let crashes = 0; crashes < 2 * life; crashes++) {
+          machine.crash();
+          t.advance(10);
+        }
         machine.crash();
         const skipped = timestampOf(machine.next()) - last;
         t.expect.ok(skipped <= 2_000, 'A restart skips at most 2,000 ms of timestamps.', {
@@ -175,45 +83,26 @@ export default cases({
   },
 
   'rarely-syncs': (t) => {
-    const generator = t.learner.create(
-      'IdGenerator',
-      1,
-      t.callback(() => START + Math.floor(t.now)),
-      t.learner.store,
-    );
-    let waits = 0;
-    t.untold(() => {
-      for (let call = 0; call < 2_000; call++) {
-        t.advance(1);
-        const before = t.now;
-        generator.call('next');
-        if (t.now > before) waits++;
-      }
-    });
-    t.expect.ok(waits <= 20, 'At most 20 of 2,000 calls, 1 ms apart, may wait for the disk.', { actual: waits });
+    let offset = START;
+    const clock = (): number => offset + Math.floor(t.now);
+    for (const when of ['', ', even after a restart with a clock that is behind']) {
+      const generator = t.learner.create('IdGenerator', 1, t.callback(clock), t.learner.store);
+      let waits = 0;
+      t.untold(() => {
+        for (let call = 0; call < 2_000; call++) {
+          t.advance(1);
+          const before = t.now;
+          generator.call('next');
+          if (t.now > before) waits++;
+        }
+      });
+      t.expect.ok(waits <= 20, `At most 20 of 2,000 calls, 1 ms apart, may wait for the disk${when}.`, {
+        actual: waits,
+      });
+      t.crash();
+      offset -= HOUR;
+    }
   },
 
-  'everything-at-once': (t) => {
-    t.steps({
-      runs: 40,
-      steps: 25,
-      setting: (random) => random.integer(64),
-      step: (random) => ({
-        kind: random.pick(['call', 'call', 'wait', 'back', 'ahead', 'crash']),
-        calls: 1 + random.upTo(70),
-        milliseconds: random.upTo(10_000),
-      }),
-      run(t, steps, worker) {
-        const machine = new Machine(t, worker);
-        for (const { kind, calls, milliseconds } of steps) {
-          if (kind === 'call') machine.start(calls);
-          else if (kind === 'wait') t.advance(milliseconds);
-          else if (kind === 'crash') machine.crash();
-          else machine.moveClock(kind === 'back' ? -milliseconds : milliseconds);
-        }
-        machine.start(1);
-        machine.finish();
-      },
-    });
-  },
+  'everything-at-once': callAtRandom,
 });

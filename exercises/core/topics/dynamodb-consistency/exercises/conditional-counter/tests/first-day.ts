@@ -1,62 +1,46 @@
-/** A day of sales at random: two servers, orders that overlap, and a table that fails now and then. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { Table, type Fate } from './table.ts';
+/** Sales, second clicks, cancellations and counts overlap on two servers, while the table fails now and then. */
+import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
+import { Table } from './table.ts';
 
-const SEATS = 12;
+const SEATS = 7;
+/** The seats of each order. Together they want more than there are. */
+const ORDERS = [2, 2, 1, 3, 4];
+const SLOW = 150;
 
-interface Step {
-  readonly kind: 'sell' | 'repeat' | 'cancel' | 'crash';
-  readonly server: number;
-  readonly seats: number;
-  /** Which of the earlier orders is repeated or cancelled. */
-  readonly order: number;
-  /** What becomes of requests from now on, for so many milliseconds. */
-  readonly fate: Fate;
-  readonly lasting: number;
-  /** Until the next step. */
-  readonly pause: number;
-}
+type Kind = 'sell' | 'cancel';
 
 interface Order {
   readonly name: string;
   readonly seats: number;
   /** Whether the box office has said that it has its seats, and nobody has cancelled it since. */
   isSold: boolean;
+  /** Whether it was refused or cancelled. It's up to the learner whether it may try again. */
+  isOver: boolean;
 }
 
 /** A call that has no answer yet. */
 interface Pending {
-  readonly kind: 'sell' | 'cancel';
+  readonly kind: Kind;
   readonly order: Order;
   readonly server: number;
   readonly call: Call;
 }
 
 export function sellAtRandom(t: Grading): void {
-  t.steps({
-    runs: 150,
-    steps: 25,
-    step: (random): Step => ({
-      kind: random.pick(['sell', 'sell', 'cancel', 'repeat', 'sell', 'cancel', 'crash']),
-      server: random.integer(2),
-      seats: random.between(1, 4),
-      order: random.integer(8),
-      fate: random.pick(['answered', 'throttled', 'lost', 'unanswered']),
-      lasting: random.upTo(5_000),
-      pause: random.pick([1_000, 0, 4, 30]),
-    }),
-    run: (t, steps) => new Day(t).run(steps),
-  });
+  t.histories({ runs: 100, steps: 14, run: (t, history) => new Day(t).run(history) });
 }
 
 class Day {
   private readonly t: Grading;
   private readonly table: Table;
-  private readonly orders: Order[] = [];
+  private readonly orders = ORDERS.map((seats, place): Order => ({
+    name: `order-${place + 1}`,
+    seats,
+    isSold: false,
+    isOver: false,
+  }));
   private servers: readonly LearnerObject[];
   private pending: Pending[] = [];
-  /** What was wrong about an answer, to be said where a test may fail. */
-  private wrong: (() => void) | undefined;
 
   constructor(t: Grading) {
     this.t = t;
@@ -64,17 +48,26 @@ class Day {
     this.servers = this.open();
   }
 
-  run(steps: readonly Step[]): void {
+  run(history: History): void {
     const { t, table } = this;
-    for (const { fate, lasting, pause, ...step } of steps) {
-      const end = t.now + lasting;
-      table.fateOf = () => (t.now <= end ? fate : 'answered');
-      this.take(step);
-      t.advance(pause);
-      this.wrong?.();
-    }
+    table.fateOf = (command) => {
+      const fate = history.pick('throttled', 'lost', 'unanswered', 'slow');
+      if (command === 'Get') table.readTakes = fate === 'slow' ? SLOW : 5;
+      return fate === 'slow' ? 'answered' : (fate ?? 'answered');
+    };
+    history.play({
+      actions: {
+        sell: (random) => this.ask('sell', random),
+        cancel: (random) => this.ask('cancel', random),
+        'sell elsewhere, too': (random) => {
+          const order = this.orders[random.integer(ORDERS.length)]!;
+          return [0, 1].map((server) => this.call('sell', order, server));
+        },
+        left: (random) => this.count(random.integer(2)),
+        crash: () => this.crash(),
+      },
+    });
     for (const { call } of this.pending) call.wait();
-    this.wrong?.();
     const sold = this.orders.reduce((sum, { seats, isSold }) => sum + (isSold ? seats : 0), 0);
     const { seats } = table;
     t.expect.equal(seats, SEATS - sold, 'The seats that are left and those of all orders add up.', {
@@ -86,52 +79,61 @@ class Day {
       t.expect.equal(server.call('left'), seats, 'left() says how many seats are left now.', { at: 'BoxOffice.left' });
   }
 
-  private take({ kind, server, seats, order: back }: Pick<Step, 'kind' | 'server' | 'seats' | 'order'>): void {
-    const order = this.orders.at(-1 - back);
-    if (kind === 'crash') this.crash();
-    else if (kind === 'sell') {
-      const added: Order = { name: `order-${this.orders.length + 1}`, seats, isSold: false };
-      this.orders.push(added);
-      this.call('sell', added, server);
-    } else if (order && !this.pending.some((each) => each.order === order)) {
-      if (kind === 'cancel') this.call('cancel', order, server);
-      // Whether an order that was refused may try again is up to the learner.
-      else if (order.isSold) this.call('sell', order, server);
-    }
+  private ask(kind: Kind, random: Draw): Call {
+    return this.call(kind, this.orders[random.integer(ORDERS.length)]!, random.integer(2));
   }
 
-  private call(kind: Pending['kind'], order: Order, server: number): void {
+  private call(kind: Kind, order: Order, server: number): Call {
     const { t, table } = this;
-    const from = t.now;
+    // The rules don't say who wins when a sale and its own cancellation overlap.
+    const opposite = this.pending.find((each) => each.order === order && each.kind !== kind);
+    if (opposite) return opposite.call;
+    const [from, wasSold] = [t.now, order.isSold];
     const call = this.servers[server]!.start<unknown>(kind, order.name, order.seats);
     const pending: Pending = { kind, order, server, call };
     this.pending.push(pending);
     call.whenReturned((answer) => {
       this.pending = this.pending.filter((each) => each !== pending);
-      const fewest = table.fewestSince(from);
-      if (kind === 'sell' && answer !== true && (order.isSold || fewest >= order.seats))
-        this.wrong ??= () =>
-          t.expect.fail(
-            order.isSold
-              ? 'An order that has its seats keeps them, and sell() says so again.'
-              : 'An order is refused only if there are too few seats.',
-            {
-              expected: `sell('${order.name}', ${order.seats}) returns true${order.isSold ? '' : `, since ${fewest} seats were left`}`,
-              actual: answer,
-              at: 'BoxOffice.sell',
-            },
-          );
-      order.isSold = kind === 'sell' && answer === true;
+      const fewest = Math.min(...table.seatsSince(from));
+      if (kind === 'sell' && answer !== true && (wasSold || (!order.isOver && fewest >= order.seats)))
+        t.expect.fail(
+          wasSold
+            ? 'An order that has its seats keeps them, and sell() says so again.'
+            : 'An order is refused only if there are too few seats.',
+          {
+            expected: `sell('${order.name}', ${order.seats}) returns true${wasSold ? '' : `, since ${fewest} seats were left`}`,
+            actual: answer,
+            at: 'BoxOffice.sell',
+          },
+        );
+      order.isSold = kind === 'sell' && (order.isSold || answer === true);
+      order.isOver ||= !order.isSold;
     });
+    return call;
+  }
+
+  private count(server: number): Call {
+    const { t, table } = this;
+    const from = t.now;
+    const call = this.servers[server]!.start<number>('left');
+    call.whenReturned((left) => {
+      const possible = table.seatsSince(from);
+      t.expect.ok(possible.includes(left), 'left() counts every sale and cancellation from before it was called.', {
+        expected: [...new Set(possible)].join(' or '),
+        actual: left,
+        at: 'BoxOffice.left',
+      });
+    });
+    return call;
   }
 
   /** Customers who got no answer ask again once the servers are back. */
-  private crash(): void {
+  private crash(): readonly Call[] {
     const { pending } = this;
     this.pending = [];
     this.t.crash();
     this.servers = this.open();
-    for (const { kind, order, server } of pending) this.call(kind, order, server);
+    return pending.map(({ kind, order, server }) => this.call(kind, order, server));
   }
 
   private open(): readonly LearnerObject[] {

@@ -62,10 +62,10 @@ export class Table {
     return this.states.at(-1)!.item['seats'] as number;
   }
 
-  /** The fewest seats that were left at any time since. */
-  fewestSince(moment: number): number {
+  /** Every number of seats that was left at some time since. */
+  seatsSince(moment: number): readonly number[] {
     const first = this.states.findLastIndex(({ at }) => at < moment);
-    return Math.min(...this.states.slice(Math.max(first, 0)).map(({ item }) => item['seats'] as number));
+    return this.states.slice(Math.max(first, 0)).map(({ item }) => item['seats'] as number);
   }
 
   private get({ Key, ConsistentRead }: Input): Ref {

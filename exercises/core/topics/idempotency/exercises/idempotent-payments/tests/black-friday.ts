@@ -1,73 +1,150 @@
-import type { Grading } from 'dsim/grading';
-import { CardNetwork, HOUR, type Answer, type Fate } from './network.ts';
+/** Clicks, second clicks and crashes overlap with the service's own retries, while the card network loses calls. */
+import type { Call, Grading, History } from 'dsim/grading';
+import { CardNetwork, HOUR, MINUTE, type Answer, type Fate, type Payment } from './network.ts';
+
+const at = 'Payments.pay';
+/** Twenty minutes, and time for the calls about other payments. */
+const LONGEST_SILENCE = 22 * MINUTE;
 
 interface Click {
-  readonly customer: string;
-  /** Each customer buys two things that cost the same, with a key for each. */
-  readonly purchase: number;
-  /** What becomes of the calls to the card network until the next click. */
-  readonly fate: Fate;
-  readonly pause: number;
-  readonly isCrashing: boolean;
-  /** How long nobody clicks, while the card network answers everything. */
-  readonly hours: number;
+  readonly key: string;
+  readonly payment: Payment;
+  readonly call: Call<Answer>;
 }
 
-/** All clicks of a run fall into the 24 hours of their keys. */
-const MOST_HOURS = 20;
-
-/** Whatever clicks, lost answers and crashes there are, nobody pays twice, and no answer changes. */
 export function expectOneCharge(t: Grading): void {
-  t.steps({
-    runs: 100,
-    steps: 20,
-    step: (random): Click => ({
-      customer: random.pick(['alice', 'bob', 'carol']),
-      purchase: random.between(1, 2),
-      fate: random.pick(['charged', 'declined', 'no-answer', 'lost']),
-      pause: random.upTo(40) / 2,
-      isCrashing: random.chance(0.2),
-      hours: random.chance(0.2) ? random.upTo(6) : 0,
-    }),
-    run: shop,
-  });
+  // All clicks of a history fall into the 24 hours of their keys.
+  t.histories({ runs: 200, steps: 12, run: (t, history) => new Day(t, history).run() });
 }
 
-function shop(t: Grading, clicks: readonly Click[]): void {
-  const network = new CardNetwork(t);
-  const told = new Map<string, { readonly card: string; readonly answers: Answer[] }>();
-  let left = MOST_HOURS;
-  for (const { customer: card, purchase, fate, pause, isCrashing, hours } of clicks) {
-    const key = `${card}-${purchase}`;
-    const answers: Answer[] = told.get(key)?.answers ?? [];
-    told.set(key, { card, answers });
-    network.fateOf = () => fate;
-    network.click(key, { amount: 2_000, card }).whenReturned((answer) => answers.push(answer));
-    t.advance(pause);
-    if (isCrashing) network.crash();
-    network.fateOf = () => 'charged';
-    if (hours > left) continue;
-    left -= hours;
-    t.advance(hours * HOUR);
+class Day {
+  private readonly t: Grading;
+  private readonly history: History;
+  private readonly network: CardNetwork;
+  private readonly clicks: Click[] = [];
+  /** The first click of each key that got a 200 or a 402. */
+  private readonly decided = new Map<string, Click>();
+  /** By card, since when the service owes the card network a call. Null once the card network has answered. */
+  private readonly open = new Map<string, number | null>();
+  private readonly chargedAt = new Map<string, number>();
+  /** A card whose bank is down. */
+  private unreachable: string | undefined;
+
+  constructor(t: Grading, history: History) {
+    this.t = t;
+    this.history = history;
+    this.network = new CardNetwork(t);
+    this.network.fateOf = (_, card) => this.receive(card);
   }
-  t.advance(100);
-  const paid = new Map<string, string[]>();
-  for (const [key, { card, answers }] of told) {
-    const last = network.insist(key, { amount: 2_000, card });
-    for (const answer of answers) {
-      if (answer.status === 200 || answer.status === 402)
-        t.expect.equal(last, answer, 'Once a client has got a 200 or a 402, every later answer is the same.', {
-          at: 'Payments.pay',
-        });
+
+  run(): void {
+    const { t, history } = this;
+    const isBankDown = history.random.chance(0.3);
+    if (isBankDown) {
+      this.unreachable = 'visa-1';
+      t.note('The bank of visa-1 is down, so no call about that card is answered.');
     }
-    paid.set(card, [...(paid.get(card) ?? []), ...(last.charge === undefined ? [] : [last.charge])]);
+    history.play({
+      actions: {
+        pay: (random) => this.pay(random.between(1, 3), 2_000, 'visa'),
+        'other payment': (random) =>
+          random.chance(0.5)
+            ? this.pay(random.between(1, 3), 3_000, 'visa')
+            : this.pay(random.between(1, 3), 2_000, 'amex'),
+        crash: () => this.crash(),
+      },
+      pauses: [100, 25 * MINUTE, 100, 20 * MINUTE, HOUR + MINUTE],
+      check: () => this.expectAsking(),
+    });
+    t.advance(isBankDown ? 25 * MINUTE : 0);
+    this.expectAsking();
+    this.unreachable = undefined;
+    t.advance(MINUTE);
+    for (const key of new Set(this.clicks.map(({ key }) => key))) this.expectEnd(key);
   }
-  for (const [card, charges] of paid) {
+
+  private pay(number: number, amount: number, brand: string): Call {
+    const { t } = this;
+    const [key, payment] = [`k${number}`, { amount, card: `${brand}-${number}` }];
+    const earlier = this.decided.get(key);
+    const click: Click = { key, payment, call: this.network.click(key, payment) };
+    this.clicks.push(click);
+    click.call.whenReturned((answer) => {
+      const others = this.clicks.filter((other) => other.key === key && other !== click);
+      if (answer?.status === 422 && others.every((other) => isSame(other.payment, payment)))
+        t.expect.fail('A 422 says that the key was used for another payment. This key never was.', { at });
+      if (answer?.status === 409 && others.length === 0)
+        t.expect.fail('A 409 says that another request with this key is being worked on. There is none.', { at });
+      if (earlier && isSame(earlier.payment, payment))
+        t.expect.equal(answer, earlier.call.value, 'After a 200 or a 402, every retry gets the same answer.', { at });
+      if (isFinal(answer) && !this.decided.has(key)) this.decided.set(key, click);
+    });
+    return click.call;
+  }
+
+  private crash(): void {
+    for (const [card, since] of this.open) if (since !== null) this.open.set(card, this.t.now);
+    this.network.crash();
+  }
+
+  private receive(card: string): Fate {
+    const { now } = this.t;
+    this.expectAsking();
+    const fate = this.draw(card);
+    if (fate === 'charged' || fate === 'no-answer') this.chargedAt.set(card, this.chargedAt.get(card) ?? now);
+    const isAnswered = fate === 'charged' || fate === 'declined' || this.open.get(card) === null;
+    this.open.set(card, isAnswered ? null : now);
+    return fate;
+  }
+
+  private draw(card: string): Fate {
+    if (card === this.unreachable) return 'down';
+    // So other payments are open, too.
+    if (this.unreachable && !this.open.has(card)) return 'lost';
+    // The card network is never down for long after a charge.
+    if (this.t.now - (this.chargedAt.get(card) ?? Infinity) > 15 * MINUTE) return 'charged';
+    return this.history.pick('declined', 'no-answer', 'lost') ?? 'charged';
+  }
+
+  private expectAsking(): void {
+    for (const [card, since] of this.open)
+      if (since !== null && this.t.now - since > LONGEST_SILENCE)
+        this.t.expect.fail(
+          'The service asks about each open payment at least every 20 minutes, whatever becomes of the others.',
+          { actual: `no call about ${card} for ${Math.floor((this.t.now - since) / MINUTE)} minutes`, at: 'Payments' },
+        );
+  }
+
+  /** Every client of the key comes back. If a crash came before anything was saved, the key may belong to any of them. */
+  private expectEnd(key: string): void {
+    const { t, network } = this;
+    const clicks = this.clicks.filter((click) => click.key === key);
+    const payments = clicks
+      .map(({ payment }) => payment)
+      .filter((payment, place, all) => all.findIndex((other) => isSame(other, payment)) === place);
+    const answers = payments.map((payment) => network.insist(key, payment));
+    const final = answers.filter(isFinal);
+    t.expect.ok(final.length === 1, 'A key belongs to one payment. Every other payment with that key gets a 422.', {
+      expected: 'one 200 or 402',
+      actual: answers,
+      at,
+    });
+    for (const { payment, call } of clicks)
+      if (call.state === 'returned' && isFinal(call.value))
+        t.expect.equal(
+          answers[payments.findIndex((other) => isSame(other, payment))],
+          call.value,
+          'Once a client has got a 200 or a 402, every later answer is the same.',
+          { at },
+        );
     t.expect.equal(
-      [...network.chargesOf(card)].sort(),
-      charges.sort(),
+      [...new Set(payments.map(({ card }) => card))].flatMap((card) => network.chargesOf(card)),
+      final.flatMap(({ status, charge }) => (status === 200 ? [charge] : [])),
       'The card network has charged what clients were told, and nothing else.',
-      { at: 'Payments.pay' },
+      { at },
     );
   }
 }
+
+const isSame = (one: Payment, other: Payment): boolean => one.amount === other.amount && one.card === other.card;
+const isFinal = (answer: Answer): boolean => answer?.status === 200 || answer?.status === 402;

@@ -29,7 +29,9 @@ const UNDECIDED: readonly number[] = [409, 503];
 
 export class CardNetwork {
   /** What becomes of calls from now on. @param attempt counts those for the same card */
-  fateOf: (attempt: number) => Fate = () => 'charged';
+  fateOf: (attempt: number, card: string) => Fate = () => 'charged';
+  /** How long a caller waits while the network is down. */
+  timeout = LONG_TIMEOUT;
   private readonly t: Grading;
   private readonly charges: { readonly id: string; readonly card: string }[] = [];
   /** By key, what it was answered and when. */
@@ -122,8 +124,8 @@ export class CardNetwork {
       const isKnown = earlier !== undefined && t.now - earlier.at < HOUR;
       const attempt = (this.attempts.get(card) ?? 0) + 1;
       this.attempts.set(card, attempt);
-      const fate = this.fateOf(attempt);
-      if (fate === 'lost' || fate === 'down') return t.failAfter(fate === 'down' ? LONG_TIMEOUT : TIMEOUT, 'no answer');
+      const fate = this.fateOf(attempt, card);
+      if (fate === 'lost' || fate === 'down') return t.failAfter(fate === 'down' ? this.timeout : TIMEOUT, 'no answer');
       if (fate === 'declined' && !isKnown) return t.after(ANSWER_AFTER, null);
       const id = isKnown ? earlier.id : `charge-${this.charges.length + 1}`;
       if (!isKnown) {

@@ -1,63 +1,64 @@
-/** Requests at random, while servers break, recover, leave and return. */
-import type { Grading } from 'dsim/grading';
+/** Requests and new lists overlap with open requests, while servers break and recover. */
+import type { Call, Draw, Grading, History } from 'dsim/grading';
 import { Fleet } from './fleet.ts';
 
 const SERVERS = ['a', 'b', 'c', 'd', 'e'] as const;
 
-/** How many servers there are at first, and how many of them are broken. */
-interface Setting {
-  readonly size: number;
-  readonly failing: number;
-}
-
-interface Step {
-  readonly what: 'send' | 'break' | 'repair' | 'leave' | 'join';
-  readonly server: (typeof SERVERS)[number];
-  /** So many requests are sent at once. */
-  readonly requests: number;
-  readonly takes: number;
-  /** Until the next step. */
-  readonly pause: number;
-}
-
 /**
  * Nothing may happen in the same millisecond in which a server is out for exactly ten seconds, since either side of that
- * moment is right. So requests begin at multiples of ten and end between them, and no few of these pauses make ten
- * seconds.
+ * moment is right. So requests begin at multiples of ten and end between them, and no two begin ten seconds apart.
  */
-const TAKES = [1, 252, 904] as const;
-const PAUSES = [10, 700, 4_000, 10_100] as const;
+const GRAIN = 10;
+const TAKES = { quick: 1, slow: 252, 'very slow': 904, 'back while it is out': 4_006, 'back after that': 10_158 };
+const TIME_OUT = 10_000;
 
 export function sendAtRandom(t: Grading): void {
-  t.steps({
-    runs: 120,
-    steps: 25,
-    setting: (random): Setting => ({ size: random.pick([2, 3, 4, 5, 1, 0]), failing: random.integer(4) }),
-    step: (random): Step => ({
-      what: random.pick(['send', 'send', 'send', 'send', 'send', 'send', 'break', 'break', 'repair', 'leave', 'join']),
-      server: random.pick(SERVERS),
-      requests: random.pick([1, 1, 3, 7]),
-      takes: random.pick(TAKES),
-      pause: random.pick([10, 10, 10, 10, ...PAUSES]),
-    }),
-    run,
-  });
+  t.histories({ runs: 90, steps: 20, run });
 }
 
-function run(t: Grading, steps: readonly Step[], { size, failing }: Setting): void {
-  const members = new Set<string>(SERVERS.slice(0, size));
-  const broken = new Set<string>(SERVERS.slice(0, failing));
-  const fleet = new Fleet(t, [...members]);
-  for (const { what, server, requests, takes, pause } of steps) {
-    fleet.treat = (name) => ({ fails: broken.has(name), takes });
-    if (what === 'send') for (let sent = 0; sent < requests; sent++) fleet.send();
-    else if (what === 'break') broken.add(server);
-    else if (what === 'repair') broken.delete(server);
-    else {
-      if (what === 'join') members.add(server);
-      else members.delete(server);
-      fleet.update([...members]);
-    }
-    t.advance(pause);
-  }
+function run(t: Grading, history: History): void {
+  const all = SERVERS.slice(0, history.random.pick([2, 3, 4, 5, 1]));
+  let members: readonly string[] = history.random.chance(0.05) ? [] : all;
+  const broken = new Set<string>(all.slice(0, history.random.integer(4)));
+  const fleet = new Fleet(t, members);
+  fleet.treat = (server) => {
+    const what = history.pick('slow', 'very slow', 'back while it is out', 'back after that', 'surprise');
+    return what === 'surprise'
+      ? { fails: !broken.has(server), takes: TAKES.quick }
+      : { fails: broken.has(server), takes: TAKES[what ?? 'quick'] };
+  };
+  const times = new Set<number>();
+  const send = (requests: number): readonly Call[] => {
+    while (times.has(t.now - TIME_OUT)) t.advance(GRAIN);
+    times.add(t.now);
+    return Array.from({ length: requests }, () => fleet.send());
+  };
+  const update = (servers: readonly string[]): void => fleet.update((members = servers));
+  const some = (random: Draw, share: number): readonly string[] => all.filter(() => random.chance(share));
+  history.play({
+    actions: {
+      send: () => send(1),
+      'several at once': (random) => send(random.pick([2, 3, 7])),
+      'new list'(random) {
+        const gone = some(random, 0.3);
+        const servers = all.filter((server) => !gone.includes(server));
+        update(random.chance(0.5) ? servers.toReversed() : servers);
+      },
+      'leave and return'(random) {
+        const before = members;
+        const staying = some(random, 0.3);
+        update(before.filter((server) => staying.includes(server)));
+        update(before);
+      },
+      'break or recover'(random) {
+        const server = random.pick(all as [string, ...string[]]);
+        if (!broken.delete(server)) broken.add(server);
+      },
+    },
+    pauses: [10_100, 4_000, 700, 9_900],
+    grain: GRAIN,
+  });
+  // Where these go shows what the balancer believes about each server.
+  t.advance(GRAIN - (t.now % GRAIN));
+  send(members.length + 1);
 }

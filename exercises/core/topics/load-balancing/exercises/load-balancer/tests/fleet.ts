@@ -64,7 +64,10 @@ export class Fleet {
     const sent = this.calls.length - before;
     if (sent === 0 && this.trustsNobody)
       t.expect.fail(TRUST_NOBODY, { expected: 'a request to one of them', actual: 'none', at: 'Balancer.send' });
-    if (this.servers.length > 0)
+    if (this.servers.length === 0) {
+      call.wait();
+      t.expect.equal(call.state, 'threw', 'Without any server, send() fails.', { at: 'Balancer.send' });
+    } else
       t.expect.equal(sent, 1, 'send() sends each request to a server once, and right away.', { at: 'Balancer.send' });
     return call;
   }

@@ -84,6 +84,41 @@ export class Broker {
     return call;
   }
 
+  /** A customer looks for a recent order. @param back 0 for the latest one */
+  find(service: LearnerObject, back: number): Call | undefined {
+    const placed = this.placed.at(-1 - back);
+    if (placed?.call.state !== 'returned') return undefined;
+    const call = service.start('find', placed.order.id);
+    call.whenReturned((found) =>
+      this.t.expect.equal(found, placed.order, 'find() returns a saved order, whatever has become of its message.', {
+        at: 'OrderService.find',
+      }),
+    );
+    return call;
+  }
+
+  askForDeadLetters(service: LearnerObject): Call {
+    const call = service.start<readonly string[]>('deadLetters');
+    call.whenReturned((dead) =>
+      this.t.expect.equal(
+        dead.filter((id, place) => !this.refused.has(id) || dead.indexOf(id) < place),
+        [],
+        'At any time, deadLetters() names only orders that the broker has refused, and each of them once.',
+        { expected: [...this.refused], actual: dead, at: 'OrderService.deadLetters' },
+      ),
+    );
+    return call;
+  }
+
+  /** The orders of all other customers have reached the broker. */
+  expectPublishedWithout(customer: string): void {
+    for (const { order, call } of this.placed) {
+      const isKnown = this.arrived.includes(order.id) || this.refused.has(order.id);
+      if (order.customer !== customer && call.state === 'returned' && !isKnown)
+        this.fail(order, `Customers don’t wait for each other, but ${order.id} is waiting for ${customer}.`, START);
+    }
+  }
+
   /** What is saved is published, and nothing else; an order that `place` has returned for is saved. */
   expectWhole(service: LearnerObject): void {
     const dead = service.call<readonly string[]>('deadLetters');

@@ -89,18 +89,21 @@ export class Transcript {
   private readonly asked: Asked[] = [];
   private open: Asked[] = [];
   private readonly accepted: Proposal[] = [];
+  /** The ballot of each promise, and that of the proposal that it has reported. */
+  private readonly reports: (readonly [ballot: number, reported: number])[] = [];
   private promised = 0;
 
   constructor(t: Grading) {
     this.t = t;
   }
 
-  ask(acceptor: LearnerObject, { method, proposal }: Request): void {
+  ask(acceptor: LearnerObject, { method, proposal }: Request): Call {
     this.look();
     const call = acceptor.start(method, method === 'prepare' ? proposal.ballot : proposal);
     const asked = { method, proposal, call, promised: this.promised, accepted: this.accepted.length };
     this.asked.push(asked);
     this.open.push(asked);
+    return call;
   }
 
   /** Nobody waits any longer for what has not been answered. */
@@ -153,8 +156,24 @@ export class Transcript {
       { expected: `no to ballot ${ballot}`, actual: 'yes', at },
     );
     this.promised = Math.max(this.promised, ballot);
-    if (method === 'accept') this.accepted.push(proposal);
+    if (method === 'accept') this.judgeAcceptance(proposal);
     else this.judgeReport(asked, (value as Answer).accepted ?? null);
+  }
+
+  /** A request that began before a promise may be answered after it. Then the promise has to report it. */
+  private judgeAcceptance(proposal: Proposal): void {
+    const { ballot } = proposal;
+    const [promised] = this.reports.find(([higher, reported]) => higher > ballot && reported < ballot) ?? [];
+    if (promised !== undefined)
+      this.t.expect.fail(
+        `The promise to ballot ${promised} didn’t report ballot ${ballot}, so it forbids that ballot.`,
+        {
+          expected: false,
+          actual: true,
+          at: 'Acceptor.accept',
+        },
+      );
+    this.accepted.push(proposal);
   }
 
   private judgeReport({ proposal: { ballot }, accepted }: Asked, reported: Proposal | null): void {
@@ -176,6 +195,7 @@ export class Transcript {
         at,
       },
     );
+    this.reports.push([ballot, reported?.ballot ?? 0]);
     const missing = this.accepted.find(
       (proposal, place) => (proposal.ballot < ballot || place < accepted) && proposal.ballot > (reported?.ballot ?? 0),
     );

@@ -21,7 +21,7 @@ export function disturbInPairs(t: Grading): void {
 function overlap(t: Grading, disturb: Disturb, first: Method, second: Method): void {
   const transcript = new Transcript(t);
   let acceptor = t.learner.create('Acceptor', t.learner.store);
-  const ask = (method: Method, proposal: Proposal): void => transcript.ask(acceptor, { method, proposal });
+  const ask = (method: Method, proposal: Proposal) => transcript.ask(acceptor, { method, proposal });
   ask(first, LOW);
   t.advance(0.5);
   ask(second, MIDDLE);

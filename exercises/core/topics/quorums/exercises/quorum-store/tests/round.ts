@@ -41,8 +41,8 @@ export class Round {
       );
   }
 
-  handOff(client: number): void {
-    this.clients[client]!.start('handOff');
+  handOff(client: number): Call {
+    return this.clients[client]!.start('handOff');
   }
 
   change(replica: number, reach: Reach): void {
@@ -52,9 +52,11 @@ export class Round {
     else silent.delete(replica);
   }
 
-  put(client: number): void {
+  /** @param isBlind whether the client leaves out what it has read */
+  put(client: number, isBlind = false): Call {
     const value = `write ${++this.puts}`;
-    const call = this.clients[client]!.start('put', 'cart', value, this.known[client]);
+    const replaced = isBlind ? [] : this.known[client]!;
+    const call = this.clients[client]!.start('put', 'cart', value, ...(isBlind ? [] : [replaced]));
     const end = () => {
       const written = this.replicas.written.filter((version) => version.value === value);
       this.t.expect.ok(written.length > 0, 'put() returns only when W replicas have its version.', {
@@ -62,12 +64,20 @@ export class Round {
         actual: 'none of them has got it',
         at: 'QuorumStore.put',
       });
+      const kept = replaced.find(({ clock }) => !knows(written[0]!.clock, clock));
+      if (kept)
+        this.t.expect.fail('A new version replaces all versions that were passed to put().', {
+          expected: `a clock that knows ${JSON.stringify(kept.clock)}`,
+          actual: written[0]!.clock,
+          at: 'QuorumStore.put',
+        });
       this.acknowledged = latestOf([...this.acknowledged, ...written]);
     };
     this.pending.push({ call, end });
+    return call;
   }
 
-  get(client: number): void {
+  get(client: number): Call {
     const { t, acknowledged } = this;
     const call = this.clients[client]!.start<readonly Version[]>('get', 'cart');
     const end = () => {
@@ -88,6 +98,7 @@ export class Round {
       );
     };
     this.pending.push({ call, end });
+    return call;
   }
 
   /** Calls that were rejected promise nothing. */

@@ -18,7 +18,7 @@ export interface RetryOptions {
 
 export interface Answer {
   readonly status: number;
-  /** With a 429: how long to wait at least. */
+  /** If the server says so: how long to wait at least. */
   readonly retryAfter?: number;
 }
 

@@ -1,6 +1,6 @@
 /** The rules of the README, as a judge of calls that have ended. */
-import type { Grading } from 'dsim/grading';
-import { ATTEMPT, BUSY, createRetrier, FINAL, OK, sayFate, Tried, type Fate, type Options } from './server.ts';
+import type { Call, Draw, Grading, History } from 'dsim/grading';
+import { ATTEMPT, createRetrier, FINAL, sayFate, STEP, Tried, type Fate, type Options } from './server.ts';
 
 /** Timers take whole milliseconds. */
 const ROUNDING = 1;
@@ -10,6 +10,7 @@ const TINY = 1e-3;
 const MOST_BOOKS = 4;
 /** Tokens that no test uses up. */
 const PLENTY = 1_000_000;
+const HOUR = 3_600_000;
 
 /** Whoever makes calls with the same `Retrier`, one after the other, knows how many tokens there are. */
 class Judge {
@@ -48,7 +49,12 @@ class Judge {
       const end = this.reasonToEnd(tried, fate, number, asked >= left);
       const books = this.options.tokens === PLENTY ? [] : this.books.slice(-MOST_BOOKS);
       if (end !== undefined && hasNext) tried.fail(end, attemptsOf(number), this.tokens < perRetry ? books : []);
-      if (end !== undefined) return;
+      if (end !== undefined) {
+        // A client may find out only after its wait that the budget is used up.
+        if (this.tokens >= perRetry && tried.sinceLastAnswer > 2 * STEP)
+          tried.fail(`${end} So the call ends right away.`, 'no wait after the last attempt');
+        return;
+      }
       if (!hasNext) {
         // With this much jitter, the next attempt might have come too late.
         if (2 * asked + limit + ROUNDING >= left) return;
@@ -79,6 +85,8 @@ class Judge {
       tried.fail('When the last attempt gets no answer, call() throws the error of that attempt.', 'its error');
     if (last !== 'no answer' && (state !== 'returned' || tried.call.value.status !== last.status))
       tried.fail('call() returns the last answer.', `the ${last.status}`);
+    if (last !== 'no answer' && last.retryAfter && tried.call.value.retryAfter !== last.retryAfter)
+      tried.fail('call() returns the last answer, with all of its fields.', sayFate(last));
   }
 
   /** The rule by which there is no further attempt. */
@@ -95,12 +103,16 @@ class Judge {
   }
 }
 
-/** Calls of every kind with the same `Retrier`: one after the other, so that the budget is known, or many at a time. */
+/** Calls of every kind with the same `Retrier`: one after the other, so that the budget is known, or overlapping. */
 export function expectRulesOfRandomCalls(t: Grading): void {
-  const { random } = t;
+  t.histories({ runs: 90, steps: 15, run: callAtRandom });
+}
+
+function callAtRandom(t: Grading, history: History): void {
+  const { random } = history;
   const isTight = random.chance(0.5);
   const options: Options = {
-    attempts: random.between(1, random.chance(0.3) ? 60 : 6),
+    attempts: random.between(1, random.chance(0.2) ? 60 : 6),
     base: random.between(10, 200),
     cap: random.between(200, 2_000),
     tokens: isTight ? random.between(0, 30) : PLENTY,
@@ -110,28 +122,28 @@ export function expectRulesOfRandomCalls(t: Grading): void {
   };
   const retrier = createRetrier(t, options);
   const judge = new Judge(options);
-  const calls = Array.from({ length: 40 }, () => {
-    const fates = Array.from({ length: random.between(1, 6) }, () => drawFate(t));
-    const deadline = random.chance(0.3) ? random.between(20, 3_000) : undefined;
-    const tried = new Tried(t, retrier, fates, { isIdempotent: random.chance(0.7), ...(deadline && { deadline }) });
-    if (isTight) {
-      tried.finish(100);
-      judge.expectRules(tried);
-    } else t.advance(random.integer(100));
-    return tried;
-  });
-  if (isTight) return;
-  for (const tried of calls) {
-    tried.finish(1_000);
-    judge.expectRules(tried);
-  }
+  let open: readonly Tried[] = [];
+  const check = (): void => {
+    for (const tried of open) if (tried.call.state !== 'pending') judge.expectRules(tried);
+    open = open.filter(({ call }) => call.state === 'pending');
+  };
+  const call = (random: Draw): Call => {
+    const request = random.optional({ isIdempotent: false, deadline: random.between(20, 3_000) });
+    const fates = Array.from({ length: random.between(1, 6) }, () => drawFate(random));
+    const tried = new Tried(t, retrier, fates, request);
+    open = [...open, tried];
+    if (isTight) tried.call.wait();
+    return tried.call;
+  };
+  history.play({ actions: { call }, check, grain: 1, patience: HOUR });
+  if (open[0]) open[0].fail('A call ends.', 'an answer or an error');
 }
 
-function drawFate({ random }: Grading): Fate {
-  if (random.chance(0.4)) return BUSY;
-  if (random.chance(0.4)) return 'no answer';
-  if (random.chance(0.4)) return { status: 429, ...(random.chance(0.7) && { retryAfter: random.integer(3_000) }) };
-  return random.chance(0.5) ? OK : { status: random.pick(FINAL) };
+/** Any answer may say `retryAfter`. That doesn't make a final one worth a retry. */
+function drawFate(random: Draw): Fate {
+  if (random.chance(0.2)) return 'no answer';
+  const status = random.chance(0.15) ? random.pick(FINAL) : random.pick([503, 429, 503, 429, 200]);
+  return { status, ...random.optional({ retryAfter: random.upTo(3_000) }) };
 }
 
 function isFinal(fate: Fate): fate is Exclude<Fate, string> {

@@ -83,6 +83,11 @@ export class Tried {
     if (this.attempts.length !== count) this.fail(why, count === 1 ? '1 attempt' : `${count} attempts`);
   }
 
+  /** The time that has passed since the last attempt ended. */
+  get sinceLastAnswer(): number {
+    return this.t.now - this.attempts.at(-1)! - ATTEMPT;
+  }
+
   /** What attempt `index` met. */
   fateOf(index: number): Fate {
     return this.fates[index] ?? this.fates.at(-1)!;

@@ -1,58 +1,167 @@
-import type { Call, Grading } from 'dsim/grading';
-import { Bucket, LEASE, type Fate } from './bucket.ts';
+/** Workers acquire, renew and release, each while any other one waits, and while requests fail in every way. */
+import type { Call, Grading, History } from 'dsim/grading';
+import { Bucket, LEASE } from './bucket.ts';
 import { Workers } from './workers.ts';
 
-interface Turn {
-  readonly worker: number;
-  /** What a holder does; others try to get the lock. */
-  readonly isReleasing: boolean;
-  readonly pause: number;
-  /** What becomes of its first request, and of its first write. */
-  readonly request: Fate;
-  readonly write: Fate;
+const WORKERS = [0, 1, 2];
+/** A lease may end a little earlier for its holder. This much of it certainly lasts. */
+const CERTAIN = LEASE / 2;
+
+/** What a worker was last told. */
+interface Job {
+  /** Its latest call, and the renewal that may still be going on beside a release. */
+  calls: readonly { readonly method: string; readonly call: Call }[];
+  /** When the call began that last gave it the lease. */
+  since: number;
+  /** When its last acquire() or renew() ended. */
+  endedAt: number;
+  /** From the call of release() until the next acquire(). */
+  isReleasing: boolean;
+  /** When it had left the lock free; infinity while it may have it. */
+  freedAt: number;
 }
 
-/** Workers who acquire, renew and release while requests fail in every way. */
 export function expectOneHolderOnABusyDay(t: Grading): void {
-  t.steps({
-    runs: 60,
-    steps: 14,
-    setting: (random) => ({ slowest: 10 + random.upTo(70) }),
-    step: (random): Turn => ({
-      worker: random.integer(3),
-      isReleasing: random.chance(0.3),
-      pause: random.upTo(1.2 * LEASE),
-      request: random.chance(0.15) ? drawFault(random) : 'answered',
-      write: random.chance(0.4) ? drawFault(random) : 'answered',
-    }),
-    run: work,
-  });
+  t.histories({ runs: 150, steps: 20, run: (t, history) => new Day(t).run(history) });
 }
 
-function drawFault(random: { pick(items: readonly [Fate, ...Fate[]]): Fate }): Fate {
-  return random.pick(['lost', 'unanswered', 'busy', 'conflict', 'slow', 'late']);
-}
+class Day {
+  private readonly t: Grading;
+  private readonly bucket: Bucket;
+  private readonly workers: Workers;
+  private readonly jobs = WORKERS.map((): Job => ({
+    calls: [],
+    since: -Infinity,
+    endedAt: 0,
+    isReleasing: false,
+    freedAt: -1,
+  }));
+  /** The worker that has got the lock last. */
+  private latest = 0;
 
-function work(t: Grading, turns: readonly Turn[], { slowest }: { readonly slowest: number }): void {
-  const bucket = new Bucket(t);
-  const workers = new Workers(t, bucket, 3);
-  bucket.latency = () => t.random.between(10, slowest);
-  const calls: (Call | undefined)[] = [];
-  for (const { worker, isReleasing, pause, request, write } of turns) {
-    // Each worker does one thing at a time.
-    if (calls[worker]?.state !== 'pending') {
-      workers.plan(worker, { requests: [request], writes: [write] });
-      calls[worker] = workers.isHeld(worker)
-        ? workers.all[worker]!.start(isReleasing ? 'release' : 'renew')
-        : workers.startToAcquire(worker);
-    }
-    workers.advance(pause);
+  constructor(t: Grading) {
+    this.t = t;
+    this.bucket = new Bucket(t);
+    this.workers = new Workers(t, this.bucket, WORKERS.length);
   }
-  for (const worker of [0, 1, 2]) workers.plan(worker, {});
-  workers.advance(3 * LEASE);
-  t.expect.ok(workers.acquire(0) !== null, 'Whatever happened before, the lock is free again in the end.', {
-    expected: 'a token',
-    actual: null,
-    at: 'S3Lease.acquire',
-  });
+
+  run(history: History): void {
+    const { t, bucket, workers } = this;
+    const slowest = 10 + history.random.upTo(70);
+    const count = history.random.between(2, WORKERS.length);
+    bucket.latency = () => t.random.between(10, slowest);
+    bucket.fateOf = () => history.pick('lost', 'unanswered', 'busy', 'conflict', 'slow', 'late') ?? 'answered';
+    history.play({
+      actions: {
+        'acquire or renew': (random) => this.work(random.integer(count)),
+        acquire: (random) => this.acquire(random.integer(count)),
+        'the holder renews': () => this.renew(this.latest),
+        'the holder releases': () => this.release(this.latest),
+        release: (random) => this.release(random.integer(count)),
+      },
+      check: () => this.check(),
+      pauses: [LEASE / 2, LEASE - 100, LEASE + 100],
+      tick: 50,
+    });
+    for (const { method, call } of this.jobs.flatMap(({ calls }) => calls)) workers.finish(call, method);
+    this.check();
+    t.advance(LEASE + 100);
+    t.expect.ok(workers.acquire(0) !== null, 'Whatever happened before, the lock is free again in the end.', {
+      expected: 'a token',
+      actual: null,
+      at: 'S3Lease.acquire',
+    });
+  }
+
+  private work(worker: number): Call | undefined {
+    return this.isHeld(worker) ? this.renew(worker) : this.acquire(worker);
+  }
+
+  private acquire(worker: number): Call | undefined {
+    const { t, jobs } = this;
+    if (this.isBusy(worker)) return undefined;
+    const [job, from] = [jobs[worker]!, t.now];
+    // A worker may get a lease that it has written earlier, which has less time left.
+    const isNew = job.freedAt <= from || from > job.endedAt + LEASE;
+    const call = this.workers.startToAcquire(worker);
+    Object.assign(job, { calls: [{ method: 'acquire', call }], isReleasing: false, freedAt: Infinity });
+    call.whenReturned((token) => {
+      job.endedAt = t.now;
+      if (token !== null) [this.latest, job.since] = [worker, isNew ? from : job.since];
+      else if (jobs.every((other) => other === job || other.freedAt <= from))
+        t.expect.fail('acquire() returns null only if another worker has the lock. All others have released it.', {
+          expected: 'a token',
+          actual: null,
+          at: 'S3Lease.acquire',
+        });
+    });
+    return call;
+  }
+
+  private renew(worker: number): Call | undefined {
+    const { t } = this;
+    if (this.isBusy(worker)) return undefined;
+    const [job, from] = [this.jobs[worker]!, t.now];
+    const call = this.workers.all[worker]!.start<boolean>('renew');
+    job.calls = [{ method: 'renew', call }];
+    call.whenReturned((isRenewed) => {
+      job.endedAt = t.now;
+      if (job.isReleasing) return;
+      if (isRenewed) job.since = from;
+      else if (t.now < job.since + CERTAIN)
+        t.expect.fail('renew() returns false only if the lock is lost. This lease is far from over.', {
+          expected: true,
+          actual: isRenewed,
+          at: 'S3Lease.renew',
+        });
+    });
+    return call;
+  }
+
+  /** A job can end during a renewal, but not during any other call. */
+  private release(worker: number): Call | undefined {
+    const job = this.jobs[worker]!;
+    if (job.calls.some(({ method, call }) => method !== 'renew' && call.state === 'pending')) return undefined;
+    const wasHeld = this.isHeld(worker);
+    const call = this.workers.all[worker]!.start('release');
+    const renewal = job.calls.filter(({ call }) => call.state === 'pending');
+    Object.assign(job, { calls: [...renewal, { method: 'release', call }], isReleasing: true, since: -Infinity });
+    call.whenReturned(() => wasHeld && (job.freedAt = this.t.now));
+    return call;
+  }
+
+  private check(): void {
+    const { t, bucket } = this;
+    bucket.receive();
+    if (!bucket.hasResponded()) return;
+    this.workers.expectOneHolder();
+    for (const [worker, { isReleasing, since, calls }] of this.jobs.entries()) {
+      const details = { at: 'S3Lease.isHeld' };
+      if (isReleasing)
+        t.expect.equal(
+          this.isHeld(worker),
+          false,
+          `worker-${worker + 1} has called release(), so isHeld() says no.`,
+          details,
+        );
+      else if (
+        t.now < since + CERTAIN &&
+        !calls.some(({ method, call }) => method === 'acquire' && call.state === 'pending')
+      )
+        t.expect.equal(
+          this.isHeld(worker),
+          true,
+          `worker-${worker + 1} has a fresh lease, so isHeld() says yes.`,
+          details,
+        );
+    }
+  }
+
+  private isBusy(worker: number): boolean {
+    return this.jobs[worker]!.calls.some(({ call }) => call.state === 'pending');
+  }
+
+  private isHeld(worker: number): boolean {
+    return this.t.untold(() => this.workers.isHeld(worker));
+  }
 }

@@ -25,9 +25,7 @@ function order(t: Grading, disturb: Disturb, refused: string | undefined): void 
     orchestrator = shop.crash();
     calls = [];
     if (isImpatient) place('A');
-    const recovery = orchestrator.start('recover');
-    recovery.whenReturned(() => {});
-    calls.push(recovery);
+    calls.push(shop.startToRecover(orchestrator));
   };
   place('A');
   disturb.advance(150, {

@@ -98,6 +98,19 @@ export class Shop {
     return orchestrator;
   }
 
+  /** When `recover` returns, every order from before the crash has ended. */
+  startToRecover(orchestrator: LearnerObject): Call {
+    const begun = [...this.effects.keys()];
+    const call = orchestrator.start('recover');
+    call.whenReturned(() => {
+      const open = begun.find((order) => !this.isWhole(order));
+      if (open === undefined) return;
+      this.tell(open, 'recover() returns');
+      this.fail(open, 'recover() returns when every order in the store is finished, whoever works on it.', 'recover');
+    });
+    return call;
+  }
+
   /** Lets time pass until then, or until nothing comes anymore. */
   runTo({ calls, isLost, after }: Moment): void {
     if (isLost) this.lostCall = calls;
@@ -146,11 +159,11 @@ export class Shop {
   }
 
   /** Fails, with what happened to the order. */
-  fail(order: string, rule: string): never {
+  fail(order: string, rule: string, method = 'place'): never {
     return this.t.expect.fail(rule, {
       expected: `${STEPS.join(', ')}; or what was done, undone in reverse order`,
       actual: this.stories.get(order)?.join('\n'),
-      at: 'Orchestrator.place',
+      at: `Orchestrator.${method}`,
     });
   }
 

@@ -1,52 +1,51 @@
-/** Writes at random, and a power that fails at any operation. */
-import type { Grading } from 'dsim/grading';
-import { Database, type Changes } from './database.ts';
-import { DAMAGES, type Outage } from './disk.ts';
+/** Writes, reads and power failures, each while any operation of the disk is going on. */
+import type { Draw, Grading, History } from 'dsim/grading';
+import { Database } from './database.ts';
+import { DAMAGES } from './disk.ts';
 
-interface Step {
-  /** In milliseconds, before the write. */
-  readonly pause: number;
-  readonly changes: Changes;
-  /** Whether the next step waits for this write. */
-  readonly waits: boolean;
-  /** The power fails soon after. */
-  readonly outage: Outage | null;
-  /** And again during the next start. */
-  readonly again: Outage | null;
-}
+const KEYS = ['apple', 'pear', 'plum'] as const;
+/** A crash may keep any of the open writes, so each one doubles the possible outcomes. */
+const MOST_OPEN = 5;
 
 export function writeAtRandom(t: Grading): void {
-  t.steps({
-    runs: 200,
-    steps: 12,
-    step: (random): Step => {
-      const outage = (): Outage => ({ after: random.integer(4), damage: random.pick(DAMAGES) });
-      const value = () => random.pick(['1', null, '22', '333']);
-      return {
-        pause: random.integer(6),
-        changes: random.chance(0.5) ? { apple: value(), pear: value() } : { [random.pick(['apple', 'plum'])]: value() },
-        waits: !random.chance(0.4),
-        outage: random.chance(0.3) ? outage() : null,
-        again: random.chance(0.3) ? outage() : null,
-      };
+  t.histories({ runs: 120, steps: 24, run });
+}
+
+function run(t: Grading, history: History): void {
+  const database = new Database(t);
+  const { disk } = database;
+  disk.isSlow = () => history.pick('slow disk') !== undefined;
+  // Long values fill the file soon, so it is replaced while other writes are waiting.
+  const length = history.random.pick([1, 130]);
+  let values = 0;
+  const value = (random: Draw) =>
+    random.pick([`${++values}`.padEnd(length, '.'), null, `${values}`.padEnd(length, '!'), '']);
+  const write = (random: Draw, others: Readonly<Record<string, string | null>>) =>
+    database.pending < MOST_OPEN && database.begin({ ...others, [random.pick(KEYS)]: value(random) });
+  history.play({
+    actions: {
+      'one row': (random) => write(random, {}),
+      'several rows': (random) => write(random, random.optional({ apple: value(random), pear: value(random) })),
+      get: () => database.expectCurrent(),
+      'power failure'(random) {
+        const again = random.chance(0.3) ? [{ after: random.integer(4), damage: random.pick(DAMAGES) }] : [];
+        database.restart(
+          'After a crash, confirmed writes are there, and others are there completely or not at all.',
+          random.pick(DAMAGES),
+          again,
+        );
+      },
     },
-    run(t, steps) {
-      const database = new Database(t);
-      for (const { pause, changes, waits, outage, again } of steps) {
-        for (let passed = 0; passed < pause; passed++) database.disk.pass();
-        if (outage) database.disk.failLater(outage);
-        database.begin(changes);
-        if (waits || outage) database.waitForAll();
-        if (outage)
-          database.restart(
-            'After a crash, confirmed writes are there, and others are there completely or not at all.',
-            outage.damage,
-            again ? [again] : [],
-          );
-      }
-      database.waitForAll();
-      database.check('Of several writes, the one that was called last wins.');
-      database.restart('The last restart finds everything.');
-    },
+    check: () => disk.answer(),
+    grain: 1,
+    tick: 1,
   });
+  database.waitForAll();
+  database.check('Of several writes, the one that was called last wins.');
+  t.expect.ok(disk.longest <= 5_000, 'The rows are short, so the file stays short, whatever writes overlap.', {
+    expected: 'at most 5000',
+    actual: disk.longest,
+    at: 'Store.write',
+  });
+  database.restart('The last restart finds everything.');
 }

@@ -37,7 +37,18 @@ export class Database {
   }
 
   get isWriting(): boolean {
-    return this.writes.some(({ call }) => call.state === 'pending');
+    return this.pending > 0;
+  }
+
+  /** How many writes are going on. */
+  get pending(): number {
+    return this.writes.filter(({ call }) => call.state === 'pending').length;
+  }
+
+  /** That get() has every confirmed write, and of the others all changes or none. */
+  expectCurrent(): void {
+    const rule = 'While writes are going on, get() has every write that has returned, and no part of a write alone.';
+    this.compare(this.possible(), rule, 'Store.get');
   }
 
   /** Until all writes have ended, or the power has failed. */

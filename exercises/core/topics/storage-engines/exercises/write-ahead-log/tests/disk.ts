@@ -100,6 +100,11 @@ export class Disk {
 
   pass(): void {
     this.t.advance(1);
+    this.answer();
+  }
+
+  /** Finishes the operations whose time has come. */
+  answer(): void {
     const due = this.pending.filter((each) => each.due <= this.t.now);
     this.pending = this.pending.filter((each) => each.due > this.t.now);
     for (const { finish, answer } of due) answer.resolve(finish());

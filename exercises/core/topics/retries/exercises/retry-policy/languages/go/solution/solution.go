@@ -20,7 +20,7 @@ type RetryOptions struct {
 
 type Answer struct {
 	Status int
-	// RetryAfter may come with a 429: how long to wait at least.
+	// RetryAfter may come with any answer: how long to wait at least.
 	RetryAfter int64
 }
 

@@ -12,7 +12,7 @@
  */
 record RetryOptions(int attempts, long base, long cap, double tokens, double perRetry, double perSuccess) {}
 
-/** @param retryAfter with a 429: how long to wait at least; otherwise null */
+/** @param retryAfter if the server says so: how long to wait at least; otherwise null */
 record Answer(int status, Long retryAfter) {}
 
 interface Send {

@@ -26,7 +26,7 @@ class RetryOptions:
 class Answer:
     status: int
     retry_after: float | None = None
-    """With a 429: how long to wait at least."""
+    """If the server says so: how long to wait at least."""
 
 
 Send = Callable[[], Awaitable[Answer]]

@@ -1,0 +1,135 @@
+/** Servers that count, report and merge in any order, with estimates in between. */
+import type { Grading, Held, History, LearnerObject } from 'dsim/grading';
+
+const SERVERS = 2;
+
+/** What a server has sent, and what that stood for at the time. */
+interface Report<Counted> {
+  readonly held: Held;
+  readonly sent: unknown;
+  readonly counted: Counted;
+}
+
+export function mergeVisitorsAtRandom(t: Grading): void {
+  t.histories({ runs: 40, steps: 12, run: countVisitors });
+}
+
+export function mergeViewsAtRandom(t: Grading): void {
+  t.histories({ runs: 60, steps: 16, run: countViews });
+}
+
+function countVisitors(t: Grading, history: History): void {
+  const precision = history.random.pick([7, 7, 8]);
+  const sketches = Array.from({ length: SERVERS }, () => t.learner.create('HyperLogLog', precision));
+  const seen = sketches.map(() => new Set<string>());
+  const reports: Report<readonly string[]>[] = [];
+  const report = (server: number) => send(reports, sketches[server]!, 'registers', [...seen[server]!]);
+  const estimate = (server: number): void => expectFormula(t, sketches[server]!);
+  history.play({
+    actions: {
+      add(random) {
+        const [server, first] = [random.integer(SERVERS), random.upTo(900)];
+        const items = Array.from({ length: random.pick([1, 0, 30, 150]) }, (_, place) => `visitor-${first + place}`);
+        sketches[server]!.call('add', items);
+        for (const item of items) seen[server]!.add(item);
+      },
+      merge(random) {
+        const server = random.integer(SERVERS);
+        const { held, counted } = (random.chance(0.3) && reports[0]) || report(random.integer(SERVERS));
+        sketches[server]!.call('merge', held);
+        for (const item of counted) seen[server]!.add(item);
+      },
+      estimate: (random) => estimate(random.integer(SERVERS)),
+    },
+    check: () => expectCopies(t, reports, 'registers'),
+  });
+  for (const [server, sketch] of sketches.entries()) {
+    estimate(server);
+    const whole = t.learner.create('HyperLogLog', precision);
+    t.untold(() => whole.call('add', [...seen[server]!]));
+    t.expect.equal(
+      sketch.call('estimate'),
+      whole.call('estimate'),
+      'In whatever order a sketch adds and merges, it has the estimate of a new sketch that gets all of its items.',
+    );
+  }
+}
+
+function expectFormula(t: Grading, sketch: LearnerObject): void {
+  const registers = t.untold(() => sketch.call<readonly number[]>('registers'));
+  const size = registers.length;
+  const raw = ((0.7213 / (1 + 1.079 / size)) * size * size) / registers.reduce((sum, each) => sum + 1 / 2 ** each, 0);
+  const empty = registers.filter((register) => register === 0).length;
+  const expected = raw <= 2.5 * size && empty > 0 ? size * Math.log(size / empty) : raw;
+  const actual = sketch.call<number>('estimate');
+  // It may be rounded.
+  t.expect.ok(
+    Math.abs(actual - expected) <= 1,
+    'estimate() applies the formula to the registers as they are now: linear counting up to 2.5 × m, the raw estimate above.',
+    { expected: `about ${Math.round(expected)}`, actual },
+  );
+}
+
+function countViews(t: Grading, history: History): void {
+  const [width, depth] = [history.random.pick([50, 1, 3]), history.random.between(1, 4)];
+  const sketches = Array.from({ length: SERVERS }, () => t.learner.create('CountMinSketch', width, depth));
+  const counts = sketches.map(() => new Map<string, number>());
+  const reports: Report<ReadonlyMap<string, number>>[] = [];
+  const report = (server: number) => send(reports, sketches[server]!, 'counters', new Map(counts[server]));
+  const count = (server: number, page: string, views: number): void =>
+    void counts[server]!.set(page, (counts[server]!.get(page) ?? 0) + views);
+  const estimate = (server: number, page: string): void => {
+    const [exact, all] = [
+      counts[server]!.get(page) ?? 0,
+      [...counts[server]!.values()].reduce((sum, each) => sum + each, 0),
+    ];
+    const actual = sketches[server]!.call<number>('estimate', page);
+    t.expect.ok(
+      actual >= exact && actual <= all,
+      'An estimate is never too low, and never above the sum of all counts.',
+      {
+        expected: exact === all ? exact : `${exact} to ${all}`,
+        actual,
+      },
+    );
+  };
+  const pages = ['home', 'cart', ''] as const;
+  history.play({
+    actions: {
+      add(random) {
+        const [server, page, views] = [random.integer(SERVERS), random.pick(pages), random.pick([1, 0, 300, 70_000])];
+        sketches[server]!.call('add', page, views);
+        count(server, page, views);
+      },
+      merge(random) {
+        const server = random.integer(SERVERS);
+        const { held, counted } = (random.chance(0.3) && reports[0]) || report(1 - server);
+        sketches[server]!.call('merge', held);
+        for (const [page, views] of counted) count(server, page, views);
+      },
+      estimate: (random) => estimate(random.integer(SERVERS), random.pick(pages)),
+    },
+    check: () => expectCopies(t, reports, 'counters'),
+  });
+  for (const server of sketches.keys()) for (const page of pages) estimate(server, page);
+}
+
+function send<Counted>(
+  reports: Report<Counted>[],
+  sketch: LearnerObject,
+  method: string,
+  counted: Counted,
+): Report<Counted> {
+  const held = sketch.hold(method);
+  reports.push({ held, sent: held.value, counted });
+  return reports.at(-1)!;
+}
+
+function expectCopies(t: Grading, reports: readonly Report<unknown>[], method: string): void {
+  for (const { held, sent } of reports)
+    t.expect.equal(
+      held.value,
+      sent,
+      `${method}() returns a copy. No later add() or merge() changes it, on any server.`,
+    );
+}

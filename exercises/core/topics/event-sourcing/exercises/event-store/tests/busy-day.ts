@@ -1,0 +1,219 @@
+/** Writers, readers, crashes and deployments, each while any of the others waits. The log in the end has to explain all. */
+import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
+import { redeem, redeemed, Shop, sold, type CardEvent, type Loaded, type Recorded } from './cards.ts';
+
+const CARDS = ['card-1', 'card-2'] as const;
+const BONUS = 100;
+const SLOW = 10;
+
+/** A write. Its amounts are those of no other one. */
+interface Write {
+  readonly method: 'handle' | 'append';
+  readonly stream: string;
+  readonly amounts: readonly number[];
+  /** For append(), the version that it expects. */
+  readonly expected?: number;
+  /** How many events of the stream were confirmed when it began. */
+  readonly confirmed: number;
+  readonly life: number;
+  readonly call: Call;
+}
+
+export function writeAtRandom(t: Grading): void {
+  t.histories({ runs: 120, steps: 16, run: (t, history) => new Day(t).run(history) });
+}
+
+class Day {
+  private readonly t: Grading;
+  private readonly shop: Shop;
+  private readonly writes: Write[] = [];
+  private readonly seen: Recorded[] = [];
+  private readonly confirmed = new Map<string, number>();
+  /** Those of this life. A load may show what a crash takes back. */
+  private loads: { readonly stream: string; readonly call: Call<Loaded> }[] = [];
+  private calls: Call[] = [];
+  private store: LearnerObject;
+  private release: 1 | 2 = 1;
+  private life = 0;
+  private amounts = 0;
+
+  constructor(t: Grading) {
+    this.t = t;
+    this.shop = new Shop(t);
+    this.store = this.shop.open();
+  }
+
+  run(history: History): void {
+    const { t, shop } = this;
+    // The first card may be about to get a snapshot.
+    const length = history.random.pick([1, 9, 19]);
+    for (const [place, card] of CARDS.entries()) {
+      const events = [sold(2_000), ...Array.from({ length: place === 0 ? length - 1 : 0 }, () => redeemed(1))];
+      t.untold(() => shop.append(this.store, card, 0, events));
+      t.note(
+        `${card} was sold for 2000 cents, and has ${events.length === 1 ? '1 event' : `${events.length} events`}.`,
+      );
+      this.confirmed.set(card, events.length);
+    }
+    shop.delayOfDecision = () => (history.pick('slow decision') ? SLOW : 0);
+    const card = (random: Draw): string => random.pick([CARDS[0], ...CARDS]);
+    history.play({
+      actions: {
+        append: (random) => this.append(card(random), random.pick([0, 0, 0, 1, 2]), random.pick([1, 2, 0])),
+        handle: (random) => this.handle(card(random)),
+        load: (random) => this.load(card(random)),
+        readAll: (random) => this.readAll(Math.max(0, this.seen.length - random.integer(3))),
+        crash: (random) => this.crash(random.chance(0.3)),
+      },
+    });
+    for (const call of this.calls) call.wait();
+    this.expectExplained(t.untold(() => shop.readAll(this.store)));
+  }
+
+  /** @param ahead by how much the writer expects more events than are confirmed */
+  private append(stream: string, ahead: number, count: number): Call {
+    const amounts = Array.from({ length: count }, () => 10 + ++this.amounts);
+    const expected = this.confirmed.get(stream)! + ahead;
+    // Servers of the last release still write events of their format.
+    const events = amounts.map((cents): CardEvent =>
+      cents % 3 ? redeemed(cents) : { type: 'spent', format: 2, cents },
+    );
+    return this.write({ method: 'append', stream, amounts, expected }, expected, events);
+  }
+
+  /** A card pays for two or three of these. */
+  private handle(stream: string): Call {
+    const cents = 600 + ++this.amounts;
+    return this.write({ method: 'handle', stream, amounts: [cents] }, redeem(cents));
+  }
+
+  private write(write: Omit<Write, 'call' | 'confirmed' | 'life'>, ...values: unknown[]): Call {
+    const { method, stream, amounts } = write;
+    const confirmed = this.confirmed.get(stream)!;
+    const call = this.start(method, stream, ...values);
+    this.writes.push({ ...write, confirmed, life: this.life, call });
+    call.whenReturned((answer) => {
+      if (!isRefusal(answer)) this.confirmed.set(stream, this.confirmed.get(stream)! + amounts.length);
+    });
+    return call;
+  }
+
+  private load(stream: string): Call {
+    const { t } = this;
+    const confirmed = this.confirmed.get(stream)!;
+    const call = this.start<Loaded>('load', stream);
+    this.loads.push({ stream, call });
+    call.whenReturned((loaded) =>
+      t.expect.ok(loaded?.version >= confirmed, 'load() counts every event that was confirmed before it began.', {
+        expected: `version ${confirmed} or higher`,
+        actual: loaded,
+        at: 'EventStore.load',
+      }),
+    );
+    return call;
+  }
+
+  private readAll(after: number): Call {
+    const { t, shop, seen } = this;
+    const confirmed = CARDS.reduce((sum, card) => sum + this.confirmed.get(card)!, 0);
+    const call = this.start<readonly Recorded[]>('readAll', after);
+    call.whenReturned((read) => {
+      seen.push(...shop.check(read, after).slice(seen.length - after));
+      t.expect.ok(after + read.length >= confirmed, 'readAll() has every event that was confirmed before it began.', {
+        expected: `the events through position ${confirmed} at least`,
+        actual: `through position ${after + read.length}`,
+        at: 'EventStore.readAll',
+      });
+    });
+    return call;
+  }
+
+  private start<Value>(method: string, ...values: unknown[]): Call<Value> {
+    const call = this.store.start<Value>(method, ...values);
+    this.calls.push(call);
+    return call;
+  }
+
+  private crash(isDeployment: boolean): void {
+    if (isDeployment) this.release = 2;
+    this.store = this.shop.crash(this.release);
+    [this.loads, this.calls] = [[], []];
+    this.life++;
+  }
+
+  private expectExplained(log: readonly Recorded[]): void {
+    const { t, shop } = this;
+    for (const recorded of this.seen)
+      t.expect.equal(log[recorded.position - 1], recorded, 'An event that a read model has got stays where it is.', {
+        at: 'EventStore.readAll',
+      });
+    const eventsOf = (stream: string): readonly Recorded[] => log.filter((each) => each.stream === stream);
+    for (const write of this.writes) this.expectWrite(write, eventsOf(write.stream));
+    for (const { stream, call } of this.loads) {
+      const version = Math.min(call.value.version, eventsOf(stream).length);
+      const state = { cents: this.balanceOf(eventsOf(stream), version) };
+      t.expect.equal(
+        call.value,
+        { version, state },
+        'load() returns a version, and the state of exactly that version.',
+        {
+          at: 'EventStore.load',
+        },
+      );
+    }
+    for (const card of CARDS) {
+      const events = eventsOf(card);
+      const versions = events.map(({ version }) => version);
+      t.expect.equal(
+        versions,
+        versions.map((_, place) => place + 1),
+        'The versions of a stream are 1, 2, 3 …, in the order of the log.',
+        { at: 'EventStore.readAll' },
+      );
+      const cents = this.balanceOf(events, events.length);
+      shop.expectBalance(this.store, card, events.length, cents, 'load() and readAll() tell the same story.');
+    }
+  }
+
+  /** @param events those of its stream */
+  private expectWrite({ method, amounts, expected, confirmed, life, call }: Write, events: readonly Recorded[]): void {
+    const { t } = this;
+    const at = `EventStore.${method}`;
+    const stored = events.filter(({ event }) => amounts.includes(event.cents!)).map(({ version }) => version);
+    const isRefused = call.state !== 'pending' && isRefusal(call.value);
+    const isStored = call.state === 'pending' ? stored.length > 0 : !isRefused;
+    const before = expected ?? (stored[0] ?? 1) - 1;
+    t.expect.equal(
+      stored,
+      isStored ? amounts.map((_, place) => before + place + 1) : [],
+      `A write of ${amounts.join(' and ')} cents is stored whole, once, and at the version that it expects, or it is refused and leaves nothing. These are its versions.`,
+      { at },
+    );
+    if (method === 'handle' && isStored)
+      t.expect.ok(this.balanceOf(events, before) >= amounts[0]!, 'No card pays for more than it has left.', {
+        expected: `${amounts[0]} cents are refused`,
+        actual: `they are taken from ${this.balanceOf(events, before)} cents`,
+        at,
+      });
+    // A crash may have taken back the reason for a refusal.
+    if (!isRefused || life < this.life) return;
+    const isJustified =
+      method === 'handle'
+        ? this.balanceOf(events, events.length) < amounts[0]!
+        : expected !== confirmed || events.length !== confirmed;
+    t.expect.ok(isJustified, 'Only another write to the same stream is a reason to refuse a write that was in order.', {
+      expected: `the write of ${amounts.join(' and ') || 'no'} cents is stored`,
+      actual: call.value,
+      at,
+    });
+  }
+
+  private balanceOf(events: readonly Recorded[], version: number): number {
+    const bonus = this.release === 2 ? BONUS : 0;
+    return events
+      .slice(0, version)
+      .reduce((cents, { event }) => cents + (event.type === 'sold' ? event.cents! + bonus : -event.cents!), 0);
+  }
+}
+
+const isRefusal = (answer: unknown): boolean => answer === false || (Array.isArray(answer) && answer.length === 0);
