@@ -139,7 +139,7 @@ export class FaultAudit {
   /** @param areRandom random faults may well strike an unused link, so they are only idle if all links are */
   findings(areRandom: boolean): AuditFindings {
     const { links, settings } = this;
-    const isUsed = ([from, to]: Pair): boolean => links.lastSend(from, to) + links.lastSend(to, from) > 0;
+    const isUsed = ([from, to]: Pair): boolean => links.isUsed(from, to) || links.isUsed(to, from);
     const unidentified = [...links.missedByFaults].map(
       (to) =>
         `A network fault may not have taken effect: data for ${settings.names[to]} passed during it, and the system couldn't tell which node sent it. That happens with very short connections and with containers. Use "addresses per-link".`,

@@ -28,6 +28,7 @@ export class Links {
   readonly missedByFaults = new Set<NodeId>();
   /** The servers whose shared port accepted a connection that came, or may have come, across a cut. */
   readonly reachedAcrossCut = new Set<NodeId>();
+  private readonly resets = new Set<string>();
   private readonly lastSends = new Map<string, number>();
   private readonly servers: readonly NodeId[];
   private readonly network: () => Network;
@@ -64,7 +65,14 @@ export class Links {
     const callers = from === undefined ? this.servers : [from];
     const isSuspect = callers.some((caller) => !this.canConnect(caller, to));
     if (isSuspect) this.reachedAcrossCut.add(to);
-    return isSuspect && from !== undefined ? undefined : this.between(from, to);
+    if (!isSuspect || from === undefined) return this.between(from, to);
+    this.resets.add(`${from} ${to}`);
+    return undefined;
+  }
+
+  /** Whether a node has sent bytes on a link, or has tried to while it was cut. */
+  isUsed(from: NodeId, to: NodeId): boolean {
+    return this.lastSend(from, to) > 0 || this.resets.has(`${from} ${to}`);
   }
 
   /** A handshake needs both directions. */

@@ -18,6 +18,7 @@ function begin() {
     });
   return {
     audit,
+    links,
     send,
     partition: (...groups: number[][]) => (network.partition(groups), audit.follow({ kind: 'partition', groups }, 0)),
     write: (...nodes: number[]) => ask({ type: 'write', key: 'k1', value: 7 }, [], nodes),
@@ -33,6 +34,14 @@ describe('the audit of faults', () => {
     await write(0);
     await read(1);
     assert.match(evaded(), /k1 = 7 was written at n0 and read at n1, though every route between them was cut/);
+  });
+
+  it('counts a partition as effective if a shared port has reset a connection across it', () => {
+    const { audit, links, partition } = begin();
+    partition([0], [1, 2]);
+    assert.equal(audit.findings(false).idle.length, 1);
+    links.throughSharedPort(0, 1);
+    assert.deepEqual(audit.findings(false).idle, []);
   });
 
   it('accepts a value that was written before the partition', async () => {
