@@ -1,0 +1,136 @@
+/** Runs the commands, options and scenarios of the manual with the built `dsim`, on the files that they name. */
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { cpSync, globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { zipSync } from 'fflate';
+import { inProject, root } from '../../scripts/lib/project.ts';
+
+const page = (name: string): string => readFileSync(inProject('docs', name), 'utf8');
+const pages = globSync('*.md', { cwd: inProject('docs') }).sort();
+const blocksOf = (name: string, language: string): string[] =>
+  [...page(name).matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'gms'))].map(([, text]) => text!);
+
+const CLOCKS = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks');
+/** In milliseconds. A command that never ends would block the test's own timeout. */
+const LONGEST = 600_000;
+
+/** What would take long, and the paths of another machine. */
+const REPLACED: readonly (readonly [RegExp, string])[] = [
+  [/^npm run dsim --/, 'dsim'],
+  [/--seeds 1\.\.\d+/, '--seeds 1..3'],
+  [/(--time(?:-limit)?) 20/, '$1 3'],
+  [/--find-gaps raft-log/, '--find-gaps lamport-clocks'],
+  // Without --check it never ends; serve.test.ts runs that.
+  [/^(dsim serve \S+) +#.*/, '$1 --check --out checked'],
+  [/\/autograder\/source\/clocks/, CLOCKS],
+  [/\/autograder\/submission/, '"submissions/Ada Lovelace"'],
+  [/\/autograder\/results\//, ''],
+  [/exercises\/bounded-queue submissions\.zip/, 'exercises/durable-counter counters'],
+  [/topics\/backlog/, 'topics/my-topic'],
+  [/--jobs N/, '--jobs 2'],
+  [/FILE/, 'file'],
+];
+
+/** The commands that come before an example, where its page tells of them in prose. */
+const PREPARED: readonly (readonly [RegExp, string])[] = [
+  [/once\.dsim-run/, 'dsim run failing/once.dsim --no-shrink --run once.dsim-run.json'],
+  [/--only|--update/, 'dsim grade lamport-clocks submissions --csv grades.csv --feedback pages'],
+  [/new-pack/, 'rm -rf queues'],
+];
+
+/** Our stand-ins needn't pass these: a drawing may be flawed or undecided, and a killed node forgets its values. */
+const MAY_FAIL = /--question|--faults \S*kill/;
+const VERDICTS = [0, 1, 3];
+
+function layOut(folder: string): void {
+  const write = (file: string, text: string | Uint8Array, mode = 0o644): void => {
+    mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+    writeFileSync(path.join(folder, file), text, { mode });
+  };
+  const copy = (from: string, to: string) =>
+    cpSync(path.resolve(root, from), path.join(folder, to), { recursive: true });
+  const raft = 'scenario "A" system raft { nodes 3 } until 2s';
+  for (const file of ['a.dsim', 'scenarios/a.dsim']) write(file, `${raft} seeds 1..2 plot: sent RequestVote`);
+  write('failing/once.dsim', `${raft} finally: no server is leader`);
+  const [shop = ''] = blocksOf('designs.md', 'mermaid');
+  for (const file of ['shop.mmd', 'shop-with-replica.mmd', 'handed-in/ada.mmd']) write(file, shop);
+  write(
+    'messenger.mmd',
+    'flowchart LR\n  users --> gateway[WebSocket gateway] --> chat[Chat service] --> kafka[[Kafka]] --> worker --> db[(Cassandra)]\n',
+  );
+  write('README.md', `${'\n'.repeat(38)}\`\`\`mermaid\n${shop}\`\`\`\n`);
+  write(
+    'history.edn',
+    ['invoke :f :write :value 1', 'ok :f :write :value 1', 'invoke :f :read', 'ok :f :read :value 1']
+      .map((event) => `{:process 0 :type :${event}}\n`)
+      .join(''),
+  );
+  for (const pack of ['my-pack', 'my-course']) copy('samples/pack', pack);
+  const question = blocksOf('pack-format.md', 'yaml').find((text) => text.includes('id: order-desk'))!;
+  write('my-course/topics/my-topic/questions.yaml', question);
+  write('history.jsonl', blocksOf('histories.md', 'json')[0]!);
+  copy('samples/pack/topics/my-topic/exercises/durable-counter/solution', 'counters/Ada');
+  for (const to of ['submissions/Ada Lovelace', 'submissions/turing', 'exercises/lamport-clocks'])
+    copy(`${CLOCKS}/solution`, to);
+  symlinkSync(inProject('exercises/core'), path.join(folder, 'exercises/core'));
+  const solution = globSync('*', { cwd: `${CLOCKS}/solution` });
+  const zip = zipSync(
+    Object.fromEntries(solution.map((file) => [`turing/${file}`, readFileSync(`${CLOCKS}/solution/${file}`)])),
+  );
+  for (const file of ['submissions.zip', 'late.zip']) write(file, zip);
+  copy('exercises/core/topics/raft/exercises/raft-election/solution', 'raft-election');
+  copy('exercises/core/topics/replicated-store/exercises/kv-shards/solution', 'exercises/kv-shards');
+  for (const file of ['node', 'broadcast'])
+    write(file, `#!/bin/sh\nexec python3 '${inProject('test/fixtures/maelstrom/broadcast.py')}' logs\n`, 0o755);
+  write('server', `#!/bin/sh\nexec node '${inProject('test/fixtures/service/server.mjs')}' "$@"\n`, 0o755);
+}
+
+for (const name of pages) {
+  const lines = blocksOf(name, 'sh').flatMap((text) => text.match(/^(?:dsim|npm run dsim --) .*/gm) ?? []);
+  const options = page(name).match(/(?<=^\| `)--[^`]+/gm) ?? [];
+  const command = {
+    'maelstrom.md': 'dsim maelstrom -w broadcast --time 2 --recovery 2 ./broadcast',
+    'command-line.md': 'dsim run a.dsim',
+    'class.md': 'dsim grade lamport-clocks submissions --feedback released',
+  }[name];
+  const commands = [...lines, ...(command ? options.map((option) => `${command} ${option}`) : [])];
+  // The tests of the language run the `dsim` blocks of its own pages.
+  const scenarios = blocksOf(name, name.startsWith('dsim') ? 'text' : '(?:text|dsim)').filter((text) =>
+    text.startsWith('scenario '),
+  );
+  if (commands.length + scenarios.length === 0) continue;
+
+  describe(`the examples of docs/${name}`, () => {
+    let folder: string;
+    before(() => layOut((folder = mkdtempSync(path.join(tmpdir(), 'examples-')))));
+    after(() => rmSync(folder, { recursive: true }));
+
+    function shell(line: string) {
+      const dsim = `dsim() { "${process.execPath}" "${inProject('dist/cli/dsim.js')}" "$@"; }`;
+      const { status, stdout, stderr } = spawnSync('sh', ['-c', `${dsim}\n${line}`], {
+        cwd: folder,
+        encoding: 'utf8',
+        maxBuffer: Infinity,
+        timeout: LONGEST,
+      });
+      return { status, output: `${stdout}${stderr}` };
+    }
+
+    for (const line of commands)
+      it(`run ${line.replace(/ +#.*/, '')}`, () => {
+        for (const [pattern, before] of PREPARED) if (pattern.test(line)) shell(before);
+        const { status, output } = shell(REPLACED.reduce((text, [from, to]) => text.replace(from, to), line));
+        assert.ok((MAY_FAIL.test(line) ? VERDICTS : [0]).includes(status), `Exit code ${status}:\n${output}`);
+        assert.doesNotMatch(output, /^\s+at .*dist\//m, 'dsim crashed');
+      });
+
+    for (const text of scenarios)
+      it(`pass ${text.split('\n')[0]}`, () => {
+        writeFileSync(path.join(folder, 'example.dsim'), text);
+        const { status, output } = shell('dsim run example.dsim --seeds 1 --no-run --no-shrink');
+        assert.equal(status, 0, output);
+      });
+  });
+}
