@@ -62,7 +62,9 @@ export class Books {
       return true;
     }
     if (right < -TINY) this.t.expect.fail(rule, { ...details, actual: `rejected for ${wait} ms` });
-    if (wait < Math.ceil(right - TINY) || wait > Math.ceil(right + TINY))
+    // No tokens come in until the clock has caught up, so the wait may include that time.
+    const behind = this.time - this.clock;
+    if (wait < Math.ceil(right - TINY) || wait > Math.ceil(right + behind + TINY))
       this.t.expect.fail('A rejected client is told when there will be enough tokens for its request, rounded up.', {
         ...details,
         expected: `${Math.ceil(right - TINY)} ms, with ${details.expected}`,
