@@ -111,7 +111,8 @@ describe('a saved session', () => {
       (await restoreSession({ ...session.save(), cursor: { step: 10, time } }).snapshot()).cursor.time;
     assert.equal(await restoredTime(next - 1), next - 1);
     assert.equal(await restoredTime(start - 1), start);
-    assert.equal(await restoredTime(next), start);
+    assert.equal(await restoredTime(next), next, 'A guide may stop just before a step that is due.');
+    assert.equal(await restoredTime(next + 1), start);
   });
 
   it('keeps only the time of an action if another version of the engine saved it', async () => {
