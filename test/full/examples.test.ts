@@ -40,8 +40,8 @@ const PREPARED: readonly (readonly [RegExp, string])[] = [
   [/new-pack/, 'rm -rf queues'],
 ];
 
-/** Our stand-ins needn't pass these: a drawing may be flawed or undecided, and a killed node forgets its values. */
-const MAY_FAIL = /--question|--faults \S*kill/;
+/** These needn't pass: a drawing may be flawed, a killed node forgets its values, and the history shows a stale read. */
+const MAY_FAIL = /--question|--faults \S*kill|history\.jsonl/;
 const VERDICTS = [0, 1, 3];
 
 function layOut(folder: string): void {

@@ -3,7 +3,7 @@ import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
 import type { Workbench } from '../harness/workbench.ts';
-import { choose, drawn, openFile, title } from '../host/ui/learner.ts';
+import { choose, drawn, openFile } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 
 /** Each box after the one that calls it. */
@@ -14,7 +14,7 @@ export const SHOP = [
   ['Orders queue', 'Workers x7'],
   ['API x12', 'PostgreSQL'],
   ['API x12', 'Redis'],
-];
+] as const;
 
 const boxOf = (frame: Frame, name: string) =>
   frame.locator('.react-flow__node', { hasText: new RegExp(name.replace(' ', '\\s*')) });
@@ -26,7 +26,7 @@ export async function openShop(workbench: Workbench): Promise<Frame> {
   await writeFile(path.join(workbench.workspace!, 'shop.mmd'), start);
   await closeSideBar(workbench);
   await openFile(workbench, 'shop.mmd');
-  await workbench.command(title('Run This Design'));
+  await workbench.page.locator('.editor-actions').getByRole('button', { name: 'Run This Design' }).click();
   return drawn(workbench, 'Design: shop.mmd');
 }
 
@@ -85,7 +85,7 @@ export async function showVerdict(workbench: Workbench): Promise<void> {
   ]) {
     await frame.getByPlaceholder('Ask a clarifying question').fill(question);
     await press('Ask');
-    await frame.getByText(question.split('? ')[1]).waitFor();
+    await frame.getByText(question.split('? ')[1]!).waitFor();
   }
   await write('Sum up the requirements', 'Create and redirect, with 100 reads for each write. Links never change.');
   await press('Next: Estimates');
