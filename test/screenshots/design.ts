@@ -8,7 +8,6 @@ import { closeSideBar } from './side-bar.ts';
 
 /** Each box after the one that calls it. */
 export const SHOP = [
-  ['Shoppers', 'Load balancer'],
   ['Load balancer', 'API x12'],
   ['API x12', 'Orders queue'],
   ['Orders queue', 'Workers x7'],
@@ -20,13 +19,13 @@ const boxOf = (frame: Frame, name: string) =>
   frame.locator('.react-flow__node', { hasText: new RegExp(name.replace(' ', '\\s*')) });
 const buttonOf = (frame: Frame, name: string) => frame.getByRole('button', { name, exact: true });
 
-/** A whiteboard with only the users on it. */
+/** A whiteboard with only the users and a load balancer on it. */
 export async function openShop(workbench: Workbench): Promise<Frame> {
-  const start = 'flowchart LR\n  users[Shoppers]\n  %% users: 20,000 requests/s\n';
+  const start = 'flowchart LR\n  users[Shoppers] --> lb[Load balancer]\n  %% users: 20,000 requests/s\n';
   await writeFile(path.join(workbench.workspace!, 'shop.mmd'), start);
   await closeSideBar(workbench);
   await openFile(workbench, 'shop.mmd');
-  await workbench.page.locator('.editor-actions').getByRole('button', { name: 'Run This Design' }).click();
+  await workbench.page.getByText('Run This Design').click();
   return drawn(workbench, 'Design: shop.mmd');
 }
 
