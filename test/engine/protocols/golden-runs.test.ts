@@ -26,7 +26,7 @@ const DIGESTS: Readonly<Record<string, string>> = {
   kafka: '35e80eb1a351a478',
   kinesis: 'd071ed4d5a2e8b9f',
   'kinesis, any options': '31b9c59eb740fc6d',
-  'lamport-clocks': 'af70415ef002b4e7',
+  'lamport-clocks': 'c8c573bd5b78095a',
   lambda: 'c6a682b7c6a91e2d',
   'lambda, any options': '9932cb067a654f0e',
   lease: '406942cb2655f1b2',

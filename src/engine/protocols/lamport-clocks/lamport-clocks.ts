@@ -4,7 +4,7 @@ import type { NodeId } from '../../sim/process.ts';
 import type { System } from '../../sim/system.ts';
 
 export interface Stamped {
-  readonly type: 'message';
+  readonly type: 'stamped';
   readonly timestamp: number;
 }
 
@@ -44,7 +44,7 @@ export class LamportProcess extends Actor<Stamped, StampedEvent> {
     const receiver = receiverOf(command, this.context.node, this.context.size);
     const timestamp = this.clock + 1;
     this.record({ note: receiver === null ? 'worked' : 'posted', timestamp });
-    if (receiver !== null) this.context.send(receiver, { type: 'message', timestamp });
+    if (receiver !== null) this.context.send(receiver, { type: 'stamped', timestamp });
   }
 
   onMessage(_from: NodeId, { timestamp: carried }: Stamped): void {

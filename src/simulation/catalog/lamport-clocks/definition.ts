@@ -61,7 +61,7 @@ export const lamportSimulation = defineSimulation<Stamped>({
     roleOf: () => 'process',
     fields: FIELDS,
     messages: {
-      message: {
+      stamped: {
         meaning: 'Carries the timestamp of its sending.',
         label: ({ timestamp }) => `a message stamped ${timestamp}`,
         arrives: ({ receiver }) => [`${receiver} takes the larger of its own clock and the timestamp, and adds one.`],
