@@ -186,7 +186,7 @@ describe("running the scenario of a learner's program", () => {
     const [{ message, stackTrace }] = run.messages.Mine;
     assert.equal(
       message.split('\n')[0],
-      'Fails with seed 1 at 0.010 s: no-errors: n1: Error: not so loud (throwing.ts:17)',
+      'Fails with seed 1 at 0.010 s: The code threw an uncaught error: n1: Error: not so loud (throwing.ts:17)',
     );
     assert.deepEqual(
       { file: stackTrace[0].uri.path, line: stackTrace[0].position.line + 1 },

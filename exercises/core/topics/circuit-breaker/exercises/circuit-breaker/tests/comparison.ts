@@ -43,7 +43,7 @@ function callAtRandom(t: Grading, history: History): void {
       succeed: (random) => calls(random, true),
       fail: (random) => calls(random, false),
       'succeed slowly': () => comparison.call(true, options.slowCall + 3),
-      'throw at once': () => comparison.call(false, AT_ONCE),
+      'fail at once': () => comparison.call(false, AT_ONCE),
     },
     pauses: [options.openTime, options.openTime / 2, options.window / 2, options.window],
     grain: 10,
