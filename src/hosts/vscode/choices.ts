@@ -9,7 +9,7 @@ import type { ItemRef, ModuleRef, TopicRef } from './course/refs.ts';
 import type { VsCode } from './host.ts';
 import type { Unfinished } from './panels/interview/unfinished.ts';
 import type { InterviewSubject, PracticeScope } from './panels/question-sets.ts';
-import { assessmentInWords, resultInWords } from './interview-results.ts';
+import { assessmentInWords, resultInWords, resumeInWords } from './interview-results.ts';
 import { difficultyInWords } from './tree/items.ts';
 
 interface Choice<Ref> extends vscode.QuickPickItem {
@@ -90,7 +90,7 @@ export class Choices {
         const latest = past.at(-1);
         return [
           ...unfinished.map(({ subject, title, at }) => ({
-            label: l10n.t('Resume: {0}', title ?? l10n.t('Technical round')),
+            label: resumeInWords(this.vscode, title),
             description: new Date(at).toLocaleString(env.language, { dateStyle: 'medium', timeStyle: 'short' }),
             ref: subject,
           })),

@@ -22,6 +22,11 @@ export function resultInWords({ l10n }: VsCode, interview: PastInterview): strin
     : l10n.t('{0}, judged by a language model', points);
 }
 
+/** @param title of the unfinished interview's scenario; a technical round has none */
+export function resumeInWords({ l10n }: VsCode, title: string | undefined): string {
+  return l10n.t('Resume: {0}', title ?? l10n.t('Technical round'));
+}
+
 export function assessmentInWords({ l10n }: VsCode, results: readonly number[]): string {
   const [before, ...later] = results.map((share) => Math.round(share * 100));
   const after = later.at(-1);

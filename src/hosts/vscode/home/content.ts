@@ -10,7 +10,7 @@ import { commandId, commandOf } from '../commands.ts';
 import type { Catalog } from '../course/catalog.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
-import { resultInWords } from '../interview-results.ts';
+import { resultInWords, resumeInWords } from '../interview-results.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { unfinishedIn, type Unfinished } from '../panels/interview/unfinished.ts';
 import { HomeActions, type Line } from './actions.ts';
@@ -149,7 +149,7 @@ function unfinishedLine(
   const { vscode } = services;
   const { l10n } = vscode;
   return {
-    label: l10n.t('Resume: {0}', title ?? l10n.t('Technical round')),
+    label: resumeInWords(vscode, title),
     detail: l10n.t('Unfinished'),
     date: dayOf(vscode, at),
     action: actions.offer(`resume ${at}`, () => services.openInterview(subject)),
