@@ -5,6 +5,7 @@ import type { NodeView } from '../../src/shared/contract/simulation.ts';
 import { Button } from '../kit/button.tsx';
 import { derived } from '../kit/parts.ts';
 import { Toolbar } from '../kit/toolbar.tsx';
+import { lastCommandOf } from './guide-place.ts';
 import { LinkDialog, PartitionDialog } from './network-dialogs.tsx';
 import type { SimulationModel } from './model.ts';
 
@@ -73,11 +74,13 @@ function CommandForm({ model }: { readonly model: SimulationModel }) {
   const draft = model.drafts.command;
   const choices = useId();
   const { node, text } = draft.texts;
-  const { actions, primary } = model.guiding.place.value;
+  const { at, actions, primary } = model.guiding.place.value;
   const asked = actions.find((action) => action.kind === 'command');
-  const target = takers.find(({ id }) => String(id) === (node ?? String(asked?.node))) ?? takers[0];
-  const isAsked = asked !== undefined && asked.node === target?.id;
-  const suggestion = isAsked ? asked.command : (target?.form.suggestion ?? '');
+  // A command that was sent stays in the field, so that the field doesn't contradict the step's text.
+  const guided = asked ?? lastCommandOf(model.view.value.guide[at]);
+  const target = takers.find(({ id }) => String(id) === (node ?? String(guided?.node))) ?? takers[0];
+  const isGuided = guided !== undefined && guided.node === target?.id;
+  const suggestion = isGuided ? guided.command : (target?.form.suggestion ?? '');
   const askedBefore = useRef(asked);
   useEffect(() => {
     // A new request of the guide replaces whatever was typed for the last one.
@@ -94,7 +97,7 @@ function CommandForm({ model }: { readonly model: SimulationModel }) {
   const command = text || suggestion;
   const isLed = model.view.value.guide.length > 1 || model.view.value.scene !== null;
   // A list only offers options that begin like the text in the field, so the field starts empty.
-  const written = others.length > 0 && !isAsked ? (text ?? '') : (text ?? suggestion);
+  const written = others.length > 0 && !isGuided ? (text ?? '') : (text ?? suggestion);
   return (
     <form
       class="command"

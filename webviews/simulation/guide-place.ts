@@ -40,6 +40,12 @@ export function hasMoment({ time, event }: GuideStep): boolean {
   return time !== undefined || event !== undefined;
 }
 
+/** The last command that the step itself asks for. */
+export function lastCommandOf(step: GuideStep | undefined): Extract<Action, { kind: 'command' }> | undefined {
+  const own = step?.tie?.ends?.actions.slice(step.tie.begins.actions.length) ?? [];
+  return own.map(({ action }) => action).findLast((action) => action.kind === 'command');
+}
+
 function hasPassed(view: Guided, point: RunPoint): boolean {
   const { acted, cursor } = view;
   if (!acted || !hasParameters(view, point) || cursor.step < point.step || cursor.time < point.time) return false;

@@ -35,6 +35,7 @@ describe('the simulation panel: the next action', () => {
     await panel.until(async () => (await field.inputValue()) === 'load 1800', 'the guide’s command');
     await button('Do it for me').click();
     await expectPrimary(panel, 'Next');
+    assert.equal(await field.inputValue(), 'load 1800');
     await button('Next').click();
     await region('Too much for the table').waitFor();
     await button('Step back').click();
