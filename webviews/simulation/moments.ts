@@ -20,6 +20,12 @@ export function placeIn(view: SimulationView): Place {
   return { at, hasLeft: step > shared };
 }
 
+/** Whether the moment has a question that the learner hasn't answered. */
+export function hasOpenQuestion(view: SimulationView, moment: number): boolean {
+  const told = momentsOf(view)[moment]?.told ?? [];
+  return told.some(({ kind }, place) => kind === 'ask' && view.notebook.answers[`${moment}.${place}`] === undefined);
+}
+
 /** The first moment after the cursor, if the current branch reaches it. */
 export function nextMoment(view: SimulationView): Moment | undefined {
   const { at, hasLeft } = placeIn(view);

@@ -9,7 +9,7 @@ import { submitOnEnter } from '../kit/enter.ts';
 import { answerOrder } from './answer-order.ts';
 import { Mentioning } from './mentioning.tsx';
 import type { SimulationModel } from './model.ts';
-import { momentsOf, placeIn } from './moments.ts';
+import { hasOpenQuestion, momentsOf, placeIn } from './moments.ts';
 import { NextInCourse } from './next-in-course.tsx';
 import { formatMoment } from './time.ts';
 import { Back, Next } from './turns.tsx';
@@ -28,9 +28,7 @@ export function Scene({ model }: { readonly model: SimulationModel }) {
   const moment = moments[at];
   // A question that is over would push the picture out of sight.
   const isTraveling = model.player.traveling.value;
-  const isOpen = moments.map(({ told }, moment) =>
-    told.some(({ kind }, place) => kind === 'ask' && view.notebook.answers[`${moment}.${place}`] === undefined),
-  );
+  const isOpen = moments.map((_, moment) => hasOpenQuestion(view, moment));
   const skipped = isOpen.indexOf(true);
   return (
     <section class="guide card" aria-label="Scene" aria-describedby="scene-told" tabIndex={-1} data-first-focus>

@@ -32,6 +32,12 @@ describe('a scene for a newcomer', () => {
     await said(panel, text);
   }
 
+  async function answer({ page, button }: Panel): Promise<void> {
+    await page.getByRole('region', { name: 'Scene' }).locator('fieldset input').first().check();
+    await button('Answer').click();
+    await button('Answer').waitFor({ state: 'detached' });
+  }
+
   for (const reducedMotion of [false, true]) {
     it(`shows the request, then its loss, then the text about it${reducedMotion ? ', with reduced motion' : ''}`, async () => {
       const panel = await panels.showScene(LOST_REQUEST, { ...BESIDE_A_LESSON, reducedMotion });
@@ -56,6 +62,7 @@ describe('a scene for a newcomer', () => {
     const panel = await panels.showScene(LOST_REQUEST, BESIDE_A_LESSON, { cards: ['operations', 'notes'] });
     await skipTo(panel, 'No answer.');
     await skipTo(panel, 'What did c3 read?');
+    await answer(panel);
     const cards = ['.operations', '.group-note', '.chart', '.verdict', '.violation', '.element-table'];
     const shown = () => panel.page.evaluate((all) => all.filter((card) => document.querySelector(card)), cards);
     assert.deepEqual(await shown(), cards.slice(0, 2));
@@ -77,8 +84,18 @@ describe('a scene for a newcomer', () => {
       await panel.until(async () => (await panel.step()) > before, 'the next moment');
       const text = await panel.page.locator('.scene-text').first().innerText();
       assert.ok((await heard()).includes(text), text);
+      if (await panel.button('Answer').isVisible()) await answer(panel);
     }
     assert.match(await heard(), /\w in step \d+\. /);
+  });
+
+  it('keeps a violation from giving away the answer to an open question', async () => {
+    const panel = await showScene(LOST_REQUEST);
+    await skipTo(panel, 'No answer.');
+    await skipTo(panel, 'What did c3 read?');
+    assert.equal(await panel.region('Violation').count(), 0);
+    await answer(panel);
+    await panel.region('Violation').waitFor();
   });
 
   it('says so if its buttons couldn’t be loaded, and still takes an answer', async () => {
