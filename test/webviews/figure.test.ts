@@ -42,6 +42,11 @@ describe('a figure in a lesson', () => {
     assert.equal(await figure.locator('[data-node]').count(), 4, 'three servers and a client');
   });
 
+  it('doesn’t come between a colon and what it introduces', async () => {
+    const { page } = await show({ text: 'Watch [a vote](simulation:vote), which takes:\n\n- a timeout\n\nThe end.' });
+    await page.locator('p:has-text("which takes") + ul + div > .figure').waitFor();
+  });
+
   it('keeps the text in place while it loads, steps and is shown as text', async () => {
     const scene = Promise.withResolvers<void>();
     const { page, button, says } = await show({ ready: scene.promise });

@@ -149,7 +149,10 @@ function drawFigures(
 /** Renders something after the paragraph, list or table that contains the place. */
 function drawAfter(content: Element, place: Element, child: ComponentChild): Remove {
   const holder = document.createElement('div');
-  [...content.children].find((block) => block.contains(place))?.after(holder);
+  const block = [...content.children].find((each) => each.contains(place));
+  // A paragraph that ends with a colon stays with the code or list that it introduces.
+  const introduced = block?.textContent.trimEnd().endsWith(':') ? block.nextElementSibling : null;
+  (introduced ?? block)?.after(holder);
   render(child, holder);
   return () => {
     render(null, holder);
