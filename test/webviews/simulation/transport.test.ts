@@ -20,7 +20,7 @@ describe('the simulation panel: moving through time', () => {
   it('steps forward, and steps back to exactly the same state', async () => {
     const panel = await showLeader();
     const shown = () =>
-      Promise.all([panel.asText(), panel.page.locator('.stage svg').innerHTML(), panel.now.innerText()]);
+      Promise.all([panel.asText(), panel.page.locator('.stage-picture').innerHTML(), panel.now.innerText()]);
     await panel.stepBy(3);
     await panel.page.mouse.move(0, 0);
     const before = await shown();
