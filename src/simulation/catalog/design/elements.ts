@@ -71,7 +71,7 @@ function seriesOfUsers(design: Design, simulator: Simulator<DesignMessage>, scal
     ),
     perSecond(
       seconds,
-      { chart, name: 'Made', meaning: 'Requests that users made.', unit: 'per second' },
+      { chart, name: 'Sent', meaning: 'Requests that users sent.', unit: 'per second' },
       ({ made }) => made,
     ),
     perSecond(
@@ -94,7 +94,7 @@ function seriesOfBoxes({ parts }: Plan, simulator: Simulator<DesignMessage>): Se
   const charts = Math.ceil(workers.length / LINES_IN_CHART);
   const busy = workers.map(({ node, box }, place) => {
     const page = Math.floor((place * charts) / workers.length);
-    const chart = page === 0 ? 'Busy' : `Busy (${page + 1})`;
+    const chart = page === 0 ? 'Utilization' : `Utilization (${page + 1})`;
     const meaning = `The share of the workers of ${box.id} that are in use.`;
     return perSecond(
       secondsOf(simulator, node),

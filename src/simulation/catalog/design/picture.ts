@@ -33,7 +33,7 @@ export function pictureOf(text: string, plan: Plan) {
   });
 }
 
-function stateOf({ settings }: Part, { life, disk, status }: Node<unknown>, now: Micros): BoxState {
+export function stateOf({ settings }: Part, { life, disk, status }: Node<unknown>, now: Micros): BoxState {
   if (status !== 'up') return { second: undefined, fault: status === 'crashed' ? 'down' : 'paused' };
   const latest = measuredOn(disk)?.latest;
   const [lost, slowdown] = [lostBy(life), slowdownOf(life)];

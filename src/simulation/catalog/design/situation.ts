@@ -5,6 +5,7 @@ import type { TraceEvent } from '../../../engine/sim/trace.ts';
 import { duration, percent } from '../../designs/words.ts';
 import type { Narration, RunMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
+import { stateOf } from './picture.ts';
 import { roleOf } from './view.ts';
 
 /** What these timers lead to, such as a timeout, is an event of its own. */
@@ -18,7 +19,7 @@ export function isRoutine({ kind, payload }: TraceEvent): boolean {
 }
 
 /** @param plan with the labels that sentences use */
-export function situationOf(plan: Plan, { simulator: { nodes } }: RunMoment<unknown>): Narration {
+export function situationOf(plan: Plan, { simulator: { nodes, now } }: RunMoment<unknown>): Narration {
   const { parts } = plan;
   const nameOf = (node: number): string => parts[node]!.box.label;
   const measured = parts.flatMap(({ node, behavior }) => {
@@ -32,6 +33,11 @@ export function situationOf(plan: Plan, { simulator: { nodes } }: RunMoment<unkn
   };
   const troubles = [
     ...named(({ life }) => !life, 'down'),
+    ...parts.flatMap((part) => {
+      const node = nodes[part.node]!;
+      const fault = node.life && stateOf(part, node, now).fault;
+      return fault ? `${part.box.label}: ${fault}.` : [];
+    }),
     ...named((node) => roleOf(node) === 'overloaded', 'overloaded'),
   ];
   const [busiest] = measured.toSorted((one, other) => other.second.busy - one.second.busy);

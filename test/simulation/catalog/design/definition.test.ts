@@ -38,6 +38,19 @@ describe('the simulation of a design', () => {
     );
   });
 
+  it('tells of a box that has lost servers or is slow, even if every box has headroom', async () => {
+    const schedule = ['lose 1', 'slow 2x'].map((command) => ({
+      at: SECOND,
+      action: { kind: 'command', node: 1, command },
+    }));
+    const session = await restoreSession(savedDesign(SHOP, { values: { load: 50 }, schedule, at: 3 * SECOND }));
+    const { now } = await session.seek({ time: 3 * SECOND + 500 });
+    assert.deepEqual(
+      now.map(({ explanation }) => explanation),
+      ['API: 1 of 8 down, 2× slower.'],
+    );
+  });
+
   it('shows on the drawing how many servers a box has now, and how many of them are down', async () => {
     const schedule = ['servers 12', 'lose 1'].map((command) => ({
       at: SECOND,
