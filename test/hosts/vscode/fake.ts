@@ -76,6 +76,13 @@ function withFields(...names: readonly string[]) {
   };
 }
 
+function TestRunRequest(
+  this: object,
+  ...[include, exclude, profile, continuous, preserveFocus = true]: unknown[]
+): void {
+  Object.assign(this, { include, exclude, profile, continuous, preserveFocus });
+}
+
 class FileSystemError extends Error {
   readonly code = 'FileNotFound';
 }
@@ -453,7 +460,7 @@ export function createFake(): Fake {
     ProcessExecution: withFields('process', 'args', 'options'),
     TestMessage,
     TestMessageStackFrame: withFields('label', 'uri', 'position'),
-    TestRunRequest: withFields('include', 'exclude', 'profile', 'continuous', 'preserveFocus'),
+    TestRunRequest,
     TestTag: withFields('id'),
     ConfigurationTarget: { Global: 1 },
     TabInputWebview,

@@ -202,7 +202,7 @@ export class ExerciseActions {
     const item = testing.items.itemOf(folder);
     const copy = item && testing.items.copyOf(item);
     if (!item || (copy && !(await isComplete(this.services, copy)))) return;
-    // VS Code then opens the results, as for tests that are started in the editor. The focus stays where it is.
+    // The results then open, as for tests that are started in the editor. The focus stays where it is.
     const preserveFocus = false;
     await testing.run(new vscode.TestRunRequest([item], undefined, undefined, false, preserveFocus));
   }

@@ -44,6 +44,7 @@ export class ExerciseTesting implements Disposable {
   /** Fires when the learner has solved an exercise for the first time. */
   readonly onDidSolve: vscode.Event<FoundExercise>;
   private readonly solved: vscode.EventEmitter<FoundExercise>;
+  private readonly results: ResultsArea;
   private readonly services: TestingServices;
   private readonly disposables = new Disposables();
   private isShown = false;
@@ -58,10 +59,11 @@ export class ExerciseTesting implements Disposable {
     this.solved = this.disposables.add(new vscode.EventEmitter<FoundExercise>());
     this.onDidSolve = this.solved.event;
     this.items = new ExerciseItems(vscode, this.controller);
+    this.results = this.disposables.add(new ResultsArea(vscode));
     this.failingRuns = new FailingRuns({
       ...services,
       marks: this.disposables.add(new CodeMarks(vscode)),
-      results: this.disposables.add(new ResultsArea(vscode)),
+      results: this.results,
     });
     this.status = this.disposables.add(new ResultStatus(vscode));
     this.controller.resolveHandler = (item) => (item ? this.items.resolve(item) : this.discover());
@@ -100,6 +102,7 @@ export class ExerciseTesting implements Disposable {
   /** Runs tests like the Testing view does. Settles when all have ended. */
   run(request: vscode.TestRunRequest, options?: RunOptions): Promise<void> {
     const run = this.controller.createTestRun(request);
+    if (!request.preserveFocus) void this.results.open();
     const { items, failingRuns, status } = this;
     const solved = (found: FoundExercise): void => this.solved.fire(found);
     return runTests({ ...this.services, items, failingRuns, status, solved }, run, request, options);

@@ -1,6 +1,7 @@
 /**
- * Makes room for a failing run: the test results below it say the same, and would cover its picture. VS Code doesn't
- * tell what is shown there. After tests have run, it is their results, until the learner turns to a terminal.
+ * The test results below the editors. They open when tests start, and close for a failing run, whose picture they would
+ * cover. VS Code doesn't tell what is shown there. After tests have run, it is their results, until the learner turns
+ * to a terminal.
  */
 import type { VsCode } from '../host.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
@@ -18,10 +19,18 @@ export class ResultsArea implements Disposable {
     this.disposables.add(window.onDidStartTerminalShellExecution(turnToTerminal));
   }
 
+  /**
+   * Shows the results of tests that have just started, without taking the focus. VS Code does this too, but only once a
+   * new window has been idle, which can take half a minute.
+   */
+  async open(): Promise<void> {
+    if (this.setting() !== 'openOnTestStart') return;
+    await this.vscode.commands.executeCommand('workbench.panel.testResults.view.focus', { preserveFocus: true });
+  }
+
   /** Tests have run, which opens their results. */
   testsRan(): void {
-    const opens = this.vscode.workspace.getConfiguration('testing').get('automaticallyOpenTestResults');
-    if (opens !== 'neverOpen') this.showsResults = true;
+    if (this.setting() !== 'neverOpen') this.showsResults = true;
   }
 
   async close(): Promise<void> {
@@ -30,5 +39,9 @@ export class ResultsArea implements Disposable {
 
   dispose(): void {
     this.disposables.dispose();
+  }
+
+  private setting(): string {
+    return this.vscode.workspace.getConfiguration('testing').get('automaticallyOpenTestResults', 'openOnTestStart');
   }
 }

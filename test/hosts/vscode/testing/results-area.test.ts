@@ -3,6 +3,18 @@ import { ResultsArea } from '../../../../src/hosts/vscode/testing/results-area.t
 import { createFake } from '../fake.ts';
 
 describe('the area below the editors', () => {
+  it('opens without taking the focus, unless the learner has chosen otherwise', async () => {
+    const { vscode, executed, settings } = createFake();
+    const area = new ResultsArea(vscode);
+    await area.open();
+    assert.deepEqual(executed.splice(0), [['workbench.panel.testResults.view.focus', { preserveFocus: true }]]);
+    for (const choice of ['neverOpen', 'openOnTestFailure', 'openExplorerOnTestStart']) {
+      settings.set('testing.automaticallyOpenTestResults', choice);
+      await area.open();
+      assert.deepEqual(executed, [], choice);
+    }
+  });
+
   it('is closed for a failing run only where it shows test results', async () => {
     const { vscode, fire, executed, settings } = createFake();
     const area = new ResultsArea(vscode);
