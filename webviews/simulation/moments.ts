@@ -1,4 +1,5 @@
 /** Finds the learner's position in a scenario's run. */
+import { askedIn } from '../../src/shared/contract/scene-questions.ts';
 import type { Moment, SimulationView } from '../../src/shared/contract/simulation.ts';
 
 export interface Place {
@@ -22,8 +23,7 @@ export function placeIn(view: SimulationView): Place {
 
 /** Whether the moment has a question that the learner hasn't answered. */
 export function hasOpenQuestion(view: SimulationView, moment: number): boolean {
-  const told = momentsOf(view)[moment]?.told ?? [];
-  return told.some(({ kind }, place) => kind === 'ask' && view.notebook.answers[`${moment}.${place}`] === undefined);
+  return askedIn(momentsOf(view), view.notebook).some((asked) => asked.moment === moment && asked.outcome === 'open');
 }
 
 /** The first moment after the cursor, if the current branch reaches it. */

@@ -3,7 +3,8 @@
  * scenario claims.
  */
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { Moment, SceneView, Told } from '../../src/shared/contract/simulation.ts';
+import { answerKey, askedIn, type SceneQuestion } from '../../src/shared/contract/scene-questions.ts';
+import type { Moment, Notebook, SceneView, Told } from '../../src/shared/contract/simulation.ts';
 import { Button } from '../kit/button.tsx';
 import { submitOnEnter } from '../kit/enter.ts';
 import { answerOrder } from './answer-order.ts';
@@ -13,8 +14,6 @@ import { hasOpenQuestion, momentsOf, placeIn } from './moments.ts';
 import { NextInCourse } from './next-in-course.tsx';
 import { formatMoment } from './time.ts';
 import { Back, Next } from './turns.tsx';
-
-type Question = Extract<Told, { readonly kind: 'ask' }>;
 
 export function Scene({ model }: { readonly model: SimulationModel }) {
   const next = useRef<HTMLButtonElement>(null);
@@ -48,10 +47,10 @@ export function Scene({ model }: { readonly model: SimulationModel }) {
         {moment?.told.map((told, place) =>
           isTraveling && told.kind === 'ask' ? null : (
             <Telling
-              key={`${at}.${place}`}
+              key={answerKey(at, place)}
               model={model}
               told={told}
-              id={`${at}.${place}`}
+              id={answerKey(at, place)}
               onAnswer={() => next.current?.focus()}
             />
           ),
@@ -64,7 +63,7 @@ export function Scene({ model }: { readonly model: SimulationModel }) {
       {/* The claims could give away the answer to the last question. */}
       {at === moments.length - 1 && !isOpen[at] ? (
         <>
-          <Ending scene={scene} score={scoreOf(moments, view.notebook.answers)} />
+          <Ending scene={scene} score={scoreOf(moments, view.notebook)} />
           {skipped < 0 ? (
             <NextInCourse model={model} isPrimary={!hasLeft} />
           ) : (
@@ -149,7 +148,7 @@ function Telling({ told, ...around }: TellingProps<Told>) {
 }
 
 /** One answer, or several if several are right. After the answer, the choice stays visible with feedback. */
-function Asked({ model, told: question, id, onAnswer }: TellingProps<Question>) {
+function Asked({ model, told: question, id, onAnswer }: TellingProps<SceneQuestion>) {
   const given = model.view.value.notebook.answers[id];
   const [draft, setDraft] = useState<readonly number[]>([]);
   const group = useId();
@@ -257,18 +256,12 @@ interface Score {
   readonly right: number;
 }
 
-function scoreOf(moments: readonly Moment[], answers: Readonly<Record<string, readonly number[]>>): Score {
-  const questions = moments.flatMap(({ told }, at) =>
-    told.flatMap((each, place) => (each.kind === 'ask' ? [{ question: each, given: answers[`${at}.${place}`] }] : [])),
-  );
-  const right = questions.filter(
-    ({ question, given }) =>
-      given !== undefined && question.answers.every(({ isRight }, place) => given.includes(place) === isRight),
-  );
+function scoreOf(moments: readonly Moment[], notebook: Notebook): Score {
+  const outcomes = askedIn(moments, notebook).map(({ outcome }) => outcome);
   return {
-    asked: questions.length,
-    answered: questions.filter(({ given }) => given !== undefined).length,
-    right: right.length,
+    asked: outcomes.length,
+    answered: outcomes.filter((outcome) => outcome !== 'open').length,
+    right: outcomes.filter((outcome) => outcome === 'right').length,
   };
 }
 

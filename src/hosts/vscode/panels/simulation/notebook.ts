@@ -1,4 +1,5 @@
 /** The learner's answers, predictions and bookmarks in a simulation panel. */
+import { askedIn } from '../../../../shared/contract/scene-questions.ts';
 import type { Notebook, PredictionView, SceneView, SimulationView } from '../../../../shared/contract/simulation.ts';
 import type { MissedPrediction } from '../../course/missed-predictions.ts';
 import type { SimulationSubject } from './subject.ts';
@@ -26,17 +27,15 @@ export function newlyMissed(
   scene: SceneView | null,
   prediction: PredictionView | null,
 ): Foreseen[] {
-  const inScene = (scene?.moments ?? []).flatMap(({ told }, at) =>
-    told.flatMap((each, place) => {
-      const given = after.answers[`${at}.${place}`];
-      if (each.kind !== 'ask' || given === undefined || before.answers[`${at}.${place}`] !== undefined) return [];
-      const { question, answers, explanation } = each;
-      const isRight = answers.every((answer, position) => answer.isRight === given.includes(position));
-      return isRight
-        ? []
-        : [{ question, options: answers.map((answer) => ({ text: answer.text, right: answer.isRight })), explanation }];
-    }),
-  );
+  const moments = scene?.moments ?? [];
+  const earlier = askedIn(moments, before);
+  const inScene = askedIn(moments, after)
+    .filter(({ outcome }, position) => outcome === 'wrong' && earlier[position]?.outcome === 'open')
+    .map(({ question: { question, answers, explanation } }) => ({
+      question,
+      options: answers.map(({ text, isRight }) => ({ text, right: isRight })),
+      explanation,
+    }));
   const isMissed = Object.entries(after.predictions).some(
     ([id, isRight]) => !isRight && before.predictions[id] === undefined,
   );
@@ -57,7 +56,5 @@ export function isAtEnd({ scene, cursor, notebook }: SimulationView): boolean {
   const moments = scene?.moments ?? [];
   const last = moments.at(-1);
   if (!last || cursor.step < last.step || cursor.time < last.time) return false;
-  return moments.every(({ told }, at) =>
-    told.every(({ kind }, place) => kind !== 'ask' || notebook.answers[`${at}.${place}`] !== undefined),
-  );
+  return askedIn(moments, notebook).every(({ outcome }) => outcome !== 'open');
 }

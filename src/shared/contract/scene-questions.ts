@@ -1,0 +1,28 @@
+/** A scene's questions with the learner's answers. The panel and the extension have to agree on both. */
+import type { Moment, Notebook, Told } from './simulation.ts';
+
+export type SceneQuestion = Extract<Told, { readonly kind: 'ask' }>;
+
+interface Asked {
+  readonly moment: number;
+  readonly question: SceneQuestion;
+  readonly outcome: 'open' | 'right' | 'wrong';
+}
+
+/** The key of an answer in the notebook. @param place of the question within its moment */
+export function answerKey(moment: number, place: number): string {
+  return `${moment}.${place}`;
+}
+
+/** In the order of the run. */
+export function askedIn(moments: readonly Moment[], { answers }: Notebook): readonly Asked[] {
+  return moments.flatMap(({ told }, moment) =>
+    told.flatMap((question, place): Asked[] => {
+      if (question.kind !== 'ask') return [];
+      const given = answers[answerKey(moment, place)];
+      if (given === undefined) return [{ moment, question, outcome: 'open' }];
+      const isRight = question.answers.every((answer, position) => answer.isRight === given.includes(position));
+      return [{ moment, question, outcome: isRight ? 'right' : 'wrong' }];
+    }),
+  );
+}
