@@ -31,13 +31,13 @@ export function situationOf(plan: Plan, { simulator: { nodes, now } }: RunMoment
     const names = nodes.filter(has).map(({ id }) => nameOf(id));
     return names.length > 0 ? [`${inWords(names, 'and')} ${names.length > 1 ? 'are' : 'is'} ${state}.`] : [];
   };
+  const faults = parts.map((part) => {
+    const node = nodes[part.node]!;
+    return node.life ? stateOf(part, node, now).fault : 'down';
+  });
   const troubles = [
-    ...named(({ life }) => !life, 'down'),
-    ...parts.flatMap((part) => {
-      const node = nodes[part.node]!;
-      const fault = node.life && stateOf(part, node, now).fault;
-      return fault ? `${part.box.label}: ${fault}.` : [];
-    }),
+    ...named(({ id }) => faults[id] === 'down', 'down'),
+    ...faults.flatMap((fault, node) => (fault && fault !== 'down' ? `${nameOf(node)}: ${fault}.` : [])),
     ...named((node) => roleOf(node) === 'overloaded', 'overloaded'),
   ];
   const [busiest] = measured.toSorted((one, other) => other.second.busy - one.second.busy);

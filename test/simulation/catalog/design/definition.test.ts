@@ -51,6 +51,13 @@ describe('the simulation of a design', () => {
     );
   });
 
+  it('says that a box is down once it has lost all its servers', async () => {
+    const schedule = [{ at: SECOND, action: { kind: 'command', node: 1, command: 'lose 8' } }];
+    const session = await restoreSession(savedDesign(SHOP, { values: { load: 50 }, schedule, at: 3 * SECOND }));
+    const { now } = await session.seek({ time: 3 * SECOND + 500 });
+    assert.match(now[0].explanation, /^API is down\./);
+  });
+
   it('shows on the drawing how many servers a box has now, and how many of them are down', async () => {
     const schedule = ['servers 12', 'lose 1'].map((command) => ({
       at: SECOND,
