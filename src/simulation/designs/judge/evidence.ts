@@ -3,6 +3,8 @@ import { periodIn } from './periods.ts';
 import type { Responsibility } from '../../../shared/contract/conditions.ts';
 import type { Drawing, DrawnBox } from './drawing.ts';
 import { affirms, denies, type Clauses } from './mentions.ts';
+import type { Walk } from './paths.ts';
+import { isNeverAwaited, writeBehindCache } from './write-behind.ts';
 
 export type Evidence =
   /** Each of these may be the one, and the clearest come first. */
@@ -11,11 +13,21 @@ export type Evidence =
   | { readonly says: 'missing'; readonly against?: DrawnBox | undefined }
   | { readonly says: 'unclear' };
 
-/** @param busy the boxes that are known to have another responsibility */
-export function evidenceFor(duty: Responsibility, drawing: Drawing, busy: ReadonlySet<string>): Evidence {
+/**
+ * @param walks of the responsibility's operations
+ * @param busy the boxes that are known to have another responsibility
+ */
+export function evidenceFor(
+  duty: Responsibility,
+  drawing: Drawing,
+  walks: readonly Walk[],
+  busy: ReadonlySet<string>,
+): Evidence {
   const boxes = [...drawing.boxes.values()];
   const named = namedBoxes(duty, drawing);
-  const evident = boxes.filter(({ role }) => duty.evident.includes(role));
+  // A "likes queue" is no evidence that posts are queued.
+  const isForOthers = (box: DrawnBox): boolean => walks.length > 0 && walks.every((walk) => walk.isForeign(box));
+  const evident = boxes.filter((box) => duty.evident.includes(box.role) && !isForOthers(box));
   const regions = duty.regions === undefined ? 0 : regionsIn(boxes);
   const spread = regions >= (duty.regions ?? Infinity) ? boxes.filter(({ role }) => role === 'server') : [];
   const takers = [named.labeled, named.called, evident, spread].find((some) => some.length > 0) ?? [];
@@ -37,8 +49,13 @@ export function evidenceFor(duty: Responsibility, drawing: Drawing, busy: Readon
     return late.every(Boolean) ? { says: 'missing', against: late[0] } : { says: 'unclear' };
   }
   if (takers.length > 0) {
+    const isDurable = duty.evident.includes('database');
+    const cache = isDurable ? writeBehindCache(takers, drawing) : undefined;
+    if (cache) return { says: 'missing', against: cache };
     const hasRival = named.labeled.length === 0 && boxes.some((box) => isRival(box, duty, drawing));
-    return hasRival || isNeverAwaited(duty, takers, drawing) ? { says: 'unclear' } : { says: 'taken', boxes: takers };
+    return hasRival || (isDurable && isNeverAwaited(takers, drawing))
+      ? { says: 'unclear' }
+      : { says: 'taken', boxes: takers };
   }
   if (duty.crux) return { says: 'missing' };
   if (duty.regions !== undefined) return { says: regions === 0 ? 'unclear' : 'missing' };
@@ -83,13 +100,6 @@ function isRival(box: DrawnBox, duty: Responsibility, drawing: Drawing): boolean
   if (box.role !== 'cache' || canTake(duty, box) || duty.evident.length === 0) return false;
   const text = allSaidAbout(box, drawing);
   return affirms(text, duty.words) && !affirms(text, ['cach', 'memcache', 'hot', 'miss', 'ttl', 'lock']);
-}
-
-/** A write that is confirmed before it has reached a store or a queue is lost in a crash. */
-function isNeverAwaited(duty: Responsibility, stores: readonly DrawnBox[], { boxes, arrows }: Drawing): boolean {
-  if (!duty.evident.includes('database') || [...boxes.values()].some(({ role }) => role === 'queue')) return false;
-  const incoming = arrows.filter(({ to }) => stores.some(({ id }) => id === to));
-  return incoming.length > 0 && incoming.every(({ waits }) => !waits);
 }
 
 /** The box with a longer period: this one, or one on every or on some way to it. */

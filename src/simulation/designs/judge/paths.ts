@@ -40,6 +40,11 @@ export class Walk {
     return this.reached.get(id)?.cost ?? Infinity;
   }
 
+  /** Whether the box's label names another operation, and not this one. */
+  isForeign({ words }: DrawnBox): boolean {
+    return this.costBy(words) === COSTS.foreign;
+  }
+
   /** The boxes on the way to these, with their twins and the caches beside them, in the order of the walk. */
   pathTo(goals: readonly DrawnBox[]): readonly string[] {
     const path = new Set<string>();

@@ -51,19 +51,19 @@ export function assign(
     if (chosen) return { ...settled(chosen, 'candidate'), isCertain: true };
     if (answer === NOTHING) return { ...settled(undefined, 'candidate'), isCertain: true, gap: gapOf(duty, 'reading') };
 
-    const evidence = evidenceFor(duty, drawing, busy);
+    const own = duty.operations.flatMap((name) => walks.get(name) ?? []);
+    const evidence = evidenceFor(duty, drawing, own, busy);
     if (evidence.says === 'unclear') return { duty, question: asked, isCertain: false };
     if (evidence.says === 'missing')
       return { ...settled(undefined, 'drawing'), isCertain: true, gap: gapOf(duty, 'drawing', evidence.against) };
-    const box = likeliest(duty, evidence.boxes, walks);
+    const box = likeliest(duty, evidence.boxes, own[0]);
     const isCertain = evidence.boxes.every((other) => other === box || areTwins(box, other));
     return { ...settled(box, 'drawing'), isCertain };
   });
 }
 
 /** A request does its work at the first box of the usual kind. Those that only pass it on come last. */
-function likeliest(duty: Responsibility, boxes: readonly DrawnBox[], walks: ReadonlyMap<string, Walk>): DrawnBox {
-  const [walk] = duty.operations.flatMap((name) => walks.get(name) ?? []);
+function likeliest(duty: Responsibility, boxes: readonly DrawnBox[], walk: Walk | undefined): DrawnBox {
   const rankOf = ({ role, kind, words }: DrawnBox): number => {
     if (role === 'client' || kind === undefined || (role === 'gateway' && !affirms(words, duty.words))) return 2;
     return duty.by?.includes(role) === false ? 1 : 0;

@@ -120,6 +120,40 @@ describe('judging a drawing', () => {
       assert.deepEqual(openIn(judge('users[Users] --> api[API] -.-> db[(PostgreSQL)]')), ['keep']);
     });
 
+    it('asks if the only box of the right kind is named for another operation', () => {
+      const responsibilities = [
+        duty('buffer', 'buffers the orders', { operations: ['order'], by: ['queue'], evident: ['queue'] }),
+      ];
+      const withQueue = (name) =>
+        judge(`${PLAIN}\napi --> queue[${name} queue] --> worker[Worker]`, { responsibilities });
+      assert.deepEqual(openIn(withQueue('Browse')), ['buffer']);
+      assert.equal(withQueue('Job').outcome, 'sound');
+    });
+
+    describe('with a cache that is copied to the store now and then', () => {
+      const WRITTEN = 'users[Users] --> api[API] -->|write| cache[(Redis)]';
+      const READ = 'api -->|on a miss| db[(PostgreSQL)]';
+      const COPIES = {
+        directly: 'cache -->|every 30 s| db',
+        'by a job that polls it': 'job[Hourly job] --> cache\njob --> db',
+        'by a worker behind it': 'cache -->|every minute| job[Worker] --> db',
+      };
+
+      for (const [how, copy] of Object.entries(COPIES))
+        it(`finds that confirmed writes can be lost, if it is copied ${how}`, () => {
+          assert.deepEqual(flawsIn(judge(`${WRITTEN}\n${READ}\n${copy}`)), ['gap keep']);
+        });
+
+      for (const [unless, lines] of Object.entries({
+        'requests write to the store, too': `${WRITTEN}\napi --> db[(PostgreSQL)]`,
+        'a log has the writes': `${WRITTEN}\n${READ}\napi --> log[Kafka] --> worker[Consumer] --> db`,
+        'the cache only counts': `users[Users] --> api[API] -->|count views| cache[(Redis)]\n${READ}`,
+      }))
+        it(`finds nothing if ${unless}`, () => {
+          assert.deepEqual(flawsIn(judge(`${lines}\n${COPIES.directly}`)), []);
+        });
+    });
+
     it('derives them from the goals if an older pack lists none', () => {
       const older = { responsibilities: undefined };
       assert.equal(judge(PLAIN, older).outcome, 'sound');
