@@ -1,7 +1,7 @@
 /** What a drawing itself says about who takes a responsibility. */
 import { periodIn } from './periods.ts';
 import type { Responsibility } from '../../../shared/contract/conditions.ts';
-import type { Drawing, DrawnBox } from './drawing.ts';
+import { holdsData, type Drawing, type DrawnArrow, type DrawnBox } from './drawing.ts';
 import { affirms, denies, type Clauses } from './mentions.ts';
 import type { Walk } from './paths.ts';
 import { isNeverAwaited, writeBehindCache } from './write-behind.ts';
@@ -57,7 +57,8 @@ export function evidenceFor(
       ? { says: 'unclear' }
       : { says: 'taken', boxes: takers };
   }
-  if (duty.crux) return { says: 'missing' };
+  // "Editor with a CRDT" may only be a client's name, but it is reason enough to ask.
+  if (duty.crux) return { says: boxes.some(({ words }) => affirms(words, duty.words)) ? 'unclear' : 'missing' };
   if (duty.regions !== undefined) return { says: regions === 0 ? 'unclear' : 'missing' };
   const isSpare = (box: DrawnBox): boolean => (duty.by?.includes(box.role) ?? true) && !busy.has(box.id);
   // We may have the kind of a box wrong, except that a cache is no durable store.
@@ -84,7 +85,7 @@ function namedBoxes(duty: Responsibility, drawing: Drawing) {
   const byLabel = boxes.filter((box) => affirms(ownWords(box), duty.words));
   const arrows = drawing.arrows.filter(({ words }) => affirms(words, duty.words));
   const byArrow = arrows.flatMap(({ to }) => behindGateways(to, drawing));
-  const callers = [...byLabel, ...byArrow].filter(({ role }) => role === 'server');
+  const callers = byLabel.filter(({ role }) => role === 'server');
   return {
     labeled: [...new Set([...able(byLabel), ...able(byArrow)])],
     called: able([
@@ -112,12 +113,21 @@ function delayBefore(
 ): DrawnBox | undefined {
   if (periodIn(box.words) > seconds) return box;
   passed.add(box);
-  const delays = drawing.arrows
-    .filter(({ from, to }) => to === box.id && !passed.has(drawing.boxes.get(from)!))
+  const delays = inputsOf(box, drawing)
+    .filter(({ from }) => !passed.has(drawing.boxes.get(from)!))
     .map(({ from, words }) =>
       periodIn(words) > seconds ? box : delayBefore(drawing.boxes.get(from)!, seconds, ways, drawing, passed),
     );
   return delays[ways](Boolean) ? delays.find(Boolean) : undefined;
+}
+
+/** The arrows into a box. If it has none, it polls the stores that it points at, so those arrows are turned around. */
+function inputsOf({ id, role }: DrawnBox, { boxes, arrows }: Drawing): readonly DrawnArrow[] {
+  const incoming = arrows.filter(({ to }) => to === id);
+  if (incoming.length > 0 || role !== 'server') return incoming;
+  return arrows
+    .filter(({ from, to }) => from === id && holdsData(boxes.get(to)!.role))
+    .map((arrow) => ({ ...arrow, from: arrow.to, to: id }));
 }
 
 function calledBy(id: string, { boxes, arrows }: Drawing): readonly DrawnBox[] {

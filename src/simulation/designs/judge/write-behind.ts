@@ -19,8 +19,10 @@ export function writeBehindCache(stores: readonly DrawnBox[], drawing: Drawing):
   const writes = arrowsInto(stores, drawing).filter((arrow) => !isRead(arrow));
   const isLogged = boxes.some((box) => box.role === 'queue' && !mayBeCache(box));
   if (isLogged || writes.some(({ from, waits }) => waits && serving.has(from))) return undefined;
+  // Beside a store that requests reach, a cache may only hold counters, and "on a miss" may stand for writes, too.
+  const isReached = arrowsInto(stores, drawing).some(({ from }) => serving.has(from));
   const takesWrites = (cache: DrawnBox): boolean =>
-    arrowsInto([cache], drawing).some(({ from, words }) => serving.has(from) && affirms(words, WRITES));
+    arrowsInto([cache], drawing).some(({ from, words }) => serving.has(from) && (!isReached || affirms(words, WRITES)));
   return boxes.find(
     (box) => mayBeCache(box) && takesWrites(box) && writes.some((write) => isPeriodicCopy(box, write, drawing)),
   );

@@ -69,6 +69,11 @@ describe('judging a drawing', () => {
       assert.equal(judge(PLAIN, { ...crux, answers: { once: 'api' } }).outcome, 'sound');
     });
 
+    it("asks about the crux if only a client's name has a trace of it", () => {
+      const crux = { responsibilities: [{ ...ONCE, crux: true }] };
+      assert.deepEqual(openIn(judge(PLAIN.replace('Users', 'Mobile app with an idempotency key'), crux)), ['once']);
+    });
+
     it("follows the candidate's answer either way", () => {
       assert.equal(judge(PLAIN, { ...twice, answers: { once: 'db' } }).outcome, 'sound');
       assert.deepEqual(flawsIn(judge(PLAIN, { ...twice, answers: { once: 'no box' } })), ['gap once']);
@@ -116,6 +121,26 @@ describe('judging a drawing', () => {
       assert.equal(withJob('every 10 min').outcome, 'sound');
     });
 
+    it('finds a gap if the box polls a store that is filled too rarely', () => {
+      const responsibilities = [duty('alarm', 'raises alarms', { by: ['server'], words: ['alarm'], within: 60 })];
+      const withJob = (period) =>
+        judge(`${PLAIN}\ndb --> job[Rollup job, ${period}] --> totals[(MySQL)]\nalarms[Alarm service] --> totals`, {
+          responsibilities,
+        });
+      assert.deepEqual(flawsIn(withJob('hourly')), ['gap alarm']);
+      assert.equal(withJob('every 10 s').outcome, 'sound');
+    });
+
+    it("doesn't credit a box with what an arrow says two steps before it", () => {
+      const responsibilities = [duty('urgent', 'lets urgent work go first', { by: ['queue'], words: ['urgent'] })];
+      const judged = (before, at) =>
+        judge(`users[Users] -->|${before}| api[API] -->|${at}| queue[SQS] --> worker[Worker] --> db[(PostgreSQL)]`, {
+          responsibilities,
+        });
+      assert.deepEqual(openIn(judged('urgent and bulk', 'enqueue')), ['urgent']);
+      assert.deepEqual(openIn(judged('requests', 'urgent')), []);
+    });
+
     it('asks about a store that nobody waits for', () => {
       assert.deepEqual(openIn(judge('users[Users] --> api[API] -.-> db[(PostgreSQL)]')), ['keep']);
     });
@@ -143,6 +168,11 @@ describe('judging a drawing', () => {
         it(`finds that confirmed writes can be lost, if it is copied ${how}`, () => {
           assert.deepEqual(flawsIn(judge(`${WRITTEN}\n${READ}\n${copy}`)), ['gap keep']);
         });
+
+      it('finds it without any label if no request reaches the store', () => {
+        const lines = 'users[Users] --> api[API] --> cache[(Redis)] -->|hourly snapshot| db[(PostgreSQL)]';
+        assert.deepEqual(flawsIn(judge(lines)), ['gap keep']);
+      });
 
       for (const [unless, lines] of Object.entries({
         'requests write to the store, too': `${WRITTEN}\napi --> db[(PostgreSQL)]`,
