@@ -77,6 +77,20 @@ describe('the question panel', () => {
     await says('Question 2 of 5.');
   });
 
+  it('keeps the way on in sight below feedback that is longer than the window', async () => {
+    const { page, button, says } = await show(0);
+    await page.setViewportSize({ width: 600, height: 480 });
+    await page.getByRole('radio', { name: 'votedFor' }).check();
+    await page.keyboard.press('Enter');
+    await says('Correct.');
+    await page.evaluate('scrollTo(0, 0)');
+    const next = await button('Next question').boundingBox();
+    assert.ok(next.y + next.height <= 480, `"Next question" is at ${next.y}.`);
+    await tabTo(button('Try again'));
+    const [retry, bar] = [await button('Try again').boundingBox(), await button('Next question').boundingBox()];
+    assert.ok(retry.y + retry.height <= bar.y, 'The focused button is behind the bar.');
+  });
+
   it('submits a choice with Enter', async () => {
     const { page, says } = await show(0);
     await page.getByRole('radio', { name: 'votedFor' }).check();

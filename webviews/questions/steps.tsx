@@ -31,7 +31,10 @@ export function Steps({ panel, question, moves: { show, settle } }: StepsProps) 
   })();
 
   return (
-    <nav class="question-steps" aria-label="Next and previous question">
+    <nav
+      class={feedback === null ? 'question-steps' : 'question-steps question-steps-pinned'}
+      aria-label="Next and previous question"
+    >
       <Button appearance="secondary" disabled={current === 0} onClick={() => void show(current - 1)}>
         Previous question
       </Button>
