@@ -34,7 +34,8 @@ function placeOfNote(note: string, { name, x, y, width, height }: Frame, { place
   const length = note.length * LETTER_WIDTH;
   if (note === '' || length > width - 16) return null;
   const edge = radius + ARC;
-  const bottom = y + height - 8;
+  // Low enough to stay clear of a caption's second line.
+  const bottom = y + height - 4;
   const isCovered = places.some(
     (node) => node.x - edge < x + 8 + length && node.x + edge > x && node.y < bottom && node.y + edge > bottom - 10,
   );
