@@ -31,10 +31,7 @@ export function Steps({ panel, question, moves: { show, settle } }: StepsProps) 
   })();
 
   return (
-    <nav
-      class={feedback === null ? 'question-steps' : 'question-steps question-steps-pinned'}
-      aria-label="Next and previous question"
-    >
+    <nav class="question-steps question-onward" aria-label="Next and previous question">
       <Button appearance="secondary" disabled={current === 0} onClick={() => void show(current - 1)}>
         Previous question
       </Button>
