@@ -8,6 +8,8 @@ export const ZOOM = { least: 0.1, most: 2.5, step: 1.25 };
 const MARGIN = 10;
 /** The zoom buttons, in the bottom left corner. */
 const BUTTONS = { width: 116, height: 34 };
+/** How far a badge such as "14k queued" sticks out of its box during a run. */
+const BADGE = 16;
 
 type Flow = Pick<ReactFlowInstance, 'getViewport' | 'setViewport' | 'screenToFlowPosition' | 'flowToScreenPosition'>;
 
@@ -34,8 +36,8 @@ export function createView(scene: Scene) {
     const shown = around(center, { width: width / zoom, height: height / zoom });
     const [across, up] = [BUTTONS.width / zoom, BUTTONS.height / zoom];
     const buttons = { x: shown.x, y: shown.y + shown.height - up, width: across, height: up };
-    const isCovered = [...scene.settled.peek().values()].some((rect) => overlap(rect, buttons) > 0);
-    if (isCovered && below === 0) fitAbove(BUTTONS.height - MARGIN);
+    const isCovered = [...scene.settled.peek().values()].some((rect) => overlap(grown(rect, BADGE), buttons) > 0);
+    if (isCovered && below === 0) fitAbove(BUTTONS.height);
     else lookAt(center, zoom);
   };
   const fit = (): void => {

@@ -32,7 +32,9 @@ export function Charts({ series, now }: ChartsProps) {
 
 function Chart({ name, series, now }: ChartsProps & { readonly name: string }) {
   const { from, to, top, limits } = extentOf(series, now);
-  const [times, values] = [timeAxis(from, to), valueAxis(top, series[0]!.unit)];
+  // A chart that has only just begun would span a fraction of a millisecond.
+  const begin = to - from < to / 100 ? 0 : from;
+  const [times, values] = [timeAxis(begin, to), valueAxis(top, series[0]!.unit)];
   const x = (time: number): string => (WIDTH * times.place(time)).toFixed(1);
   const y = (value: number): string => (HEIGHT - HEIGHT * values.place(value)).toFixed(1);
   return (

@@ -33,7 +33,7 @@ export function freeRooms(layout: Placed, edge: number): readonly CaptionRoom[] 
         top < other.y + edge && other.y - edge < bottom ? apart - edge : Infinity,
       ];
     });
-    const halfWidth = Math.min(WIDEST, x, width - x, ...limits);
+    const halfWidth = Math.min(WIDEST, x - BETWEEN, width - x - BETWEEN, ...limits);
     return { halfWidth: Math.max(least.halfWidth, halfWidth), height: heights[node]! };
   });
 }
