@@ -490,7 +490,7 @@ questions:
           otherwise: Customers can't get their parcels until the connection is back.
           remedy: Store hashes of the valid codes at the site, or use signed codes that the site can verify.
           area: failures
-          words: [offline, local, on device, sqlite, signed code, signed token, hmac, totp, cached code, store and forward]
+          words: [offline, local, on device, on site, sqlite, signed code, signed token, hmac, totp, cached code, store and forward]
           doubts: [online only, always online, thin client]
     design: |
       flowchart LR

@@ -1162,7 +1162,7 @@ questions:
           operations: [send]
           words: [seq, ordered, ordering, fifo, offset, by conversation, per conversation, conversation id, conv id, by chat, chat id, by conv, key + conversation]
           unless: [client clock, device clock, sender timestamp, round robin + partition, random partition]
-          doubts: [client time, device time]
+          doubts: [client timestamp, client time]
     design: |
       flowchart LR
         phones[Phones] --> sockets[Connection server x65] --> chat[Chat service x40]
