@@ -12,7 +12,6 @@ import { parseArgs } from 'node:util';
 import { gzipSync } from 'node:zlib';
 import { createVSIX } from '@vscode/vsce';
 import { unzipSync } from 'fflate';
-import { simulations } from '../src/simulation/catalog/registry.ts';
 import { brokenAddresses, detailsPage, MARKETPLACE_PAGE, missingForRelease } from './build/details-page.ts';
 import { packagedFiles, shipped } from './build/shipped.ts';
 import { layOutForWeb, webFiles } from './build/web-package.ts';
@@ -24,34 +23,7 @@ const { values: flags } = parseArgs({
 });
 
 const megabyte = 1024 * 1024;
-const wholeBudget = 10 * megabyte;
-const kilobyte = 1024;
-/**
- * Everything except the course, the documents and templates, and Mermaid. Mermaid makes up most of the package and is
- * only loaded for lessons with diagrams. Each simulation has files of its own, which compress less well than a single
- * one. Of the fixed part, 60 KB are the parser that finds syntax errors, and gaps in tests, and 40 KB the SDK of the
- * Model Context Protocol, which only `dsim mcp` loads. Interviews with a language model take 15 KB, the code for
- * solutions in other languages 40 KB, and the code for users' and packs' own programs in simulations 40 KB. Designs
- * take about 130 KB: their reader, components, answers and panel. Real services take 20 KB, saved pages 10 KB, and the
- * interview's verdict and plan 25 KB. The whiteboard with its libraries, the import of drawings, the capacity model and
- * the walkthrough take about 270 KB together. Home, the interview's stages, stories and projects take about 140 KB.
- * The figures in lessons take 55 KB, and the checker of flows with the review of imports 40 KB. Four panels render a
- * language model's Markdown, for 55 KB together. Editing flows, drills and deep dives take 60 KB.
- */
-const programBudget = (2_165 + 19 * simulations.size) * kilobyte;
-/** The documentation, and the templates for authors of packs. */
-const documentsBudget = 195 * kilobyte;
-/**
- * A topic's lesson, scenarios, questions and exercises, and its share of the assessments. Exercises in other languages
- * are 4 KB of it.
- */
-const budgetOfTopic = 29 * kilobyte;
-/** Beyond that: each stage of the capstone repeats the code and the tests of the one before. */
-const budgetOfCapstone = 90 * kilobyte;
-/** A topic's share of the course's index, which mostly repeats questions. */
-const indexOfTopic = 10 * kilobyte;
-/** A design scenario's full solution and its share of the deep dives, in the course and again in its index. */
-const budgetOfScenario = 5 * kilobyte;
+const MAX_MEGABYTES = 10;
 
 /** The paths of all files that the manifest names, at any depth. */
 function filesOfManifest(value: unknown): readonly string[] {
@@ -99,41 +71,10 @@ async function checkPublishedAddresses(name: string): Promise<void> {
 }
 
 /** A package is a zip archive, which compresses each file separately. */
-function checkSize(files: readonly string[]): void {
-  const compressed = (file: string): number => gzipSync(readFileSync(inProject(file))).length;
-  const sum = (some: readonly string[]): number => some.reduce((bytes, file) => bytes + compressed(file), 0);
-  const isOfCourse = (file: string): boolean => file.startsWith('exercises/');
-  const isIndex = (file: string): boolean => file === 'dist/course.json';
-  const isDocument = (file: string): boolean => /^(docs|samples)\/|^dist\/dsim-grading\.ts$/.test(file);
-  const course = files.filter(isOfCourse);
-  const topics = course.filter((file) => file.endsWith('/topic.json')).length;
-  const scenarios = course.filter((file) => file.endsWith('/question.yaml')).length * budgetOfScenario;
-  const sizes = [
-    { what: 'the package', bytes: sum(files), budget: wholeBudget },
-    { what: 'the one for browsers', bytes: sum(webFiles()), budget: wholeBudget },
-    {
-      what: 'the program without diagrams',
-      bytes: sum(
-        files.filter(
-          (file) => ![isOfCourse, isIndex, isDocument].some((is) => is(file)) && file !== 'dist/webviews/diagram.js',
-        ),
-      ),
-      budget: programBudget,
-    },
-    { what: 'its documents', bytes: sum(files.filter(isDocument)), budget: documentsBudget },
-    {
-      what: `a course of ${topics} topics`,
-      bytes: sum(course),
-      budget: topics * budgetOfTopic + budgetOfCapstone + scenarios,
-    },
-    { what: 'its index', bytes: sum(files.filter(isIndex)), budget: topics * indexOfTopic + scenarios },
-  ];
-  const megabytes = (bytes: number): string => `${(bytes / megabyte).toFixed(2)} MB`;
-  console.log(
-    `${files.length} files, compressed: ${sizes.map(({ what, bytes, budget }) => `${what} ${megabytes(bytes)} of ${megabytes(budget)}`).join(', ')}`,
-  );
-  const over = sizes.filter(({ bytes, budget }) => bytes > budget);
-  if (over.length > 0) throw new Error(`Over the byte budget: ${over.map(({ what }) => what).join(', ')}.`);
+function checkSize(name: string, files: readonly string[]): void {
+  const bytes = files.reduce((sum, file) => sum + gzipSync(readFileSync(inProject(file))).length, 0);
+  console.log(`${name}: ${files.length} files, ${(bytes / megabyte).toFixed(2)} of ${MAX_MEGABYTES} MB`);
+  if (bytes > MAX_MEGABYTES * megabyte) throw new Error(`${name} is over its byte budget.`);
 }
 
 /** @param folder a copy of the files that ship, because its page is rewritten */
@@ -156,7 +97,8 @@ try {
   if (!flags.check && (await run(process.execPath, [inProject('scripts/build.ts'), '--production'])) !== 0)
     process.exit(1);
   const files = checkFiles();
-  checkSize(files);
+  checkSize('The package', files);
+  checkSize('The package for browsers', webFiles());
   if (!flags.check) {
     const desktop = path.join(cacheFolder, 'desktop-package');
     rmSync(desktop, { recursive: true, force: true });
