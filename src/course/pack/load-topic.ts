@@ -73,11 +73,12 @@ export async function loadTopic(
             ...example,
           })),
         ...scenes
-          .map(({ id: simulationId, ...scene }) => ({
+          .map(({ id: simulationId, puzzle = false, ...scene }) => ({
             kind: 'scene' as const,
             simulationId,
             ...scene,
             file: scenarioFile(folder, simulationId),
+            isPuzzle: puzzle,
           }))
           .filter(({ file: scenario }) => loading.inventory.has(scenario)),
       ],
@@ -171,10 +172,15 @@ function checkExamples(loading: Loading, file: ValidFile<TopicFile>): readonly b
  */
 function checkScenes(loading: Loading, file: ValidFile<TopicFile>, folder: string): void {
   const { examples, scenes } = file.value;
-  const taken = examples.map(({ id }) => id);
-  const place = (index: number): DataPath =>
-    index < taken.length ? ['examples', index, 'id'] : ['scenes', index - taken.length, 'id'];
-  loading.unique(file, 'simulation', [...taken, ...scenes.map(({ id }) => id)], place);
+  const names: { id: string; path: DataPath }[] = [
+    ...examples.map(({ id }, index) => ({ id, path: ['examples', index, 'id'] })),
+    ...scenes.map(({ id }, index) => ({ id, path: ['scenes', index, 'id'] })),
+    ...scenes.flatMap(({ replaces = [] }, index) =>
+      replaces.map((id, place) => ({ id, path: ['scenes', index, 'replaces', place] })),
+    ),
+  ];
+  const ids = names.map(({ id }) => id);
+  loading.unique(file, 'simulation', ids, (index) => names[index]!.path);
   for (const [index, { id }] of scenes.entries()) {
     if (loading.inventory.has(scenarioFile(folder, id))) continue;
     loading.reportAt(

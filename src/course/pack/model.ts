@@ -100,11 +100,13 @@ export interface GuidedSimulation extends Written<TopicFile['examples'][number]>
 }
 
 /** The run of a scenario, with explanations and questions for the learner along the way. */
-export interface SimulationScene extends Written<TopicFile['scenes'][number]> {
+export interface SimulationScene extends Written<TopicFile['scenes'][number], 'puzzle'> {
   readonly kind: 'scene';
   readonly simulationId: string;
   /** The scenario's path in the pack. */
   readonly file: string;
+  /** Whether the learner has a goal to reach, instead of questions to answer. */
+  readonly isPuzzle: boolean;
 }
 
 /** A simulation that a topic offers. */

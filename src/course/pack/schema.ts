@@ -20,7 +20,7 @@ import { list, markdown, relativePath, slug, text, wholeNumber } from './schema-
  * extension and the simulation engine. Raise the last number when packs can contain something new. It must stay below
  * 0.2.0, because everything written for ^0.1.0 has to load forever.
  */
-export const FORMAT_VERSION = '0.1.11';
+export const FORMAT_VERSION = '0.1.12';
 
 const difficulty = v.pipe(
   v.picklist(['beginner', 'intermediate', 'advanced', 'expert']),
@@ -212,6 +212,16 @@ const Scene = v.strictObject({
   title: text('What the learner reads.', 100),
   description: text('What this scene shows.', 1000),
   cards,
+  puzzle: v.exactOptional(
+    v.pipe(v.boolean(), v.description('Whether its scenario has a puzzle: a goal, and moves for the learner.')),
+  ),
+  replaces: v.exactOptional(
+    list(
+      slug('The id of an example or a scene that the topic no longer has.'),
+      'Retired simulations of this topic. Links to them open this scene, and their progress counts for it.',
+      1,
+    ),
+  ),
 });
 
 /** Names with a sentence each. */
