@@ -15,7 +15,7 @@ const ALL_CONTENT = [
   'course/practice/{cards,learners}',
   'engine/protocols/checkpoints',
   'hosts/language-server/{completion,formatting}',
-  'simulation/catalog/{answers,checkpoints,contract,faults,flaws,guide-searches,guides,impossible-commands}',
+  'simulation/catalog/{answers,checkpoints,contract,faults,flaws,guides,impossible-commands,known-searches}',
   'simulation/catalog/{narration,sweeps,kit/predictions,kit/vocabulary}',
   'simulation/designs/judge/drawings',
   'simulation/scenario/{library,print,recorded,reference}',

@@ -11,6 +11,7 @@ import type { PastRound } from './experience/past-rounds.ts';
 import type { VsCode } from './host.ts';
 import type { Unfinished } from './panels/interview/unfinished.ts';
 import type { InterviewSubject, PracticeScope } from './panels/question-sets.ts';
+import type { FreePlay } from './panels/simulation/subject.ts';
 import { assessmentInWords, resultInWords, resumeInWords } from './interview-results.ts';
 import { difficultyInWords } from './tree/items.ts';
 
@@ -58,13 +59,16 @@ export class Choices {
    * Asks for the topic first, because there are too many simulations for a single list. Topics can also be found by the
    * names of their simulations, and the second list then selects what was typed into the first.
    */
-  async simulation(): Promise<ItemRef | undefined> {
+  async simulation(): Promise<ItemRef | FreePlay | undefined> {
     const { l10n } = this.vscode;
-    const first = await this.ask(l10n.t('Choose a topic, or type the name of a simulation'), async () =>
-      (await this.course.catalog()).topics
+    const question = l10n.t('Choose a topic, or type the name of a simulation');
+    const first = await this.ask<TopicRef | 'free-play'>(question, async () => [
+      { label: l10n.t('Free play'), detail: l10n.t('Run any simulation with your own faults'), ref: 'free-play' },
+      ...(await this.course.catalog()).topics
         .filter(({ topic }) => topic.examples.length > 0)
         .map((found) => topicChoice(found, found.topic.examples.map(({ title }) => title).join(' · '))),
-    );
+    ]);
+    if (first?.ref === 'free-play') return this.freePlay();
     const chosen = first && (await this.course.catalog()).topic(first.ref);
     if (!chosen) return undefined;
     const second = await this.ask(
@@ -73,6 +77,14 @@ export class Choices {
       first.typed,
     );
     return second?.ref;
+  }
+
+  private async freePlay(): Promise<FreePlay | undefined> {
+    const chosen = await this.ask(this.vscode.l10n.t('Choose a simulation'), async () => {
+      const { simulations } = await import('../../simulation/catalog/registry.ts');
+      return [...simulations.values()].map(({ type, title }) => ({ label: title, ref: { freePlay: type } }));
+    });
+    return chosen?.ref;
   }
 
   /** @param past earlier interviews, the oldest first */

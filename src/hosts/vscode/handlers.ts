@@ -112,7 +112,10 @@ export function commandHandlers({
   const mark = async (item: MarkableRef | undefined, done: boolean): Promise<void> => {
     const ref = item ?? panels.activeItem();
     if (!ref) return;
-    const { kind, packId, topicId, itemId } = ref;
+    const { kind, packId, topicId } = ref;
+    // A restored panel may name a retired simulation.
+    const successor = kind === 'simulation' ? course.current.simulation(ref)?.simulation : undefined;
+    const itemId = successor?.simulationId ?? ref.itemId;
     await progress.update((before, now) => marked(before, { kind, packId, topicId, itemId }, done, now));
   };
   const authoring = { vscode, extensionUri, course };

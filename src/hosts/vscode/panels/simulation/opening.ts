@@ -56,6 +56,7 @@ type Saved = SavedPanel | undefined;
 export function openSubject(services: Services, subject: SimulationSubject, saved: Saved): Promise<Opened> {
   if ('learner' in subject) return openLearner(services, subject.learner, saved);
   if ('program' in subject) return openProgram(services, subject.program, saved);
+  if ('freePlay' in subject) return openFreePlay(services, subject.freePlay, saved);
   if ('carried' in subject) return openCarried(services, subject.carried, saved);
   if ('run' in subject) return openRun(services, subject.run, saved);
   if ('scenarioFile' in subject) return openScenarioFile(services, subject.scenarioFile, saved);
@@ -69,10 +70,10 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
   const found = (await course.catalog()).simulation(ref);
   if (!found) throw new UserError(vscode.l10n.t('No loaded pack has the simulation "{0}".', ref.itemId));
   const { pack, simulation } = found;
-  const opened =
-    simulation.kind === 'guided'
-      ? await openGuided(services, simulation, saved)
-      : await openScene(services, pack, simulation, saved);
+  let opened: Opened;
+  if (simulation.kind === 'guided') opened = await openGuided(services, simulation, saved);
+  else if (saved?.scene === null) opened = await openRetiredGuide(services, simulation, saved);
+  else opened = await openScene(services, pack, simulation, saved);
   const record = simulationRecord(progress, ref, simulation);
   return {
     ...opened,
@@ -82,6 +83,23 @@ async function openItem(services: Services, ref: ItemRef, saved: Saved): Promise
       onDidChange: progress.onDidChange,
       state: async () => ({ isDone: record.isDone(), next: await next.title() }),
     },
+  };
+}
+
+/** The learner's run in a guide whose place a scene has taken. The scene's texts and cards aren't true of that run. */
+async function openRetiredGuide({ runService }: Services, scene: SimulationScene, saved: SavedPanel): Promise<Opened> {
+  return {
+    setting: { simulationId: scene.simulationId, title: saved.title ?? scene.title, guide: [], scene: null },
+    session: await runService.restore(saved.session),
+  };
+}
+
+async function openFreePlay({ vscode, runService }: Services, type: string, saved: Saved): Promise<Opened> {
+  const { definitionOfType } = await import('../../../../simulation/catalog/definitions.ts');
+  const title = vscode.l10n.t('Free play: {0}', (await definitionOfType(type)).title);
+  return {
+    setting: { simulationId: type, title, guide: [], scene: null },
+    session: await (saved ? runService.restore(saved.session) : runService.begin(type, {})),
   };
 }
 

@@ -22,6 +22,10 @@ export type Found = v.InferOutput<typeof Found>;
 const PlayedScenario = v.object({ title: v.string(), scene: SceneView, session: SavedSession });
 export type PlayedScenario = v.InferOutput<typeof PlayedScenario>;
 
+/** A built-in simulation without a scene, by its type. */
+const FreePlay = v.object({ freePlay: v.string() });
+export type FreePlay = v.InferOutput<typeof FreePlay>;
+
 /** A run from a link. */
 const SharedRun = v.object({ title: v.string(), run: StoredRun });
 export type SharedRun = v.InferOutput<typeof SharedRun>;
@@ -49,6 +53,7 @@ export type SavedPanel = v.InferOutput<typeof SavedPanel>;
  */
 export type SimulationSubject =
   | ItemRef
+  | FreePlay
   | { readonly run: string }
   | { readonly scenarioFile: string }
   | { readonly found: Found }
@@ -60,6 +65,7 @@ export type SimulationSubject =
 
 export const SimulationSubject = v.union([
   v.object({ packId: v.string(), topicId: v.string(), itemId: v.string() }),
+  FreePlay,
   v.object({ run: v.string() }),
   v.object({ scenarioFile: v.string() }),
   v.object({ found: Found }),
