@@ -5,6 +5,7 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import type { Frame } from 'playwright-core';
+import raft from '../../exercises/core/topics/raft/topic.json' with { type: 'json' };
 import type { LeaveOut } from '../../scripts/bench.ts';
 import { chromiumProblem } from '../../scripts/lib/chromium.ts';
 import { openWorkbench, type Workbench } from '../harness/workbench.ts';
@@ -60,7 +61,7 @@ export default async function bench(leaveOut: LeaveOut): Promise<Row[]> {
   }
 }
 
-const RAFT = 'Cold start: the first election';
+const RAFT = raft.scenes[0]!.title;
 const [OPEN, QUESTIONS] = ['Distributed Systems Mastery: Open Simulation', ['Choose a topic', 'Choose a simulation']];
 const openRaft = (workbench: Workbench) => opening(workbench, OPEN, QUESTIONS, RAFT);
 const openBare = (workbench: Workbench) => opening(workbench, 'Bare Webview: Open', ['Choose'], 'Bare');

@@ -10,6 +10,7 @@ import {
   drawn,
   expand,
   openFile,
+  openFreePlay,
   openSimulation,
   searchForSplitBrain,
   showTopics,
@@ -99,7 +100,7 @@ async function showSpaceTime(workbench: Workbench): Promise<void> {
 /** A search that has found two leaders in one term, beside the run. */
 async function showSearch(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
-  const frame = await openSimulation(workbench, 'Cold start: the first election');
+  const frame = await openFreePlay(workbench, 'Raft');
   await searchForSplitBrain(frame);
   await frame.getByRole('button', { name: 'Open the run' }).click();
   const found = await drawn(workbench, 'Found: Two leaders were elected in one term after 8 steps');

@@ -1,12 +1,11 @@
-/** Every scene and guide of the course: what its text says, and below that what the panel shows at that moment. */
+/** Every scene of the course: what its text says, and below that what the panel shows at that moment. */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import type { Told } from '../../src/shared/contract/simulation.ts';
 import { sceneView } from '../../src/simulation/scenario/moments.ts';
 import { sessionOf } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
 import { simulationOf, simulations } from '../../src/simulation/catalog/registry.ts';
-import { createSession, restoreSession } from '../harness/sessions.ts';
-import { examplesOf, Learner, tiedSteps, type Example } from '../simulation/catalog/guides.ts';
+import { restoreSession } from '../harness/sessions.ts';
 import { momentOf, Panel } from './kit/panel.ts';
 import { sightsOfAdvice, sightsOfEvents, sightsOfNodes } from './kit/sights.ts';
 import { assertNoBrokenText } from './kit/survey.ts';
@@ -24,8 +23,8 @@ const topics = new URL('../../exercises/core/topics/', import.meta.url);
 const read = (file: string): string => readFileSync(new URL(file, topics), 'utf8');
 
 transcripts('./topics', readdirSync(topics), playTopic, (topic) => {
-  const files = globSync(`${topic}/{topic.json,scenarios/*}`, { cwd: topics });
-  const named = new Set(files.flatMap((file) => read(file).match(/(?<=\bsystem\s+|"type":\s*")[\w-]+/g) ?? []));
+  const files = globSync(`${topic}/scenarios/*`, { cwd: topics });
+  const named = new Set(files.flatMap((file) => read(file).match(/(?<=\bsystem\s+)[\w-]+/g) ?? []));
   return { topic, simulations: [...simulations.keys()].filter((type) => named.has(type)) };
 });
 
@@ -33,7 +32,6 @@ async function* playTopic(topic: string): AsyncIterable<string> {
   const { title, scenes = [] } = JSON.parse(read(`${topic}/topic.json`)) as { title: string; scenes?: Listed[] };
   yield `# ${title}`;
   for (const scene of scenes) yield* playScene(topic, scene);
-  for (const guide of examplesOf(topic)) yield* followGuide(guide);
 }
 
 async function* playScene(topic: string, { id, title, description, cards }: Listed): AsyncIterable<string> {
@@ -72,22 +70,5 @@ function tell(told: Told): readonly string[] {
       ];
     case 'failure':
       return [`FAILS: ${told.what} ${told.why}`];
-  }
-}
-
-async function* followGuide(example: Example): AsyncIterable<string> {
-  const { id, type, parameters, steps, cards } = example;
-  yield `\n\n## Guide ${id} (${type})`;
-  const learner = new Learner(createSession(type, parameters));
-  const panel = new Panel(cards);
-  for (const [at, { title, instruction, tie }] of (await tiedSteps(example, learner.session)).entries()) {
-    await learner.reach(tie!.begins);
-    yield `\n### ${title}: ${momentOf(learner.view)}\nSays: ${instruction}`;
-    yield* panel.show(learner.view);
-    if (tie!.sets) yield `The learner sets: ${JSON.stringify(steps[at]!.set)}`;
-    if (!tie!.ends) continue;
-    await learner.reach(tie!.ends);
-    yield `The learner does: ${steps[at]!.do}`;
-    yield* panel.show(learner.view);
   }
 }

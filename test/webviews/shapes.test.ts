@@ -1,19 +1,19 @@
-/** The geometry of every picture: each simulation as it starts, and as each guide and scene of the course sets it up. */
+/** The geometry of every picture: each simulation as it starts, and as guides and the scenes of the course set it up. */
 import assert from 'node:assert/strict';
-import { globSync, readdirSync } from 'node:fs';
+import { globSync } from 'node:fs';
 import type { SimulationView } from '../../src/shared/contract/simulation.ts';
 import { simulations } from '../../src/simulation/catalog/registry.ts';
 import { layOut, leastHeight, type Layout } from '../../webviews/simulation/layout.ts';
 import { along, wayBetween } from '../../webviews/simulation/stage/ways.ts';
 import { createSession } from '../harness/sessions.ts';
-import { examplesOf } from '../simulation/catalog/guides.ts';
+import { GUIDES } from '../simulation/catalog/guides.ts';
 import { sceneOfFile } from '../harness/scenes.ts';
 
 const topics = new URL('../../exercises/core/topics/', import.meta.url);
 
 const settings = [
   ...[...simulations.keys()].map((type) => ({ type, parameters: {} })),
-  ...readdirSync(topics).flatMap(examplesOf),
+  ...GUIDES,
   ...globSync('*/scenarios/*.dsim', { cwd: topics }).map((file) => sceneOfFile(new URL(file, topics)).system),
 ];
 

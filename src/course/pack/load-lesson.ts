@@ -47,7 +47,8 @@ function whatIsMissing(loading: Loading, link: PackLink, ownTopicId: string, top
         ? null
         : `The topic "${topicId}" has no questions.`;
     case 'simulation':
-      return [...examples, ...scenes].some(({ id }) => id === link.itemId)
+      return [...examples, ...scenes].some(({ id }) => id === link.itemId) ||
+        scenes.some(({ replaces }) => replaces?.some((id) => id === link.itemId))
         ? null
         : `The topic "${topicId}" has no simulation "${link.itemId}".`;
     case 'exercise':

@@ -10,6 +10,7 @@ import { scriptOf } from './computer.ts';
 import { CourseIndex } from './course/course-index.ts';
 import { CourseService } from './course/course-service.ts';
 import { publishProblems } from './course/diagnostics.ts';
+import { inheritProgress } from './course/inherited-progress.ts';
 import { InterviewPlan } from './course/interview-plan.ts';
 import { NextStep } from './course/next-step.ts';
 import { packReader } from './course/pack-reader.ts';
@@ -86,6 +87,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   const { journal, answers, predictions, drafts, runs, catchUp } = storageOf(vscode, context);
   disposables.add(course.onDidChange(() => inBackground(vscode, catchUp())));
   const progress = disposables.add(new ProgressService(vscode, context.globalState, Date.now, journal, predictions));
+  disposables.add(inheritProgress(vscode, course, progress));
   // Mock interviews are kept among the written answers.
   const written = new WrittenAnswers(answers, context.globalState, () => plan.refresh());
   const plan: InterviewPlan = disposables.add(new InterviewPlan({ vscode, course, progress, written }));

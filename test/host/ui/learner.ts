@@ -48,6 +48,16 @@ export async function openSimulation(workbench: Window, name: string): Promise<F
   return drawn(workbench, name);
 }
 
+/** Opens a built-in simulation without a scene. */
+export async function openFreePlay(workbench: Window, name: string): Promise<Frame> {
+  await insist(`Opening "${name}"`, async () => {
+    await workbench.command(title('Open Simulation'));
+    await answer(workbench, 'Choose a topic', 'Free play');
+    await answer(workbench, 'Choose a simulation', name);
+  });
+  return drawn(workbench, `Free play: ${name}`);
+}
+
 /** Opens a file of the workspace in an editor. */
 export async function openFile(workbench: Window, name: string): Promise<void> {
   const { page } = workbench;

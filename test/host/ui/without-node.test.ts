@@ -2,7 +2,17 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { openWithoutNode, type Window } from '../../harness/workbench.ts';
-import { choose, drawn, openSimulation, position, press, searchForSplitBrain, title, treeItem } from './learner.ts';
+import {
+  choose,
+  drawn,
+  openFreePlay,
+  openSimulation,
+  position,
+  press,
+  searchForSplitBrain,
+  title,
+  treeItem,
+} from './learner.ts';
 
 const FILES = {
   'shop.mmd': `flowchart LR
@@ -62,7 +72,7 @@ describe('the extension in a browser, without Node', () => {
     const scene = await openSimulation(window, "A timeout can't tell slow from crashed");
     await press(scene, 'Step forward', 2);
     assert.match(await position(scene).innerText(), /step 8 of 54/);
-    await searchForSplitBrain(await openSimulation(window, 'Cold start: the first election'));
+    await searchForSplitBrain(await openFreePlay(window, 'Raft'));
   });
 
   it('keeps progress when the page is loaded again', async () => {

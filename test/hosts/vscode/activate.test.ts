@@ -196,7 +196,7 @@ describe('the assembled extension', () => {
   });
 
   it('restores a run that was closed in the middle, until it is started over', async () => {
-    const open = () => run('openSimulation', { packId: 'core', topicId: 'raft', itemId: 'cold-start' });
+    const open = () => run('openSimulation', { packId: 'core', topicId: 'raft', itemId: 'lost-vote' });
     const stepOf = async (panel: FakePanel | undefined) => (await stateOf(panel!)).state.cursor.step;
     await open();
     await ask(fake.panels[0]!, 'seek', { step: 42 });
@@ -209,7 +209,7 @@ describe('the assembled extension', () => {
     await open();
     const asItWas = fake.panels[2]?.webview.html;
     await until(() => fake.panels[2]?.webview.html !== asItWas, 'the page is loaded again');
-    // The beginning of its guide.
+    // The beginning of its scene.
     const begin = await stepOf(fake.panels[2]);
     assert.notEqual(begin, 42);
     fake.panels[2]?.dispose();
@@ -330,8 +330,9 @@ describe('the assembled extension', () => {
     const look = { picture: 'both' };
     const panel = await restored('simulation', { version: 1, subject, saved: { version: 99 }, look });
     assert.match(panel.webview.html, /data-packed="state"/);
+    const { title } = parts.course.current.simulation(subject)!.simulation;
     assert.deepEqual(fake.shown, [
-      `"The leader crashes under load" could not be restored and starts over. This version can't read the panel's stored state.`,
+      `"${title}" could not be restored and starts over. This version can't read the panel's stored state.`,
     ]);
   });
 });

@@ -123,7 +123,7 @@ describe('a rule that is left out', () => {
   }
 });
 
-/** `guide-searches.test.ts` has more: those that the course suggests. */
+/** `known-searches.test.ts` has more: those of consensus and commit protocols. */
 describe('a protocol with all its rules', () => {
   const crash = { requests: 1, timers: 2, crashes: 1 };
   const SEARCHES: readonly (readonly [type: string, values: Values, bounds: Values, violates?: string])[] = [

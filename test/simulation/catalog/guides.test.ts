@@ -1,15 +1,10 @@
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { hasMoment } from '../../../webviews/simulation/guide-place.ts';
 import { createSession } from '../../harness/sessions.ts';
 import { Reader } from '../../webviews/simulation/guide-reader.ts';
-import { examplesOf, tiedSteps } from './guides.ts';
-
-const topics = readdirSync(new URL('../../../exercises/core/topics', import.meta.url));
-const guides = topics.flatMap((topic) =>
-  examplesOf(topic).map((example) => ({ name: `${topic}/${example.id}`, ...example })),
-);
+import { GUIDES, tiedSteps } from './guides.ts';
 
 /** By the names of guides and the titles of their steps. */
 type Visits = Readonly<
@@ -17,15 +12,15 @@ type Visits = Readonly<
 >;
 const visits = parse(readFileSync(new URL('guides.yaml', import.meta.url), 'utf8')) as Visits;
 
-describe('the guides of the topics', () => {
+describe('guides', () => {
   it('have the same steps as the list of what learners see', () => {
     for (const [name, steps] of Object.entries(visits)) {
-      const titles = guides.find((guide) => guide.name === name)?.steps.map(({ title }) => title) ?? [];
+      const titles = GUIDES.find((guide) => guide.id === name)?.steps.map(({ title }) => title) ?? [];
       for (const title of Object.keys(steps)) assert.ok(titles.includes(title), `${name}: ${title}`);
     }
   });
 
-  for (const { name, ...example } of guides) {
+  for (const { id: name, ...example } of GUIDES) {
     describe(name, () => {
       let steps;
       before(async () => (steps = await tiedSteps(example, createSession(example.type, example.parameters))));

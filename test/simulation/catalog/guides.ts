@@ -1,4 +1,4 @@
-/** The guides of a topic's simulations, and a learner who follows them. */
+/** Guides as a pack may have them, and a learner who follows them. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import type {
@@ -22,9 +22,12 @@ export interface Example {
   readonly cards?: string[];
 }
 
-export function examplesOf(topic: string): readonly Example[] {
-  const file = new URL(`../../../exercises/core/topics/${topic}/topic.json`, import.meta.url);
-  return (JSON.parse(readFileSync(file, 'utf8')) as { readonly examples?: readonly Example[] }).examples ?? [];
+export const GUIDES: readonly Example[] = JSON.parse(
+  readFileSync(new URL('../../fixtures/guides.json', import.meta.url), 'utf8'),
+);
+
+export function guideOf(id: string): Example {
+  return GUIDES.find((guide) => guide.id === id) ?? assert.fail(`There is no guide "${id}".`);
 }
 
 /** The steps as the panel gets them. */

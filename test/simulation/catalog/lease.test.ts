@@ -2,18 +2,14 @@ import assert from 'node:assert/strict';
 import type { SimulationView } from '../../../src/shared/contract/simulation.ts';
 import { leaseSimulation } from '../../../src/simulation/catalog/lease/definition.ts';
 import { restoreSession } from '../../harness/sessions.ts';
-import { examplesOf } from './guides.ts';
 import { foundIn, searchIn } from './searches.ts';
 import { fieldOf, learnerAfter, violated } from './sessions.ts';
 
 const [STORE, C1] = [1, 2] as const;
 
-const exampleOf = (id: string) => examplesOf('leases-and-fencing').find((each) => each.id === id)!;
-
-/** Checks what a guide says about a run. */
-describe('the guides of the topic on leases', () => {
-  it('are right that a last look at the clock helps against a pause, but not against a slow link', async () => {
-    const careful = { ...exampleOf('without-fencing').parameters, lastLook: 0 };
+describe('the simulation of leases', () => {
+  it('shows that a last look at the clock helps against a pause, but not against a slow link', async () => {
+    const careful = { clients: 2, latencyMin: 10_000, latencyMax: 10_000, flaw: 1, lastLook: 0 };
     const [first, second] = ['go 0.1; tell c1 work; go 0.2', 'go 0.25; tell c2 work; tell c2 work'];
     const outcomeOf = (view: SimulationView) => [fieldOf(view, STORE, 'value'), ...violated(view)];
     const paused = await learnerAfter('lease', careful, `${first}; pause c1; ${second}; go 1.5; resume c1; go 1.6`);
@@ -28,8 +24,8 @@ describe('the guides of the topic on leases', () => {
     assert.deepEqual(outcomeOf(late.view), ['1', 'order-of-holders', 'no-lost-update']);
   });
 
-  it('are right that a search finds the lost update', async () => {
-    const { parameters } = exampleOf('search-for-the-lost-update');
+  it('lets a search find the lost update', async () => {
+    const parameters = { clients: 2, flaw: 1 };
     const method = 'breadth-first';
     const view = await restoreSession(foundIn(leaseSimulation, parameters, { method }).saved).snapshot();
     // A timer that is fired by hand says nothing about clocks, so only the update is lost.

@@ -26,6 +26,11 @@ function sceneIn(file: string): Scene {
   return scene;
 }
 
+function isListedAsPuzzle(file: string): boolean {
+  const { scenes: listed } = JSON.parse(textOf(path.join(file, '../../topic.json')));
+  return listed.some(({ id, puzzle }) => puzzle && id === path.basename(file, '.dsim'));
+}
+
 describe('the scenario of the sample workspace', () => {
   it('passes', () => {
     const scene = sceneOfFile(inProject('samples/workspace/scenarios/old-leader.dsim'));
@@ -54,16 +59,24 @@ describe('the scenarios of the course', () => {
   });
 
   for (const file of files) {
-    it(`${file} makes claims, and is printed as it is`, () => {
-      const scene = sceneIn(file);
-      assert.ok(scene.claims.length > 0);
-      assert.deepEqual(sceneOf(print(scene)), scene);
-    });
+    it(`${file} is printed as it is`, () => assert.deepEqual(sceneOf(print(sceneIn(file))), sceneIn(file)));
 
-    it(`${file} has a goal, explains what happens, and ends with a question`, () => {
+    if (isListedAsPuzzle(file)) {
+      it(`${file} has a puzzle with a goal, and explains the situation`, () => {
+        const scene = sceneIn(file);
+        assert.ok(scene.puzzle);
+        assert.match(scene.goal ?? '', /\w.*\.$/);
+        assert.ok(carryOut(scene, scene.seeds.first).remarks.some(({ kind }) => kind === 'say'));
+      });
+      continue;
+    }
+
+    it(`${file} makes claims`, () => assert.ok(sceneIn(file).claims.length > 0));
+
+    it(`${file} has a goal, explains what happens, and asks a question`, () => {
       const scene = sceneIn(file);
       const { remarks } = carryOut(scene, scene.seeds.first);
-      const last = remarks.at(-1);
+      const last = remarks.findLast(({ kind }) => kind === 'ask');
       assert.match(scene.goal ?? '', /\w.*\.$/);
       assert.ok(remarks.filter(({ kind }) => kind === 'say').length >= 2);
       assert.ok(

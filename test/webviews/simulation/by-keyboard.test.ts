@@ -1,6 +1,6 @@
 /** A learner's way through the panel without a mouse, key by key. */
 import assert from 'node:assert/strict';
-import { examplesOf, tiedSteps } from '../../simulation/catalog/guides.ts';
+import { guideOf, tiedSteps } from '../../simulation/catalog/guides.ts';
 import { isFocused, tabTo } from '../keyboard.ts';
 import { sessionAt, simulationPanels } from './panel.ts';
 
@@ -8,7 +8,7 @@ describe('the simulation panel: by keyboard alone', () => {
   const { show, showLeader } = simulationPanels();
 
   it('loses a write with 15 keys', async () => {
-    const { type, parameters, steps } = examplesOf('cap')[0]!;
+    const { type, parameters, steps } = guideOf('lose-a-write');
     const [session, kept] = [await sessionAt(1_000_000, type, parameters), { look: { tools: false, speed: 10 } }];
     const { press, region, untilNow } = await show(
       session,

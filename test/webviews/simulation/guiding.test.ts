@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { examplesOf } from '../../simulation/catalog/guides.ts';
+import { guideOf } from '../../simulation/catalog/guides.ts';
 import { Reader } from './guide-reader.ts';
 
-const [TABLE, FIRST_VERSION] = examplesOf('dynamodb-partitions');
-const [COLD_START, , MINORITY, SPLIT_VOTES] = examplesOf('raft');
+const [TABLE, FIRST_VERSION] = ['overload-a-table', 'first-version'].map(guideOf);
+const [COLD_START, MINORITY, SPLIT_VOTES] = ['cold-start', 'old-leader-returns', 'split-votes'].map(guideOf);
 
 async function at(example, title: string): Promise<Reader> {
   const reader = await Reader.of(example);

@@ -1,21 +1,16 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 import { createSession, type Session } from '../../harness/sessions.ts';
-import { examplesOf, Learner, tiedSteps } from '../../simulation/catalog/guides.ts';
+import { guideOf, Learner, tiedSteps } from '../../simulation/catalog/guides.ts';
 import { expectNothingOverlaps } from '../overlaps.ts';
 import { type Panel, sessionAt, simulationPanels } from './panel.ts';
-
-function guideOf(topic: string) {
-  const example = examplesOf(topic)[0]!;
-  return { ...example, steps: [...example.steps] };
-}
 
 describe('the simulation panel beside a lesson, at 430 by 700', () => {
   const { show } = simulationPanels();
 
   /** Opens the panel where a learner has come to a step of the guide. */
-  async function showStep(topic: string, at: number, session: Session): Promise<Panel> {
-    const steps = await tiedSteps(guideOf(topic), session);
+  async function showStep(id: string, at: number, session: Session): Promise<Panel> {
+    const steps = await tiedSteps(guideOf(id), session);
     await new Learner(session).reach(steps[at]!.tie!.begins);
     const kept = { look: { tools: false, guideStep: at } };
     const panel = await show(session, { width: 430, height: 700, kept }, { guide: steps });
@@ -33,18 +28,18 @@ describe('the simulation panel beside a lesson, at 430 by 700', () => {
     }
   }
 
-  for (const topic of ['raft', 'paxos', 'leases-and-fencing', 'cap']) {
-    it(`shows guide, picture and step without scrolling: ${topic}`, async () => {
-      const { type, parameters } = guideOf(topic);
-      const panel = await showStep(topic, 0, createSession(type, parameters));
+  for (const id of ['cold-start', 'one-ballot', 'taken-and-given-back', 'lose-a-write']) {
+    it(`shows guide, picture and step without scrolling: ${id}`, async () => {
+      const { type, parameters } = guideOf(id);
+      const panel = await showStep(id, 0, createSession(type, parameters));
       await expectToFit(panel, panel.button('Cut'), panel.button('Tools'));
     });
   }
 
   it('still does when a property is violated, with more details on request', async () => {
-    const { type, parameters, steps } = guideOf('cap');
+    const { type, parameters, steps } = guideOf('lose-a-write');
     const at = steps.findIndex(({ title }) => title === 'Only one history');
-    const panel = await showStep('cap', at, createSession(type, parameters));
+    const panel = await showStep('lose-a-write', at, createSession(type, parameters));
     const violation = panel.page.getByRole('region', { name: 'Violation' });
     await expectToFit(panel, violation);
     const reason = violation.getByText('c1 was told that x = 1 is written, and no replica has that write anymore.');
@@ -54,8 +49,8 @@ describe('the simulation panel beside a lesson, at 430 by 700', () => {
   });
 
   it('shows the whole command that the guide asks for', async () => {
-    const { type, parameters } = guideOf('dynamodb-partitions');
-    const panel = await showStep('dynamodb-partitions', 0, createSession(type, parameters));
+    const { type, parameters } = guideOf('overload-a-table');
+    const panel = await showStep('overload-a-table', 0, createSession(type, parameters));
     const field = panel.page.locator('.command input');
     assert.equal(await field.inputValue(), 'load 1800');
     assert.deepEqual(await field.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth), 0);
@@ -68,7 +63,7 @@ describe('the simulation panel in a window zoomed to 200 %', () => {
 
   for (const width of [590, 295, 215]) {
     it(`doesn't cover anything, and keeps Send in reach, at ${width} pixels`, async () => {
-      const { type, parameters, steps } = guideOf('cap');
+      const { type, parameters, steps } = guideOf('lose-a-write');
       const session = await sessionAt(1_000_000, type, parameters);
       const panel = await show(session, { width, height: 300, kept: { look: { tools: false } } }, { guide: steps });
       for (const { title } of steps.slice(1, 3)) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { createSession } from '../../harness/sessions.ts';
-import { examplesOf, tiedSteps } from '../../simulation/catalog/guides.ts';
+import { guideOf, tiedSteps } from '../../simulation/catalog/guides.ts';
 import { type Panel, simulationPanels } from './panel.ts';
 
 const ASKS = `scenario "A question"
@@ -19,7 +19,7 @@ describe('the simulation panel: the next action', () => {
   }
 
   it('is the only primary button of a guide, which follows the run', async () => {
-    const example = examplesOf('dynamodb-partitions')[0]!;
+    const example = guideOf('overload-a-table');
     const session = createSession(example.type, example.parameters);
     await session.seek({ time: example.steps[0]!.time! });
     const panel = await show(session, SIMPLE, { guide: await tiedSteps(example, session) });

@@ -6,15 +6,16 @@ const GUIDED = { packId: 'pack', topicId: 'topic', itemId: 'election' };
 const FOUND = { found: { headline: 'Two servers lead.', details: ['n1 leads.', 'So does n2.'], session: 'the find' } };
 const PLAYED = { scenario: { title: 'A crash', scene: 'its scene', session: 'the scenario' } };
 const CARRIED = { carried: { title: 'Overload', guide: 'its guide', session: 'the other run', time: 2, until: 9 } };
+const FREE = { freePlay: 'raft' };
 const PROGRAM = { program: '/lock/reindex.ts' };
 
 /** Opens a subject with sessions that only record where they come from and where they were moved. */
-function open(subject: object, saved?: object) {
+function open(subject: object, saved?: object, kind = 'guided') {
   const session = async (origin: string) => {
     const seeks = [];
     return { origin, seeks, seek: async (target) => void seeks.push(target) };
   };
-  const simulation = { kind: 'guided', type: 'raft', title: 'Election', steps: [{ time: 8 }], cards: ['a card'] };
+  const simulation = { kind, type: 'raft', title: 'Election', steps: [{ time: 8 }], cards: ['a card'] };
   const services = {
     vscode: createFake().vscode,
     course: { catalog: async () => ({ simulation: ({ itemId }) => itemId === 'election' && { simulation } }) },
@@ -30,6 +31,16 @@ describe('a simulation panel', () => {
     assert.equal(session.origin, 'raft');
     assert.deepEqual(session.seeks, [{ time: 8 }]);
     assert.deepEqual(setting.cards, ['a card']);
+  });
+
+  it("restores the run of a retired guide with its own title, and without the cards of the guide's successor", async () => {
+    const { setting, session } = await open(GUIDED, { session: 'the old run', scene: null, title: 'Old' }, 'scene');
+    assert.deepEqual([session.origin, setting.title, setting.cards], ['the old run', 'Old', undefined]);
+  });
+
+  it('opens a simulation for free play', async () => {
+    const { setting, session } = await open(FREE);
+    assert.deepEqual([session.origin, setting.title, setting.scene], ['raft', 'Free play: Raft', null]);
   });
 
   it('says that no pack has a simulation', () =>
@@ -66,6 +77,7 @@ describe('a simulation panel', () => {
     "a scenario's run": PLAYED,
     'a run from another panel': CARRIED,
     'a program': PROGRAM,
+    'free play': FREE,
   }))
     it(`restores ${name} where it was left`, async () => {
       const { origin, seeks } = (await open(subject, { session: 'the saved session' })).session;

@@ -1,4 +1,4 @@
-/** Checks that searches find what guides say they will. */
+/** Checks that searches find the well-known failures of consensus and commit protocols. */
 import assert from 'node:assert/strict';
 import type { Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { commitOverGroupsSimulation } from '../../../src/simulation/catalog/commit-over-groups/definition.ts';
@@ -8,26 +8,18 @@ import { paxosCommitSimulation } from '../../../src/simulation/catalog/paxos-com
 import { restoreSession } from '../../harness/sessions.ts';
 import { threePhaseSimulation } from '../../../src/simulation/catalog/three-phase-commit/definition.ts';
 import { twoPhaseSimulation } from '../../../src/simulation/catalog/two-phase-commit/definition.ts';
-import { examplesOf } from './guides.ts';
 import { foundIn, searchIn } from './searches.ts';
 
 const method = 'breadth-first';
-
-function parametersOf(guide: string): Values {
-  const [topic = '', id] = guide.split('/');
-  const example = examplesOf(topic).find((each) => each.id === id);
-  assert.ok(example, guide);
-  return example.parameters;
-}
 
 async function crashedIn(saved: unknown): Promise<string> {
   const { nodes } = await restoreSession(saved).snapshot();
   return nodes.flatMap(({ name, status }) => (status === 'crashed' ? [name.charAt(0)] : [])).join('');
 }
 
-describe('the searches that guides suggest', () => {
+describe('searches in consensus and commit protocols', () => {
   it('find the two values that a lost promise of Paxos allows', async () => {
-    const parameters = parametersOf('paxos/lost-promise');
+    const parameters = { flaw: 1, latencyMin: 10_000, latencyMax: 10_000, seed: 1 };
     const { found, counts, saved } = foundIn(paxosSimulation, parameters, { method });
     assert.deepEqual([found.property, found.length, found.brevity], ['agreement', 14, 'shortest']);
     assert.ok(counts.worlds > 23_000 && counts.worlds < 25_000, `${counts.worlds} worlds`);
@@ -55,7 +47,7 @@ describe('the searches that guides suggest', () => {
   });
 
   it('find the lost promise in Multi-Paxos', () => {
-    const parameters = parametersOf('multi-paxos/lost-promise');
+    const parameters = { nodes: 3, clients: 2, latencyMin: 10_000, latencyMax: 10_000, flaw: 1, seed: 5 };
     const { found } = foundIn(multiPaxosSimulation, parameters, { method, bounds: { crashes: 1 } });
     assert.deepEqual([found.property, found.length, found.brevity], ['promises', 4, 'shortest']);
     const whole = searchIn(
@@ -69,7 +61,7 @@ describe('the searches that guides suggest', () => {
   });
 
   it('find how two-phase commit blocks', () => {
-    const parameters = parametersOf('atomic-commitment/search-for-blocking');
+    const parameters = { participants: 2, seed: 1 };
     for (const cooperative of [0, 1]) {
       const { property, length, schedule } = foundIn(
         twoPhaseSimulation,
@@ -88,7 +80,7 @@ describe('the searches that guides suggest', () => {
   });
 
   it('find the effect of late messages on three-phase commit, and the purpose of each phase', () => {
-    const parameters = parametersOf('nonblocking-commit/late-messages');
+    const parameters = { participants: 2, seed: 1 };
     const search = (changes: Values, bounds: Values) =>
       foundIn(threePhaseSimulation, { ...parameters, ...changes }, { method, bounds }).found;
     assert.equal(searchIn(threePhaseSimulation, parameters, { method }).report.outcome, 'clear');
@@ -102,7 +94,7 @@ describe('the searches that guides suggest', () => {
   });
 
   it('find that Paxos Commit waits only for a majority, and the purpose of its rules', async () => {
-    const parameters = parametersOf('nonblocking-commit/search-commit');
+    const parameters = { resourceManagers: 2, seed: 1 };
     const search = (changes: Values, bounds: Values) =>
       foundIn(paxosCommitSimulation, { ...parameters, ...changes }, { method, bounds });
     assert.equal(
@@ -118,7 +110,7 @@ describe('the searches that guides suggest', () => {
   });
 
   it('find that groups only block without a majority, and what they must agree on', async () => {
-    const parameters = parametersOf('nonblocking-commit/search-groups');
+    const parameters = { groups: 2, seed: 1 };
     const search = (changes: Values, bounds: Values) =>
       foundIn(commitOverGroupsSimulation, { ...parameters, ...changes }, { method, bounds });
     const single = search({}, { restarts: 0 }).found;
