@@ -3,9 +3,11 @@ import { signal } from '@preact/signals';
 import * as v from 'valibot';
 import { changed, type Change } from '../../src/shared/contract/changes.ts';
 import { messageOf } from '../../src/shared/contract/errors.ts';
+import { Frame, PlayState } from '../../src/shared/contract/playground.ts';
 import { SimulationView, Waypoint, type SimulationContract } from '../../src/shared/contract/simulation.ts';
 import type { Panel } from '../kit/panel.tsx';
 import type { FigureProps } from './api.ts';
+import type { PlayHost } from './playground/model.ts';
 
 /** A scene runs to its end before it is shown, and other figures may be doing the same. */
 const TIMEOUT_MS = 120_000;
@@ -41,5 +43,13 @@ export async function connectFigure({ target, request }: FigureProps, closing: A
     attempt: attempt as Connection['attempt'],
     look: undefined,
     remember: () => undefined,
+  };
+}
+
+export function connectPlayground({ target, request }: FigureProps, closing: AbortSignal): PlayHost {
+  const options = { signal: closing, timeout: TIMEOUT_MS };
+  return {
+    play: async (input) => v.parse(PlayState, await request('playFigure', { target, input }, options)),
+    frameAt: async (time) => v.parse(Frame, await request('figureFrame', { target, time }, options)),
   };
 }

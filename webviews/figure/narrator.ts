@@ -6,8 +6,8 @@ import type { SimulationModel } from '../simulation/model.ts';
 import { momentsOf, placeIn } from '../simulation/moments.ts';
 import { pagesOf, type Page } from './pages.ts';
 
-/** What the main button does. `rest` plays what follows the last moment. */
-export type Move = 'skip' | 'answer' | 'play' | 'next' | 'rest' | 'rewind';
+/** What the main button does. `rest` plays a scene that tells nothing after its start, and `try` shows the controls. */
+export type Move = 'skip' | 'answer' | 'play' | 'next' | 'rest' | 'try' | 'rewind';
 
 export class Narrator {
   private readonly model: SimulationModel;
@@ -15,6 +15,8 @@ export class Narrator {
   private isAnswering = false;
   readonly pages: readonly Page[];
   readonly at = signal(0);
+  /** Whether the controls have taken the story's place. */
+  readonly isTrying = signal(false);
   readonly page = computed(() => this.pages[this.at.value]!);
   /** What the learner has chosen, but not yet submitted. */
   readonly draft = signal<readonly number[]>([]);
@@ -27,11 +29,13 @@ export class Narrator {
   });
   readonly move = computed((): Move => {
     const { player, view } = this.model;
+    if (this.isTrying.value) return 'rewind';
     if (player.traveling.value) return 'skip';
     if (this.isOpen(this.page.value)) return 'answer';
     const next = this.pages[this.at.value + 1];
     if (next) return next.moment > this.page.value.moment ? 'play' : 'next';
-    return view.value.cursor.step < view.value.head.step ? 'rest' : 'rewind';
+    if (view.value.scene?.playground) return 'try';
+    return this.moments.length < 2 && view.value.cursor.step < view.value.head.step ? 'rest' : 'rewind';
   });
 
   /** A page that was hidden continues at the moment that its run has reached. */
@@ -58,14 +62,22 @@ export class Narrator {
         return this.turnTo(next);
       case 'rest':
         return player.travel({ time: view.value.head.time, target: { step: view.value.head.step } });
+      case 'try':
+        return this.tryControls();
       case 'rewind':
         return this.returnTo(0);
     }
   }
 
+  tryControls(): void {
+    this.model.player.stop();
+    this.isTrying.value = true;
+  }
+
   /** From the way to the next page, it leads to the one that is still shown. */
   back(): void {
-    this.returnTo(this.model.player.traveling.value ? this.at.value : Math.max(0, this.at.value - 1));
+    const staysOnPage = this.isTrying.value || this.model.player.traveling.value;
+    this.returnTo(staysOnPage ? this.at.value : Math.max(0, this.at.value - 1));
   }
 
   private async answer(): Promise<void> {
@@ -85,6 +97,7 @@ export class Narrator {
 
   private turnTo(page: number): void {
     batch(() => {
+      this.isTrying.value = false;
       this.at.value = page;
       this.draft.value = [];
     });

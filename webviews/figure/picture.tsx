@@ -5,16 +5,26 @@ import { leastHeight } from '../simulation/layout.ts';
 import type { SimulationModel } from '../simulation/model.ts';
 import { isViolationWithheld } from '../simulation/moments.ts';
 import { Stage } from '../simulation/stage/stage.tsx';
+import { MainPicture } from '../simulation/views/main-picture.tsx';
 import { Featured } from './featured.tsx';
 
 /** About the room that the stage has, in pixels. A picture that needs more is scaled down. */
-const STAGE_HEIGHT = 290;
+const STAGE_HEIGHT = 350;
 
 const LABEL = 'The scene’s nodes and messages. “As text” describes them.';
 
 /** Only to look at: faults and menus belong to the simulator. Cards that matter more than the nodes replace them. */
 export function Picture({ model }: { readonly model: SimulationModel }) {
-  const { elements, insets = [] } = model.view.value;
+  const { main, elements, insets = [] } = model.view.value;
+  if (main)
+    return (
+      <div class="figure-pane">
+        <MainPicture view={main} time={model.clock} />
+        <div class="figure-violations">
+          <Broken model={model} />
+        </div>
+      </div>
+    );
   const { design, comesFirst, arrangement } = elements;
   if (comesFirst || arrangement !== null)
     return (

@@ -11,6 +11,9 @@ import { Choices, Explanation } from '../simulation/scene-question.tsx';
 import { TextEquivalent } from '../simulation/text-equivalent.tsx';
 import type { Move, Narrator } from './narrator.ts';
 import { Picture } from './picture.tsx';
+import { Controls, optionsAt } from './playground/controls.tsx';
+import type { PlayModel } from './playground/model.ts';
+import { Panes, Timeline } from './playground/panes.tsx';
 import type { Tell } from './terms.tsx';
 
 const LABELS: Readonly<Record<Move, string>> = {
@@ -18,19 +21,21 @@ const LABELS: Readonly<Record<Move, string>> = {
   answer: 'Answer',
   play: 'Play',
   next: 'Next',
-  rest: 'Play the rest',
+  rest: 'Play',
+  try: 'Try it yourself',
   rewind: 'Start over',
 };
 
 interface ScenePlayerProps {
   readonly model: SimulationModel;
   readonly narrator: Narrator;
+  readonly play: PlayModel;
   readonly failure: ReadonlySignal<string | null>;
   readonly tell: Tell;
   readonly isStill: boolean;
 }
 
-export function ScenePlayer({ model, narrator, failure, tell, isStill }: ScenePlayerProps) {
+export function ScenePlayer({ model, narrator, play, failure, tell, isStill }: ScenePlayerProps) {
   const [asText, setAsText] = useState(false);
   const form = useRef<HTMLFormElement>(null);
   const focusOn = (selector: string): void => form.current?.querySelector<HTMLElement>(selector)?.focus();
@@ -41,6 +46,16 @@ export function ScenePlayer({ model, narrator, failure, tell, isStill }: ScenePl
     form.current.scrollIntoView({ block: 'nearest' });
     if (narrator.move.value === 'answer') focusOn('input');
   }, [narrator.at.value]);
+  const isTrying = narrator.isTrying.value;
+  useLayoutEffect(() => {
+    // On the main button, the next Enter would leave the controls again.
+    if (isTrying)
+      void play
+        .open()
+        .then(() => requestAnimationFrame(() => focusOn('.figure-setting :is(input, button), .figure-replay')));
+    else play.stop();
+  }, [isTrying]);
+  const story = asText ? <TextEquivalent model={model} shown /> : <Picture model={model} />;
   const submit = (event: Event): void => {
     event.preventDefault();
     // The choices are about to be disabled, and would take the focus with them.
@@ -49,15 +64,20 @@ export function ScenePlayer({ model, narrator, failure, tell, isStill }: ScenePl
   };
   return (
     <>
-      {asText ? <TextEquivalent model={model} shown /> : <Picture model={model} />}
+      {isTrying && play.state.value ? (
+        <Panes play={play} asText={asText} actionsAt={(node) => optionsAt(play, node)} />
+      ) : (
+        story
+      )}
       <form ref={form} class="figure-story" onKeyDown={submitOnEnter} onSubmit={submit}>
-        <Narration narrator={narrator} failure={failure} tell={tell} />
+        {isTrying ? <Controls play={play} /> : <Narration narrator={narrator} failure={failure} tell={tell} />}
         <div class="figure-controls">
           {isStill ? (
             <span class="muted">Answer to see how the run continues.</span>
           ) : (
             <Turns model={model} narrator={narrator} />
           )}
+          {isTrying && play.state.value && <Timeline play={play} />}
           <Button appearance="secondary" onClick={() => setAsText(!asText)}>
             {asText ? 'As picture' : 'As text'}
           </Button>
@@ -97,20 +117,33 @@ function Turns({ model, narrator }: Pick<ScenePlayerProps, 'model' | 'narrator'>
   const count = narrator.pages.length;
   const isLast = at === count - 1;
   const showsResult = model.view.value.inCourse?.isDone === true && (at === 0 || isLast);
+  const isTrying = narrator.isTrying.value;
+  const isOptional = move !== 'try' && (isLast || showsResult || move === 'skip');
+  // A learner who returns to a finished scene needn't answer its questions again.
+  const offersControls = showsResult && !isLast && !isTrying && model.view.value.scene?.playground !== undefined;
   return (
     <>
       <Button
         class="figure-forward"
         type="submit"
-        appearance={isLast || showsResult || move === 'skip' ? 'secondary' : 'primary'}
+        appearance={isOptional ? 'secondary' : 'primary'}
         aria-disabled={move === 'answer' && narrator.draft.value.length === 0}
       >
         {LABELS[move]}
       </Button>
-      <Button appearance="secondary" aria-disabled={at === 0 && move !== 'skip'} onClick={() => narrator.back()}>
+      <Button
+        appearance="secondary"
+        aria-disabled={at === 0 && move !== 'skip' && !isTrying}
+        onClick={() => narrator.back()}
+      >
         Back
       </Button>
-      <span class="muted">{showsResult ? resultOf(model.view.value) : `${at + 1} of ${count}`}</span>
+      {offersControls && (
+        <Button appearance="secondary" onClick={() => narrator.tryControls()}>
+          {LABELS.try}
+        </Button>
+      )}
+      {!isTrying && <span class="muted">{showsResult ? resultOf(model.view.value) : `${at + 1} of ${count}`}</span>}
     </>
   );
 }

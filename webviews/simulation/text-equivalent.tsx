@@ -9,6 +9,7 @@ import { describeChanges, describeCuts } from './stage/legend.tsx';
 import { describeMajorities } from './stage/majorities.tsx';
 import { newestOf } from './stage/node.tsx';
 import { formatMoment, formatSpan } from './time.ts';
+import { ViewText } from './views/main-picture.tsx';
 
 export function TextEquivalent({ model, shown }: { readonly model: SimulationModel; readonly shown: boolean }) {
   // While playing, the text would change faster than a screen reader can read it.
@@ -28,6 +29,7 @@ export function TextEquivalent({ model, shown }: { readonly model: SimulationMod
         {view.majorities === null ? '' : ` ${describeMajorities(view.majorities, nameOf)}`}
         {` ${describeProperties(view.properties)}`}
       </p>
+      {view.main && <ViewText view={view.main} />}
       <table class="data">
         <caption>Nodes</caption>
         <thead>

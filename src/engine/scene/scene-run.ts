@@ -1,4 +1,5 @@
 /** Runs a scene with a seed. The result is a normal run that its schedule alone can reproduce. */
+import { labelOf } from '../../shared/contract/presentation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { missedBy } from '../check/liveness.ts';
 import type { CodePlace } from '../check/monitor.ts';
@@ -18,7 +19,7 @@ import { contains, lackOfOperations, missingFaults, openGoal, type Coverage, typ
 import { withReason } from './describe.ts';
 import { ask, nameOf, type Answer as Asked, type Moment } from './moment.ts';
 import { nodesIn, type SceneState, type Scope } from './nodes.ts';
-import type { Answer, Claim, Condition, NodeSet, Plot, Scene, SceneAction, Value } from './scene.ts';
+import type { Answer, Claim, Condition, NodeSet, Plot, Scene, SceneAction, Statement, Value } from './scene.ts';
 import { actualValues } from './actual-values.ts';
 import { Progressing, type Director } from './strands.ts';
 import { RunningTallies } from './tallies.ts';
@@ -101,7 +102,7 @@ export class SceneRun<Message> implements Director {
   private readonly tallies: RunningTallies<Message>;
   private readonly clients: RunningClients;
   private readonly told: Command[] = [];
-  private readonly strands: readonly Progressing[];
+  private readonly strands: Progressing[];
   /** Properties that the scene expects to be violated. */
   private readonly expected: ReadonlySet<string>;
   private watched: readonly Watched[];
@@ -160,6 +161,13 @@ export class SceneRun<Message> implements Director {
 
   finish(): void {
     while (this.advance());
+  }
+
+  /** Starts a further strand now. The next `advance` runs its first statements. */
+  start(statements: readonly Statement[]): Pick<Progressing, 'hasEnded'> {
+    const strand = new Progressing({ begin: { kind: 'at', time: this.time }, then: statements }, this);
+    this.strands.push(strand);
+    return strand;
   }
 
   /** Ends it at the present moment, before its time. */
@@ -238,7 +246,7 @@ export class SceneRun<Message> implements Director {
   private filled(text: string, scope: Scope): string {
     const { nodes } = this.state();
     return text.replace(/\{([^{}]+)\}/g, (braces, name: string) => {
-      const named = scope.get(name)?.map((id) => nodes[id]!.name);
+      const named = scope.get(name)?.map((id) => labelOf(this.scene.presentation, nodes[id]!.name));
       return named ? named.join(', ') || 'no node' : braces;
     });
   }

@@ -5,6 +5,7 @@
  */
 import type { FaultFamily, FaultLevel } from '../sim/chaos.ts';
 import type { ClockSetting } from '../sim/clock.ts';
+import type { Presentation } from '../../shared/contract/presentation.ts';
 import type { Slowness } from '../../shared/contract/slowdowns.ts';
 import type { LinkQuality } from '../sim/network.ts';
 import type { NodeId } from '../sim/process.ts';
@@ -13,7 +14,7 @@ import type { Micros } from '../sim/time.ts';
 import type { EventId } from '../sim/trace.ts';
 
 /** Goes up whenever scenes can contain something that readers of the previous version don't understand. */
-export const SCENE_VERSION = 5;
+export const SCENE_VERSION = 6;
 
 export interface Scene {
   readonly version: typeof SCENE_VERSION;
@@ -58,6 +59,66 @@ export interface Scene {
   readonly sweeps: readonly Sweep[];
   /** Values to measure at the end of each run. */
   readonly plots: readonly Plot[];
+  /** How the run is drawn. Like the parts below, it doesn't change the scene's own run. */
+  readonly presentation?: Presentation;
+  /** Parameters that the reader may change. */
+  readonly controls?: readonly (Control & Alternatives)[];
+  /** Two values of a parameter to show side by side. */
+  readonly comparison?: Alternatives;
+  readonly puzzle?: Puzzle;
+}
+
+export interface Control {
+  readonly style: 'slider' | 'switch';
+  readonly title: string;
+}
+
+/** Values of a parameter, each with its label. */
+export interface Alternatives {
+  readonly parameter: string;
+  readonly options: readonly { readonly label: string; readonly value: number }[];
+}
+
+/** Statements that the reader can choose. */
+export interface Option {
+  readonly label: string;
+  /** A click on one of these nodes offers it. */
+  readonly nodes: readonly NodeId[];
+  readonly body: readonly Statement[];
+}
+
+/** A point of a strand at which one of several options runs. */
+export interface Branching extends Control {
+  readonly kind: 'branching';
+  readonly options: readonly Option[];
+  readonly chosen: number;
+}
+
+/** A goal, and the moves with which the learner may reach it. */
+export interface Puzzle {
+  /** The time of the first move. */
+  readonly from: Micros;
+  readonly moves: readonly Move[];
+  readonly win:
+    | { readonly kind: 'violation'; readonly property: string }
+    | { readonly kind: 'when' | 'finally'; readonly condition: Condition };
+  readonly hints: readonly string[];
+  /** Positions in `moves`. */
+  readonly solution: readonly number[];
+  readonly explanation: string;
+  /** The system that withstands the learner's moves, and why. */
+  readonly fix: {
+    readonly label: string;
+    readonly parameters: Move['parameters'];
+    readonly explanation: string;
+  } | null;
+}
+
+export interface Move extends Option {
+  /** The move is offered only while this holds. */
+  readonly condition: Condition | null;
+  /** Parameters that it sets for the whole run. */
+  readonly parameters: Readonly<Record<string, number>>;
 }
 
 /** A command whose program gets each operation on a line, or an HTTP request for each kind of operation. */
@@ -128,6 +189,7 @@ export type Statement =
   | { readonly kind: 'repeat'; readonly times: number; readonly body: readonly Statement[] }
   /** Runs the body for each node that is in the set now, one after another. */
   | { readonly kind: 'each'; readonly nodes: NodeSet; readonly as: string; readonly body: readonly Statement[] }
+  | Branching
   /** Gives a name to the nodes that are in the set now. */
   | ({ readonly kind: 'name' } & Naming)
   | { readonly kind: 'say'; readonly text: string }

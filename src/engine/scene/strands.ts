@@ -52,6 +52,10 @@ export class Progressing {
     this.goOn([]);
   }
 
+  get hasEnded(): boolean {
+    return this.waitsFor === undefined;
+  }
+
   /** When the strand resumes in any case: at the end of a wait, or when its condition is late. */
   get due(): Micros {
     const { waitsFor } = this;
@@ -176,6 +180,9 @@ function* block(statements: readonly Statement[], director: Director, scope: Map
           scope.set(statement.as, [node]);
           yield* block(statement.body, director, scope);
         }
+        break;
+      case 'branching':
+        yield* block(statement.options[statement.chosen]!.body, director, scope);
         break;
       case 'name':
         scope.set(statement.name, director.nodesIn(statement.nodes, scope));

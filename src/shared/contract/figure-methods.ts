@@ -2,6 +2,8 @@
 import * as v from 'valibot';
 import { Change } from './changes.ts';
 
+const micros = v.pipe(v.number(), v.integer(), v.minValue(0));
+
 /**
  * The schemas of a simulation would double the size of a lesson's script. So what is unknown here is validated by the
  * code for figures on either side.
@@ -23,9 +25,13 @@ export const figureMethods = {
   },
   /** Each `Waypoint` up to a time. */
   figureWaypoints: {
-    params: v.object({ target: v.string(), until: v.pipe(v.number(), v.integer(), v.minValue(0)) }),
+    params: v.object({ target: v.string(), until: micros }),
     result: v.unknown(),
     isConcurrent: true,
   },
+  /** Runs the figure's playground with a `PlayInput`, or for null with the latest, and gives its `PlayState`. */
+  playFigure: { params: v.object({ target: v.string(), input: v.unknown() }), result: v.unknown(), isConcurrent: true },
+  /** The playground's `Frame` at a time. */
+  figureFrame: { params: v.object({ target: v.string(), time: micros }), result: v.unknown(), isConcurrent: true },
 } as const;
 export type FigureContract = { readonly state: v.GenericSchema; readonly methods: typeof figureMethods };

@@ -14,6 +14,7 @@ import { ParameterView } from './parameters.ts';
 import type { PanelContract } from './protocol.ts';
 import { SearchJob, SearchOrder } from './search.ts';
 import { Picture, SpaceTimePage, SpaceTimeRequest } from './space-time.ts';
+import { MainView } from './views/main-view.ts';
 
 export { CheckedTable, Reference } from './figures.ts';
 export { ChoiceParameterView, NumberParameterView, ParameterView } from './parameters.ts';
@@ -389,6 +390,8 @@ export const SceneView = v.object({
   /** Null if the scenario has no goal. Older stored panels don't have this field. */
   goal: v.optional(v.nullable(v.string()), null),
   moments: v.array(Moment),
+  /** What a lesson's figure lets the reader play with. */
+  playground: v.exactOptional(v.picklist(['controls', 'puzzle'])),
   /** Whether a claim held; null if that is undecided. */
   claims: v.array(v.object({ text: v.string(), held: v.nullable(v.boolean()) })),
 });
@@ -539,6 +542,8 @@ export const SimulationView = v.object({
   guide: v.array(GuideStep),
   /** Only for a scenario's run. */
   scene: v.nullable(SceneView),
+  /** The picture that the scene has picked; without one, it's the network. */
+  main: v.exactOptional(MainView),
   insets: v.optional(v.array(InsetView)),
   /** The cards that belong to the point of the scene or guide (cards.ts); all if omitted. */
   cards: v.optional(v.array(v.string())),

@@ -1,5 +1,6 @@
 /** A session as plain data: everything that the same engine needs to return to the same moment of the same run. */
 import * as v from 'valibot';
+import type { Presentation } from '../../shared/contract/presentation.ts';
 import { Action, PreventionView } from '../../shared/contract/simulation.ts';
 import type { Run } from '../../engine/sim/run.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
@@ -20,6 +21,12 @@ const MOST_BRANCHES = 10_000;
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
+const SavedPresentation: v.GenericSchema<Presentation> = v.object({
+  view: v.exactOptional(v.string()),
+  nodes: v.exactOptional(v.array(index)),
+  labels: v.record(v.string(), v.string()),
+});
+
 export const SavedSession = v.object({
   version: v.literal(SAVED_VERSION),
   /** The engine's version (src/engine/sim/version.ts). */
@@ -36,6 +43,7 @@ export const SavedSession = v.object({
   values: v.record(v.string(), v.number()),
   /** Only for runs that a search found: the bounds of the small system that it searched. */
   bounds: v.exactOptional(v.record(v.string(), v.number())),
+  presentation: v.exactOptional(SavedPresentation),
   branches: v.pipe(
     v.array(
       v.object({
@@ -93,7 +101,7 @@ export interface RecordedRun extends SimulationName {
 
 /** A session with a single run. @param step the step to show first @param time at or after that step */
 export function savedRun(
-  setting: Pick<SavedSession, 'type' | 'design' | 'values' | 'bounds'>,
+  setting: Pick<SavedSession, 'type' | 'design' | 'values' | 'bounds' | 'presentation'>,
   label: string,
   run: Run<unknown>,
   step: number,

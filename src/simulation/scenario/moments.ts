@@ -8,12 +8,11 @@ import type { Remark, SceneFailure, SceneRun } from '../../engine/scene/scene-ru
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
+import { hasVariations } from './controls.ts';
 
 /** @param run the finished run of the scene */
-export function sceneView(
-  { goal, claims }: Scene,
-  { remarks, failures, doubts, run: { trace } }: SceneRun<unknown>,
-): SceneView {
+export function sceneView(scene: Scene, { remarks, failures, doubts, run: { trace } }: SceneRun<unknown>): SceneView {
+  const { goal, claims, puzzle } = scene;
   const moments: Moment[] = [];
   const placed = [...remarks, ...failures].map((each) => ({ each, ...whereToShow(each, trace) }));
   for (const { each, step, time } of placed.sort((one, other) => one.step - other.step || one.time - other.time)) {
@@ -27,6 +26,7 @@ export function sceneView(
   return {
     goal,
     moments,
+    ...(puzzle ? { playground: 'puzzle' } : hasVariations(scene) && { playground: 'controls' }),
     claims: claims.map(({ text }, position) => ({
       text,
       held: undecided.has(position) ? null : !broken.has(position),

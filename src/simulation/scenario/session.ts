@@ -10,7 +10,7 @@ import { whereToShow } from './moments.ts';
  * Opens at the first failure, or else where the scenario first says something to the reader, or else at the beginning.
  */
 export function sessionOf(
-  { title, system }: Scene,
+  { title, system, presentation }: Scene,
   seed: number,
   { run, failures, remarks }: SceneRun<unknown>,
 ): SavedSession {
@@ -22,6 +22,7 @@ export function sessionOf(
       ...simulationName(system),
       values: { ...valuesOf(simulationOf(system).parameters, { ...parameters, seed }) },
       ...(searched && { bounds: { ...searched } }),
+      ...(presentation && { presentation }),
     },
     title,
     run,

@@ -1,4 +1,5 @@
 /** The runs of a session. They form a tree, and one of them is on screen. */
+import type { Presentation } from '../../shared/contract/presentation.ts';
 import type { BranchView } from '../../shared/contract/simulation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { Run } from '../../engine/sim/run.ts';
@@ -10,6 +11,7 @@ import type { SavedSession } from '../catalog/saved.ts';
 import { buildSystem } from '../catalog/system.ts';
 import { ChartMemory } from './chart-past.ts';
 import { checkCommand, commandsIn } from './commands.ts';
+import { presented } from './picture.ts';
 import type { Builder } from './prevention/counterfactuals.ts';
 import type { Runner } from './runner.ts';
 
@@ -32,14 +34,22 @@ export class Branches {
   readonly definition: SimulationDefinition<unknown>;
   /** The bounds of the search, if the system is a small one that was searched. */
   readonly bounds: Values | undefined;
+  readonly presentation: Presentation | undefined;
   readonly runner: Runner;
   private branches: Branch[];
   private shown = 0;
 
   /** @throws UserError for values that are out of range or don't go together */
-  constructor(definition: SimulationDefinition<unknown>, runner: Runner, changes: Values, bounds?: Values) {
+  constructor(
+    definition: SimulationDefinition<unknown>,
+    runner: Runner,
+    changes: Values,
+    bounds?: Values,
+    presentation?: Presentation,
+  ) {
     this.definition = definition;
     this.bounds = bounds;
+    this.presentation = presentation;
     this.runner = runner;
     this.branches = [this.trunk(changes)];
   }
@@ -172,7 +182,7 @@ export class Branches {
   }
 
   private build(values: Values): System<unknown> {
-    return buildSystem(this.definition, values, this.bounds);
+    return presented(buildSystem(this.definition, values, this.bounds), this.presentation);
   }
 
   private newRun(system: System<unknown>, values: Values, schedule: Schedule): Run<unknown> {

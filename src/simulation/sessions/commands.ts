@@ -4,7 +4,7 @@ import type { Command } from '../../engine/scene/vocabulary.ts';
 import type { Schedule } from '../../engine/sim/schedule.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition } from '../catalog/kit/definition.ts';
-import { namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
 
 export function commandsIn(schedule: Schedule): Command[] {
   return schedule.flatMap(({ action }) => (action.kind === 'command' ? [action] : []));

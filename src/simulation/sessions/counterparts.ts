@@ -9,7 +9,7 @@ import { nameAction } from './faults.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import { simulationOf, simulationOfType, simulations } from '../catalog/registry.ts';
 import { SAVED_VERSION, type RecordedRun, type SavedSession } from '../catalog/saved.ts';
-import { namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
 
 type CarriedRun = Pick<RecordedRun, 'type' | 'design' | 'values' | 'schedule' | 'bounds'>;
 

@@ -11,7 +11,8 @@ import { nextPrediction } from '../catalog/kit/predictions.ts';
 import type { Branches } from './branches.ts';
 import { findEvent } from './event-finding.ts';
 import { SLICE } from './runner.ts';
-import { describeEvent, namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
+import { describeEvent } from './view.ts';
 import { waypointsIn } from './waypoints.ts';
 
 export class Foresight {

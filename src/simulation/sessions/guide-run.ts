@@ -8,7 +8,7 @@ import { formatTime } from '../catalog/kit/format.ts';
 import type { Branch, Branches } from './branches.ts';
 import type { Cursor } from './cursor.ts';
 import { nameAction } from './faults.ts';
-import { namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
 
 const known = new WeakMap<Run<unknown>, readonly Acted[] | null>();
 

@@ -67,8 +67,13 @@ export async function sharedRun(branches: Branches, { step, time }: Position): P
 }
 
 function settingOf(
-  { definition, bounds }: Branches,
+  { definition, bounds, presentation }: Branches,
   values: Values,
-): Pick<SavedSession, 'type' | 'design' | 'values' | 'bounds'> {
-  return { ...simulationName(definition), values: { ...values }, ...(bounds && { bounds: { ...bounds } }) };
+): Pick<SavedSession, 'type' | 'design' | 'values' | 'bounds' | 'presentation'> {
+  return {
+    ...simulationName(definition),
+    values: { ...values },
+    ...(bounds && { bounds: { ...bounds } }),
+    ...(presentation && { presentation }),
+  };
 }

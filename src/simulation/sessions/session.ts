@@ -44,7 +44,8 @@ import { firstDeviation, recordedRun, savedSession, sharedRun, storedSession } f
 import { sessionViewer } from './session-view.ts';
 import { spaceTimePage } from './space-time.ts';
 import type { StoredRun } from './stored-run.ts';
-import { describeEvent, describeMessageOf, namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
+import { describeEvent, describeMessageOf } from './view.ts';
 import { whyIsIt } from './why.ts';
 
 /** The result of repeating a stored run. */
@@ -100,11 +101,11 @@ export class Session {
 
   constructor(
     definition: SimulationDefinition<unknown>,
-    { values, bounds }: Pick<SavedSession, 'values' | 'bounds'>,
+    { values, bounds, presentation }: Pick<SavedSession, 'values' | 'bounds' | 'presentation'>,
     yieldToEventLoop?: YieldToEventLoop,
   ) {
     this.definition = definition;
-    this.branches = new Branches(definition, new Runner(yieldToEventLoop), values, bounds);
+    this.branches = new Branches(definition, new Runner(yieldToEventLoop), values, bounds, presentation);
     this.cursor = new Cursor(this.branches);
     this.foresight = new Foresight(this.branches);
     this.investigations = new Investigations(this.branches, this.cursor, (work) => this.inTurn(work));

@@ -16,7 +16,7 @@ import type { ParameterDefinition, SimulationDefinition, Values } from '../catal
 import { nameAction } from './faults.ts';
 import { formatDuration, whole } from '../catalog/kit/format.ts';
 import type { JobProgress, Work } from './job.ts';
-import { namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
 
 /** The smaller run, and the step at which it violates the property. */
 export interface Smaller {

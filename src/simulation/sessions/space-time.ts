@@ -12,7 +12,8 @@ import {
   type TraceView,
 } from '../../engine/sim/trace.ts';
 import type { NodeDescription, SimulationDefinition } from '../catalog/kit/definition.ts';
-import { describeEvent, namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
+import { describeEvent } from './view.ts';
 
 type Page = Omit<SpaceTimePage, 'branch'>;
 

@@ -1,5 +1,5 @@
 /** Describes one moment of a run for the panel. */
-import { NO_ELEMENTS, type ElementsView } from '../../shared/contract/elements.ts';
+import type { ElementsView } from '../../shared/contract/elements.ts';
 import type {
   CommandFormView,
   EventDetails,
@@ -16,7 +16,7 @@ import type { Run } from '../../engine/sim/run.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { System } from '../../engine/sim/system.ts';
 import { isOfMessage, type Envelope, type EventId, type TraceEvent, type TraceView } from '../../engine/sim/trace.ts';
-import type { Field, NameOf, NodeDescription, RunMoment, SimulationDefinition } from '../catalog/kit/definition.ts';
+import type { Field, NodeDescription, RunMoment, SimulationDefinition } from '../catalog/kit/definition.ts';
 import { NOT_STARTED } from '../catalog/kit/fields.ts';
 import { formatTime } from '../catalog/kit/format.ts';
 import type { Branch } from './branches.ts';
@@ -24,6 +24,7 @@ import { withPast } from './chart-past.ts';
 import { narrateFault } from './faults.ts';
 import { messagesInFlight, messagesLost } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
+import { drawMainView, elementsAt, momentAt, namesOf } from './picture.ts';
 
 type RunView = Pick<
   SimulationView,
@@ -32,6 +33,7 @@ type RunView = Pick<
   | 'head'
   | 'nodes'
   | 'elements'
+  | 'main'
   | 'insets'
   | 'hasCards'
   | 'logWords'
@@ -54,30 +56,27 @@ type RunView = Pick<
  */
 export function describeRun(
   definition: SimulationDefinition<unknown>,
-  { values, system, run, charts }: Branch,
+  branch: Branch,
   { step, time }: { readonly step: number; readonly time: Micros },
   told: readonly Command[],
   quietUntil?: Micros,
 ): RunView {
+  const { values, system, run, charts } = branch;
   const { trace } = run;
   const nameOf = namesOf(system);
-  const elementsAt = (at: number): ElementsView => ({
-    ...NO_ELEMENTS,
-    ...definition.elements?.({ simulator: run.at(at), values, nameOf, trace, step: at }),
-  });
-  const past = definition.elements && charts.at(trace, step, (at) => elementsAt(at).series);
+  const past = definition.elements && charts.at(trace, step, (at) => elementsAt(definition, branch, at).series);
   // To most simulations, a node that hasn't started looks like one that is down.
   const describeNode = (node: Node<unknown>): NodeDescription => ({
     ...definition.describeNode(node, nameOf),
     ...(node.lives === 0 && { summary: NOT_STARTED.summary }),
   });
   const before = step > 0 ? run.at(step - 1).nodes.map(describeNode) : undefined;
-  const elements = elementsAt(step);
-  const simulator = run.at(step);
-  const moment: RunMoment<unknown> = { simulator, values, nameOf };
+  const moment = momentAt(definition, branch, step);
+  const { simulator, elements } = moment;
   const events = step > 0 ? trace.eventsOf(step) : [];
   const described = simulator.nodes.map(describeNode);
-  const insets = definition.insets?.({ ...moment, trace, step, elements, logOf: (node) => described[node]!.log });
+  const insets = definition.insets?.(moment);
+  const main = drawMainView(definition, system, moment);
   const inFlight = messagesInFlight(definition, simulator, nameOf);
   return {
     simulationId: definition.type,
@@ -90,6 +89,7 @@ export function describeRun(
         before?.[id],
         definition.commandForm(id, system, told),
       ),
+      name: nameOf(id),
       ...iconOf(definition, node.name),
       timers: node
         .timers()
@@ -100,6 +100,7 @@ export function describeRun(
       standing: [...waitingForDisk(node), ...(definition.standing?.(node, moment) ?? [])],
     })),
     elements: past?.size ? { ...elements, series: withPast(past, elements.series) } : elements,
+    ...(main && { main }),
     ...(insets && { insets: [...insets] }),
     hasCards: definition.elements !== undefined,
     logWords: definition.logWords,
@@ -170,11 +171,10 @@ function viewNode(
   description: NodeDescription,
   before: NodeDescription | undefined,
   command: CommandFormView | undefined,
-): Omit<NodeView, 'timers' | 'waiting' | 'standing'> {
+): Omit<NodeView, 'name' | 'timers' | 'waiting' | 'standing'> {
   const { role, badge, summary, timekeeping, fields, log } = description;
   return {
     id: node.id,
-    name: node.name,
     kind: node.kind,
     status: node.status,
     slowdowns: node.slowdowns,
@@ -246,7 +246,7 @@ function viewProperties(
   });
 }
 
-function violationsOf(
+export function violationsOf(
   properties: readonly Property[],
   { violations, trace }: Run<unknown>,
 ): SimulationView['violations'] {
@@ -270,8 +270,4 @@ function violationsOf(
       },
     }),
   }));
-}
-
-export function namesOf(system: System<unknown>): NameOf {
-  return (node) => (node === null ? 'the network' : (system.nodes[node]?.name ?? `node ${node}`));
 }

@@ -9,7 +9,8 @@ import type { Run } from '../../engine/sim/run.ts';
 import type { System } from '../../engine/sim/system.ts';
 import type { EventId, TraceView } from '../../engine/sim/trace.ts';
 import type { NodeDescription, SimulationDefinition } from '../catalog/kit/definition.ts';
-import { describeEvent, namesOf } from './view.ts';
+import { namesOf } from './picture.ts';
+import { describeEvent } from './view.ts';
 
 export interface Asked {
   readonly definition: SimulationDefinition<unknown>;

@@ -7,7 +7,7 @@ import assert from 'node:assert/strict';
 import { UserError } from '../../../src/shared/util/user-error.ts';
 import type { Schedule } from '../../../src/engine/sim/schedule.ts';
 import type { TraceEvent } from '../../../src/engine/sim/trace.ts';
-import { namesOf } from '../../../src/simulation/sessions/view.ts';
+import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { designSimulation } from '../../../src/simulation/catalog/design/definition.ts';
 import type {
   ParameterDefinition,

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { SpaceTimePage } from '../../../src/shared/contract/space-time.ts';
 import type { Run } from '../../../src/engine/sim/run.ts';
 import type { Envelope } from '../../../src/engine/sim/trace.ts';
-import { namesOf } from '../../../src/simulation/sessions/view.ts';
+import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { spaceTimePage } from '../../../src/simulation/sessions/space-time.ts';
 import { faultyRun, type FaultyRun } from '../catalog/faulty-run.ts';
 

@@ -5,7 +5,7 @@ import { valuesOf } from '../../../src/simulation/catalog/parameters.ts';
 import { raftSimulation } from '../../../src/simulation/catalog/raft/definition.ts';
 import { simulations } from '../../../src/simulation/catalog/registry.ts';
 import { createSession } from '../../harness/sessions.ts';
-import { namesOf } from '../../../src/simulation/sessions/view.ts';
+import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import { fitting } from '../catalog/fitting.ts';
 import { fieldOf, firstLeader } from '../catalog/sessions.ts';
 

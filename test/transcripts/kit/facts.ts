@@ -5,6 +5,7 @@ import type { NodeView, SimulationView } from '../../../src/shared/contract/simu
 import { formatValue, latestOf } from '../../../webviews/simulation/elements/values.ts';
 import { drawnAmong } from '../../../src/shared/contract/insets.ts';
 import { linesOf } from '../../../webviews/simulation/insets/words.ts';
+import { describeView } from '../../../webviews/simulation/views/text.ts';
 import { formatMoment, formatSpan } from '../../../webviews/simulation/time.ts';
 
 export type Fact = readonly [subject: string, value: string];
@@ -36,6 +37,7 @@ export function* factsOf(view: SimulationView): Iterable<Fact> {
     yield ['majorities', explanation];
     if (apart) yield ['majorities apart', apart.map((side) => side.map(nameOf).join(', ')).join(' | ')];
   }
+  if (view.main) yield [`${view.main.kind} view`, describeView(view.main).join(' | ')];
   for (const inset of drawnAmong(view.insets)) {
     const lines = linesOf(inset).map((line) => joined(line, ': '));
     yield [`inset ${inset.title}`, joined([lines.join(' | '), inset.note], ' — ')];

@@ -2,7 +2,7 @@
 import type { Run } from '../../../src/engine/sim/run.ts';
 import type { Envelope, TraceEvent } from '../../../src/engine/sim/trace.ts';
 import { commandsIn } from '../../../src/simulation/sessions/commands.ts';
-import { namesOf } from '../../../src/simulation/sessions/view.ts';
+import { namesOf } from '../../../src/simulation/sessions/picture.ts';
 import type { RunMoment, SimulationDefinition, Values } from '../../../src/simulation/catalog/kit/definition.ts';
 import { remediesFor } from '../../../src/simulation/catalog/kit/remedies.ts';
 

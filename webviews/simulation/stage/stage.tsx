@@ -11,6 +11,7 @@ import { focusByKey, setTabStop } from '../../kit/roving.ts';
 import { inPixels, layOut, leastHeight, sidesOf, type Layout, type Point } from '../layout.ts';
 import type { SimulationModel } from '../model.ts';
 import { markedNodes } from '../story.tsx';
+import { useSize } from '../views/size.ts';
 import { MessageDots } from './dots.tsx';
 import { Groups } from './groups.tsx';
 import { Legend } from './legend.tsx';
@@ -228,22 +229,4 @@ export function Stage({ model, drawing, onDrawn, insets }: StageProps) {
 function pointOf(event: PointerEvent, { scale }: Layout): Point {
   const picture = (event.currentTarget as Element).getBoundingClientRect();
   return { x: (event.clientX - picture.left) / scale, y: (event.clientY - picture.top) / scale };
-}
-
-/** The size of an element in pixels, kept up to date. */
-function useSize(element: { readonly current: HTMLElement | null }): {
-  readonly width: number;
-  readonly height: number;
-} {
-  const [size, setSize] = useState({ width: 640, height: 460 });
-  useLayoutEffect(() => {
-    const target = element.current;
-    if (target === null) return undefined;
-    const observer = new ResizeObserver(([entry]) => {
-      if (entry) setSize({ width: entry.contentRect.width, height: entry.contentRect.height });
-    });
-    observer.observe(target);
-    return () => observer.disconnect();
-  }, [element]);
-  return size;
 }

@@ -41,6 +41,8 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     seekFigure: noFigure,
     answerFigure: noFigure,
     figureWaypoints: noFigure,
+    playFigure: noFigure,
+    figureFrame: noFigure,
     runDesign: () => this.state(),
     openRun: async () => null,
     preview: async () => '',

@@ -18,6 +18,7 @@ import type {
   StuckView,
   Timekeeping,
 } from '../../../shared/contract/simulation.ts';
+import type { MainView } from '../../../shared/contract/views/main-view.ts';
 import { Monitors, type Monitor, type Property } from '../../../engine/check/monitor.ts';
 import type { SearchProblem } from '../../../engine/check/search/goals.ts';
 import type { Subject } from '../../../engine/check/shrinking/failing-run.ts';
@@ -86,7 +87,14 @@ export interface TracedMoment<Message> extends RunMoment<Message> {
 export interface PicturedMoment<Message> extends TracedMoment<Message> {
   readonly elements: ElementsView;
   logOf(node: NodeId): readonly LogEntryView[];
+  /** What the scene calls a word, such as a key. `nameOf` does the same for nodes. */
+  label(word: string): string;
+  /** The nodes that the scene wants to see, in order; undefined if the view may choose. */
+  readonly shown: readonly NodeId[] | undefined;
 }
+
+/** Draws a main view. It has a method's type, so that definitions with different messages fit into one list. */
+type DrawView<Message> = { draw(moment: PicturedMoment<Message>): MainView }['draw'];
 
 /** The search for violations. It explores a small system, whose runs can be shown like any other. */
 export interface SearchDefinition<Message> {
@@ -208,6 +216,10 @@ export interface SimulationDefinition<Message> {
    * every moment or at none, because the network would otherwise change its size.
    */
   insets?(moment: PicturedMoment<Message>): readonly InsetView[];
+  /** The pictures that a scene can pick instead of the network, by name. */
+  readonly views?: Readonly<Record<string, DrawView<Message>>>;
+  /** The view of a run for which no scene has picked one; the network by default. */
+  readonly defaultView?: string;
 }
 
 type Mandatory =

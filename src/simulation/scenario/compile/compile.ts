@@ -13,6 +13,7 @@ import { SEED, type Setting } from '../setting.ts';
 import { compileClaim } from './claims.ts';
 import { checkOrder, compileEntry, type Groups } from './exact.ts';
 import { compileFaults } from './faults.ts';
+import { compileFigure } from './figure.ts';
 import { count, duration, giveName, Names, type NamesInText, type Place } from './place.ts';
 import { onlyOne, Problems } from './problems.ts';
 import { withClient } from './service.ts';
@@ -133,6 +134,7 @@ function compileWith(
     claims: parts.filter(ast.isClaim).map((claim) => compileClaim(claim, place)),
     sweeps,
     plots: parts.filter(ast.isPlot).map((plot) => compilePlot(plot, place)),
+    ...compileFigure(parts, place),
   };
 }
 

@@ -1,9 +1,10 @@
 /** Compiles statements and strands. */
-import type { Statement, Strand } from '../../../engine/scene/scene.ts';
-import type * as ast from '../language/generated/ast.ts';
+import type { Branching, Option, Statement, Strand } from '../../../engine/scene/scene.ts';
+import * as ast from '../language/generated/ast.ts';
 import { readAmount } from '../quantities.ts';
 import { compileAction } from './actions.ts';
 import { compileCondition } from './conditions.ts';
+import { compileNamedNodes } from './named-nodes.ts';
 import { count, duration, giveName, type Place } from './place.ts';
 import { compileSet } from './sets.ts';
 
@@ -78,9 +79,36 @@ function compileStatement(statement: ast.Statement, place: Place): Statement {
       return { kind: 'say', text: problems.text(statement, 'text', statement.text) };
     case 'Ask':
       return compileQuestion(statement, place);
+    case 'Branching':
+      return compileBranching(statement, place);
     default:
       return { kind: 'act', action: compileAction(statement, place) };
   }
+}
+
+function compileBranching(branching: ast.Branching, place: Place): Branching {
+  const { problems } = place;
+  const { style, options } = branching;
+  const hasOneDefault = options.filter(({ isDefault }) => isDefault).length === 1;
+  if (!ast.isStrand(branching.$container))
+    problems.add(branching, `A ${style} can’t be nested. Put it directly into "at", "when" or "every".`, 'title');
+  else if (problems.isWhole(branching) && (options.length < 2 || !hasOneDefault))
+    problems.add(branching, `A ${style} needs one "default" and at least one "option".`, 'title');
+  return {
+    kind: 'branching',
+    style,
+    title: problems.text(branching, 'title', branching.title),
+    options: options.map((option) => compileOption(option, place)),
+    chosen: options.findIndex(({ isDefault }) => isDefault),
+  };
+}
+
+export function compileOption(option: ast.Option | ast.Move, place: Place): Option {
+  return {
+    label: place.problems.text(option, 'text', option.text),
+    nodes: option.nodes ? compileNamedNodes(option.nodes, place) : [],
+    body: compileBlock(option.statements, { ...place, names: place.names.copy() }),
+  };
 }
 
 function compileRepeat(repeat: ast.Repeat, place: Place): Statement {

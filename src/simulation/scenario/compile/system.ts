@@ -104,6 +104,18 @@ function compileParameters(
   definitions: readonly ParameterDefinition[],
   problems: Problems,
 ): Values {
+  const defaults = valuesOf(definitions, {});
+  const written = Object.entries(compileAssignments(parameters, what, definitions, problems));
+  return Object.fromEntries(written.filter(([name, value]) => value !== defaults[name]));
+}
+
+/** The values of all parameters that the text names. */
+export function compileAssignments(
+  parameters: readonly ast.Parameter[],
+  what: string,
+  definitions: readonly ParameterDefinition[],
+  problems: Problems,
+): Values {
   const values: Record<string, number> = {};
   const seen = new Set<string>();
   for (const parameter of parameters) {
@@ -112,14 +124,14 @@ function compileParameters(
     if (seen.has(meant.name)) problems.add(parameter, `"${parameter.name}" is set twice.`);
     seen.add(meant.name);
     const value = valueOf(parameter, meant, problems);
-    if (value !== undefined && value !== meant.initial) values[meant.name] = value;
+    if (value !== undefined) values[meant.name] = value;
   }
   return values;
 }
 
 /** Finds the parameter with this name, if a scenario may set it. @param what its name in messages */
 export function findParameter(
-  parameter: ast.Parameter | ast.Sweep,
+  parameter: ast.Parameter | ast.Sweep | ast.Control | ast.Compare,
   what: string,
   definitions: readonly ParameterDefinition[],
   problems: Problems,
@@ -151,8 +163,8 @@ export const UNITS: Readonly<
   probability: ['probability', 'a share such as 10%'],
 };
 
-/** A value in the text, either of a parameter or of a sweep. */
-type Written = ast.Parameter | ast.SweepValue;
+/** A value in the text, of a parameter, a sweep or a control. */
+type Written = ast.Parameter | ast.SweepValue | ast.ControlValue;
 
 /** Undefined if the parameter doesn't allow this value. */
 export function valueOf(written: Written, definition: ParameterDefinition, problems: Problems): number | undefined {

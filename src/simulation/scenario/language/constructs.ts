@@ -73,6 +73,37 @@ const CONSTRUCTS: Readonly<Record<string, readonly [form: string, meaning: strin
     'plot "TITLE": VALUE',
     'Plots a number or a time, taken at the end of each run: the lowest, the median and the highest at each point of a sweep.',
   ],
+  View: ['view NAME of NODES', 'The picture that shows the run, and the nodes in it. The default is the network.'],
+  Labels: ['label c1 "Ana", x "cart"', 'What pictures and narration call a node, a key or another word.'],
+  'Control slider': [
+    'slider "TITLE" PARAMETER VALUE, VALUE',
+    'Lets the reader of a lesson raise or lower a parameter.',
+  ],
+  'Control switch': [
+    'switch "TITLE" PARAMETER VALUE "LABEL", VALUE',
+    'Lets the reader of a lesson choose the value of a parameter. Labels are optional.',
+  ],
+  Compare: ['compare PARAMETER VALUE "LABEL", VALUE "LABEL"', 'Shows two runs side by side, under the same faults.'],
+  Branching: [
+    'switch "TITLE" { default "LABEL" { STATEMENTS } option "LABEL" { STATEMENTS } }',
+    'Runs the default, and lets the reader of a lesson try the options. "slider" puts them on a scale.',
+  ],
+  Option: ['option "LABEL" at NODE { STATEMENTS }', 'One position of a control. A click on the node offers it, too.'],
+  Puzzle: ['puzzle from 1s { … }', 'Lets the learner reach the goal with their own moves, starting at this time.'],
+  Move: [
+    'move "LABEL" at NODE when CONDITION set PARAMETER VALUE { STATEMENTS }',
+    'A move that is offered while the condition holds. Time passes only by its waits. "set" applies to the whole run.',
+  ],
+  Win: ['win violation of PROPERTY', 'The puzzle is solved once this property is violated.'],
+  'Win when': ['win when CONDITION', 'The puzzle is solved once the condition is true.'],
+  'Win finally': ['win finally CONDITION', 'After each move, the run plays to its end, where the condition must hold.'],
+  Hint: ['hint "TEXT"', 'A hint for a puzzle. Hints appear one at a time, on request.'],
+  Solution: ['solution "MOVE", "MOVE"', 'Moves that solve the puzzle. Their number is the par.'],
+  Moral: ['because "TEXT"', 'Explains a puzzle once it is solved.'],
+  Fix: [
+    'fix "LABEL" set PARAMETER VALUE because "TEXT"',
+    'The fixed system on which the learner can replay their moves, and the rule that stops them.',
+  ],
   At: ['at 5s { STATEMENTS }', 'Runs the statements at this time.'],
   Every: [
     'every 500ms from 1s until 4s { STATEMENTS }',

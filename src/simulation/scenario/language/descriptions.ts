@@ -20,7 +20,7 @@ const WORD = 'Write a word of the system, in single quotes if it is also a keywo
 
 /** The parser stops in a rule that has alternatives, if none of them fits. */
 const DESCRIPTIONS: Readonly<Record<string, string>> = {
-  Part: 'A part of a scenario begins with "system", "seeds", "until", "group", "faults", "schedule", "sweep", "plot", "at", "every", "when", "whenever", "always", "never", "eventually", "finally" or "expect".',
+  Part: 'A part of a scenario begins with "system", "seeds", "until", "group", "faults", "schedule", "sweep", "plot", "view", "label", "slider", "switch", "compare", "puzzle", "at", "every", "when", "whenever", "always", "never", "eventually", "finally" or "expect".',
   System: 'A system is a simulation such as raft, or the path of a program or a design in double quotes.',
   Client:
     'A client is a program in double quotes, or: http { read: GET "/kv/{key}", write: PUT "/kv/{key}" with "{value}" }',
@@ -29,6 +29,10 @@ const DESCRIPTIONS: Readonly<Record<string, string>> = {
   Quantity: 'Expected a number, a time such as 150ms, or a share such as 10%.',
   Sweep: SWEPT,
   SweepValue: SWEPT,
+  ControlValue: 'Expected a value for the parameter: a number, a time, a share, or the name of a choice.',
+  Option: 'Expected "option" or "default", with a label and a block.',
+  PuzzleClause: 'A puzzle has "move", "win", "hint", "solution", "because" and "fix".',
+  Win: 'Expected "win violation of PROPERTY", "win when CONDITION" or "win finally CONDITION".',
   Sent: 'Expected something to count: "messages", "bytes", or a message such as AppendEntries.',
   Operations: 'Expected "completed operations", "shortest operation", "median operation" or "longest operation".',
   Statement: STATEMENT,

@@ -8,7 +8,7 @@ entry Scenario:
     'scenario' title=TEXT parts+=Part*;
 
 Part:
-    Goal | System | Client | Searched | Seeds | End | RandomFaults | Group | Schedule | Sweep | Plot | Strand | Claim;
+    Goal | System | Client | Searched | Seeds | End | RandomFaults | Group | Schedule | Sweep | Plot | View | Labels | Control | Compare | Puzzle | Strand | Claim;
 
 /** The question that the reader should answer. */
 Goal:
@@ -71,6 +71,58 @@ SweepValue:
 Plot:
     'plot' text=TEXT? ':' value=Term;
 
+// What a lesson's figure shows and offers
+
+View:
+    'view' name=Word ('of' nodes=NodeSet)?;
+
+Labels:
+    'label' labels+=Label (',' labels+=Label)*;
+
+Label:
+    word=Field text=TEXT;
+
+/** Lets the reader change a parameter. */
+Control:
+    style=('slider' | 'switch') title=TEXT name=Field values+=ControlValue (',' values+=ControlValue)+;
+
+Compare:
+    'compare' name=Field values+=ControlValue ',' values+=ControlValue;
+
+ControlValue:
+    (quantity=Quantity | choice=Word | label=TEXT) text=TEXT?;
+
+/** Lets the reader choose what happens at this point of a strand. */
+Branching:
+    style=('slider' | 'switch') title=TEXT '{' options+=Option* '}';
+
+Option:
+    ('option' | isDefault?='default') text=TEXT ('at' nodes=NodeSet)? Block;
+
+Puzzle:
+    {infer Puzzle} 'puzzle' ('from' from=DURATION)? '{' clauses+=PuzzleClause* '}';
+
+PuzzleClause:
+    Move | Win | Hint | Solution | Moral | Fix;
+
+Move:
+    'move' text=TEXT ('at' nodes=NodeSet)? ('when' condition=Condition)? ('set' parameters+=Parameter (',' parameters+=Parameter)*)? Block;
+
+Win:
+    'win' ('violation' 'of' property=Word | kind=('when' | 'finally') condition=Condition);
+
+Hint:
+    'hint' text=TEXT;
+
+Solution:
+    'solution' moves+=TEXT (',' moves+=TEXT)*;
+
+Moral:
+    'because' text=TEXT;
+
+Fix:
+    'fix' text=TEXT 'set' parameters+=Parameter (',' parameters+=Parameter)* 'because' explanation=TEXT;
+
 // Strands and statements
 
 Strand:
@@ -89,7 +141,7 @@ fragment Block:
     '{' statements+=Statement* '}';
 
 Statement:
-    Wait | Await | Repeat | Each | Let | Say | Ask | Action;
+    Wait | Await | Repeat | Each | Let | Say | Ask | Branching | Action;
 
 Wait:
     'wait' time=DURATION;
@@ -324,7 +376,8 @@ Quantity:
 
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
 Name returns string:
-    WORD | QUOTED | 'for' | 'each' | 'only' | 'slow-disk';
+    WORD | QUOTED | 'for' | 'each' | 'only' | 'slow-disk' |
+    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix';
 
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
 Word returns string:
@@ -332,7 +385,8 @@ Word returns string:
     'restart' | 'pause' | 'resume' | 'lose-disk' | 'corrupt-disk' | 'crash' | 'slow' | 'slow-disk' | 'clock' | 'partition' | 'heal' | 'cut' | 'mend' | 'link' | 'network' |
     'drop' | 'copy' | 'deliver' | 'delay' | 'fire' | 'wait' | 'nodes' | 'servers' | 'clients' | 'faults' | 'seeds' | 'schedule' | 'latency' | 'loss' | 'duplication' | 'reordering' |
     'bandwidth' | 'ordered' | 'unordered' | 'offset' | 'drift' | 'role' |
-    'history' | 'consistent' | 'delivered' | 'lost' | 'bytes' | 'time' | 'last' | 'completed' | 'operations' | 'operation' | 'shortest' | 'median' | 'longest' | 'sweep' | 'plot' | 'for' | 'each' | 'only';
+    'history' | 'consistent' | 'delivered' | 'lost' | 'bytes' | 'time' | 'last' | 'completed' | 'operations' | 'operation' | 'shortest' | 'median' | 'longest' | 'sweep' | 'plot' | 'for' | 'each' | 'only' |
+    'view' | 'label' | 'slider' | 'switch' | 'option' | 'default' | 'compare' | 'puzzle' | 'move' | 'set' | 'win' | 'hint' | 'solution' | 'fix';
 
 /** Where no keyword is possible, such as before a value or after "is", even more words are allowed. */
 Field returns string:

@@ -8,9 +8,10 @@ import { SEED, settingOf, type Setting } from '../setting.ts';
 import { writeName, writeWord } from '../spelling.ts';
 import { writeEntry } from './actions.ts';
 import { writeTitledClaim } from './claims.ts';
+import { writeFigure, writePuzzle } from './figure.ts';
 import { writeParameter, writeSweep } from './parameters.ts';
 import { writeSet } from './sets.ts';
-import { block, writeStrand } from './statements.ts';
+import { block, writeNodes, writeStrand } from './statements.ts';
 import { writeTerm } from './values.ts';
 
 /** @throws UserError for an unknown system or parameter */
@@ -35,7 +36,9 @@ export function print(scene: Scene): string {
           schedule.map((entry) => writeEntry(entry, setting)),
         ),
     [...sweeps.map((sweep) => writeSweep(scene.system, sweep)), ...plots.map((plot) => writePlot(plot, setting))],
+    writeFigure(scene, setting),
     ...strands.map((strand) => writeStrand(strand, setting)),
+    scene.puzzle ? writePuzzle(scene.puzzle, setting) : [],
     claims.map((claim) => writeTitledClaim(claim, setting)),
   ];
   return `${sections
@@ -65,7 +68,7 @@ function writeSystem(
 
 function writeFaults({ level, kinds, nodes, from, until }: RandomFaults, setting: Setting): string {
   const only = kinds ? ` only ${kinds.join(', ')}` : '';
-  const at = nodes ? ` at ${nodes.map((node) => writeName(setting.nodes[node]!.name, setting)).join(', ')}` : '';
+  const at = nodes ? ` at ${writeNodes(nodes, setting)}` : '';
   return `faults ${level}${only}${at} from ${writeDuration(from)} until ${writeDuration(until)}`;
 }
 

@@ -1,5 +1,5 @@
 /** Writes statements and strands as text. */
-import type { Statement, Strand } from '../../../engine/scene/scene.ts';
+import type { Option, Statement, Strand } from '../../../engine/scene/scene.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import type { Setting } from '../setting.ts';
 import { writeName } from '../spelling.ts';
@@ -31,7 +31,16 @@ function writeAs(name: string | null, setting: Setting): string {
   return name === null ? '' : ` as ${writeName(name, setting)}`;
 }
 
-function writeStatements(statements: readonly Statement[], setting: Setting): readonly string[] {
+/** The label of an option or a move, with its nodes. */
+export function writeOptionHead({ label, nodes }: Option, setting: Setting): string {
+  return nodes.length === 0 ? writeText(label) : `${writeText(label)} at ${writeNodes(nodes, setting)}`;
+}
+
+export function writeNodes(nodes: readonly number[], setting: Setting): string {
+  return nodes.map((node) => writeName(setting.nodes[node]!.name, setting)).join(', ');
+}
+
+export function writeStatements(statements: readonly Statement[], setting: Setting): readonly string[] {
   return statements.flatMap((statement) => writeStatement(statement, setting));
 }
 
@@ -51,6 +60,16 @@ function writeStatement(statement: Statement, setting: Setting): readonly string
       return block(
         `for each ${writeSet(statement.nodes, setting)} as ${writeName(statement.as, setting)}`,
         writeStatements(statement.body, setting),
+      );
+    case 'branching':
+      return block(
+        `${statement.style} ${writeText(statement.title)}`,
+        statement.options.flatMap((option, position) =>
+          block(
+            `${position === statement.chosen ? 'default' : 'option'} ${writeOptionHead(option, setting)}`,
+            writeStatements(option.body, setting),
+          ),
+        ),
       );
     case 'name':
       return [`let ${writeName(statement.name, setting)} = ${writeSet(statement.nodes, setting)}`];

@@ -5,7 +5,8 @@
 import type { System } from '../../../engine/sim/system.ts';
 import type { Envelope, EventId, EventKind, TraceEvent } from '../../../engine/sim/trace.ts';
 import { formatTime } from '../../catalog/kit/format.ts';
-import { describeEvent, namesOf } from '../view.ts';
+import { namesOf } from '../picture.ts';
+import { describeEvent } from '../view.ts';
 import { eventsIn, type Excerpt } from './excerpt.ts';
 
 /** Longer diagrams are unreadable, and mermaid refuses texts of more than 50,000 characters. */

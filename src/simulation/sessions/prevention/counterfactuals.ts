@@ -15,7 +15,7 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
 import { valuesOf } from '../../catalog/parameters.ts';
 import type { Shrinkable } from '../shrink.ts';
-import { namesOf } from '../view.ts';
+import { namesOf } from '../picture.ts';
 
 export type Builder = Shrinkable;
 

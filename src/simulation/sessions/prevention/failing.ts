@@ -7,7 +7,7 @@ import type { System } from '../../../engine/sim/system.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import type { TraceView } from '../../../engine/sim/trace.ts';
 import type { SimulationDefinition, Values } from '../../catalog/kit/definition.ts';
-import { namesOf } from '../view.ts';
+import { namesOf } from '../picture.ts';
 import { GRACE, type FailedRun } from './counterfactuals.ts';
 
 export interface Failing extends FailedRun, Pick<PreventionView, 'title' | 'branch'> {

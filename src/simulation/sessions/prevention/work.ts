@@ -9,7 +9,7 @@ import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
 import { harms } from '../../../engine/sim/faults.ts';
 import type { NameOf } from '../../catalog/kit/definition.ts';
 import type { JobProgress, Work } from '../job.ts';
-import { namesOf } from '../view.ts';
+import { namesOf } from '../picture.ts';
 import { changedRun, pastActions, type Builder, type Change, type ChangedRun } from './counterfactuals.ts';
 import type { Failing } from './failing.ts';
 import { remediesFor, type Beyond, type BrokenRun, type Remedy } from '../../catalog/kit/remedies.ts';

@@ -14,7 +14,7 @@ import { valuesOf } from '../../../../src/simulation/catalog/parameters.ts';
 import { nextPrediction } from '../../../../src/simulation/catalog/kit/predictions.ts';
 import { simulationOfType, simulations } from '../../../../src/simulation/catalog/registry.ts';
 import { createSession, type Session } from '../../../harness/sessions.ts';
-import { namesOf } from '../../../../src/simulation/sessions/view.ts';
+import { namesOf } from '../../../../src/simulation/sessions/picture.ts';
 import { fitting } from '../fitting.ts';
 
 /** The questions of a run from its start, up to this many. */

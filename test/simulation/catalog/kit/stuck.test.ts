@@ -22,7 +22,7 @@ import {
 } from '../../../../src/simulation/catalog/three-phase-commit/standing.ts';
 import { doubtsOf, leftInDoubt } from '../../../../src/simulation/catalog/two-phase-commit/doubt.ts';
 import { waysOut } from '../../../../src/simulation/catalog/two-phase-commit/standing.ts';
-import { namesOf } from '../../../../src/simulation/sessions/view.ts';
+import { namesOf } from '../../../../src/simulation/sessions/picture.ts';
 import { repair } from '../repairs.ts';
 import { viewAfter } from '../sessions.ts';
 import type { Values } from '../../../../src/simulation/catalog/kit/definition.ts';

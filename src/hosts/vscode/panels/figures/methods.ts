@@ -21,5 +21,7 @@ export function figureMethodsOf(
     seekFigure: async ({ target, to }) => (await opened(target)).seek(to),
     answerFigure: async ({ target, notebook }) => (await opened(target)).answer(notebook),
     figureWaypoints: async ({ target, until }) => (await opened(target)).waypoints(until),
+    playFigure: async ({ target, input }) => (await opened(target)).play(input),
+    figureFrame: async ({ target, time }) => (await opened(target)).frameAt(time),
   };
 }

@@ -48,8 +48,8 @@ export function lessonFigures(
       record: simulationRecord(progress, topic, scene),
       async play(closing) {
         const { playedScene } = await import('./runs.ts');
-        const { session, setting } = await playedScene(vscode, await compiled(vscode, found.pack, scene), closing);
-        return { session, setting: { ...setting, title, ...(cards && { cards: [...cards] }) } };
+        const { setting, ...played } = await playedScene(vscode, await compiled(vscode, found.pack, scene), closing);
+        return { ...played, setting: { ...setting, title, ...(cards && { cards: [...cards] }) } };
       },
     };
   };

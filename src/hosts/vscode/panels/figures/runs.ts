@@ -4,10 +4,12 @@
  */
 import * as v from 'valibot';
 import { changeOf, type Change } from '../../../../shared/contract/changes.ts';
+import { PlayInput, type Frame, type PlayState } from '../../../../shared/contract/playground.ts';
 import { Notebook, SeekTarget, SimulationView, type Waypoint } from '../../../../shared/contract/simulation.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
 import { yieldToEventLoop } from '../../../../shared/os/platform.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
+import { Playground } from '../../../../simulation/playground/playground.ts';
 import { restoreSession } from '../../../../simulation/sessions/opening.ts';
 import type { Session } from '../../../../simulation/sessions/session.ts';
 import type { VsCode } from '../../host.ts';
@@ -18,6 +20,8 @@ import type { SimulationRecord } from '../simulation/record.ts';
 export interface Played {
   readonly session: Session;
   readonly setting: Pick<SimulationView, 'title' | 'scene' | 'cards'>;
+  /** Only for a scene with controls or a puzzle. */
+  readonly playground?: Playground;
 }
 
 export interface FigureSource {
@@ -38,7 +42,12 @@ export async function playedScene({ l10n }: VsCode, scene: Scene, closing: Abort
   if (scene.system.program !== undefined)
     throw new UserError(l10n.t('This scene starts a program, so it only plays in the simulator.'));
   const { session, ...setting } = await playHere(scene, scene.title, scene.seeds.first, closing);
-  return { session: await restoreSession(session, yieldToEventLoop), setting };
+  const pause = (): Promise<void> => yieldToEventLoop().then(() => closing.throwIfAborted());
+  return {
+    session: await restoreSession(session, yieldToEventLoop),
+    setting,
+    ...(setting.scene.playground && { playground: new Playground(scene, setting.scene, pause) }),
+  };
 }
 
 export class FigureRuns {
@@ -92,14 +101,16 @@ class FigureRun {
   private readonly source: FigureSource;
   private readonly session: Session;
   private readonly setting: Played['setting'];
+  private readonly playground: Playground | undefined;
   private notebook = EMPTY_NOTEBOOK;
   /** The view that the page has. */
   private shown: SimulationView | undefined;
 
-  constructor(source: FigureSource, { session, setting }: Played) {
+  constructor(source: FigureSource, { session, setting, playground }: Played) {
     this.source = source;
     this.session = session;
     this.setting = setting;
+    this.playground = playground;
   }
 
   async show(): Promise<SimulationView> {
@@ -122,6 +133,20 @@ class FigureRun {
 
   waypoints(until: number): Promise<readonly Waypoint[]> {
     return this.session.waypoints(until);
+  }
+
+  /** Solving a puzzle finishes it. @param input null for the latest */
+  async play(input: unknown): Promise<PlayState | null> {
+    if (!this.playground) return null;
+    const { record } = this.source;
+    const state = await this.playground.play(input === null ? undefined : v.parse(PlayInput, input));
+    const isSolved = input !== null && state.puzzle !== null && state.puzzle.explanation !== null;
+    if (isSolved && !record?.isDone()) await record?.markDone();
+    return state;
+  }
+
+  frameAt(time: number): Frame | null {
+    return this.playground?.frameAt(time) ?? null;
   }
 
   close(): void {

@@ -54,10 +54,11 @@ export function newlyMissed(
   ];
 }
 
-/** Whether the last moment of a scenario is reached and all its questions are answered. */
+/** Whether the last moment of a scenario is reached and all its questions are answered. A puzzle has to be solved. */
 export function isAtEnd({ scene, cursor, notebook }: SimulationView): boolean {
   const moments = scene?.moments ?? [];
   const last = moments.at(-1);
+  if (scene?.playground === 'puzzle') return false;
   if (!last || cursor.step < last.step || cursor.time < last.time) return false;
   return askedIn(moments, notebook).every(({ outcome }) => outcome !== 'open');
 }

@@ -50,12 +50,14 @@ export type DsimKeywordNames =
     | "client"
     | "clients"
     | "clock"
+    | "compare"
     | "completed"
     | "consistent"
     | "copy"
     | "corrupt-disk"
     | "crash"
     | "cut"
+    | "default"
     | "delay"
     | "deliver"
     | "delivered"
@@ -76,6 +78,7 @@ export type DsimKeywordNames =
     | "finally"
     | "fire"
     | "first"
+    | "fix"
     | "for"
     | "from"
     | "goal"
@@ -84,8 +87,10 @@ export type DsimKeywordNames =
     | "has"
     | "have"
     | "heal"
+    | "hint"
     | "history"
     | "is"
+    | "label"
     | "last"
     | "latency"
     | "leads"
@@ -103,6 +108,7 @@ export type DsimKeywordNames =
     | "messages"
     | "mixture"
     | "most"
+    | "move"
     | "network"
     | "never"
     | "no"
@@ -118,11 +124,13 @@ export type DsimKeywordNames =
     | "only"
     | "operation"
     | "operations"
+    | "option"
     | "or"
     | "ordered"
     | "partition"
     | "pause"
     | "plot"
+    | "puzzle"
     | "reordering"
     | "repeat"
     | "rest"
@@ -138,11 +146,15 @@ export type DsimKeywordNames =
     | "sent"
     | "server"
     | "servers"
+    | "set"
     | "shortest"
+    | "slider"
     | "slow"
     | "slow-disk"
+    | "solution"
     | "some"
     | "sweep"
+    | "switch"
     | "system"
     | "that"
     | "the"
@@ -153,11 +165,13 @@ export type DsimKeywordNames =
     | "undisturbed"
     | "unordered"
     | "until"
+    | "view"
     | "violation"
     | "wait"
     | "when"
     | "whenever"
     | "while"
+    | "win"
     | "with"
     | "within"
     | "writing"
@@ -178,7 +192,7 @@ export function isAction(item: unknown): item is Action {
 }
 
 export interface All extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'All';
     of: 'client' | 'clients' | 'node' | 'nodes' | 'server' | 'servers';
 }
@@ -193,7 +207,7 @@ export function isAll(item: unknown): item is All {
 }
 
 export interface AllCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'AllCondition';
     of: Array<Condition>;
 }
@@ -261,7 +275,7 @@ export function isAnswer(item: unknown): item is Answer {
 }
 
 export interface AnyCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'AnyCondition';
     of: Array<Condition>;
 }
@@ -328,7 +342,7 @@ export function isArithmetic(item: unknown): item is Arithmetic {
 }
 
 export interface Ask extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Ask';
     answers: Array<Answer>;
     explanation?: string;
@@ -364,7 +378,7 @@ export function isAt(item: unknown): item is At {
 }
 
 export interface Await extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Await';
     condition: Condition;
     name?: Name;
@@ -382,8 +396,28 @@ export function isAwait(item: unknown): item is Await {
     return reflection.isInstance(item, Await.$type);
 }
 
+/** Lets the reader choose what happens at this point of a strand. */
+export interface Branching extends langium.AstNode {
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
+    readonly $type: 'Branching';
+    options: Array<Option>;
+    style: 'slider' | 'switch';
+    title: string;
+}
+
+export const Branching = {
+    $type: 'Branching',
+    options: 'options',
+    style: 'style',
+    title: 'title'
+} as const;
+
+export function isBranching(item: unknown): item is Branching {
+    return reflection.isInstance(item, Branching.$type);
+}
+
 export interface ByRole extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'ByRole';
     role: Field;
 }
@@ -421,7 +455,7 @@ export function isCall(item: unknown): item is Call {
 }
 
 export interface ChangeLink extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'ChangeLink';
     from: NodeSet;
     quality?: Quality;
@@ -440,7 +474,7 @@ export function isChangeLink(item: unknown): item is ChangeLink {
 }
 
 export interface ChangeNetwork extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'ChangeNetwork';
     quality?: Quality;
 }
@@ -485,7 +519,7 @@ export function isClient(item: unknown): item is Client {
 }
 
 export interface Command extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Command';
     command: string;
     nodes: NodeSet;
@@ -507,8 +541,25 @@ export function isComparator(item: unknown): item is Comparator {
     return item === '=' || item === '!=' || item === '<' || item === '<=' || item === '>' || item === '>=';
 }
 
+export interface Compare extends langium.AstNode {
+    readonly $container: Scenario;
+    readonly $type: 'Compare';
+    name: Field;
+    values: Array<ControlValue>;
+}
+
+export const Compare = {
+    $type: 'Compare',
+    name: 'name',
+    values: 'values'
+} as const;
+
+export function isCompare(item: unknown): item is Compare {
+    return reflection.isInstance(item, Compare.$type);
+}
+
 export interface Comparison extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'Comparison';
     by: Comparator;
     left: Term;
@@ -536,6 +587,49 @@ export function isCondition(item: unknown): item is Condition {
     return reflection.isInstance(item, Condition.$type);
 }
 
+/** Lets the reader change a parameter. */
+export interface Control extends langium.AstNode {
+    readonly $container: Scenario;
+    readonly $type: 'Control';
+    name: Field;
+    style: 'slider' | 'switch';
+    title: string;
+    values: Array<ControlValue>;
+}
+
+export const Control = {
+    $type: 'Control',
+    name: 'name',
+    style: 'style',
+    title: 'title',
+    values: 'values'
+} as const;
+
+export function isControl(item: unknown): item is Control {
+    return reflection.isInstance(item, Control.$type);
+}
+
+export interface ControlValue extends langium.AstNode {
+    readonly $container: Compare | Control;
+    readonly $type: 'ControlValue';
+    choice?: Word;
+    label?: string;
+    quantity?: Quantity;
+    text?: string;
+}
+
+export const ControlValue = {
+    $type: 'ControlValue',
+    choice: 'choice',
+    label: 'label',
+    quantity: 'quantity',
+    text: 'text'
+} as const;
+
+export function isControlValue(item: unknown): item is ControlValue {
+    return reflection.isInstance(item, ControlValue.$type);
+}
+
 export interface Count extends langium.AstNode {
     readonly $container: Arithmetic | Comparison | FieldTest | Plot;
     readonly $type: 'Count';
@@ -554,7 +648,7 @@ export function isCount(item: unknown): item is Count {
 }
 
 export interface Crash extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Crash';
     nodes: NodeSet;
     torn: boolean;
@@ -571,7 +665,7 @@ export function isCrash(item: unknown): item is Crash {
 }
 
 export interface Cut extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Cut';
     from: NodeSet;
     kind: 'cut' | 'mend';
@@ -590,7 +684,7 @@ export function isCut(item: unknown): item is Cut {
 }
 
 export interface Delay extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Delay';
     from?: NodeSet;
     sentBy: string;
@@ -633,7 +727,7 @@ export function isDistribution(item: unknown): item is Distribution {
 
 /** Runs the block for each node, one after another. */
 export interface Each extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Each';
     name: Name;
     nodes: NodeSet;
@@ -652,7 +746,7 @@ export function isEach(item: unknown): item is Each {
 }
 
 export interface EachCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'EachCondition';
     name: Name;
     nodes: NodeSet;
@@ -745,7 +839,7 @@ export function isEvery(item: unknown): item is Every {
 }
 
 export interface Except extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Except';
     of: NodeSet;
     without: NodeSet;
@@ -894,7 +988,7 @@ export function isFinally(item: unknown): item is Finally {
 }
 
 export interface Fire extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Fire';
     nodes: NodeSet;
     timer: Word;
@@ -908,6 +1002,25 @@ export const Fire = {
 
 export function isFire(item: unknown): item is Fire {
     return reflection.isInstance(item, Fire.$type);
+}
+
+export interface Fix extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Fix';
+    explanation: string;
+    parameters: Array<Parameter>;
+    text: string;
+}
+
+export const Fix = {
+    $type: 'Fix',
+    explanation: 'explanation',
+    parameters: 'parameters',
+    text: 'text'
+} as const;
+
+export function isFix(item: unknown): item is Fix {
+    return reflection.isInstance(item, Fix.$type);
 }
 
 /** The question that the reader should answer. */
@@ -944,7 +1057,7 @@ export function isGroup(item: unknown): item is Group {
 }
 
 export interface Happening extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'Happening';
     event: Word;
     nodes?: NodeSet;
@@ -978,7 +1091,7 @@ export function isHas(item: unknown): item is Has {
 }
 
 export interface Heal extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Heal';
 }
 
@@ -990,9 +1103,24 @@ export function isHeal(item: unknown): item is Heal {
     return reflection.isInstance(item, Heal.$type);
 }
 
+export interface Hint extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Hint';
+    text: string;
+}
+
+export const Hint = {
+    $type: 'Hint',
+    text: 'text'
+} as const;
+
+export function isHint(item: unknown): item is Hint {
+    return reflection.isInstance(item, Hint.$type);
+}
+
 /** Whether the clients' history satisfies a consistency model. */
 export interface HistoryCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'HistoryCondition';
     consistent: boolean;
     model: Word;
@@ -1029,6 +1157,38 @@ export function isIs(item: unknown): item is Is {
     return reflection.isInstance(item, Is.$type);
 }
 
+export interface Label extends langium.AstNode {
+    readonly $container: Labels;
+    readonly $type: 'Label';
+    text: string;
+    word: Field;
+}
+
+export const Label = {
+    $type: 'Label',
+    text: 'text',
+    word: 'word'
+} as const;
+
+export function isLabel(item: unknown): item is Label {
+    return reflection.isInstance(item, Label.$type);
+}
+
+export interface Labels extends langium.AstNode {
+    readonly $container: Scenario;
+    readonly $type: 'Labels';
+    labels: Array<Label>;
+}
+
+export const Labels = {
+    $type: 'Labels',
+    labels: 'labels'
+} as const;
+
+export function isLabels(item: unknown): item is Labels {
+    return reflection.isInstance(item, Labels.$type);
+}
+
 export type Latency = Distribution | Measured | Mixture | Range;
 
 export const Latency = {
@@ -1040,7 +1200,7 @@ export function isLatency(item: unknown): item is Latency {
 }
 
 export interface Let extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Let';
     name: Name;
     nodes: NodeSet;
@@ -1095,7 +1255,7 @@ export function isMeasured(item: unknown): item is Measured {
 }
 
 export interface MessageAction extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'MessageAction';
     from?: NodeSet;
     kind: 'copy' | 'deliver' | 'drop';
@@ -1134,15 +1294,53 @@ export function isMixture(item: unknown): item is Mixture {
     return reflection.isInstance(item, Mixture.$type);
 }
 
+export interface Moral extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Moral';
+    text: string;
+}
+
+export const Moral = {
+    $type: 'Moral',
+    text: 'text'
+} as const;
+
+export function isMoral(item: unknown): item is Moral {
+    return reflection.isInstance(item, Moral.$type);
+}
+
+export interface Move extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Move';
+    condition?: Condition;
+    nodes?: NodeSet;
+    parameters: Array<Parameter>;
+    statements: Array<Statement>;
+    text: string;
+}
+
+export const Move = {
+    $type: 'Move',
+    condition: 'condition',
+    nodes: 'nodes',
+    parameters: 'parameters',
+    statements: 'statements',
+    text: 'text'
+} as const;
+
+export function isMove(item: unknown): item is Move {
+    return reflection.isInstance(item, Move.$type);
+}
+
 /** The name of a node, a group, or a set that a statement has named. In quotes it may contain anything. */
-export type Name = 'each' | 'for' | 'only' | 'slow-disk' | string;
+export type Name = 'compare' | 'default' | 'each' | 'fix' | 'for' | 'hint' | 'label' | 'move' | 'only' | 'option' | 'puzzle' | 'set' | 'slider' | 'slow-disk' | 'solution' | 'switch' | 'view' | 'win' | string;
 
 export function isName(item: unknown): item is Name {
-    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'for' || item === 'each' || item === 'only' || item === 'slow-disk' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export interface Named extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Named';
     name: Name;
 }
@@ -1174,7 +1372,7 @@ export function isNever(item: unknown): item is Never {
 }
 
 export interface Nobody extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Nobody';
 }
 
@@ -1187,7 +1385,7 @@ export function isNobody(item: unknown): item is Nobody {
 }
 
 export interface NodeAction extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'NodeAction';
     kind: 'corrupt-disk' | 'lose-disk' | 'pause' | 'restart' | 'resume';
     nodes: NodeSet;
@@ -1204,7 +1402,7 @@ export function isNodeAction(item: unknown): item is NodeAction {
 }
 
 export interface NodesCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'NodesCondition';
     are: Predicate;
     nodes: NodeSet;
@@ -1234,7 +1432,7 @@ export function isNodeSet(item: unknown): item is NodeSet {
 }
 
 export interface NotCondition extends langium.AstNode {
-    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Never | NotCondition | When;
+    readonly $container: AllCondition | Always | AnyCondition | Await | EachCondition | Eventually | Finally | Move | Never | NotCondition | When | Win;
     readonly $type: 'NotCondition';
     of: Condition;
 }
@@ -1298,8 +1496,29 @@ export function isOperations(item: unknown): item is Operations {
     return reflection.isInstance(item, Operations.$type);
 }
 
+export interface Option extends langium.AstNode {
+    readonly $container: Branching;
+    readonly $type: 'Option';
+    isDefault: boolean;
+    nodes?: NodeSet;
+    statements: Array<Statement>;
+    text: string;
+}
+
+export const Option = {
+    $type: 'Option',
+    isDefault: 'isDefault',
+    nodes: 'nodes',
+    statements: 'statements',
+    text: 'text'
+} as const;
+
+export function isOption(item: unknown): item is Option {
+    return reflection.isInstance(item, Option.$type);
+}
+
 export interface Parameter extends langium.AstNode {
-    readonly $container: Searched | System;
+    readonly $container: Fix | Move | Searched | System;
     readonly $type: 'Parameter';
     choice?: Word;
     label?: string;
@@ -1319,7 +1538,7 @@ export function isParameter(item: unknown): item is Parameter {
     return reflection.isInstance(item, Parameter.$type);
 }
 
-export type Part = Claim | Client | End | Goal | Group | Plot | RandomFaults | Schedule | Searched | Seeds | Strand | Sweep | System;
+export type Part = Claim | Client | Compare | Control | End | Goal | Group | Labels | Plot | Puzzle | RandomFaults | Schedule | Searched | Seeds | Strand | Sweep | System | View;
 
 export const Part = {
     $type: 'Part'
@@ -1330,7 +1549,7 @@ export function isPart(item: unknown): item is Part {
 }
 
 export interface Partition extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Partition';
     everyone: boolean;
     groups: Array<NodeSet>;
@@ -1348,7 +1567,7 @@ export function isPartition(item: unknown): item is Partition {
 
 /** The nodes of a field, as in "term of n1". A "that" needs brackets here; otherwise it would include what follows. */
 export interface Pick extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Pick';
     count?: string;
     of: NodeSet;
@@ -1390,6 +1609,33 @@ export const Predicate = {
 
 export function isPredicate(item: unknown): item is Predicate {
     return reflection.isInstance(item, Predicate.$type);
+}
+
+export interface Puzzle extends langium.AstNode {
+    readonly $container: Scenario;
+    readonly $type: 'Puzzle';
+    clauses: Array<PuzzleClause>;
+    from?: string;
+}
+
+export const Puzzle = {
+    $type: 'Puzzle',
+    clauses: 'clauses',
+    from: 'from'
+} as const;
+
+export function isPuzzle(item: unknown): item is Puzzle {
+    return reflection.isInstance(item, Puzzle.$type);
+}
+
+export type PuzzleClause = Fix | Hint | Moral | Move | Solution | Win;
+
+export const PuzzleClause = {
+    $type: 'PuzzleClause'
+} as const;
+
+export function isPuzzleClause(item: unknown): item is PuzzleClause {
+    return reflection.isInstance(item, PuzzleClause.$type);
 }
 
 export interface Quality extends langium.AstNode {
@@ -1446,7 +1692,7 @@ export function isQuantile(item: unknown): item is Quantile {
 }
 
 export interface Quantity extends langium.AstNode {
-    readonly $container: Argument | Parameter | Quantile | Sweep | SweepValue | Trait;
+    readonly $container: Argument | ControlValue | Parameter | Quantile | Sweep | SweepValue | Trait;
     readonly $type: 'Quantity';
     text: string;
 }
@@ -1496,7 +1742,7 @@ export function isRange(item: unknown): item is Range {
 }
 
 export interface Repeat extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Repeat';
     statements: Array<Statement>;
     times: string;
@@ -1513,7 +1759,7 @@ export function isRepeat(item: unknown): item is Repeat {
 }
 
 export interface Say extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Say';
     text: string;
 }
@@ -1614,7 +1860,7 @@ export function isSent(item: unknown): item is Sent {
 }
 
 export interface SetClock extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'SetClock';
     drift?: string;
     nodes: NodeSet;
@@ -1633,7 +1879,7 @@ export function isSetClock(item: unknown): item is SetClock {
 }
 
 export interface Slow extends langium.AstNode {
-    readonly $container: At | Each | Entry | Every | Repeat | When;
+    readonly $container: At | Each | Entry | Every | Move | Option | Repeat | When;
     readonly $type: 'Slow';
     kind: 'slow' | 'slow-disk';
     nodes: NodeSet;
@@ -1651,7 +1897,22 @@ export function isSlow(item: unknown): item is Slow {
     return reflection.isInstance(item, Slow.$type);
 }
 
-export type Statement = Action | Ask | Await | Each | Let | Repeat | Say | Wait;
+export interface Solution extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Solution';
+    moves: Array<string>;
+}
+
+export const Solution = {
+    $type: 'Solution',
+    moves: 'moves'
+} as const;
+
+export function isSolution(item: unknown): item is Solution {
+    return reflection.isInstance(item, Solution.$type);
+}
+
+export type Statement = Action | Ask | Await | Branching | Each | Let | Repeat | Say | Wait;
 
 export const Statement = {
     $type: 'Statement'
@@ -1748,7 +2009,7 @@ export function isTerm(item: unknown): item is Term {
 }
 
 export interface TheRest extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'TheRest';
 }
 
@@ -1799,7 +2060,7 @@ export function isTrait(item: unknown): item is Trait {
 
 /** "all servers except n1, n2" excludes both. */
 export interface Union extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Union';
     of: Array<NodeSet>;
 }
@@ -1811,6 +2072,23 @@ export const Union = {
 
 export function isUnion(item: unknown): item is Union {
     return reflection.isInstance(item, Union.$type);
+}
+
+export interface View extends langium.AstNode {
+    readonly $container: Scenario;
+    readonly $type: 'View';
+    name: Word;
+    nodes?: NodeSet;
+}
+
+export const View = {
+    $type: 'View',
+    name: 'name',
+    nodes: 'nodes'
+} as const;
+
+export function isView(item: unknown): item is View {
+    return reflection.isInstance(item, View.$type);
 }
 
 export interface Violation extends langium.AstNode {
@@ -1831,7 +2109,7 @@ export function isViolation(item: unknown): item is Violation {
 }
 
 export interface Wait extends langium.AstNode {
-    readonly $container: At | Each | Every | Repeat | When;
+    readonly $container: At | Each | Every | Move | Option | Repeat | When;
     readonly $type: 'Wait';
     time: string;
 }
@@ -1885,7 +2163,7 @@ export function isWhen(item: unknown): item is When {
 
 /** The nodes of a set that match now. */
 export interface Where extends langium.AstNode {
-    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | NodeAction | NodesCondition | Occurrences | Operations | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | Where;
+    readonly $container: ChangeLink | Command | Count | Crash | Cut | Delay | Each | EachCondition | Except | FaultNodes | FieldOf | Fire | Group | Happening | Let | MessageAction | Move | NodeAction | NodesCondition | Occurrences | Operations | Option | Partition | Pick | Sent | SetClock | Slow | TimeOf | Union | View | Where;
     readonly $type: 'Where';
     are: Predicate;
     of: NodeSet;
@@ -1901,11 +2179,30 @@ export function isWhere(item: unknown): item is Where {
     return reflection.isInstance(item, Where.$type);
 }
 
+export interface Win extends langium.AstNode {
+    readonly $container: Puzzle;
+    readonly $type: 'Win';
+    condition?: Condition;
+    kind?: 'finally' | 'when';
+    property?: Word;
+}
+
+export const Win = {
+    $type: 'Win',
+    condition: 'condition',
+    kind: 'kind',
+    property: 'property'
+} as const;
+
+export function isWin(item: unknown): item is Win {
+    return reflection.isInstance(item, Win.$type);
+}
+
 /** A word of the simulation's vocabulary. These keywords are allowed as well. */
-export type Word = 'bandwidth' | 'bytes' | 'clients' | 'clock' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'faults' | 'fire' | 'for' | 'heal' | 'history' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'ordered' | 'partition' | 'pause' | 'plot' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'shortest' | 'slow' | 'slow-disk' | 'sweep' | 'time' | 'unordered' | 'wait' | string;
+export type Word = 'bandwidth' | 'bytes' | 'clients' | 'clock' | 'compare' | 'completed' | 'consistent' | 'copy' | 'corrupt-disk' | 'crash' | 'cut' | 'default' | 'delay' | 'deliver' | 'delivered' | 'drift' | 'drop' | 'duplication' | 'each' | 'faults' | 'fire' | 'fix' | 'for' | 'heal' | 'hint' | 'history' | 'label' | 'last' | 'latency' | 'link' | 'longest' | 'lose-disk' | 'loss' | 'lost' | 'median' | 'mend' | 'move' | 'network' | 'nodes' | 'offset' | 'only' | 'operation' | 'operations' | 'option' | 'ordered' | 'partition' | 'pause' | 'plot' | 'puzzle' | 'reordering' | 'restart' | 'resume' | 'role' | 'schedule' | 'seeds' | 'servers' | 'set' | 'shortest' | 'slider' | 'slow' | 'slow-disk' | 'solution' | 'sweep' | 'switch' | 'time' | 'unordered' | 'view' | 'wait' | 'win' | string;
 
 export function isWord(item: unknown): item is Word {
-    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
+    return item === 'restart' || item === 'pause' || item === 'resume' || item === 'lose-disk' || item === 'corrupt-disk' || item === 'crash' || item === 'slow' || item === 'slow-disk' || item === 'clock' || item === 'partition' || item === 'heal' || item === 'cut' || item === 'mend' || item === 'link' || item === 'network' || item === 'drop' || item === 'copy' || item === 'deliver' || item === 'delay' || item === 'fire' || item === 'wait' || item === 'nodes' || item === 'servers' || item === 'clients' || item === 'faults' || item === 'seeds' || item === 'schedule' || item === 'latency' || item === 'loss' || item === 'duplication' || item === 'reordering' || item === 'bandwidth' || item === 'ordered' || item === 'unordered' || item === 'offset' || item === 'drift' || item === 'role' || item === 'history' || item === 'consistent' || item === 'delivered' || item === 'lost' || item === 'bytes' || item === 'time' || item === 'last' || item === 'completed' || item === 'operations' || item === 'operation' || item === 'shortest' || item === 'median' || item === 'longest' || item === 'sweep' || item === 'plot' || item === 'for' || item === 'each' || item === 'only' || item === 'view' || item === 'label' || item === 'slider' || item === 'switch' || item === 'option' || item === 'default' || item === 'compare' || item === 'puzzle' || item === 'move' || item === 'set' || item === 'win' || item === 'hint' || item === 'solution' || item === 'fix' || (typeof item === 'string' && (/[A-Za-z_][A-Za-z0-9_]*(-[A-Za-z0-9_]+)*/.test(item) || /'(\\[^\n\r]|[^'\\\n\r])*'/.test(item)));
 }
 
 export type DsimAstType = {
@@ -1922,6 +2219,7 @@ export type DsimAstType = {
     Ask: Ask
     At: At
     Await: Await
+    Branching: Branching
     ByRole: ByRole
     Call: Call
     ChangeLink: ChangeLink
@@ -1929,8 +2227,11 @@ export type DsimAstType = {
     Claim: Claim
     Client: Client
     Command: Command
+    Compare: Compare
     Comparison: Comparison
     Condition: Condition
+    Control: Control
+    ControlValue: ControlValue
     Count: Count
     Crash: Crash
     Cut: Cut
@@ -1952,19 +2253,25 @@ export type DsimAstType = {
     FieldTest: FieldTest
     Finally: Finally
     Fire: Fire
+    Fix: Fix
     Goal: Goal
     Group: Group
     Happening: Happening
     Has: Has
     Heal: Heal
+    Hint: Hint
     HistoryCondition: HistoryCondition
     Is: Is
+    Label: Label
+    Labels: Labels
     Latency: Latency
     Let: Let
     Literal: Literal
     Measured: Measured
     MessageAction: MessageAction
     Mixture: Mixture
+    Moral: Moral
+    Move: Move
     Named: Named
     Never: Never
     Nobody: Nobody
@@ -1975,12 +2282,15 @@ export type DsimAstType = {
     NotPredicate: NotPredicate
     Occurrences: Occurrences
     Operations: Operations
+    Option: Option
     Parameter: Parameter
     Part: Part
     Partition: Partition
     Pick: Pick
     Plot: Plot
     Predicate: Predicate
+    Puzzle: Puzzle
+    PuzzleClause: PuzzleClause
     Quality: Quality
     Quantifier: Quantifier
     Quantile: Quantile
@@ -1996,6 +2306,7 @@ export type DsimAstType = {
     Sent: Sent
     SetClock: SetClock
     Slow: Slow
+    Solution: Solution
     Statement: Statement
     Strand: Strand
     Sweep: Sweep
@@ -2006,11 +2317,13 @@ export type DsimAstType = {
     TimeOf: TimeOf
     Trait: Trait
     Union: Union
+    View: View
     Violation: Violation
     Wait: Wait
     Weighed: Weighed
     When: When
     Where: Where
+    Win: Win
 }
 
 export class DsimAstReflection extends langium.AbstractAstReflection {
@@ -2179,6 +2492,23 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Statement.$type]
         },
+        Branching: {
+            name: Branching.$type,
+            properties: {
+                options: {
+                    name: Branching.options,
+                    defaultValue: [],
+                    optional: true
+                },
+                style: {
+                    name: Branching.style
+                },
+                title: {
+                    name: Branching.title
+                }
+            },
+            superTypes: [Statement.$type]
+        },
         ByRole: {
             name: ByRole.$type,
             properties: {
@@ -2274,6 +2604,19 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Action.$type]
         },
+        Compare: {
+            name: Compare.$type,
+            properties: {
+                name: {
+                    name: Compare.name
+                },
+                values: {
+                    name: Compare.values,
+                    defaultValue: []
+                }
+            },
+            superTypes: [Part.$type]
+        },
         Comparison: {
             name: Comparison.$type,
             properties: {
@@ -2292,6 +2635,47 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
         Condition: {
             name: Condition.$type,
             properties: {
+            },
+            superTypes: []
+        },
+        Control: {
+            name: Control.$type,
+            properties: {
+                name: {
+                    name: Control.name
+                },
+                style: {
+                    name: Control.style
+                },
+                title: {
+                    name: Control.title
+                },
+                values: {
+                    name: Control.values,
+                    defaultValue: []
+                }
+            },
+            superTypes: [Part.$type]
+        },
+        ControlValue: {
+            name: ControlValue.$type,
+            properties: {
+                choice: {
+                    name: ControlValue.choice,
+                    optional: true
+                },
+                label: {
+                    name: ControlValue.label,
+                    optional: true
+                },
+                quantity: {
+                    name: ControlValue.quantity,
+                    optional: true
+                },
+                text: {
+                    name: ControlValue.text,
+                    optional: true
+                }
             },
             superTypes: []
         },
@@ -2584,6 +2968,22 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Action.$type]
         },
+        Fix: {
+            name: Fix.$type,
+            properties: {
+                explanation: {
+                    name: Fix.explanation
+                },
+                parameters: {
+                    name: Fix.parameters,
+                    defaultValue: []
+                },
+                text: {
+                    name: Fix.text
+                }
+            },
+            superTypes: [PuzzleClause.$type]
+        },
         Goal: {
             name: Goal.$type,
             properties: {
@@ -2638,6 +3038,15 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Action.$type]
         },
+        Hint: {
+            name: Hint.$type,
+            properties: {
+                text: {
+                    name: Hint.text
+                }
+            },
+            superTypes: [PuzzleClause.$type]
+        },
         HistoryCondition: {
             name: HistoryCondition.$type,
             properties: {
@@ -2675,6 +3084,28 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [Predicate.$type]
+        },
+        Label: {
+            name: Label.$type,
+            properties: {
+                text: {
+                    name: Label.text
+                },
+                word: {
+                    name: Label.word
+                }
+            },
+            superTypes: []
+        },
+        Labels: {
+            name: Labels.$type,
+            properties: {
+                labels: {
+                    name: Labels.labels,
+                    defaultValue: []
+                }
+            },
+            superTypes: [Part.$type]
         },
         Latency: {
             name: Latency.$type,
@@ -2767,6 +3198,42 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [Latency.$type]
+        },
+        Moral: {
+            name: Moral.$type,
+            properties: {
+                text: {
+                    name: Moral.text
+                }
+            },
+            superTypes: [PuzzleClause.$type]
+        },
+        Move: {
+            name: Move.$type,
+            properties: {
+                condition: {
+                    name: Move.condition,
+                    optional: true
+                },
+                nodes: {
+                    name: Move.nodes,
+                    optional: true
+                },
+                parameters: {
+                    name: Move.parameters,
+                    defaultValue: [],
+                    optional: true
+                },
+                statements: {
+                    name: Move.statements,
+                    defaultValue: [],
+                    optional: true
+                },
+                text: {
+                    name: Move.text
+                }
+            },
+            superTypes: [PuzzleClause.$type]
         },
         Named: {
             name: Named.$type,
@@ -2874,6 +3341,29 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Term.$type]
         },
+        Option: {
+            name: Option.$type,
+            properties: {
+                isDefault: {
+                    name: Option.isDefault,
+                    defaultValue: false,
+                    optional: true
+                },
+                nodes: {
+                    name: Option.nodes,
+                    optional: true
+                },
+                statements: {
+                    name: Option.statements,
+                    defaultValue: [],
+                    optional: true
+                },
+                text: {
+                    name: Option.text
+                }
+            },
+            superTypes: []
+        },
         Parameter: {
             name: Parameter.$type,
             properties: {
@@ -2945,6 +3435,27 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
         },
         Predicate: {
             name: Predicate.$type,
+            properties: {
+            },
+            superTypes: []
+        },
+        Puzzle: {
+            name: Puzzle.$type,
+            properties: {
+                clauses: {
+                    name: Puzzle.clauses,
+                    defaultValue: [],
+                    optional: true
+                },
+                from: {
+                    name: Puzzle.from,
+                    optional: true
+                }
+            },
+            superTypes: [Part.$type]
+        },
+        PuzzleClause: {
+            name: PuzzleClause.$type,
             properties: {
             },
             superTypes: []
@@ -3154,6 +3665,16 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [Action.$type]
         },
+        Solution: {
+            name: Solution.$type,
+            properties: {
+                moves: {
+                    name: Solution.moves,
+                    defaultValue: []
+                }
+            },
+            superTypes: [PuzzleClause.$type]
+        },
         Statement: {
             name: Statement.$type,
             properties: {
@@ -3285,6 +3806,19 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
             },
             superTypes: [NodeSet.$type]
         },
+        View: {
+            name: View.$type,
+            properties: {
+                name: {
+                    name: View.name
+                },
+                nodes: {
+                    name: View.nodes,
+                    optional: true
+                }
+            },
+            superTypes: [Part.$type]
+        },
         Violation: {
             name: Violation.$type,
             properties: {
@@ -3353,6 +3887,24 @@ export class DsimAstReflection extends langium.AbstractAstReflection {
                 }
             },
             superTypes: [NodeSet.$type]
+        },
+        Win: {
+            name: Win.$type,
+            properties: {
+                condition: {
+                    name: Win.condition,
+                    optional: true
+                },
+                kind: {
+                    name: Win.kind,
+                    optional: true
+                },
+                property: {
+                    name: Win.property,
+                    optional: true
+                }
+            },
+            superTypes: [PuzzleClause.$type]
         }
     } as const satisfies langium.AstMetaData
 }

@@ -1,0 +1,9 @@
+/** The picture that shows a subject's point. A simulation supplies its data, and a scene picks one. */
+import * as v from 'valibot';
+import { ClusterView } from './cluster.ts';
+import { LogView } from './log.ts';
+import { SequenceView } from './sequence.ts';
+import { TrafficView } from './traffic.ts';
+
+export const MainView = v.variant('kind', [SequenceView, LogView, TrafficView, ClusterView]);
+export type MainView = v.InferOutput<typeof MainView>;

@@ -1,0 +1,4 @@
+import * as v from 'valibot';
+
+export const SequenceView = v.object({ kind: v.literal('sequence') });
+export type SequenceView = v.InferOutput<typeof SequenceView>;

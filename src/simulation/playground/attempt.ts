@@ -1,0 +1,73 @@
+/** Plays a learner's moves in a puzzle. The run alone decides, so any way to the goal counts. */
+import type { Claim, Move, Puzzle, Scene } from '../../engine/scene/scene.ts';
+import type { Micros } from '../../engine/sim/time.ts';
+import { MAX_MOVES } from '../../shared/contract/playground.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { withParameters } from '../scenario/controls.ts';
+import type { YieldToEventLoop } from '../sessions/runner.ts';
+import { PlayedRun } from './played-run.ts';
+
+export interface Attempt {
+  readonly played: PlayedRun;
+  readonly isWon: boolean;
+  /** The moves that may come next. */
+  readonly offered: readonly Move[];
+  /** Why the last move, or a part of it, had no effect. */
+  readonly objection: string | null;
+  /** When the last move began, and when the attempt was judged. */
+  readonly changedAt: Micros;
+  readonly end: Micros;
+}
+
+/**
+ * @param choices positions among the puzzle's moves
+ * @param fix the fixed system to play them on
+ * @throws UserError for a move that the puzzle doesn't have
+ */
+export async function playMoves(
+  scene: Scene,
+  choices: readonly number[],
+  pause: YieldToEventLoop,
+  fix?: Puzzle['fix'],
+): Promise<Attempt> {
+  const puzzle = scene.puzzle!;
+  const moves = choices.map((choice) => findMove(puzzle, choice));
+  const changes = Object.assign({}, ...moves.map(({ parameters }) => parameters), fix?.parameters);
+  const watched = withParameters({ ...scene, claims: watchFor(puzzle.win), plots: [] }, changes);
+  const played = new PlayedRun(fix?.label ?? 'Your run', watched, pause);
+  await played.runTo(puzzle.from);
+  let changedAt = puzzle.from;
+  let hasTimeLeft = true;
+  for (const { body } of moves) {
+    changedAt = played.time;
+    played.objections.length = 0;
+    const strand = played.start(body);
+    hasTimeLeft = await played.runUntil(() => strand.hasEnded);
+  }
+  const objection = played.objections[0] ?? null;
+  const canMove = hasTimeLeft && moves.length < MAX_MOVES;
+  const offered = puzzle.moves.filter((move) => canMove && isAvailable(move, played));
+  if (puzzle.win.kind === 'finally') await played.runTo(scene.until);
+  return { played, isWon: hasWon(puzzle.win, played), offered, objection, changedAt, end: played.time };
+}
+
+function findMove({ moves }: Puzzle, choice: number): Move {
+  const move = moves[choice];
+  if (!move) throw new UserError('The puzzle no longer has this move.', 'Reopen the lesson.');
+  return move;
+}
+
+/** A goal may hold for a single step, so the run watches for it as it does for a broken claim. */
+function watchFor(win: Puzzle['win']): readonly Claim[] {
+  return win.kind === 'when' ? [{ text: '', claim: { kind: 'never', condition: win.condition } }] : [];
+}
+
+function hasWon(win: Puzzle['win'], played: PlayedRun): boolean {
+  if (win.kind === 'violation') return played.run.violations.some(({ property }) => property === win.property);
+  return played.holds(win.condition) || played.failures.some(({ kind }) => kind === 'claim');
+}
+
+function isAvailable({ condition, body, parameters }: Move, played: PlayedRun): boolean {
+  const changesSetting = Object.entries(parameters).some(([name, value]) => played.values[name] !== value);
+  return (body.length > 0 || changesSetting) && (condition === null || played.holds(condition));
+}

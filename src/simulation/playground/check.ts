@@ -1,0 +1,71 @@
+/** Proves what a scene's controls and its puzzle promise. */
+import type { Puzzle, Scene } from '../../engine/scene/scene.ts';
+import { harms } from '../../engine/sim/faults.ts';
+import type { ControlView } from '../../shared/contract/playground.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { hasVariations } from '../scenario/controls.ts';
+import { sceneView } from '../scenario/moments.ts';
+import type { YieldToEventLoop } from '../sessions/runner.ts';
+import { playMoves } from './attempt.ts';
+import { PlayedRun } from './played-run.ts';
+import { Playground } from './playground.ts';
+
+/** @returns the first problem in a sentence, or undefined if there is none */
+export async function checkPlayground(
+  scene: Scene,
+  pause: YieldToEventLoop = async () => {},
+): Promise<string | undefined> {
+  try {
+    if (scene.puzzle) return await checkPuzzle(scene, scene.puzzle, pause);
+    return hasVariations(scene) ? await checkControls(scene, pause) : undefined;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return `A control or a move can’t run: ${error.message}`;
+  }
+}
+
+async function checkPuzzle(
+  scene: Scene,
+  { moves, solution, fix }: Puzzle,
+  pause: YieldToEventLoop,
+): Promise<string | undefined> {
+  const idle = await playMoves({ ...scene, puzzle: { ...scene.puzzle!, from: scene.until } }, [], pause);
+  if (idle.isWon) return 'Doing nothing solves the puzzle.';
+  let attempt = await playMoves(scene, [], pause);
+  for (const [made, choice] of solution.entries()) {
+    const move = moves[choice]!;
+    if (attempt.isWon) return `The puzzle is solved before move ${made + 1} of its solution, so its par is too high.`;
+    if (!attempt.offered.includes(move)) return `Move ${made + 1} of the solution, "${move.label}", isn’t offered.`;
+    attempt = await playMoves(scene, solution.slice(0, made + 1), pause);
+  }
+  if (!attempt.isWon) return 'The solution doesn’t solve the puzzle.';
+  if (fix && (await playMoves(scene, solution, pause, fix)).isWon) return 'The fix doesn’t stop the solution.';
+  return undefined;
+}
+
+async function checkControls(scene: Scene, pause: YieldToEventLoop): Promise<string | undefined> {
+  const own = new PlayedRun('', scene, pause);
+  await own.runTo(scene.until);
+  const playground = new Playground(scene, sceneView(scene, own), pause);
+  for (const choices of allPositions(playground.controls)) {
+    const { controls } = await playground.play({ choices, withFix: false });
+    const settings = controls.map(({ title, options, chosen }) => `${title}: ${options[chosen]!.label}`);
+    const where = settings.length === 0 ? '' : ` (${settings.join(', ')})`;
+    const stuck = playground.runs.flatMap(({ failures }) => failures).find(({ kind }) => kind === 'statement');
+    if (stuck) return `A run gets stuck${where}: ${stuck.why}`;
+    if (new Set(playground.runs.map(listFaults)).size > 1) return `The compared runs get different faults${where}.`;
+  }
+  return undefined;
+}
+
+function allPositions(controls: readonly ControlView[]): number[][] {
+  return controls.reduce<number[][]>(
+    (found, { options }) => found.flatMap((positions) => options.map((_, position) => [...positions, position])),
+    [[]],
+  );
+}
+
+/** The faults in order. Messages are numbered differently in each run, so their numbers are left out. */
+function listFaults({ run }: PlayedRun): string {
+  return JSON.stringify(run.schedule.flatMap(({ action }) => (harms(action) ? { ...action, message: 0 } : [])));
+}

@@ -1,0 +1,18 @@
+/** Compiles nodes that a picture has to know before the run. */
+import type { NodeSet } from '../../../engine/scene/scene.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type * as ast from '../language/generated/ast.ts';
+import type { Place } from './place.ts';
+import { compileSet } from './sets.ts';
+
+export function compileNamedNodes(set: ast.NodeSet, place: Place): NodeId[] {
+  const { problems, setting } = place;
+  const resolve = (nodes: NodeSet): NodeId[] =>
+    nodes.kind === 'union'
+      ? nodes.of.flatMap(resolve)
+      : [setting.nodes.findIndex(({ name }) => nodes.kind === 'name' && name === nodes.name)];
+  const before = problems.list.length;
+  const ids = resolve(compileSet(set, place));
+  if (problems.list.length === before && ids.includes(-1)) problems.add(set, 'List the nodes by name here.');
+  return [...new Set(ids)];
+}

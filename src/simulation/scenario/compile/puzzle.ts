@@ -1,0 +1,69 @@
+/** Compiles a puzzle. */
+import type { Move, Puzzle } from '../../../engine/scene/scene.ts';
+import type { Values } from '../../catalog/kit/definition.ts';
+import * as ast from '../language/generated/ast.ts';
+import { compileCondition } from './conditions.ts';
+import { duration, known, type Place } from './place.ts';
+import { onlyOne } from './problems.ts';
+import { compileOption } from './statements.ts';
+import { compileAssignments } from './system.ts';
+
+export function compilePuzzle(puzzle: ast.Puzzle, place: Place): Puzzle {
+  const { problems } = place;
+  const { clauses } = puzzle;
+  const moves = compileMoves(clauses.filter(ast.isMove), place);
+  const win = onlyOne(clauses.filter(ast.isWin), '"win"', problems);
+  const solution = onlyOne(clauses.filter(ast.isSolution), '"solution"', problems);
+  const moral = onlyOne(clauses.filter(ast.isMoral), '"because"', problems);
+  const fix = onlyOne(clauses.filter(ast.isFix), '"fix"', problems);
+  if (problems.isWhole(puzzle) && !(win && solution)) problems.add(puzzle, 'A puzzle needs a "win" and a "solution".');
+  return {
+    from: puzzle.from === undefined ? 0 : duration(puzzle, 'from', puzzle.from, place),
+    moves,
+    win: win ? compileWin(win, place) : { kind: 'violation', property: '' },
+    hints: clauses.filter(ast.isHint).map((hint) => problems.text(hint, 'text', hint.text)),
+    solution: solution ? compileSolution(solution, moves, place) : [],
+    explanation: moral ? problems.text(moral, 'text', moral.text) : '',
+    fix: fix ? compileFix(fix, place) : null,
+  };
+}
+
+function compileMoves(moves: readonly ast.Move[], place: Place): readonly Move[] {
+  return moves.map((move) => {
+    if (moves.find(({ text }) => text === move.text) !== move)
+      place.problems.add(move, 'Another move has this label.', 'text');
+    return {
+      ...compileOption(move, place),
+      condition: move.condition ? compileCondition(move.condition, place) : null,
+      parameters: compileChanges(move, place),
+    };
+  });
+}
+
+function compileWin(win: ast.Win, place: Place): Puzzle['win'] {
+  if (win.kind && win.condition) return { kind: win.kind, condition: compileCondition(win.condition, place) };
+  const properties = place.setting.properties.map(({ id }) => ({ name: id }));
+  const property = known(win, 'property', win.property!, 'property', properties, place);
+  return { kind: 'violation', property: property?.name ?? '' };
+}
+
+function compileSolution(solution: ast.Solution, moves: readonly Move[], { problems }: Place): readonly number[] {
+  return solution.moves.map((written) => {
+    const wanted = problems.text(solution, 'moves', written);
+    const position = moves.findIndex(({ label }) => label === wanted);
+    if (position === -1) problems.add(solution, `There is no move ${written}. Use the exact label of a move.`);
+    return position;
+  });
+}
+
+function compileFix(fix: ast.Fix, place: Place): Puzzle['fix'] {
+  return {
+    label: place.problems.text(fix, 'text', fix.text),
+    parameters: compileChanges(fix, place),
+    explanation: place.problems.text(fix, 'explanation', fix.explanation),
+  };
+}
+
+function compileChanges({ parameters }: ast.Move | ast.Fix, { setting, problems }: Place): Values {
+  return compileAssignments(parameters, 'parameter', setting.definition.parameters, problems);
+}

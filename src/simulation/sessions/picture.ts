@@ -1,0 +1,66 @@
+/** Pictures a moment of a run the way its scene asks for. */
+import { NO_ELEMENTS, type ElementsView } from '../../shared/contract/elements.ts';
+import { labelOf, type Presentation } from '../../shared/contract/presentation.ts';
+import type { MainView } from '../../shared/contract/views/main-view.ts';
+import type { Run } from '../../engine/sim/run.ts';
+import type { System } from '../../engine/sim/system.ts';
+import type { NameOf, PicturedMoment, SimulationDefinition, Values } from '../catalog/kit/definition.ts';
+
+/** A system that knows its scene's view and labels. Its processes still use the nodes' own names. */
+export type PresentedSystem = System<unknown> & { readonly presentation?: Presentation };
+
+export interface PicturedRun {
+  readonly values: Values;
+  readonly system: PresentedSystem;
+  readonly run: Run<unknown>;
+}
+
+export function presented(system: System<unknown>, presentation: Presentation | undefined): PresentedSystem {
+  return presentation ? { ...system, presentation } : system;
+}
+
+export function namesOf({ nodes, presentation }: PresentedSystem): NameOf {
+  return (node) => (node === null ? 'the network' : labelOf(presentation, nodes[node]?.name ?? `node ${node}`));
+}
+
+export function elementsAt(
+  definition: SimulationDefinition<unknown>,
+  { values, system, run }: PicturedRun,
+  step: number,
+): ElementsView {
+  const moment = { simulator: run.at(step), values, nameOf: namesOf(system), trace: run.trace, step };
+  return { ...NO_ELEMENTS, ...definition.elements?.(moment) };
+}
+
+/** The moment after a step. It is valid until the run is asked for another step. */
+export function momentAt(
+  definition: SimulationDefinition<unknown>,
+  pictured: PicturedRun,
+  step: number,
+): PicturedMoment<unknown> {
+  const { values, system, run } = pictured;
+  const simulator = run.at(step);
+  const nameOf = namesOf(system);
+  return {
+    simulator,
+    values,
+    nameOf,
+    trace: run.trace,
+    step,
+    elements: elementsAt(definition, pictured, step),
+    logOf: (node) => definition.describeNode(simulator.nodes[node]!, nameOf).log,
+    label: (word) => labelOf(system.presentation, word),
+    // Other parameters may have removed nodes.
+    shown: system.presentation?.nodes?.filter((node) => node < system.nodes.length),
+  };
+}
+
+/** The run's main view; undefined if it has none, or names one that this version lacks. */
+export function drawMainView(
+  { views = {}, defaultView }: SimulationDefinition<unknown>,
+  { presentation }: PresentedSystem,
+  moment: PicturedMoment<unknown>,
+): MainView | undefined {
+  const name = presentation?.view ?? defaultView;
+  return name !== undefined && Object.hasOwn(views, name) ? views[name]!(moment) : undefined;
+}

@@ -1,0 +1,19 @@
+import type { MainView } from '../../../src/shared/contract/views/main-view.ts';
+import { describeCluster } from './cluster/text.ts';
+import { describeLog } from './log/text.ts';
+import { describeSequence } from './sequence/text.ts';
+import { describeTraffic } from './traffic/text.ts';
+
+/** A main view in words, one fact to a line. */
+export function describeView(view: MainView): readonly string[] {
+  switch (view.kind) {
+    case 'cluster':
+      return describeCluster(view);
+    case 'log':
+      return describeLog(view);
+    case 'sequence':
+      return describeSequence(view);
+    case 'traffic':
+      return describeTraffic(view);
+  }
+}
