@@ -43,6 +43,7 @@ export class Narrator {
     this.model = model;
     this.moments = momentsOf(model.view.value);
     this.pages = pagesOf(this.moments);
+    this.isTrying.value = model.view.value.isTrying === true;
     const reached = placeIn(model.view.value).at;
     const isOver = reached === this.moments.length - 1 && !this.pages.some((page) => this.isOpen(page));
     this.at.value = isOver ? this.pages.length - 1 : this.pages.findIndex(({ moment }) => moment >= reached);

@@ -48,11 +48,14 @@ export function ScenePlayer({ model, narrator, play, failure, tell, isStill }: S
   }, [narrator.at.value]);
   const isTrying = narrator.isTrying.value;
   useLayoutEffect(() => {
+    const takesFocus = form.current!.contains(document.activeElement);
     // On the main button, the next Enter would leave the controls again.
     if (isTrying)
       void play
         .open()
-        .then(() => requestAnimationFrame(() => focusOn('.figure-setting :is(input, button), .figure-replay')));
+        .then(() =>
+          requestAnimationFrame(() => takesFocus && focusOn('.figure-setting :is(input, button), .figure-replay')),
+        );
     else play.stop();
   }, [isTrying]);
   const story = asText ? <TextEquivalent model={model} shown /> : <Picture model={model} />;

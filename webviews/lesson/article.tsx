@@ -122,8 +122,15 @@ function figureOf({ kind, target }: LessonLink): HTMLElement | null {
 }
 
 function goToFigure(figure: HTMLElement): void {
-  figure.scrollIntoView({ block: 'center' });
+  figure.scrollIntoView({ block: 'start' });
   (figure.querySelector<HTMLElement>('.figure-forward') ?? figure).focus({ preventScroll: true });
+}
+
+/** Goes to a figure, by the target of a link to it, or else to a heading. */
+export function goToPart(part: string): void {
+  const figure = figureOf({ kind: 'simulation', target: part });
+  if (figure) goToFigure(figure);
+  else goToHeading(part);
 }
 
 type Remove = () => void;

@@ -7,8 +7,8 @@ import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';
 import type { Panel } from '../kit/panel.tsx';
 import { useReadingPlace } from '../kit/reading-place.ts';
-import { Article } from './article.tsx';
-import { Contents, goToHeading, type Heading } from './contents.tsx';
+import { Article, goToPart } from './article.tsx';
+import { Contents, type Heading } from './contents.tsx';
 import type { Drawing } from './diagram.tsx';
 import { lessonLook } from './look.ts';
 
@@ -34,7 +34,7 @@ export function Lesson({ panel, drawing }: LessonProps) {
   useLayoutEffect(() => {
     if (lesson.goTo === null || lesson.goTo.askedAt === look.wentTo.value) return;
     look.wentTo.value = lesson.goTo.askedAt;
-    goToHeading(lesson.goTo.heading);
+    goToPart(lesson.goTo.heading);
   }, [lesson.goTo]);
   const footer = useRef<HTMLElement>(null);
   const hasPressed = useRef(false);

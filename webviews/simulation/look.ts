@@ -8,8 +8,8 @@ const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 const Look = v.object({
   /** Whether all tools are visible, or only those for beginners. */
   tools: v.optional(v.boolean(), false),
-  /** Which picture is visible: the nodes and their network at one moment, the run over time, or both. */
-  picture: v.optional(v.picklist(['network', 'space-time', 'both']), 'network'),
+  /** Which picture is visible: the scene's view, the network at one moment, the run over time, or the last two. */
+  picture: v.optional(v.picklist(['main', 'network', 'space-time', 'both']), 'network'),
   /** Whether the picture is also shown as text. */
   asText: v.optional(v.boolean(), false),
   /** The direction of time in the diagram; `auto` depends on the available space. */

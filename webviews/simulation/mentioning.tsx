@@ -17,7 +17,9 @@ interface MentioningProps {
 const CLOSING = /^[.,:;!?)’']+/;
 
 export function Mentioning({ model, text }: MentioningProps) {
-  const parts = mentionsIn(text, thingsIn(model.view.value, model.look.picture.value !== 'space-time'));
+  // A main view labels what the text names, and has none of the cards.
+  const things = model.showsMain.value ? [] : thingsIn(model.view.value, model.look.picture.value !== 'space-time');
+  const parts = mentionsIn(text, things);
   const closingAt = (place: number): string => {
     const part = parts[place];
     return typeof part === 'string' && typeof parts[place - 1] === 'object' ? (CLOSING.exec(part)?.[0] ?? '') : '';
@@ -57,8 +59,9 @@ export function usePointing(model: SimulationModel): void {
       thingsIn(shown).find(({ names }) => names.some((each) => each.toLowerCase() === name));
     const thing = findIn(model.wholeView);
     if (thing === undefined) return;
-    if (findIn(view.value) === undefined) look.tools.value = true;
-    if (document.querySelector(thing.selector) === null) look.picture.value = 'network';
+    const isHidden = document.querySelector(thing.selector) === null;
+    if (findIn(view.value) === undefined || (isHidden && model.showsMain.value)) look.tools.value = true;
+    if (isHidden) look.picture.value = 'network';
     requestAnimationFrame(() => pointOut(thing.selector, true));
   }, [pointedAt?.askedAt]);
 }

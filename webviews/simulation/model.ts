@@ -73,6 +73,13 @@ export class SimulationModel {
   readonly calm = reducedMotion();
   readonly isWide = hasTwoColumns();
   readonly isCramped = isCramped();
+  /** The scene's view, if it is on screen. The network, where single messages can be picked, is one of the tools. */
+  readonly showsMain = computed(() => {
+    const { picture, tools } = this.look;
+    return (
+      this.view.value.main !== undefined && (picture.value === 'main' || (picture.value === 'network' && !tools.value))
+    );
+  });
   /** Whether the learner makes predictions. */
   readonly predicting = computed(() => this.look.foreseesFrom.value !== null);
   /** The next question, or the one just answered; null if there is none. */
@@ -363,8 +370,9 @@ export class SimulationModel {
     this.wantedMessage.value = message;
   }
 
-  /** Moves the focus to the selected node's state. */
-  showState(): void {
+  /** Moves the focus to a node's state. */
+  showState(node: number): void {
+    this.select(node);
     this.openPart('node');
     this.wantsState.value = true;
   }

@@ -44,20 +44,23 @@ import { Stuck } from './stuck.tsx';
 import { TextEquivalent } from './text-equivalent.tsx';
 import { Timing } from './timing/timing.tsx';
 import { Transport } from './transport.tsx';
+import { MainStage } from './views/main-stage.tsx';
 import { Violation } from './violation.tsx';
 
 export function Simulation({ model }: { readonly model: SimulationModel }) {
   const [drawing, setDrawing] = useState(false);
   const [help, setHelp] = useState(false);
   const { look } = model;
-  const [picture, asText, tools] = [look.picture.value, look.asText.value, look.tools.value];
+  const [asText, tools, showsMain] = [look.asText.value, look.tools.value, model.showsMain.value];
+  // The scene's view takes the network's place in the layout.
+  const picture = look.picture.value === 'main' ? 'network' : look.picture.value;
   // If learners arrange the operations, there is no network to show.
-  const isArranged = model.view.value.elements.arrangement !== null;
+  const isArranged = !showsMain && model.view.value.elements.arrangement !== null;
   const { design } = model.view.value.elements;
-  const comesFirst = model.view.value.elements.comesFirst === true;
+  const comesFirst = !showsMain && model.view.value.elements.comesFirst === true;
   // Two nodes say little without their charts, and leave the room for them.
   const isPair = !comesFirst && !isArranged && design === undefined && model.members.value.length <= 2;
-  const arePictured = comesFirst || (isPair && model.view.value.hasCards === true);
+  const arePictured = comesFirst || (isPair && !showsMain && model.view.value.hasCards === true);
   // A scenario explains itself, and the learner watches. So its actions come last.
   const isWatched = model.view.value.scene !== null && !tools;
   // A guide and the story of a failing run explain themselves, and are followed in the picture.
@@ -69,7 +72,7 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
   const isPinned = !tools && !isArranged && !asText && picture === 'network';
   // The cards matter more to a scene or a design than its single steps.
   const isStepLast = (isWatched && isTextBelow) || (design !== undefined && !tools);
-  const insets = <Insets insets={drawnAmong(model.view.value.insets)} />;
+  const insets = showsMain ? null : <Insets insets={drawnAmong(model.view.value.insets)} />;
   // Without room, they scroll with the texts. A guide's text and the step that it speaks of come before them.
   const doInsetsScroll = isPinned && model.isCramped.value && !arePictured;
   const besideNetwork = doInsetsScroll ? null : insets;
@@ -123,6 +126,7 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
   if (!tools) classes.push('simulation-simple');
   if (isPinned) classes.push('simulation-pinned');
   if (isWatched || model.view.value.hasCards) classes.push('simulation-with-cards');
+  if (showsMain) classes.push('simulation-with-view');
   return (
     <div ref={root} class={classes.join(' ')}>
       <Header model={model} onHelp={() => setHelp(true)} actions={isSlim ? actions : null} />
@@ -134,7 +138,9 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
             {tools ? actions : null}
             <div class={`pictures pictures-${picture} ${arePictured ? 'pictures-with-cards' : ''}`}>
               {comesFirst ? <Elements model={model} /> : null}
-              {picture === 'space-time' ? null : design ? (
+              {picture === 'space-time' ? null : showsMain && !drawing ? (
+                <MainStage model={model} />
+              ) : design ? (
                 <DesignStage model={model} design={design} insets={besideNetwork} />
               ) : (
                 <Stage model={model} drawing={drawing} onDrawn={() => setDrawing(false)} insets={besideNetwork} />
@@ -150,7 +156,7 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
           {isTextBelow ? telling : null}
           <div class="cards">
             {doInsetsScroll && isGuided ? insets : null}
-            {arePictured ? null : <Elements model={model} />}
+            {arePictured || (showsMain && !tools) ? null : <Elements model={model} />}
             {isWatched && !isArranged ? actions : null}
             {isStepLast && !isArranged ? <Now model={model} /> : null}
             {tools ? <Lights model={model} /> : null}
@@ -250,6 +256,7 @@ function HeadTools({ model, onHelp }: HeaderProps) {
 }
 
 const PICTURES: readonly (readonly [Look['picture'], string, string])[] = [
+  ['main', 'Scene', 'The picture that the scene has picked'],
   ['network', 'Network', 'The nodes and their messages at one moment'],
   ['space-time', 'Space-time', 'The run over time: a line for each node, an arrow for each message'],
   ['both', 'Both', 'The network and the run over time'],
@@ -259,7 +266,7 @@ function PictureChoice({ model }: { readonly model: SimulationModel }) {
   const { picture } = model.look;
   return (
     <span class="picture-choice" role="group" aria-label="Picture">
-      {PICTURES.map(([id, label, title]) => (
+      {PICTURES.filter(([id]) => id !== 'main' || model.view.value.main).map(([id, label, title]) => (
         <button
           key={id}
           type="button"

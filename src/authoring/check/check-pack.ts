@@ -7,6 +7,7 @@ import { folderOf, readText, type PackFiles } from '../../course/pack/files.ts';
 import { takeInventory } from '../../course/pack/inventory.ts';
 import { loadPack } from '../../course/pack/load-pack.ts';
 import { byPlace } from '../../course/pack/loading.ts';
+import { linkedSimulations } from '../../course/pack/linked-simulations.ts';
 import { renderLesson } from '../../course/pack/markdown.ts';
 import type { DistributedSystemsTopic, Exercise, Mutant, Pack, PackProblem } from '../../course/pack/model.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
@@ -28,6 +29,7 @@ import { checkFlows } from './flows.ts';
 import { checksOfGuides } from './guides.ts';
 import { translationsOf } from './language-files.ts';
 import { designSourcesOf, firstLineOf } from './question-sources.ts';
+import { checksOfPlaygrounds } from './playgrounds.ts';
 import type { Report } from './report.ts';
 import { scenariosOfSimulation } from './simulations.ts';
 import { carryOutAll, compileAll, type PackScenario } from './scenarios.ts';
@@ -146,7 +148,9 @@ async function run(
     }),
   );
   const guides = topics.flatMap((topic) => checksOfGuides(files, topic, programs, report));
-  const total = subjects.length + guides.length + diagrams.length + designs.length + gradings.length;
+  const playgrounds = checksOfPlaygrounds(subjects, report);
+  const total =
+    subjects.length + playgrounds.length + guides.length + diagrams.length + designs.length + gradings.length;
   let done = 0;
   const onDone = (): void => onProgress?.(++done, total);
   try {
@@ -163,7 +167,7 @@ async function run(
       report,
     );
     const tryouts = designs.map((design) => () => checkDesign(design, designPool, report));
-    await forEachInParallel([...guides, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
+    await forEachInParallel([...playgrounds, ...guides, ...tryouts, ...gradings], { jobs, signal }, async (check) => {
       await check();
       onDone();
     });
@@ -190,10 +194,23 @@ interface Content {
 async function contentOf(files: PackFiles, topic: DistributedSystemsTopic, report: Report): Promise<Content> {
   const { lesson } = topic;
   const read = (file: string): Promise<string> => readText(files, file, LARGEST_FILE);
+  const rendered =
+    lesson === null
+      ? null
+      : renderLesson(await read(lesson), {
+          packId: topic.packId,
+          topicId: topic.topicId,
+          folder: folderOf(lesson),
+          imageUrl: (image) => image,
+        });
+  const linked = rendered ? linkedSimulations(rendered, topic) : [];
   const scenes = await Promise.all(
-    topic.examples.flatMap((example) =>
-      example.kind === 'scene' ? [read(example.file).then((text) => inFile(files.root, example.file, text))] : [],
-    ),
+    topic.examples
+      .filter((example) => example.kind === 'scene')
+      .map(async ({ file, simulationId, isPuzzle }) => ({
+        ...inFile(files.root, file, await read(file)),
+        listing: { isPuzzle, isInLesson: linked.includes(`${topic.packId}/${topic.topicId}/${simulationId}`) },
+      })),
   );
   const asked = topic.questions.some(({ kind }) => kind === 'what-happens-next')
     ? await scenariosOfQuestions(files.root, topic, read)
@@ -205,13 +222,7 @@ async function contentOf(files: PackFiles, topic: DistributedSystemsTopic, repor
   const drawn = designs.flatMap(({ text, file, at, mistake }) =>
     mistake ? [] : { file, source: text, line: firstLineOf({ file, at }) },
   );
-  if (lesson === null) return { scenarios: [...scenes, ...asked], diagrams: drawn, designs };
-  const rendered = renderLesson(await read(lesson), {
-    packId: topic.packId,
-    topicId: topic.topicId,
-    folder: folderOf(lesson),
-    imageUrl: (image) => image,
-  });
+  if (lesson === null || !rendered) return { scenarios: [...scenes, ...asked], diagrams: drawn, designs };
   const embedded = rendered.scenarios.map(({ source, line }): PackScenario => ({
     file: lesson,
     text: source,

@@ -27,12 +27,14 @@ export interface PackScenario {
    * @param what the id of a property; empty if the scenario couldn't run
    */
   readonly locate?: (what: string, why: string) => { readonly file: string; readonly at: Position } | undefined;
+  /** Only for a scene of a topic. */
+  readonly listing?: { readonly isPuzzle: boolean; readonly isInLesson: boolean };
   /** The possible answers of a question: claims, some of which come true. */
   readonly outcomes: readonly { readonly claim: string; readonly at: Position }[];
 }
 
 /** A scenario that compiles. */
-interface Subject {
+export interface Subject {
   readonly scenario: PackScenario;
   readonly scene: Scene;
   /** How many of the scene's claims have to hold. The others are a question's outcomes. */
@@ -124,7 +126,7 @@ export async function carryOutAll(subjects: readonly Subject[], carrying: Carryi
   await Promise.all(Array.from({ length: Math.min(jobs, subjects.length) }, work));
 }
 
-const START: Position = { line: 1, column: 1 };
+export const START: Position = { line: 1, column: 1 };
 
 function seedsOf(
   { seeds: { first, last } }: Scene,

@@ -146,6 +146,8 @@ export function subjectAt({ tokens, setting }: Cursor, slot: string): string | u
       return tokens.at(-1)?.image;
     case 'SweepValue.choice':
       return tokens[1]?.image;
+    case 'ControlValue.choice':
+      return tokens[tokens[0]?.image === 'compare' ? 1 : 2]?.image;
     case 'Argument.name':
       return tokens[tokens.findLastIndex(({ image }) => image === '(') - 1]?.image;
     default: {

@@ -69,6 +69,8 @@ export class Folding extends DefaultFoldingRangeProvider {
       ast.isStrand(node) ||
       ast.isRepeat(node) ||
       ast.isAsk(node) ||
+      ast.isBranching(node) ||
+      ast.isPuzzle(node) ||
       ast.isSchedule(node) ||
       ast.isSystem(node) ||
       ast.isClaim(node)

@@ -20,6 +20,7 @@ import {
   roleWords,
   systemWords,
   timerWords,
+  viewWords,
   type KnownWord,
 } from '../../simulation/scenario/words.ts';
 
@@ -53,6 +54,12 @@ const SLOTS: Readonly<Record<string, (context: WordContext) => readonly KnownWor
   'Parameter.choice': choicesOfSubject,
   'SweepValue.choice': choicesOfSubject,
   'Sweep.name': ({ parameters }) => parameterWords(parameters),
+  'Control.name': ({ parameters }) => parameterWords(parameters),
+  'Compare.name': ({ parameters }) => parameterWords(parameters),
+  'ControlValue.choice': choicesOfSubject,
+  'View.name': ofSetting(viewWords),
+  'Label.word': ofSetting(nodeWords),
+  'Win.property': ofSetting(propertyWords),
   'RandomFaults.level': levelWords,
   'FaultKind.name': faultKindWords,
   'Nodes.name': ofSetting((setting) => [...nodeWords(setting), ...groupWords(setting), ...roleWords(setting)]),

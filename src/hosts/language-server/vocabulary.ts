@@ -2,6 +2,7 @@
 import { GrammarUtils, type AstNode, type LangiumDocument, type LeafCstNode } from 'langium';
 import {
   isArgument,
+  isControlValue,
   isDistribution,
   isFieldTest,
   isHappening,
@@ -37,7 +38,7 @@ export function wordOf(leaf: LeafCstNode, document: LangiumDocument): KnownWord 
 
 function subjectOf(node: AstNode): string | undefined {
   if (isParameter(node)) return nameIn(node.name);
-  if (isSweepValue(node)) return nameIn(node.$container.name);
+  if (isSweepValue(node) || isControlValue(node)) return nameIn(node.$container.name);
   if (isArgument(node) && isDistribution(node.$container)) return nameIn(node.$container.kind);
   if (isFieldTest(node) && isHappening(node.$container)) return nameIn(node.$container.event);
   return undefined;

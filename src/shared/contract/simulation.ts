@@ -553,6 +553,8 @@ export const SimulationView = v.object({
   hints: v.exactOptional(v.array(v.string())),
   /** The thing that the learner has clicked in a lesson's text, and when, in milliseconds since 1970. */
   pointedAt: v.exactOptional(v.object({ name: v.string(), askedAt: v.number() })),
+  /** In a figure: the reader has left the story for its controls. */
+  isTrying: v.exactOptional(v.literal(true)),
   notebook: Notebook,
   /** Null unless the course offers this simulation. */
   inCourse: v.nullable(v.object({ isDone: v.boolean(), next: NextStep })),

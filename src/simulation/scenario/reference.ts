@@ -29,6 +29,7 @@ export function referenceOf(type: string, design?: string): readonly string[] {
     `### Nodes and commands of ${type}`,
     table(['nodes', 'commands', 'for example'], nodes(setting)),
     ...groups(setting),
+    ...(definition.views ? [`### Views of ${type}`, Object.keys(definition.views).map(code).join(', ')] : []),
     `### Roles of ${type}`,
     words(roleWords(setting)),
     `### Fields of the nodes of ${type}`,

@@ -200,6 +200,11 @@ export function propertyWords({ properties }: Setting): readonly KnownWord[] {
   }));
 }
 
+export function viewWords({ definition }: Setting): readonly KnownWord[] {
+  const names = Object.keys(definition.views ?? {});
+  return names.map((name) => ({ kind: 'choice', name, written: writeWord(name), meaning: '', detail: 'view' }));
+}
+
 export function levelWords(): readonly KnownWord[] {
   const [{ choices }] = FAULT_PARAMETERS;
   return choices.slice(1).map(({ label, description }) => ({

@@ -38,12 +38,12 @@ export function nodeMenu(model: SimulationModel, node: NodeView): readonly MenuI
       label: `${label} ${node.name}`,
       run: () => void model.act(action),
     })),
-    { label: `More faults of ${node.name}…`, run: () => model.openFaults(node.id) },
+    { label: `Other faults on ${node.name}…`, run: () => model.openFaults(node.id) },
     {
       label: `Cut ${group?.name ?? node.name} off from all`,
       run: () => void model.act({ kind: 'partition', groups: [inside, outside] }),
     },
-    { label: 'Show its state', run: () => model.showState() },
+    { label: 'Show its state', run: () => model.showState(node.id) },
   ];
 }
 

@@ -7,6 +7,7 @@ import type * as v from 'valibot';
 import type { PanelContract } from '../../../shared/contract/protocol.ts';
 import type { Disposable } from '../disposables.ts';
 import type { PanelModel } from '../../../shared/contract/channel.ts';
+import type { ScenePlace } from './figures/handover.ts';
 
 export interface PanelContent<C extends PanelContract> extends PanelModel<C>, Disposable {
   readonly title: string;
@@ -36,6 +37,8 @@ export interface PanelContent<C extends PanelContract> extends PanelModel<C>, Di
    * part that no longer exists.
    */
   goTo?(part: string): void;
+  /** Goes on where the reader was in a lesson's figure. */
+  continueAt?(place: ScenePlace): Promise<void>;
 }
 
 export interface PanelKind<C extends PanelContract, Subject> {

@@ -22,7 +22,8 @@ import type { TopicRef } from '../course/refs.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import type { PanelContent, PanelKind } from './content.ts';
-import { figureMethodsOf } from './figures/methods.ts';
+import type { Handover } from './figures/handover.ts';
+import { hostFigures } from './figures/methods.ts';
 import type { Mentioned } from './mentioned.ts';
 import { missingSimulations } from './missing-simulations.ts';
 
@@ -34,8 +35,8 @@ export interface LessonPanelServices {
   readonly progress: ProgressService;
   readonly next: Pick<NextStep, 'title' | 'open'>;
   readonly mentioned: Pick<Mentioned, 'onDidChange' | 'thingsOf' | 'pointAt'>;
-  /** Opens the target of a lesson's link. */
-  follow(link: LessonLink): Promise<void>;
+  /** Opens the target of a lesson's link. @param handover from the figure in which it has been playing */
+  follow(link: LessonLink, handover?: Handover): Promise<void>;
   /** Runs the scenario with this text. @throws UserError with a message for users if it has mistakes */
   runScenario(text: string, packId: string, signal: AbortSignal): Promise<ScenarioReport>;
   /** Opens its run. @throws like `runScenario` */
@@ -82,6 +83,9 @@ function lessonContent(
   disposables.add(progress.onDidChange(() => changed.fire()));
   disposables.add(mentioned.onDidChange(() => changed.fire()));
   disposables.add(vscode.workspace.onDidGrantWorkspaceTrust(() => changed.fire()));
+  const figures = hostFigures(vscode, disposables, async () =>
+    (await import('./figures/of-lesson.ts')).lessonFigures(vscode, course, progress, ref),
+  );
   let scenarios: readonly string[] = [];
   let hasFigures = false;
   let goTo: LessonState['goTo'] = null;
@@ -103,7 +107,7 @@ function lessonContent(
     state,
     methods: {
       async open(link) {
-        await follow(link);
+        await follow(link, await figures.handOver(link.target));
         return null;
       },
       things: async () => [...(await mentioned.thingsOf(ref, hasFigures))],
@@ -120,9 +124,7 @@ function lessonContent(
         await openScenario(scenario(which.scenario), ref.packId);
         return null;
       },
-      ...figureMethodsOf(vscode, disposables, async () =>
-        (await import('./figures/of-lesson.ts')).lessonFigures(vscode, course, progress, ref),
-      ),
+      ...figures.methods,
       async explain({ texts }) {
         const glossary = await glossaryOf(course, ref);
         return texts.map((text) =>

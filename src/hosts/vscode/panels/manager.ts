@@ -15,6 +15,7 @@ import type { VsCode } from '../host.ts';
 import { Channel } from '../../../shared/contract/channel.ts';
 import { canKeep, type ClosedPanels } from './closed-panels.ts';
 import { viewType, type PanelContent, type PanelKind } from './content.ts';
+import type { ScenePlace } from './figures/handover.ts';
 import type { SavedWork } from './saved-work.ts';
 import { Placement, type Where } from './placement.ts';
 import { pack, renderNotice, renderShell, type Address, type Packed } from './shell.ts';
@@ -116,11 +117,13 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
    * @param part the part to show
    * @throws like `PanelKind.open` and `PanelContent.askedAgain`
    */
-  async open(wanted: Subject, where: Where, part?: string): Promise<void> {
+  async open(wanted: Subject, where: Where, part?: string | ScenePlace): Promise<void> {
     // Removes extra fields, such as those of a tree node, which would end up in the key.
     const subject = v.parse(this.kind.subject, wanted);
     await this.show(subject, where);
-    if (part !== undefined) this.panelOf(keyOf(subject))?.[1].content.goTo?.(part);
+    const content = this.panelOf(keyOf(subject))?.[1].content;
+    if (typeof part === 'string') content?.goTo?.(part);
+    else if (part) await content?.continueAt?.(part);
   }
 
   private async show(subject: Subject, where: Where): Promise<void> {

@@ -26,7 +26,7 @@ import { Reader } from '../language-model/reader.ts';
 import type { PanelContent } from './content.ts';
 import { checkedDrill } from './drill.ts';
 import { FieldEditor } from './edited-field.ts';
-import { figureMethodsOf } from './figures/methods.ts';
+import { hostFigures } from './figures/methods.ts';
 import type { FindFigure } from './figures/runs.ts';
 import { judge, type Judgement } from './judge.ts';
 import { isFinished, questionAt, SavedSet, stateIn, type AskedQuestion, type QuestionSet } from './question-sets.ts';
@@ -144,7 +144,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     this.judgement = judgement;
     this.set = set;
     this.title = set.tabTitle;
-    this.methods = { ...this.ownMethods, ...figureMethodsOf(vscode, this.disposables, () => this.figures()) };
+    this.methods = { ...this.ownMethods, ...hostFigures(vscode, this.disposables, () => this.figures()).methods };
     this.shown =
       set.questions.find(({ id }) => id === saved?.questionId) ??
       set.questions.find((asked) => stateIn(set, asked, progress.current) !== 'done') ??

@@ -32,6 +32,7 @@ import type { LanguageModels } from '../language-model/language-models.ts';
 import type { RunService } from '../scenario/run-service.ts';
 import type { FailingRuns } from '../testing/failing-runs.ts';
 import type { ClosedPanels } from './closed-panels.ts';
+import type { Handover } from './figures/handover.ts';
 import { interviewPanel } from './interview/kind.ts';
 import { lessonPanel } from './lesson.ts';
 import { PanelManager } from './manager.ts';
@@ -132,8 +133,17 @@ export function createPanels({
   const linkBase = `${scheme}://${extensionId}`;
   const disposables = new Disposables();
 
+  /** A puzzle plays in its lesson. @returns its figure there; undefined for any other simulation */
+  const figureOfPuzzle = async (ref: ItemRef): Promise<string | undefined> => {
+    const found = (await course.catalog()).simulation(ref)?.simulation;
+    return found?.kind === 'scene' && found.isPuzzle ? `${ref.packId}/${ref.topicId}/${found.simulationId}` : undefined;
+  };
   const openSimulation = async (ref?: ItemRef, column: vscode.ViewColumn = Active): Promise<void> => {
     const chosen = ref ?? (await choices.simulation());
+    if (chosen && 'itemId' in chosen) {
+      const puzzle = await figureOfPuzzle(chosen);
+      if (puzzle !== undefined) return openLesson(chosen, puzzle);
+    }
     if (chosen) await simulation.open(chosen, column);
   };
   const openRun = async (file?: vscode.Uri): Promise<void> => {
@@ -219,7 +229,7 @@ export function createPanels({
    * Links of a lesson open next to it, except for other lessons, which replace it. Whatever opens from a previewed
    * lesson is a preview as well.
    */
-  const follow = async ({ kind, target }: LessonLink, inPreview: boolean): Promise<void> => {
+  const follow = async ({ kind, target }: LessonLink, inPreview: boolean, handover?: Handover): Promise<void> => {
     const [packId = '', topicId = '', itemId = ''] = target.split('/');
     const topic = { packId, topicId };
     const item = { ...topic, itemId };
@@ -228,8 +238,14 @@ export function createPanels({
     switch (kind) {
       case 'topic':
         return lesson.open(shown(topic), lesson.column ?? Active);
-      case 'simulation':
-        return simulation.open(shown(item), lesson.nextColumn);
+      case 'simulation': {
+        // Beside the lesson, the simulator would be smaller than the figure.
+        const column = lesson.column ?? Active;
+        if (handover && 'place' in handover) return simulation.open(shown(item), column, handover.place);
+        if (handover) return simulation.open(shown(handover), column);
+        const puzzle = await figureOfPuzzle(item);
+        return puzzle ? lesson.open(shown(topic), column, puzzle) : simulation.open(shown(item), lesson.nextColumn);
+      }
       case 'exercise':
         return inPreview ? exercises.preview(item) : exercises.open(item);
       case 'questions':
@@ -272,13 +288,13 @@ export function createPanels({
       previewable(
         lessonPanel({
           ...lessonServices,
-          follow: (link) => follow(link, false),
+          follow: (link, handover) => follow(link, false, handover),
           mentioned: mentionedIn(simulation),
         }),
         lessonPanel({
           ...lessonServices,
           ...ofPreviews,
-          follow: (link) => follow(link, true),
+          follow: (link, handover) => follow(link, true, handover),
           mentioned: mentionedIn(onlyPreviews(simulation)),
         }),
       ),

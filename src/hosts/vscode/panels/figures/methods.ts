@@ -6,22 +6,25 @@ import type { PanelContent } from '../content.ts';
 import type { FigureRuns, FindFigure } from './runs.ts';
 
 /** @param disposables the panel's, with which the runs end */
-export function figureMethodsOf(
+export function hostFigures(
   vscode: VsCode,
   disposables: Disposables,
   load: () => Promise<FindFigure>,
-): PanelContent<FigureContract>['methods'] {
+): Pick<PanelContent<FigureContract>, 'methods'> & Pick<FigureRuns, 'handOver'> {
   let loading: Promise<FigureRuns> | undefined;
   const runs = (): Promise<FigureRuns> =>
     (loading ??= import('./runs.ts').then(async ({ FigureRuns }) => new FigureRuns(vscode, await load())));
   const opened = async (target: string) => (await runs()).opened(target);
   disposables.add({ dispose: () => void loading?.then((loaded) => loaded.dispose()) });
   return {
-    openFigure: async ({ target }) => (await runs()).open(target),
-    seekFigure: async ({ target, to }) => (await opened(target)).seek(to),
-    answerFigure: async ({ target, notebook }) => (await opened(target)).answer(notebook),
-    figureWaypoints: async ({ target, until }) => (await opened(target)).waypoints(until),
-    playFigure: async ({ target, input }) => (await opened(target)).play(input),
-    figureFrame: async ({ target, time }) => (await opened(target)).frameAt(time),
+    handOver: async (target) => (await loading)?.handOver(target),
+    methods: {
+      openFigure: async ({ target }) => (await runs()).open(target),
+      seekFigure: async ({ target, to }) => (await opened(target)).seek(to),
+      answerFigure: async ({ target, notebook }) => (await opened(target)).answer(notebook),
+      figureWaypoints: async ({ target, until }) => (await opened(target)).waypoints(until),
+      playFigure: async ({ target, input }) => (await opened(target)).play(input),
+      figureFrame: async ({ target, time }) => (await opened(target)).frameAt(time),
+    },
   };
 }

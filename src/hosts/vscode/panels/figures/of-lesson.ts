@@ -1,8 +1,8 @@
-/** A lesson's figures: the core scenes that it links to. Finishing one counts as it does in the simulator. */
+/** A lesson's figures: the core scenes and puzzles that it links to. Finishing one counts as it does in the simulator. */
 import type { LessonFigure } from '../../../../shared/contract/lesson.ts';
 import { coreOf } from '../../../../course/pack/core.ts';
 import { decode } from '../../../../course/pack/files.ts';
-import { lessonLink } from '../../../../course/pack/links.ts';
+import { linkedSimulations } from '../../../../course/pack/linked-simulations.ts';
 import type { Rendered } from '../../../../course/pack/markdown.ts';
 import type { Pack, SimulationScene } from '../../../../course/pack/model.ts';
 import type { Scene } from '../../../../engine/scene/scene.ts';
@@ -19,15 +19,15 @@ import type { FindFigure } from './runs.ts';
 export async function figuresOf(
   vscode: VsCode,
   found: FoundTopic,
-  { links }: Pick<Rendered, 'links'>,
+  rendered: Pick<Rendered, 'links'>,
 ): Promise<LessonFigure[]> {
   const { pack, topic } = found;
-  const scenes = coreScenesOf(found);
+  const scenes = inlineScenesOf(found);
   const figures: LessonFigure[] = [];
-  const linked = links.filter(({ link }) => link.kind === 'simulation');
-  for (const target of new Set(linked.map(({ link }) => lessonLink(link, pack.packId, topic.topicId).target))) {
+  for (const target of linkedSimulations(rendered, { packId: pack.packId, topicId: topic.topicId })) {
     const scene = scenes.get(target);
-    if (scene && !(await runsCodeOfPack(vscode, pack, scene))) figures.push({ target, title: scene.title });
+    if (scene && !(await runsCodeOfPack(vscode, pack, scene)))
+      figures.push({ target, title: scene.isPuzzle ? vscode.l10n.t('Puzzle: {0}', scene.title) : scene.title });
   }
   return figures;
 }
@@ -40,7 +40,7 @@ export function lessonFigures(
 ): FindFigure {
   return (target) => {
     const found = course.current.topic(topic);
-    const scene = found && coreScenesOf(found).get(target);
+    const scene = found && inlineScenesOf(found).get(target);
     if (!scene) return undefined;
     const { title, cards } = scene;
     return {
@@ -56,8 +56,11 @@ export function lessonFigures(
 }
 
 /** By the target of a link. */
-function coreScenesOf({ pack, topic }: FoundTopic): ReadonlyMap<string, SimulationScene> {
-  const scenes = coreOf(topic).examples.filter((each) => each.kind === 'scene');
+function inlineScenesOf({ pack, topic }: FoundTopic): ReadonlyMap<string, SimulationScene> {
+  const core = coreOf(topic).examples;
+  const scenes = topic.examples
+    .filter((each) => each.kind === 'scene')
+    .filter((each) => each.isPuzzle || core.includes(each));
   return new Map(scenes.map((scene) => [`${pack.packId}/${topic.topicId}/${scene.simulationId}`, scene]));
 }
 

@@ -16,6 +16,7 @@ import type { VsCode } from '../../host.ts';
 import { playHere } from '../../scenario/open.ts';
 import { EMPTY_NOTEBOOK, isAtEnd, newlyMissed } from '../simulation/notebook.ts';
 import type { SimulationRecord } from '../simulation/record.ts';
+import type { Handover } from './handover.ts';
 
 export interface Played {
   readonly session: Session;
@@ -80,6 +81,12 @@ export class FigureRuns {
     return known.run;
   }
 
+  /** Undefined if the figure hasn't loaded. */
+  async handOver(target: string): Promise<Handover | undefined> {
+    const run = await this.runs.get(target)?.run.catch(() => undefined);
+    return run?.handOver();
+  }
+
   dispose(): void {
     this.closing.abort();
     for (const target of this.runs.keys()) this.close(target);
@@ -103,6 +110,8 @@ class FigureRun {
   private readonly setting: Played['setting'];
   private readonly playground: Playground | undefined;
   private notebook = EMPTY_NOTEBOOK;
+  /** The time that the playground shows; undefined while the reader follows the story. */
+  private playedTime: number | undefined;
   /** The view that the page has. */
   private shown: SimulationView | undefined;
 
@@ -120,6 +129,7 @@ class FigureRun {
   }
 
   async seek(to: unknown): Promise<Change | null> {
+    this.playedTime = undefined;
     return this.changeTo(await this.session.seek(v.parse(SeekTarget, to)));
   }
 
@@ -140,13 +150,27 @@ class FigureRun {
     if (!this.playground) return null;
     const { record } = this.source;
     const state = await this.playground.play(input === null ? undefined : v.parse(PlayInput, input));
+    this.playedTime = state.frame.time;
     const isSolved = input !== null && state.puzzle !== null && state.puzzle.explanation !== null;
     if (isSolved && !record?.isDone()) await record?.markDone();
     return state;
   }
 
   frameAt(time: number): Frame | null {
+    this.playedTime = time;
     return this.playground?.frameAt(time) ?? null;
+  }
+
+  /** Of two runs side by side, the simulator gets the first. */
+  handOver(): Handover {
+    const { playedTime, setting, session, notebook } = this;
+    const played = this.playground?.runs[0];
+    if (played && playedTime !== undefined) {
+      const scene = { goal: null, moments: [], claims: [] };
+      return { scenario: { title: setting.title, scene, session: played.save(playedTime) } };
+    }
+    const { step, time } = session.save().cursor;
+    return { place: { target: { step, until: time }, answers: notebook.answers } };
   }
 
   close(): void {
@@ -171,6 +195,14 @@ class FigureRun {
     const { setting, notebook, source } = this;
     const inCourse = source.record ? { isDone: source.record.isDone(), next: null } : null;
     const violations = source.record ? ofSession.violations.filter(({ step }) => step <= ofSession.cursor.step) : [];
-    return v.parse(SimulationView, { ...ofSession, ...setting, notebook, inCourse, properties: [], violations });
+    return v.parse(SimulationView, {
+      ...ofSession,
+      ...setting,
+      notebook,
+      inCourse,
+      properties: [],
+      violations,
+      ...(this.playedTime !== undefined && { isTrying: true }),
+    });
   }
 }

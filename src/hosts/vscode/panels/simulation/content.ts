@@ -116,6 +116,12 @@ export async function simulationContent(
       pointedAt = { name, askedAt: learner.clock() };
       changed.fire();
     },
+    continueAt: async ({ target, answers }) => {
+      notebook = { ...notebook, answers: { ...notebook.answers, ...answers } };
+      await session.selectBranch(0);
+      await session.seek(target);
+      changed.fire();
+    },
     restoreData: (): SavedPanel => ({
       session: session.save(),
       scene: setting.scene,
