@@ -1,6 +1,150 @@
-import type { LogView } from '../../../../src/shared/contract/views/log.ts';
+/** Draws the log view as one grid, so that texts wrap and arrows follow the rows without any measuring. */
+import type {
+  LogArrow,
+  LogClient,
+  LogLabel,
+  LogRecord,
+  LogRow,
+  LogView,
+} from '../../../../src/shared/contract/views/log.ts';
 import type { ViewProps } from '../props.ts';
+import { useSize } from '../size.ts';
+import { placeMarkers, widthsOf, type Widths } from './layout.ts';
 
-export function Log({ view }: ViewProps<LogView>) {
-  return <div class={view.kind} />;
+const HUES = 4;
+/** Records in narrower columns get small type. */
+const MIN_ROOMY_COLUMN = 48;
+
+/** The grid line of a row's records. The headings come first, and then each row has a title, records and markers. */
+const lineOf = (row: number): number => 3 * row + 3;
+
+export function Log({ view, time }: ViewProps<LogView>) {
+  const [ref, { width }] = useSize<HTMLDivElement>();
+  const { clients, axis, columns, rows, arrows, legend } = view;
+  const widths = widthsOf(view, width);
+  const isDense = widths.column < MIN_ROOMY_COLUMN;
+  const rowTracks = `min-content minmax(min-content, ${isDense ? 36 : 52}px) minmax(min-content, 26px) `;
+  const grid = {
+    gridTemplateColumns: `${widths.name}px ${widths.track}px ${widths.result}px`,
+    gridTemplateRows: `min-content ${rowTracks.repeat(rows.length)}`,
+    '--column': `${widths.column}px`,
+  };
+  return (
+    <div ref={ref} class={`log-view ${widths.isNarrow ? 'log-narrow' : ''} ${isDense ? 'log-dense' : ''}`}>
+      {clients.length > 0 && <div class="log-clients">{clients.map(drawClient)}</div>}
+      <div class="log-grid" style={grid}>
+        {!widths.isNarrow && <div class="log-axis">{axis}</div>}
+        <div class="log-headings">
+          {columns.map((heading, column) => (
+            <span key={column}>{heading}</span>
+          ))}
+        </div>
+        {arrows.map((arrow, place) => (
+          <Arrow key={place} arrow={arrow} time={time} />
+        ))}
+        {rows.map((row, place) => (
+          <Row key={place} row={row} line={lineOf(place)} widths={widths} />
+        ))}
+      </div>
+      {legend && <div class="log-legend">{legend}</div>}
+    </div>
+  );
+}
+
+function drawClient({ name, node, requests }: LogClient) {
+  return (
+    <div key={node} class="log-client" data-node={node}>
+      <b>{name}</b>
+      {requests.map((request, place) => (
+        <span key={place} class={`log-request log-${request.tone}`}>
+          {drawLabel(request)}
+        </span>
+      ))}
+    </div>
+  );
+}
+
+function drawLabel({ text, detail }: LogLabel) {
+  return (
+    <>
+      <b>{text}</b> {detail && <small>{detail}</small>}
+    </>
+  );
+}
+
+interface RowProps {
+  readonly row: LogRow;
+  readonly line: number;
+  readonly widths: Widths;
+}
+
+function Row({ row, line, widths }: RowProps) {
+  const { name, node, status, isSource, records, result } = row;
+  return (
+    <>
+      <div class="log-title" style={{ gridRow: widths.isNarrow ? line - 1 : line }}>
+        <span class="log-name" data-node={node}>
+          <b>{name}</b> {status && <small class={`log-${status.tone}`}>{status.text}</small>}
+        </span>
+        {result && <span class={`log-result log-${result.tone}`}>{drawLabel(result)}</span>}
+      </div>
+      <div class={`log-track ${isSource ? 'log-source' : ''}`} style={{ gridRow: line }}>
+        {records.map(drawRecord)}
+      </div>
+      <Markers row={row} line={line + 1} widths={widths} />
+    </>
+  );
+}
+
+function drawRecord(record: LogRecord) {
+  const { column, tone, state = 'final', hue, fill = 1 } = record;
+  const color = hue !== undefined && tone === 'plain' ? `hue-${hue % HUES}` : tone;
+  return (
+    <span
+      key={column}
+      class={`log-record log-${color} log-${state}`}
+      style={{ gridColumn: column + 1, '--fill': `${100 * fill}%` }}
+    >
+      {drawLabel(record)}
+    </span>
+  );
+}
+
+function Markers({ row: { markers }, line, widths }: RowProps) {
+  return (
+    <div class="log-markers" style={{ gridRow: line }}>
+      {markers.map(({ from, to, tone }, place) => (
+        <i
+          key={`sign ${place}`}
+          class={`${from === to ? 'log-cursor' : 'log-bracket'} log-${tone}`}
+          style={{ left: `${from * widths.column}px`, width: `${(to - from) * widths.column}px` }}
+        />
+      ))}
+      {placeMarkers(markers, widths).map((labels, place) => (
+        <div key={place} class="log-marker-line">
+          {labels.map(({ marker, left, width }) => (
+            <span key={left} class={`log-${marker.tone}`} style={{ marginLeft: `${left}px`, width: `${width}px` }}>
+              <small>{marker.text}</small>
+            </span>
+          ))}
+        </div>
+      ))}
+    </div>
+  );
+}
+
+/** Only an arrow in flight reads the time, so nothing else is drawn again between two steps. */
+function Arrow({ arrow, time }: { readonly arrow: LogArrow; readonly time: ViewProps<LogView>['time'] }) {
+  const { kind, from, to, column, tone, flight } = arrow;
+  const start = lineOf(Math.min(from, to)) + 1;
+  const end = lineOf(Math.max(from, to)) + (kind === 'split' ? 1 : 0);
+  const progress = flight ? (time.value - flight.sentAt) / Math.max(1, flight.arrivesAt - flight.sentAt) : 0;
+  return (
+    <div
+      class={`log-${kind} log-${tone} ${to < from ? 'log-upward' : ''}`}
+      style={{ gridRow: `${start} / ${end}`, '--at': String(column) }}
+    >
+      {flight && <i style={{ top: `${100 * Math.max(0, Math.min(1, progress))}%` }} />}
+    </div>
+  );
 }

@@ -1,5 +1,48 @@
-import type { LogView } from '../../../../src/shared/contract/views/log.ts';
+/** The log view in words. */
+import type { LogLabel, LogMarker, LogRecord, LogRow, LogView } from '../../../../src/shared/contract/views/log.ts';
 
-export function describeLog(view: LogView): readonly string[] {
-  return [view.kind];
+const STATES = { open: 'pending', void: 'struck out' } as const;
+
+/** A line for each client, row and split. */
+export function describeLog({ clients, rows, arrows, legend }: LogView): readonly string[] {
+  const splits = arrows.filter(({ kind }) => kind === 'split');
+  return [
+    ...clients.map(({ name, requests }) => `${name}: ${requests.map(describeRequest).join('; ') || 'idle'}`),
+    ...rows.map(describeRow),
+    ...splits.map(({ from, to }) => `${rows[from]?.name} continues in ${rows[to]?.name}`),
+    ...(legend ? [legend] : []),
+  ];
+}
+
+const describeRequest = ({ text, detail }: LogLabel): string => (detail ? `${detail} → ${text}` : text);
+
+function describeRow({ name, status, records, markers, result }: LogRow): string {
+  const facts = [
+    describeRecords(records),
+    ...markers.map((marker) => describeMarker(marker, records)),
+    ...(result ? [withNotes(result.text, result.detail)] : []),
+  ];
+  return `${withNotes(name, status?.text)}: ${facts.join('; ')}`;
+}
+
+/** Equal neighbors are counted. */
+function describeRecords(records: readonly LogRecord[]): string {
+  const runs: { readonly words: string; count: number }[] = [];
+  for (const { text, detail, state } of records) {
+    const words = withNotes(text, detail, state && STATES[state]) || 'box';
+    const last = runs.at(-1);
+    if (last?.words === words) last.count++;
+    else runs.push({ words, count: 1 });
+  }
+  return runs.map(({ words, count }) => (count > 1 ? `${words} ${count} times` : words)).join(', ') || 'empty';
+}
+
+function describeMarker({ from, to, text }: LogMarker, records: readonly LogRecord[]): string {
+  if (from < to) return text;
+  return `${text} (after ${records.filter(({ column }) => column < from).length} of these)`;
+}
+
+function withNotes(text: string, ...notes: readonly (string | undefined)[]): string {
+  const written = notes.filter(Boolean).join(', ');
+  return text && written ? `${text} (${written})` : text || written;
 }

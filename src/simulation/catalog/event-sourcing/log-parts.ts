@@ -1,0 +1,76 @@
+/** What the pictures of the write side and of the read side share: events, balances and clients. */
+import type { LogClient, LogLabel } from '../../../shared/contract/views/log.ts';
+import { dollars, type AccountName, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
+import { eventsIn } from '../../../engine/protocols/event-sourcing/event-store.ts';
+import type { BankMessage, BankNote, Request } from '../../../engine/protocols/event-sourcing/messages.ts';
+import { accountAt } from '../../../engine/protocols/event-sourcing/properties.ts';
+import { STORE } from '../../../engine/protocols/event-sourcing/system.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { logLabel, type Box } from '../kit/views/log.ts';
+
+export type BankMoment = PicturedMoment<BankMessage>;
+
+/** Of all clients together. */
+const MAX_REQUESTS = 3;
+
+export const storedEvents = ({ simulator }: BankMoment): readonly Recorded[] => eventsIn(simulator.nodes[STORE]!.disk);
+
+/** The account that the pictures follow: the one of the latest request. */
+export function followedAccount(moment: BankMoment): AccountName {
+  const requests = notesUntil<BankNote>(moment).flatMap(({ note }) => (note.note === 'asked' ? note.request : []));
+  return requests.at(-1)?.account ?? 'A';
+}
+
+/** An event as today's code reads it. */
+export function amountOf(event: Recorded['event']): string {
+  if (event.type === 'paid') return dollars(-event.cents / 100);
+  return { deposited: `+${dollars(event.amount)}`, withdrawn: dollars(-event.amount), declined: 'declined' }[event.type];
+}
+
+export const isOld = ({ event }: Recorded): boolean => event.type === 'paid';
+
+/** @param showsFormat whether an old event is drawn as it was written, which matters once some code can't read it */
+export function storedBox({ nameOf }: BankMoment, { event, command }: Recorded, showsFormat: boolean): Box {
+  if (event.type === 'paid' && showsFormat) return logLabel(`paid ${event.cents}¢`, 'warning', 'old format');
+  return logLabel(amountOf(event), 'active', command ? nameOf(command.client) : '');
+}
+
+export function skippedBox({ event }: Recorded): Box {
+  return { ...logLabel(amountOf(event), 'bad', 'skipped'), state: 'void' };
+}
+
+export function trueBalance(events: readonly Recorded[], account: AccountName): LogLabel {
+  const { balance } = accountAt(events, account);
+  return balance < 0 ? logLabel(dollars(balance), 'bad', '✗ overdrawn') : logLabel(dollars(balance), 'plain', 'balance');
+}
+
+/** Each client's latest requests, with what it was told. */
+export function clientsOf(moment: BankMoment): LogClient[] {
+  const notes = notesUntil<BankNote>(moment);
+  const clients = moment.simulator.nodes.filter(({ id, kind }) => kind === 'client' && (moment.shown?.includes(id) ?? true));
+  return clients.map(({ id }) => {
+    const requests = new Map<number, LogLabel>();
+    let asked = { at: 0, what: '' };
+    for (const { node, note, at } of notes) {
+      if (node !== id || !('serial' in note)) continue;
+      if (note.note === 'asked') asked = { at, what: describeRequest(note.request) };
+      const took = note.note === 'saw' ? `, ${Math.round((at - asked.at) / 1000)} ms` : '';
+      requests.set(note.serial, { ...outcomeOf(note, storedEvents(moment)), detail: asked.what + took });
+    }
+    const room = Math.max(1, Math.floor(MAX_REQUESTS / clients.length));
+    return { name: moment.nameOf(id), node: id, requests: [...requests.values()].slice(-room) };
+  });
+}
+
+const describeRequest = (request: Request): string =>
+  request.kind === 'read' ? 'read' : `${request.kind} ${dollars(request.amount)}`;
+
+function outcomeOf(note: Extract<BankNote, { serial: number }>, events: readonly Recorded[]): LogLabel {
+  if (note.note === 'asked') return logLabel('waiting…', 'active');
+  if (note.note === 'done') return note.outcome === 'accepted' ? logLabel('✓ accepted', 'good') : logLabel('declined');
+  const balance = dollars(note.balance);
+  if (note.balance !== accountAt(events, note.account, note.version).balance) return logLabel(`✗ ${balance}, wrong`, 'bad');
+  if (note.version < note.seen) return logLabel(`✗ back to ${balance}`, 'bad');
+  return note.version < note.written ? logLabel(`${balance}, stale`, 'warning') : logLabel(`✓ ${balance}`, 'good');
+}

@@ -1,0 +1,130 @@
+/** Pictures the event log above the read model's tables: how far each has come, and what it made of each event. */
+import type { LogArrow, LogLabel, LogMarker, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import { dollars, type AccountName, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
+import { BUG_IN_FIRST_VERSION } from '../../../engine/protocols/event-sourcing/flaws.ts';
+import type { BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
+import { accountAt } from '../../../engine/protocols/event-sourcing/properties.ts';
+import { ReadModel, type Rows } from '../../../engine/protocols/event-sourcing/read-model.ts';
+import { READ_MODEL, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
+import { deliveriesUntil } from '../kit/deliveries.ts';
+import { counted } from '../kit/format.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { amountOf, clientsOf, followedAccount, isOld, skippedBox, storedBox, storedEvents, trueBalance, type BankMoment } from './log-parts.ts';
+import { bankFlaw, bankParameters } from './parameters.ts';
+
+const MIN_COLUMNS = 5;
+const MAX_COLUMNS = 6;
+
+export function readSideOf(moment: BankMoment): LogView {
+  const { nodes } = moment.simulator;
+  const account = followedAccount(moment);
+  const events = storedEvents(moment);
+  const hasBug = bankFlaw(moment.values) === BUG_IN_FIRST_VERSION;
+  const boxes = events.map((each) => (each.account === account ? storedBox(moment, each, hasBug) : FOREIGN));
+  const log = nodeRow(moment, nodes[STORE]!, { isSource: true, records: inOrder(boxes), result: trueBalance(events, account) });
+  const { disk, life } = nodes[READ_MODEL]!;
+  const newest = (disk.get('next') as number | undefined) ?? 1;
+  const tables = newest > 1 ? [newest - 1, newest] : [newest];
+  const arrows = (life instanceof ReadModel ? life.tables : []).flatMap(({ number, page }) =>
+    page.map(({ position }): LogArrow => ({ kind: 'copy', from: 0, to: 1 + tables.indexOf(number), column: position, tone: 'active' })),
+  );
+  return logView({
+    clients: clientsOf(moment),
+    width: Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, events.length)),
+    headingOf: (column) => `event ${column + 1}`,
+    rows: [log, ...tables.map((table) => tableRow(moment, table, account, tables.length > 1))],
+    arrows,
+  });
+}
+
+const FOREIGN = logLabel('', 'plain', 'other account');
+
+/** From the disk, which also has a retired table, and those of a crashed read model. */
+function tableRow(moment: BankMoment, table: number, account: AccountName, isOneOfTwo: boolean): LogRow {
+  const node = moment.simulator.nodes[READ_MODEL]!;
+  const events = storedEvents(moment);
+  const live = (node.disk.get('live') as number | undefined) ?? 1;
+  const balance = (node.disk.get(`rows ${table}`) as Rows | undefined)?.[account].balance ?? 0;
+  const times = timesApplied(moment, table);
+  const applied = events.slice(0, times.length);
+  const skipsOld = table === 1 && bankFlaw(moment.values) === BUG_IN_FIRST_VERSION;
+  const boxes = applied.map((each) => {
+    if (each.account !== account) return FOREIGN;
+    return appliedBox(each, skipsOld && isOld(each) ? 0 : times[each.position]!);
+  });
+  const lag = bracket(times.length, events.length, `${counted(events.length - times.length, 'event')} behind`, 'warning');
+  return nodeRow(moment, node, {
+    ...(isOneOfTwo && { name: `${moment.nameOf(READ_MODEL)} v${table}` }),
+    status: roleOf(table, live),
+    records: inOrder(boxes),
+    markers: table < live ? [] : [...lag, ...checkpointOf(moment, table), ...(table === live ? tokenOf(moment) : [])],
+    result: judgeBalance(balance, accountAt(applied, account).balance, accountAt(events, account).balance),
+  });
+}
+
+function roleOf(table: number, live: number): LogLabel {
+  if (table === live) return logLabel('● answers reads', 'active');
+  return logLabel(table < live ? 'retired' : 'rebuilding');
+}
+
+function appliedBox(recorded: Recorded, times: number): Box {
+  if (times === 0) return skippedBox(recorded);
+  const amount = amountOf(recorded.event);
+  return times === 1 ? logLabel(amount, 'active', 'applied') : logLabel(`✗ ${amount}`, 'bad', `applied ${times} times`);
+}
+
+function judgeBalance(balance: number, ofApplied: number, ofAll: number): LogLabel {
+  if (balance !== ofApplied) return logLabel(dollars(balance), 'bad', '✗ wrong');
+  return balance === ofAll ? logLabel(dollars(balance), 'good', '✓ up to date') : logLabel(dollars(balance), 'warning', 'stale');
+}
+
+type Counted = Extract<BankNote, { note: 'counted' }>;
+
+/** The pages that a table has applied. */
+function pagesOf(moment: BankMoment, table: number): (Counted & { readonly event: number })[] {
+  return notesUntil<BankNote>(moment).flatMap(({ note, event }) =>
+    note.note === 'counted' && note.table === table ? { ...note, event } : [],
+  );
+}
+
+/** Whether the read model crashed after an event before it synced again. */
+function crashedBeforeSync({ trace, step }: BankMoment, event: number): boolean {
+  for (let id = event; id < trace.eventsUntil(step); id++) {
+    const { node, kind } = trace.at(id);
+    if (node === READ_MODEL && (kind === 'sync' || kind === 'crash')) return kind === 'crash';
+  }
+  return false;
+}
+
+/** How often each event is included in a table's balances. */
+function timesApplied(moment: BankMoment, table: number): number[] {
+  const { checkpoint } = bankParameters(moment.values);
+  const times: number[] = [];
+  for (const { position, events, event } of pagesOf(moment, table)) {
+    const added = checkpoint === 'before' && crashedBeforeSync(moment, event) ? 0 : 1;
+    for (let each = position - events; each < position; each++)
+      times[each] = checkpoint === 'versions' ? 1 : (times[each] ?? 0) + added;
+  }
+  return times;
+}
+
+/** Where a restart would continue. It's only drawn if it can differ from what the table has applied. */
+function checkpointOf(moment: BankMoment, table: number): LogMarker[] {
+  if (bankParameters(moment.values).checkpoint === 'with') return [];
+  const { disk } = moment.simulator.nodes[READ_MODEL]!;
+  const key = `position ${table}`;
+  const written = (disk.get(key) as number | undefined) ?? 0;
+  const isUnsynced = disk.capture().unsynced.some((write) => write.kind === 'set' && write.key === key);
+  const unsaved = isUnsynced ? (pagesOf(moment, table).at(-1)?.events ?? 0) : 0;
+  return [cursor(written - unsaved, 'saved checkpoint')];
+}
+
+/** The token of the latest query. */
+function tokenOf(moment: BankMoment): LogMarker[] {
+  const { life } = moment.simulator.nodes[READ_MODEL]!;
+  const query = deliveriesUntil(moment).findLast(({ message }) => message.type === 'query');
+  if (!(life instanceof ReadModel) || query?.message.type !== 'query' || query.message.token === null) return [];
+  const event = query.message.token + 1;
+  return [cursor(event, `${moment.nameOf(query.from)}’s token: wait for event ${event}`, 'active')];
+}

@@ -1,0 +1,129 @@
+/** Pictures one account's stream between the command handlers: what each has loaded, and what it wants to append. */
+import type { LogArrow, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import { dollars, type Account, type AccountName, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
+import { snapshotCell } from '../../../engine/protocols/event-sourcing/event-store.ts';
+import { NO_UPCASTER } from '../../../engine/protocols/event-sourcing/flaws.ts';
+import type { BankMessage, BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
+import { accountAt } from '../../../engine/protocols/event-sourcing/properties.ts';
+import { HANDLERS, STORE } from '../../../engine/protocols/event-sourcing/system.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Envelope } from '../../../engine/sim/trace.ts';
+import { deliveriesUntil } from '../kit/deliveries.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { copiesInFlight } from '../kit/views/log-replicas.ts';
+import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { amountOf, clientsOf, followedAccount, isOld, skippedBox, storedBox, storedEvents, trueBalance, type BankMoment } from './log-parts.ts';
+import { bankFlaw } from './parameters.ts';
+
+const MIN_COLUMNS = 4;
+const MAX_COLUMNS = 6;
+
+/** A handler's decision, and what the store did with it. */
+interface Attempt {
+  readonly loaded: Extract<BankNote, { note: 'rebuilt' }>;
+  readonly append: Extract<BankMessage, { type: 'append' }>;
+  readonly outcome: Extract<BankNote, { note: 'recorded' | 'conflict' }> | undefined;
+}
+
+export function writeSideOf(moment: BankMoment): LogView {
+  const account = followedAccount(moment);
+  const stream = storedEvents(moment).filter((each) => each.account === account);
+  const ids = [HANDLERS[0], STORE, HANDLERS[1]].filter((id) => id === STORE || (moment.shown?.includes(id) ?? true));
+  const attempts = ids.map((id) => latestAttempts(moment, id, account));
+  const rows = ids.map((id, row) =>
+    id === STORE ? storeRow(moment, stream, account) : handlerRow(moment, id, stream, attempts[row]!),
+  );
+  const appends = attempts.flatMap((own, from): LogArrow[] => {
+    const last = own.at(-1);
+    if (!last?.outcome) return [];
+    const tone = last.outcome.note === 'conflict' ? 'warning' : 'plain';
+    return [{ kind: 'copy', from, to: ids.indexOf(STORE), column: columnOf(last), tone }];
+  });
+  const inFlight = copiesInFlight(moment, rows, (message) => {
+    if (message.type === 'append' && message.account === account) return [message.expected];
+    if (message.type !== 'stream') return [];
+    return message.events.filter((each) => each.account === account).map(({ version }) => version - 1);
+  });
+  return logView({
+    clients: clientsOf(moment),
+    width: Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, stream.length)),
+    headingOf: (column) => `event ${column + 1}`,
+    rows,
+    arrows: [...appends, ...inFlight],
+  });
+}
+
+/** A handler's last two attempts. */
+function latestAttempts(moment: BankMoment, handler: NodeId, account: AccountName): Attempt[] {
+  const { trace } = moment;
+  const effectOf = (event: number, kind: 'send' | 'note'): unknown =>
+    trace.eventsOf(trace.stepOf(event)).find((each) => each.kind === kind)?.payload;
+  const loads = notesUntil<BankNote>(moment).flatMap(({ node, note, event }) =>
+    node === handler && note.note === 'rebuilt' && note.account === account ? { loaded: note, event } : [],
+  );
+  return loads.slice(-2).flatMap(({ loaded, event }) => {
+    const sent = effectOf(event, 'send') as Envelope<Attempt['append']> | undefined;
+    if (!sent) return [];
+    const delivery = deliveriesUntil(moment).find(({ id }) => id === sent.id);
+    const outcome = delivery && (effectOf(delivery.event, 'note') as Attempt['outcome']);
+    return { loaded, append: sent.message, outcome };
+  });
+}
+
+const columnOf = ({ append, outcome }: Attempt): number =>
+  outcome?.note === 'recorded' ? outcome.version - 1 : append.expected;
+
+function storeRow(moment: BankMoment, stream: readonly Recorded[], account: AccountName): LogRow {
+  const store = moment.simulator.nodes[STORE]!;
+  const snapshot = store.disk.get(snapshotCell(account)) as Account | undefined;
+  const boxes = stream.map((recorded): Box => {
+    const { command, event, version } = recorded;
+    const box = storedBox(moment, recorded, bankFlaw(moment.values) === NO_UPCASTER);
+    const original = stream.find((each) => each.command?.client === command?.client && each.command?.serial === command?.serial);
+    if (command && original !== recorded) return logLabel(`✗ ${box.text}`, 'bad', 'duplicate');
+    const overdraws = event.type === 'withdrawn' && accountAt(stream, account, version).balance < 0;
+    return overdraws ? logLabel(`✗ ${box.text}`, 'bad', box.detail) : box;
+  });
+  return nodeRow(moment, store, {
+    isSource: true,
+    status: logLabel(`account ${moment.label(account)}`),
+    records: inOrder(boxes),
+    markers: snapshot ? [cursor(snapshot.version, `snapshot: ${dollars(snapshot.balance)}`)] : [],
+    result: trueBalance(stream, account),
+  });
+}
+
+function handlerRow(moment: BankMoment, id: NodeId, stream: readonly Recorded[], attempts: readonly Attempt[]): LogRow {
+  const handler = moment.simulator.nodes[id]!;
+  const last = attempts.at(-1);
+  if (!last) return nodeRow(moment, handler);
+  const { account, version, balance, events } = last.loaded;
+  const skipsOld = bankFlaw(moment.values) === NO_UPCASTER;
+  const replayed = stream
+    .slice(version - events, version)
+    .map((each) => (skipsOld && isOld(each) ? skippedBox(each) : logLabel(amountOf(each.event), 'plain', 'loaded')));
+  const missed = stream
+    .slice(version, columnOf(last))
+    .map((): Box => ({ ...logLabel('?', 'bad', 'never seen'), state: 'open' }));
+  const previous = attempts.at(-2);
+  const isWrong = missed.length > 0 || balance !== accountAt(stream, account, version).balance;
+  const actual = dollars(accountAt(stream, account, columnOf(last)).balance);
+  return nodeRow(moment, handler, {
+    status: logLabel(`for ${moment.nameOf(last.append.id.client)}`),
+    records: inOrder([...replayed, ...missed, appendedBox(last)], version - events),
+    markers: [
+      ...bracket(0, version - events, 'from the snapshot', 'plain'),
+      ...(previous?.outcome?.note === 'conflict'
+        ? bracket(previous.append.expected, version, 'version conflict, so it reloaded', 'warning')
+        : []),
+    ],
+    result: isWrong ? logLabel(`saw ${dollars(balance)}`, 'bad', `✗ it was ${actual}`) : logLabel(`saw ${dollars(balance)}`),
+  });
+}
+
+function appendedBox({ append, outcome }: Attempt): Box {
+  const amount = amountOf(append.event);
+  if (!outcome) return { ...logLabel(amount, 'active', 'to append'), state: 'open' };
+  if (outcome.note === 'recorded') return logLabel(amount, 'active', 'appended');
+  return { ...logLabel(amount, 'warning', 'rejected: conflict'), state: 'void' };
+}

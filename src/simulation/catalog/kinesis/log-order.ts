@@ -1,0 +1,94 @@
+/** Pictures shards that split, and the order in which the first application processes the records of one key. */
+import type { LogArrow, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import type { Shard } from '../../../engine/protocols/kinesis/shard.ts';
+import { Worker } from '../../../engine/protocols/kinesis/worker.ts';
+import { bracket, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { COLUMNS, nodeNamed, processingsOf, secondOf, shardsOf, Timeline, type KinesisMoment, type Processing } from './batches.ts';
+
+const MAX_SHARDS = 5;
+
+interface Processed extends Processing {
+  /** Whether newer records of the key came before it. */
+  readonly isLate: boolean;
+}
+
+export function orderOf(moment: KinesisMoment): LogView {
+  const shards = shardsOf(moment).slice(-MAX_SHARDS);
+  const processings = processingsOf(moment, shards).filter(({ application, isRepeat }) => application === 1 && !isRepeat);
+  const histories = shards.map(({ from }) => historyOf(from, processings));
+  const history = histories.find((each) => each.some(({ isLate }) => isLate)) ?? histories[0] ?? [];
+  const lastBeforeSplit = shards.findLast(({ successors }) => successors)?.segments.at(-1);
+  const timeline = new Timeline(secondOf({ at: moment.simulator.now }), lastBeforeSplit && secondOf(lastBeforeSplit) - 2);
+  const arrows = shards.flatMap(({ successors, closedAt }, from) =>
+    (successors?.children ?? []).map((child): LogArrow => {
+      const to = shards.findIndex(({ id }) => id === child);
+      const first = shards[to]!.segments[0];
+      const column = timeline.after(first ? secondOf(first) - 1 : secondOf({ at: closedAt! }));
+      return { kind: 'split', from, to, column, tone: 'plain' };
+    }),
+  );
+  return logView({
+    width: COLUMNS,
+    headingOf: (column) => (timeline.numbers[column] === null ? '…' : ''),
+    rows: [...shards.map((shard) => shardRow(moment, shard, processings, timeline)), resultsRow(moment, history)],
+    arrows,
+    legend: 'Records by the second of their writing. Dashed: unread.',
+  });
+}
+
+function historyOf(key: number, processings: readonly Processing[]): Processed[] {
+  let youngest = 0;
+  return processings
+    .filter(({ shard }) => shard.from <= key && key < shard.to)
+    .map((processing) => {
+      youngest = Math.max(youngest, processing.shard.id);
+      return { ...processing, isLate: processing.shard.id < youngest };
+    });
+}
+
+function boxOf({ shard, batch }: Pick<Processing, 'shard' | 'batch'>): Box {
+  return { ...logLabel(String(secondOf(batch))), hue: shard.id };
+}
+
+function shardRow(moment: KinesisMoment, shard: Shard, processings: readonly Processing[], timeline: Timeline): LogRow {
+  const done = new Set(processings.map(({ batch }) => batch));
+  const boxes = shard.segments.map((batch): [number, Box] => [
+    secondOf(batch),
+    { ...boxOf({ shard, batch }), ...(!done.has(batch) && { state: 'open' }) },
+  ]);
+  const isFinished = shard.closedAt !== null && shard.segments.every((batch) => done.has(batch));
+  const parents = shardsOf(moment).find(({ successors }) => successors?.children.includes(shard.id))?.successors?.parents;
+  const origin = parents ? `child of ${parents.join(' and ')}` : 'open';
+  return nodeRow(moment, nodeNamed(moment, 'stream'), {
+    name: `Shard ${shard.id}`,
+    status: logLabel(shard.closedAt === null ? origin : 'parent, closed'),
+    records: timeline.place(boxes),
+    result: isFinished ? logLabel('', 'plain', 'read to the end') : readerOf(moment, shard),
+  });
+}
+
+function readerOf(moment: KinesisMoment, { id }: Shard): LogLabel {
+  const readers = moment.simulator.nodes.filter(
+    ({ life }) => life instanceof Worker && life.application === 1 && life.state.tasks.some(({ shard }) => shard === id),
+  );
+  // A paused worker doesn't know that another one has taken over.
+  const reader = readers.find(({ status }) => status === 'up') ?? readers[0];
+  if (!reader) return logLabel('', 'plain', 'no reader');
+  const { text, tone } = faultOf(moment, reader) ?? logLabel('reading');
+  return logLabel(moment.nameOf(reader.id), tone, text);
+}
+
+function resultsRow(moment: KinesisMoment, history: readonly Processed[]): LogRow {
+  const firstLate = history.findIndex(({ isLate }) => isLate);
+  const lastLate = history.findLastIndex(({ isLate }) => isLate);
+  const isOrdered = firstLate < 0;
+  const places = new Timeline(history.length, isOrdered ? undefined : firstLate + 1);
+  const boxes = history.map((each, place): [number, Box] => [place + 1, { ...boxOf(each), tone: each.isLate ? 'bad' : 'plain' }]);
+  return nodeRow(moment, nodeNamed(moment, 'results'), {
+    isSource: true,
+    status: logLabel('one key’s records'),
+    records: places.place(boxes),
+    markers: bracket(places.after(firstLate), places.after(lastLate + 1), '✗ older records after newer ones', 'bad'),
+    result: isOrdered ? logLabel('✓ in order', 'good') : logLabel('✗ out of order', 'bad'),
+  });
+}

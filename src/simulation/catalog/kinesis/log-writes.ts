@@ -1,0 +1,65 @@
+/** Pictures where the producer's records go: how full each shard is in each second, and what is throttled. */
+import type { LogClient, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import { WRITES } from '../../../engine/protocols/kinesis/limits.ts';
+import { Producer } from '../../../engine/protocols/kinesis/producer.ts';
+import type { Shard } from '../../../engine/protocols/kinesis/shard.ts';
+import { Stream } from '../../../engine/protocols/kinesis/stream.ts';
+import { itemsOf } from '../../../engine/protocols/past.ts';
+import { whole } from '../kit/format.ts';
+import { logLabel, logView, nodeRow } from '../kit/views/log.ts';
+import { COLUMNS, nodeNamed, secondOf, shardsOf, Timeline, type KinesisMoment } from './batches.ts';
+
+const MAX_SHARDS = 8;
+
+export function writesOf(moment: KinesisMoment): LogView {
+  const timeline = new Timeline(secondOf({ at: moment.simulator.now }));
+  const open = shardsOf(moment).filter(({ closedAt }) => closedAt === null);
+  const hottest = open.toSorted((one, other) => other.heat - one.heat).slice(0, MAX_SHARDS);
+  const rows = open.filter((shard) => hottest.includes(shard)).map((shard) => shardRow(moment, shard, timeline));
+  const selection = rows.length < open.length ? ` These are the busiest of ${open.length} shards.` : '';
+  return logView({
+    clients: producerOf(moment),
+    axis: 'Second',
+    width: COLUMNS,
+    headingOf: timeline.headingOf,
+    rows: [...rows, ...throttledRow(moment, timeline)],
+    legend: `A full box is ${whole(WRITES.records)} records, a shard’s limit per second.${selection}`,
+  });
+}
+
+function producerOf(moment: KinesisMoment): LogClient[] {
+  const { id, life } = nodeNamed(moment, 'producer');
+  if (!(life instanceof Producer)) return [];
+  const { rate, pattern } = life.state;
+  const keys = pattern === 'even' ? 'many partition keys' : 'one partition key';
+  return [{ name: moment.nameOf(id), node: id, requests: [logLabel(`${whole(rate)} records/s`, 'active', keys)] }];
+}
+
+function shardRow(moment: KinesisMoment, shard: Shard, timeline: Timeline): LogRow {
+  const boxes = shard.segments.slice(-COLUMNS).map((batch) => {
+    const fill = Math.min(1, Math.round(batch.until - batch.after) / WRITES.records);
+    return [secondOf(batch), { ...logLabel('', fill === 1 ? 'warning' : 'active'), fill }] as const;
+  });
+  return nodeRow(moment, nodeNamed(moment, 'stream'), { name: `Shard ${shard.id}`, records: timeline.place(boxes), result: loadOf(shard) });
+}
+
+function loadOf({ heat, segments }: Shard): LogLabel {
+  const last = segments.at(-1);
+  if (!last || heat === 0) return logLabel('', 'plain', 'idle');
+  const rate = `${whole(last.until - last.after)}/s`;
+  return heat >= 1 ? logLabel(`${rate}, full`, 'warning') : logLabel(rate);
+}
+
+function throttledRow(moment: KinesisMoment, timeline: Timeline): LogRow[] {
+  const stream = nodeNamed(moment, 'stream').life;
+  const producer = nodeNamed(moment, 'producer').life;
+  const seconds = stream instanceof Stream ? itemsOf(stream.state.past) : [];
+  const latest = seconds.at(-1);
+  if (!latest) return [];
+  const lost = producer instanceof Producer ? producer.state.lost : 0;
+  const throttled = seconds.filter(({ refused }) => refused > 0);
+  const records = timeline.place(throttled.map((second) => [secondOf(second), logLabel('✗', 'bad')]));
+  const total = lost > 0 ? `${whole(lost)} lost so far` : '';
+  const result = latest.refused > 0 ? logLabel(`✗ ${whole(latest.refused)}/s`, 'bad', total) : logLabel('none', 'plain', total);
+  return [{ name: 'Throttled', records, markers: [], result }];
+}

@@ -1,0 +1,90 @@
+/** The parts from which a simulation composes a log view. */
+import type {
+  LogLabel,
+  LogMarker,
+  LogRecord,
+  LogRow,
+  LogTone,
+  LogView,
+} from '../../../../shared/contract/views/log.ts';
+import type { Node } from '../../../../engine/sim/node.ts';
+import type { RunMoment } from '../definition.ts';
+
+/** A record that has no column yet. */
+export type Box = Omit<LogRecord, 'column'>;
+
+export function logLabel(text: string, tone: LogTone = 'plain', detail = ''): LogLabel {
+  return { text, tone, ...(detail !== '' && { detail }) };
+}
+
+/** Puts boxes in consecutive columns. */
+export function inOrder(boxes: readonly Box[], first = 0): LogRecord[] {
+  return boxes.map((box, place) => ({ ...box, column: first + place }));
+}
+
+/** A marker at the start of a column. */
+export function cursor(column: number, text: string, tone: LogTone = 'plain'): LogMarker {
+  return { from: column, to: column, text, tone };
+}
+
+/** A marker below some columns; none if there are no columns. */
+export function bracket(from: number, to: number, text: string, tone: LogTone): LogMarker[] {
+  return from < to ? [{ from, to, text, tone }] : [];
+}
+
+/** Why a node can't take part; undefined if it can. It's cut off if it can't reach most of the others. */
+export function faultOf({ simulator }: RunMoment<unknown>, { id, status, lives }: Node<unknown>): LogLabel | undefined {
+  if (status === 'crashed' && lives > 0) return logLabel('✗ crashed', 'bad');
+  if (status === 'paused') return logLabel('paused', 'warning');
+  const others = simulator.nodes.filter((other) => other.id !== id);
+  const unreachable = others.filter((other) => simulator.network.isBlocked(id, other.id));
+  return unreachable.length > others.length / 2 ? logLabel('✗ cut off', 'bad') : undefined;
+}
+
+/** A node's row. A fault is added to its status. */
+export function nodeRow(moment: RunMoment<unknown>, node: Node<unknown>, parts: Partial<LogRow> = {}): LogRow {
+  const row = { name: moment.nameOf(node.id), node: node.id, records: [], markers: [], ...parts };
+  const fault = faultOf(moment, node);
+  if (!fault) return row;
+  const keepsRole = parts.status && node.status !== 'crashed';
+  return { ...row, status: keepsRole ? logLabel(`${fault.text}, ${parts.status.text}`, fault.tone) : fault };
+}
+
+export interface LogSketch extends Partial<Pick<LogView, 'clients' | 'axis' | 'arrows' | 'legend'>> {
+  readonly rows: readonly LogRow[];
+  /** How many columns are shown. */
+  readonly width: number;
+  headingOf?(column: number): string;
+}
+
+/** Shows the last columns of rows of any length. A marker that lies before them points to the left. */
+export function logView({ rows, width, headingOf, arrows = [], ...rest }: LogSketch): LogView {
+  const ends = rows.flatMap(({ records, markers }) => [
+    (records.at(-1)?.column ?? -1) + 1,
+    ...markers.map(({ to }) => to),
+  ]);
+  const first = Math.max(width, ...ends) - width;
+  const visible = <Item extends { readonly column: number }>(items: readonly Item[]): Item[] =>
+    items.filter(({ column }) => column >= first).map((item) => ({ ...item, column: item.column - first }));
+  const shifted = ({ from, to, text, tone }: LogMarker): LogMarker => ({
+    from: Math.max(0, from - first),
+    to: Math.max(0, to - first),
+    text: from < first ? `← ${text}` : text,
+    tone,
+  });
+  return {
+    kind: 'log',
+    clients: [],
+    axis: '',
+    legend: '',
+    ...rest,
+    columns: Array.from({ length: width }, (_, column) => headingOf?.(first + column) ?? ''),
+    rows: rows.map((row) => {
+      const records = visible(row.records);
+      // Without a marker, it would look like an empty log.
+      const isOutOfSight = records.length === 0 && row.records.length > 0 && row.markers.length === 0;
+      return { ...row, records, markers: isOutOfSight ? [cursor(0, '← ends earlier')] : row.markers.map(shifted) };
+    }),
+    arrows: visible(arrows),
+  };
+}

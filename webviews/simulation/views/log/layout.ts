@@ -1,0 +1,54 @@
+/** Divides the log view's width, and places the labels of markers so that none covers another. */
+import type { LogMarker, LogView } from '../../../../src/shared/contract/views/log.ts';
+
+const PADDING = 8;
+/** Below this width, a row's name and result stand above its records. */
+const MIN_WIDE = 560;
+const NAME_WIDTH = 116;
+const RESULT_WIDTH = 140;
+const MAX_COLUMN_WIDTH = 130;
+/** Generous for small type, so that nothing has to be measured. */
+const LETTER_WIDTH = 6.8;
+const LABEL_GAP = 8;
+
+export interface Widths {
+  readonly isNarrow: boolean;
+  readonly name: number;
+  readonly column: number;
+  readonly track: number;
+  readonly result: number;
+}
+
+export function widthsOf({ columns, rows }: Pick<LogView, 'columns' | 'rows'>, width: number): Widths {
+  const isNarrow = width < MIN_WIDE;
+  const name = isNarrow ? 0 : NAME_WIDTH;
+  const result = isNarrow || rows.every((row) => !row.result) ? 0 : RESULT_WIDTH;
+  const room = Math.max(0, width - 2 * PADDING - name - result);
+  const column = Math.min(MAX_COLUMN_WIDTH, Math.floor(room / Math.max(1, columns.length)));
+  return { isNarrow, name, column, track: column * columns.length, result };
+}
+
+export interface PlacedMarker {
+  readonly marker: LogMarker;
+  /** Of its label. */
+  readonly left: number;
+  readonly width: number;
+}
+
+/** Lines of labels. Each is centered on its marker, inside the track, on the first line that has room for it. */
+export function placeMarkers(
+  markers: readonly LogMarker[],
+  { column, track }: Pick<Widths, 'column' | 'track'>,
+): PlacedMarker[][] {
+  const lines: PlacedMarker[][] = [];
+  for (const marker of markers) {
+    const width = Math.min(track, marker.text.length * LETTER_WIDTH + LABEL_GAP);
+    const middle = (column * (marker.from + marker.to)) / 2;
+    const left = Math.max(0, Math.min(track - width, middle - width / 2));
+    const isApart = (other: PlacedMarker): boolean => other.left >= left + width || other.left + other.width <= left;
+    const line = lines.find((others) => others.every(isApart));
+    if (line) line.push({ marker, left, width });
+    else lines.push([{ marker, left, width }]);
+  }
+  return lines;
+}
