@@ -10,6 +10,8 @@ import { watchedFor } from '../kit/watching.ts';
 import { preventionByRules, type Remedy } from '../kit/remedies.ts';
 import { bankElements } from './elements.ts';
 import { insetsOfBank } from './insets.ts';
+import { readSideOf } from './read-side.ts';
+import { writeSideOf } from './write-side.ts';
 import { BANK_PARAMETERS, BANK_SEARCH, bankFlaw, bankParameters, bankSchedule, nodesOf } from './parameters.ts';
 import { describeBankNode, standingOfBank } from './view.ts';
 import { BANK_WORDS } from './words.ts';
@@ -65,6 +67,7 @@ export const eventSourcingSimulation = defineSimulation<BankMessage>({
   checkCommand: ({ node, command }) => void (node === READ_MODEL ? parseRebuild(command) : parseRequest(command)),
   icons: { h: ['service', 'handler'], store: 'log', view: 'database' },
   insets: insetsOfBank,
+  views: { handlers: writeSideOf, projection: readSideOf },
   describeNode: describeBankNode,
   standing: standingOfBank,
   elements: bankElements,

@@ -69,7 +69,7 @@ function lanesOf({ simulator: { nodes } }: TracedMoment<BankMessage>, lag: numbe
         settled: recorded.position < (tables[0]?.position ?? events.length - lag),
         after: ACCOUNTS.map((name) => `${name} has ${dollars(balanceAt(name, recorded))}`).join(', '),
       }),
-      tables.map(({ number, position }) => ({ name: `view v${number}`, position })),
+      tables.map(({ number, position }) => ({ name: `read model v${number}`, position })),
     ),
     ...ACCOUNTS.map((name) => {
       const version = (disk.get(snapshotCell(name)) as Account | undefined)?.version ?? 0;

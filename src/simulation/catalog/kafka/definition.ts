@@ -9,6 +9,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { networkOf } from '../kit/network-parameters.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { card } from '../kit/insets.ts';
+import { replicasOf } from './log.ts';
 import { KAFKA_PARAMETERS, kafkaSettings, recordsToSend, SEND } from './parameters.ts';
 import { KAFKA_PREVENTION } from './prevention.ts';
 import { describeKafkaNode, kafkaElements, standingOfKafka } from './view.ts';
@@ -45,6 +46,7 @@ export const kafkaSimulation = defineSimulation<KafkaMessage>({
   },
   icons: { b: 'log', controller: 'worker' },
   insets: () => [card('lanes')],
+  views: { log: replicasOf },
   describeNode: describeKafkaNode,
   showsTimer: (name) => name !== 'heartbeat',
   standing: standingOfKafka,

@@ -10,6 +10,9 @@ import { defineSimulation } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { elementsOfKinesis } from './elements.ts';
 import { insetsOfKinesis } from './insets.ts';
+import { orderOf } from './log-order.ts';
+import { workersOf } from './log-workers.ts';
+import { writesOf } from './log-writes.ts';
 import { KINESIS_PARAMETERS, kinesisParameters } from './parameters.ts';
 import { KINESIS_PREVENTION } from './prevention.ts';
 import { describeKinesisNode, standingOfKinesis } from './view.ts';
@@ -40,6 +43,7 @@ export const kinesisSimulation = defineSimulation<KinesisMessage>({
   ...KINESIS_WORDS,
   icons: { stream: 'log', leases: 'lock', results: 'database', a: 'worker', b: 'worker' },
   insets: insetsOfKinesis,
+  views: { writes: writesOf, order: orderOf, workers: workersOf },
   describeNode: describeKinesisNode,
   standing: standingOfKinesis,
   elements: elementsOfKinesis,

@@ -55,7 +55,7 @@ function groupsOf(nodes: Nodes): GroupView[] {
   return [
     named('Writing', writing),
     named(
-      'What consumers keep',
+      'Consumer state',
       nodes.filter((node) => !writing.includes(node) && !workers.includes(node)),
     ),
     named('Consumers', workers),
@@ -136,8 +136,8 @@ function seriesOfStream(seconds: readonly Second[]): SeriesView[] {
     points: thinned(seconds.map((second) => [second.at, value(second)])),
   });
   return [
-    of('Taken', 'Records that the stream has accepted.', ({ accepted }) => accepted),
-    of('Refused', 'Records that were throttled because a shard is at its write limit.', ({ refused }) => refused),
+    of('Accepted', 'Records that the stream has accepted.', ({ accepted }) => accepted),
+    of('Throttled', 'Records that were throttled because a shard is at its write limit.', ({ refused }) => refused),
   ];
 }
 

@@ -67,7 +67,7 @@ export const KINESIS_FIELDS = [
     .shownAs('accepted in the last second', whole),
   ofStream
     .number('refused-rate', 'Records that it throttled.', ({ state }) => state.past?.latest.refused ?? 0)
-    .shownAs('refused', whole),
+    .shownAs('throttled', whole),
   ofStream.row(
     'closed shards',
     ({ state }) => state.shards.flatMap(({ id, closedAt }) => (closedAt === null ? [] : [id])).join(', ') || 'none',

@@ -6,6 +6,7 @@ import { messagingSystem, placesOf, PRODUCER } from '../../../engine/protocols/m
 import { SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { card } from '../kit/insets.ts';
+import { pipelineOf } from './log.ts';
 import { MESSAGING_PARAMETERS, messagingParameters, messagingSchedule } from './parameters.ts';
 import { MESSAGING_PREVENTION } from './prevention.ts';
 import { describeMessagingNode, messagingElements, standingOfMessaging } from './view.ts';
@@ -28,6 +29,7 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
   checkCommand: ({ command }) => void parseOrder(command),
   icons: { producer: 'service', c: 'worker', database: 'database', queue: 'queue', log: 'log' },
   insets: () => [card('lanes')],
+  views: { log: pipelineOf },
   describeNode: describeMessagingNode,
   standing: standingOfMessaging,
   elements: messagingElements,

@@ -8,6 +8,7 @@ import { readSetting } from '../../../engine/models/calls-under-load/settings.ts
 import { MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfStream } from './elements.ts';
+import { windowsOf } from './log.ts';
 import { STREAM_PARAMETERS, streamParameters } from './parameters.ts';
 import { STREAM_PREVENTION } from './prevention.ts';
 import { describeStreamNode, standingOfStream } from './view.ts';
@@ -25,6 +26,7 @@ export const streamSimulation = defineSimulation<StreamMessage>({
   monitor: (values) => new StreamSafety(streamParameters(values)),
   prevention: STREAM_PREVENTION,
   icons: { log: 'log', job: 'worker', bill: 'database' },
+  views: { windows: windowsOf },
   describeNode: describeStreamNode,
   standing: standingOfStream,
   elements: elementsOfStream,

@@ -1,0 +1,87 @@
+/** Pictures the three replicas of the partition below what the producer was told. */
+import type { LogClient, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import { Broker } from '../../../engine/protocols/kafka/broker.ts';
+import { metadataIn } from '../../../engine/protocols/kafka/controller.ts';
+import { logIn, recordName } from '../../../engine/protocols/kafka/log.ts';
+import { BROKERS, CONTROLLER, PRODUCER, type KafkaMessage, type KafkaNote } from '../../../engine/protocols/kafka/messages.ts';
+import { acknowledgedIn, Producer } from '../../../engine/protocols/kafka/producer.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { counted } from '../kit/format.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { copiesInFlight } from '../kit/views/log-replicas.ts';
+import { cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+
+type Moment = PicturedMoment<KafkaMessage>;
+
+const COLUMNS = 4;
+const MAX_REQUESTS = 3;
+
+export function replicasOf(moment: Moment): LogView {
+  const rows = BROKERS.map((broker) => replicaRow(moment, broker));
+  const arrows = copiesInFlight(moment, rows, (message) =>
+    message.type === 'records' ? message.records.map((_, place) => message.position.offset + place) : [],
+  );
+  return logView({
+    clients: [producerOf(moment)],
+    width: COLUMNS,
+    headingOf: (offset) => `offset ${offset}`,
+    rows,
+    arrows,
+    legend: 'Dashed: not committed.',
+  });
+}
+
+function producerOf(moment: Moment): LogClient {
+  const { nodes } = moment.simulator;
+  const { disk, life } = nodes[PRODUCER]!;
+  const acknowledged = acknowledgedIn(disk).map(({ sequence }) => {
+    const copies = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence)).length;
+    const detail = `${recordName(sequence)} acknowledged`;
+    if (copies === 0) return logLabel('✗ lost', 'bad', detail);
+    return logLabel(counted(copies, 'copy', 'copies'), copies === 1 ? 'warning' : 'good', detail);
+  });
+  const rejected = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'rejected' ? note.sequence : []));
+  const waiting = (life instanceof Producer ? life.state.buffer : []).map((sequence) =>
+    rejected.includes(sequence)
+      ? logLabel('retrying…', 'warning', `${recordName(sequence)} rejected`)
+      : logLabel('waiting…', 'active', `${recordName(sequence)} sent`),
+  );
+  return { name: moment.nameOf(PRODUCER), node: PRODUCER, requests: [...acknowledged, ...waiting].slice(-MAX_REQUESTS) };
+}
+
+function replicaRow(moment: Moment, id: NodeId): LogRow {
+  const broker = moment.simulator.nodes[id]!;
+  const { life, disk } = broker;
+  const log = logIn(disk);
+  const leader = life instanceof Broker && life.isLeader ? life : undefined;
+  const notes = notesUntil<KafkaNote>(moment).flatMap(({ node, note }) => (node === id ? note : []));
+  // A crashed broker has no high watermark to go by.
+  const committed = life instanceof Broker ? life.state.highWatermark : undefined;
+  const stored = log.map(({ sequence }, offset): Box => {
+    if (committed === undefined) return logLabel(recordName(sequence), 'plain', 'on disk');
+    return { ...logLabel(recordName(sequence), 'active'), ...(offset >= committed && { state: 'open' }) };
+  });
+  const fates = new Map<number, string>();
+  for (const note of notes) {
+    if (note.note === 'appended') fates.set(note.sequence, 'disk lost');
+    if (note.note === 'truncated') for (const sequence of note.sequences) fates.set(sequence, 'truncated');
+  }
+  const gone = [...fates]
+    .filter(([sequence]) => sequence > (log.at(-1)?.sequence ?? 0))
+    .map(([sequence, fate]): Box => ({ ...logLabel(recordName(sequence), 'bad', fate), state: 'void' }));
+  return nodeRow(moment, broker, {
+    isSource: leader !== undefined,
+    records: inOrder([...stored, ...gone]),
+    markers: leader ? [cursor(leader.state.highWatermark, 'high watermark')] : [],
+    result: standingOf(moment, id),
+  });
+}
+
+/** As the controller sees it. */
+function standingOf({ simulator: { nodes, network } }: Moment, id: NodeId): LogLabel {
+  const { leader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
+  if (id === leader) return logLabel('★ leader', 'active');
+  if (!isr.includes(id)) return logLabel('out of sync', 'warning', elr.includes(id) ? 'may be elected' : '');
+  return leader !== null && network.isBlocked(leader, id) ? logLabel('in sync', 'warning', 'but can’t fetch') : logLabel('in sync');
+}

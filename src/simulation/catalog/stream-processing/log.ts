@@ -1,0 +1,98 @@
+/** Pictures each window as a column: the clicks that users made in it, what the job has counted, and what is billed. */
+import type { LogClient, LogRecord, LogView } from '../../../shared/contract/views/log.ts';
+import { billedIn, bookOn, clicksIn, repeatedIn } from '../../../engine/models/stream-processing/bill.ts';
+import { checkpointOn, Job } from '../../../engine/models/stream-processing/job.ts';
+import { partitionsIn } from '../../../engine/models/stream-processing/log.ts';
+import type { Result, StreamMessage, StreamNote } from '../../../engine/models/stream-processing/messages.ts';
+import { clicksOn } from '../../../engine/models/stream-processing/phone.ts';
+import { windowOf } from '../../../engine/models/stream-processing/settings.ts';
+import { BILL, JOB, LOG, PHONES } from '../../../engine/models/stream-processing/system.ts';
+import { SECOND, type Micros } from '../../../engine/sim/time.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { counted } from '../kit/format.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { cursor, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { streamParameters } from './parameters.ts';
+
+type Moment = PicturedMoment<StreamMessage>;
+
+const MIN_COLUMNS = 4;
+const MAX_COLUMNS = 8;
+
+export function windowsOf(moment: Moment): LogView {
+  const { nodes, now } = moment.simulator;
+  const parameters = streamParameters(moment.values);
+  const length = parameters.window;
+  const starts = Array.from({ length: Math.floor(now / length) + 1 }, (_, column) => column * length);
+  const perWindow = (boxOf: (start: Micros) => Box | undefined): LogRecord[] =>
+    starts.flatMap((start, column) => {
+      const box = boxOf(start);
+      return box ? [{ ...box, column }] : [];
+    });
+  const made = windowsOfClicks(moment, length);
+  const madeIn = (start: Micros): number => [...made.values()].filter((window) => window === start).length;
+  const { entries } = bookOn(nodes[BILL]!.disk);
+  const billed = billedIn(entries, parameters);
+  const dropped = new Set(notesUntil<StreamNote>(moment).flatMap(({ note }) => (note.note === 'dropped' ? note.click : [])));
+  const { life, disk } = nodes[JOB]!;
+  const operator = life instanceof Job ? life.state.operator : undefined;
+  const checkpoint = checkpointOn(disk);
+
+  const users = {
+    name: 'Real clicks',
+    isSource: true,
+    records: perWindow((start) => logLabel(String(madeIn(start)), 'plain')),
+    markers: [],
+  };
+  const job = nodeRow(moment, nodes[JOB]!, {
+    status: logLabel(checkpoint ? `checkpoint ${checkpoint.round}` : 'no checkpoint'),
+    records: perWindow((start) => {
+      const late = [...dropped].filter((click) => made.get(click) === start).length;
+      if (late > 0) return logLabel(`✗ ${late}`, 'bad', 'too late');
+      const open = operator?.windows.find((window) => window.start === start);
+      return open && { ...logLabel(String(open.clicks.length), 'active', 'so far'), state: 'open' };
+    }),
+    markers: operator && parameters.usesEventTime ? [cursor(Math.floor(Math.min(now, operator.watermark) / length), 'closed by the watermark')] : [],
+  });
+  const transactions = (['aborted', 'open'] as const).map((state) => ({
+    name: state === 'open' ? 'Not committed' : 'Aborted',
+    records: perWindow((start) => {
+      const count = clicksIn(entries.filter((entry) => entry.window === start && entry.state === state)).length;
+      return count === 0 ? undefined : { ...logLabel(String(count), 'warning'), state: state === 'open' ? 'open' : 'void' };
+    }),
+    markers: [],
+  }));
+  const lastBilled = Math.max(...billed.map(({ window }) => window));
+  const bill = nodeRow(moment, nodes[BILL]!, {
+    records: perWindow((start) => (start > lastBilled ? undefined : billedBox(billed.filter(({ window }) => window === start), madeIn(start)))),
+  });
+  return logView({
+    clients: offlinePhones(moment),
+    axis: 'Window from',
+    width: Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, starts.length)),
+    headingOf: (column) => `${(column * length) / SECOND} s`,
+    rows: [users, job, ...transactions.filter(({ records }) => records.length > 0), bill],
+  });
+}
+
+/** The window in which each click happened, also of those that are still on a phone. */
+function windowsOfClicks({ simulator: { nodes } }: Moment, length: Micros): ReadonlyMap<string, Micros> {
+  const waiting = nodes.slice(0, PHONES).flatMap(({ disk }) => clicksOn(disk).waiting);
+  const clicks = [...partitionsIn(nodes[LOG]!.disk).flat(), ...waiting];
+  return new Map(clicks.map(({ id, time }) => [id, windowOf(time, length)]));
+}
+
+function billedBox(results: readonly Result[], made: number): Box {
+  const count = clicksIn(results).length;
+  if (repeatedIn(results) > 0) return logLabel(`✗ ${count}`, 'bad', 'billed twice');
+  if (count === made) return logLabel(`✓ ${count}`, 'good');
+  return count > made ? logLabel(`✗ ${count}`, 'bad', `${count - made} too many`) : logLabel(String(count), 'warning', `${made - count} too few`);
+}
+
+function offlinePhones(moment: Moment): LogClient[] {
+  return moment.simulator.nodes.slice(0, PHONES).flatMap((phone) => {
+    const fault = faultOf(moment, phone);
+    const detail = `${counted(clicksOn(phone.disk).waiting.length, 'click')} not sent`;
+    return fault ? { name: moment.nameOf(phone.id), node: phone.id, requests: [{ ...fault, detail }] } : [];
+  });
+}
