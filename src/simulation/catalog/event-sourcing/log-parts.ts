@@ -25,7 +25,9 @@ export function followedAccount(moment: BankMoment): AccountName {
 /** An event as today's code reads it. */
 export function amountOf(event: Recorded['event']): string {
   if (event.type === 'paid') return dollars(-event.cents / 100);
-  return { deposited: `+${dollars(event.amount)}`, withdrawn: dollars(-event.amount), declined: 'declined' }[event.type];
+  return { deposited: `+${dollars(event.amount)}`, withdrawn: dollars(-event.amount), declined: 'declined' }[
+    event.type
+  ];
 }
 
 export const isOld = ({ event }: Recorded): boolean => event.type === 'paid';
@@ -42,13 +44,17 @@ export function skippedBox({ event }: Recorded): Box {
 
 export function trueBalance(events: readonly Recorded[], account: AccountName): LogLabel {
   const { balance } = accountAt(events, account);
-  return balance < 0 ? logLabel(dollars(balance), 'bad', '✗ overdrawn') : logLabel(dollars(balance), 'plain', 'balance');
+  return balance < 0
+    ? logLabel(dollars(balance), 'bad', '✗ overdrawn')
+    : logLabel(dollars(balance), 'plain', 'balance');
 }
 
 /** Each client's latest requests, with what it was told. */
 export function clientsOf(moment: BankMoment): LogClient[] {
   const notes = notesUntil<BankNote>(moment);
-  const clients = moment.simulator.nodes.filter(({ id, kind }) => kind === 'client' && (moment.shown?.includes(id) ?? true));
+  const clients = moment.simulator.nodes.filter(
+    ({ id, kind }) => kind === 'client' && (moment.shown?.includes(id) ?? true),
+  );
   return clients.map(({ id }) => {
     const requests = new Map<number, LogLabel>();
     let asked = { at: 0, what: '' };
@@ -70,7 +76,8 @@ function outcomeOf(note: Extract<BankNote, { serial: number }>, events: readonly
   if (note.note === 'asked') return logLabel('waiting…', 'active');
   if (note.note === 'done') return note.outcome === 'accepted' ? logLabel('✓ accepted', 'good') : logLabel('declined');
   const balance = dollars(note.balance);
-  if (note.balance !== accountAt(events, note.account, note.version).balance) return logLabel(`✗ ${balance}, wrong`, 'bad');
+  if (note.balance !== accountAt(events, note.account, note.version).balance)
+    return logLabel(`✗ ${balance}, wrong`, 'bad');
   if (note.version < note.seen) return logLabel(`✗ back to ${balance}`, 'bad');
   return note.version < note.written ? logLabel(`${balance}, stale`, 'warning') : logLabel(`✓ ${balance}`, 'good');
 }

@@ -10,7 +10,17 @@ import { deliveriesUntil } from '../kit/deliveries.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
-import { amountOf, clientsOf, followedAccount, isOld, skippedBox, storedBox, storedEvents, trueBalance, type BankMoment } from './log-parts.ts';
+import {
+  amountOf,
+  clientsOf,
+  followedAccount,
+  isOld,
+  skippedBox,
+  storedBox,
+  storedEvents,
+  trueBalance,
+  type BankMoment,
+} from './log-parts.ts';
 import { bankFlaw, bankParameters } from './parameters.ts';
 
 const MIN_COLUMNS = 5;
@@ -22,12 +32,22 @@ export function readSideOf(moment: BankMoment): LogView {
   const events = storedEvents(moment);
   const hasBug = bankFlaw(moment.values) === BUG_IN_FIRST_VERSION;
   const boxes = events.map((each) => (each.account === account ? storedBox(moment, each, hasBug) : FOREIGN));
-  const log = nodeRow(moment, nodes[STORE]!, { isSource: true, records: inOrder(boxes), result: trueBalance(events, account) });
+  const log = nodeRow(moment, nodes[STORE]!, {
+    isSource: true,
+    records: inOrder(boxes),
+    result: trueBalance(events, account),
+  });
   const { disk, life } = nodes[READ_MODEL]!;
   const newest = (disk.get('next') as number | undefined) ?? 1;
   const tables = newest > 1 ? [newest - 1, newest] : [newest];
   const arrows = (life instanceof ReadModel ? life.tables : []).flatMap(({ number, page }) =>
-    page.map(({ position }): LogArrow => ({ kind: 'copy', from: 0, to: 1 + tables.indexOf(number), column: position, tone: 'active' })),
+    page.map(({ position }): LogArrow => ({
+      kind: 'copy',
+      from: 0,
+      to: 1 + tables.indexOf(number),
+      column: position,
+      tone: 'active',
+    })),
   );
   return logView({
     clients: clientsOf(moment),
@@ -53,7 +73,12 @@ function tableRow(moment: BankMoment, table: number, account: AccountName, isOne
     if (each.account !== account) return FOREIGN;
     return appliedBox(each, skipsOld && isOld(each) ? 0 : times[each.position]!);
   });
-  const lag = bracket(times.length, events.length, `${counted(events.length - times.length, 'event')} behind`, 'warning');
+  const lag = bracket(
+    times.length,
+    events.length,
+    `${counted(events.length - times.length, 'event')} behind`,
+    'warning',
+  );
   return nodeRow(moment, node, {
     ...(isOneOfTwo && { name: `${moment.nameOf(READ_MODEL)} v${table}` }),
     status: roleOf(table, live),
@@ -76,7 +101,9 @@ function appliedBox(recorded: Recorded, times: number): Box {
 
 function judgeBalance(balance: number, ofApplied: number, ofAll: number): LogLabel {
   if (balance !== ofApplied) return logLabel(dollars(balance), 'bad', '✗ wrong');
-  return balance === ofAll ? logLabel(dollars(balance), 'good', '✓ up to date') : logLabel(dollars(balance), 'warning', 'stale');
+  return balance === ofAll
+    ? logLabel(dollars(balance), 'good', '✓ up to date')
+    : logLabel(dollars(balance), 'warning', 'stale');
 }
 
 type Counted = Extract<BankNote, { note: 'counted' }>;

@@ -1,6 +1,11 @@
 /** Pictures one account's stream between the command handlers: what each has loaded, and what it wants to append. */
 import type { LogArrow, LogRow, LogView } from '../../../shared/contract/views/log.ts';
-import { dollars, type Account, type AccountName, type Recorded } from '../../../engine/protocols/event-sourcing/account.ts';
+import {
+  dollars,
+  type Account,
+  type AccountName,
+  type Recorded,
+} from '../../../engine/protocols/event-sourcing/account.ts';
 import { snapshotCell } from '../../../engine/protocols/event-sourcing/event-store.ts';
 import { NO_UPCASTER } from '../../../engine/protocols/event-sourcing/flaws.ts';
 import type { BankMessage, BankNote } from '../../../engine/protocols/event-sourcing/messages.ts';
@@ -12,7 +17,17 @@ import { deliveriesUntil } from '../kit/deliveries.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { copiesInFlight } from '../kit/views/log-replicas.ts';
 import { bracket, cursor, inOrder, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
-import { amountOf, clientsOf, followedAccount, isOld, skippedBox, storedBox, storedEvents, trueBalance, type BankMoment } from './log-parts.ts';
+import {
+  amountOf,
+  clientsOf,
+  followedAccount,
+  isOld,
+  skippedBox,
+  storedBox,
+  storedEvents,
+  trueBalance,
+  type BankMoment,
+} from './log-parts.ts';
 import { bankFlaw } from './parameters.ts';
 
 const MIN_COLUMNS = 4;
@@ -79,7 +94,9 @@ function storeRow(moment: BankMoment, stream: readonly Recorded[], account: Acco
   const boxes = stream.map((recorded): Box => {
     const { command, event, version } = recorded;
     const box = storedBox(moment, recorded, bankFlaw(moment.values) === NO_UPCASTER);
-    const original = stream.find((each) => each.command?.client === command?.client && each.command?.serial === command?.serial);
+    const original = stream.find(
+      (each) => each.command?.client === command?.client && each.command?.serial === command?.serial,
+    );
     if (command && original !== recorded) return logLabel(`✗ ${box.text}`, 'bad', 'duplicate');
     const overdraws = event.type === 'withdrawn' && accountAt(stream, account, version).balance < 0;
     return overdraws ? logLabel(`✗ ${box.text}`, 'bad', box.detail) : box;
@@ -117,7 +134,9 @@ function handlerRow(moment: BankMoment, id: NodeId, stream: readonly Recorded[],
         ? bracket(previous.append.expected, version, 'version conflict, so it reloaded', 'warning')
         : []),
     ],
-    result: isWrong ? logLabel(`saw ${dollars(balance)}`, 'bad', `✗ it was ${actual}`) : logLabel(`saw ${dollars(balance)}`),
+    result: isWrong
+      ? logLabel(`saw ${dollars(balance)}`, 'bad', `✗ it was ${actual}`)
+      : logLabel(`saw ${dollars(balance)}`),
   });
 }
 

@@ -3,7 +3,13 @@ import type { LogClient, LogLabel, LogRow, LogView } from '../../../shared/contr
 import { Broker } from '../../../engine/protocols/kafka/broker.ts';
 import { metadataIn } from '../../../engine/protocols/kafka/controller.ts';
 import { logIn, recordName } from '../../../engine/protocols/kafka/log.ts';
-import { BROKERS, CONTROLLER, PRODUCER, type KafkaMessage, type KafkaNote } from '../../../engine/protocols/kafka/messages.ts';
+import {
+  BROKERS,
+  CONTROLLER,
+  PRODUCER,
+  type KafkaMessage,
+  type KafkaNote,
+} from '../../../engine/protocols/kafka/messages.ts';
 import { acknowledgedIn, Producer } from '../../../engine/protocols/kafka/producer.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -47,7 +53,11 @@ function producerOf(moment: Moment): LogClient {
       ? logLabel('retrying…', 'warning', `${recordName(sequence)} rejected`)
       : logLabel('waiting…', 'active', `${recordName(sequence)} sent`),
   );
-  return { name: moment.nameOf(PRODUCER), node: PRODUCER, requests: [...acknowledged, ...waiting].slice(-MAX_REQUESTS) };
+  return {
+    name: moment.nameOf(PRODUCER),
+    node: PRODUCER,
+    requests: [...acknowledged, ...waiting].slice(-MAX_REQUESTS),
+  };
 }
 
 function replicaRow(moment: Moment, id: NodeId): LogRow {
@@ -83,5 +93,7 @@ function standingOf({ simulator: { nodes, network } }: Moment, id: NodeId): LogL
   const { leader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
   if (id === leader) return logLabel('★ leader', 'active');
   if (!isr.includes(id)) return logLabel('out of sync', 'warning', elr.includes(id) ? 'may be elected' : '');
-  return leader !== null && network.isBlocked(leader, id) ? logLabel('in sync', 'warning', 'but can’t fetch') : logLabel('in sync');
+  return leader !== null && network.isBlocked(leader, id)
+    ? logLabel('in sync', 'warning', 'but can’t fetch')
+    : logLabel('in sync');
 }

@@ -14,7 +14,10 @@ export type Batch = Shard['segments'][number];
 /** The first batch is written after one second. */
 export const secondOf = ({ at }: { readonly at: Micros }): number => Math.floor(at / SECOND);
 
-export function nodeNamed({ simulator }: KinesisMoment, name: 'producer' | 'stream' | 'leases' | 'results'): Node<KinesisMessage> {
+export function nodeNamed(
+  { simulator }: KinesisMoment,
+  name: 'producer' | 'stream' | 'leases' | 'results',
+): Node<KinesisMessage> {
   return simulator.nodes.find((node) => node.name === name)!;
 }
 
@@ -63,7 +66,8 @@ export class Timeline {
     const first = Math.max(1, last - COLUMNS + 1);
     const early = Math.max(1, focus - 2);
     const half = COLUMNS / 2;
-    this.numbers = early >= first ? run(first, COLUMNS) : [...run(early, half), null, ...run(last - half + 2, half - 1)];
+    this.numbers =
+      early >= first ? run(first, COLUMNS) : [...run(early, half), null, ...run(last - half + 2, half - 1)];
   }
 
   /** The column at whose start a number ends. */

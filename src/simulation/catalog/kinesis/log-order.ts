@@ -3,7 +3,16 @@ import type { LogArrow, LogLabel, LogRow, LogView } from '../../../shared/contra
 import type { Shard } from '../../../engine/protocols/kinesis/shard.ts';
 import { Worker } from '../../../engine/protocols/kinesis/worker.ts';
 import { bracket, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
-import { COLUMNS, nodeNamed, processingsOf, secondOf, shardsOf, Timeline, type KinesisMoment, type Processing } from './batches.ts';
+import {
+  COLUMNS,
+  nodeNamed,
+  processingsOf,
+  secondOf,
+  shardsOf,
+  Timeline,
+  type KinesisMoment,
+  type Processing,
+} from './batches.ts';
 
 const MAX_SHARDS = 5;
 
@@ -14,11 +23,16 @@ interface Processed extends Processing {
 
 export function orderOf(moment: KinesisMoment): LogView {
   const shards = shardsOf(moment).slice(-MAX_SHARDS);
-  const processings = processingsOf(moment, shards).filter(({ application, isRepeat }) => application === 1 && !isRepeat);
+  const processings = processingsOf(moment, shards).filter(
+    ({ application, isRepeat }) => application === 1 && !isRepeat,
+  );
   const histories = shards.map(({ from }) => historyOf(from, processings));
   const history = histories.find((each) => each.some(({ isLate }) => isLate)) ?? histories[0] ?? [];
   const lastBeforeSplit = shards.findLast(({ successors }) => successors)?.segments.at(-1);
-  const timeline = new Timeline(secondOf({ at: moment.simulator.now }), lastBeforeSplit && secondOf(lastBeforeSplit) - 2);
+  const timeline = new Timeline(
+    secondOf({ at: moment.simulator.now }),
+    lastBeforeSplit && secondOf(lastBeforeSplit) - 2,
+  );
   const arrows = shards.flatMap(({ successors, closedAt }, from) =>
     (successors?.children ?? []).map((child): LogArrow => {
       const to = shards.findIndex(({ id }) => id === child);
@@ -32,7 +46,7 @@ export function orderOf(moment: KinesisMoment): LogView {
     headingOf: (column) => (timeline.numbers[column] === null ? '…' : ''),
     rows: [...shards.map((shard) => shardRow(moment, shard, processings, timeline)), resultsRow(moment, history)],
     arrows,
-    legend: 'Records by the second of their writing. Dashed: unread.',
+    legend: 'Numbered by the second of arrival. Dashed: unread.',
   });
 }
 
@@ -57,7 +71,8 @@ function shardRow(moment: KinesisMoment, shard: Shard, processings: readonly Pro
     { ...boxOf({ shard, batch }), ...(!done.has(batch) && { state: 'open' }) },
   ]);
   const isFinished = shard.closedAt !== null && shard.segments.every((batch) => done.has(batch));
-  const parents = shardsOf(moment).find(({ successors }) => successors?.children.includes(shard.id))?.successors?.parents;
+  const parents = shardsOf(moment).find(({ successors }) => successors?.children.includes(shard.id))?.successors
+    ?.parents;
   const origin = parents ? `child of ${parents.join(' and ')}` : 'open';
   return nodeRow(moment, nodeNamed(moment, 'stream'), {
     name: `Shard ${shard.id}`,
@@ -69,7 +84,8 @@ function shardRow(moment: KinesisMoment, shard: Shard, processings: readonly Pro
 
 function readerOf(moment: KinesisMoment, { id }: Shard): LogLabel {
   const readers = moment.simulator.nodes.filter(
-    ({ life }) => life instanceof Worker && life.application === 1 && life.state.tasks.some(({ shard }) => shard === id),
+    ({ life }) =>
+      life instanceof Worker && life.application === 1 && life.state.tasks.some(({ shard }) => shard === id),
   );
   // A paused worker doesn't know that another one has taken over.
   const reader = readers.find(({ status }) => status === 'up') ?? readers[0];
@@ -83,12 +99,15 @@ function resultsRow(moment: KinesisMoment, history: readonly Processed[]): LogRo
   const lastLate = history.findLastIndex(({ isLate }) => isLate);
   const isOrdered = firstLate < 0;
   const places = new Timeline(history.length, isOrdered ? undefined : firstLate + 1);
-  const boxes = history.map((each, place): [number, Box] => [place + 1, { ...boxOf(each), tone: each.isLate ? 'bad' : 'plain' }]);
+  const boxes = history.map((each, place): [number, Box] => [
+    place + 1,
+    { ...boxOf(each), tone: each.isLate ? 'bad' : 'plain' },
+  ]);
   return nodeRow(moment, nodeNamed(moment, 'results'), {
     isSource: true,
     status: logLabel('one key’s records'),
     records: places.place(boxes),
     markers: bracket(places.after(firstLate), places.after(lastLate + 1), '✗ older records after newer ones', 'bad'),
-    result: isOrdered ? logLabel('✓ in order', 'good') : logLabel('✗ out of order', 'bad'),
+    result: isOrdered ? logLabel('✓ in order', 'good', 'so far') : logLabel('✗ out of order', 'bad'),
   });
 }

@@ -6,7 +6,17 @@ import type { Shard } from '../../../engine/protocols/kinesis/shard.ts';
 import { Worker } from '../../../engine/protocols/kinesis/worker.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import { bracket, cursor, logLabel, logView, nodeRow } from '../kit/views/log.ts';
-import { COLUMNS, isBefore, nodeNamed, processingsOf, secondOf, shardsOf, Timeline, type KinesisMoment, type Processing } from './batches.ts';
+import {
+  COLUMNS,
+  isBefore,
+  nodeNamed,
+  processingsOf,
+  secondOf,
+  shardsOf,
+  Timeline,
+  type KinesisMoment,
+  type Processing,
+} from './batches.ts';
 import { kinesisParameters } from './parameters.ts';
 
 /** Polling alone keeps a worker up to this many seconds behind. */
@@ -23,7 +33,9 @@ interface Followed {
 export function workersOf(moment: KinesisMoment): LogView {
   const table = nodeNamed(moment, 'leases').life;
   const unfinished = table instanceof LeaseTable ? table.leases.filter(({ isEnd }) => !isEnd) : [];
-  const shard = shardsOf(moment).find(({ id, closedAt }) => closedAt === null || unfinished.some((lease) => lease.shard === id));
+  const shard = shardsOf(moment).find(
+    ({ id, closedAt }) => closedAt === null || unfinished.some((lease) => lease.shard === id),
+  );
   if (!shard) return logView({ width: COLUMNS, rows: [] });
   const leases = unfinished.filter((lease) => lease.shard === shard.id);
   const processings = processingsOf(moment, [shard]);
@@ -56,7 +68,11 @@ function secondAt({ segments }: Shard, position: number): number {
   return secondOf(segments.findLast((batch) => isBefore(batch, position)) ?? { at: 0 });
 }
 
-function workerRow(moment: KinesisMoment, worker: Node<KinesisMessage>, { shard, leases, processings, timeline }: Followed): LogRow {
+function workerRow(
+  moment: KinesisMoment,
+  worker: Node<KinesisMessage>,
+  { shard, leases, processings, timeline }: Followed,
+): LogRow {
   const own = processings.filter((each) => each.worker === worker.id);
   const repeats = processings.filter(({ isRepeat, application }) => isRepeat && application === own[0]?.application);
   const repeated = new Set(repeats.map(({ batch }) => batch));
@@ -64,7 +80,8 @@ function workerRow(moment: KinesisMoment, worker: Node<KinesisMessage>, { shard,
     own.map(({ batch }) => [secondOf(batch), repeated.has(batch) ? logLabel('2×', 'bad') : logLabel('✓', 'active')]),
   );
   const doubled = records.filter(({ tone }) => tone === 'bad').map(({ column }) => column);
-  const task = worker.life instanceof Worker ? worker.life.state.tasks.find((each) => each.shard === shard.id) : undefined;
+  const task =
+    worker.life instanceof Worker ? worker.life.state.tasks.find((each) => each.shard === shard.id) : undefined;
   const hasLease = leases.some(({ owner }) => owner === worker.id);
   const last = secondAt(shard, Infinity);
   const unread = task && hasLease ? shard.segments.filter((batch) => !isBefore(batch, task.position)).length : 0;

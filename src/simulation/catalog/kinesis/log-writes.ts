@@ -40,7 +40,11 @@ function shardRow(moment: KinesisMoment, shard: Shard, timeline: Timeline): LogR
     const fill = Math.min(1, Math.round(batch.until - batch.after) / WRITES.records);
     return [secondOf(batch), { ...logLabel('', fill === 1 ? 'warning' : 'active'), fill }] as const;
   });
-  return nodeRow(moment, nodeNamed(moment, 'stream'), { name: `Shard ${shard.id}`, records: timeline.place(boxes), result: loadOf(shard) });
+  return nodeRow(moment, nodeNamed(moment, 'stream'), {
+    name: `Shard ${shard.id}`,
+    records: timeline.place(boxes),
+    result: loadOf(shard),
+  });
 }
 
 function loadOf({ heat, segments }: Shard): LogLabel {
@@ -60,6 +64,7 @@ function throttledRow(moment: KinesisMoment, timeline: Timeline): LogRow[] {
   const throttled = seconds.filter(({ refused }) => refused > 0);
   const records = timeline.place(throttled.map((second) => [secondOf(second), logLabel('✗', 'bad')]));
   const total = lost > 0 ? `${whole(lost)} lost so far` : '';
-  const result = latest.refused > 0 ? logLabel(`✗ ${whole(latest.refused)}/s`, 'bad', total) : logLabel('none', 'plain', total);
+  const result =
+    latest.refused > 0 ? logLabel(`✗ ${whole(latest.refused)}/s`, 'bad', total) : logLabel('none', 'plain', total);
   return [{ name: 'Throttled', records, markers: [], result }];
 }

@@ -25,8 +25,13 @@ export function pipelineOf(moment: Moment): LogView {
   const { nodes } = moment.simulator;
   const { brokers, consumers, database } = placesOf(messagingParameters(moment.values));
   const rows = [
-    producerRow(moment, brokers.flatMap(({ node }) => publishedTo(moment, node))),
-    ...brokers.flatMap(({ kind, node }) => (kind === 'queue' ? queueRow(moment, nodes[node]!) : partitionRows(moment, nodes[node]!))),
+    producerRow(
+      moment,
+      brokers.flatMap(({ node }) => publishedTo(moment, node)),
+    ),
+    ...brokers.flatMap(({ kind, node }) =>
+      kind === 'queue' ? queueRow(moment, nodes[node]!) : partitionRows(moment, nodes[node]!),
+    ),
     ...consumers.map(({ node }) => consumerRow(moment, nodes[node]!)),
     resultsRow(moment, nodes[database]!),
     ...brokers.flatMap(({ node }) => deadLetterRow(moment, nodes[node]!)),
@@ -36,13 +41,17 @@ export function pipelineOf(moment: Moment): LogView {
 }
 
 function publishedTo(moment: Moment, broker: NodeId): Order[] {
-  return deliveriesUntil(moment).flatMap(({ to, message }) => (to === broker && message.type === 'publish' ? message.order : []));
+  return deliveriesUntil(moment).flatMap(({ to, message }) =>
+    to === broker && message.type === 'publish' ? message.order : [],
+  );
 }
 
 function producerRow(moment: Moment, published: readonly Order[]): LogRow {
   const producer = moment.simulator.nodes[PRODUCER]!;
   const { disk, life } = producer;
-  const inFlight = moment.simulator.messagesInFlight().flatMap(({ message }) => (message.type === 'publish' ? message.order : []));
+  const inFlight = moment.simulator
+    .messagesInFlight()
+    .flatMap(({ message }) => (message.type === 'publish' ? message.order : []));
   const pending = [...inFlight, ...(life instanceof Producer ? life.pending : [])];
   const boxes = ordersIn(disk).map(({ id }) => {
     const isAmong = (orders: readonly Order[]): boolean => orders.some((order) => order.id === id);
@@ -62,7 +71,11 @@ function queueRow(moment: Moment, queue: Part): LogRow {
   const { entries } = queueIn(queue.disk);
   const boxes = publishedTo(moment, queue.id).map((order, serial): Box => {
     const entry = entries.find((each) => each.serial === serial);
-    if (!entry) return { ...logLabel(order.id, 'plain', isDeadLetter(queue, order) ? 'moved to the DLQ' : 'acknowledged'), state: 'void' };
+    if (!entry)
+      return {
+        ...logLabel(order.id, 'plain', isDeadLetter(queue, order) ? 'moved to the DLQ' : 'acknowledged'),
+        state: 'void',
+      };
     if (!entry.hold || entry.hold.until <= moment.simulator.now) return logLabel(order.id, 'active', 'waiting');
     return { ...logLabel(order.id, 'active', `invisible, delivery ${entry.hold.attempt}`), state: 'open' };
   });
@@ -83,7 +96,7 @@ function partitionRows(moment: Moment, log: Part): LogRow[] {
     });
     const isBlocked = boxes[done]?.tone === 'bad';
     return nodeRow(moment, log, {
-      name: `${moment.label('partition')} ${partition}`,
+      name: `${moment.label('Partition')} ${partition}`,
       isSource: true,
       records: inOrder(boxes),
       markers: [
@@ -98,12 +111,15 @@ function partitionRows(moment: Moment, log: Part): LogRow[] {
 function consumerRow(moment: Moment, consumer: Part): LogRow {
   const deliveries = deliveriesUntil(moment);
   const sent = [...deliveries, ...moment.simulator.messagesInFlight()].filter(({ from }) => from === consumer.id);
-  const received = deliveries.flatMap(({ to, message }) => (to === consumer.id && message.type === 'delivery' ? message : []));
+  const received = deliveries.flatMap(({ to, message }) =>
+    to === consumer.id && message.type === 'delivery' ? message : [],
+  );
   const held = consumer.life instanceof Consumer ? consumer.life.state.held : [];
   const latest = new Map(received.map((delivery) => [delivery.order.id, delivery]));
   const boxes = [...latest.values()].map(({ order: { id, isMalformed }, receipt, attempt }): Box => {
     if (isMalformed) return logLabel(`✗ ${id}`, 'bad', 'can’t read it');
-    if (held.some((each) => each.receipt === receipt)) return logLabel(id, 'active', attempt > 1 ? 'redelivered, working' : 'working');
+    if (held.some((each) => each.receipt === receipt))
+      return logLabel(id, 'active', attempt > 1 ? 'redelivered, working' : 'working');
     if (!sent.some(({ message }) => message.type === 'result' && message.order === id))
       return { ...logLabel(id, 'warning', 'no result'), state: 'void' };
     const isAcknowledged = sent.some(({ message }) => message.type === 'acknowledge' && message.receipt === receipt);
@@ -119,7 +135,11 @@ function resultsRow(moment: Moment, database: Part): LogRow {
     if (node !== database.id) return [];
     if (note.note === 'recognized') return [{ ...logLabel(note.order, 'good', 'duplicate, ignored'), state: 'void' }];
     if (note.note !== 'handled') return [];
-    return [note.times > 1 ? logLabel(`✗ ${note.order}`, 'bad', `${handled} again`) : logLabel(`✓ ${note.order}`, 'good', handled)];
+    return [
+      note.times > 1
+        ? logLabel(`✗ ${note.order}`, 'bad', `${handled} again`)
+        : logLabel(`✓ ${note.order}`, 'good', handled),
+    ];
   });
   return nodeRow(moment, database, { records: inOrder(boxes) });
 }

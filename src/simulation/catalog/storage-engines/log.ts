@@ -37,14 +37,20 @@ export function throughputOf(moment: Moment): LogView {
   const load = loadOf(moment);
   const rows = moment.simulator.nodes.slice(FIRST_ENGINE).map((engine, place) => {
     const seconds = secondsOf(moment, place);
-    const boxes = seconds.map(({ written }) => ({ ...logLabel('', 'active'), fill: Math.min(1, written / Math.max(1, load)) }));
+    const boxes = seconds.map(({ written }) => ({
+      ...logLabel('', 'active'),
+      fill: Math.min(1, written / Math.max(1, load)),
+    }));
     const rate = seconds.at(-1)?.written ?? 0;
     const isBehind = seconds.length > 0 && rate < MIN_SHARE * load;
-    const amplification = engine.life instanceof StorageEngine ? writeAmplification(engine.life.state.totals) : undefined;
+    const amplification =
+      engine.life instanceof StorageEngine ? writeAmplification(engine.life.state.totals) : undefined;
     return nodeRow(moment, engine, {
       ...(amplification !== undefined && { status: logLabel(`${whole(amplification)} rows to disk for each write`) }),
       records: inOrder(boxes),
-      result: isBehind ? logLabel(`${whole(rate)}/s`, 'bad', '✗ can’t keep up') : logLabel(`${whole(rate)}/s`, 'plain', 'confirmed'),
+      result: isBehind
+        ? logLabel(`${whole(rate)}/s`, 'bad', '✗ can’t keep up')
+        : logLabel(`${whole(rate)}/s`, 'plain', 'confirmed'),
     });
   });
   return logView({
@@ -62,12 +68,16 @@ export function levelsOf(moment: Moment): LogView {
   const tree = life instanceof LsmEngine ? life : undefined;
   const rows = (tree?.levels ?? []).map((runs, level): LogRow => {
     const isFull = level === 0 && tree?.isStalled;
-    const files = runs.map(({ keys }) => logLabel(String(Math.ceil(keys.length / ROWS_PER_PAGE)), isFull ? 'bad' : 'active'));
+    const files = runs.map(({ keys }) =>
+      logLabel(String(Math.ceil(keys.length / ROWS_PER_PAGE)), isFull ? 'bad' : 'active'),
+    );
     const markers = isFull ? bracket(0, runs.length, '✗ full, waiting for compaction', 'bad') : [];
     return { name: `Level ${level}`, node: FIRST_ENGINE, records: inOrder(files), markers };
   });
   const longest = Math.max(0, ...secondsOf(moment, 0).map((second) => second.longest));
-  const outcome = tree?.isStalled ? logLabel('✗ stalled', 'bad', 'all writes') : logLabel(formatDuration(longest), 'plain', 'longest wait');
+  const outcome = tree?.isStalled
+    ? logLabel('✗ stalled', 'bad', 'all writes')
+    : logLabel(formatDuration(longest), 'plain', 'longest wait');
   return logView({
     clients: appWith(moment, [sending(moment), outcome]),
     width: Math.max(COLUMNS.files, ...rows.map(({ records }) => records.length)),
@@ -87,13 +97,17 @@ export function writeAheadLogOf(moment: Moment): LogView {
     if (write.version > log.length) return { ...logLabel(nameOf(write), 'bad', 'lost in the crash'), state: 'void' };
     return write.version > syncedLength ? logLabel(nameOf(write), 'warning', 'not synced') : logLabel(nameOf(write));
   });
-  const synced = writes.filter(({ version }) => version <= syncedLength).map((write) => logLabel(nameOf(write), 'good', 'synced'));
+  const synced = writes
+    .filter(({ version }) => version <= syncedLength)
+    .map((write) => logLabel(nameOf(write), 'good', 'synced'));
   const requests = writes.slice(-1).map((write) => logLabel('✓ confirmed', 'good', `write ${nameOf(write)}`));
   const last = answers.at(-1);
   const read = last?.type === 'rows' ? last.rows.at(-1) : undefined;
   if (read) {
     const isOld = writes.some(({ key, version }) => key === read.key && version > (read.version ?? -1));
-    requests.push(logLabel(`${isOld ? '✗' : '✓'} ${versionText(read.version)}`, isOld ? 'bad' : 'good', `read k${read.key}`));
+    requests.push(
+      logLabel(`${isOld ? '✗' : '✓'} ${versionText(read.version)}`, isOld ? 'bad' : 'good', `read k${read.key}`),
+    );
   }
   return logView({
     clients: appWith(moment, requests),

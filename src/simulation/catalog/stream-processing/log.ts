@@ -33,7 +33,9 @@ export function windowsOf(moment: Moment): LogView {
   const madeIn = (start: Micros): number => [...made.values()].filter((window) => window === start).length;
   const { entries } = bookOn(nodes[BILL]!.disk);
   const billed = billedIn(entries, parameters);
-  const dropped = new Set(notesUntil<StreamNote>(moment).flatMap(({ note }) => (note.note === 'dropped' ? note.click : [])));
+  const dropped = new Set(
+    notesUntil<StreamNote>(moment).flatMap(({ note }) => (note.note === 'dropped' ? note.click : [])),
+  );
   const { life, disk } = nodes[JOB]!;
   const operator = life instanceof Job ? life.state.operator : undefined;
   const checkpoint = checkpointOn(disk);
@@ -52,19 +54,31 @@ export function windowsOf(moment: Moment): LogView {
       const open = operator?.windows.find((window) => window.start === start);
       return open && { ...logLabel(String(open.clicks.length), 'active', 'so far'), state: 'open' };
     }),
-    markers: operator && parameters.usesEventTime ? [cursor(Math.floor(Math.min(now, operator.watermark) / length), 'closed by the watermark')] : [],
+    markers:
+      operator && parameters.usesEventTime
+        ? [cursor(Math.floor(Math.min(now, operator.watermark) / length), 'closed by the watermark')]
+        : [],
   });
   const transactions = (['aborted', 'open'] as const).map((state) => ({
     name: state === 'open' ? 'Not committed' : 'Aborted',
     records: perWindow((start) => {
       const count = clicksIn(entries.filter((entry) => entry.window === start && entry.state === state)).length;
-      return count === 0 ? undefined : { ...logLabel(String(count), 'warning'), state: state === 'open' ? 'open' : 'void' };
+      return count === 0
+        ? undefined
+        : { ...logLabel(String(count), 'warning'), state: state === 'open' ? 'open' : 'void' };
     }),
     markers: [],
   }));
   const lastBilled = Math.max(...billed.map(({ window }) => window));
   const bill = nodeRow(moment, nodes[BILL]!, {
-    records: perWindow((start) => (start > lastBilled ? undefined : billedBox(billed.filter(({ window }) => window === start), madeIn(start)))),
+    records: perWindow((start) =>
+      start > lastBilled
+        ? undefined
+        : billedBox(
+            billed.filter(({ window }) => window === start),
+            madeIn(start),
+          ),
+    ),
   });
   return logView({
     clients: offlinePhones(moment),
@@ -86,7 +100,9 @@ function billedBox(results: readonly Result[], made: number): Box {
   const count = clicksIn(results).length;
   if (repeatedIn(results) > 0) return logLabel(`✗ ${count}`, 'bad', 'billed twice');
   if (count === made) return logLabel(`✓ ${count}`, 'good');
-  return count > made ? logLabel(`✗ ${count}`, 'bad', `${count - made} too many`) : logLabel(String(count), 'warning', `${made - count} too few`);
+  return count > made
+    ? logLabel(`✗ ${count}`, 'bad', `${count - made} too many`)
+    : logLabel(String(count), 'warning', `${made - count} too few`);
 }
 
 function offlinePhones(moment: Moment): LogClient[] {

@@ -1,4 +1,5 @@
 /** Draws the log view as one grid, so that texts wrap and arrows follow the rows without any measuring. */
+import { useRef } from 'preact/hooks';
 import type {
   LogArrow,
   LogClient,
@@ -12,6 +13,8 @@ import { useSize } from '../size.ts';
 import { placeMarkers, widthsOf, type Widths } from './layout.ts';
 
 const HUES = 4;
+/** Rows grow to these heights if there is room. */
+const MAX_HEIGHTS = { narrow: { records: 52, gap: 28 }, wide: { records: 64, gap: 40 } } as const;
 /** Records in narrower columns get small type. */
 const MIN_ROOMY_COLUMN = 48;
 
@@ -19,11 +22,13 @@ const MIN_ROOMY_COLUMN = 48;
 const lineOf = (row: number): number => 3 * row + 3;
 
 export function Log({ view, time }: ViewProps<LogView>) {
-  const [ref, { width }] = useSize<HTMLDivElement>();
+  const ref = useRef<HTMLDivElement>(null);
+  const { width } = useSize(ref);
   const { clients, axis, columns, rows, arrows, legend } = view;
   const widths = widthsOf(view, width);
   const isDense = widths.column < MIN_ROOMY_COLUMN;
-  const rowTracks = `min-content minmax(min-content, ${isDense ? 36 : 52}px) minmax(min-content, 26px) `;
+  const { records, gap } = widths.isNarrow ? MAX_HEIGHTS.narrow : MAX_HEIGHTS.wide;
+  const rowTracks = `min-content minmax(min-content, ${records}px) minmax(min-content, ${gap}px) `;
   const grid = {
     gridTemplateColumns: `${widths.name}px ${widths.track}px ${widths.result}px`,
     gridTemplateRows: `min-content ${rowTracks.repeat(rows.length)}`,
