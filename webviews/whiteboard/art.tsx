@@ -7,7 +7,7 @@ import { ICON, ICON_GAP, LOAD_HEIGHT, TITLE_HEIGHT, type BoxFigure, type Connect
 import { centerOf, type Size } from './geometry.ts';
 import { appearanceOf } from './looks.ts';
 import type { Route } from './routes.ts';
-import { FONTS, type Font, type Paragraph } from './text.ts';
+import { FONTS, type Font, type Paragraph } from '../kit/paragraphs.ts';
 
 /** Above this utilization, a queue grows quickly. */
 const TIGHT = 0.8;

@@ -5,7 +5,7 @@ import { kindTitle } from '../drawing/names.ts';
 import type { Hop } from './api.ts';
 import type { Size } from './geometry.ts';
 import { appearanceOf } from './looks.ts';
-import { wrapped, type Paragraph, type Ruler } from './text.ts';
+import { wrapped, type Paragraph, type Ruler } from '../kit/paragraphs.ts';
 
 interface Common extends Size {
   readonly id: string;

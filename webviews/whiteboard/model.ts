@@ -8,7 +8,7 @@ import { arrowId, ratesOf } from './figures.ts';
 import type { Point } from './geometry.ts';
 import { createHistory } from './history.ts';
 import { createScene } from './scene.ts';
-import { rulerFor } from './text.ts';
+import { rulerFor } from '../kit/paragraphs.ts';
 import { createView } from './view.ts';
 
 /** Words that are being typed on the canvas: those of a figure or an arrow, or those of a new note. */

@@ -7,7 +7,7 @@ import { figuresOf, type Figure } from './figures.ts';
 import { boundsOf, centerOf, cheapest, encloses, grown, has, type Point, type Rects, type Size } from './geometry.ts';
 import { axisOf, bestFit, homesOf, placed, STYLES, tidied } from './layout.ts';
 import { routesOf } from './routes.ts';
-import type { Ruler } from './text.ts';
+import type { Ruler } from '../kit/paragraphs.ts';
 
 export type Scene = ReturnType<typeof createScene>;
 

@@ -9,7 +9,7 @@ import { arrowsFor, figuresOf } from '../../../webviews/whiteboard/figures.ts';
 import { centerOf, encloses, grown, has, overlap } from '../../../webviews/whiteboard/geometry.ts';
 import { bestFit, placed, STYLES, tidied } from '../../../webviews/whiteboard/layout.ts';
 import { routesOf } from '../../../webviews/whiteboard/routes.ts';
-import { wrapped } from '../../../webviews/whiteboard/text.ts';
+import { wrapped } from '../../../webviews/kit/paragraphs.ts';
 import { someOf } from '../../harness/seeds.ts';
 import { chart } from '../../simulation/designs/drawings.ts';
 

@@ -232,7 +232,7 @@ export class FrontEnd extends Actor<S3Message, S3Note, FrontEndOptions> {
 /**
  * Depends only on the content. That is also true of S3's ETags for objects uploaded in one piece, which are the MD5.
  */
-function etagOf(value: string): string {
+export function etagOf(value: string): string {
   let hash = 7;
   for (let place = 0; place < value.length; place++) hash = (hash * 31 + value.charCodeAt(place)) % 0xffffff;
   return hash.toString(16).padStart(6, '0');

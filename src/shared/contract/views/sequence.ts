@@ -1,4 +1,58 @@
+/** A sequence diagram: lifelines side by side, and what happened on and between them, from top to bottom. */
 import * as v from 'valibot';
 
-export const SequenceView = v.object({ kind: v.literal('sequence') });
+const position = v.pipe(v.number(), v.integer(), v.minValue(0));
+
+/** A text with a tone, which only stresses what the text already says. */
+const Phrase = v.object({ text: v.string(), tone: v.picklist(['plain', 'active', 'good', 'warning', 'bad']) });
+export type Phrase = v.InferOutput<typeof Phrase>;
+
+const LaneState = v.picklist(['up', 'waiting', 'paused', 'down']);
+export type LaneState = v.InferOutput<typeof LaneState>;
+
+const Lane = v.object({
+  name: v.string(),
+  /** Null if the lane doesn't stand for exactly one node. */
+  node: v.nullable(position),
+  /** What it holds now, shown at the foot of its lifeline. */
+  status: v.nullable(Phrase),
+});
+export type Lane = v.InferOutput<typeof Lane>;
+
+/** A message between two lanes, which are given by their positions. */
+const Arrow = v.object({
+  from: position,
+  to: position,
+  fate: v.picklist(['in-flight', 'delayed', 'arrived', 'lost']),
+  sentAt: v.number(),
+  arrivesAt: v.number(),
+  /** For a message that was overtaken: the id of the row in which it left. That row may be gone. */
+  leftIn: v.exactOptional(position),
+});
+export type Arrow = v.InferOutput<typeof Arrow>;
+
+/** A change of state, written on a lifeline. */
+const Mark = v.object({ ...Phrase.entries, lane: position });
+export type Mark = v.InferOutput<typeof Mark>;
+
+const SequenceRow = v.object({
+  /** Never decreases from one row to the next. */
+  id: position,
+  /** What the arrows carry. They share their fate, unless some are still in flight, and their sender or receiver. */
+  label: v.nullable(Phrase),
+  arrows: v.array(Arrow),
+  /** At most one for each lane. */
+  marks: v.array(Mark),
+  /** A line across all lanes, under the rest. With the tone `bad`, this row did the damage. */
+  remark: v.nullable(Phrase),
+  /** If the row stands for repetitions: the id of the first row that repeats. */
+  repeatsFrom: v.exactOptional(position),
+  /** When there is too little room, minor rows go first and key rows last. */
+  weight: v.picklist(['minor', 'normal', 'key']),
+  /** Each lane's state from this row on. */
+  states: v.array(LaneState),
+});
+export type SequenceRow = v.InferOutput<typeof SequenceRow>;
+
+export const SequenceView = v.object({ kind: v.literal('sequence'), lanes: v.array(Lane), rows: v.array(SequenceRow) });
 export type SequenceView = v.InferOutput<typeof SequenceView>;

@@ -24,6 +24,7 @@ import { predictPaxos } from './predictions.ts';
 import { PAXOS_PREVENTION } from './prevention.ts';
 import { PAXOS_SEARCH } from './search.ts';
 import { standingOfPaxos, stuckPaxos } from './standing.ts';
+import { sequenceOfPaxos } from './sequence.ts';
 import { describePaxosNode } from './view.ts';
 import { PAXOS_WORDS } from './words.ts';
 
@@ -54,6 +55,7 @@ export const paxosSimulation = defineSimulation<PaxosMessage>({
   commandForm,
   checkCommand,
   logWords: null,
+  views: { sequence: sequenceOfPaxos },
   insets: insetsOfPaxos,
   describeNode: describePaxosNode,
   standing: standingOfPaxos,

@@ -1,12 +1,13 @@
 /** Shows what each acceptor has promised and accepted, and how far each proposer is from a majority. */
 import type { Cell, InsetView } from '../../../shared/contract/insets.ts';
-import { majority, type Proposal } from '../../../engine/protocols/paxos/ballots.ts';
+import { majority } from '../../../engine/protocols/paxos/ballots.ts';
 import { rolesByName } from '../../../engine/protocols/paxos/ensemble.ts';
 import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 import { cell, grid, repeated, rowOf, strips } from '../kit/insets.ts';
 import { notesUntil } from '../kit/notes.ts';
+import { choicesIn } from './choices.ts';
 import { stateOf, type NodeState } from './node-state.ts';
 import { formatProposal } from './view.ts';
 
@@ -19,7 +20,7 @@ export function insetsOfPaxos(moment: PicturedMoment<PaxosMessage>): InsetView[]
   const acceptors = nodes.filter(({ name }) => rolesByName(name).roles.includes('acceptor'));
   const proposers = nodes.filter(({ name }) => rolesByName(name).roles.includes('proposer'));
   const quorum = majority(acceptors.length);
-  const chosen = chosenIn(moment, quorum).map(formatProposal);
+  const chosen = choicesIn(notesUntil<PaxosNote>(moment), quorum).map(formatProposal);
   return [
     grid(
       'Acceptors',
@@ -32,20 +33,6 @@ export function insetsOfPaxos(moment: PicturedMoment<PaxosMessage>): InsetView[]
       proposers.map((node) => rowOf(node, cellsOfProposer(stateOf(node), quorum))),
     ),
   ];
-}
-
-/** The first ballot in which a majority accepted each value. Acceptors may have moved on since, or lost their disks. */
-function chosenIn(moment: PicturedMoment<PaxosMessage>, quorum: number): readonly Proposal[] {
-  const voters = new Map<string, Set<number>>();
-  const chosen: Proposal[] = [];
-  for (const { node, note } of notesUntil<PaxosNote>(moment)) {
-    if (note.note !== 'accepted' || chosen.some(({ value }) => value === note.value)) continue;
-    const key = `${note.ballot} ${note.value}`;
-    const votes = (voters.get(key) ?? new Set<number>()).add(node);
-    voters.set(key, votes);
-    if (votes.size >= quorum) chosen.push(note);
-  }
-  return chosen;
 }
 
 function cellsOfAcceptor({ acceptor }: NodeState): Cell[] {

@@ -10,10 +10,12 @@ import { MILLISECOND, MINUTE, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults, faultsStop } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
+import { sequenceOfDisks } from './disk-sequence.ts';
 import { s3Elements } from './elements.ts';
 import { insetsOfS3 } from './insets.ts';
 import { S3_PARAMETERS, s3Parameters } from './parameters.ts';
 import { S3_PREVENTION } from './prevention.ts';
+import { sequenceOfS3 } from './sequence.ts';
 import { describeS3Node, standingOfS3 } from './view.ts';
 import { S3_WORDS } from './words.ts';
 
@@ -50,6 +52,7 @@ export const s3Simulation = defineSimulation<S3Message>({
   }),
   ...S3_WORDS,
   icons: { index: 'database', disk: 'object-store' },
+  views: { sequence: sequenceOfS3, disks: sequenceOfDisks },
   insets: insetsOfS3,
   describeNode: describeS3Node,
   standing: standingOfS3,

@@ -11,10 +11,11 @@ import type { S3Message, S3Note } from '../../../engine/protocols/s3/messages.ts
 import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
 import { ZONES } from '../../../engine/protocols/s3/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import { rangeOf, seriesOfClients } from '../dynamodb/elements.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { linksThrough } from '../kit/links.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { anomaliesIn } from './anomalies.ts';
 import { s3Parameters } from './parameters.ts';
 
 type Moment = TracedMoment<S3Message>;
@@ -82,23 +83,12 @@ function tableOfUploads(nodes: Nodes): TableView {
   return { name: 'Unfinished uploads', columns: ['parts', 'size of each', 'stored and billed'], rows };
 }
 
-interface Write {
-  readonly operation: number;
-  readonly version: number;
-}
-
 /** All requests. A write that another application overwrites without having seen it counts as lost. */
 function operationsIn({ trace, step, nameOf }: Moment): OperationView[] {
   const operations: OperationView[] = [];
   const open = new Map<string, number>();
-  const writes = new Map<string, Write[]>();
-  const seen = new Map<string, number>();
-  const row = emptyRow();
-  for (let event = 0; event < trace.eventsUntil(step); event++) {
-    trace.read(event, row);
-    if (row.code !== EVENT_CODES.note) continue;
-    const { node: client, time } = row;
-    const note = row.detail as S3Note;
+  const notes = notesUntil<S3Note>({ trace, step });
+  for (const { node: client, at: time, note } of notes) {
     // There are too many of them, and the table of uploads has a summary.
     if ('request' in note && note.request === 'UploadPart') continue;
     if (note.note === 'called') {
@@ -115,7 +105,7 @@ function operationsIn({ trace, step, nameOf }: Moment): OperationView[] {
     }
     if (note.note !== 'answered') continue;
     const id = open.get(`${client}.${note.serial}`)!;
-    const { status, value, key, request, entries } = note;
+    const { status, value, key, request } = note;
     operations[id] = {
       ...operations[id]!,
       result: value ?? String(status),
@@ -132,21 +122,12 @@ function operationsIn({ trace, step, nameOf }: Moment): OperationView[] {
             ? { kind: 'refused', why: `There was no object named ${key}.` }
             : null,
     };
-    if (request === 'LIST') continue;
-    const version = entries[0]?.version ?? 0;
-    const before = seen.get(`${client} ${key}`);
-    seen.set(`${client} ${key}`, version);
-    if (request === 'GET' || version === 0) continue;
-    const others = writes.get(key) ?? [];
-    for (const other of others) {
-      const isUnseen = before !== undefined && other.version > before && other.version < version;
-      if (isUnseen)
-        operations[other.operation] = {
-          ...operations[other.operation]!,
-          problem: { kind: 'lost', why: `${nameOf(client)} overwrote this without having seen it.` },
-        };
-    }
-    writes.set(key, [...others, { operation: id, version }]);
+  }
+  for (const { kind, client, missed } of anomaliesIn(notes)) {
+    if (kind !== 'lost-update') continue;
+    const id = open.get(`${missed.client}.${missed.serial}`)!;
+    const why = `${nameOf(client)} overwrote this without having seen it.`;
+    operations[id] = { ...operations[id]!, problem: { kind: 'lost', why } };
   }
   return operations;
 }

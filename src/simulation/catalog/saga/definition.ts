@@ -12,6 +12,7 @@ import { preventionByRules } from '../kit/remedies.ts';
 import { sagaElements } from './elements.ts';
 import { insetsOfSaga } from './insets.ts';
 import { nodesOf, SAGA_PARAMETERS, sagaFlaw, sagaParameters, sagaSchedule } from './parameters.ts';
+import { sequenceOfSaga } from './sequence.ts';
 import { describeSagaNode, standingOfSaga } from './view.ts';
 import { SAGA_WORDS } from './words.ts';
 
@@ -75,6 +76,7 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
   checkCommand: ({ command }) => void parseOrder(command),
   logWords: { mark: 'Kind', settled: 'On disk' },
   icons: { orchestrator: 'worker' },
+  views: { sequence: sequenceOfSaga },
   insets: insetsOfSaga,
   describeNode: describeSagaNode,
   standing: standingOfSaga,

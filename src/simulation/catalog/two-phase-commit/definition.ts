@@ -10,6 +10,7 @@ import { TWO_PHASE_PARAMETERS, twoPhaseFlaw, twoPhaseParameters } from './parame
 import { predictTwoPhase } from './predictions.ts';
 import { TWO_PHASE_PREVENTION } from './prevention.ts';
 import { TWO_PHASE_SEARCH } from './search.ts';
+import { sequenceOfTwoPhase } from './sequence.ts';
 import { describeTwoPhaseNode } from './view.ts';
 import { TWO_PHASE_WORDS } from './words.ts';
 
@@ -30,6 +31,7 @@ export const twoPhaseSimulation = defineSimulation<TwoPhaseMessage>({
   search: TWO_PHASE_SEARCH,
   prevention: TWO_PHASE_PREVENTION,
   icons: { p: 'database' },
+  views: { sequence: sequenceOfTwoPhase },
   insets: insetsOfCommit,
   describeNode: describeTwoPhaseNode,
   standing: standingOfTwoPhase,

@@ -1,6 +1,103 @@
+/** A sequence diagram: messages between lifelines, with time running down. */
+import type { ReadonlySignal } from '@preact/signals';
+import { useMemo } from 'preact/hooks';
 import type { SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
+import { FONTS, rulerFor } from '../../../kit/paragraphs.ts';
 import type { ViewProps } from '../props.ts';
+import { useSize } from '../size.ts';
+import { MessageArrow } from './arrow.tsx';
+import { layOut, type Layout, type PlacedRow } from './layout.ts';
+import type { Box } from './row-layout.ts';
 
-export function Sequence({ view }: ViewProps<SequenceView>) {
-  return <div class={view.kind} />;
+export function Sequence({ view, time }: ViewProps<SequenceView>) {
+  const [ref, { width, height }] = useSize<HTMLDivElement>();
+  const ruler = useMemo(() => rulerFor(getComputedStyle(document.body).fontFamily), []);
+  const layout = useMemo(() => width > 0 && layOut(view, width, height, ruler), [view, width, height, ruler]);
+  return (
+    <div class="seq" ref={ref}>
+      {layout && <Diagram view={view} layout={layout} time={time} />}
+    </div>
+  );
+}
+
+interface DiagramProps {
+  readonly view: SequenceView;
+  readonly layout: Layout;
+  readonly time: ReadonlySignal<number>;
+}
+
+/** Texts come last, so that no line crosses them. */
+function Diagram({ view, layout, time }: DiagramProps) {
+  const { sheet, lanes, rows } = layout;
+  const { size, line } = FONTS[sheet.font];
+  return (
+    <svg font-size={size} aria-hidden="true">
+      {rows.map((row, position) => (
+        <Backdrop key={position} row={row} layout={layout} />
+      ))}
+      {lanes.map(({ x, name, status, spans }, lane) => (
+        <g key={lane} class="seq-lane" data-state={spans.at(-1)!.state}>
+          {spans.map(({ state, top, bottom }, position) => (
+            <path key={position} class="seq-lifeline" data-state={state} d={`M${x} ${top}V${bottom}`} />
+          ))}
+          <g data-node={view.lanes[lane]!.node ?? undefined}>
+            <Text kind="name" box={name} line={line} />
+          </g>
+          <Text kind="status" box={status} line={line} />
+        </g>
+      ))}
+      {rows.map((row, position) => (
+        <g key={position} transform={`translate(0 ${row.y})`} data-tone={row.label?.tone}>
+          {row.row.arrows.map((arrow, place) => (
+            <MessageArrow key={place} arrow={arrow} row={row} layout={layout} time={time} />
+          ))}
+        </g>
+      ))}
+      {rows.map(({ y, label, marks, remark }, position) => (
+        <g key={position} class="seq-texts" transform={`translate(0 ${y})`} data-tone={remark?.tone}>
+          <Text kind="label" box={label} line={line} />
+          {[...marks].map(([lane, box]) => (
+            <Text key={lane} kind="mark" box={box} line={line} />
+          ))}
+          <Text kind="remark" box={remark} line={line} />
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+/** A frame around rows that repeat, or a band behind a row with a remark. */
+function Backdrop({ row: { row, remark, y, above, below }, layout }: { readonly row: PlacedRow; readonly layout: Layout }) {
+  const { repeatsFrom } = row;
+  const across = { x: 1, width: layout.sheet.width - 2, rx: 4 };
+  if (!remark) return null;
+  if (repeatsFrom !== undefined) {
+    const first = layout.rows.find((each) => each.row.id >= repeatsFrom)!;
+    const top = first.y - first.above - 1;
+    return <rect class="seq-loop" {...across} y={top} height={y + remark.y - top} />;
+  }
+  if (remark.tone === 'plain') return <path class="seq-break" d={`M0 ${y + remark.y}h${layout.sheet.width}`} />;
+  return <rect class="seq-band" data-tone={remark.tone} {...across} y={y - above - 1} height={above + below + 1} />;
+}
+
+interface TextProps {
+  readonly kind: 'name' | 'status' | 'label' | 'mark' | 'remark';
+  readonly box: Box | null;
+  /** The height of a line. */
+  readonly line: number;
+}
+
+function Text({ kind, box, line }: TextProps) {
+  if (!box) return null;
+  const { x, y, width, height, lines, tone } = box;
+  return (
+    <g class={`seq-${kind}`} data-tone={tone}>
+      <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={4} />
+      {lines.map((text, position) => (
+        <text key={position} x={x} y={y + (position - (lines.length - 1) / 2) * line}>
+          {text}
+        </text>
+      ))}
+    </g>
+  );
 }

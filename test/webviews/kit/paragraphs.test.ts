@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { rulerFor, wrapped } from '../../../webviews/whiteboard/text.ts';
+import { rulerFor, wrapped } from '../../../webviews/kit/paragraphs.ts';
 import { standIn } from '../globals.ts';
 
 describe('text on the whiteboard, in lines of five letters', () => {

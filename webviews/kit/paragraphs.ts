@@ -1,6 +1,6 @@
 /** Breaks text into lines. The layout needs the size of every box before anything is drawn. */
 
-/** As art.css draws them. */
+/** The whiteboard’s art.css has the same sizes. */
 export const FONTS = {
   name: { size: 13, weight: 600, line: 15 },
   small: { size: 11, weight: 400, line: 13 },
@@ -25,13 +25,13 @@ export interface Paragraph {
   readonly height: number;
 }
 
-/** Nothing is cut off. A word may be up to twice as wide as `room`, and is only broken beyond that. */
-export function wrapped(text: string, font: Font, room: number, ruler: Ruler): Paragraph {
+/** Nothing is cut off. A word may stick out of `room`, and is only broken if it is wider than `maxWord`. */
+export function wrapped(text: string, font: Font, room: number, ruler: Ruler, maxWord = 2 * room): Paragraph {
   const fits = (line: string, width = room): boolean => ruler(line.trimEnd(), font) <= width;
   const lines = (text === '' ? [] : text.split('\n')).flatMap((paragraph) => {
     const words = paragraph.match(/[^\s/-]*[/-]+\s*|\S+\s*/g) ?? [];
     const filled = [''];
-    for (const piece of words.flatMap((word) => (fits(word, 2 * room) ? word : lettersOf(word)))) {
+    for (const piece of words.flatMap((word) => (fits(word, maxWord) ? word : lettersOf(word)))) {
       if (filled.at(-1) === '' || fits(filled.at(-1) + piece)) filled.push(filled.pop() + piece);
       else filled.push(piece);
     }

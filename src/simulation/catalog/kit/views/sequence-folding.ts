@@ -1,0 +1,72 @@
+/** Shortens a sequence diagram: rows that repeat are shown once, and a silence takes one line. */
+import { formatDuration, type Micros } from '../../../../engine/sim/time.ts';
+import { emptyDraftRow, LONG_SILENCE, type Caption, type DraftRow } from './sequence-draft.ts';
+
+const MAX_PERIOD = 12;
+
+/** A single repetition, such as one retry, is usually the point of a story. */
+const MIN_ROUNDS = 3;
+
+interface Repetition {
+  /** The number of rows in a round. */
+  readonly period: number;
+  readonly rounds: number;
+  /** The position after its last row. */
+  readonly end: number;
+}
+
+export function foldRows(rows: readonly DraftRow[]): readonly DraftRow[] {
+  const shapes = rows.map(shapeOf);
+  const folded: DraftRow[] = [];
+  for (let start = 0; start < rows.length; ) {
+    const first = rows[start]!;
+    const silence = first.at - (rows[start - 1] ?? first).at;
+    if (silence >= LONG_SILENCE) folded.push(lineAt(first, `${roughly(silence)} later`));
+    const { period, rounds, end } = repetitionAt(start, rows, shapes) ?? { period: 1, rounds: 1, end: start + 1 };
+    folded.push(...rows.slice(start, start + period));
+    if (rounds > 1) {
+      const last = rows[end - 1]!;
+      const duration = last.at > first.at ? ` in ${roughly(last.at - first.at)}` : '';
+      folded.push({ ...lineAt(last, `↻ ${rounds} times${duration}`), repeatsFrom: first.id });
+    }
+    start = end;
+  }
+  return folded;
+}
+
+function repetitionAt(start: number, rows: readonly DraftRow[], shapes: readonly string[]): Repetition | undefined {
+  for (let period = 1; period <= MAX_PERIOD; period++) {
+    let end = start + period;
+    while (end < rows.length && shapes[end] === shapes[end - period]) end++;
+    const rounds = Math.floor((end - start) / period);
+    if (rounds < MIN_ROUNDS) continue;
+    // A round that is still going on is folded too, so that the picture stays calm while it plays.
+    const round = rows.slice(start, start + period);
+    const goesOn = rows.slice(end).every((row) => mayRepeat(row, round));
+    return { period, rounds, end: goesOn ? rows.length : start + rounds * period };
+  }
+  return undefined;
+}
+
+function mayRepeat({ arrows, caption, marks, remark }: DraftRow, round: readonly DraftRow[]): boolean {
+  const isUnfinished = arrows.some(({ fate }) => fate === 'in-flight') && marks.size === 0 && !remark;
+  return isUnfinished && round.some((row) => patternOf(row.caption) === patternOf(caption));
+}
+
+function shapeOf({ caption, arrows, marks, remark }: DraftRow): string {
+  const ways = arrows.map(({ from, to, fate }) => `${from} ${to} ${fate}`).sort();
+  const changes = [...marks].map(([lane, mark]) => `${lane} ${patternOf(mark)}`).sort();
+  return [patternOf(caption), ...ways, ...changes, remark?.text].join('\n');
+}
+
+function patternOf(caption: Caption | null): string | undefined {
+  return caption?.pattern ?? caption?.text;
+}
+
+function lineAt({ id, at }: DraftRow, text: string): DraftRow {
+  return { ...emptyDraftRow(id, at), remark: { text, tone: 'plain' } };
+}
+
+function roughly(duration: Micros): string {
+  return formatDuration(Number(duration.toPrecision(2)));
+}

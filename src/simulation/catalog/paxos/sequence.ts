@@ -1,0 +1,63 @@
+/** Paxos as a sequence diagram: the ballots, what each acceptor accepts, and the moment when a value is chosen. */
+import type { Phrase, SequenceView } from '../../../shared/contract/views/sequence.ts';
+import { majority } from '../../../engine/protocols/paxos/ballots.ts';
+import { ensembleOf, rolesByName } from '../../../engine/protocols/paxos/ensemble.ts';
+import type { PaxosMessage, PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { sequenceOf, type Occasion, type Wording } from '../kit/views/sequence.ts';
+import { choicesIn, type Choice } from './choices.ts';
+import { stateOf, type NodeState } from './node-state.ts';
+
+export function sequenceOfPaxos(moment: PicturedMoment<PaxosMessage>): SequenceView {
+  const { nodes } = moment.simulator;
+  const { proposers, acceptors, learners } = ensembleOf(nodes.map(({ name }) => rolesByName(name)));
+  const notes = notesUntil<PaxosNote>(moment);
+  const choices = choicesIn(notes, majority(acceptors.length));
+  const breaksPromise = (ballot: number, { node, event }: Occasion): boolean =>
+    notes.some(({ note, node: by, event: at }) => by === node && at < event && note.note === 'promised' && note.ballot > ballot);
+  return sequenceOf<PaxosMessage, PaxosNote>(moment, {
+    // Rivals stand on opposite sides of the acceptors.
+    lanes: [...new Set([...proposers.slice(0, 1), ...acceptors, ...proposers, ...learners])],
+    messages: {
+      prepare: ({ ballot }) => ({ text: `prepare #${ballot}`, pattern: 'prepare' }),
+      promise: ({ ballot, accepted }) =>
+        accepted
+          ? { text: `promise #${ballot}, has ${accepted.value}`, tone: 'active', pattern: `has ${accepted.value}` }
+          : { text: `promise #${ballot}`, pattern: 'promise' },
+      accept: ({ ballot, value }) => ({ text: `accept #${ballot} ${value}`, pattern: `accept ${value}` }),
+      accepted: ({ ballot }) => ({ text: `accepted #${ballot}`, isMinor: true }),
+      refused: ({ promised }) => ({ text: `✗ outbid by #${promised}`, tone: 'bad', pattern: 'refused' }),
+      inquiry: () => 'what was accepted?',
+    },
+    notes: {
+      proposes: ({ value, adopted }) => (adopted ? { text: `adopts ${value}`, tone: 'active' } : undefined),
+      accepted: ({ ballot, value }, occasion) => ({
+        ...(breaksPromise(ballot, occasion) ? { text: `${value}: breaks promise`, tone: 'bad' } : { text: value, tone: 'active' }),
+        remark: remarkOnChoice(choices, occasion),
+      }),
+      chosen: ({ value }) => ({ text: `learns ${value}`, tone: 'good' }),
+      learned: ({ value }) => ({ text: `learns ${value}`, tone: 'good' }),
+    },
+    status: (node) => statusOf(stateOf(node)),
+  });
+}
+
+function remarkOnChoice(choices: readonly Choice[], { event }: Occasion): Phrase | undefined {
+  const choice = choices.find((each) => each.event === event);
+  const [first] = choices;
+  if (!choice || !first) return undefined;
+  return choice === first
+    ? { text: `✓ A majority has accepted: ${choice.value} is chosen`, tone: 'good' }
+    : { text: `✗ Two values are chosen: ${first.value} and ${choice.value}`, tone: 'bad' };
+}
+
+function statusOf({ acceptor, proposer, learner, used }: NodeState): Wording {
+  if (acceptor === 'damaged') return { text: 'damaged', tone: 'bad' };
+  if (acceptor?.accepted) return { text: `#${acceptor.accepted.ballot} ${acceptor.accepted.value}`, tone: 'active' };
+  if (acceptor) return acceptor.promised > 0 ? `no value, promised #${acceptor.promised}` : 'no value';
+  if (learner?.learned) return { text: `knows ${learner.learned.value}`, tone: 'good' };
+  if (typeof used !== 'object') return undefined;
+  if (proposer?.phase !== 'done') return `wants ${used.value}`;
+  return { text: proposer.value === used.value ? `got ${used.value}` : `wanted ${used.value}, got ${proposer.value}`, tone: 'good' };
+}

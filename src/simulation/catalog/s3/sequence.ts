@@ -1,0 +1,91 @@
+/** S3 as its applications see it: requests, answers and the object's content. Its servers share one lifeline. */
+import type { Phrase, SequenceView } from '../../../shared/contract/views/sequence.ts';
+import { etagOf, FrontEnd } from '../../../engine/protocols/s3/front-end.ts';
+import { entriesOn, uploadsOn } from '../../../engine/protocols/s3/index-server.ts';
+import type { Condition, Response, S3Message, S3Note, Status } from '../../../engine/protocols/s3/messages.ts';
+import { S3Client } from '../../../engine/protocols/s3/client.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { NameOf, PicturedMoment } from '../kit/definition.ts';
+import { counted, whole } from '../kit/format.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { anomaliesIn, type Anomaly } from './anomalies.ts';
+import { MULTIPART } from '../../../engine/protocols/s3/limits.ts';
+
+const ERRORS: Readonly<Record<Exclude<Status, 200>, string>> = {
+  400: 'Bad Request',
+  404: 'Not Found',
+  409: 'Conflict',
+  412: 'Precondition Failed',
+  503: 'Unavailable',
+};
+
+/** The content that an ETag stands for. */
+type ContentOf = (etag: string) => string;
+
+export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
+  const { nodes } = moment.simulator;
+  const notes = notesUntil<S3Note>(moment);
+  const values = notes.flatMap(({ note }) => (note.note === 'called' ? (note.value ?? []) : []));
+  const contents = new Map(values.map((value) => [etagOf(value), value]));
+  const contentOf: ContentOf = (etag) => contents.get(etag) ?? etag;
+  const remarks = new Map([...anomaliesIn(notes)].map((each) => [each.event, describeAnomaly(each, moment.nameOf)]));
+  const applications = nodes.filter(({ name }) => name.startsWith('app')).map(({ id }) => id);
+  const servers = nodes.filter(({ kind }) => kind !== 'client').map(({ id }) => id);
+  const index = nodes.find(({ name }) => name === 'index')!;
+  return sequenceOf<S3Message, S3Note>(moment, {
+    lanes: [...applications.slice(0, 1), { name: 'S3', nodes: servers }, ...applications.slice(1)],
+    messages: {
+      get: ({ key }) => `GET ${key}`,
+      list: () => 'LIST',
+      put: ({ value, condition }) => `PUT “${value}”${describeCondition(condition, contentOf)}`,
+      'upload-parts': ({ first, last, partSize }) => ({
+        text: `parts ${whole(first)} to ${whole(last)}, ${partSize} MiB each`,
+        ...(last > MULTIPART.parts ? { remark: { text: `✗ More than ${whole(MULTIPART.parts)} parts`, tone: 'bad' } } : { pattern: `parts of ${partSize}` }),
+      }),
+      'complete-upload': () => 'complete the upload',
+      response: describeResponse,
+    },
+    notes: {
+      written: ({ key, etag }) => ({ text: `${key} = ${contentOf(etag)}`, tone: 'active' }),
+      answered: (_, { event }) => ({ remark: remarks.get(event) }),
+    },
+    status(node) {
+      if (node === index) return statusOfIndex(index, contentOf);
+      if (node.life instanceof S3Client) return node.life.state.added > 0 ? `added ${node.life.state.added}` : undefined;
+      return moment.shown && statusOfCache(node, index, contentOf);
+    },
+  });
+}
+
+function describeCondition(condition: Condition | null, contentOf: ContentOf): string {
+  if (!condition) return '';
+  return condition.header === 'If-Match' ? ` if still “${contentOf(condition.etag)}”` : ' if absent';
+}
+
+function describeResponse({ status, value }: Response): Wording {
+  if (status !== 200) return { text: `✗ ${status} ${ERRORS[status]}`, tone: 'bad' };
+  return value === null ? { text: 'OK', tone: 'good' } : `“${value}”`;
+}
+
+function describeAnomaly({ kind, client, missed }: Anomaly, nameOf: NameOf): Phrase {
+  const text =
+    kind === 'stale-read'
+      ? `✗ Stale read: ${nameOf(client)} misses ${nameOf(missed.client)}’s finished write`
+      : `✗ Lost update: ${nameOf(client)} overwrote ${nameOf(missed.client)}’s write`;
+  return { text, tone: 'bad' };
+}
+
+function statusOfIndex({ disk }: Node<S3Message>, contentOf: ContentOf): Wording {
+  const upload = Object.values(uploadsOn(disk)).at(-1);
+  if (upload) return { text: `${counted(upload.parts, 'part')} billed, not readable`, tone: 'warning' };
+  const entry = Object.values(entriesOn(disk)).at(-1);
+  return entry && { text: `${entry.key} = ${contentOf(entry.etag)}`, tone: 'active' };
+}
+
+function statusOfCache({ life }: Node<S3Message>, index: Node<S3Message>, contentOf: ContentOf): Wording {
+  const entry = life instanceof FrontEnd ? Object.values(life.state.cache).at(-1)?.entry : undefined;
+  if (!entry) return undefined;
+  const isLatest = entriesOn(index.disk)[entry.key]?.version === entry.version;
+  return { text: `cache: “${contentOf(entry.etag)}”`, tone: isLatest ? 'plain' : 'warning' };
+}

@@ -1,0 +1,96 @@
+/** Places the texts of one row so that none covers another. Heights are relative to the row's line. */
+import type { Phrase, SequenceRow } from '../../../../src/shared/contract/views/sequence.ts';
+import { wrapped, type Font, type Paragraph, type Ruler } from '../../../kit/paragraphs.ts';
+
+/** What a diagram is drawn on and with. */
+export interface Sheet {
+  readonly width: number;
+  readonly lanes: number;
+  readonly font: Font;
+  readonly ruler: Ruler;
+}
+
+/** A text with its padding. `x` and `y` are its center. */
+export interface Box extends Paragraph {
+  readonly x: number;
+  readonly y: number;
+  readonly tone: Phrase['tone'];
+}
+
+export interface RowLayout {
+  readonly row: SequenceRow;
+  readonly label: Box | null;
+  /** By lane. */
+  readonly marks: ReadonlyMap<number, Box>;
+  readonly remark: Box | null;
+  readonly above: number;
+  readonly below: number;
+}
+
+const PADDING = 4;
+/** Half the height of an arrowhead. */
+const ARROW = 3;
+/** Room for an arrowhead beside a text. */
+const CLEARANCE = 10;
+
+export function laneX(lane: number, { width, lanes }: Sheet): number {
+  return Math.round(((lane + 0.5) * width) / lanes);
+}
+
+/** Wraps a text to at most `room`, and centers it on `x` as far as the sheet's edges allow. */
+export function boxOf({ text, tone }: Phrase, x: number, room: number, sheet: Sheet): Box {
+  const inner = Math.min(room, sheet.width - 2) - 2 * PADDING;
+  const { lines, width, height } = wrapped(text, sheet.font, inner, sheet.ruler, inner + PADDING);
+  return moved({ lines, tone, width: width + 2 * PADDING, height: height + 2, x, y: 0 }, x, sheet);
+}
+
+function moved(box: Box, x: number, { width }: Sheet): Box {
+  const half = box.width / 2 + 1;
+  return { ...box, x: Math.max(half, Math.min(width - half, x)) };
+}
+
+export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
+  const marks = new Map(
+    row.marks.map((mark) => [mark.lane, boxOf(mark, laneX(mark.lane, sheet), roomAt(mark.lane, row, sheet), sheet)]),
+  );
+  const boxes = [...marks.values()];
+  const half = Math.max(row.arrows.length > 0 ? ARROW : 0, ...boxes.map(({ height }) => height / 2));
+  const label = row.label && placeLabel(row.label, row, boxes, sheet);
+  const remark = row.remark && boxOf(row.remark, sheet.width / 2, sheet.width - 2 * CLEARANCE, sheet);
+  return {
+    row,
+    label,
+    marks,
+    remark: remark && { ...remark, y: half + 1 + remark.height / 2 },
+    above: Math.max(half, label ? label.height / 2 - label.y : 0),
+    below: half + (remark ? remark.height + 2 : 0),
+  };
+}
+
+/** A mark may reach into the neighboring lanes, unless they have marks of their own. */
+function roomAt(lane: number, { marks }: SequenceRow, { width, lanes }: Sheet): number {
+  const hasNeighbor = marks.some((mark) => Math.abs(mark.lane - lane) === 1);
+  return hasNeighbor ? width / lanes - PADDING : (1.4 * width) / lanes - CLEARANCE;
+}
+
+/** A label stands on its line, near the lane that its arrows share. If marks are in the way, it stands above them. */
+function placeLabel(label: Phrase, { arrows }: SequenceRow, marks: readonly Box[], sheet: Sheet): Box {
+  const { from, to } = arrows[0]!;
+  const [hub, other] = arrows.every((arrow) => arrow.from === from) ? [from, to] : [to, from];
+  const direction = Math.sign(other - hub);
+  const [start, end] = [laneX(hub, sheet), laneX(other, sheet)];
+  const padded = boxOf(label, start, sheet.width, sheet);
+  const box = { ...padded, width: padded.width - PADDING, height: padded.height - 2 };
+  const preferred = Math.max(sheet.width / sheet.lanes / 2, box.width / 2 + CLEARANCE);
+  const reach = Math.max(...arrows.map((arrow) => Math.abs(laneX(arrow.to, sheet) - laneX(arrow.from, sheet))));
+  const best = moved(box, start + direction * Math.min(preferred, reach / 2), sheet);
+  const besideMarks = marks
+    .flatMap(({ x, width }) => [-1, 1].map((side) => x + side * ((width + box.width) / 2 + CLEARANCE)))
+    .filter((x) => x >= Math.min(start, end) - CLEARANCE && x <= Math.max(start, end) + CLEARANCE)
+    .map((x) => moved(box, x, sheet));
+  const free = [best, ...besideMarks].find(({ x, width }) =>
+    marks.every((mark) => Math.abs(mark.x - x) >= (mark.width + width) / 2 + PADDING),
+  );
+  const lift = free ? 1 : Math.max(...marks.map(({ height }) => height / 2)) + 1;
+  return { ...(free ?? best), y: -lift - box.height / 2 };
+}
