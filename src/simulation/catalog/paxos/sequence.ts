@@ -15,7 +15,9 @@ export function sequenceOfPaxos(moment: PicturedMoment<PaxosMessage>): SequenceV
   const notes = notesUntil<PaxosNote>(moment);
   const choices = choicesIn(notes, majority(acceptors.length));
   const breaksPromise = (ballot: number, { node, event }: Occasion): boolean =>
-    notes.some(({ note, node: by, event: at }) => by === node && at < event && note.note === 'promised' && note.ballot > ballot);
+    notes.some(
+      ({ note, node: by, event: at }) => by === node && at < event && note.note === 'promised' && note.ballot > ballot,
+    );
   return sequenceOf<PaxosMessage, PaxosNote>(moment, {
     // Rivals stand on opposite sides of the acceptors.
     lanes: [...new Set([...proposers.slice(0, 1), ...acceptors, ...proposers, ...learners])],
@@ -33,7 +35,9 @@ export function sequenceOfPaxos(moment: PicturedMoment<PaxosMessage>): SequenceV
     notes: {
       proposes: ({ value, adopted }) => (adopted ? { text: `adopts ${value}`, tone: 'active' } : undefined),
       accepted: ({ ballot, value }, occasion) => ({
-        ...(breaksPromise(ballot, occasion) ? { text: `${value}: breaks promise`, tone: 'bad' } : { text: value, tone: 'active' }),
+        ...(breaksPromise(ballot, occasion)
+          ? { text: `${value}: breaks promise`, tone: 'bad' }
+          : { text: value, tone: 'active' }),
         remark: remarkOnChoice(choices, occasion),
       }),
       chosen: ({ value }) => ({ text: `learns ${value}`, tone: 'good' }),
@@ -59,5 +63,8 @@ function statusOf({ acceptor, proposer, learner, used }: NodeState): Wording {
   if (learner?.learned) return { text: `knows ${learner.learned.value}`, tone: 'good' };
   if (typeof used !== 'object') return undefined;
   if (proposer?.phase !== 'done') return `wants ${used.value}`;
-  return { text: proposer.value === used.value ? `got ${used.value}` : `wanted ${used.value}, got ${proposer.value}`, tone: 'good' };
+  return {
+    text: proposer.value === used.value ? `got ${used.value}` : `wanted ${used.value}, got ${proposer.value}`,
+    tone: 'good',
+  };
 }

@@ -43,7 +43,8 @@ export function* anomaliesIn(notes: readonly Noted<S3Note>[]): Generator<Anomaly
       for (const other of others) {
         // Answers don't have to arrive in the order of the writes.
         const [missed, later] = other.version < version ? [other, write] : [write, other];
-        if (missed.version > (later.basedOn ?? Infinity)) yield { kind: 'lost-update', event, client: later.client, missed };
+        if (missed.version > (later.basedOn ?? Infinity))
+          yield { kind: 'lost-update', event, client: later.client, missed };
       }
       writes.set(key, [...others, write]);
     }

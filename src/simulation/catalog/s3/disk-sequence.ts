@@ -21,7 +21,9 @@ export function sequenceOfDisks(moment: PicturedMoment<S3Message>): SequenceView
   const durability = (): Wording => {
     if (!weakest) return undefined;
     const { key, left } = weakest;
-    return left < needed ? { text: `✗ ${key} lost: has ${left}, needs ${needed}`, tone: 'bad' } : `${key}: has ${left}, needs ${needed}`;
+    return left < needed
+      ? { text: `✗ ${key} lost: has ${left}, needs ${needed}`, tone: 'bad' }
+      : `${key}: has ${left}, needs ${needed}`;
   };
   return sequenceOf<S3Message, S3Note>(moment, {
     lanes: [{ name: 'S3', nodes: others.map(({ id }) => id) }, ...disks.map(({ id }) => id)],

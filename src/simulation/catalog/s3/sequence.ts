@@ -41,7 +41,9 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
       put: ({ value, condition }) => `PUT “${value}”${describeCondition(condition, contentOf)}`,
       'upload-parts': ({ first, last, partSize }) => ({
         text: `parts ${whole(first)} to ${whole(last)}, ${partSize} MiB each`,
-        ...(last > MULTIPART.parts ? { remark: { text: `✗ More than ${whole(MULTIPART.parts)} parts`, tone: 'bad' } } : { pattern: `parts of ${partSize}` }),
+        ...(last > MULTIPART.parts
+          ? { remark: { text: `✗ More than ${whole(MULTIPART.parts)} parts`, tone: 'bad' } }
+          : { pattern: `parts of ${partSize}` }),
       }),
       'complete-upload': () => 'complete the upload',
       response: describeResponse,
@@ -52,7 +54,8 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
     },
     status(node) {
       if (node === index) return statusOfIndex(index, contentOf);
-      if (node.life instanceof S3Client) return node.life.state.added > 0 ? `added ${node.life.state.added}` : undefined;
+      if (node.life instanceof S3Client)
+        return node.life.state.added > 0 ? `added ${node.life.state.added}` : undefined;
       return moment.shown && statusOfCache(node, index, contentOf);
     },
   });

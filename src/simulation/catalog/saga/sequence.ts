@@ -2,7 +2,15 @@
 import type { Phrase, SequenceView } from '../../../shared/contract/views/sequence.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { countItems, countOf, readable } from '../../../engine/protocols/saga/ledger.ts';
-import type { Action, Command, LedgerEntry, OrderId, Refusal, SagaMessage, SagaNote } from '../../../engine/protocols/saga/messages.ts';
+import type {
+  Action,
+  Command,
+  LedgerEntry,
+  OrderId,
+  Refusal,
+  SagaMessage,
+  SagaNote,
+} from '../../../engine/protocols/saga/messages.ts';
 import { PAYMENT, SHIPPING, STOCK } from '../../../engine/protocols/saga/system.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { EventId } from '../../../engine/sim/trace.ts';
@@ -32,13 +40,16 @@ const REFUSALS: Readonly<Record<Refusal, string>> = {
 
 export function sequenceOfSaga(moment: PicturedMoment<SagaMessage>): SequenceView {
   const notes = notesUntil<SagaNote>(moment);
-  const customers = new Map(notes.flatMap(({ note, node }) => (note.note === 'ordered' ? [[note.order, moment.nameOf(node)] as const] : [])));
+  const customers = new Map(
+    notes.flatMap(({ note, node }) => (note.note === 'ordered' ? [[note.order, moment.nameOf(node)] as const] : [])),
+  );
   const hasSeveral = new Set(customers.values()).size > 1;
   const about = (order: OrderId, text: string): string => (hasSeveral ? `${customers.get(order)}: ${text}` : text);
   const step = ({ type, order }: Command): Wording => about(order, type);
   const compensation = ({ type, order }: Command): Wording => ({ text: about(order, type), tone: 'warning' });
   const damage = new Map([...lostSalesIn(notes, customers), ...mismatchesIn(notes)]);
-  const remarkAt = (event: EventId): Phrase | undefined => (damage.has(event) ? { text: `✗ ${damage.get(event)}`, tone: 'bad' } : undefined);
+  const remarkAt = (event: EventId): Phrase | undefined =>
+    damage.has(event) ? { text: `✗ ${damage.get(event)}`, tone: 'bad' } : undefined;
   return sequenceOf<SagaMessage, SagaNote>(moment, {
     messages: {
       order: () => 'order',
@@ -50,13 +61,17 @@ export function sequenceOfSaga(moment: PicturedMoment<SagaMessage>): SequenceVie
       refund: compensation,
       done: () => ({ text: 'done', isMinor: true }),
       refused: ({ order, why }) => ({ text: `✗ ${about(order, REFUSALS[why])}`, tone: 'bad' }),
-      outcome: ({ outcome }) => (outcome === 'completed' ? { text: '✓ completed', tone: 'good' } : { text: '✗ canceled', tone: 'bad' }),
+      outcome: ({ outcome }) =>
+        outcome === 'completed' ? { text: '✓ completed', tone: 'good' } : { text: '✗ canceled', tone: 'bad' },
     },
     notes: {
       did: ({ action }, { event }) => ({ ...EFFECTS[action], remark: remarkAt(event) }),
       repeated: () => ({ text: 'duplicate, skipped', tone: 'active' }),
       'kept-waiting': ({ order }) => ({ text: about(order, 'must wait'), tone: 'warning' }),
-      compensating: ({ order, why }) => ({ text: about(order, why === 'timeout' ? 'times out, undoes' : 'undoes order'), tone: 'warning' }),
+      compensating: ({ order, why }) => ({
+        text: about(order, why === 'timeout' ? 'times out, undoes' : 'undoes order'),
+        tone: 'warning',
+      }),
       ended: (_, { event }) => ({ remark: remarkAt(event) }),
     },
     status: (node) => statusOf(node, sagaParameters(moment.values).items),
@@ -74,7 +89,8 @@ function* mismatchesIn(notes: Notes): Generator<[EventId, string]> {
         done.add(note.action);
       } else if (note.note === 'ended') hasEnded = true;
       const isPaid = done.has('charge') && !done.has('refund');
-      if (hasEnded && isPaid !== done.has('ship')) yield [event, isPaid ? 'Paid for, but never shipped' : 'Shipped, but not paid for'];
+      if (hasEnded && isPaid !== done.has('ship'))
+        yield [event, isPaid ? 'Paid for, but never shipped' : 'Shipped, but not paid for'];
     }
   }
 }

@@ -36,7 +36,8 @@ export function sequenceOfTwoPhase(moment: PicturedMoment<TwoPhaseMessage>): Seq
         ...(why === 'gave-up' && { text: '✗ times out, aborts' }),
         remark: splits.get(event),
       }),
-      recovered: ({ unfinished }, { node }) => (node >= coordinators && unfinished.length > 0 ? PREPARED : undefined),
+      recovered: ({ transactions }, { node }) =>
+        node >= coordinators && transactions.length > 0 ? PREPARED : undefined,
     },
     status: (node) => statusOf(node, notes),
   });
@@ -63,7 +64,11 @@ function statusOf({ id, disk, status }: Node<TwoPhaseMessage>, notes: readonly N
   if (!standing) return undefined;
   if (standing.hasCommitted) return { text: 'committed', tone: 'good' };
   if (standing.hasAborted) return { text: 'aborted', tone: 'bad' };
-  const inquiries = notes.filter(({ node, note }) => node === id && note.note === 'in-doubt' && note.transaction === transaction);
+  const inquiries = notes.filter(
+    ({ node, note }) => node === id && note.note === 'in-doubt' && note.transaction === transaction,
+  );
   // A second inquiry means that the first got no answer.
-  return inquiries.length > 1 ? { text: 'blocked, holds locks', tone: 'bad' } : { text: 'in doubt, holds locks', tone: 'warning' };
+  return inquiries.length > 1
+    ? { text: 'blocked, holds locks', tone: 'bad' }
+    : { text: 'in doubt, holds locks', tone: 'warning' };
 }

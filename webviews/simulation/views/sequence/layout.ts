@@ -47,7 +47,11 @@ function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
   const room = sheet.width / sheet.lanes - MARGIN;
   const ends = view.lanes.map(({ name, status }, lane) => {
     const x = laneX(lane, sheet);
-    return { x, name: boxOf({ text: name, tone: 'plain' }, x, room, sheet), status: status && boxOf(status, x, room, sheet) };
+    return {
+      x,
+      name: boxOf({ text: name, tone: 'plain' }, x, room, sheet),
+      status: status && boxOf(status, x, room, sheet),
+    };
   });
   const top = Math.max(0, ...ends.map(({ name }) => name.height)) + 2 * MARGIN;
   const bottom = height - Math.max(0, ...ends.map(({ status }) => (status ? status.height + MARGIN : 0))) - 1;

@@ -1,6 +1,6 @@
 /** A sequence diagram: messages between lifelines, with time running down. */
 import type { ReadonlySignal } from '@preact/signals';
-import { useMemo } from 'preact/hooks';
+import { useMemo, useRef } from 'preact/hooks';
 import type { SequenceView } from '../../../../src/shared/contract/views/sequence.ts';
 import { FONTS, rulerFor } from '../../../kit/paragraphs.ts';
 import type { ViewProps } from '../props.ts';
@@ -10,7 +10,8 @@ import { layOut, type Layout, type PlacedRow } from './layout.ts';
 import type { Box } from './row-layout.ts';
 
 export function Sequence({ view, time }: ViewProps<SequenceView>) {
-  const [ref, { width, height }] = useSize<HTMLDivElement>();
+  const ref = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(ref);
   const ruler = useMemo(() => rulerFor(getComputedStyle(document.body).fontFamily), []);
   const layout = useMemo(() => width > 0 && layOut(view, width, height, ruler), [view, width, height, ruler]);
   return (
@@ -67,7 +68,13 @@ function Diagram({ view, layout, time }: DiagramProps) {
 }
 
 /** A frame around rows that repeat, or a band behind a row with a remark. */
-function Backdrop({ row: { row, remark, y, above, below }, layout }: { readonly row: PlacedRow; readonly layout: Layout }) {
+function Backdrop({
+  row: { row, remark, y, above, below },
+  layout,
+}: {
+  readonly row: PlacedRow;
+  readonly layout: Layout;
+}) {
   const { repeatsFrom } = row;
   const across = { x: 1, width: layout.sheet.width - 2, rx: 4 };
   if (!remark) return null;

@@ -34,5 +34,7 @@ function describeRow({ label, arrows, marks, remark }: SequenceRow, namesOf: Nam
 }
 
 function describeMarks(marks: readonly Mark[], namesOf: NamesOf): readonly string[] {
-  return [...groupBy(marks, ({ text }) => text)].map(([text, same]) => `${namesOf(same.map(({ lane }) => lane))} [${text}]`);
+  return [...groupBy(marks, ({ text }) => text)].map(
+    ([text, same]) => `${namesOf(same.map(({ lane }) => lane))} [${text}]`,
+  );
 }

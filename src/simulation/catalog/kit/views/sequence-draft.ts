@@ -112,7 +112,8 @@ export class SequenceDraft {
 
   private rowToLeaveIn(arrow: Arrow, caption: Caption): DraftRow | undefined {
     const last = this.drafted.at(-1);
-    const justMarked = last?.marks.has(arrow.from) && last.arrows.length === 0 && this.isRecent(last) ? last : undefined;
+    const justMarked =
+      last?.marks.has(arrow.from) && last.arrows.length === 0 && this.isRecent(last) ? last : undefined;
     const own = this.cursor?.lane === arrow.from ? this.cursor.row : justMarked;
     if (own && !own.remark && (own.arrows.length === 0 || canJoin(own, arrow, caption))) return own;
     return this.rowsOpenTo(arrow.from).find((row) => canJoin(row, arrow, caption));

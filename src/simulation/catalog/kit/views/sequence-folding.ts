@@ -18,7 +18,7 @@ interface Repetition {
 export function foldRows(rows: readonly DraftRow[]): readonly DraftRow[] {
   const shapes = rows.map(shapeOf);
   const folded: DraftRow[] = [];
-  for (let start = 0; start < rows.length; ) {
+  for (let start = 0; start < rows.length;) {
     const first = rows[start]!;
     const silence = first.at - (rows[start - 1] ?? first).at;
     if (silence >= LONG_SILENCE) folded.push(lineAt(first, `${roughly(silence)} later`));

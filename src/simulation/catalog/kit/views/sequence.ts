@@ -12,7 +12,7 @@ import type { Lane, LaneState, SequenceView } from '../../../../shared/contract/
 import type { Node } from '../../../../engine/sim/node.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { Micros } from '../../../../engine/sim/time.ts';
-import { emptyRow, EVENT_KINDS, type EventId } from '../../../../engine/sim/trace.ts';
+import { emptyRow, EVENT_KINDS, type Envelope, type EventId } from '../../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../definition.ts';
 import { SequenceDraft, type Caption } from './sequence-draft.ts';
 import { describePartition, HEALED, markFault, NODE_FAULTS } from './sequence-faults.ts';
@@ -47,6 +47,8 @@ export interface LaneGroup {
 
 export interface SequenceOptions<Message, Note> {
   readonly messages: Captioners<Message, 'type', Occasion & { readonly to: NodeId }>;
+  /** What a message changes where it arrives, for processes that write no note. `node` is the receiver. */
+  readonly arrivals?: Captioners<Message, 'type', Occasion>;
   readonly notes?: Captioners<Note, 'note', Occasion>;
   readonly timers?: Captioner<string, Occasion>;
   readonly commands?: Captioner<string, Occasion>;
@@ -110,7 +112,7 @@ interface Excerpt {
 
 function collectCaptions<Message, Note>(
   { trace, step }: Moment<Message>,
-  { messages, notes, timers, commands }: SequenceOptions<Message, Note>,
+  { messages, arrivals, notes, timers, commands }: SequenceOptions<Message, Note>,
   laneOf: Excerpt['laneOf'],
 ): Pick<Excerpt, 'firstStep' | 'captions'> {
   const row = emptyRow();
@@ -120,6 +122,10 @@ function collectCaptions<Message, Note>(
     const kind = EVENT_KINDS[row.code];
     if (!laneOf.has(node)) return undefined;
     if (kind === 'note') return notes && lookUp(notes, 'note', detail as Note, { event, at, node });
+    if (kind === 'deliver' && arrivals) {
+      const { message } = trace.at(event).payload as Envelope<Message>;
+      return lookUp(arrivals, 'type', message, { event, at, node });
+    }
     if (kind === 'timer') return timers?.(String(detail), { event, at, node });
     // A command that had to wait appears a second time, with the first as its cause.
     if (kind === 'command' && row.cause < 0) return commands?.(String(detail), { event, at, node });
@@ -169,10 +175,10 @@ function drawEvents<Message>(
     const kind = EVENT_KINDS[row.code]!;
     const lane = laneOf.get(row.node);
     const caption = captions.get(event);
+    if (kind === 'deliver') draft.deliver(row.cause, hasEffect || caption !== undefined);
     if (caption && (kind === 'send' || kind === 'duplicate'))
       draft.send(event, { from: lane!, to: laneOf.get(row.target)!, arrivesAt: row.arrivesAt }, caption);
     else if (caption) draft.mark(lane!, caption);
-    else if (kind === 'deliver') draft.deliver(row.cause, hasEffect);
     else if (kind === 'delay') draft.holdUp(row.cause, 'delayed');
     else if (LOSSES.has(kind)) draft.holdUp(row.cause, 'lost');
     else if (kind === 'partition') draft.remark(describePartition(trace.at(event), nameOf));
@@ -190,7 +196,12 @@ function drawEvents<Message>(
 
 const LOSSES = new Set(['lose', 'blocked', 'refused', 'drop']);
 
-const STATE_ENDED_BY: Readonly<Record<string, LaneState>> = { crash: 'up', pause: 'up', restart: 'down', resume: 'paused' };
+const STATE_ENDED_BY: Readonly<Record<string, LaneState>> = {
+  crash: 'up',
+  pause: 'up',
+  restart: 'down',
+  resume: 'paused',
+};
 
 /** A lane's state where the excerpt begins. It follows from the lane's next fault, or else from its present state. */
 function stateBefore<Message>(firstStep: number, { nodes }: LaneGroup, moment: Moment<Message>): LaneState {
