@@ -15,6 +15,7 @@ import { unzipSync } from 'fflate';
 import { brokenAddresses, detailsPage, MARKETPLACE_PAGE, missingForRelease } from './build/details-page.ts';
 import { packagedFiles, shipped } from './build/shipped.ts';
 import { layOutForWeb, webFiles } from './build/web-package.ts';
+import { checkCompatibility } from './compatibility/check.ts';
 import { cacheFolder, inProject } from './lib/project.ts';
 import { run } from './lib/run.ts';
 
@@ -40,11 +41,8 @@ const manifest = JSON.parse(readFileSync(inProject('package.json'), 'utf8')) as 
 function checkFiles(): readonly string[] {
   // vsce's own list would match every pattern against every file of the downloaded editors, which takes a minute.
   const files = packagedFiles();
-  const foreign = files.filter((file) => !shipped.some((start) => file.startsWith(start)) || file.endsWith('.map'));
-  const missing = [...shipped, ...filesOfManifest(manifest)].filter(
-    (start) => !files.some((file) => file.startsWith(start)),
-  );
-  if (foreign.length > 0) throw new Error(`These files must not ship; mend .vscodeignore:\n  ${foreign.join('\n  ')}`);
+  const starts = [...shipped, ...filesOfManifest(manifest)].map((pattern) => pattern.replace(/\*.*/, ''));
+  const missing = [...new Set(starts)].filter((start) => !files.some((file) => file.startsWith(start)));
   if (missing.length > 0) throw new Error(`These files would be missing from the package:\n  ${missing.join('\n  ')}`);
   return files;
 }
@@ -87,6 +85,7 @@ function pack(folder: string, name: string, target?: 'web'): Promise<void> {
     ...(target && { target }),
     dependencies: false,
     readmePath: MARKETPLACE_PAGE,
+    allowUnusedFilesPattern: true,
     allowMissingRepository: true,
     rewriteRelativeLinks: 'repository' in manifest,
   });
@@ -99,6 +98,7 @@ try {
   const files = checkFiles();
   checkSize('The package', files);
   checkSize('The package for browsers', webFiles());
+  checkCompatibility(new Set([...files, ...webFiles()]));
   if (!flags.check) {
     const desktop = path.join(cacheFolder, 'desktop-package');
     rmSync(desktop, { recursive: true, force: true });

@@ -2,6 +2,7 @@
 import { existsSync, globSync } from 'node:fs';
 import type { BuildOptions } from 'esbuild';
 import { catalogChunks } from './catalog-chunks.ts';
+import { OLDEST } from '../compatibility/oldest.ts';
 import { inProject, root } from '../lib/project.ts';
 import { DEFINES_REQUIRE } from './chunks.ts';
 import { schemaWriter } from './schemas.ts';
@@ -63,7 +64,7 @@ function node(production: boolean): BuildOptions {
   return {
     ...common(production),
     platform: 'node',
-    target: 'node20.19',
+    target: `node${OLDEST.nodejs}`,
     external: ['vscode'],
     // With the default order, esbuild would take jsonc-parser's UMD build, and can't follow the `require` calls in it.
     mainFields: ['module', 'main'],
@@ -71,7 +72,12 @@ function node(production: boolean): BuildOptions {
 }
 
 function web(production: boolean): BuildOptions {
-  return { ...common(production), outdir: 'dist/webviews', platform: 'browser', target: 'es2023' };
+  return {
+    ...common(production),
+    outdir: 'dist/webviews',
+    platform: 'browser',
+    target: ['es2023', `chrome${OLDEST.chrome}`],
+  };
 }
 
 /** Grades in a browser. A classic script with QuickJS inside, because VS Code starts no module workers there. */

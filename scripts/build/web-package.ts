@@ -25,6 +25,6 @@ export async function layOutForWeb(folder: string): Promise<void> {
   const ofNode = { main: undefined, type: undefined, bin: undefined, extensionKind: undefined, scripts: undefined };
   await writeFile(
     path.join(folder, 'package.json'),
-    JSON.stringify({ ...manifest, ...ofNode, browser: './dist/web/extension.js' }, null, 2),
+    JSON.stringify({ ...manifest, ...ofNode, files: ['**'], browser: './dist/web/extension.js' }, null, 2),
   );
 }

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { languages } from '../../src/course/grader/languages/language.ts';
 import { toolchainProblem } from '../../src/course/grader/languages/toolchain.ts';
-import { canInstallPackages, installPackages } from './debian.ts';
+import { installPackages, mayInstallPackages } from './debian.ts';
 
 /** Debian's packages, by language. */
 const packages: Readonly<Record<string, string>> = {
@@ -27,7 +27,11 @@ export async function ensureToolchains(): Promise<void> {
     ...languages.flatMap(({ id }, index) => (problems[index] === undefined ? [] : (packages[id] ?? []))),
     ...Object.entries(debuggers).flatMap(([name, file]) => (existsSync(file) ? [] : [name])),
   ];
-  if (missing.length === 0 || !canInstallPackages()) return;
+  if (missing.length === 0) return;
+  if (!mayInstallPackages()) {
+    console.log(`Tests that need ${missing.join(', ')} are left out. As root on Debian, DSM_INSTALL=1 installs them.`);
+    return;
+  }
   console.log(`Installing ${missing.join(', ')} with apt-get: once, about two minutes …`);
   await installPackages(...missing);
 }

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { closeSync, existsSync, mkdtempSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { canInstallPackages, installPackages } from './debian.ts';
+import { installPackages, mayInstallPackages } from './debian.ts';
 import { installWindowsNode } from './node-version.ts';
 import { cacheFolder } from './project.ts';
 
@@ -31,7 +31,7 @@ export function onDriveZ(file: string): string {
 /** Installs what is missing. @returns runs Node for Windows in a folder; it's also on the PATH there */
 export async function installWine(): Promise<(args: readonly string[], folder: string) => Promise<Finished>> {
   if (!existsSync(WINE)) {
-    if (!canInstallPackages()) throw new Error('These tests need Wine. Run: sudo apt-get install wine wine64');
+    if (!mayInstallPackages()) throw new Error('These tests need Wine. Run: sudo apt-get install wine wine64');
     console.log('Installing Wine with apt-get: once, about 700 MB.');
     await installPackages('wine', 'wine64');
   }

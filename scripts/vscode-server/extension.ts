@@ -1,7 +1,7 @@
 /** Installs the extension, as it ships, in a VS Code server. */
 import { cp, rm } from 'node:fs/promises';
 import path from 'node:path';
-import { shipped } from '../build/shipped.ts';
+import { packagedFiles } from '../build/shipped.ts';
 import { inProject } from '../lib/project.ts';
 import { runQuietly } from '../lib/run.ts';
 import { serverCommand } from './install.ts';
@@ -11,7 +11,7 @@ export async function installExtension(dataFolder: string): Promise<void> {
   const extensions = path.join(dataFolder, 'extensions');
   const folder = path.join(extensions, 'distributed-systems-mastery');
   await rm(folder, { recursive: true, force: true });
-  for (const part of shipped) await cp(inProject(part), path.join(folder, part), { recursive: true });
+  await Promise.all(packagedFiles().map((file) => cp(inProject(file), path.join(folder, file))));
   // VS Code only looks for new folders if it has no list of them.
   await rm(path.join(extensions, 'extensions.json'), { force: true });
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer, type Socket } from 'node:net';
-import { canInstallPackages, installPackages } from '../../scripts/lib/debian.ts';
+import { installPackages, mayInstallPackages } from '../../scripts/lib/debian.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { ProcessGroup } from '../../src/shared/os/process-group.ts';
 import { runToEnd } from '../../src/shared/os/run-to-end.ts';
@@ -38,7 +38,7 @@ async function verdictOf(text: string | undefined): Promise<string> {
 describe('real services', () => {
   before(async () => {
     const missing = PACKAGES.filter(({ file }) => !existsSync(file));
-    if (missing.length === 0 || !canInstallPackages()) return;
+    if (missing.length === 0 || !mayInstallPackages()) return;
     await installPackages(...missing.map(({ name }) => name));
     // Debian starts the servers that it installs. Without systemd, the first command does nothing.
     for (const service of missing.flatMap((each) => each.service ?? [])) {

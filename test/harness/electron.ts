@@ -2,12 +2,24 @@
 import { cp, mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { runTests } from '@vscode/test-electron';
+import { downloadAndUnzipVSCode } from '@vscode/test-electron';
 import { inProject, root } from '../../scripts/lib/project.ts';
+import { run as runProgram } from '../../scripts/lib/run.ts';
 import { usualSettings, type Scenario } from '../host/scenarios.ts';
 import type { Report } from './counts.ts';
 import { collectResults, extensionFolders, testEnvironment, testModule } from './host.ts';
 import { createPlace } from './workspace.ts';
+
+/** What the library's `runTests` passes, except that it always disables workspace trust, which one scenario needs. */
+const FLAGS = [
+  '--no-sandbox',
+  '--disable-gpu-sandbox',
+  '--disable-updates',
+  '--disable-telemetry',
+  '--skip-welcome',
+  '--skip-release-notes',
+  '--no-cached-data',
+];
 
 export interface DesktopRun {
   /** A version of VS Code, `stable` or `insiders`; `stable` by default. */
@@ -25,35 +37,30 @@ export async function runScenarioInDesktop(scenario: Scenario, run: DesktopRun):
   // Desktop VS Code reads machine-scoped settings from the user's settings.
   await writeFile(
     path.join(userData, 'User/settings.json'),
-    JSON.stringify({ ...usualSettings, ...scenario.settings?.(inProject('test/fixtures')) }),
+    JSON.stringify({
+      'security.workspace.trust.startupPrompt': 'never',
+      ...usualSettings,
+      ...scenario.settings?.(inProject('test/fixtures')),
+    }),
   );
   for (const folder of extensionFolders(scenario)) {
     await cp(folder, path.join(extensions, path.basename(folder)), { recursive: true });
   }
-  const installed = process.env['VSCODE_PATH'];
   try {
-    await runTests({
-      ...(installed === undefined ? { version: run.vscode ?? 'stable' } : { vscodeExecutablePath: installed }),
-      extensionDevelopmentPath: root,
-      extensionTestsPath: testModule,
-      extensionTestsEnv: testEnvironment(scenario, place.folder, run.grep),
-      launchArgs: [
-        ...(place.workspace === undefined ? [] : [place.workspace]),
-        ...(scenario.trusted ? ['--disable-workspace-trust'] : []),
-        ...(process.platform === 'linux' && process.getuid?.() === 0 ? ['--no-sandbox'] : []),
-        ...[
-          '--user-data-dir',
-          userData,
-          '--extensions-dir',
-          extensions,
-          '--skip-welcome',
-          '--skip-release-notes',
-          '--disable-telemetry',
-        ],
-      ],
+    const executable = process.env['VSCODE_PATH'] ?? (await downloadAndUnzipVSCode(run.vscode ?? 'stable'));
+    const args = [
+      ...(place.workspace === undefined ? [] : [place.workspace]),
+      ...(scenario.trusted ? ['--disable-workspace-trust'] : []),
+      ...FLAGS,
+      `--user-data-dir=${userData}`,
+      `--extensions-dir=${extensions}`,
+      `--extensionDevelopmentPath=${root}`,
+      `--extensionTestsPath=${testModule}`,
+    ];
+    await runProgram(executable, args, {
+      env: { ...process.env, ...testEnvironment(scenario, place.folder, run.grep) },
     });
   } catch (error) {
-    // This also rejects for failed tests. The counts show whether VS Code started at all.
     console.error(error instanceof Error ? error.message : error);
   }
   const counts = await collectResults(place.folder);

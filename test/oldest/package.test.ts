@@ -1,4 +1,4 @@
-/** What a candidate does with the package, in the oldest VS Code that it admits and on that version's Node. */
+/** What a candidate does with the package, in the oldest VS Code that it admits with its Node and its web APIs. */
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -9,7 +9,8 @@ import { installPackage } from '../../scripts/vscode-server/extension.ts';
 import { oldestServer } from '../../scripts/vscode-server/install.ts';
 import { until } from '../harness/until.ts';
 import { openWorkbench, type Workbench } from '../harness/workbench.ts';
-import { choose, drawn, title } from '../host/ui/learner.ts';
+import { choose, drawn, openSimulation, press, title } from '../host/ui/learner.ts';
+import { removeLaterApis } from './old-chromium.ts';
 
 const install = (dataFolder: string): Promise<void> =>
   installPackage(oldestServer, dataFolder, inProject('distributed-systems-mastery.vsix'));
@@ -41,6 +42,7 @@ for (const hasApi of [true, false])
         extensions: ['stand-in-model'],
         settings: () => ({ 'distributedSystemsMastery.timeLimitFactor': 10 }),
       });
+      await removeLaterApis(workbench);
     });
     afterEach(() => workbench.command('View: Close All Editors'));
     after(() => workbench.close());
@@ -49,7 +51,14 @@ for (const hasApi of [true, false])
       await choose(workbench, 'Open Lesson', 'Raft consensus');
       const lesson = await drawn(workbench, 'Raft consensus');
       await lesson.getByRole('heading', { level: 2 }).first().waitFor();
+      assert.equal(await lesson.evaluate('typeof Uint8Array.fromBase64'), 'undefined');
     });
+
+    for (const [topic, name] of [
+      ['CAP', 'Lose a write yourself'],
+      ['Raft', 'Three servers'],
+    ] as const)
+      it(`runs a simulation of ${topic}`, async () => press(await openSimulation(workbench, name), 'Step forward', 3));
 
     it('grades an exercise', async () => {
       await choose(workbench, 'Start Exercise', 'Lamport clocks');

@@ -1,97 +1,142 @@
-/** The command line as people install it: from the package, with the oldest Node that it promises to run on. */
+/** The command line as people install it, on the oldest Node that it promises, compared with the checkout. */
 import assert from 'node:assert/strict';
-import { spawn } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { spawnSync } from 'node:child_process';
+import { cpSync, existsSync, readdirSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
+import { packagedFiles } from '../../scripts/build/shipped.ts';
 import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
-import { inProject } from '../../scripts/lib/project.ts';
+import { inProject, root } from '../../scripts/lib/project.ts';
+import { OVERVIEW } from '../../src/hosts/cli/dsim.ts';
+import { copyStage, freePorts, serve } from '../hosts/cli/served.ts';
+import { drawingWith, SEAT } from '../simulation/flows/flows.ts';
+import { Disk } from '../transcripts/kit/disk.ts';
+import { installFromGit, installFromTarball } from './installed.ts';
 
-interface Ended {
-  readonly code: number | null;
-  readonly output: string;
-}
+const SCRIPT = 'dist/cli/dsim.js';
+const CLOCKS = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks');
+const PATIENT = '--time-limit-factor 20';
 
-function ended(program: string, args: readonly string[], cwd: string): Promise<Ended> {
-  return new Promise((resolve, reject) => {
-    const child = spawn(program, args, {
-      cwd,
-      stdio: ['ignore', 'pipe', 'pipe'],
-      shell: process.platform === 'win32' && program === 'npm',
+const INPUTS = {
+  'goes.dsim': 'scenario "Goes"\nsystem raft { nodes 3 }\nseeds 1..4\nuntil 400ms\nfinally: n1 is up\n',
+  'fails.dsim': 'scenario "Fails" system raft until 1ms finally: some server is leader',
+  'shop.mmd': 'flowchart LR\n  users --> api --> db\n',
+  'seat.mmd': drawingWith(SEAT, 'race', 'read → check → write → reply'),
+  'history.edn': '{:process 1 :type :invoke :f :read}\n{:process 1 :type :ok :f :read :value 2}\n',
+  'class/Ben/index.ts': 'throw new Error("No.");\n',
+};
+
+/** In order, each with its exit code. */
+const COMMANDS = {
+  'run go*.dsim --shard 1/2 --json 1.json': 0,
+  'run go*.dsim --shard 2/2 --json 2.json': 0,
+  'merge 1.json 2.json': 0,
+  'run fails.dsim': 1,
+  'page fails.dsim-run.json': 0,
+  'design shop.mmd --quick': 0,
+  'flow seat.mmd': 1,
+  [`grade lamport-clocks class --csv grades.csv --json grades.json ${PATIENT}`]: 1,
+  [`repeat lamport-clocks class/Anna clock-condition ${PATIENT}`]: 0,
+  'new-pack Logs --language python --language java --language go': 0,
+  'new-pack Queues': 0,
+  [`check-pack queues ${PATIENT}`]: 0,
+  'pack logs --vsix logs.vsix': 0,
+  reference: 0,
+  'check-history history.edn': 1,
+};
+
+/** What each command prints, and the grades. */
+async function resultsOf(node: string, home: string) {
+  const disk = new Disk();
+  try {
+    disk.write(INPUTS);
+    cpSync(path.join(CLOCKS, 'solution'), disk.at('class/Anna'), { recursive: true });
+    cpSync(path.join(CLOCKS, 'starter'), disk.at('class/Cem'), { recursive: true });
+    const options = { cwd: disk.folder, env: { ...process.env, XDG_CACHE_HOME: disk.at('cache') } };
+    const printed = Object.entries(COMMANDS).map(([line, exitCode]) => {
+      const { status, stdout, stderr } = spawnSync(node, [path.join(home, SCRIPT), ...line.split(' ')], options);
+      assert.equal(status, exitCode, `${line}\n${String(stdout)}${String(stderr)}`);
+      return disk.anonymous(String(stdout));
     });
-    let output = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (data: Buffer) => (output += data.toString()));
-    child.once('error', reject);
-    child.once('close', (code) => resolve({ code, output }));
-  });
+    return {
+      printed,
+      csv: disk.read('grades.csv'),
+      json: disk.read('grades.json'),
+      tools: await callTools(node, home),
+    };
+  } finally {
+    disk.remove();
+  }
 }
 
-describe(`dsim from its package, on Node ${oldestNode}`, () => {
-  const folder = mkdtempSync(path.join(tmpdir(), 'dsim package '));
-  const program = path.join(folder, 'package/dist/cli/dsim.js');
-  const exercise = path.join(folder, 'package/exercises/core/topics/time-and-order/exercises/lamport-clocks');
+async function callTools(node: string, home: string) {
+  const client = new Client({ name: 'test', version: '1' });
+  await client.connect(new StdioClientTransport({ command: node, args: [path.join(home, SCRIPT), 'mcp'] }));
+  const scenario = 'scenario "Work" system lease until 300ms at 100ms { c1 does "work" }';
+  const run = await client.callTool({ name: 'dsim_run_scenario', arguments: { scenario } });
+  const search = await client.callTool({ name: 'dsim_search_course', arguments: { query: 'fencing token' } });
+  await client.close();
+  assert.deepEqual([run.isError, search.isError], [false, false]);
+  return search;
+}
+
+describe(`an installed dsim, on Node ${oldestNode}`, function () {
+  this.timeout(900_000);
+  let disk: Disk;
   let node: string;
-  const dsim = (...args: string[]): Promise<Ended> => ended(node, [program, ...args], folder);
-
+  let ofCheckout;
   before(async () => {
-    assert.ok(existsSync(inProject('dist/cli/dsim.js')), 'There is nothing to pack. Run `npm run build` first.');
+    disk = new Disk();
+    assert.ok(existsSync(inProject(SCRIPT)), 'There is nothing to pack. Run `npm run build` first.');
     node = await installNode(oldestNode);
-    const packed = await ended('npm', ['pack', inProject('.'), '--ignore-scripts', '--silent'], folder);
-    assert.equal(packed.code, 0, packed.output);
-    const archive = readdirSync(folder).find((file) => file.endsWith('.tgz'));
-    assert.equal((await ended('tar', ['-xzf', archive ?? ''], folder)).code, 0);
+    ofCheckout = await resultsOf(process.execPath, root);
   });
-  after(() => rmSync(folder, { recursive: true, maxRetries: 5 }));
+  after(() => disk.remove());
 
-  it('runs scenarios, and merges the reports of shards', async () => {
-    writeFileSync(
-      path.join(folder, 'goes.dsim'),
-      'scenario "Goes"\nsystem raft { nodes 3 }\nseeds 1..4\nuntil 400ms\nfinally: n1 is up\n',
+  it('is tried with every command, and with a copied, a broken and an untouched submission', () => {
+    const tried = [...Object.keys(COMMANDS).map((line) => line.split(' ')[0]), 'mcp', 'serve', 'maelstrom'];
+    assert.deepEqual(new Set(tried), new Set(OVERVIEW.match(/(?<=^ {2})[a-z-]+/gm)));
+    assert.match(
+      ofCheckout.printed.join('\n'),
+      /Anna +6\/6 .*own solution\n +Ben +0\/6 .*\n +Cem +0\/6 .*is the starter/,
     );
-    for (const shard of [1, 2]) {
-      const { code, output } = await dsim('run', '*.dsim', '--shard', `${shard}/2`, '--json', `${shard}.json`);
-      assert.equal(code, 0, output);
-    }
-    const { code, output } = await dsim('merge', '1.json', '2.json');
-    assert.equal(code, 0, output);
-    assert.match(output, /passed with 4 seeds/);
   });
 
-  it('runs a scenario for an assistant', async () => {
-    const client = new Client({ name: 'test', version: '1' });
-    await client.connect(new StdioClientTransport({ command: node, args: [program, 'mcp'] }));
-    const scenario = 'scenario "Work" system lease until 300ms at 100ms { c1 does "work" }';
-    const { isError } = await client.callTool({ name: 'dsim_run_scenario', arguments: { scenario } });
-    await client.close();
-    assert.equal(isError, false);
-  });
+  for (const [source, install] of Object.entries({ 'a tarball': installFromTarball, git: installFromGit }))
+    describe(`from ${source}`, () => {
+      let home: string;
+      before(async () => {
+        home = await install(disk.at(source), node);
+      });
 
-  it('grades a class', async () => {
-    const solution = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks/solution');
-    cpSync(solution, path.join(folder, 'class/Anna'), { recursive: true });
-    mkdirSync(path.join(folder, 'class/Ben'));
-    for (const file of readdirSync(solution))
-      writeFileSync(path.join(folder, 'class/Ben', file), 'throw new Error("No.");\n');
-    const { code, output } = await dsim('grade', exercise, 'class', '--csv', 'grades.csv', '--time-limit-factor', '20');
-    assert.equal(code, 1, output);
-    assert.match(readFileSync(path.join(folder, 'grades.csv'), 'utf8'), /^"Anna",6,6,.*\r\n"Ben",0,6,/m);
-  });
+      it('has the files of the extension', () => {
+        const files = readdirSync(home, { recursive: true, encoding: 'utf8' })
+          .filter((file) => statSync(path.join(home, file)).isFile())
+          .map((file) => file.replaceAll(path.sep, '/'));
+        // npm always adds the README, and the names of chunks depend on the build.
+        const compared = (all) => all.filter((file) => !/^(README\.md|dist\/chunks\/)/.test(file)).toSorted();
+        assert.deepEqual(compared(files), compared(packagedFiles()));
+      });
 
-  it('checks a pack, with its scenario, diagram and exercise', async () => {
-    cpSync(inProject('samples/pack'), path.join(folder, 'my pack'), { recursive: true });
-    const { code, output } = await dsim('check-pack', 'my pack');
-    assert.equal(code, 0, output);
-  });
+      it('prints and grades what the checkout does', async () =>
+        assert.deepEqual(await resultsOf(node, home), ofCheckout));
 
-  it('judges a history', async () => {
-    writeFileSync(
-      path.join(folder, 'history.edn'),
-      '{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :ok :f :write :value 1}\n{:process 1 :type :invoke :f :read}\n{:process 1 :type :ok :f :read :value 2}\n',
-    );
-    const { code, output } = await dsim('check-history', 'history.edn');
-    assert.equal(code, 1, output);
-    assert.match(output, /returned a value that was never written/i);
-  });
+      it('runs a program for Maelstrom', () => {
+        const args = ['maelstrom', ...'-w unique-ids --nodes 1 --time 0.3 --rate 100 --'.split(' ')];
+        const program = [node, inProject('test/fixtures/maelstrom/unique-ids.mjs')];
+        const { status, stdout } = spawnSync(node, [path.join(home, SCRIPT), ...args, ...program]);
+        assert.equal(status, 0, String(stdout));
+      });
+
+      it('serves a store', async () => {
+        copyStage(disk, 'kv-service/solution');
+        const store = serve([node, path.join(home, SCRIPT)], disk, await freePorts(), '--data', `${source}/data`);
+        try {
+          assert.equal(await store.ask(0, 'POST', '/kv/cart?client=me&seq=1', 'milk'), 'milk\n');
+        } finally {
+          await store.stop();
+        }
+      });
+    });
 });

@@ -1,5 +1,7 @@
 import type * as inNode from './platform.ts';
 
+declare const navigator: { readonly hardwareConcurrency: number };
+
 export const IN_BROWSER: typeof inNode.IN_BROWSER = true;
 
 /** A browser calls the files of a local folder `file`, too, but only VS Code can read them. */

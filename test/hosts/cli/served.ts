@@ -17,10 +17,11 @@ export async function freePorts() {
   }
 }
 
-/** @param script the `dsim` to run */
-export function serve(script, disk, port, ...options) {
+/** @param dsim the script to run, or a Node and the script */
+export function serve(dsim, disk, port, ...options) {
+  const [node, script] = Array.isArray(dsim) ? dsim : [process.execPath, dsim];
   const args = [script, 'serve', 'store', '--port', String(port), ...options];
-  const child = spawn(process.execPath, args, { cwd: disk.folder, stdio: ['ignore', 'pipe', 'pipe'] });
+  const child = spawn(node, args, { cwd: disk.folder, stdio: ['ignore', 'pipe', 'pipe'] });
   const ended = once(child, 'close').then(() => child.exitCode);
   let output = '';
   for (const stream of [child.stdout, child.stderr]) stream.on('data', (data) => (output += data));

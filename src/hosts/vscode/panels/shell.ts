@@ -51,7 +51,13 @@ export interface Address {
  * both differ from page to page. So the policy allows this script by its hash, and it starts under a fixed base address.
  */
 const UNPACK = `
-const inflated = (text) => new Response(new Response(Uint8Array.fromBase64(text)).body.pipeThrough(new DecompressionStream('gzip'))).text();
+const bytesOf = (base64) => {
+  const binary = atob(base64);
+  const bytes = new Uint8Array(binary.length);
+  for (let index = 0; index < bytes.length; index++) bytes[index] = binary.charCodeAt(index);
+  return bytes;
+};
+const inflated = (text) => new Response(new Response(bytesOf(text)).body.pipeThrough(new DecompressionStream('gzip'))).text();
 const withStorage = (use) => { try { return use(sessionStorage); } catch { return null; } };
 const unpacked = async ({ dataset: { packed, hash, fallback }, textContent }) => {
   const { nonce } = document.body.dataset;

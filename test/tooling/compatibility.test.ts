@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { createScanner } from '../../scripts/compatibility/scan.ts';
+import { renderShell } from '../../src/hosts/vscode/panels/shell.ts';
+
+describe('the search for features that are too new', () => {
+  const [inChromium, inNode] = [createScanner('chrome'), createScanner('nodejs')];
+
+  it('finds globals, their members and methods, also within a string', () => {
+    assert.deepEqual(inChromium('new Float16Array(1)'), ['Float16Array']);
+    assert.deepEqual(inChromium('"<script>Uint8Array.fromBase64(a)</script>"'), ['Uint8Array.fromBase64']);
+    assert.deepEqual(inChromium('bytes.toHex()'), ['.toHex()']);
+  });
+
+  it('accepts a method that the bundle defines', () =>
+    assert.deepEqual(inChromium('class A{toHex(){}} a.toHex()'), []));
+
+  it('judges each runtime by its own version', () => {
+    const code = 'Promise.withResolvers(); a.isSubsetOf(b); c.toSorted()';
+    assert.deepEqual(inChromium(code), []);
+    assert.deepEqual(inNode(code), ['Promise.withResolvers', '.isSubsetOf()']);
+  });
+
+  it('finds properties, values, selectors, rules and functions in CSS', () => {
+    const found = (css) => inChromium(css, true);
+    assert.deepEqual(found('a{corner-shape:bevel}'), ['corner-shape:', 'corner-shape: bevel']);
+    assert.deepEqual(found('a{width:stretch}'), ['width: stretch']);
+    assert.deepEqual(found('details:open{color:red}'), [':open']);
+    assert.deepEqual(found('@function --a(){}'), ['@function']);
+    assert.deepEqual(found('a{order:sibling-index()}'), ['sibling-index()']);
+    assert.deepEqual(found('a:has(b){field-sizing:content;align-items:stretch}'), []);
+  });
+
+  it("finds nothing in a panel's inline script", () => {
+    const packed = { packed: '', hash: '' };
+    const shell = { title: '', language: 'en', script: packed, style: packed, toolkit: '', cspSource: '' };
+    assert.deepEqual(inChromium(renderShell(shell)), []);
+  });
+});
