@@ -14,6 +14,7 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
+import { raftCluster } from './cluster.ts';
 import { insetsOfRaft } from './insets.ts';
 import { majoritiesOfRaft } from './majorities.ts';
 import { RAFT_PARAMETERS, raftFlaw, raftParameters } from './parameters.ts';
@@ -53,6 +54,7 @@ export const raftSimulation = defineSimulation<RaftMessage>({
   checkCommand,
   logWords: { mark: 'Term', settled: 'Committed' },
   insets: insetsOfRaft,
+  views: { cluster: raftCluster },
   describeNode: describeRaftNode,
   standing: standingOfRaft,
   stuck: stuckRaft,

@@ -18,6 +18,7 @@ import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import { defineSimulation, type Values } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { card } from '../kit/insets.ts';
+import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
 import { storeParameters, STORE_PARAMETERS, storeOf } from './parameters.ts';
 import { STORE_PREVENTION } from './prevention.ts';
@@ -51,6 +52,7 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   logWords: { mark: 'Value', settled: 'On disk' },
   icons: { s: 'database' },
   insets: () => [card('operations')],
+  views: { cluster: storeCluster },
   describeNode,
   commandForm: (node, system, told) => {
     if (system.nodes[node]?.kind === 'client')

@@ -57,20 +57,29 @@ function standsInFor(replica: Replica): string[] {
   return [...new Set(foreign.map(({ key, value }) => `keeps ${key} = ${value}`))];
 }
 
-/** What decides between two writes: their timestamps, or their version vectors. */
-function timekeepingOf(replica: SiblingsReplica): Timekeeping {
-  const byTime = replica instanceof LastWriterWinsReplica;
-  const vectorOf = (counts: Readonly<Record<number, number>>): string =>
-    `[${Array.from({ length: replica.replicas }, (_, at) => counts[at] ?? 0).join(',')}]`;
-  const registers = Object.entries(replica.registers);
-  const values = registers.flatMap(([key, { entries }]) =>
-    entries.map(({ value, version, knew, replica: origin, count }) => {
-      const stamp = byTime ? `at ${(version.counter / SECOND).toFixed(1)} s` : vectorOf({ ...knew, [origin]: count });
-      return `${key} = ${value} ${stamp}`;
-    }),
+function formatVector(counts: Readonly<Record<number, number>>, length: number): string {
+  return `[${Array.from({ length }, (_, at) => counts[at] ?? 0).join(',')}]`;
+}
+
+/** A replica's values, each with what decides between two writes: its timestamp, or its version vector. */
+export function stampedValuesOf(replica: SiblingsReplica): { key: string; value: number; stamp: string }[] {
+  return Object.entries(replica.registers).flatMap(([key, { entries }]) =>
+    entries.map(({ value, version, knew, replica: origin, count }) => ({
+      key,
+      value,
+      stamp:
+        replica instanceof LastWriterWinsReplica
+          ? `at ${(version.counter / SECOND).toFixed(1)} s`
+          : formatVector({ ...knew, [origin]: count }, replica.replicas),
+    })),
   );
+}
+
+function timekeepingOf(replica: SiblingsReplica): Timekeeping {
+  const values = stampedValuesOf(replica).map(({ key, value, stamp }) => `${key} = ${value} ${stamp}`);
   // Each key has a vector of its own. That of the first stands for the replica.
-  return { logical: byTime ? null : vectorOf(registers[0]?.[1].seen ?? {}), stamped: values.join(' · ') || 'empty' };
+  const vector = formatVector(Object.values(replica.registers)[0]?.seen ?? {}, replica.replicas);
+  return { logical: replica instanceof LastWriterWinsReplica ? null : vector, stamped: values.join(' · ') || 'empty' };
 }
 
 export function describeNode(node: Node<StoreMessage>, nameOf: NameOf): NodeDescription {

@@ -1,6 +1,95 @@
-import type { ClusterView } from '../../../../src/shared/contract/views/cluster.ts';
+/** Draws the cluster view: the servers in a row, their messages above them, and the history below. */
+import type { ReadonlySignal } from '@preact/signals';
+import { Crown, Database, User } from 'lucide-preact';
+import { useRef } from 'preact/hooks';
+import type { ClusterServer, ClusterView, Remark } from '../../../../src/shared/contract/views/cluster.ts';
 import type { ViewProps } from '../props.ts';
+import { useSize } from '../size.ts';
+import { History } from './history.tsx';
+import { progressOf } from './layout.ts';
+import { Dividers, Toned } from './parts.tsx';
+import { Wires } from './wires.tsx';
 
-export function Cluster({ view }: ViewProps<ClusterView>) {
-  return <div class={view.kind} />;
+const OUTAGES: Partial<Record<ClusterServer['status'], Remark>> = {
+  crashed: { text: 'crashed', tone: 'bad' },
+  paused: { text: 'frozen', tone: 'warning' },
+};
+
+/** The cluster view. It fills its parent. */
+export function Cluster({ view, time }: ViewProps<ClusterView>) {
+  const box = useRef<HTMLDivElement>(null);
+  const { width, height } = useSize(box);
+  const { servers, dividers, sides } = view;
+  const edges = [0, ...dividers, servers.length];
+  const density = densityOf(width / servers.length, height);
+  // The history names the clients too, and needs the room more.
+  const showsClients = density === 'roomy' || view.history.every(({ kind }) => kind === 'event');
+  return (
+    <div ref={box} class={`cluster cluster-${density}`} style={{ '--columns': servers.length }}>
+      <div class="cluster-present">
+        <Dividers columns={dividers} />
+        <div class="cluster-sides cluster-columns">
+          {sides.map((heading, side) => (
+            <span key={side} style={{ gridColumn: `span ${edges[side + 1]! - edges[side]!}` }}>
+              {heading}
+            </span>
+          ))}
+        </div>
+        <Wires view={view} width={width} time={time} />
+        <div class="cluster-columns">
+          {servers.map((server) => (
+            <Server key={server.node} server={server} time={time} />
+          ))}
+          {servers.map(({ node, clients }) => (
+            <div key={`clients ${node}`} class="cluster-clients cluster-line">
+              {showsClients &&
+                clients.map((client) => (
+                  <span key={client.node} class="cluster-name" data-node={client.node}>
+                    <User size={14} /> {client.name}
+                  </span>
+                ))}
+            </div>
+          ))}
+        </div>
+      </div>
+      <History view={view} />
+    </div>
+  );
+}
+
+function densityOf(columnWidth: number, height: number): 'narrow' | 'normal' | 'roomy' {
+  if (columnWidth < 135) return 'narrow';
+  return columnWidth >= 170 && height >= 460 ? 'roomy' : 'normal';
+}
+
+function Server({ server, time }: { readonly server: ClusterServer; readonly time: ReadonlySignal<number> }) {
+  const { node, name, role, isLeader, holds, remarks, countdown } = server;
+  const outage = OUTAGES[server.status];
+  const Icon = isLeader ? Crown : Database;
+  return (
+    <div class={`cluster-server cluster-${outage?.tone ?? (isLeader ? 'leader' : 'plain')}`} data-node={node}>
+      <div class="cluster-line">
+        <strong class="cluster-name">
+          <Icon size={14} /> {name}
+        </strong>
+        <Toned remark={outage ?? { text: role, tone: isLeader ? 'active' : 'plain' }} />
+      </div>
+      {holds.map(({ text, remark }, position) => (
+        <div key={position} class="cluster-line">
+          <span class="cluster-value">{text}</span>
+          {remark && <Toned remark={remark} />}
+        </div>
+      ))}
+      {holds.length === 0 && !outage && <span class="muted">empty</span>}
+      {remarks.map((remark) => (
+        <Toned key={remark.text} remark={remark} />
+      ))}
+      {countdown && (
+        <div class="cluster-countdown">
+          {countdown.name}
+          <i style={{ scale: `${1 - progressOf(countdown, time.value)} 1` }} />
+        </div>
+      )}
+    </div>
+  );
 }

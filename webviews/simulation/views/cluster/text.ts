@@ -1,5 +1,34 @@
-import type { ClusterView } from '../../../../src/shared/contract/views/cluster.ts';
+/** The cluster view in words. */
+import type { ClusterServer, ClusterView, HistoryRow } from '../../../../src/shared/contract/views/cluster.ts';
 
-export function describeCluster(view: ClusterView): readonly string[] {
-  return [view.kind];
+/** A line for each server, for the partition, for each lost message and for each row of the history. */
+export function describeCluster({ servers, dividers, wires, history }: ClusterView): readonly string[] {
+  const names = servers.map(({ name }) => name);
+  const sides = [0, ...dividers].map((first, side) => names.slice(first, dividers[side]).join(', '));
+  const losses = wires.flatMap(({ label, hops }) => {
+    const lost = hops.filter(({ fate }) => fate === 'lost');
+    const ways = lost.map(({ sender, receiver }) => `${names[sender]} to ${names[receiver]}`);
+    return ways.length > 0 ? [`Lost “${label}”: ${ways.join(', ')}`] : [];
+  });
+  return [
+    ...servers.map(describeServer),
+    ...(dividers.length > 0 ? [`A partition separates ${sides.join(' from ')}`] : []),
+    ...losses,
+    ...history.map((row) => describeRow(row, names)),
+  ];
+}
+
+function describeServer({ name, status, role, holds, remarks }: ClusterServer): string {
+  const facts = [
+    status === 'up' ? role : status,
+    ...holds.map(({ text, remark }) => (remark ? `${text} (${remark.text})` : text)),
+    ...remarks.map(({ text }) => text),
+  ];
+  return `${name}: ${facts.join(', ')}`;
+}
+
+function describeRow(row: HistoryRow, names: readonly string[]): string {
+  if (row.kind === 'event') return row.column === null ? row.text : `${names[row.column]} ${row.text}`;
+  const answers = row.answers.map(({ column, text }) => `${names[column]}: ${text}`).join(', ');
+  return `${row.text}: ${row.result.text}${answers && ` (${answers})`}${row.damage ? `, ${row.damage.text}` : ''}`;
 }

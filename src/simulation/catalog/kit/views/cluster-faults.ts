@@ -1,0 +1,87 @@
+/** Finds the faults of a run for the cluster view, and the sides into which they split the servers. */
+import type { Remark } from '../../../../shared/contract/views/cluster.ts';
+import type { ClockSetting } from '../../../../engine/sim/clock.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import { formatDuration, type Micros } from '../../../../engine/sim/time.ts';
+import { emptyRow, EVENT_CODES, type EventId } from '../../../../engine/sim/trace.ts';
+import type { TracedMoment } from '../definition.ts';
+
+/** Groups of servers between which no message gets through. */
+export type Sides = readonly (readonly NodeId[])[];
+
+interface Fault extends Remark {
+  readonly event: EventId;
+  /** Null for the network. */
+  readonly node: NodeId | null;
+  /** The sides from then on. */
+  readonly sides: Sides;
+}
+
+const NODE_FAULTS: Readonly<Record<number, Remark>> = {
+  [EVENT_CODES.crash]: { text: 'crashes', tone: 'bad' },
+  [EVENT_CODES.restart]: { text: 'restarts', tone: 'plain' },
+  [EVENT_CODES.pause]: { text: 'freezes', tone: 'warning' },
+  [EVENT_CODES.resume]: { text: 'resumes', tone: 'plain' },
+};
+
+/** Splits servers into sides, keeping their order. A link that works in one direction still joins two servers. */
+export function sidesOf(servers: readonly NodeId[], isBlocked: (from: NodeId, to: NodeId) => boolean): Sides {
+  if (servers.length === 0) return [];
+  const side = new Set(servers.slice(0, 1));
+  for (const member of side)
+    for (const other of servers) if (!isBlocked(member, other) || !isBlocked(other, member)) side.add(other);
+  const rest = servers.filter((server) => !side.has(server));
+  return [servers.filter((server) => side.has(server)), ...sidesOf(rest, isBlocked)];
+}
+
+/** The columns whose left neighbor is on another side. */
+export function dividersOf(columns: readonly NodeId[], sides: Sides): number[] {
+  const sideAt = (column: number): number => sides.findIndex((side) => side.includes(columns[column]!));
+  return [...columns.keys()].filter((column) => column > 0 && sideAt(column) !== sideAt(column - 1));
+}
+
+/** A clock's error in words. */
+export function sayOffset(offset: Micros): string {
+  if (offset === 0) return 'clock corrected';
+  return `clock ${formatDuration(Math.abs(offset))} ${offset > 0 ? 'ahead' : 'behind'}`;
+}
+
+/** The faults and recoveries so far, in order. */
+export function faultsUntil({ trace, step, nameOf }: TracedMoment<unknown>, servers: readonly NodeId[]): Fault[] {
+  const faults: Fault[] = [];
+  const blocked = new Set<string>();
+  const add = (event: EventId, node: NodeId | null, remark: Remark): void => {
+    faults.push({ event, node, ...remark, sides: sidesOf(servers, (from, to) => blocked.has(`${from} ${to}`)) });
+  };
+  const row = emptyRow();
+  for (let each = 1; each <= step; each++) {
+    const event = trace.firstEvent(each);
+    trace.read(event, row);
+    const ofNode = NODE_FAULTS[row.code];
+    if (ofNode) add(event, row.node, ofNode);
+    else if (row.code === EVENT_CODES.clock) {
+      const { offset, drift } = row.detail as ClockSetting;
+      const text = drift === 0 ? sayOffset(offset) : `clock runs ${drift > 0 ? 'fast' : 'slow'}`;
+      add(event, row.node, { text, tone: offset === 0 && drift === 0 ? 'plain' : 'warning' });
+    } else if (row.code === EVENT_CODES.partition) {
+      blocked.clear();
+      for (const from of servers) {
+        const group = (row.detail as Sides).find((members) => members.includes(from));
+        for (const to of servers) if (!group?.includes(to)) blocked.add(`${from} ${to}`);
+      }
+      add(event, null, { text: 'network partition', tone: 'bad' });
+    } else if (row.code === EVENT_CODES.heal) {
+      blocked.clear();
+      add(event, null, { text: 'network heals', tone: 'plain' });
+    } else if (row.code === EVENT_CODES.cut) {
+      const { from, to } = row.detail as { from: NodeId; to: NodeId };
+      blocked.add(`${from} ${to}`);
+      add(event, from, { text: `link to ${nameOf(to)} breaks`, tone: 'bad' });
+    } else if (row.code === EVENT_CODES.mend) {
+      const { from, to } = row.detail as { from: NodeId; to: NodeId };
+      blocked.delete(`${from} ${to}`);
+      add(event, from, { text: `link to ${nameOf(to)} is back`, tone: 'plain' });
+    }
+  }
+  return faults;
+}

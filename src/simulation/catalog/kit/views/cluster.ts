@@ -1,0 +1,129 @@
+/** Builds a cluster view. A simulation describes its servers, messages and requests, and this adds all faults. */
+import type {
+  ClusterServer,
+  ClusterView,
+  HistoryRow,
+  Remark,
+  RequestRow,
+} from '../../../../shared/contract/views/cluster.ts';
+import type { Node } from '../../../../engine/sim/node.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { EventId } from '../../../../engine/sim/trace.ts';
+import type { PicturedMoment } from '../definition.ts';
+import { inWords } from '../format.ts';
+import { dividersOf, faultsUntil, sayOffset, sidesOf, type Sides } from './cluster-faults.ts';
+import { wiresOf, type WireLook } from './cluster-wires.ts';
+
+/** More than the tallest picture has room for. */
+const MAX_ROWS = 16;
+
+/** A server's reply to a request. */
+export interface Answer {
+  readonly node: NodeId;
+  readonly text: string;
+  readonly counts: boolean;
+}
+
+/** A client's request or an election. */
+export interface ClusterRequest extends Pick<RequestRow, 'text' | 'result' | 'damage'> {
+  /** Gives it its place in the history. */
+  readonly event: EventId;
+  /** The server that handles it. */
+  readonly node: NodeId;
+  readonly answers: readonly Answer[];
+}
+
+/** Something that happened to one server. */
+export interface ClusterEvent extends Remark {
+  readonly event: EventId;
+  readonly node: NodeId;
+}
+
+/** The part of a server's picture that depends on the protocol. */
+export type ServerLook = Pick<ClusterServer, 'role' | 'isLeader' | 'holds' | 'remarks' | 'countdown'>;
+
+/** What a simulation contributes to the view. */
+export interface ClusterLook<Message> extends WireLook<Message> {
+  describeServer(node: Node<Message>): ServerLook;
+  /** The server that a client talks to; undefined hides the client. */
+  serverOf(client: Node<Message>): NodeId | undefined;
+  readonly requests: readonly ClusterRequest[];
+  readonly events: readonly ClusterEvent[];
+}
+
+/** The view of a moment. If the scene picks servers but no clients, or clients but no servers, all of those are shown. */
+export function clusterView<Message>(moment: PicturedMoment<Message>, look: ClusterLook<Message>): ClusterView {
+  const { simulator, nameOf } = moment;
+  const servers = shownOfKind(moment, 'server');
+  const clients = shownOfKind(moment, 'client');
+  const sides = sidesOf(servers, (from, to) => simulator.network.isBlocked(from, to));
+  const faults = faultsUntil(moment, servers);
+  // After a partition the columns stay where they were, so that its line in the history is still a single one.
+  const lastSplit = [...faults.map((fault) => fault.sides), sides].findLast(({ length }) => length > 1);
+  const columns = lastSplit?.flat() ?? servers;
+  const dividersAt = (event: EventId): number[] =>
+    dividersOf(columns, faults.findLast((fault) => fault.event <= event)?.sides ?? []);
+
+  return {
+    kind: 'cluster',
+    servers: columns.map((id) => {
+      const node = simulator.nodes[id]!;
+      const described = look.describeServer(node);
+      return {
+        ...described,
+        node: id,
+        name: nameOf(id),
+        status: node.status,
+        remarks: [...described.remarks, ...troublesOf(node, sides, moment)],
+        clients: clients
+          .filter((client) => look.serverOf(simulator.nodes[client]!) === id)
+          .map((client) => ({ node: client, name: nameOf(client) })),
+      };
+    }),
+    dividers: dividersOf(columns, sides),
+    sides: sides.length > 1 ? sides.map((side) => headingOf(side[0]!, moment)) : [],
+    wires: wiresOf(moment, look, columns),
+    history: [...faults, ...look.events, ...look.requests]
+      .filter(({ node }) => node === null || columns.includes(node))
+      .sort((one, other) => one.event - other.event)
+      .slice(-MAX_ROWS)
+      .map((entry): HistoryRow => {
+        const dividers = dividersAt(entry.event);
+        if ('result' in entry) return requestRow(entry, columns, dividers);
+        const column = entry.node === null ? null : columns.indexOf(entry.node);
+        return { kind: 'event', column, dividers, text: entry.text, tone: entry.tone };
+      }),
+  };
+}
+
+function shownOfKind({ simulator, shown }: PicturedMoment<unknown>, kind: Node<unknown>['kind']): NodeId[] {
+  const all = simulator.nodes.filter((node) => node.kind === kind).map(({ id }) => id);
+  const picked = shown?.filter((id) => all.includes(id)) ?? [];
+  return picked.length > 0 ? picked : all;
+}
+
+/** Counts hidden servers too, since they are part of a majority. */
+function headingOf(member: NodeId, { simulator: { nodes, network } }: PicturedMoment<unknown>): string {
+  const all = nodes.filter(({ kind }) => kind === 'server').map(({ id }) => id);
+  const { length } = sidesOf(all, (from, to) => network.isBlocked(from, to)).find((side) => side.includes(member))!;
+  return `${length > all.length / 2 ? 'Majority' : 'Cut off'}: ${length} of ${all.length}`;
+}
+
+/** The faults of a server that no dividing line shows. */
+function troublesOf({ id, clock }: Node<unknown>, sides: Sides, moment: PicturedMoment<unknown>): Remark[] {
+  const side = sides.find((members) => members.includes(id))!;
+  const unreachable = side.filter((other) => moment.simulator.network.isBlocked(id, other)).map(moment.nameOf);
+  const troubles: Remark[] = [];
+  if (unreachable.length > 0) troubles.push({ text: `can’t reach ${inWords(unreachable, 'or')}`, tone: 'bad' });
+  if (clock.setting.offset !== 0) troubles.push({ text: sayOffset(clock.setting.offset), tone: 'warning' });
+  return troubles;
+}
+
+function requestRow(request: ClusterRequest, columns: readonly NodeId[], dividers: number[]): RequestRow {
+  const { node, text, result, damage } = request;
+  const answers = request.answers
+    .filter((answer) => answer.node !== node && columns.includes(answer.node))
+    .map((answer) => ({ column: columns.indexOf(answer.node), text: answer.text, counts: answer.counts }))
+    .sort((one, other) => one.column - other.column);
+  return { kind: 'request', column: columns.indexOf(node), dividers, text, result, damage, answers };
+}

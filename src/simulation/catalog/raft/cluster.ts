@@ -1,0 +1,129 @@
+/** Shows Raft as a cluster: who leads in which term, who voted for whom, and which majority stored a command. */
+import type { ClusterView, Holding, Remark } from '../../../shared/contract/views/cluster.ts';
+import { formatCommand } from '../../../engine/protocols/raft/commands.ts';
+import type { RaftMessage, RaftNote, VoteReason } from '../../../engine/protocols/raft/messages.ts';
+import { RaftServer } from '../../../engine/protocols/raft/server.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import { MILLISECOND } from '../../../engine/sim/time.ts';
+import { groupBy } from '../../../shared/util/group-by.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { counted } from '../kit/format.ts';
+import { notesUntil, type Noted } from '../kit/notes.ts';
+import type { MessageLook } from '../kit/views/cluster-wires.ts';
+import { clusterView, type ClusterEvent, type ClusterRequest, type ServerLook } from '../kit/views/cluster.ts';
+import { attemptsUntil, type Attempt } from './attempts.ts';
+import { formatResult } from './format.ts';
+import { termOn } from './view.ts';
+
+type Moment = PicturedMoment<RaftMessage>;
+
+const VOTES: Readonly<Record<VoteReason, string>> = {
+  granted: 'vote',
+  'stale-term': 'no: old term',
+  'already-voted': 'no: already voted',
+  'log-behind': 'no: log is behind',
+  'has-leader': 'no: has a leader',
+};
+
+/** The cluster view of Raft. */
+export function raftCluster(moment: Moment): ClusterView {
+  const notes = notesUntil<RaftNote>(moment);
+  const attempts = attemptsUntil(moment);
+  return clusterView(moment, {
+    describeServer: (node) => describeServer(node, moment),
+    // A client that retries asks one server after another, which would make it jump around.
+    serverOf: ({ id }) => attempts.findLast(({ client }) => client === id)?.leader,
+    describeMessage,
+    linger: 60 * MILLISECOND,
+    requests: [...electionsOf(notes, moment), ...attempts.map((attempt) => describeAttempt(attempt, moment))],
+    events: notes.flatMap(eventsOf),
+  });
+}
+
+function describeServer(node: Node<RaftMessage>, { logOf, nameOf }: Moment): ServerLook {
+  const holds: Holding[] = [{ text: `term ${termOn(node.disk)}`, remark: null }];
+  if (!(node.life instanceof RaftServer))
+    return { role: 'follower', isLeader: false, holds, remarks: [], countdown: null };
+  const { role, votedFor } = node.life.state;
+  const last = logOf(node.id).at(-1);
+  const remark: Remark = last
+    ? { text: `${last.label} ${last.settled ? 'committed' : 'uncommitted'}`, tone: last.settled ? 'good' : 'warning' }
+    : { text: votedFor === null ? 'no vote' : `voted for ${nameOf(votedFor)}`, tone: 'plain' };
+  const timer = node.timerNamed('election');
+  const countdown = timer?.isSet ? { name: 'timeout', from: timer.setAt, until: timer.firesAt } : null;
+  return { role, isLeader: role === 'leader', holds, remarks: [remark], countdown };
+}
+
+function electionsOf(notes: readonly Noted<RaftNote>[], { simulator, nameOf }: Moment): ClusterRequest[] {
+  const byTerm = groupBy(notes, ({ note }) => ('term' in note ? note.term : undefined));
+  return notes.flatMap(({ event, node: candidate, note: election }): ClusterRequest | [] => {
+    if (election.note !== 'election') return [];
+    const { term } = election;
+    const ofTerm = byTerm.get(term)!;
+    const winners = ofTerm.filter(({ note }) => note.note === 'leader');
+    const win = winners.find(({ node }) => node === candidate);
+    const votes = new Map<number, VoteReason>();
+    for (const { node, note } of ofTerm)
+      if (note.note === 'vote' && note.candidate === candidate) votes.set(node, note.why);
+    const answers = Array.from(votes, ([node, why]) => ({ node, text: VOTES[why], counts: why === 'granted' }));
+    const tally = counted(1 + answers.filter(({ counts }) => counts).length, 'vote');
+    const { life } = simulator.nodes[candidate]!;
+    const isRunning = life instanceof RaftServer && life.state.role === 'candidate' && life.state.currentTerm === term;
+    const withoutWin: Remark = isRunning
+      ? { text: `${tally} so far`, tone: 'active' }
+      : { text: `not elected: ${tally}`, tone: 'warning' };
+    return {
+      event,
+      node: candidate,
+      text: `${nameOf(candidate)} runs in term ${term}`,
+      result: win ? { text: `elected: ${tally}`, tone: 'good' } : withoutWin,
+      damage: win && win !== winners[0] ? { text: 'second leader', tone: 'bad' } : null,
+      answers,
+    };
+  });
+}
+
+function describeAttempt(attempt: Attempt, { nameOf }: Moment): ClusterRequest {
+  const { event, leader, client, request, followers } = attempt;
+  return {
+    event,
+    node: leader,
+    text: `${nameOf(client)}: ${formatCommand(request.command)}`,
+    result: resultOf(attempt),
+    damage: null,
+    answers: Array.from(followers, (node) => ({ node, text: 'stored it', counts: true })),
+  };
+}
+
+function resultOf({ outcome, request }: Attempt): Remark {
+  if (outcome === 'open') return { text: 'waits for a majority', tone: 'active' };
+  if (outcome === 'abandoned') return { text: 'never confirmed', tone: 'bad' };
+  if ('refused' in outcome) return { text: formatResult(outcome), tone: 'bad' };
+  return { text: request.command.op === 'get' ? `gets ${formatResult(outcome)}` : 'committed', tone: 'good' };
+}
+
+function eventsOf({ event, node, note }: Noted<RaftNote>): ClusterEvent[] {
+  if (note.note === 'stepped-down' && note.was === 'leader')
+    return [{ event, node, text: 'steps down', tone: 'warning' }];
+  if (note.note === 'pre-election') return [{ event, node, text: 'asks for pre-votes', tone: 'plain' }];
+  return [];
+}
+
+function describeMessage(message: RaftMessage): MessageLook | undefined {
+  switch (message.type) {
+    case 'RequestVote':
+    case 'PreVote':
+    case 'InstallSnapshot':
+    case 'TimeoutNow':
+      return { label: message.type, kind: 'request' };
+    case 'RequestVoteReply':
+    case 'PreVoteReply':
+      return { label: message.voteGranted ? 'vote' : 'no vote', kind: 'reply' };
+    case 'AppendEntries':
+      return message.entries.length > 0
+        ? { label: message.type, kind: 'request' }
+        : { label: 'heartbeat', kind: 'routine' };
+    default:
+      return undefined;
+  }
+}

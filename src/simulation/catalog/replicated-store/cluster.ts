@@ -1,0 +1,176 @@
+/** Shows a replicated store as a cluster: what each replica holds, and what each client was told. */
+import type { OperationView } from '../../../shared/contract/elements.ts';
+import type { ClusterView, Holding, Remark } from '../../../shared/contract/views/cluster.ts';
+import type { Value } from '../../../engine/protocols/replicated-store/commands.ts';
+import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
+import {
+  LastWriterWinsReplica,
+  SiblingsReplica,
+} from '../../../engine/protocols/replicated-store/multi-leader-registers.ts';
+import { CachedReads } from '../../../engine/protocols/replicated-store/object-store.ts';
+import { QuorumReplica } from '../../../engine/protocols/replicated-store/quorum.ts';
+import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import { MILLISECOND } from '../../../engine/sim/time.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil, type Noted } from '../kit/notes.ts';
+import type { MessageLook } from '../kit/views/cluster-wires.ts';
+import { clusterView, type Answer, type ClusterEvent, type ServerLook } from '../kit/views/cluster.ts';
+import { ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
+import { roundsUntil, type Round } from './rounds.ts';
+import { stampedValuesOf } from './view.ts';
+
+type Moment = PicturedMoment<StoreMessage>;
+type Problem = NonNullable<OperationView['problem']>['kind'];
+
+const DAMAGE: Partial<Record<Problem, Remark>> = {
+  lost: { text: 'write lost', tone: 'bad' },
+  wrong: { text: 'stale read', tone: 'bad' },
+};
+
+/** The cluster view of a store. */
+export function storeCluster(moment: Moment): ClusterView {
+  const { nameOf, label } = moment;
+  const replicas = moment.simulator.nodes.length / 2;
+  const rounds = roundsUntil(moment);
+  const problems = moment.elements.operations.map(({ problem }) => problem?.kind);
+  const surviving = rounds.filter((_, position) => problems[position] !== 'lost');
+  return clusterView(moment, {
+    describeServer: (node) => describeReplica(node, surviving, moment),
+    serverOf: ({ id }) => id - replicas,
+    describeMessage: (message) => describeMessage(message, moment),
+    linger: 400 * MILLISECOND,
+    requests: rounds.map((round, position) => {
+      const problem = problems[position];
+      return {
+        event: round.event,
+        node: round.client - replicas,
+        text: `${nameOf(round.client)} ${sayCommand(round.command, label)}`,
+        result: resultOf(round, moment),
+        damage: (problem && DAMAGE[problem]) ?? null,
+        answers: answersTo(round, moment),
+      };
+    }),
+    events: notesUntil<StoreNote>(moment).flatMap((noted) => eventsOf(noted, moment)),
+  });
+}
+
+function describeReplica({ life }: Node<StoreMessage>, rounds: readonly Round[], moment: Moment): ServerLook {
+  if (!(life instanceof Replica)) return { role: 'replica', isLeader: false, holds: [], remarks: [], countdown: null };
+  const hasCopy = !(life instanceof QuorumReplica) || life.isHome;
+  const role = hasCopy ? 'replica' : 'fallback';
+  return {
+    role: life.isLeader ? 'leader' : role,
+    isLeader: life.isLeader,
+    holds: holdingsOf(life, rounds, moment),
+    remarks: staleCacheOf(life, moment),
+    countdown: null,
+  };
+}
+
+function holdingsOf(replica: Replica, rounds: readonly Round[], { label }: Moment): Holding[] {
+  if (replica instanceof QuorumReplica && !replica.isHome) {
+    const hints = new Set(replica.hints.all.map(({ key, value }) => sayEntry(key, value, label)));
+    return [...hints].map((text) => ({ text, remark: { text: 'hint', tone: 'active' } }));
+  }
+  const stale: Remark = { text: 'stale', tone: 'warning' };
+  if (replica instanceof SiblingsReplica)
+    return stampedValuesOf(replica).map(({ key, value, stamp }) => {
+      const isBehind = replica instanceof LastWriterWinsReplica && isStale(key, value, rounds);
+      return { text: sayEntry(key, value, label), remark: isBehind ? stale : { text: stamp, tone: 'plain' } };
+    });
+  return Array.from(replica.contents(), ([key, value]) => ({
+    text: sayEntry(key, value, label),
+    remark: isStale(key, value, rounds) ? stale : null,
+  }));
+}
+
+/** Whether another write of the key began after this value was acknowledged, and was acknowledged too. */
+function isStale(key: string, value: Value, rounds: readonly Round[]): boolean {
+  const writes = rounds.filter(({ command }) => command.op === 'write' && command.key === key);
+  const source = writes.findLast(({ command }) => command.op === 'write' && command.value === value);
+  const writtenAt = source?.outcome?.at ?? Infinity;
+  return writes.some(({ invoked, outcome }) => invoked >= writtenAt && outcome?.kind === 'completed');
+}
+
+function staleCacheOf(replica: Replica, { label }: Moment): Remark[] {
+  if (!(replica instanceof CachedReads)) return [];
+  return [...replica.contents()].flatMap(([key, value]): Remark[] => {
+    const cached = replica.cached(key);
+    if (!cached || cached.value === value) return [];
+    return [{ text: `cache still has ${sayValue(key, cached.value, label)}`, tone: 'warning' }];
+  });
+}
+
+function resultOf({ command, invoked, outcome }: Round, { label }: Moment): Remark {
+  if (!outcome) return { text: 'waiting…', tone: 'active' };
+  if (outcome.kind === 'failed')
+    return { text: ERRORS[outcome.why], tone: outcome.why === 'no-answer' ? 'warning' : 'bad' };
+  const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, label)}` : 'OK';
+  return { text: `${told} in ${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms`, tone: 'good' };
+}
+
+function answersTo({ command, outcome, asked, answered }: Round, { label }: Moment): Answer[] {
+  const counted = Array.from(answered, ([node, value]) => ({
+    node,
+    text: value === undefined ? 'stored it' : `has ${sayValue(command.key, value, label)}`,
+    counts: true,
+  }));
+  if (outcome?.kind !== 'failed' || outcome.why === 'conflict') return counted;
+  const silent = [...asked].filter((node) => !answered.has(node));
+  return [...counted, ...silent.map((node) => ({ node, text: 'no answer', counts: false }))];
+}
+
+function eventsOf({ event, node, note }: Noted<StoreNote>, { label, nameOf }: Moment): ClusterEvent[] {
+  switch (note.note) {
+    case 'takes-over':
+      return [{ event, node, text: 'elected leader', tone: 'active' }];
+    case 'dropped':
+    case 'discarded':
+      return [{ event, node, text: `drops ${sayEntry(note.key, note.value, label)}`, tone: 'bad' }];
+    case 'conflict':
+      return [{ event, node, text: 'conflict: keeps both', tone: 'warning' }];
+    case 'repairs':
+      return [{ event, node, text: `read repair of ${note.outdated.map(nameOf).join(', ')}`, tone: 'good' }];
+    case 'hands-over':
+      return [{ event, node, text: `hands off to ${nameOf(note.home)}`, tone: 'good' }];
+    case 'policy':
+      return [{ event, node, text: `now R = ${note.readQuorum}, W = ${note.writeQuorum}`, tone: 'active' }];
+    default:
+      return [];
+  }
+}
+
+function describeMessage(message: StoreMessage, { label }: Moment): MessageLook | undefined {
+  switch (message.type) {
+    case 'replicate': {
+      const last = message.writes.at(-1);
+      if (!last) return { label: 'heartbeat', kind: 'routine' };
+      return { label: `copy ${sayEntry(last.key, last.value, label)}`, kind: 'request' };
+    }
+    case 'store':
+    case 'stand-in':
+      return { label: `store ${sayEntry(message.key, message.value, label)}`, kind: 'request' };
+    case 'merge':
+      if (message.isComparison) return undefined;
+      return { label: `copy ${Object.keys(message.states).map(label).join(', ')}`, kind: 'request' };
+    case 'query':
+    case 'claim':
+      return { label: `latest ${label(message.key)}?`, kind: 'request' };
+    case 'forward':
+    case 'pass-on':
+      return { label: `forward ${message.command.op}`, kind: 'request' };
+    case 'campaign':
+      return { label: 'vote for me?', kind: 'request' };
+    case 'vote':
+      return { label: message.granted ? 'vote' : 'no vote', kind: 'reply' };
+    case 'found':
+      return { label: 'my version', kind: 'reply' };
+    case 'stored':
+    case 'confirm':
+    case 'accepted':
+      return { label: 'stored', kind: 'reply' };
+    default:
+      return undefined;
+  }
+}

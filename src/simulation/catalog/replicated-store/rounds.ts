@@ -1,0 +1,84 @@
+/** Finds out from the trace which replicas took part in each operation before its client was answered. */
+import type { StoreCommand, Value } from '../../../engine/protocols/replicated-store/commands.ts';
+import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
+import { withNote, type StoreOperation } from '../../../engine/protocols/replicated-store/operations.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { emptyRow, EVENT_CODES, type EventId } from '../../../engine/sim/trace.ts';
+import type { TracedMoment } from '../kit/definition.ts';
+import { keyOf } from './operations.ts';
+
+interface Progress {
+  /** The event that began the operation. */
+  readonly event: EventId;
+  readonly command: StoreCommand;
+  readonly asked: Set<NodeId>;
+  /** The replicas that stored the write or answered the read, with their values if they sent any. */
+  readonly answered: Map<NodeId, Value | undefined>;
+  /** A write's position in the leader's log. */
+  position?: number;
+}
+
+/** An operation with the replicas that took part. */
+export type Round = StoreOperation & Progress;
+
+/** All operations so far, in the order in which they began. */
+export function roundsUntil({ trace, step }: TracedMoment<StoreMessage>): Round[] {
+  let operations: readonly StoreOperation[] = [];
+  const all: Progress[] = [];
+  const open = new Map<string, Progress>();
+  const row = emptyRow();
+  for (let event = 0, end = trace.eventsUntil(step); event < end; event++) {
+    trace.read(event, row);
+    if (row.code === EVENT_CODES.note) {
+      const note = row.detail as StoreNote;
+      operations = withNote(operations, row.node, row.time, note);
+      if (note.note !== 'invoked') continue;
+      const progress: Progress = { event, command: note.command, asked: new Set(), answered: new Map() };
+      all.push(progress);
+      open.set(keyOf({ client: row.node, serial: note.serial }), progress);
+    } else if (row.code === EVENT_CODES.send) recordSending(open, row.detail as StoreMessage, row.target);
+    else if (row.code === EVENT_CODES.deliver) {
+      trace.read(row.cause, row);
+      recordArrival(open, row.detail as StoreMessage, row.node);
+    }
+  }
+  return operations.map((operation, position) => ({ ...operation, ...all[position]! }));
+}
+
+function recordSending(open: Map<string, Progress>, message: StoreMessage, to: NodeId): void {
+  switch (message.type) {
+    case 'reply':
+    case 'failure':
+      open.delete(keyOf({ client: to, serial: message.serial }));
+      return;
+    case 'replicate':
+      for (const [offset, write] of message.writes.entries()) {
+        const progress = open.get(keyOf(write));
+        if (!progress) continue;
+        progress.asked.add(to);
+        progress.position = message.position + offset;
+      }
+      return;
+    case 'query':
+    case 'claim':
+    case 'store':
+    case 'forward':
+    case 'pass-on':
+      open.get(keyOf(message))?.asked.add(to);
+      return;
+    default:
+  }
+}
+
+function recordArrival(open: ReadonlyMap<string, Progress>, message: StoreMessage, from: NodeId): void {
+  if (message.type === 'confirm') {
+    for (const { position, answered } of open.values())
+      if (position !== undefined && position < message.length) answered.set(from, undefined);
+    return;
+  }
+  const progress = 'client' in message ? open.get(keyOf(message)) : undefined;
+  if (!progress) return;
+  if (progress.command.op === 'read') {
+    if (message.type === 'found' || message.type === 'carried-out') progress.answered.set(from, message.value);
+  } else if (['stored', 'accepted', 'carried-out'].includes(message.type)) progress.answered.set(from, undefined);
+}

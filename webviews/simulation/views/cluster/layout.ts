@@ -1,0 +1,39 @@
+/** The geometry of the cluster view: the way of a message, and which rows of the history fit. */
+import type { HistoryRow, Hop } from '../../../../src/shared/contract/views/cluster.ts';
+
+/** Where a message ends, in column widths from the left. A lost one stops at the partition, or short of its receiver. */
+export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number[]): number {
+  if (fate !== 'lost') return receiver + 0.5;
+  return sender < receiver
+    ? (dividers.find((divider) => divider > sender && divider <= receiver) ?? receiver + 0.2)
+    : (dividers.findLast((divider) => divider <= sender && divider > receiver) ?? receiver + 0.8);
+}
+
+/** How much of a span has passed, from 0 to 1. */
+export function progressOf({ from, until }: Pick<Hop, 'from' | 'until'>, time: number): number {
+  return time >= until ? 1 : Math.max(0, (time - from) / (until - from));
+}
+
+/**
+ * The positions of the rows to leave out, so that the rest fits. The oldest go first, but damage and changes of the
+ * network outlast the others, and the last request and the last row outlast those.
+ */
+export function rowsToHide(rows: readonly HistoryRow[], heights: readonly number[], room: number): Set<number> {
+  const lastRequest = rows.findLastIndex(({ kind }) => kind === 'request');
+  const lastPartition = rows.findLastIndex(({ column, dividers }) => column === null && dividers.length > 0);
+  const rankOf = (position: number): number => {
+    const row = rows[position]!;
+    if (position === lastRequest || position === rows.length - 1) return 3;
+    if (row.kind === 'event') return row.column === null && position >= lastPartition ? 1 : 0;
+    if (row.damage) return 2;
+    return row.result.tone === 'bad' ? 1 : 0;
+  };
+  const hidden = new Set<number>();
+  let excess = heights.reduce((sum, height) => sum + height, 0) - room;
+  for (const position of [...rows.keys()].sort((one, other) => rankOf(one) - rankOf(other))) {
+    if (excess <= 0) break;
+    hidden.add(position);
+    excess -= heights[position]!;
+  }
+  return hidden;
+}

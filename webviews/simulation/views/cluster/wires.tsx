@@ -1,0 +1,75 @@
+/** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
+import type { ReadonlySignal } from '@preact/signals';
+import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/views/cluster.ts';
+import { endOf, progressOf } from './layout.ts';
+
+const LANE = 17;
+const HEIGHT = MAX_WIRES * LANE + 10;
+const BEND = 8;
+
+interface WiresProps {
+  readonly view: ClusterView;
+  readonly width: number;
+  readonly time: ReadonlySignal<number>;
+}
+
+/** Draws each message as an arrow from server to server. */
+export function Wires({ view: { wires, servers, dividers }, width, time }: WiresProps) {
+  const pitch = width / servers.length;
+  const laneY = (lane: number): number => HEIGHT - 18 - lane * LANE;
+  return (
+    <div class="cluster-wires">
+      <svg width={width} height={HEIGHT}>
+        {wires.map(({ hops }, lane) => {
+          // Arrows of two lanes would otherwise end in the same point.
+          const shift = (lane - (wires.length - 1) / 2) * 14;
+          return hops.map((hop) => (
+            <Arrow
+              key={`${lane} ${hop.sender} ${hop.receiver}`}
+              hop={hop}
+              start={(hop.sender + 0.5) * pitch + shift}
+              end={endOf(hop, dividers) * pitch + (hop.fate === 'lost' ? 0 : shift)}
+              y={laneY(lane)}
+              time={time}
+            />
+          ));
+        })}
+      </svg>
+      {wires.map(({ label, hub }, lane) => (
+        <div key={lane} class="cluster-lane" style={{ top: laneY(lane) }}>
+          <i style={{ flexBasis: hub * pitch }} />
+          <span style={{ minWidth: pitch }}>
+            <span class="cluster-message">{label}</span>
+          </span>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+interface ArrowProps {
+  readonly hop: Hop;
+  readonly start: number;
+  readonly end: number;
+  readonly y: number;
+  readonly time: ReadonlySignal<number>;
+}
+
+function Arrow({ hop, start, end, y, time }: ArrowProps) {
+  const bend = Math.sign(end - start) * BEND;
+  const rise = `M${start} ${HEIGHT}V${y + BEND}q0 ${-BEND} ${bend} ${-BEND}`;
+  if (hop.fate === 'lost')
+    return (
+      <g class="cluster-bad">
+        <path d={`${rise}H${end}`} stroke-dasharray="4 3" />
+        <path d={`M${end - 6} ${y - 6}l12 12m0 -12l-12 12`} stroke-width={2.5} />
+      </g>
+    );
+  const isMoving = hop.fate === 'in flight';
+  return (
+    <g class={isMoving ? 'cluster-active' : 'cluster-plain'}>
+      <path d={`${rise}H${end - bend}q${bend} 0 ${bend} ${BEND}V${HEIGHT - 1}m-4 -6l4 6l4 -6`} />
+      {isMoving && <circle cx={start + (end - bend - start) * progressOf(hop, time.value)} cy={y} r={4.5} />}
+    </g>
+  );
+}
