@@ -25,7 +25,7 @@ export function Cluster({ view, time }: ViewProps<ClusterView>) {
   // The history names the clients too, and needs the room more.
   const showsClients = density === 'roomy' || view.history.every(({ kind }) => kind === 'event');
   return (
-    <div ref={box} class={`cluster cluster-${density}`} style={{ '--columns': servers.length }}>
+    <div ref={box} class={`cluster-view cluster-${density}`} style={{ '--columns': servers.length }}>
       <div class="cluster-present">
         <Dividers columns={dividers} />
         <div class="cluster-sides cluster-columns">

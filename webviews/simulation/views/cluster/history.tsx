@@ -4,15 +4,23 @@ import type { ClusterView, HistoryRow, RequestRow } from '../../../../src/shared
 import { rowsToHide } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 
+/** The most space above and below a row, in pixels. */
+const MAX_AIR = 7;
+
 /** Shows as many whole rows as fit. */
 export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
   const box = useRef<HTMLDivElement>(null);
   // Only the browser knows how the texts wrap. A row that is left out keeps its height, so one measurement is enough.
   useLayoutEffect(() => {
     const rows = [...box.current!.querySelectorAll<HTMLElement>('.cluster-row')];
-    const heights = rows.map((row) => row.offsetHeight);
-    const hidden = rowsToHide(history, heights, box.current!.clientHeight);
+    box.current!.style.removeProperty('--air');
+    const room = box.current!.clientHeight;
+    const heights = rows.map((row) => row.getBoundingClientRect().height);
+    const hidden = rowsToHide(history, heights, room);
     rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
+    const spare = heights.reduce((left, height, position) => (hidden.has(position) ? left : left - height), room);
+    const air = Math.min(MAX_AIR, Math.floor(spare / 2 / (rows.length - hidden.size || 1)));
+    box.current!.style.setProperty('--air', `${air}px`);
   });
   return (
     <div class="cluster-history" ref={box}>
@@ -60,7 +68,7 @@ function Request({ row: { column, text, result, damage, answers } }: { readonly 
       )}
       <div class={`cluster-request cluster-${(damage ?? result).tone}`} style={{ gridColumn: `${column + 1}` }}>
         <span>{text}</span>
-        <Toned remark={damage ? { ...result, tone: 'plain' } : result} />
+        <Toned remark={damage ? { text: `→ ${result.text}`, tone: 'plain' } : result} />
         {damage && (
           <strong class="cluster-damage">
             <Toned remark={damage} />

@@ -23,7 +23,8 @@ export function Wires({ view: { wires, servers, dividers }, width, time }: Wires
         {wires.map(({ hops }, lane) => {
           // Arrows of two lanes would otherwise end in the same point.
           const shift = (lane - (wires.length - 1) / 2) * 14;
-          return hops.map((hop) => (
+          const lostFirst = hops.toSorted((one, other) => Number(other.fate === 'lost') - Number(one.fate === 'lost'));
+          return lostFirst.map((hop) => (
             <Arrow
               key={`${lane} ${hop.sender} ${hop.receiver}`}
               hop={hop}
@@ -36,9 +37,9 @@ export function Wires({ view: { wires, servers, dividers }, width, time }: Wires
         })}
       </svg>
       {wires.map(({ label, hub }, lane) => (
-        <div key={lane} class="cluster-lane" style={{ top: laneY(lane) }}>
-          <i style={{ flexBasis: hub * pitch }} />
-          <span style={{ minWidth: pitch }}>
+        <div key={lane} class="cluster-lane" style={{ top: `${laneY(lane)}px` }}>
+          <i style={{ flexBasis: `${hub * pitch}px` }} />
+          <span style={{ minWidth: `${pitch}px` }}>
             <span class="cluster-message">{label}</span>
           </span>
         </div>

@@ -51,8 +51,10 @@ export function wiresOf<Message>(
     if (!wire.hops.some((hop) => hop.sender === sender && hop.receiver === receiver))
       wire.hops.push({ sender, receiver, from: sentAt, until: arrivesAt, fate });
   }
+  const busy = new Set(Array.from(important.values(), ({ hub }) => hub));
+  const fillers = [...routine.values()].filter(({ hub }) => !busy.has(hub));
   // An order that doesn't depend on time keeps two wires from swapping lanes with every message.
-  return [...important.values(), ...routine.values()]
+  return [...important.values(), ...fillers]
     .slice(0, MAX_WIRES)
     .sort((one, other) => one.hub - other.hub || (one.label < other.label ? -1 : 1));
 }
