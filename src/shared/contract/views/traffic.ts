@@ -1,4 +1,106 @@
+/** The traffic view: stations along the path of a request, the wires between them, and a chart of the run so far. */
 import * as v from 'valibot';
+import { SeriesUnit } from '../elements.ts';
+import { NodeIcon } from '../node-icon.ts';
 
-export const TrafficView = v.object({ kind: v.literal('traffic') });
+const amount = v.pipe(v.number(), v.minValue(0));
+
+/** The state of a request, or of a place for one. Each has its own color and its own shape. */
+const Mark = v.picklist(['active', 'retry', 'waiting', 'success', 'failure', 'rejected', 'idle', 'absent']);
+export type Mark = v.InferOutput<typeof Mark>;
+
+/** How something is doing, in a few words. */
+const Status = v.object({ tone: v.picklist(['plain', 'good', 'warning', 'bad']), text: v.string() });
+export type Status = v.InferOutput<typeof Status>;
+
+/** Things with the same mark: a number of them in a pool, or a rate on a wire. The label includes the amount. */
+const Group = v.object({ mark: Mark, amount, label: v.string() });
+export type Group = v.InferOutput<typeof Group>;
+
+const Breaker = v.object({
+  state: v.picklist(['closed', 'open', 'half-open']),
+  status: Status,
+  /** The results on which its next decision rests. */
+  results: v.array(Mark),
+  note: v.string(),
+});
+export type Breaker = v.InferOutput<typeof Breaker>;
+
+/** Rejected requests bounce off a breaker that isn't closed, or else off the station. */
+const Wire = v.object({ sent: v.array(Group), returned: v.array(Group), breaker: v.exactOptional(Breaker) });
+export type Wire = v.InferOutput<typeof Wire>;
+
+/** A queue of requests, or the slots that serve them. In a large pool, a cell stands for many. */
+const Pool = v.object({
+  kind: v.picklist(['queue', 'slots']),
+  title: v.string(),
+  cells: v.array(Mark),
+  groups: v.array(Group),
+});
+export type Pool = v.InferOutput<typeof Pool>;
+
+/** A supply that can run out, such as burst capacity. */
+const Meter = v.object({ kind: v.literal('meter'), title: v.string(), share: amount, status: Status });
+export type Meter = v.InferOutput<typeof Meter>;
+
+/** A partition, shard or server. A load of 1 is its limit. */
+const Branch = v.object({
+  name: v.string(),
+  node: v.exactOptional(v.number()),
+  load: amount,
+  /** Whether all of its requests fail, and not only those above the limit. */
+  isFailing: v.exactOptional(v.boolean()),
+  status: Status,
+});
+export type Branch = v.InferOutput<typeof Branch>;
+
+const Branches = v.object({
+  kind: v.literal('branches'),
+  /** The label of the line at a load of 1. */
+  limit: v.string(),
+  /** What happens to the load above the limit. */
+  excess: Mark,
+  branches: v.array(Branch),
+});
+export type Branches = v.InferOutput<typeof Branches>;
+
+const Part = v.variant('kind', [Pool, Meter, Branches]);
+export type Part = v.InferOutput<typeof Part>;
+
+const Station = v.object({
+  name: v.string(),
+  node: v.exactOptional(v.number()),
+  icon: NodeIcon,
+  status: Status,
+  /** From the station before it. */
+  wire: v.exactOptional(Wire),
+  parts: v.array(Part),
+});
+export type Station = v.InferOutput<typeof Station>;
+
+/** It has a value for each of the chart's times. */
+const Layer = v.object({ name: v.string(), mark: Mark, values: v.array(amount) });
+export type Layer = v.InferOutput<typeof Layer>;
+
+/** Layers are stacked, the first at the bottom. A value holds from its time to the next, and the last until `end`. */
+const Chart = v.object({
+  title: v.string(),
+  unit: SeriesUnit,
+  times: v.array(amount),
+  end: amount,
+  layers: v.array(Layer),
+  limit: v.exactOptional(v.object({ value: amount, label: v.string() })),
+  events: v.array(v.object({ at: amount, label: v.string() })),
+});
+export type Chart = v.InferOutput<typeof Chart>;
+
+export const TrafficView = v.object({
+  kind: v.literal('traffic'),
+  /** The virtual time in which a dot crosses a wire. Dots show rates, not latencies. */
+  crossing: v.pipe(v.number(), v.minValue(1)),
+  /** The rate that fills a wire with dots. */
+  fullRate: amount,
+  stations: v.array(Station),
+  chart: Chart,
+});
 export type TrafficView = v.InferOutput<typeof TrafficView>;

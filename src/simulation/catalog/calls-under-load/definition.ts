@@ -11,6 +11,7 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfCalls } from './elements.ts';
 import { insetsOfCalls } from './insets.ts';
 import { WORKERS, CALLS_PARAMETERS, callsParameters } from './parameters.ts';
+import { trafficOfCalls } from './traffic.ts';
 import { describeCallsNode } from './view.ts';
 import { CALLS_WORDS } from './words.ts';
 
@@ -27,6 +28,7 @@ export const callsSimulation = defineSimulation<CallsMessage>({
   build: (values) => callsSystem(callsParameters(values)),
   schedule: trigger,
   icons: { database: 'database' },
+  views: { traffic: trafficOfCalls },
   insets: insetsOfCalls,
   describeNode: describeCallsNode,
   elements: elementsOfCalls,

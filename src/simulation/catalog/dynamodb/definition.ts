@@ -10,6 +10,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { elementsOfDynamo } from './elements.ts';
 import { insetsOfDynamo } from './insets.ts';
 import { DYNAMO_PARAMETERS, dynamoParameters } from './parameters.ts';
+import { trafficOfDynamo } from './traffic.ts';
 import { describeDynamoNode, standingOfDynamo } from './view.ts';
 import { DYNAMO_WORDS } from './words.ts';
 
@@ -38,6 +39,7 @@ export const dynamoSimulation = defineSimulation<DynamoMessage>({
   }),
   ...DYNAMO_WORDS,
   icons: { router: 'balancer', storage: 'database' },
+  views: { traffic: trafficOfDynamo },
   insets: insetsOfDynamo,
   describeNode: describeDynamoNode,
   standing: standingOfDynamo,

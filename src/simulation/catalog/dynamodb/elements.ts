@@ -111,21 +111,34 @@ function ratesOf(nodes: Nodes, budget: Budget, units: number): RateView[] {
   );
 }
 
+type Totals = Omit<Second, 'latency'>;
+
+/** The requests of all applications, second by second. A second is left out until every one has counted it. */
+export function secondsOfClients(nodes: readonly Pick<Node<unknown>, 'life'>[]): Totals[] {
+  const clients = nodes.flatMap(({ life }) => (life instanceof DynamoClient ? [life.state] : []));
+  const startOf = ({ at }: Second): Micros => at - (at % SECOND);
+  const open = new Set(clients.flatMap(({ present }) => (present ? [startOf(present)] : [])));
+  const totals = new Map<Micros, Totals>();
+  for (const second of clients.flatMap(({ past }) => itemsOf(past))) {
+    const at = startOf(second);
+    if (open.has(at)) continue;
+    const { sent = 0, served = 0, throttled = 0, reason = null } = totals.get(at) ?? {};
+    totals.set(at, {
+      at,
+      sent: sent + second.sent,
+      served: served + second.served,
+      throttled: throttled + second.throttled,
+      reason: reason ?? second.reason,
+    });
+  }
+  return [...totals.values()].sort((one, other) => one.at - other.at);
+}
+
 /** @param limit the provisioned requests per second */
 export function seriesOfClients(nodes: Nodes, limit: number): SeriesView[] {
-  const clients = nodes.flatMap(({ life }) => (life instanceof DynamoClient ? [life.state] : []));
-  const seconds = clients.flatMap(({ past }) => itemsOf(past));
-  const startOf = ({ at }: Second): Micros => at - (at % SECOND);
-  // A second is left out until every application has counted it.
-  const open = new Set(clients.flatMap(({ present }) => (present ? [startOf(present)] : [])));
-  const sum = (value: (second: Second) => number): Points => {
-    const bySecond = new Map<number, number>();
-    for (const second of seconds) {
-      const at = startOf(second);
-      if (!open.has(at)) bySecond.set(at, (bySecond.get(at) ?? 0) + value(second));
-    }
-    return thinned([...bySecond].sort(([one], [other]) => one - other));
-  };
+  const seconds = nodes.flatMap(({ life }) => (life instanceof DynamoClient ? itemsOf(life.state.past) : []));
+  const totals = secondsOfClients(nodes);
+  const sum = (value: (second: Totals) => number): Points => thinned(totals.map((each) => [each.at, value(each)]));
   const requests = { chart: 'Requests', unit: 'per second', limit } as const;
   return [
     {

@@ -16,6 +16,9 @@ export function lastSecond({ state }: Tally, what: 'answered' | 'paid' | 'retrie
   return state.past?.latest[what] ?? 0;
 }
 
+/** The calls that failed for good in a second. */
+export const failedIn = ({ durations, answered }: Second): number => durations.length - answered;
+
 /**
  * Whether most calls fail. A collapse is only noticed after two seconds and lasts until nearly all is well, so a last
  * second that is clearly bad or good overrides it.

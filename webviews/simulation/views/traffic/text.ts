@@ -1,5 +1,45 @@
-import type { TrafficView } from '../../../../src/shared/contract/views/traffic.ts';
+/** The traffic view in words, a line for each fact. */
+import type { Chart, Group, Part, Station, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import { formatValue } from '../../elements/values.ts';
+import { formatSpan } from '../../time.ts';
 
-export function describeTraffic(view: TrafficView): readonly string[] {
-  return [view.kind];
+export function describeTraffic({ stations, chart }: TrafficView): readonly string[] {
+  return [...stations.flatMap(describeStation), ...describeChart(chart)];
+}
+
+const listGroups = (groups: readonly Group[]): string => groups.map(({ label }) => label).join(', ');
+
+function describeStation({ name, status, wire, parts }: Station): string[] {
+  return [
+    ...(wire ? describeWire(wire, name) : []),
+    ...(status.text ? [`${name}: ${status.text}`] : []),
+    ...parts.map(describePart),
+  ];
+}
+
+function describeWire({ sent, returned, breaker }: Wire, to: string): string[] {
+  const traffic = `To ${to}: ${listGroups(sent) || 'nothing'}. Back: ${listGroups(returned) || 'nothing'}`;
+  return breaker ? [traffic, `${breaker.status.text}: ${breaker.note}`] : [traffic];
+}
+
+function describePart(part: Part): string {
+  if (part.kind === 'meter') return `${part.title}: ${part.status.text}`;
+  if (part.kind !== 'branches') return `${part.title}: ${listGroups(part.groups) || 'empty'}`;
+  const namesByStatus = new Map<string, string[]>();
+  for (const { name, status } of part.branches)
+    namesByStatus.set(status.text, [...(namesByStatus.get(status.text) ?? []), name]);
+  const loads = [...namesByStatus].map(([text, names]) => `${names.join(', ')}: ${text}`);
+  return `${loads.join('; ')} (${part.limit})`;
+}
+
+function describeChart({ title, unit, layers, events }: Chart): string[] {
+  const amounts = layers.map(({ name, values }) => {
+    const [latest, peak] = [values.at(-1) ?? 0, Math.max(...values)].map((value) => formatValue(value, unit));
+    return latest === peak ? `${name} ${latest}` : `${name} ${latest} (peak ${peak})`;
+  });
+  const history = events.map(({ at, label }) => `${label} at ${formatSpan(at)}`);
+  return [
+    ...(amounts.length > 0 ? [`${title}: ${amounts.join(', ')}`] : []),
+    ...(history.length > 0 ? [`So far: ${history.join('; ')}`] : []),
+  ];
 }

@@ -1,6 +1,27 @@
+/** The traffic view: stations from left to right, or from top to bottom where it's narrow, above a chart. */
+import { Fragment } from 'preact';
 import type { TrafficView } from '../../../../src/shared/contract/views/traffic.ts';
 import type { ViewProps } from '../props.ts';
+import { useSize } from '../size.ts';
+import { TrafficChart } from './chart.tsx';
+import { layOut } from './layout.ts';
+import { StationBox } from './station.tsx';
+import { WireLanes } from './wire.tsx';
 
-export function Traffic({ view }: ViewProps<TrafficView>) {
-  return <div class={view.kind} />;
+export function Traffic({ view, time }: ViewProps<TrafficView>) {
+  const [ref, { width }] = useSize<HTMLDivElement>();
+  const layout = layOut(width, view.stations.length);
+  return (
+    <div ref={ref} class={`traffic ${layout.isStacked ? 'traffic-stacked' : 'traffic-wide'}`}>
+      <div class="traffic-path">
+        {view.stations.map((station, place) => (
+          <Fragment key={place}>
+            {station.wire && <WireLanes wire={station.wire} view={view} layout={layout} time={time} />}
+            <StationBox station={station} />
+          </Fragment>
+        ))}
+      </div>
+      <TrafficChart chart={view.chart} width={width} />
+    </div>
+  );
 }

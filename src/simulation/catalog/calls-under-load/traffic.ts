@@ -1,0 +1,146 @@
+/** The traffic view of calls under load: callers, the service's queue and workers, and its dependency. */
+import type { Chart, Station, Status, TrafficView, Wire } from '../../../shared/contract/views/traffic.ts';
+import { CallingClients } from '../../../engine/models/calls-under-load/clients.ts';
+import { Dependency } from '../../../engine/models/calls-under-load/dependency.ts';
+import type { CallsMessage, CallsNote } from '../../../engine/models/calls-under-load/messages.ts';
+import { QueueingService } from '../../../engine/models/calls-under-load/service.ts';
+import { CLIENTS, DEPENDENCY, SERVICE } from '../../../engine/models/calls-under-load/system.ts';
+import { itemsOf } from '../../../engine/protocols/past.ts';
+import { BREAKER } from '../../../engine/queueing/breaker.ts';
+import { RETRY_BUDGET } from '../../../engine/queueing/retry-budget.ts';
+import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { counted, formatDuration } from '../kit/format.ts';
+import { failedIn } from '../kit/tallies.ts';
+import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
+import { meter, outcome, pool, stationOf, status, wire } from '../kit/views/traffic.ts';
+import { breakerAt } from './breaker.ts';
+import { WORKERS } from './parameters.ts';
+import { blockedIn, ratesIn, type Rates } from './rates.ts';
+
+type Moment = PicturedMoment<CallsMessage>;
+
+export function trafficOfCalls(moment: Moment): TrafficView {
+  const { nodes } = moment.simulator;
+  const clients = nodes.map(({ life }) => life).find((life) => life instanceof CallingClients);
+  const rates = ratesIn(moment, clients?.tally.state.past?.latest);
+  return {
+    kind: 'traffic',
+    crossing: 3 * SECOND,
+    fullRate: 160,
+    stations: [
+      callersOf(moment, clients, rates),
+      { ...serviceOf(moment, clients), wire: wireToService(moment, rates) },
+      ...(nodes.length > DEPENDENCY ? [dependencyOf(moment, rates)] : []),
+    ],
+    chart: chartOfCalls(moment, clients),
+  };
+}
+
+function callersOf(moment: Moment, clients: CallingClients | undefined, { answered, failed }: Rates): Station {
+  const budget = clients?.state.options.hasRetryBudget ? clients.budget.state : undefined;
+  return stationOf(moment, CLIENTS, {
+    icon: 'client',
+    status: outcome(answered, failed),
+    parts: budget ? [meter('Retry budget', Math.floor(budget.saved), RETRY_BUDGET.most)] : [],
+  });
+}
+
+function wireToService(moment: Moment, rates: Rates): Wire {
+  const breaker = breakerAt(moment, CLIENTS);
+  const traffic = wire(
+    ['active', rates.begun, 'new calls'],
+    ['retry', rates.retries, 'retries'],
+    ['success', rates.answered, 'answered'],
+    ['failure', rates.late, 'too late'],
+    ['rejected', rates.blocked, 'fail fast'],
+    ['rejected', rates.rejected, 'rejected'],
+  );
+  return { ...traffic, ...(breaker && { breaker }) };
+}
+
+function serviceOf(moment: Moment, clients: CallingClients | undefined): Station {
+  const service = moment.simulator.nodes[SERVICE]!.life;
+  if (!(service instanceof QueueingService)) return stationOf(moment, SERVICE, { icon: 'service' });
+  const { asking, state } = service;
+  const { waiting, working, options } = state;
+  const isAbandoned = (attempt: number): boolean => !clients?.state.inFlight.has(attempt);
+  const abandoned = waiting.filter(({ id }) => isAbandoned(id)).length;
+  const wasted = working.filter(({ attempt, asked }) => asked === null && isAbandoned(attempt)).length;
+  const order = options.order === 'newest-first' ? 'LIFO queue' : 'Queue';
+  const queue = pool(
+    'queue',
+    options.queueLimit === Infinity ? order : `${order} (limit ${options.queueLimit})`,
+    ['active', waiting.length - abandoned, 'waiting'],
+    ['failure', abandoned, 'timed out'],
+  );
+  const workers = pool(
+    'slots',
+    'Workers',
+    ['waiting', asking, 'blocked'],
+    ['failure', wasted, 'on timed-out calls'],
+    ['active', working.length - asking - wasted, 'busy'],
+    ['idle', options.workers - working.length, 'idle'],
+    ['absent', WORKERS - Math.max(options.workers, working.length), 'gone'],
+  );
+  return stationOf(moment, SERVICE, { icon: 'service', status: healthOf(service), parts: [queue, workers] });
+}
+
+function healthOf({ asking, state: { waiting, options, isShedding } }: QueueingService): Status {
+  if (waiting.length <= options.workers) return status('plain', '');
+  if (2 * asking > options.workers) return status('bad', 'out of workers');
+  const wait = (waiting.length * options.serviceTime) / options.workers;
+  if (wait > options.timeout && options.order === 'oldest-first') return status('bad', 'overloaded');
+  return status('warning', isShedding ? 'sheds load' : 'has a backlog');
+}
+
+/** From this latency on, the dependency takes longer than the page itself. */
+const SLOW = 100 * MILLISECOND;
+
+function dependencyOf(moment: Moment, { lookups, results }: Rates): Station {
+  const { life } = moment.simulator.nodes[DEPENDENCY]!;
+  const latency = life instanceof Dependency ? life.state.latency : undefined;
+  const breaker = breakerAt(moment, SERVICE);
+  const isInTime = latency !== undefined && latency < moment.values['timeout']!;
+  const traffic =
+    breaker?.state === 'open'
+      ? wire()
+      : wire(['active', lookups, 'calls'], isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'time out']);
+  return stationOf(moment, DEPENDENCY, {
+    icon: 'service',
+    ...(latency !== undefined && {
+      status: status(latency < SLOW ? 'plain' : 'warning', `takes ${formatDuration(latency)}`),
+    }),
+    wire: { ...traffic, ...(breaker && { breaker }) },
+  });
+}
+
+function chartOfCalls(moment: Moment, clients: CallingClients | undefined): Chart {
+  return chartOf(itemsOf(clients?.tally.state.past ?? null), {
+    title: 'Calls per second',
+    layers: [
+      ['success', 'answered', ({ answered }) => answered],
+      ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)],
+      ['rejected', 'failed fast', blockedIn],
+      ['retry', 'retries', ({ retries }) => retries],
+    ],
+    events: eventsOf(moment, {
+      commands: {
+        workers: (count) => counted(Number(count), 'worker'),
+        latency: (latency, name) => `${name}: ${formatDuration(Number(latency) * MILLISECOND)}`,
+        'queue-limit': (limit) => (limit === '0' ? 'no queue limit' : `queue limit ${limit}`),
+        'retry-budget': (state) => `retry budget ${state}`,
+        retries: (count) => counted(Number(count), 'retry', 'retries'),
+        backoff: (kind) => (kind === 'none' ? 'no backoff' : 'backoff'),
+        order: (order) => (order === 'newest-first' ? 'LIFO' : 'FIFO'),
+      },
+      note: labelOfNote,
+    }),
+  });
+}
+
+/** A breaker that reopens after each probe would fill the chart with labels. */
+function labelOfNote(note: CallsNote): string | undefined {
+  if (note.note === 'closed') return 'breaker closes';
+  return note.note === 'opened' && note.results === BREAKER.window ? 'breaker opens' : undefined;
+}

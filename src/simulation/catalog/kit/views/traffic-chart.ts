@@ -1,0 +1,86 @@
+/** The chart of a traffic view, and the events that explain its turns. */
+import type { Chart, Mark } from '../../../../shared/contract/views/traffic.ts';
+import { mean } from '../../../../engine/models/numbers.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
+import { emptyRow, EVENT_CODES, type TraceEvent, type TraceView } from '../../../../engine/sim/trace.ts';
+import type { TracedMoment } from '../definition.ts';
+import { notesUntil } from '../notes.ts';
+
+/** More steps wouldn't make a chart sharper, and each frame carries all of them. */
+const MAX_STEPS = 180;
+const MAX_EVENTS = 12;
+
+interface ChartSketch<Sample> extends Partial<Pick<Chart, 'unit' | 'limit' | 'events'>> {
+  readonly title: string;
+  /** The time that a sample covers; a second by default. */
+  readonly span?: Micros;
+  readonly layers: readonly (readonly [mark: Mark, name: string, valueOf: (sample: Sample) => number])[];
+}
+
+/** A chart of samples, each with the time at which it begins. Layers that have always been empty are left out. */
+export function chartOf<Sample extends { readonly at: Micros }>(
+  samples: readonly Sample[],
+  { layers, span = SECOND, ...rest }: ChartSketch<Sample>,
+): Chart {
+  const size = Math.max(1, Math.ceil(samples.length / MAX_STEPS));
+  const steps = Array.from({ length: Math.ceil(samples.length / size) }, (_, step) =>
+    samples.slice(step * size, (step + 1) * size),
+  );
+  const last = samples.at(-1);
+  return {
+    unit: 'count',
+    events: [],
+    ...rest,
+    times: steps.map(([first]) => Math.max(0, first!.at)),
+    end: last ? last.at + span : 0,
+    layers: layers
+      .map(([mark, name, valueOf]) => ({
+        mark,
+        name,
+        values: steps.map((step) => Math.max(0, mean(step.map(valueOf)))),
+      }))
+      .filter(({ values }) => values.some((value) => value >= 0.01)),
+  };
+}
+
+interface EventLabels<Note> {
+  /** By a command's first word. Other commands are shown as they were typed. */
+  readonly commands?: Readonly<Record<string, (value: string, name: string, node: NodeId) => string>>;
+  /** Undefined for a note that isn't worth a label. */
+  readonly note?: (note: Note) => string | undefined;
+}
+
+/** The latest commands, crashes, restarts and labeled notes, in order. Of several at one instant, it keeps the last. */
+export function eventsOf<Message, Note>(moment: TracedMoment<Message>, labels: EventLabels<Note> = {}): Chart['events'] {
+  const labelOf = ({ kind, node, payload }: TraceEvent): string => {
+    const name = moment.nameOf(node);
+    if (kind !== 'command') return `${name} ${kind === 'crash' ? 'down' : 'back'}`;
+    const [verb = '', value = ''] = String(payload).trim().split(/\s+/);
+    return labels.commands?.[verb]?.(value, name, node!) ?? String(payload);
+  };
+  const inputs = inputsUntil(moment).map((event) => ({ at: event.time, label: labelOf(event) }));
+  const notes = notesUntil<Note>(moment).flatMap(({ at, note }) => {
+    const label = labels.note?.(note);
+    return label === undefined ? [] : { at, label };
+  });
+  const events = [...inputs, ...notes].sort((one, other) => one.at - other.at);
+  return events.filter(({ at }, place) => at !== events[place + 1]?.at).slice(-MAX_EVENTS);
+}
+
+const INPUTS: ReadonlySet<number> = new Set([EVENT_CODES.command, EVENT_CODES.crash, EVENT_CODES.restart]);
+
+/** Every frame asks, and a trace only grows, so each event is read once. */
+const scans = new WeakMap<TraceView, { events: number; readonly inputs: TraceEvent[] }>();
+
+function inputsUntil({ trace, step }: Pick<TracedMoment<unknown>, 'trace' | 'step'>): TraceEvent[] {
+  const scan = scans.get(trace) ?? { events: 0, inputs: [] };
+  scans.set(trace, scan);
+  const end = trace.eventsUntil(step);
+  const row = emptyRow();
+  for (; scan.events < end; scan.events++) {
+    trace.read(scan.events, row);
+    if (INPUTS.has(row.code)) scan.inputs.push(trace.at(scan.events));
+  }
+  return scan.inputs.filter(({ id }) => id < end);
+}

@@ -1,0 +1,108 @@
+/** The parts from which a simulation composes the stations and wires of its traffic view. */
+import type {
+  Branch,
+  Branches,
+  Group,
+  Mark,
+  Meter,
+  Pool,
+  Station,
+  Status,
+  Wire,
+} from '../../../../shared/contract/views/traffic.ts';
+import { roundStep } from '../../../../shared/contract/round-step.ts';
+import type { NodeId } from '../../../../engine/sim/process.ts';
+import type { RunMoment } from '../definition.ts';
+import { whole } from '../format.ts';
+import { percent } from '../insets.ts';
+
+/** An amount of things, with the words that follow the number. */
+export type Counted = readonly [mark: Mark, amount: number, words: string];
+
+const MAX_CELLS = 50;
+const MAX_BRANCHES = 10;
+/** From this share of failed requests on, it's an outage. */
+const OUTAGE = 0.2;
+/** A load below this is at its limit, apart from rounding. */
+const OVERLOAD = 1.01;
+
+export const status = (tone: Status['tone'], text: string): Status => ({ tone, text });
+
+/** `5,000/s` */
+export const formatRate = (rate: number): string => `${whole(rate)}/s`;
+
+/** The station of a node. If the node isn't running, that is its status. */
+export function stationOf<Message>(
+  { simulator, nameOf }: RunMoment<Message>,
+  node: NodeId,
+  content: Pick<Station, 'icon'> & Partial<Station>,
+): Station {
+  const station = { name: nameOf(node), node, status: status('plain', ''), parts: [], ...content };
+  const { status: condition, lives } = simulator.nodes[node]!;
+  if (condition === 'paused') return { ...station, status: status('warning', 'paused') };
+  return condition === 'crashed' && lives > 0 ? { ...station, status: status('bad', 'down') } : station;
+}
+
+/** The status of callers, from the results of their latest requests. */
+export function outcome(succeeded: number, failed: number): Status {
+  if (succeeded + failed === 0) return status('plain', '');
+  const share = failed / (succeeded + failed);
+  if (Math.round(100 * share) === 0) return status('good', 'all served');
+  return status(share < OUTAGE ? 'warning' : 'bad', `${percent(share)} fail`);
+}
+
+/** A wire with these rates. Successes, failures and rejections travel back. */
+export function wire(...rates: readonly Counted[]): Wire {
+  const groups = groupsOf(rates, formatRate);
+  const isSent = ({ mark }: Group): boolean => mark === 'active' || mark === 'retry';
+  return { sent: groups.filter(isSent), returned: groups.filter((group) => !isSent(group)) };
+}
+
+/** A queue, or a pool of slots. However small a group is, it gets a cell. */
+export function pool(kind: Pool['kind'], title: string, ...counts: readonly Counted[]): Pool {
+  const groups = groupsOf(counts, whole);
+  const total = Math.round(groups.reduce((sum, { amount }) => sum + amount, 0));
+  // A growing queue must never look shorter, so it stays full instead of changing to the next round scale.
+  const exact = Math.max(1, total / MAX_CELLS);
+  const perCell = kind === 'queue' ? exact : roundStep(exact);
+  const cells: Mark[] = [];
+  let counted = 0;
+  for (const { mark, amount } of groups) {
+    counted += amount;
+    const count = Math.max(1, Math.round(counted / perCell) - cells.length);
+    cells.push(...Array.from({ length: count }, () => mark));
+  }
+  return { kind, title, cells, groups };
+}
+
+function groupsOf(counts: readonly Counted[], format: (amount: number) => string): Group[] {
+  return counts
+    .filter(([, amount]) => Math.round(amount) > 0)
+    .map(([mark, amount, words]) => ({ mark, amount, label: `${format(amount)} ${words}` }));
+}
+
+/** A supply, of which `left` of `full` remain. */
+export function meter(title: string, left: number, full: number): Meter {
+  const remaining = left < 1 ? status('warning', 'none left') : status('plain', `${whole(left)} left`);
+  return { kind: 'meter', title, share: Math.min(1, Math.max(0, left / full)), status: remaining };
+}
+
+/** A partition or shard that is asked for `rate` requests a second, and throttles those above `limit`. */
+export function partition(name: string, rate: number, limit: number, note = ''): Branch {
+  const load = rate / limit;
+  const isOver = load >= OVERLOAD;
+  const served = Math.round(rate) === 0 ? 'idle' : formatRate(rate);
+  const words = [isOver ? `${formatRate(rate - limit)} throttled` : served, note].filter(Boolean);
+  return { name, load, status: status(isOver ? 'bad' : 'plain', words.join(', ')) };
+}
+
+/** Branches against a common limit. Of too many, it keeps the busiest, and a row for the busiest of the rest. */
+export function branches(limit: string, all: readonly Branch[], excess: Mark = 'rejected'): Branches {
+  const part = { kind: 'branches', limit, excess } as const;
+  if (all.length <= MAX_BRANCHES) return { ...part, branches: [...all] };
+  const rest = all.toSorted((one, other) => other.load - one.load).slice(MAX_BRANCHES - 1);
+  const { load, status: busiest } = rest[0]!;
+  const text = load === 0 ? busiest.text : `up to ${busiest.text}`;
+  const summary = { name: `${rest.length} more`, load, status: { ...busiest, text } };
+  return { ...part, branches: [...all.filter((branch) => !rest.includes(branch)), summary] };
+}

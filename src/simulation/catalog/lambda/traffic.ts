@@ -1,0 +1,127 @@
+/** The traffic view of Lambda: the first function's callers, who fills the concurrency, and the database behind it. */
+import type { Chart, Pool, Station, Status, TrafficView } from '../../../shared/contract/views/traffic.ts';
+import { LambdaClient } from '../../../engine/protocols/lambda/client.ts';
+import { Database } from '../../../engine/protocols/lambda/database.ts';
+import type { LambdaFunction } from '../../../engine/protocols/lambda/function.ts';
+import type { LambdaMessage } from '../../../engine/protocols/lambda/messages.ts';
+import { LambdaService } from '../../../engine/protocols/lambda/service.ts';
+import { itemsOf } from '../../../engine/protocols/past.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { whole } from '../kit/format.ts';
+import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
+import { formatRate, outcome, pool, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
+import { lambdaParameters } from './parameters.ts';
+
+type Moment = PicturedMoment<LambdaMessage>;
+
+const APPLICATION = 0;
+
+export function trafficOfLambda(moment: Moment): TrafficView {
+  const { nodes } = moment.simulator;
+  const lambda = nodes.find(({ name }) => name === 'lambda')!;
+  const database = nodes.find(({ name }) => name === 'database');
+  const functions = lambda.life instanceof LambdaService ? lambda.life.functions : [];
+  const [first] = functions;
+  const { succeeded = 0, failed = 0, throttled = 0 } = first?.state.past?.latest ?? {};
+  const rate = rateOf(nodes[APPLICATION]!);
+  const isBlocked = database?.life instanceof Database && database.life.isBehind;
+  return {
+    kind: 'traffic',
+    crossing: 3 * SECOND,
+    fullRate: 1.5 * moment.values['rate']!,
+    stations: [
+      stationOf(moment, APPLICATION, { icon: 'client', status: outcome(succeeded, failed + throttled) }),
+      stationOf(moment, lambda.id, {
+        icon: 'function',
+        wire: wire(
+          ['active', rate, 'requests'],
+          ['success', succeeded, 'succeed'],
+          ['failure', failed, first?.state.isTimingOut ? 'time out' : 'fail'],
+          ['rejected', throttled, 'throttled'],
+        ),
+        ...(first && { status: healthOf(first), parts: poolsOf(moment, functions, isBlocked) }),
+      }),
+      ...(database ? [databaseOf(moment, database, functions)] : []),
+    ],
+    chart: chartOfFunction(moment, first),
+  };
+}
+
+const rateOf = ({ life }: Node<LambdaMessage>): number => (life instanceof LambdaClient ? life.state.rate : 0);
+const concurrencyOf = ({ state }: LambdaFunction): number => state.past?.latest.concurrency ?? 0;
+
+function healthOf({ state }: LambdaFunction): Status {
+  const { failed = 0, throttled = 0, coldStarts = 0 } = state.past?.latest ?? {};
+  if (failed > 0 && state.isTimingOut) return status('bad', 'timing out');
+  if (throttled === 0) return status('plain', '');
+  return status('warning', coldStarts >= 1 ? `throttles, adds ${whole(coldStarts)} environments/s` : 'throttles');
+}
+
+/** A reservation is a pool of its own, which the other functions can't use. */
+function poolsOf({ values, nameOf }: Moment, functions: readonly LambdaFunction[], isBlocked: boolean): Pool[] {
+  const { quota } = lambdaParameters(values);
+  const first = functions[0]!;
+  const { reserved } = first.state;
+  const running = concurrencyOf(first);
+  const others = functions
+    .slice(1)
+    .map((other, place): Counted => ['waiting', concurrencyOf(other), `taken by ${nameOf(place + 1)}`]);
+  const taken = others.reduce((sum, [, amount]) => sum + amount, 0);
+  const busy: Counted = isBlocked
+    ? ['waiting', running, 'wait for a query']
+    : ['active', running, others.length > 0 ? `for ${nameOf(APPLICATION)}` : 'busy'];
+  const free = (reserved ?? quota - taken) - running;
+  const warm = Math.max(0, Math.min(free, (first.state.past?.latest.environments ?? first.provisioned) - running));
+  const spare: Counted[] = [
+    ['idle', warm, 'idle'],
+    ['absent', free - warm, 'not started'],
+  ];
+  if (reserved === null) return [pool('slots', `Environments (quota ${whole(quota)})`, busy, ...others, ...spare)];
+  const own = pool('slots', `Environments (${whole(reserved)} reserved)`, busy, ...spare);
+  if (others.length === 0) return [own];
+  return [own, pool('slots', 'Rest of the quota', ...others, ['absent', quota - reserved - taken, 'free'])];
+}
+
+function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions: readonly LambdaFunction[]): Station {
+  if (!(life instanceof Database)) return stationOf(moment, id, { icon: 'database', wire: wire() });
+  const { timeout, duration, database } = lambdaParameters(moment.values);
+  const capacity = database!;
+  // An invocation sends its query when it begins, long before it counts as succeeded or failed.
+  const queries = functions.reduce((sum, { state }, place) => {
+    const throttled = state.past?.latest.throttled ?? 0;
+    return sum + Math.max(0, rateOf(moment.simulator.nodes[place]!) - throttled);
+  }, 0);
+  const answers = life.isBehind ? capacity : Math.min(capacity, queries);
+  const isLate = life.wait + duration > timeout;
+  const backlog = status(isLate ? 'bad' : 'warning', `${(life.wait / SECOND).toFixed(1)} s behind`);
+  const isWasted = isLate && functions.some(({ state }) => state.isTimingOut);
+  return stationOf(moment, id, {
+    icon: 'database',
+    status: life.isBehind ? backlog : status('plain', `up to ${formatRate(capacity)}`),
+    wire: wire(
+      ['active', queries, 'queries'],
+      isWasted ? ['failure', answers, 'too late'] : ['success', answers, 'answered'],
+    ),
+    parts: [pool('queue', 'Queue', [isWasted ? 'failure' : 'active', life.waiting, 'queries'])],
+  });
+}
+
+/** The results of the first function's requests. */
+export function chartOfFunction(moment: Moment, first: LambdaFunction | undefined): Chart {
+  return chartOf(itemsOf(first?.state.past ?? null), {
+    title: `${moment.nameOf(APPLICATION)}: requests per second`,
+    layers: [
+      ['success', 'succeeded', ({ succeeded }) => succeeded],
+      ['failure', 'failed', ({ failed }) => failed],
+      ['rejected', 'throttled', ({ throttled }) => throttled],
+    ],
+    events: eventsOf(moment, {
+      commands: {
+        load: (rate, name) => `${name}: ${formatRate(Number(rate))}`,
+        flood: (rate) => `another tenant: ${formatRate(Number(rate))}`,
+      },
+    }),
+  });
+}

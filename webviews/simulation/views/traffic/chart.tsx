@@ -1,0 +1,70 @@
+/** The chart of the traffic view: stacked results over time, with a flag at each event. */
+import type { Chart } from '../../../../src/shared/contract/views/traffic.ts';
+import { timeAxis, valueAxis } from '../../elements/axes.ts';
+import { placeFlags, stack } from './plot.ts';
+
+/** The room beside the plot, for the labels of its axes. */
+const MARGIN = { left: 48, right: 18 };
+
+/** The time axis grows by this much at least, so the first seconds don't fill it. */
+const TIME_STEP = 10_000_000;
+
+const toPercent = (share: number): string => `${(100 * share).toFixed(2)}%`;
+
+export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly width: number }) {
+  const { title, unit, times, end, layers, events } = chart;
+  const edges = stack(layers);
+  const highest = Math.max(0, ...(edges.at(-1) ?? []));
+  // A distant limit would flatten the layers.
+  const limit = chart.limit && chart.limit.value <= 2 * highest ? chart.limit : undefined;
+  const top = 1.05 * Math.max(highest, limit?.value ?? 0) || 1;
+  const ticks = valueAxis(top, unit).ticks.filter(({ value }) => value < top);
+  const latest = Math.max(1, end, events.at(-1)?.at ?? 0);
+  const time = timeAxis(0, Math.ceil(latest / TIME_STEP) * TIME_STEP);
+  const plotWidth = width - MARGIN.left - MARGIN.right;
+  const poles = events.map(({ at, label }) => ({ label, x: MARGIN.left + time.place(at) * plotWidth }));
+  const flags = placeFlags(poles, width - MARGIN.right);
+  const corner = (at: number, value: number): string => `${toPercent(time.place(at))} ${toPercent(1 - value / top)}`;
+  const areaBelow = (edge: readonly number[]): string => {
+    const steps = edge.flatMap((value, step) => [corner(times[step]!, value), corner(times[step + 1] ?? end, value)]);
+    return `polygon(${[corner(times[0] ?? 0, 0), ...steps, corner(end, 0)].join()})`;
+  };
+  const rows = Math.max(0, ...flags.map(({ row }) => row + 1));
+  return (
+    <div class="traffic-chart">
+      <div class="traffic-legend">
+        <strong>{title}</strong>
+        {layers.map(({ name, mark }) => (
+          <span key={name} class="traffic-amount">
+            <span class={`traffic-swatch traffic-fill traffic-${mark}`} />
+            {name}
+          </span>
+        ))}
+        {limit && <span>╌ {limit.label}</span>}
+      </div>
+      <div class="traffic-plot" style={{ marginInline: `${MARGIN.left}px ${MARGIN.right}px`, '--rows': rows }}>
+        {ticks.map(({ value, label }) => (
+          <div key={value} class="traffic-level" style={{ bottom: toPercent(value / top) }}>
+            <span>{label}</span>
+          </div>
+        ))}
+        {layers
+          .map(({ name, mark }, place) => (
+            <div key={name} class={`traffic-area traffic-fill traffic-${mark}`} style={{ clipPath: areaBelow(edges[place]!) }} />
+          ))
+          .reverse()}
+        {limit && <div class="traffic-level traffic-ceiling" style={{ bottom: toPercent(limit.value / top) }} />}
+        {time.ticks.map(({ value, label }) => (
+          <span key={label} class="traffic-time" style={{ left: toPercent(time.place(value)) }}>
+            {label} {time.unit}
+          </span>
+        ))}
+        {flags.map(({ label, x, row, side }) => (
+          <div key={`${label} ${x}`} class={`traffic-flag traffic-flag-${side}`} style={{ left: `${x - MARGIN.left}px`, '--row': row }}>
+            <span>{label}</span>
+          </div>
+        ))}
+      </div>
+    </div>
+  );
+}

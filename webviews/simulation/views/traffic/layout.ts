@@ -1,0 +1,78 @@
+/** The geometry of the traffic view: its direction, the lanes of a wire, and the dots on them. */
+import type { Group, Mark, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+
+export interface Layout {
+  /** Whether requests travel down instead of to the right. */
+  readonly isStacked: boolean;
+  readonly wireLength: number;
+}
+
+const MIN_WIDTH_PER_STATION = 225;
+const STACKED_WIRE_LENGTH = 44;
+
+export function layOut(width: number, stations: number): Layout {
+  const isStacked = width < Math.max(540, MIN_WIDTH_PER_STATION * stations);
+  return { isStacked, wireLength: isStacked ? STACKED_WIRE_LENGTH : Math.round(width / (stations > 2 ? 6 : 4.2)) };
+}
+
+/** The lanes' positions across a wire, and its breadth. An open breaker's lever needs the room before the first. */
+export const ACROSS = { sent: 20, bounced: 38, returned: 56, breadth: 64 } as const;
+
+export interface Dot {
+  readonly mark: Mark;
+  /** Its position on the lane at time 0, from 0 to 1. */
+  readonly offset: number;
+}
+
+export interface Lane {
+  readonly kind: 'sent' | 'bounced' | 'returned';
+  readonly from: number;
+  readonly to: number;
+  readonly dots: readonly Dot[];
+}
+
+/** The two contacts of a breaker, along its wire. */
+export function contactsOn(length: number): readonly [hinge: number, latch: number] {
+  const gap = Math.min(26, 0.4 * length);
+  const hinge = 0.7 * (length - gap);
+  return [hinge, hinge + gap];
+}
+
+/** The radius of the turn that rejected requests take. */
+export const TURN = (ACROSS.bounced - ACROSS.sent) / 2;
+
+export function lanesOf({ sent, returned, breaker }: Wire, length: number, fullRate: number): Lane[] {
+  const reach = breaker && breaker.state !== 'closed' ? contactsOn(length)[0] : length;
+  const full = Math.max(fullRate, totalOf(sent), totalOf(returned));
+  const lane = (kind: Lane['kind'], from: number, to: number, groups: readonly Group[]): Lane => ({
+    kind,
+    from,
+    to,
+    dots: dotsOf(groups, Math.abs(to - from), full),
+  });
+  const rejected = returned.filter(({ mark }) => mark === 'rejected');
+  const answered = returned.filter(({ mark }) => mark !== 'rejected');
+  return [
+    lane('sent', 0, reach, sent),
+    ...(rejected.length > 0 ? [lane('bounced', reach - TURN - 2, 0, rejected)] : []),
+    lane('returned', length, 0, answered),
+  ];
+}
+
+const totalOf = (groups: readonly Group[]): number => groups.reduce((sum, { amount }) => sum + amount, 0);
+
+const DOT_SPACING = 13;
+const GOLDEN_RATIO = 1.618034;
+
+/** Places fill in a fixed, scattered order, so a change of rate adds or removes dots and moves none. */
+function dotsOf(groups: readonly Group[], length: number, fullRate: number): Dot[] {
+  const count = Math.max(groups.length, Math.floor(length / DOT_SPACING));
+  const rankOf = (place: number): number => ((place + 1) * GOLDEN_RATIO) % 1;
+  const free = Array.from({ length: count }, (_, place) => place).sort((one, other) => rankOf(one) - rankOf(other));
+  return groups.flatMap(({ mark, amount }, position) => {
+    const wanted = Math.max(1, Math.round((count * amount) / fullRate));
+    const laterGroups = groups.length - position - 1;
+    const places = free.splice(0, Math.min(wanted, free.length - laterGroups));
+    return places.map((place) => ({ mark, offset: (place + 0.5) / count }));
+  });
+}

@@ -1,0 +1,53 @@
+/** The signs of the traffic view. They are drawn, because fonts differ too much at this size. */
+import type { Group, Mark, Status } from '../../../../src/shared/contract/views/traffic.ts';
+
+const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
+  success: 'M-2.6 0l1.9 2 3.3-4',
+  failure: 'M-2.2-2.2l4.4 4.4m0-4.4l-4.4 4.4',
+  rejected: 'M-3.2 3.2l6.4-6.4',
+  retry: 'M2.5 1A2.6 2.6 0 1 1 1.6-2M2.4-3v1.8h-1.8',
+  waiting: 'M-1.4-2.2v4.4m2.8 0v-4.4',
+};
+
+interface MarkProps {
+  readonly mark: Mark;
+  /** A slot is square, and a request is round. */
+  readonly isSlot?: boolean;
+}
+
+/** A mark inside a drawing, 12 units wide and centered on the origin. */
+export function Shape({ mark, isSlot }: MarkProps) {
+  return (
+    <g class={`traffic-shape traffic-${mark}`}>
+      <rect x={-5.2} y={-5.2} width={10.4} height={10.4} rx={isSlot ? 2 : 6} />
+      {SIGNS[mark] && <path d={SIGNS[mark]} />}
+    </g>
+  );
+}
+
+/** A mark among text. */
+export function Cell(props: MarkProps) {
+  return (
+    <svg class="traffic-cell" viewBox="-6 -6 12 12">
+      <Shape {...props} />
+    </svg>
+  );
+}
+
+/** The amounts of groups, which double as the legend. */
+export function Amounts({ groups, isSlot = false }: { readonly groups: readonly Group[]; readonly isSlot?: boolean }) {
+  return (
+    <>
+      {groups.map(({ mark, label }, place) => (
+        <span key={place} class={`traffic-amount traffic-${mark}`}>
+          <Cell mark={mark} isSlot={isSlot} />
+          {label}
+        </span>
+      ))}
+    </>
+  );
+}
+
+export function StatusText({ status: { tone, text } }: { readonly status: Status }) {
+  return <span class={`traffic-status traffic-${tone}`}>{text}</span>;
+}

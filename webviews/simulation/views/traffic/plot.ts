@@ -1,0 +1,60 @@
+/** The geometry of the traffic view's chart: stacked layers, and labels of events that don't cover each other. */
+import type { Chart } from '../../../../src/shared/contract/views/traffic.ts';
+
+/** For each layer, its upper edge at each time. */
+export function stack(layers: Chart['layers']): number[][] {
+  const edges: number[][] = [];
+  for (const { values } of layers) edges.push(values.map((value, step) => value + (edges.at(-1)?.[step] ?? 0)));
+  return edges;
+}
+
+export interface Flag {
+  readonly label: string;
+  /** The position of its pole. */
+  readonly x: number;
+  /** 0 is the row next to the plot. */
+  readonly row: number;
+  readonly side: 'left' | 'right';
+}
+
+/** A generous width of a character, so that nothing has to be measured. */
+const CHARACTER_WIDTH = 6.4;
+const PADDING = 6;
+
+const POSITIONS = [
+  { row: 0, side: 'right' },
+  { row: 0, side: 'left' },
+  { row: 1, side: 'right' },
+  { row: 1, side: 'left' },
+] as const;
+
+/** Places the latest events first, and leaves out those for which there is no room. */
+export function placeFlags(events: readonly Pick<Flag, 'label' | 'x'>[], width: number): Flag[] {
+  const placed: Flag[] = [];
+  for (const event of events.toReversed()) {
+    const free = POSITIONS.map((position) => ({ ...event, ...position })).filter((flag) => {
+      const [from, to] = spanOf(flag);
+      return from >= 0 && to <= width && !placed.some((other) => collide(flag, other));
+    });
+    // A label in the lower row would block the poles of earlier events behind it.
+    const flag = free.find((each) => each.row > 0 || !events.some(({ x }) => covers(each, x))) ?? free[0];
+    if (flag) placed.unshift(flag);
+  }
+  return placed;
+}
+
+function spanOf({ label, x, side }: Flag): readonly [from: number, to: number] {
+  const width = label.length * CHARACTER_WIDTH + PADDING;
+  return side === 'right' ? [x, x + width] : [x - width, x];
+}
+
+function covers(flag: Flag, x: number): boolean {
+  const [from, to] = spanOf(flag);
+  return from < x && x < to;
+}
+
+function collide(one: Flag, other: Flag): boolean {
+  if (one.row !== other.row) return one.row < other.row ? covers(one, other.x) : covers(other, one.x);
+  const [[from, to], [otherFrom, otherTo]] = [spanOf(one), spanOf(other)];
+  return from < otherTo && otherFrom < to;
+}

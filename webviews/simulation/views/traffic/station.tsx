@@ -1,0 +1,84 @@
+/** A station with what it holds: queues, slots, supplies, and branches against their limit. */
+import type { Branches, Meter, Part, Pool, Station } from '../../../../src/shared/contract/views/traffic.ts';
+import { ICONS } from '../../stage/icon.tsx';
+import { Amounts, Cell, StatusText } from './marks.tsx';
+
+/** Up to this many slots are drawn large. */
+const MAX_LARGE_SLOTS = 12;
+
+/** A branch's track ends at this load, so its limit is in the middle. */
+const MAX_LOAD = 2;
+
+const widthOf = (share: number): { width: string } => ({ width: `${100 * share}%` });
+
+export function StationBox({ station: { name, node, icon, status, parts } }: { readonly station: Station }) {
+  const Icon = ICONS[icon];
+  return (
+    <div class={`traffic-station traffic-${status.tone}`} data-node={node}>
+      <div class="traffic-heading">
+        <Icon size={16} strokeWidth={1.75} />
+        <strong>{name}</strong>
+        <StatusText status={status} />
+      </div>
+      {parts.map((part, place) => (
+        <StationPart key={place} part={part} />
+      ))}
+    </div>
+  );
+}
+
+function StationPart({ part }: { readonly part: Part }) {
+  if (part.kind === 'branches') return <BranchRows part={part} />;
+  return part.kind === 'meter' ? <MeterBar meter={part} /> : <PoolCells pool={part} />;
+}
+
+function PoolCells({ pool: { kind, title, cells, groups } }: { readonly pool: Pool }) {
+  const isSlot = kind === 'slots';
+  return (
+    <div class={`traffic-pool traffic-${kind} ${isSlot && cells.length <= MAX_LARGE_SLOTS ? 'traffic-large' : ''}`}>
+      <div class="traffic-legend">
+        <span class="muted">{title}</span>
+        <Amounts groups={groups} isSlot={isSlot} />
+      </div>
+      <div class="traffic-cells">
+        {cells.map((mark, place) => (
+          <Cell key={place} mark={mark} isSlot={isSlot} />
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function MeterBar({ meter: { title, share, status } }: { readonly meter: Meter }) {
+  return (
+    <div class="traffic-meter traffic-legend">
+      <span class="muted">{title}</span>
+      <StatusText status={status} />
+      <div class="traffic-track">
+        <div class="traffic-fill traffic-active" style={widthOf(share)} />
+      </div>
+    </div>
+  );
+}
+
+function BranchRows({ part: { limit, excess, branches } }: { readonly part: Branches }) {
+  return (
+    <div class="traffic-branches" style={{ '--rows': branches.length }}>
+      <span class="traffic-limit muted">{limit}</span>
+      {branches.map(({ name, node, load, isFailing, status }, place) => {
+        const within = Math.min(1, load);
+        const above = Math.min(MAX_LOAD, load) - within;
+        return (
+          <div key={place} class="traffic-branch" data-node={node}>
+            <span>{name}</span>
+            <div class="traffic-track">
+              <div class={`traffic-fill traffic-${isFailing ? 'failure' : 'active'}`} style={widthOf(within / MAX_LOAD)} />
+              <div class={`traffic-fill traffic-${isFailing ? 'failure' : excess}`} style={widthOf(above / MAX_LOAD)} />
+            </div>
+            <StatusText status={status} />
+          </div>
+        );
+      })}
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+/** A wire: requests travel to a station, and come back answered, or bounce. A breaker is a switch in it. */
+import type { ReadonlySignal } from '@preact/signals';
+import type { Breaker, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
+import { reducedMotion } from '../../../kit/motion.ts';
+import { ACROSS, contactsOn, lanesOf, TURN, type Lane, type Layout } from './layout.ts';
+import { Amounts, Cell, Shape, StatusText } from './marks.tsx';
+
+interface Props {
+  readonly wire: Wire;
+  readonly view: TrafficView;
+  readonly layout: Layout;
+  readonly time: ReadonlySignal<number>;
+}
+
+const isStill = reducedMotion();
+
+/** Swaps x and y. */
+const TRANSPOSE = 'matrix(0 1 1 0 0 0)';
+const LEVER_ANGLES = { closed: 0, 'half-open': -18, open: -42 } as const;
+
+export function WireLanes(props: Props) {
+  const { wire, view, layout } = props;
+  const { isStacked, wireLength } = layout;
+  const lanes = lanesOf(wire, wireLength, view.fullRate);
+  const [width, height] = isStacked ? [ACROSS.breadth, wireLength] : [wireLength, ACROSS.breadth];
+  return (
+    <div class="traffic-wire" style={{ '--length': `${wireLength}px` }}>
+      <div class="traffic-sent">
+        <Amounts groups={wire.sent} />
+        {wire.breaker && <BreakerCard breaker={wire.breaker} />}
+      </div>
+      <svg width={width} height={height}>
+        <g transform={isStacked ? TRANSPOSE : undefined}>
+          {lanes.map((lane) => (
+            <path key={lane.kind} class={`traffic-lane traffic-lane-${lane.kind}`} d={pathOf(lane, wireLength)} />
+          ))}
+          {wire.breaker && <Switch breaker={wire.breaker} length={wireLength} />}
+        </g>
+        <Dots {...props} lanes={lanes} />
+      </svg>
+      <div class="traffic-returned">
+        <Amounts groups={wire.returned} />
+      </div>
+    </div>
+  );
+}
+
+function pathOf({ kind, from, to }: Lane, length: number): string {
+  const toCaller = 'H1m5-4l-5 4 5 4';
+  if (kind === 'returned') return `M${from} ${ACROSS.returned}${toCaller}`;
+  if (kind === 'bounced') return `M${from} ${ACROSS.sent}a${TURN} ${TURN} 0 0 1 0 ${2 * TURN}${toCaller}`;
+  const gap = to < length ? `H${to}M${contactsOn(length)[1]} ${ACROSS.sent}` : '';
+  return `M0 ${ACROSS.sent}${gap}H${length - 1}m-5-4l5 4-5 4`;
+}
+
+/** Only this reads the time, so nothing else is drawn again between two steps. */
+function Dots({ lanes, view, layout, time }: Props & { readonly lanes: readonly Lane[] }) {
+  const crossings = isStill.value ? 0 : time.value / view.crossing;
+  return (
+    <g>
+      {lanes.flatMap(({ kind, from, to, dots }) =>
+        dots.map(({ mark, offset }) => {
+          const along = from + (to - from) * ((offset + crossings) % 1);
+          const [x, y] = layout.isStacked ? [ACROSS[kind], along] : [along, ACROSS[kind]];
+          return (
+            <g key={`${kind} ${offset}`} class="traffic-dot" transform={`translate(${x} ${y})`}>
+              <Shape mark={mark} />
+            </g>
+          );
+        }),
+      )}
+    </g>
+  );
+}
+
+function Switch({ breaker, length }: { readonly breaker: Breaker; readonly length: number }) {
+  const [hinge, latch] = contactsOn(length);
+  return (
+    <g class={`traffic-switch traffic-${breaker.status.tone}`} transform={`translate(${hinge} ${ACROSS.sent})`}>
+      <path d={`M0 0H${latch - hinge}`} style={{ rotate: `${LEVER_ANGLES[breaker.state]}deg` }} />
+      <circle r={3.5} />
+      <circle r={3.5} cx={latch - hinge} />
+    </g>
+  );
+}
+
+function BreakerCard({ breaker: { status, results, note } }: { readonly breaker: Breaker }) {
+  return (
+    <div class="traffic-breaker">
+      <div class="traffic-cells">
+        {results.map((mark, place) => (
+          <Cell key={place} mark={mark} isSlot />
+        ))}
+      </div>
+      <span class="muted">{note}</span>
+      <StatusText status={status} />
+    </div>
+  );
+}
