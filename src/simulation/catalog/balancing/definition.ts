@@ -11,6 +11,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfBalancing } from './elements.ts';
 import { insetsOfBalancing } from './insets.ts';
 import { BALANCING_PARAMETERS, balancingParameters } from './parameters.ts';
+import { latencyOfBalancing, trafficOfBalancing } from './traffic.ts';
 import { describeBalancingNode } from './view.ts';
 import { BALANCING_WORDS } from './words.ts';
 
@@ -27,6 +28,7 @@ export const balancingSimulation = defineSimulation<BalancingMessage>({
   pace: SECOND,
   build: (values) => balancingSystem(balancingParameters(values)),
   icons: { lb: ['balancer', 'balancer'], s: ['service', 'server'] },
+  views: { traffic: trafficOfBalancing, latency: latencyOfBalancing },
   insets: insetsOfBalancing,
   describeNode: describeBalancingNode,
   elements: elementsOfBalancing,

@@ -11,6 +11,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { elementsOfLambda } from './elements.ts';
 import { insetsOfLambda } from './insets.ts';
 import { LAMBDA_PARAMETERS, lambdaParameters } from './parameters.ts';
+import { tenantsOfLambda } from './tenants.ts';
 import { trafficOfLambda } from './traffic.ts';
 import { describeLambdaNode, standingOfLambda } from './view.ts';
 import { LAMBDA_WORDS } from './words.ts';
@@ -39,7 +40,7 @@ export const lambdaSimulation = defineSimulation<LambdaMessage>({
   }),
   ...LAMBDA_WORDS,
   icons: { lambda: 'function', database: 'database', queue: 'queue', stream: 'log' },
-  views: { traffic: trafficOfLambda },
+  views: { traffic: trafficOfLambda, tenants: tenantsOfLambda },
   insets: insetsOfLambda,
   describeNode: describeLambdaNode,
   standing: standingOfLambda,

@@ -109,7 +109,7 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
 }
 
 /** The results of the first function's requests. */
-export function chartOfFunction(moment: Moment, first: LambdaFunction | undefined): Chart {
+function chartOfFunction(moment: Moment, first: LambdaFunction | undefined): Chart {
   return chartOf(itemsOf(first?.state.past ?? null), {
     title: `${moment.nameOf(APPLICATION)}: requests per second`,
     layers: [

@@ -8,6 +8,7 @@ import { defineSimulation, type Values } from '../kit/definition.ts';
 import { elementsOfOutage } from './elements.ts';
 import { insetsOfOutage } from './insets.ts';
 import { OUTAGE_PARAMETERS, outageParameters } from './parameters.ts';
+import { leasesOfOutage, trafficOfOutage } from './traffic.ts';
 import { describeOutageNode } from './view.ts';
 import { OUTAGE_WORDS } from './words.ts';
 
@@ -31,6 +32,7 @@ export const outageSimulation = defineSimulation<OutageMessage>({
   build: (values) => outageSystem(outageParameters(values)),
   schedule: stall,
   icons: { planner: 'worker', enactor: 'worker', dynamodb: 'database', balancer: 'balancer' },
+  views: { traffic: trafficOfOutage, leases: leasesOfOutage },
   insets: insetsOfOutage,
   describeNode: describeOutageNode,
   elements: elementsOfOutage,

@@ -51,9 +51,16 @@ export function outcome(succeeded: number, failed: number): Status {
   return status(share < OUTAGE ? 'warning' : 'bad', `${percent(share)} fail`);
 }
 
-/** A wire with these rates. Successes, failures and rejections travel back. */
+/** A wire with these rates per second. Successes, failures and rejections travel back. */
 export function wire(...rates: readonly Counted[]): Wire {
-  const groups = groupsOf(rates, formatRate);
+  return wireOf(groupsOf(rates, formatRate));
+}
+
+export function wirePerMinute(...rates: readonly Counted[]): Wire {
+  return wireOf(groupsOf(rates, (rate) => `${whole(rate)}/min`));
+}
+
+function wireOf(groups: readonly Group[]): Wire {
   const isSent = ({ mark }: Group): boolean => mark === 'active' || mark === 'retry';
   return { sent: groups.filter(isSent), returned: groups.filter((group) => !isSent(group)) };
 }

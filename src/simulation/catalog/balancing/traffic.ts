@@ -1,0 +1,96 @@
+/** The traffic view of a fleet: what each server holds against its workers, and what users get. */
+import type { Branch, Chart, TrafficView } from '../../../shared/contract/views/traffic.ts';
+import { quantile } from '../../../shared/util/numbers.ts';
+import { Balancer } from '../../../engine/models/balancing/balancer.ts';
+import type { BalancingMessage } from '../../../engine/models/balancing/messages.ts';
+import { BalancedServer } from '../../../engine/models/balancing/server.ts';
+import { isServerName } from '../../../engine/models/balancing/system.ts';
+import type { Second } from '../../../engine/models/calls-under-load/tally.ts';
+import { ascending } from '../../../engine/models/numbers.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { whole } from '../kit/format.ts';
+import { failedIn, together } from '../kit/tallies.ts';
+import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
+import { branches, formatRate, outcome, stationOf, status, wire } from '../kit/views/traffic.ts';
+
+type Moment = PicturedMoment<BalancingMessage>;
+
+/** With a chart of the requests' results. */
+export const trafficOfBalancing = (moment: Moment): TrafficView => fleetOf(moment, chartOfResults);
+
+/** With a chart of their latency. */
+export const latencyOfBalancing = (moment: Moment): TrafficView => fleetOf(moment, chartOfLatency);
+
+function fleetOf(moment: Moment, chartFor: (seconds: readonly Second[]) => Chart): TrafficView {
+  const { nodes } = moment.simulator;
+  const balancers = nodes.map(({ life }) => life).filter((life) => life instanceof Balancer);
+  const seconds = together(balancers.map(({ tally }) => tally));
+  const latest = seconds.at(-1);
+  const { begun = 0, answered = 0 } = latest ?? {};
+  const failed = latest ? failedIn(latest) : 0;
+  const servers = nodes.filter(({ name }) => isServerName(name)).map((node) => serverOf(moment, node, balancers));
+  const events = eventsOf(moment, {
+    commands: {
+      policy: (policy) => policy.replaceAll('-', ' '),
+      'service-time': (time, name) => `${name} takes ${time} ms`,
+      broken: (state, name) => `${name} ${state === 'on' ? 'breaks' : 'works'}`,
+      errors: (reaction) => `on errors: ${reaction}`,
+    },
+  });
+  return {
+    kind: 'traffic',
+    crossing: 3 * SECOND,
+    fullRate: begun,
+    stations: [
+      stationOf(moment, nodes.findIndex(({ name }) => name === 'lb1'), { icon: 'balancer', status: outcome(answered, failed) }),
+      {
+        name: 'Requests at each server',
+        icon: 'service',
+        status: status('plain', balancers[0]?.state.options.policy ?? ''),
+        wire: wire(['active', begun, 'requests'], ['success', answered, 'answered'], ['failure', failed, 'fail']),
+        parts: [branches('all workers busy', servers, 'waiting')],
+      },
+    ],
+    chart: { ...chartFor(seconds), events },
+  };
+}
+
+function serverOf({ nameOf }: Moment, { id, life }: Node<BalancingMessage>, balancers: readonly Balancer[]): Branch {
+  const seen = balancers.flatMap(({ state }) => state.traffic?.latest.servers.get(id) ?? []);
+  const requests = seen.reduce((sum, each) => sum + each.requests, 0);
+  const errors = seen.reduce((sum, each) => sum + each.errors, 0);
+  const gets = `gets ${formatRate(requests)}`;
+  const server = { name: nameOf(id), node: id, load: 0 };
+  if (!(life instanceof BalancedServer)) return { ...server, status: status('bad', `down, ${gets}`) };
+  const { working, waiting } = life.queue.state;
+  const load = (working.length + waiting.length) / life.state.options.workers;
+  if (requests === 0 && balancers.some(({ health }) => health.troubleOf(id)))
+    return { ...server, load, status: status('warning', 'out of rotation') };
+  const isFailing = 2 * errors > requests;
+  const words = [
+    gets,
+    ...(waiting.length > 0 ? [`${whole(waiting.length)} queued`] : []),
+    ...(errors > 0 ? [errors >= requests ? 'all fail' : `${whole(errors)} fail`] : []),
+  ];
+  return { ...server, load, isFailing, status: status(errors > 0 ? 'bad' : 'plain', words.join(', ')) };
+}
+
+function chartOfResults(seconds: readonly Second[]): Chart {
+  return chartOf(seconds, {
+    title: 'Requests per second',
+    layers: [
+      ['success', 'answered', ({ answered }) => answered],
+      ['failure', 'failed', failedIn],
+    ],
+  });
+}
+
+function chartOfLatency(seconds: readonly Second[]): Chart {
+  return chartOf(seconds.filter(({ durations }) => durations.length > 0), {
+    title: 'Latency',
+    unit: 'duration',
+    layers: [['active', 'p99', ({ durations }) => quantile(ascending(durations), 0.99)]],
+  });
+}
