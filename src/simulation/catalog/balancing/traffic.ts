@@ -44,7 +44,11 @@ function fleetOf(moment: Moment, chartFor: (seconds: readonly Second[]) => Chart
     crossing: 3 * SECOND,
     fullRate: begun,
     stations: [
-      stationOf(moment, nodes.findIndex(({ name }) => name === 'lb1'), { icon: 'balancer', status: outcome(answered, failed) }),
+      stationOf(
+        moment,
+        nodes.findIndex(({ name }) => name === 'lb1'),
+        { icon: 'balancer', status: outcome(answered, failed) },
+      ),
       {
         name: 'Requests at each server',
         icon: 'service',
@@ -88,9 +92,12 @@ function chartOfResults(seconds: readonly Second[]): Chart {
 }
 
 function chartOfLatency(seconds: readonly Second[]): Chart {
-  return chartOf(seconds.filter(({ durations }) => durations.length > 0), {
-    title: 'Latency',
-    unit: 'duration',
-    layers: [['active', 'p99', ({ durations }) => quantile(ascending(durations), 0.99)]],
-  });
+  return chartOf(
+    seconds.filter(({ durations }) => durations.length > 0),
+    {
+      title: 'Latency',
+      unit: 'duration',
+      layers: [['active', 'p99', ({ durations }) => quantile(ascending(durations), 0.99)]],
+    },
+  );
 }

@@ -16,7 +16,11 @@ import { breakerAt } from './breaker.ts';
 type Moment = PicturedMoment<CallsMessage>;
 
 const BREAKER_STATES = { closed: 'good', open: 'bad', 'half-open': 'warning' } as const;
-const RESULTS: Readonly<Partial<Record<Mark, Cell>>> = { failure: cell('✗', 'bad', 'failed'), success: cell('✓', 'good', 'ok'), waiting: cell('?', 'warning', 'awaited') };
+const RESULTS: Readonly<Partial<Record<Mark, Cell>>> = {
+  failure: cell('✗', 'bad', 'failed'),
+  success: cell('✓', 'good', 'ok'),
+  waiting: cell('?', 'warning', 'awaited'),
+};
 const SHOWN_WORKERS = 30;
 
 export function insetsOfCalls(moment: Moment): InsetView[] {
@@ -40,7 +44,13 @@ function breakerOf(node: number, moment: Moment): InsetView[] {
   const half = BREAKER.window / 2;
   const rows = [states(BREAKER_STATES, breaker.state), cells.slice(0, half), cells.slice(half)];
   const title = `Circuit breaker at ${moment.nameOf(node)}`;
-  return [strips(title, rows.map((row) => ({ name: '', cells: row })), `${capitalized(breaker.note)}.`)];
+  return [
+    strips(
+      title,
+      rows.map((row) => ({ name: '', cells: row })),
+      `${capitalized(breaker.note)}.`,
+    ),
+  ];
 }
 
 function queueOf(

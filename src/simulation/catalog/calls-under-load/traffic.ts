@@ -105,7 +105,10 @@ function dependencyOf(moment: Moment, { lookups, results }: Rates): Station {
   const traffic =
     breaker?.state === 'open'
       ? wire()
-      : wire(['active', lookups, 'calls'], isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'time out']);
+      : wire(
+          ['active', lookups, 'calls'],
+          isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'time out'],
+        );
   return stationOf(moment, DEPENDENCY, {
     icon: 'service',
     ...(latency !== undefined && {

@@ -45,4 +45,5 @@ export function tenantsOfLambda(moment: PicturedMoment<LambdaMessage>): TrafficV
   };
 }
 
-const formatWait = (wait: Micros): string => wait < MINUTE ? `${whole(wait / SECOND)} s` : `${whole(wait / MINUTE)} min`;
+const formatWait = (wait: Micros): string =>
+  wait < MINUTE ? `${whole(wait / SECOND)} s` : `${whole(wait / MINUTE)} min`;

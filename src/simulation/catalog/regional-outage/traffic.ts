@@ -40,7 +40,9 @@ export function trafficOfOutage(moment: Moment): TrafficView {
       }),
       stationOf(moment, PARTS.database, {
         icon: 'database',
-        ...(database instanceof Database && { status: status('plain', `up to ${formatRate(database.state.capacity)}`) }),
+        ...(database instanceof Database && {
+          status: status('plain', `up to ${formatRate(database.state.capacity)}`),
+        }),
         wire: wire(['active', served, 'calls'], ['success', served, 'succeed']),
       }),
     ],
@@ -69,7 +71,11 @@ export function leasesOfOutage(moment: Moment): TrafficView {
       { name: 'Launches', icon: 'client', status: outcome(launched, failed), parts: [] },
       stationOf(moment, PARTS.hosts, {
         icon: 'service',
-        wire: wirePerMinute(['active', launched + failed, 'requests'], ['success', launched, 'launched'], ['rejected', failed, 'fail']),
+        wire: wirePerMinute(
+          ['active', launched + failed, 'requests'],
+          ['success', launched, 'launched'],
+          ['rejected', failed, 'fail'],
+        ),
         parts: manager ? poolsOf(manager) : [],
       }),
     ],

@@ -50,7 +50,11 @@ export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly
         ))}
         {layers
           .map(({ name, mark }, place) => (
-            <div key={name} class={`traffic-area traffic-fill traffic-${mark}`} style={{ clipPath: areaBelow(edges[place]!) }} />
+            <div
+              key={name}
+              class={`traffic-area traffic-fill traffic-${mark}`}
+              style={{ clipPath: areaBelow(edges[place]!) }}
+            />
           ))
           .reverse()}
         {limit && <div class="traffic-level traffic-ceiling" style={{ bottom: toPercent(limit.value / top) }} />}
@@ -60,7 +64,11 @@ export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly
           </span>
         ))}
         {flags.map(({ label, x, row, side }) => (
-          <div key={`${label} ${x}`} class={`traffic-flag traffic-flag-${side}`} style={{ left: `${x - MARGIN.left}px`, '--row': row }}>
+          <div
+            key={`${label} ${x}`}
+            class={`traffic-flag traffic-flag-${side}`}
+            style={{ left: `${x - MARGIN.left}px`, '--row': row }}
+          >
             <span>{label}</span>
           </div>
         ))}

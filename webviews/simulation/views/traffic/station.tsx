@@ -72,7 +72,10 @@ function BranchRows({ part: { limit, excess, branches } }: { readonly part: Bran
           <div key={place} class="traffic-branch" data-node={node}>
             <span>{name}</span>
             <div class="traffic-track">
-              <div class={`traffic-fill traffic-${isFailing ? 'failure' : 'active'}`} style={widthOf(within / MAX_LOAD)} />
+              <div
+                class={`traffic-fill traffic-${isFailing ? 'failure' : 'active'}`}
+                style={widthOf(within / MAX_LOAD)}
+              />
               <div class={`traffic-fill traffic-${isFailing ? 'failure' : excess}`} style={widthOf(above / MAX_LOAD)} />
             </div>
             <StatusText status={status} />

@@ -1,5 +1,6 @@
 /** The traffic view: stations from left to right, or from top to bottom where it's narrow, above a chart. */
 import { Fragment } from 'preact';
+import { useRef } from 'preact/hooks';
 import type { TrafficView } from '../../../../src/shared/contract/views/traffic.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
@@ -9,7 +10,8 @@ import { StationBox } from './station.tsx';
 import { WireLanes } from './wire.tsx';
 
 export function Traffic({ view, time }: ViewProps<TrafficView>) {
-  const [ref, { width }] = useSize<HTMLDivElement>();
+  const ref = useRef<HTMLDivElement>(null);
+  const { width } = useSize(ref);
   const layout = layOut(width, view.stations.length);
   return (
     <div ref={ref} class={`traffic ${layout.isStacked ? 'traffic-stacked' : 'traffic-wide'}`}>

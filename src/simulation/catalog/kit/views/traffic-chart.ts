@@ -52,7 +52,10 @@ interface EventLabels<Note> {
 }
 
 /** The latest commands, crashes, restarts and labeled notes, in order. Of several at one instant, it keeps the last. */
-export function eventsOf<Message, Note>(moment: TracedMoment<Message>, labels: EventLabels<Note> = {}): Chart['events'] {
+export function eventsOf<Message, Note>(
+  moment: TracedMoment<Message>,
+  labels: EventLabels<Note> = {},
+): Chart['events'] {
   const labelOf = ({ kind, node, payload }: TraceEvent): string => {
     const name = moment.nameOf(node);
     if (kind !== 'command') return `${name} ${kind === 'crash' ? 'down' : 'back'}`;
