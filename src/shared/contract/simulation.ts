@@ -10,6 +10,7 @@ import { SLOWDOWN_KINDS } from './slowdowns.ts';
 import { CheckedTable, Reference } from './figures.ts';
 import { InsetView } from './insets.ts';
 import { continueMethod, NextStep } from './next-step.ts';
+import { NodeIcon } from './node-icon.ts';
 import { ParameterView } from './parameters.ts';
 import type { PanelContract } from './protocol.ts';
 import { SearchJob, SearchOrder } from './search.ts';
@@ -137,22 +138,6 @@ export const CommandFormView = v.object({
   others: v.optional(v.array(v.string())),
 });
 export type CommandFormView = v.InferOutput<typeof CommandFormView>;
-
-/** What a node is drawn as. Most are kinds of boxes on the whiteboard, and have the same icon. */
-export const NodeIcon = v.picklist([
-  'client',
-  'service',
-  'database',
-  'cache',
-  'queue',
-  'log',
-  'balancer',
-  'worker',
-  'function',
-  'object-store',
-  'lock',
-]);
-export type NodeIcon = v.InferOutput<typeof NodeIcon>;
 
 export const Timekeeping = v.object({
   /** The reading of a logical clock, such as `3` or `[2,0,1]`; null if the wall clock counts. */

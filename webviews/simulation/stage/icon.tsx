@@ -13,9 +13,10 @@ import {
   Zap,
   type LucideIcon,
 } from 'lucide-preact';
-import type { NodeIcon, NodeView } from '../../../src/shared/contract/simulation.ts';
+import type { NodeIcon } from '../../../src/shared/contract/node-icon.ts';
+import type { NodeView } from '../../../src/shared/contract/simulation.ts';
 
-const ICONS: Readonly<Record<NodeIcon, LucideIcon>> = {
+export const ICONS: Readonly<Record<NodeIcon, LucideIcon>> = {
   client: Users,
   service: Server,
   database: Database,

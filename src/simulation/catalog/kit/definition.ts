@@ -5,13 +5,13 @@
  */
 import type { ArrangedOperation, ElementsView } from '../../../shared/contract/elements.ts';
 import type { InsetView } from '../../../shared/contract/insets.ts';
+import type { NodeIcon } from '../../../shared/contract/node-icon.ts';
 import type {
   ChoiceParameterView,
   CommandFormView,
   FieldView,
   LogEntryView,
   LogWords,
-  NodeIcon,
   MajoritiesView,
   NumberParameterView,
   Reference,
