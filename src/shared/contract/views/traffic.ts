@@ -6,7 +6,7 @@ import { NodeIcon } from '../node-icon.ts';
 const amount = v.pipe(v.number(), v.minValue(0));
 
 /** The state of a request, or of a place for one. Each has its own color and its own shape. */
-const Mark = v.picklist(['active', 'retry', 'waiting', 'success', 'failure', 'rejected', 'idle', 'absent']);
+const Mark = v.picklist(['active', 'retry', 'waiting', 'success', 'failure', 'rejected', 'taken', 'idle', 'absent']);
 export type Mark = v.InferOutput<typeof Mark>;
 
 /** How something is doing, in a few words. */

@@ -6,7 +6,7 @@ import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { failedIn } from '../kit/tallies.ts';
 
-export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered'> {
+export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered' | 'paid'> {
   /** Calls that failed for good. */
   readonly failed: number;
   /** New calls that the callers' breaker didn't let through. */
@@ -24,7 +24,7 @@ export const blockedIn = ({ begun, sent, retries }: Second): number => begun - (
 /** The rates of a completed second; all 0 before the first. The trace adds what the callers don't count. */
 export function ratesIn(moment: TracedMoment<CallsMessage>, second: Second | undefined): Rates {
   const sent = { answers: 0, rejected: 0, lookups: 0, results: 0 };
-  if (!second) return { ...sent, begun: 0, retries: 0, answered: 0, failed: 0, blocked: 0, late: 0 };
+  if (!second) return { ...sent, begun: 0, retries: 0, answered: 0, paid: 0, failed: 0, blocked: 0, late: 0 };
   for (const message of messagesOfSecond(moment, second.at)) {
     if (message.type === 'answers') {
       sent.answers += message.answered.length;

@@ -37,13 +37,23 @@ export function trafficOfCalls(moment: Moment): TrafficView {
   };
 }
 
-function callersOf(moment: Moment, clients: CallingClients | undefined, { answered, failed }: Rates): Station {
+function callersOf(moment: Moment, clients: CallingClients | undefined, rates: Rates): Station {
   const budget = clients?.state.options.hasRetryBudget ? clients.budget.state : undefined;
   return stationOf(moment, CLIENTS, {
     icon: 'client',
-    status: outcome(answered, failed),
+    status: experienceOf(rates),
     parts: budget ? [meter('Retry budget', Math.floor(budget.saved), RETRY_BUDGET.most)] : [],
   });
+}
+
+/** Below this share of answers to new calls, callers are falling behind. */
+const KEEPING_UP = 0.75;
+
+/** A call only fails after its last retry, but its caller is in trouble long before. */
+function experienceOf({ begun, answered, failed, retries }: Rates): Status {
+  if (failed === 0 && retries > 0) return status('warning', 'retrying');
+  if (failed === 0 && answered < KEEPING_UP * begun) return status('warning', 'waiting');
+  return outcome(answered, failed);
 }
 
 function wireToService(moment: Moment, rates: Rates): Wire {
@@ -97,14 +107,15 @@ function healthOf({ asking, state: { waiting, options, isShedding } }: QueueingS
 /** From this latency on, the dependency takes longer than the page itself. */
 const SLOW = 100 * MILLISECOND;
 
-function dependencyOf(moment: Moment, { lookups, results }: Rates): Station {
+function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rates): Station {
   const { life } = moment.simulator.nodes[DEPENDENCY]!;
   const latency = life instanceof Dependency ? life.state.latency : undefined;
   const breaker = breakerAt(moment, SERVICE);
+  const pages = answered - paid;
   const isInTime = latency !== undefined && latency < moment.values['timeout']!;
   const traffic =
     breaker?.state === 'open'
-      ? wire()
+      ? wire(['active', pages, 'calls'], ['rejected', pages, 'skipped'])
       : wire(
           ['active', lookups, 'calls'],
           isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'time out'],
@@ -119,18 +130,20 @@ function dependencyOf(moment: Moment, { lookups, results }: Rates): Station {
 }
 
 function chartOfCalls(moment: Moment, clients: CallingClients | undefined): Chart {
+  // With a dependency, retries are a side effect, and would dwarf the results.
+  const showsRetries = moment.simulator.nodes.length <= DEPENDENCY;
   return chartOf(itemsOf(clients?.tally.state.past ?? null), {
     title: 'Calls per second',
     layers: [
       ['success', 'answered', ({ answered }) => answered],
       ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)],
       ['rejected', 'failed fast', blockedIn],
-      ['retry', 'retries', ({ retries }) => retries],
+      ['retry', 'retries', ({ retries }) => (showsRetries ? retries : 0)],
     ],
     events: eventsOf(moment, {
       commands: {
         workers: (count) => counted(Number(count), 'worker'),
-        latency: (latency, name) => `${name}: ${formatDuration(Number(latency) * MILLISECOND)}`,
+        latency: (latency, name) => `${name} takes ${formatDuration(Number(latency) * MILLISECOND)}`,
         'queue-limit': (limit) => (limit === '0' ? 'no queue limit' : `queue limit ${limit}`),
         'retry-budget': (state) => `retry budget ${state}`,
         retries: (count) => counted(Number(count), 'retry', 'retries'),

@@ -1,5 +1,6 @@
 /** The traffic view of Lambda: the first function's callers, who fills the concurrency, and the database behind it. */
 import type { Chart, Pool, Station, Status, TrafficView } from '../../../shared/contract/views/traffic.ts';
+import { listed } from '../../../shared/util/text.ts';
 import { LambdaClient } from '../../../engine/protocols/lambda/client.ts';
 import { Database } from '../../../engine/protocols/lambda/database.ts';
 import type { LambdaFunction } from '../../../engine/protocols/lambda/function.ts';
@@ -41,7 +42,7 @@ export function trafficOfLambda(moment: Moment): TrafficView {
           ['failure', failed, first?.state.isTimingOut ? 'time out' : 'fail'],
           ['rejected', throttled, 'throttled'],
         ),
-        ...(first && { status: healthOf(first), parts: poolsOf(moment, functions, isBlocked) }),
+        ...(first && { status: healthOf(first), parts: [environmentsOf(moment, functions, isBlocked)] }),
       }),
       ...(database ? [databaseOf(moment, database, functions)] : []),
     ],
@@ -59,29 +60,41 @@ function healthOf({ state }: LambdaFunction): Status {
   return status('warning', coldStarts >= 1 ? `throttles, adds ${whole(coldStarts)} environments/s` : 'throttles');
 }
 
-/** A reservation is a pool of its own, which the other functions can't use. */
-function poolsOf({ values, nameOf }: Moment, functions: readonly LambdaFunction[], isBlocked: boolean): Pool[] {
+/** The account's quota, or only the reservation of a function that has the account to itself. */
+function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFunction[], isBlocked: boolean): Pool {
   const { quota } = lambdaParameters(values);
-  const first = functions[0]!;
-  const { reserved } = first.state;
-  const running = concurrencyOf(first);
-  const others = functions
-    .slice(1)
-    .map((other, place): Counted => ['waiting', concurrencyOf(other), `taken by ${nameOf(place + 1)}`]);
-  const taken = others.reduce((sum, [, amount]) => sum + amount, 0);
+  const [first, ...others] = functions;
+  const { reserved, past } = first!.state;
+  const running = concurrencyOf(first!);
   const busy: Counted = isBlocked
     ? ['waiting', running, 'wait for a query']
     : ['active', running, others.length > 0 ? `for ${nameOf(APPLICATION)}` : 'busy'];
-  const free = (reserved ?? quota - taken) - running;
-  const warm = Math.max(0, Math.min(free, (first.state.past?.latest.environments ?? first.provisioned) - running));
-  const spare: Counted[] = [
-    ['idle', warm, 'idle'],
-    ['absent', free - warm, 'not started'],
-  ];
-  if (reserved === null) return [pool('slots', `Environments (quota ${whole(quota)})`, busy, ...others, ...spare)];
-  const own = pool('slots', `Environments (${whole(reserved)} reserved)`, busy, ...spare);
-  if (others.length === 0) return [own];
-  return [own, pool('slots', 'Rest of the quota', ...others, ['absent', quota - reserved - taken, 'free'])];
+  const title = `Environments (quota ${whole(quota)})`;
+  if (others.length === 0) {
+    const limit = reserved ?? quota;
+    const started = Math.min(limit, past?.latest.environments ?? first!.provisioned);
+    const heading = reserved === null ? title : `Environments (${whole(reserved)} reserved)`;
+    return pool(
+      'slots',
+      heading,
+      busy,
+      ['idle', started - running, 'idle'],
+      ['absent', limit - started, 'not started'],
+    );
+  }
+  const own = Math.max(running, reserved ?? 0);
+  // The functions peak at different instants of a second, so their peaks can add up to more than the quota.
+  const peaks = others.reduce((sum, other) => sum + concurrencyOf(other), 0);
+  const taken = Math.min(quota - own, peaks);
+  const names = listed(others.map((_, place) => nameOf(place + 1)));
+  return pool(
+    'slots',
+    title,
+    busy,
+    ['idle', own - running, 'more reserved for it'],
+    ['taken', taken, `taken by ${names}`],
+    ['absent', quota - own - taken, 'free'],
+  );
 }
 
 function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions: readonly LambdaFunction[]): Station {

@@ -6,8 +6,8 @@ import { placeFlags, stack } from './plot.ts';
 /** The room beside the plot, for the labels of its axes. */
 const MARGIN = { left: 48, right: 18 };
 
-/** The time axis grows by this much at least, so the first seconds don't fill it. */
-const TIME_STEP = 10_000_000;
+/** The time axis grows in steps of 5 s, so the first seconds don't fill it. */
+const TIME_STEP = 5_000_000;
 
 const toPercent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 
@@ -25,10 +25,11 @@ export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly
   const poles = events.map(({ at, label }) => ({ label, x: MARGIN.left + time.place(at) * plotWidth }));
   const flags = placeFlags(poles, width - MARGIN.right);
   const corner = (at: number, value: number): string => `${toPercent(time.place(at))} ${toPercent(1 - value / top)}`;
-  const areaBelow = (edge: readonly number[]): string => {
-    const steps = edge.flatMap((value, step) => [corner(times[step]!, value), corner(times[step + 1] ?? end, value)]);
-    return `polygon(${[corner(times[0] ?? 0, 0), ...steps, corner(end, 0)].join()})`;
-  };
+  const outline = (edge: readonly number[]): string[] =>
+    times.flatMap((at, step) => [corner(at, edge[step] ?? 0), corner(times[step + 1] ?? end, edge[step] ?? 0)]);
+  const outlines = [[], ...edges].map(outline);
+  const areaOf = (layer: number): string =>
+    `polygon(${[...outlines[layer + 1]!, ...outlines[layer]!.toReversed()].join()})`;
   const rows = Math.max(0, ...flags.map(({ row }) => row + 1));
   return (
     <div class="traffic-chart">
@@ -40,6 +41,7 @@ export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly
             {name}
           </span>
         ))}
+        {layers.length === 0 && <span class="muted">none yet</span>}
         {limit && <span>╌ {limit.label}</span>}
       </div>
       <div class="traffic-plot" style={{ marginInline: `${MARGIN.left}px ${MARGIN.right}px`, '--rows': rows }}>
@@ -48,15 +50,9 @@ export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly
             <span>{label}</span>
           </div>
         ))}
-        {layers
-          .map(({ name, mark }, place) => (
-            <div
-              key={name}
-              class={`traffic-area traffic-fill traffic-${mark}`}
-              style={{ clipPath: areaBelow(edges[place]!) }}
-            />
-          ))
-          .reverse()}
+        {layers.map(({ name, mark }, place) => (
+          <div key={name} class={`traffic-area traffic-fill traffic-${mark}`} style={{ clipPath: areaOf(place) }} />
+        ))}
         {limit && <div class="traffic-level traffic-ceiling" style={{ bottom: toPercent(limit.value / top) }} />}
         {time.ticks.map(({ value, label }) => (
           <span key={label} class="traffic-time" style={{ left: toPercent(time.place(value)) }}>

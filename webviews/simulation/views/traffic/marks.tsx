@@ -6,6 +6,7 @@ const SIGNS: Readonly<Partial<Record<Mark, string>>> = {
   failure: 'M-2.2-2.2l4.4 4.4m0-4.4l-4.4 4.4',
   rejected: 'M-3.2 3.2l6.4-6.4',
   retry: 'M2.5 1A2.6 2.6 0 1 1 1.6-2M2.4-3v1.8h-1.8',
+  taken: 'M0-2l2 2-2 2-2-2z',
   waiting: 'M-1.4-2.2v4.4m2.8 0v-4.4',
 };
 

@@ -10,7 +10,6 @@ import type {
   Status,
   Wire,
 } from '../../../../shared/contract/views/traffic.ts';
-import { roundStep } from '../../../../shared/contract/round-step.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { RunMoment } from '../definition.ts';
 import { whole } from '../format.ts';
@@ -51,41 +50,41 @@ export function outcome(succeeded: number, failed: number): Status {
   return status(share < OUTAGE ? 'warning' : 'bad', `${percent(share)} fail`);
 }
 
-/** A wire with these rates per second. Successes, failures and rejections travel back. */
-export function wire(...rates: readonly Counted[]): Wire {
-  return wireOf(groupsOf(rates, formatRate));
-}
+/** A wire with these rates per second. Active requests and retries travel to the station, and the others back. */
+export const wire = (...rates: readonly Counted[]): Wire => wireOf(rates, 's');
 
-export function wirePerMinute(...rates: readonly Counted[]): Wire {
-  return wireOf(groupsOf(rates, (rate) => `${whole(rate)}/min`));
-}
+export const wirePerMinute = (...rates: readonly Counted[]): Wire => wireOf(rates, 'min');
 
-function wireOf(groups: readonly Group[]): Wire {
-  const isSent = ({ mark }: Group): boolean => mark === 'active' || mark === 'retry';
-  return { sent: groups.filter(isSent), returned: groups.filter((group) => !isSent(group)) };
+function wireOf(rates: readonly Counted[], unit: string): Wire {
+  const sent = rates.filter(([mark]) => mark === 'active' || mark === 'retry');
+  const returned = rates.filter((rate) => !sent.includes(rate));
+  return {
+    sent: groupsOf(sent, (rate, noun) => `${rate} ${noun}/${unit}`),
+    returned: groupsOf(returned, (rate, result) => `${rate}/${unit} ${result}`),
+  };
 }
 
 /** A queue, or a pool of slots. However small a group is, it gets a cell. */
 export function pool(kind: Pool['kind'], title: string, ...counts: readonly Counted[]): Pool {
-  const groups = groupsOf(counts, whole);
+  const groups = groupsOf(counts, (count, words) => `${count} ${words}`);
   const total = Math.round(groups.reduce((sum, { amount }) => sum + amount, 0));
-  // A growing queue must never look shorter, so it stays full instead of changing to the next round scale.
-  const exact = Math.max(1, total / MAX_CELLS);
-  const perCell = kind === 'queue' ? exact : roundStep(exact);
+  const perCell = Math.max(1, total / MAX_CELLS);
   const cells: Mark[] = [];
   let counted = 0;
-  for (const { mark, amount } of groups) {
+  for (const [place, { mark, amount }] of groups.entries()) {
     counted += amount;
-    const count = Math.max(1, Math.round(counted / perCell) - cells.length);
+    const laterGroups = groups.length - place - 1;
+    const end = Math.min(Math.round(counted / perCell), MAX_CELLS - laterGroups);
+    const count = Math.max(1, end - cells.length);
     cells.push(...Array.from({ length: count }, () => mark));
   }
   return { kind, title, cells, groups };
 }
 
-function groupsOf(counts: readonly Counted[], format: (amount: number) => string): Group[] {
+function groupsOf(counts: readonly Counted[], format: (amount: string, words: string) => string): Group[] {
   return counts
     .filter(([, amount]) => Math.round(amount) > 0)
-    .map(([mark, amount, words]) => ({ mark, amount, label: `${format(amount)} ${words}` }));
+    .map(([mark, amount, words]) => ({ mark, amount, label: format(whole(amount), words) }));
 }
 
 /** A supply, of which `left` of `full` remain. */
