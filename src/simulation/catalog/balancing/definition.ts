@@ -11,7 +11,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfBalancing } from './elements.ts';
 import { insetsOfBalancing } from './insets.ts';
 import { BALANCING_PARAMETERS, balancingParameters } from './parameters.ts';
-import { latencyOfBalancing, trafficOfBalancing } from './traffic.ts';
+import { BALANCING_VIEWS } from './traffic.ts';
 import { describeBalancingNode } from './view.ts';
 import { BALANCING_WORDS } from './words.ts';
 
@@ -28,7 +28,7 @@ export const balancingSimulation = defineSimulation<BalancingMessage>({
   pace: SECOND,
   build: (values) => balancingSystem(balancingParameters(values)),
   icons: { lb: ['balancer', 'balancer'], s: ['service', 'server'] },
-  views: { traffic: trafficOfBalancing, latency: latencyOfBalancing },
+  views: BALANCING_VIEWS,
   insets: insetsOfBalancing,
   describeNode: describeBalancingNode,
   elements: elementsOfBalancing,

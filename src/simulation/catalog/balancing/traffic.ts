@@ -1,13 +1,14 @@
 /** The traffic view of a fleet: what each server holds against its workers, and what users get. */
-import type { Branch, Chart, TrafficView } from '../../../shared/contract/views/traffic.ts';
+import type { Branch, Branches, Chart, TrafficView } from '../../../shared/contract/views/traffic.ts';
 import { quantile } from '../../../shared/util/numbers.ts';
 import { Balancer } from '../../../engine/models/balancing/balancer.ts';
 import type { BalancingMessage } from '../../../engine/models/balancing/messages.ts';
 import { BalancedServer } from '../../../engine/models/balancing/server.ts';
 import { isServerName } from '../../../engine/models/balancing/system.ts';
 import type { Second } from '../../../engine/models/calls-under-load/tally.ts';
-import { ascending } from '../../../engine/models/numbers.ts';
+import { ascending, mean } from '../../../engine/models/numbers.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
@@ -17,13 +18,19 @@ import { branches, formatRate, outcome, stationOf, status, wire } from '../kit/v
 
 type Moment = PicturedMoment<BalancingMessage>;
 
-/** With a chart of the requests' results. */
-export const trafficOfBalancing = (moment: Moment): TrafficView => fleetOf(moment, chartOfResults);
+/** What the servers' bars measure, and what the chart shows. */
+interface Focus {
+  readonly bars: 'open requests' | 'share of requests';
+  readonly chartFor: (seconds: readonly Second[]) => Chart;
+}
 
-/** With a chart of their latency. */
-export const latencyOfBalancing = (moment: Moment): TrafficView => fleetOf(moment, chartOfLatency);
+export const BALANCING_VIEWS = {
+  traffic: (moment: Moment): TrafficView => fleetOf(moment, { bars: 'open requests', chartFor: chartOfResults }),
+  shares: (moment: Moment): TrafficView => fleetOf(moment, { bars: 'share of requests', chartFor: chartOfResults }),
+  latency: (moment: Moment): TrafficView => fleetOf(moment, { bars: 'open requests', chartFor: chartOfLatency }),
+};
 
-function fleetOf(moment: Moment, chartFor: (seconds: readonly Second[]) => Chart): TrafficView {
+function fleetOf(moment: Moment, { bars, chartFor }: Focus): TrafficView {
   const { nodes } = moment.simulator;
   const balancers = nodes.map(({ life }) => life).filter((life) => life instanceof Balancer);
   const seconds = together(balancers.map(({ tally }) => tally));
@@ -50,21 +57,33 @@ function fleetOf(moment: Moment, chartFor: (seconds: readonly Second[]) => Chart
         { icon: 'balancer', status: outcome(answered, failed) },
       ),
       {
-        name: 'Requests at each server',
+        name: `Servers: ${bars}`,
         icon: 'service',
         status: status('plain', balancers[0]?.state.options.policy ?? ''),
         wire: wire(['active', begun, 'requests'], ['success', answered, 'answered'], ['failure', failed, 'fail']),
-        parts: [branches('all workers busy', servers, 'waiting')],
+        parts: [
+          bars === 'open requests' ? branches('concurrency limit', servers, 'waiting') : sharesOf(servers, balancers),
+        ],
       },
     ],
     chart: { ...chartFor(seconds), events },
   };
 }
 
+function countAt(server: NodeId, balancers: readonly Balancer[], what: 'requests' | 'errors'): number {
+  return balancers.reduce((sum, { state }) => sum + (state.traffic?.latest.servers.get(server)?.[what] ?? 0), 0);
+}
+
+function sharesOf(servers: readonly Branch[], balancers: readonly Balancer[]): Branches {
+  const requests = servers.map(({ node }) => countAt(node!, balancers, 'requests'));
+  const fair = mean(requests) || 1;
+  const shares = servers.map((server, place) => ({ ...server, load: requests[place]! / fair }));
+  return branches('equal share', shares, 'active');
+}
+
 function serverOf({ nameOf }: Moment, { id, life }: Node<BalancingMessage>, balancers: readonly Balancer[]): Branch {
-  const seen = balancers.flatMap(({ state }) => state.traffic?.latest.servers.get(id) ?? []);
-  const requests = seen.reduce((sum, each) => sum + each.requests, 0);
-  const errors = seen.reduce((sum, each) => sum + each.errors, 0);
+  const requests = countAt(id, balancers, 'requests');
+  const errors = countAt(id, balancers, 'errors');
   const gets = `gets ${formatRate(requests)}`;
   const server = { name: nameOf(id), node: id, load: 0 };
   if (!(life instanceof BalancedServer)) return { ...server, status: status('bad', `down, ${gets}`) };

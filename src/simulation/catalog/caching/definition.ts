@@ -12,6 +12,7 @@ import { elementsOfCaching } from './elements.ts';
 import { insetsOfCaching } from './insets.ts';
 import { CACHING_PARAMETERS, cachingParameters } from './parameters.ts';
 import { CACHING_PREVENTION } from './prevention.ts';
+import { sequenceOfCaching } from './sequence.ts';
 import { queriesOfCaching, trafficOfCaching } from './traffic.ts';
 import { describeCachingNode } from './view.ts';
 import { CACHING_WORDS } from './words.ts';
@@ -28,7 +29,7 @@ export const cachingSimulation = defineSimulation<CachingMessage>({
   monitor: () => new CacheSafety(),
   prevention: CACHING_PREVENTION,
   icons: { c: ['client', 'client'], cache: 'cache', database: 'database' },
-  views: { traffic: trafficOfCaching, queries: queriesOfCaching },
+  views: { traffic: trafficOfCaching, queries: queriesOfCaching, sequence: sequenceOfCaching },
   insets: insetsOfCaching,
   describeNode: describeCachingNode,
   elements: elementsOfCaching,

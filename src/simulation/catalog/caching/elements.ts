@@ -15,10 +15,13 @@ import { together } from '../kit/tallies.ts';
 
 const PAGES = { chart: 'Pages', unit: 'per second' } as const;
 
+export const USERS = [0, 1] as const;
+export const WEB_SERVERS = [2, 3] as const;
+
 /** The way of a page. */
 const GROUPS: GroupView[] = [
-  { kind: 'tier', name: 'Users', nodes: [0, 1], note: '' },
-  { kind: 'tier', name: 'Web servers', nodes: [2, 3], note: '' },
+  { kind: 'tier', name: 'Users', nodes: [...USERS], note: '' },
+  { kind: 'tier', name: 'Web servers', nodes: [...WEB_SERVERS], note: '' },
   { kind: 'tier', name: 'Data', nodes: [CACHE, DATABASE], note: '' },
 ];
 

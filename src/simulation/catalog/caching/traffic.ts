@@ -39,7 +39,7 @@ export function trafficOfCaching(moment: Moment): TrafficView {
         ['success', 'answered', (second) => second.answered],
         ['failure', 'timed out', failedIn],
       ],
-      events: eventsOf(moment, { commands: { load: () => 'new load' } }),
+      events: eventsOf(moment, { commands: { load: () => 'load changes' } }),
     }),
   };
 }
@@ -54,7 +54,10 @@ export function queriesOfCaching(moment: Moment): TrafficView {
 const servedWithin = ({ state }: Database, time: Micros): number => (state.options.workers * time) / QUERY_TIME;
 
 function chartOfQueries(database: Database): Chart {
-  return chartOf(itemsOf(database.state.past), {
+  const seconds = itemsOf(database.state.past);
+  // A stampede is over within a second, so the second in progress counts too.
+  const present = seconds.slice(-1).map(({ at }) => ({ at: at + SECOND, queries: database.state.queries }));
+  return chartOf([...seconds, ...present], {
     title: 'Database load',
     layers: [['active', 'queries per second', ({ queries }) => queries]],
     limit: { value: servedWithin(database, SECOND), label: 'capacity' },
@@ -65,6 +68,10 @@ function cacheOf(moment: Moment): Station {
   const { life } = moment.simulator.nodes[CACHE]!;
   if (!(life instanceof Cache)) return stationOf(moment, CACHE, { icon: 'cache' });
   const cached = cachedKeys(life);
+  if (life.keys.length === 1) {
+    const content = cached === 1 ? status('good', 'has the key') : status('warning', 'all reads miss');
+    return stationOf(moment, CACHE, { icon: 'cache', status: content });
+  }
   const missing = life.keys.length - cached;
   return stationOf(moment, CACHE, {
     icon: 'cache',
@@ -79,7 +86,7 @@ function databaseOf(moment: Moment): Station {
   const { waiting, working } = life.queue.state;
   const { workers } = life.state.options;
   const capacity = servedWithin(life, SECOND);
-  const queries = life.state.past?.latest.queries ?? 0;
+  const queries = Math.max(life.state.past?.latest.queries ?? 0, life.state.queries);
   const isLate = waiting.length > servedWithin(life, TIMEOUT);
   const backlog = status(isLate ? 'bad' : 'warning', `${(waiting.length / capacity).toFixed(1)} s behind`);
   return stationOf(moment, DATABASE, {

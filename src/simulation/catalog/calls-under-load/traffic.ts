@@ -12,7 +12,7 @@ import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted, formatDuration } from '../kit/format.ts';
 import { failedIn } from '../kit/tallies.ts';
-import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
+import { chartOf, eventsOf, withTotal } from '../kit/views/traffic-chart.ts';
 import { meter, outcome, pool, stationOf, status, wire } from '../kit/views/traffic.ts';
 import { breakerAt } from './breaker.ts';
 import { WORKERS } from './parameters.ts';
@@ -132,12 +132,13 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
 function chartOfCalls(moment: Moment, clients: CallingClients | undefined): Chart {
   // With a dependency, retries are a side effect, and would dwarf the results.
   const showsRetries = moment.simulator.nodes.length <= DEPENDENCY;
-  return chartOf(itemsOf(clients?.tally.state.past ?? null), {
+  const seconds = itemsOf(clients?.tally.state.past ?? null);
+  return chartOf(seconds, {
     title: 'Calls per second',
     layers: [
       ['success', 'answered', ({ answered }) => answered],
-      ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)],
-      ['rejected', 'failed fast', blockedIn],
+      withTotal(seconds, ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)]),
+      withTotal(seconds, ['rejected', 'failed fast', blockedIn]),
       ['retry', 'retries', ({ retries }) => (showsRetries ? retries : 0)],
     ],
     events: eventsOf(moment, {

@@ -11,7 +11,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';
-import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
+import { chartOf, eventsOf, withTotal } from '../kit/views/traffic-chart.ts';
 import { formatRate, outcome, pool, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
 import { lambdaParameters } from './parameters.ts';
 
@@ -123,12 +123,13 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
 
 /** The results of the first function's requests. */
 function chartOfFunction(moment: Moment, first: LambdaFunction | undefined): Chart {
-  return chartOf(itemsOf(first?.state.past ?? null), {
+  const seconds = itemsOf(first?.state.past ?? null);
+  return chartOf(seconds, {
     title: `${moment.nameOf(APPLICATION)}: requests per second`,
     layers: [
       ['success', 'succeeded', ({ succeeded }) => succeeded],
       ['failure', 'failed', ({ failed }) => failed],
-      ['rejected', 'throttled', ({ throttled }) => throttled],
+      withTotal(seconds, ['rejected', 'throttled', ({ throttled }) => throttled]),
     ],
     events: eventsOf(moment, {
       commands: {

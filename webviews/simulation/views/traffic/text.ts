@@ -35,11 +35,11 @@ function describePart(part: Part): string {
 function describeChart({ title, unit, layers, events }: Chart): string[] {
   const amounts = layers.map(({ name, values }) => {
     const [latest, peak] = [values.at(-1) ?? 0, Math.max(...values)].map((value) => formatValue(value, unit));
-    return latest === peak ? `${name} ${latest}` : `${name} ${latest} (peak ${peak})`;
+    return latest === peak ? `${latest} ${name}` : `${latest} ${name}, peak ${peak}`;
   });
   const history = events.map(({ at, label }) => `${label} at ${formatSpan(at)}`);
   return [
-    ...(amounts.length > 0 ? [`${title}: ${amounts.join(', ')}`] : []),
+    ...(amounts.length > 0 ? [`${title}: ${amounts.join('; ')}`] : []),
     ...(history.length > 0 ? [`So far: ${history.join('; ')}`] : []),
   ];
 }

@@ -5,17 +5,20 @@ import type { NodeId } from '../../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
 import { emptyRow, EVENT_CODES, type TraceEvent, type TraceView } from '../../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../definition.ts';
+import { whole } from '../format.ts';
 import { notesUntil } from '../notes.ts';
 
 /** More steps wouldn't make a chart sharper, and each frame carries all of them. */
 const MAX_STEPS = 180;
 const MAX_EVENTS = 12;
 
+type LayerSketch<Sample> = readonly [mark: Mark, name: string, valueOf: (sample: Sample) => number];
+
 interface ChartSketch<Sample> extends Partial<Pick<Chart, 'unit' | 'limit' | 'events'>> {
   readonly title: string;
   /** The time that a sample covers; a second by default. */
   readonly span?: Micros;
-  readonly layers: readonly (readonly [mark: Mark, name: string, valueOf: (sample: Sample) => number])[];
+  readonly layers: readonly LayerSketch<Sample>[];
 }
 
 /** A chart of samples, each with the time at which it begins. Layers that have always been empty are left out. */
@@ -42,6 +45,15 @@ export function chartOf<Sample extends { readonly at: Micros }>(
       }))
       .filter(({ values }) => values.some((value) => value >= 0.01)),
   };
+}
+
+/** A layer whose name has its total, because a few failures are too thin to see. */
+export function withTotal<Sample>(
+  samples: readonly Sample[],
+  [mark, name, valueOf]: LayerSketch<Sample>,
+): LayerSketch<Sample> {
+  const total = samples.reduce((sum, sample) => sum + valueOf(sample), 0);
+  return [mark, `${name} (${whole(total)} in all)`, valueOf];
 }
 
 interface EventLabels<Note> {

@@ -10,6 +10,7 @@ import type {
   Status,
   Wire,
 } from '../../../../shared/contract/views/traffic.ts';
+import { singular } from '../../../../shared/util/text.ts';
 import type { NodeId } from '../../../../engine/sim/process.ts';
 import type { RunMoment } from '../definition.ts';
 import { whole } from '../format.ts';
@@ -59,7 +60,7 @@ function wireOf(rates: readonly Counted[], unit: string): Wire {
   const sent = rates.filter(([mark]) => mark === 'active' || mark === 'retry');
   const returned = rates.filter((rate) => !sent.includes(rate));
   return {
-    sent: groupsOf(sent, (rate, noun) => `${rate} ${noun}/${unit}`),
+    sent: groupsOf(sent, (rate, noun) => `${rate} ${rate === '1' ? singular(noun) : noun}/${unit}`),
     returned: groupsOf(returned, (rate, result) => `${rate}/${unit} ${result}`),
   };
 }
