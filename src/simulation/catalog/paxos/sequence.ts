@@ -36,11 +36,11 @@ export function sequenceOfPaxos(moment: PicturedMoment<PaxosMessage>): SequenceV
       proposes: ({ value, adopted }) => (adopted ? { text: `adopts ${value}`, tone: 'active' } : undefined),
       accepted: ({ ballot, value }, occasion) => ({
         ...(breaksPromise(ballot, occasion)
-          ? { text: `${value}: breaks promise`, tone: 'bad' }
+          ? { text: 'breaks promise', tone: 'bad' }
           : { text: value, tone: 'active' }),
         remark: remarkOnChoice(choices, occasion),
       }),
-      chosen: ({ value }) => ({ text: `learns ${value}`, tone: 'good' }),
+      chosen: ({ value }) => ({ text: `learns ${value}`, tone: 'good', isMinor: true }),
       learned: ({ value }) => ({ text: `learns ${value}`, tone: 'good' }),
     },
     status: (node) => statusOf(stateOf(node)),
@@ -59,7 +59,7 @@ function remarkOnChoice(choices: readonly Choice[], { event }: Occasion): Phrase
 function statusOf({ acceptor, proposer, learner, used }: NodeState): Wording {
   if (acceptor === 'damaged') return { text: 'damaged', tone: 'bad' };
   if (acceptor?.accepted) return { text: `#${acceptor.accepted.ballot} ${acceptor.accepted.value}`, tone: 'active' };
-  if (acceptor) return acceptor.promised > 0 ? `no value, promised #${acceptor.promised}` : 'no value';
+  if (acceptor) return acceptor.promised > 0 ? `promised #${acceptor.promised}` : 'no value';
   if (learner?.learned) return { text: `knows ${learner.learned.value}`, tone: 'good' };
   if (typeof used !== 'object') return undefined;
   if (proposer?.phase !== 'done') return `wants ${used.value}`;

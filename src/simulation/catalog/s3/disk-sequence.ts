@@ -5,7 +5,7 @@ import type { S3Message, S3Note } from '../../../engine/protocols/s3/messages.ts
 import { shardOn } from '../../../engine/protocols/s3/shard-store.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
-import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { sequenceOf } from '../kit/views/sequence.ts';
 import { s3Parameters } from './parameters.ts';
 
 export function sequenceOfDisks(moment: PicturedMoment<S3Message>): SequenceView {
@@ -15,16 +15,11 @@ export function sequenceOfDisks(moment: PicturedMoment<S3Message>): SequenceView
   const others = nodes.filter((node) => !disks.includes(node));
   const objects = Object.values(entriesOn(nodes.find(({ name }) => name === 'index')!.disk));
   const shardOf = (data: string): string => `${objects.find((each) => each.data === data)?.key ?? 'new'} shards`;
-  const weakest = objects
-    .map(({ key, data }) => ({ key, left: disks.filter(({ disk }) => shardOn(disk, data)).length }))
-    .sort((one, other) => one.left - other.left)[0];
-  const durability = (): Wording => {
-    if (!weakest) return undefined;
-    const { key, left } = weakest;
-    return left < needed
-      ? { text: `✗ ${key} lost: has ${left}, needs ${needed}`, tone: 'bad' }
-      : `${key}: has ${left}, needs ${needed}`;
-  };
+  const damage = objects.flatMap(({ key, data }) => {
+    const left = disks.filter(({ disk }) => shardOn(disk, data)).length;
+    const text = `✗ “${key}” is lost: ${counted(left, 'shard')} left, ${needed} needed`;
+    return left < needed ? { step: lastDiskLoss(moment), text } : [];
+  });
   return sequenceOf<S3Message, S3Note>(moment, {
     lanes: [{ name: 'S3', nodes: others.map(({ id }) => id) }, ...disks.map(({ id }) => id)],
     messages: {
@@ -32,10 +27,18 @@ export function sequenceOfDisks(moment: PicturedMoment<S3Message>): SequenceView
       shard: ({ data, shard }) => (shard ? shardOf(data) : undefined),
     },
     notes: { repaired: () => ({ text: '✓ rebuilt', tone: 'good' }) },
+    damage,
     status(node) {
-      if (!disks.includes(node)) return durability();
+      if (!disks.includes(node)) return `needs ${needed} of ${disks.length}`;
       const held = objects.filter(({ data }) => shardOn(node.disk, data)).length;
       return { text: counted(held, 'shard'), tone: held < objects.length ? 'bad' : 'good' };
     },
   });
+}
+
+/** The step in which a disk was last lost, or else the present one. */
+function lastDiskLoss({ trace, step }: PicturedMoment<S3Message>): number {
+  for (let earlier = step; earlier > 0; earlier--)
+    if (trace.at(trace.firstEvent(earlier)).kind === 'lose-disk') return earlier;
+  return step;
 }

@@ -27,7 +27,7 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
   const { nodes } = moment.simulator;
   const notes = notesUntil<S3Note>(moment);
   const values = notes.flatMap(({ note }) => (note.note === 'called' ? (note.value ?? []) : []));
-  const contents = new Map(values.map((value) => [etagOf(value), value]));
+  const contents = new Map(values.map((value) => [etagOf(value), moment.label(value)]));
   const contentOf: ContentOf = (etag) => contents.get(etag) ?? etag;
   const remarks = new Map([...anomaliesIn(notes)].map((each) => [each.event, describeAnomaly(each, moment.nameOf)]));
   const applications = nodes.filter(({ name }) => name.startsWith('app')).map(({ id }) => id);
@@ -56,7 +56,7 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
       if (node === index) return statusOfIndex(index, contentOf);
       if (node.life instanceof S3Client)
         return node.life.state.added > 0 ? `added ${node.life.state.added}` : undefined;
-      return moment.shown && statusOfCache(node, index, contentOf);
+      return moment.shown && statusOfCache(node, contentOf);
     },
   });
 }
@@ -86,9 +86,7 @@ function statusOfIndex({ disk }: Node<S3Message>, contentOf: ContentOf): Wording
   return entry && { text: `${entry.key} = ${contentOf(entry.etag)}`, tone: 'active' };
 }
 
-function statusOfCache({ life }: Node<S3Message>, index: Node<S3Message>, contentOf: ContentOf): Wording {
+function statusOfCache({ life }: Node<S3Message>, contentOf: ContentOf): Wording {
   const entry = life instanceof FrontEnd ? Object.values(life.state.cache).at(-1)?.entry : undefined;
-  if (!entry) return undefined;
-  const isLatest = entriesOn(index.disk)[entry.key]?.version === entry.version;
-  return { text: `cache: “${contentOf(entry.etag)}”`, tone: isLatest ? 'plain' : 'warning' };
+  return entry && `cache: “${contentOf(entry.etag)}”`;
 }

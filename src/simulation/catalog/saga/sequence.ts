@@ -27,7 +27,7 @@ const EFFECTS: Readonly<Record<Action, Caption>> = {
   reserve: { text: 'on hold', tone: 'good' },
   ship: { text: 'shipped', tone: 'good' },
   deduct: { text: 'sold', tone: 'good' },
-  release: { text: '↩ back on sale', tone: 'warning' },
+  release: { text: '↩ released', tone: 'warning' },
   refund: { text: '↩ refunded', tone: 'warning' },
 };
 
@@ -69,7 +69,7 @@ export function sequenceOfSaga(moment: PicturedMoment<SagaMessage>): SequenceVie
       repeated: () => ({ text: 'duplicate, skipped', tone: 'active' }),
       'kept-waiting': ({ order }) => ({ text: about(order, 'must wait'), tone: 'warning' }),
       compensating: ({ order, why }) => ({
-        text: about(order, why === 'timeout' ? 'times out, undoes' : 'undoes order'),
+        text: why === 'timeout' ? 'times out' : about(order, 'order fails'),
         tone: 'warning',
       }),
       ended: (_, { event }) => ({ remark: remarkAt(event) }),
@@ -89,8 +89,10 @@ function* mismatchesIn(notes: Notes): Generator<[EventId, string]> {
         done.add(note.action);
       } else if (note.note === 'ended') hasEnded = true;
       const isPaid = done.has('charge') && !done.has('refund');
-      if (hasEnded && isPaid !== done.has('ship'))
-        yield [event, isPaid ? 'Paid for, but never shipped' : 'Shipped, but not paid for'];
+      if (!(hasEnded || done.has('refund')) || isPaid === done.has('ship')) continue;
+
+      yield [event, isPaid ? 'Paid for, but never shipped' : 'Shipped, but not paid for'];
+      break;
     }
   }
 }

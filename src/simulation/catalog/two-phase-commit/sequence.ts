@@ -39,7 +39,7 @@ export function sequenceOfTwoPhase(moment: PicturedMoment<TwoPhaseMessage>): Seq
       recovered: ({ transactions }, { node }) =>
         node >= coordinators && transactions.length > 0 ? PREPARED : undefined,
     },
-    status: (node) => statusOf(node, notes),
+    status: (node) => (node.id < coordinators ? undefined : statusOf(node, notes)),
   });
 }
 

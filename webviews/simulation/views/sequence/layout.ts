@@ -33,13 +33,16 @@ export interface Layout {
 const MIN_GAP = 1;
 const MAX_GAP = 18;
 const MARGIN = 4;
+/** Pictures side by side are narrower, and so get the same size of text. */
+const MIN_WIDTH_FOR_LARGE_TEXT = 560;
 const MIN_LANE_FOR_LARGE_TEXT = 120;
 /** The latest rows show what is going on, so they outlast older key rows. */
 const LATEST_ROWS = 3;
 
 export function layOut(view: SequenceView, width: number, height: number, ruler: Ruler): Layout {
   const sheet = { width, lanes: view.lanes.length, ruler };
-  const large = width / sheet.lanes >= MIN_LANE_FOR_LARGE_TEXT && layOutOn({ ...sheet, font: 'note' }, view, height);
+  const isWide = width >= Math.max(MIN_WIDTH_FOR_LARGE_TEXT, sheet.lanes * MIN_LANE_FOR_LARGE_TEXT);
+  const large = isWide && layOutOn({ ...sheet, font: 'note' }, view, height);
   return large && large.isComplete ? large : layOutOn({ ...sheet, font: 'small' }, view, height);
 }
 
@@ -62,7 +65,7 @@ function layOutOn(sheet: Sheet, view: SequenceView, height: number): Layout {
   const widened = (box: Box): Box => ({ ...box, width: Math.max(box.width, Math.min(room, box.width + 4 * MARGIN)) });
   const lanes = ends.map(({ x, name, status }, lane) => ({
     x,
-    name: { ...widened(name), y: top / 2, height: top - 2 },
+    name: { ...widened(name), y: top / 2 + 1, height: top - MARGIN },
     status: status && { ...widened(status), y: (bottom + height - 1) / 2, height: height - bottom - 1 },
     spans: spansOf(lane, rows, top - 1, bottom),
   }));

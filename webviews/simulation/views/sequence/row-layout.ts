@@ -1,5 +1,6 @@
 /** Places the texts of one row so that none covers another. Heights are relative to the row's line. */
-import type { Phrase, SequenceRow } from '../../../../src/shared/contract/views/sequence.ts';
+import type { Arrow, Mark, Phrase, SequenceRow } from '../../../../src/shared/contract/views/sequence.ts';
+import { groupBy } from '../../../../src/shared/util/group-by.ts';
 import { wrapped, type Font, type Paragraph, type Ruler } from '../../../kit/paragraphs.ts';
 
 /** What a diagram is drawn on and with. */
@@ -19,7 +20,8 @@ export interface Box extends Paragraph {
 
 export interface RowLayout {
   readonly row: SequenceRow;
-  readonly label: Box | null;
+  /** One for each side on which the row has arrows, if there is room. */
+  readonly labels: readonly Box[];
   /** By lane. */
   readonly marks: ReadonlyMap<number, Box>;
   readonly remark: Box | null;
@@ -37,11 +39,15 @@ export function laneX(lane: number, { width, lanes }: Sheet): number {
   return Math.round(((lane + 0.5) * width) / lanes);
 }
 
-/** Wraps a text to at most `room`, and centers it on `x` as far as the sheet's edges allow. */
-export function boxOf({ text, tone }: Phrase, x: number, room: number, sheet: Sheet): Box {
+/**
+ * Wraps a text to at most `room`, and centers it on `x` as far as the sheet's edges allow.
+ * @param slack how much of the room to leave free, if the words allow it
+ */
+export function boxOf({ text, tone }: Phrase, x: number, room: number, sheet: Sheet, slack = 0): Box {
   const inner = Math.min(room, sheet.width - 2) - 2 * PADDING;
-  const { lines, width, height } = wrapped(text, sheet.font, inner, sheet.ruler, inner + PADDING);
-  return moved({ lines, tone, width: width + 2 * PADDING, height: height + 2, x, y: 0 }, x, sheet);
+  // A long word may use up the padding, which is better than breaking it.
+  const { lines, width, height } = wrapped(text, sheet.font, inner - slack, sheet.ruler, inner + 2 * PADDING);
+  return moved({ lines, tone, width: Math.min(width, inner + 2) + 2 * PADDING, height: height + 2, x, y: 0 }, x, sheet);
 }
 
 function moved(box: Box, x: number, { width }: Sheet): Box {
@@ -50,31 +56,43 @@ function moved(box: Box, x: number, { width }: Sheet): Box {
 }
 
 export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
-  const marks = new Map(
-    row.marks.map((mark) => [mark.lane, boxOf(mark, laneX(mark.lane, sheet), roomAt(mark.lane, row, sheet), sheet)]),
-  );
+  const marks = new Map(row.marks.map((mark) => [mark.lane, placeMark(mark, row, sheet)]));
   const boxes = [...marks.values()];
   const half = Math.max(row.arrows.length > 0 ? ARROW : 0, ...boxes.map(({ height }) => height / 2));
-  const label = row.label && placeLabel(row.label, row, boxes, sheet);
+  const labels = placeLabels(row, boxes, sheet);
   const remark = row.remark && boxOf(row.remark, sheet.width / 2, sheet.width - 2 * CLEARANCE, sheet);
   return {
     row,
-    label,
+    labels,
     marks,
     remark: remark && { ...remark, y: half + 1 + remark.height / 2 },
-    above: Math.max(half, label ? label.height / 2 - label.y : 0),
+    above: Math.max(half, ...labels.map(({ y, height }) => height / 2 - y)),
     below: half + (remark ? remark.height + 2 : 0),
   };
 }
 
 /** A mark may reach into the neighboring lanes, unless they have marks of their own. */
-function roomAt(lane: number, { marks }: SequenceRow, { width, lanes }: Sheet): number {
-  const hasNeighbor = marks.some((mark) => Math.abs(mark.lane - lane) === 1);
-  return hasNeighbor ? width / lanes - PADDING : (1.4 * width) / lanes - CLEARANCE;
+function placeMark(mark: Mark, { marks, arrows }: SequenceRow, sheet: Sheet): Box {
+  const x = laneX(mark.lane, sheet);
+  const laneWidth = sheet.width / sheet.lanes;
+  const hasNeighbor = marks.some(({ lane }) => Math.abs(lane - mark.lane) === 1);
+  if (!hasNeighbor) return boxOf(mark, x, 1.4 * laneWidth - CLEARANCE, sheet);
+  return boxOf(mark, x, laneWidth - PADDING, sheet, arrows.length > 0 ? CLEARANCE : 0);
+}
+
+function placeLabels({ label, arrows }: SequenceRow, marks: readonly Box[], sheet: Sheet): readonly Box[] {
+  if (!label) return [];
+  const sides = [...groupBy(arrows, ({ from, to }) => from < to).values()];
+  const labels = sides.map((side) => placeLabel(label, side, marks, sheet));
+  return labels.filter((each, position) => position === 0 || areApart(each, labels[0]!));
+}
+
+function areApart(one: Box, other: Box): boolean {
+  return Math.abs(one.x - other.x) >= (one.width + other.width) / 2 + PADDING;
 }
 
 /** A label stands on its line, near the lane that its arrows share. If marks are in the way, it stands above them. */
-function placeLabel(label: Phrase, { arrows }: SequenceRow, marks: readonly Box[], sheet: Sheet): Box {
+function placeLabel(label: Phrase, arrows: readonly Arrow[], marks: readonly Box[], sheet: Sheet): Box {
   const { from, to } = arrows[0]!;
   const [hub, other] = arrows.every((arrow) => arrow.from === from) ? [from, to] : [to, from];
   const direction = Math.sign(other - hub);
@@ -88,9 +106,7 @@ function placeLabel(label: Phrase, { arrows }: SequenceRow, marks: readonly Box[
     .flatMap(({ x, width }) => [-1, 1].map((side) => x + side * ((width + box.width) / 2 + CLEARANCE)))
     .filter((x) => x >= Math.min(start, end) - CLEARANCE && x <= Math.max(start, end) + CLEARANCE)
     .map((x) => moved(box, x, sheet));
-  const free = [best, ...besideMarks].find(({ x, width }) =>
-    marks.every((mark) => Math.abs(mark.x - x) >= (mark.width + width) / 2 + PADDING),
-  );
+  const free = [best, ...besideMarks].find((place) => marks.every((mark) => areApart(place, mark)));
   const lift = free ? 1 : Math.max(...marks.map(({ height }) => height / 2)) + 1;
   return { ...(free ?? best), y: -lift - box.height / 2 };
 }

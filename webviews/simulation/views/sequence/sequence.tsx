@@ -48,15 +48,17 @@ function Diagram({ view, layout, time }: DiagramProps) {
         </g>
       ))}
       {rows.map((row, position) => (
-        <g key={position} transform={`translate(0 ${row.y})`} data-tone={row.label?.tone}>
+        <g key={position} transform={`translate(0 ${row.y})`} data-tone={row.row.label?.tone}>
           {row.row.arrows.map((arrow, place) => (
             <MessageArrow key={place} arrow={arrow} row={row} layout={layout} time={time} />
           ))}
         </g>
       ))}
-      {rows.map(({ y, label, marks, remark }, position) => (
+      {rows.map(({ y, labels, marks, remark }, position) => (
         <g key={position} class="seq-texts" transform={`translate(0 ${y})`} data-tone={remark?.tone}>
-          <Text kind="label" box={label} line={line} />
+          {labels.map((box, side) => (
+            <Text key={side} kind="label" box={box} line={line} />
+          ))}
           {[...marks].map(([lane, box]) => (
             <Text key={lane} kind="mark" box={box} line={line} />
           ))}
@@ -76,7 +78,7 @@ function Backdrop({
   readonly layout: Layout;
 }) {
   const { repeatsFrom } = row;
-  const across = { x: 1, width: layout.sheet.width - 2, rx: 4 };
+  const across = { x: 3, width: layout.sheet.width - 6, rx: 4 };
   if (!remark) return null;
   if (repeatsFrom !== undefined) {
     const first = layout.rows.find((each) => each.row.id >= repeatsFrom)!;
@@ -97,9 +99,11 @@ interface TextProps {
 function Text({ kind, box, line }: TextProps) {
   if (!box) return null;
   const { x, y, width, height, lines, tone } = box;
+  // A label hides the lines behind it, but not the arrowheads under it.
+  const backing = kind === 'label' ? height - 3 : height;
   return (
     <g class={`seq-${kind}`} data-tone={tone}>
-      <rect x={x - width / 2} y={y - height / 2} width={width} height={height} rx={4} />
+      <rect x={x - width / 2} y={y - height / 2} width={width} height={backing} rx={4} />
       {lines.map((text, position) => (
         <text key={position} x={x} y={y + (position - (lines.length - 1) / 2) * line}>
           {text}

@@ -14,7 +14,7 @@ export interface Caption {
   readonly remark?: Phrase | undefined;
   /** Captions with the same pattern count as repetitions, such as "prepare #3" and "prepare #5". The text by default. */
   readonly pattern?: string;
-  /** For a message that may be left out if there is too little room, such as an acknowledgment. */
+  /** Whether it may be left out if there is too little room, such as an acknowledgment. */
   readonly isMinor?: boolean;
   /** For a change of state: how the lifeline continues until its next one. `up` by default. */
   readonly state?: LaneState;
@@ -52,7 +52,7 @@ export class SequenceDraft {
   private cursor: { readonly row: DraftRow; readonly lane: number } | null = null;
 
   get rows(): readonly DraftRow[] {
-    return this.drafted.filter((row) => !isEmpty(row));
+    return this.drafted.filter((row) => !isEmpty(row)).map((row) => this.withQueued(row));
   }
 
   /** Begins a step: an event with all that it causes at the same node. */
@@ -80,6 +80,14 @@ export class SequenceDraft {
     if (flight.caption.remark) this.remark(flight.caption.remark);
   }
 
+  /** Loses a message at a receiver that is down, so below the crash. */
+  refuse(message: number): void {
+    const flight = this.flights.get(message);
+    if (!flight) return;
+    this.rowToArriveIn(flight, true);
+    flight.arrow.fate = 'lost';
+  }
+
   holdUp(message: number, fate: 'lost' | 'delayed'): void {
     const flight = this.flights.get(message);
     if (flight) flight.arrow.fate = fate;
@@ -98,8 +106,8 @@ export class SequenceDraft {
   amend(lane: number, before: Caption, after: Caption): boolean {
     const row = this.drafted.findLast((each) => touches(each, lane));
     if (row?.at !== this.now || row.marks.get(lane) !== before) return false;
-    row.marks.set(lane, after);
-    this.cursor = { row, lane };
+    row.marks.delete(lane);
+    this.mark(lane, after);
     return true;
   }
 
@@ -110,44 +118,68 @@ export class SequenceDraft {
     (row && !row.remark ? row : this.addRow()).remark = remark;
   }
 
+  /** A message that waits at a busy receiver, behind an equal one, is no longer in flight. */
+  private withQueued(row: DraftRow): DraftRow {
+    const isQueued = ({ fate, arrivesAt, to }: Arrow): boolean =>
+      fate === 'in-flight' && arrivesAt <= this.now && hasReached(row, to);
+    return { ...row, arrows: row.arrows.map((arrow) => (isQueued(arrow) ? { ...arrow, fate: 'arrived' } : arrow)) };
+  }
+
   private rowToLeaveIn(arrow: Arrow, caption: Caption): DraftRow | undefined {
-    const last = this.drafted.at(-1);
-    const justMarked =
-      last?.marks.has(arrow.from) && last.arrows.length === 0 && this.isRecent(last) ? last : undefined;
-    const own = this.cursor?.lane === arrow.from ? this.cursor.row : justMarked;
-    if (own && !own.remark && (own.arrows.length === 0 || canJoin(own, arrow, caption))) return own;
+    const own = this.drafted.slice(-MAX_LOOKBACK).findLast((row) => touches(row, arrow.from));
+    if (own && !own.remark) {
+      const followsMark = own.arrows.length === 0 && (own.at === this.now || this.isLast(own));
+      if (followsMark || (own.arrows[0]?.sentAt === this.now && canJoin(own, arrow, caption))) return own;
+    }
     return this.rowsOpenTo(arrow.from).find((row) => canJoin(row, arrow, caption));
   }
 
-  private rowToArriveIn({ arrow, caption, row }: Flight, hasEffect: boolean): DraftRow {
-    const later = this.drafted.slice(row.id + 1);
-    const isSlow = arrow.fate === 'delayed' || this.now - arrow.sentAt >= LONG_SILENCE;
+  /** A message arrives in the row in which it left, unless that would change the order at its receiver. */
+  private rowToArriveIn(flight: Flight, hasEffect: boolean): DraftRow {
+    const { arrow, caption, row } = flight;
     // The order of equal replies doesn't matter if the receiver ignores the late ones.
-    const isSurplus = !hasEffect && row.arrows.some(({ to, fate }) => to === arrow.to && fate === 'arrived');
-    const isOvertaken = row.marks.has(arrow.to) || later.some((each) => touches(each, arrow.to));
-    if (!isSlow && (isSurplus || !isOvertaken)) return row;
+    if (!hasEffect && arrow.fate !== 'delayed' && hasReached(row, arrow.to)) return row;
+    const isSlow = arrow.fate === 'delayed' || this.now - arrow.sentAt >= LONG_SILENCE;
+    if (!isSlow && !this.isOvertaken(flight)) return row;
 
     row.arrows = row.arrows.filter((each) => each !== arrow);
-    if (isSlow || later.some((each) => touches(each, arrow.from))) arrow.leftIn = row.id;
-    const last = this.drafted.at(-1)!;
-    const fitsLast = last !== row && this.isRecent(last) && !last.marks.has(arrow.to) && canJoin(last, arrow, caption);
-    const arrival = fitsLast ? last : this.addRow();
+    const candidates = [...this.rowsOpenTo(arrow.to), this.drafted.at(-1)!];
+    const fits = (each: DraftRow): boolean =>
+      each.id > row.id && this.isRecent(each) && !each.marks.has(arrow.to) && canJoin(each, arrow, caption);
+    const arrival = candidates.find(fits) ?? this.addRow();
+    const passed = this.drafted.slice(row.id + 1, arrival.id);
+    if (isSlow || passed.some((each) => touches(each, arrow.from))) arrow.leftIn = row.id;
     arrival.caption = caption;
     arrival.arrows.push(arrow);
     return arrival;
   }
 
+  /** Whether the receiver has moved on, other than by answering an equal message at this very time. */
+  private isOvertaken({ arrow, row }: Flight): boolean {
+    const followsEqual = hasReached(row, arrow.to);
+    const isReply = ({ at, marks, arrows }: DraftRow): boolean =>
+      followsEqual && at === this.now && marks.size === 0 && arrows[0]?.from === arrow.to;
+    const later = this.drafted.slice(row.id + 1);
+    return row.marks.has(arrow.to) || later.some((each) => touches(each, arrow.to) && !isReply(each));
+  }
+
   private rowToMark(lane: number, { text }: Caption): DraftRow | undefined {
-    if (this.cursor?.lane === lane && !this.cursor.row.marks.has(lane)) return this.cursor.row;
-    return this.rowsOpenTo(lane).find(
-      ({ at, marks }) => at === this.now && [...marks.values()].some((mark) => mark.text === text),
-    );
+    const own = this.cursor?.lane === lane ? this.cursor.row : undefined;
+    if (own && !own.marks.has(lane) && own === this.drafted.findLast((row) => touches(row, lane))) return own;
+    return this.rowsOpenTo(lane).find((row) => {
+      const isCurrent = row.at === this.now || (this.isLast(row) && row.arrows.length === 0);
+      return isCurrent && [...row.marks.values()].some((mark) => mark.text === text);
+    });
   }
 
   /** The recent rows below everything that has happened on a lane. */
   private rowsOpenTo(lane: number): readonly DraftRow[] {
     const rows = this.drafted.slice(-MAX_LOOKBACK);
     return rows.slice(rows.findLastIndex((row) => touches(row, lane) || !this.isRecent(row)) + 1);
+  }
+
+  private isLast(row: DraftRow): boolean {
+    return row === this.drafted.findLast((each) => !isEmpty(each)) && this.isRecent(row);
   }
 
   private isRecent({ at }: DraftRow): boolean {
@@ -167,6 +199,10 @@ export function emptyDraftRow(id: number, at: Micros): DraftRow {
 
 function isEmpty({ arrows, marks, remark }: DraftRow): boolean {
   return arrows.length === 0 && marks.size === 0 && !remark;
+}
+
+function hasReached({ arrows }: DraftRow, lane: number): boolean {
+  return arrows.some(({ to, fate }) => to === lane && fate === 'arrived');
 }
 
 /** Whether something happens on a lane in a row. A remark by itself, such as a partition, concerns all lanes. */

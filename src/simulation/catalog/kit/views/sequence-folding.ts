@@ -20,8 +20,9 @@ export function foldRows(rows: readonly DraftRow[]): readonly DraftRow[] {
   const folded: DraftRow[] = [];
   for (let start = 0; start < rows.length;) {
     const first = rows[start]!;
-    const silence = first.at - (rows[start - 1] ?? first).at;
-    if (silence >= LONG_SILENCE) folded.push(lineAt(first, `${roughly(silence)} later`));
+    const previous = rows[start - 1] ?? first;
+    const silence = first.at - previous.at;
+    if (silence >= LONG_SILENCE) folded.push(lineAt(previous, `${roughly(silence)} later`));
     const { period, rounds, end } = repetitionAt(start, rows, shapes) ?? { period: 1, rounds: 1, end: start + 1 };
     folded.push(...rows.slice(start, start + period));
     if (rounds > 1) {
@@ -42,15 +43,18 @@ function repetitionAt(start: number, rows: readonly DraftRow[], shapes: readonly
     if (rounds < MIN_ROUNDS) continue;
     // A round that is still going on is folded too, so that the picture stays calm while it plays.
     const round = rows.slice(start, start + period);
-    const goesOn = rows.slice(end).every((row) => mayRepeat(row, round));
+    const goesOn = rows.length - end <= period && rows.slice(end).every((row) => mayRepeat(row, round));
     return { period, rounds, end: goesOn ? rows.length : start + rounds * period };
   }
   return undefined;
 }
 
-function mayRepeat({ arrows, caption, marks, remark }: DraftRow, round: readonly DraftRow[]): boolean {
+function mayRepeat(row: DraftRow, round: readonly DraftRow[]): boolean {
+  const { arrows, caption, marks, remark } = row;
   const isUnfinished = arrows.some(({ fate }) => fate === 'in-flight') && marks.size === 0 && !remark;
-  return isUnfinished && round.some((row) => patternOf(row.caption) === patternOf(caption));
+  return round.some((each) =>
+    isUnfinished ? patternOf(each.caption) === patternOf(caption) : shapeOf(each) === shapeOf(row),
+  );
 }
 
 function shapeOf({ caption, arrows, marks, remark }: DraftRow): string {

@@ -8,7 +8,7 @@ import { foldRows } from './sequence-folding.ts';
 export function finishRows(draft: SequenceDraft, initial: readonly LaneState[]): SequenceRow[] {
   const states = [...initial];
   const beforePause = new Map<number, LaneState>();
-  return foldRows(draft.rows.flatMap(splitByFate)).map((row) => {
+  return foldRows(draft.rows.flatMap(splitByFate)).map((row, position, rows) => {
     const { id, caption, arrows, marks, remark, repeatsFrom } = row;
     for (const [lane, { state }] of marks) {
       const before = states[lane]!;
@@ -16,6 +16,9 @@ export function finishRows(draft: SequenceDraft, initial: readonly LaneState[]):
       const resumed = before === 'paused' ? beforePause.get(lane) : undefined;
       states[lane] = state ?? resumed ?? 'up';
     }
+    // Nobody expects a broadcast to reach a node that is down.
+    const isSplitOff = arrows.length > 0 && rows[position - 1]?.id === id;
+    const isExpected = isSplitOff && arrows.every(({ to }) => states[to] === 'down');
     return {
       id,
       label: caption && arrows.length > 0 ? labelOf(row, caption) : null,
@@ -23,7 +26,7 @@ export function finishRows(draft: SequenceDraft, initial: readonly LaneState[]):
       marks: [...marks].map(([lane, mark]) => ({ lane, ...phraseOf(mark) })),
       remark,
       ...(repeatsFrom !== undefined && { repeatsFrom }),
-      weight: weightOf(row),
+      weight: isExpected ? 'minor' : weightOf(row),
       states: [...states],
     };
   });
@@ -55,6 +58,7 @@ function labelOf({ arrows }: DraftRow, caption: Caption): Phrase {
 function weightOf({ caption, arrows, marks, remark }: DraftRow): SequenceRow['weight'] {
   const isAlarming = [...marks.values()].some(({ tone }) => tone === 'bad' || tone === 'warning');
   if (isAlarming || (remark && remark.tone !== 'plain')) return 'key';
-  const isUneventful = marks.size === 0 && arrows.every(({ fate }) => fate === 'arrived' || fate === 'in-flight');
-  return caption?.isMinor && isUneventful ? 'minor' : 'normal';
+  const isMinor = [caption, ...marks.values()].every((each) => each?.isMinor);
+  const isUneventful = arrows.every(({ fate }) => fate === 'arrived' || fate === 'in-flight');
+  return isMinor && isUneventful ? 'minor' : 'normal';
 }

@@ -179,6 +179,7 @@ function drawEvents<Message>(
     if (caption && (kind === 'send' || kind === 'duplicate'))
       draft.send(event, { from: lane!, to: laneOf.get(row.target)!, arrivesAt: row.arrivesAt }, caption);
     else if (caption) draft.mark(lane!, caption);
+    else if (kind === 'refused') draft.refuse(row.cause);
     else if (kind === 'delay') draft.holdUp(row.cause, 'delayed');
     else if (LOSSES.has(kind)) draft.holdUp(row.cause, 'lost');
     else if (kind === 'partition') draft.remark(describePartition(trace.at(event), nameOf));
@@ -194,7 +195,7 @@ function drawEvents<Message>(
   return draft;
 }
 
-const LOSSES = new Set(['lose', 'blocked', 'refused', 'drop']);
+const LOSSES = new Set(['lose', 'blocked', 'drop']);
 
 const STATE_ENDED_BY: Readonly<Record<string, LaneState>> = {
   crash: 'up',

@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { anomaliesIn } from '../../../../src/simulation/catalog/s3/anomalies.ts';
+
+/** A line has a client and `calls`, or the request that is answered and the version in the answer. */
+function find(...lines: string[]): string[] {
+  const notes = lines.map((line, event) => {
+    const [node, request, version] = line.split(' ');
+    const note = request === 'calls' ? 'called' : 'answered';
+    return { event, node, note: { note, request, key: 'k', entries: [{ version: Number(version) }] } };
+  });
+  return [...anomaliesIn(notes)].map(({ kind, client, missed }) => `${kind}: ${client} misses ${missed.client}`);
+}
+
+describe('anomalies in the answers of S3', () => {
+  it('include an old read only if it began after the write had finished', () => {
+    assert.deepEqual(find('a PUT 2', 'b calls', 'b GET 1'), ['stale-read: b misses a']);
+    assert.deepEqual(find('b calls', 'a PUT 2', 'b GET 1'), []);
+  });
+
+  it('include an overwrite of an unseen version, whichever answer comes first', () => {
+    assert.deepEqual(find('b GET 1', 'a PUT 2', 'b PUT 3'), ['lost-update: b misses a']);
+    assert.deepEqual(find('b GET 1', 'b PUT 3', 'a PUT 2'), ['lost-update: b misses a']);
+  });
+
+  it('include neither an informed nor a blind overwrite', () => {
+    assert.deepEqual(find('a PUT 2', 'b GET 2', 'b PUT 3'), []);
+    assert.deepEqual(find('a PUT 2', 'b PUT 3'), []);
+  });
+});

@@ -1,0 +1,69 @@
+import assert from 'node:assert/strict';
+import { layOut } from '../../../../webviews/simulation/views/sequence/layout.ts';
+
+const ruler = (line: string, font: string) => line.length * (font === 'small' ? 6 : 7);
+const phrase = (text: string, tone = 'plain') => ({ text, tone });
+const arrow = (from: number, to: number) => ({ from, to, fate: 'arrived', sentAt: 0, arrivesAt: 1 });
+const LANES = ['Ana', 'Orchestrator', 'Acceptor 2', 'Ben'].map((name) => ({
+  name,
+  node: null,
+  status: phrase('holds its locks'),
+}));
+
+function layoutOf(rows: readonly object[], width: number, height: number) {
+  const plain = { arrows: [arrow(0, 1)], marks: [], remark: null, weight: 'normal', states: [] };
+  const complete = rows.map((row, id) => ({ ...plain, id, label: phrase(`m${id}`), ...row }));
+  return layOut({ kind: 'sequence', lanes: LANES, rows: complete }, width, height, ruler);
+}
+
+const textsOf = ({ rows }) => rows.map(({ row }) => row.label?.text ?? '…').join(' ');
+
+describe('the layout of a sequence diagram', () => {
+  for (const width of [320, 370, 760])
+    it(`covers and cuts no text at a width of ${width}`, () => {
+      const markOn = (lane: number) => ({ lane, ...phrase('breaks its promise') });
+      const { rows, lanes } = layoutOf(
+        [
+          { label: phrase('accept #1 pizza'), arrows: [arrow(0, 1), arrow(0, 2)], marks: [0, 1, 2].map(markOn) },
+          { label: phrase('a long request to both sides'), arrows: [arrow(1, 0), arrow(1, 2)] },
+          {
+            label: phrase('x'.repeat(90)),
+            arrows: [arrow(3, 2)],
+            marks: [1, 3].map(markOn),
+            remark: phrase('Lost', 'bad'),
+          },
+        ],
+        width,
+        330,
+      );
+      const boxes = [
+        ...lanes.flatMap(({ name, status }) => [name, status]),
+        ...rows.flatMap(({ y, labels, marks, remark }) =>
+          [...labels, ...marks.values(), ...(remark ? [remark] : [])].map((box) => ({ ...box, y: y + box.y })),
+        ),
+      ];
+      assert.equal(rows.length, 3);
+      for (const [position, box] of boxes.entries()) {
+        assert.ok(
+          box.x >= box.width / 2 && box.x + box.width / 2 <= width && box.y + box.height / 2 <= 330,
+          box.lines[0],
+        );
+        for (const other of boxes.slice(position + 1)) {
+          const isBeside = Math.abs(box.x - other.x) >= (box.width + other.width) / 2;
+          const isAbove = Math.abs(box.y - other.y) >= (box.height + other.height) / 2;
+          assert.ok(isBeside || isAbove, `${box.lines[0]} covers ${other.lines[0]}`);
+        }
+      }
+    });
+
+  it('leaves out minor rows only if there is too little room', () => {
+    const rows = [{}, { weight: 'minor' }, {}];
+    assert.equal(textsOf(layoutOf(rows, 500, 300)), 'm0 m1 m2');
+    assert.equal(textsOf(layoutOf(rows, 500, 90)), 'm0 m2');
+  });
+
+  it('keeps the damage and the latest rows, and says where others are missing', () => {
+    const rows = Array.from({ length: 20 }, (_, id) => (id === 2 ? { remark: phrase('Lost', 'bad') } : {}));
+    assert.equal(textsOf(layoutOf(rows, 500, 180)), '… m2 … m17 m18 m19');
+  });
+});
