@@ -14,7 +14,7 @@ export function sequenceOfDisks(moment: PicturedMoment<S3Message>): SequenceView
   const disks = nodes.filter(({ name }) => name.startsWith('disk'));
   const others = nodes.filter((node) => !disks.includes(node));
   const objects = Object.values(entriesOn(nodes.find(({ name }) => name === 'index')!.disk));
-  const shardOf = (data: string): string => `${objects.find((each) => each.data === data)?.key ?? 'new'} shards`;
+  const keyOf = (data: string): string => objects.find((each) => each.data === data)?.key ?? 'shards';
   const damage = objects.flatMap(({ key, data }) => {
     const left = disks.filter(({ disk }) => shardOn(disk, data)).length;
     const text = `✗ “${key}” is lost: ${counted(left, 'shard')} left, ${needed} needed`;
@@ -23,8 +23,8 @@ export function sequenceOfDisks(moment: PicturedMoment<S3Message>): SequenceView
   return sequenceOf<S3Message, S3Note>(moment, {
     lanes: [{ name: 'S3', nodes: others.map(({ id }) => id) }, ...disks.map(({ id }) => id)],
     messages: {
-      store: ({ data }) => `store ${shardOf(data)}`,
-      shard: ({ data, shard }) => (shard ? shardOf(data) : undefined),
+      store: ({ data }) => `store ${keyOf(data)}`,
+      shard: ({ shard }) => (shard ? 'shards' : undefined),
     },
     notes: { repaired: () => ({ text: '✓ rebuilt', tone: 'good' }) },
     damage,

@@ -36,7 +36,7 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
   return sequenceOf<S3Message, S3Note>(moment, {
     lanes: [...applications.slice(0, 1), { name: 'S3', nodes: servers }, ...applications.slice(1)],
     messages: {
-      get: ({ key }) => `GET ${key}`,
+      get: ({ key }) => ({ text: `GET ${key}`, isMinor: true }),
       list: () => 'LIST',
       put: ({ value, condition }) => `PUT “${value}”${describeCondition(condition, contentOf)}`,
       'upload-parts': ({ first, last, partSize }) => ({
@@ -68,7 +68,7 @@ function describeCondition(condition: Condition | null, contentOf: ContentOf): s
 
 function describeResponse({ status, value }: Response): Wording {
   if (status !== 200) return { text: `✗ ${status} ${ERRORS[status]}`, tone: 'bad' };
-  return value === null ? { text: 'OK', tone: 'good' } : `“${value}”`;
+  return value === null ? { text: 'OK', tone: 'good' } : `reads “${value}”`;
 }
 
 function describeAnomaly({ kind, client, missed }: Anomaly, nameOf: NameOf): Phrase {

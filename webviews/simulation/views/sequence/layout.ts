@@ -110,7 +110,8 @@ function stack(rows: readonly RowLayout[], top: number, space: number): PlacedRo
   return rows.map((row) => {
     const y = bottom + gap + row.above;
     bottom = y + row.below;
-    return { ...row, y: Math.round(y) };
+    // In the middle of a pixel, a thin line is sharp.
+    return { ...row, y: Math.floor(y) + 0.5 };
   });
 }
 

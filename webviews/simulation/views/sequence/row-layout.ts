@@ -96,7 +96,7 @@ function placeLabel(label: Phrase, arrows: readonly Arrow[], marks: readonly Box
   const { from, to } = arrows[0]!;
   const [hub, other] = arrows.every((arrow) => arrow.from === from) ? [from, to] : [to, from];
   const direction = Math.sign(other - hub);
-  const [start, end] = [laneX(hub, sheet), laneX(other, sheet)];
+  const start = laneX(hub, sheet);
   const padded = boxOf(label, start, sheet.width, sheet);
   const box = { ...padded, width: padded.width - PADDING, height: padded.height - 2 };
   const preferred = Math.max(sheet.width / sheet.lanes / 2, box.width / 2 + CLEARANCE);
@@ -104,7 +104,7 @@ function placeLabel(label: Phrase, arrows: readonly Arrow[], marks: readonly Box
   const best = moved(box, start + direction * Math.min(preferred, reach / 2), sheet);
   const besideMarks = marks
     .flatMap(({ x, width }) => [-1, 1].map((side) => x + side * ((width + box.width) / 2 + CLEARANCE)))
-    .filter((x) => x >= Math.min(start, end) - CLEARANCE && x <= Math.max(start, end) + CLEARANCE)
+    .filter((x) => (x - start) * direction >= CLEARANCE && (x - start) * direction <= reach - CLEARANCE)
     .map((x) => moved(box, x, sheet));
   const free = [best, ...besideMarks].find((place) => marks.every((mark) => areApart(place, mark)));
   const lift = free ? 1 : Math.max(...marks.map(({ height }) => height / 2)) + 1;

@@ -48,7 +48,7 @@ export class SequenceDraft {
   private readonly drafted: DraftRow[] = [];
   private readonly flights = new Map<number, Flight>();
   private now: Micros = 0;
-  /** Where the present step has last drawn something. */
+  /** The present step's latest mark, or else its first arrow. A remark goes there. */
   private cursor: { readonly row: DraftRow; readonly lane: number } | null = null;
 
   get rows(): readonly DraftRow[] {
@@ -67,7 +67,7 @@ export class SequenceDraft {
     row.caption = caption;
     row.arrows.push(arrow);
     this.flights.set(message, { arrow, caption, row });
-    this.cursor = { row, lane: arrow.from };
+    this.cursor ??= { row, lane: arrow.from };
   }
 
   /** @param hasEffect whether the receiver does anything about it */
@@ -164,8 +164,8 @@ export class SequenceDraft {
   }
 
   private rowToMark(lane: number, { text }: Caption): DraftRow | undefined {
-    const own = this.cursor?.lane === lane ? this.cursor.row : undefined;
-    if (own && !own.marks.has(lane) && own === this.drafted.findLast((row) => touches(row, lane))) return own;
+    const own = this.cursor?.lane === lane ? this.drafted.findLast((row) => touches(row, lane)) : undefined;
+    if (own && !own.marks.has(lane)) return own;
     return this.rowsOpenTo(lane).find((row) => {
       const isCurrent = row.at === this.now || (this.isLast(row) && row.arrows.length === 0);
       return isCurrent && [...row.marks.values()].some((mark) => mark.text === text);
