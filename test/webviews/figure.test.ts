@@ -90,8 +90,6 @@ describe('a figure in a lesson', () => {
         /^It has won\.\s+Does it win\?\s+✓ Correct\s+You chose: Yes\./,
       );
       await figure.getByText('1 of 1 right.', { exact: true }).waitFor();
-      await press('Enter');
-      await button('Skip').press('Enter');
       await button('Start over').press('Enter');
       await says('Nobody leads.');
     });

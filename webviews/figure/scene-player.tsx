@@ -72,7 +72,7 @@ export function ScenePlayer({ model, narrator, play, failure, tell, isStill }: S
       ) : (
         story
       )}
-      <form ref={form} class="figure-story" onKeyDown={submitOnEnter} onSubmit={submit}>
+      <form ref={form} class="figure-story" onKeyDown={isTrying ? undefined : submitOnEnter} onSubmit={submit}>
         {isTrying ? <Controls play={play} /> : <Narration narrator={narrator} failure={failure} tell={tell} />}
         <div class="figure-controls">
           {isStill ? (

@@ -4,8 +4,10 @@ import {
   isAnswer,
   isCall,
   isEntry,
+  isOption,
   isParameter,
   isPart,
+  isPuzzleClause,
   isStatement,
   type Scenario,
 } from '../../simulation/scenario/language/generated/ast.ts';
@@ -74,7 +76,11 @@ function beginningsIn(scenario: Scenario): ReadonlyMap<number, Beginning> {
     const begins =
       isParameter(node) || isCall(node)
         ? 'parameter'
-        : isEntry(node) || isAnswer(node) || (isStatement(node) && !isEntry(node.$container))
+        : isEntry(node) ||
+            isAnswer(node) ||
+            isOption(node) ||
+            isPuzzleClause(node) ||
+            (isStatement(node) && !isEntry(node.$container))
           ? 'item'
           : isPart(node)
             ? 'part'

@@ -1,5 +1,5 @@
 /** Writes names and words: without quotes if possible, otherwise in single quotes. */
-import { fieldKeywords, keywords, wordKeywords } from './language/services.ts';
+import { fieldKeywords, keywords, nameKeywords, wordKeywords } from './language/services.ts';
 import { readText, writeQuoted } from './quantities.ts';
 import { findRole, type Setting } from './setting.ts';
 
@@ -22,7 +22,8 @@ export function writeField(field: string): string {
 
 /** A name for nodes. It gets quotes if there is a role with the same name, because a bare word would mean the role. */
 export function writeName(name: string, { vocabulary }: Setting): string {
-  return PLAIN.test(name) && !keywords.has(name) && findRole(name, vocabulary) === undefined ? name : writeQuoted(name);
+  const isReserved = keywords.has(name) && !nameKeywords.has(name);
+  return PLAIN.test(name) && !isReserved && findRole(name, vocabulary) === undefined ? name : writeQuoted(name);
 }
 
 export function isQuoted(text: string): boolean {

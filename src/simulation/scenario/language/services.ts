@@ -106,6 +106,8 @@ export const keywords: ReadonlySet<string> = keywordsOf(dsim.Grammar);
 /** Keywords that may also be words of a simulation, and those that may also be a field's name in a comparison. */
 export const wordKeywords: ReadonlySet<string> = keywordsOf(ruleOf('Word'));
 export const fieldKeywords: ReadonlySet<string> = keywordsOf(ruleOf('Field'));
+/** Keywords that may also name nodes. */
+export const nameKeywords: ReadonlySet<string> = keywordsOf(ruleOf('Name'));
 
 function ruleOf(name: string): GrammarAST.AbstractRule {
   return dsim.Grammar.rules.find((rule) => rule.name === name)!;
@@ -141,6 +143,8 @@ function firstKeywords(node: AstNode): ReadonlySet<string> {
 }
 
 function tellingOf(words: ReadonlySet<string>): ReadonlySet<string> {
-  const all = streamKeywords(dsim.Grammar).toArray();
+  // A puzzle has "when" and "finally" only in the middle of a line, where no part is expected.
+  const rules = dsim.Grammar.rules.filter(({ name }) => name !== 'Move' && name !== 'Win');
+  const all = rules.flatMap((rule) => streamKeywords(rule).toArray());
   return new Set([...words].filter((word) => all.filter((each) => each === word).length === 1));
 }

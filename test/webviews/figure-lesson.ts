@@ -1,0 +1,21 @@
+import { lessonContract } from '../../src/shared/contract/lesson.ts';
+import { lessonWithFigures } from '../hosts/vscode/panels/lesson-with-figures.ts';
+import { lesson } from './visits/reading.ts';
+
+/** The options for a lesson panel with one figure, which the extension's own code runs. */
+export async function lessonOf(scene: string) {
+  const { html, figures, runs } = await lessonWithFigures('[The scene](simulation:scene)', { scene });
+  await runs.open(figures[0].target);
+  const run = await runs.opened(figures[0].target);
+  const methods = {
+    things: async () => [],
+    explain: async () => [],
+    openFigure: () => run.show(),
+    seekFigure: ({ to }) => run.seek(to),
+    figureWaypoints: ({ until }) => run.waypoints(until),
+    playFigure: ({ input }) => run.play(input),
+    figureFrame: async ({ time }) => run.frameAt(time),
+  };
+  const state = async () => ({ ...lesson.state, html, scenarios: [], figures });
+  return { panel: 'lesson', contract: lessonContract, model: { state, restoreData: () => ({}), methods }, run };
+}
