@@ -47,7 +47,7 @@ describe('a pack of the user’s own', function () {
     await create('newPack', 'Queues');
     assert.match(
       await treeText(parts),
-      /Queues\n(.*\n)+ +\[\S+\] Queues\n.*Lesson\n.*The leader crashes\n.*Questions\n.*Go deeper\n.*Durable counter/,
+      /Queues\n(.*\n)+ +\[\S+\] Queues\n.*Lesson\n.*The leader crashes\n.*Build: Durable counter.*\n.*Questions/,
     );
     assert.equal(vscode.window.activeTextEditor?.document.uri.path, inPack('queues/topics/queues/lesson.md').path);
   });
@@ -58,7 +58,7 @@ describe('a pack of the user’s own', function () {
     await create('newExercise', 'Bounded queue');
     assert.match(
       await treeText(parts),
-      /Backlogs\n.*Lesson\n.*The leader crashes\n.*Questions\n.*Go deeper\n.*Bounded queue/,
+      /Backlogs\n.*Lesson\n.*The leader crashes\n.*Build: Bounded queue.*\n.*Questions/,
     );
     assert.equal(
       vscode.window.activeTextEditor?.document.uri.path,

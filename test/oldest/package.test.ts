@@ -61,7 +61,7 @@ for (const hasApi of [true, false])
       it(`runs a simulation of ${topic}`, async () => press(await openSimulation(workbench, name), 'Step forward', 3));
 
     it('grades an exercise', async () => {
-      await choose(workbench, 'Start Exercise', 'Lamport clocks');
+      await choose(workbench, 'Start Exercise from Starter Code', 'Lamport clocks');
       await workbench.page.locator('.monaco-editor', { hasText: 'LamportClock' }).waitFor();
       await workbench.command(title("Run the Exercise's Tests"));
       await workbench.page

@@ -136,7 +136,7 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
   await showTopics(workbench);
   await mkdir(copy, { recursive: true });
   for (const file of files) await writeFile(path.join(copy, file.path), file.text);
-  await choose(workbench, 'Start Exercise', exercise);
+  await choose(workbench, 'Start Exercise from Starter Code', exercise);
   await page.locator('.quick-input-list .monaco-list-row', { hasText: 'Keep My Files' }).click();
   await page.locator('.view-line', { hasText: 'RaftServer' }).first().waitFor();
   await workbench.command('View: Close Editors in Other Groups');

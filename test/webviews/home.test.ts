@@ -12,15 +12,17 @@ const UNDER_WAY: HomeState = {
     topic: 'Clocks',
     html: '<ul><li>Clocks drift.</li></ul>',
     objectives: [],
-    isMastered: false,
-    asked: 3,
-    known: 1,
-    toReview: 2,
+    isMastered: true,
+    toWorkOn: [link('Which write wins?')],
     deeper: link('Go deeper'),
   },
   next: {
     ...link('Quorums', 'Lesson'),
-    steps: [stop('Quorums', 'new', true), stop('Overlap', 'done'), stop('Questions on Quorums', 'skipped')],
+    effort: '',
+    stages: [
+      { name: 'Learn', steps: [stop('Quorums', 'new', true)] },
+      { name: 'Play', steps: [stop('Overlap', 'done'), stop('Repair', 'skipped')] },
+    ],
     skips: [link('Skip')],
   },
   interviewDate: link('Interview in 12 days', 'February 10, 2026'),
@@ -30,26 +32,24 @@ const UNDER_WAY: HomeState = {
     {
       id: 'basics',
       title: 'Basics',
-      done: 1,
-      seen: 0,
-      of: 2,
+      mastered: '1 of 2 mastered',
       isCurrent: true,
-      topics: [stop('Clocks', 'done'), stop('Quorums', 'in-progress', true)],
+      topics: [stop('Clocks', 'done'), { ...stop('Quorums', 'in-progress', true), detail: 'in progress' }],
       assessment: link('Assessment', 'not taken yet'),
     },
     {
       id: 'later',
       title: 'Later',
-      done: 0,
-      seen: 0,
-      of: 1,
+      mastered: '0 of 1 mastered',
       isCurrent: false,
       topics: [stop('Raft', 'new')],
       assessment: null,
     },
   ],
-  readiness: [{ ...link('Basics', 'questions to answer: 7'), percent: 12 }],
-  drawDesign: 'drawDesign',
+  shortcuts: [link('Find the Race', 'Make a request flow safe')],
+  solved: [link('Lamport clocks', 'Exercise')],
+  targets: [{ ...link('Solve over 80% of exercises', '1 of 1 solved'), isMet: true }],
+  readiness: [],
   mockInterview: 'mockInterview',
   interviews: [{ ...link('Design a URL shortener', 'Hire'), date: 'Jan 28' }],
 };
@@ -63,7 +63,7 @@ describe('the Home panel', () => {
     return { asked, panel: await open({ panel: 'home', contract: homeContract, model, width: 320 }) };
   };
 
-  it('offers only the three ways to begin on the first visit', async () => {
+  it('offers only the two ways to begin and the shortcuts on the first visit', async () => {
     const { panel, asked } = await show({ ...UNDER_WAY, welcome: { learn: 'learn', prepare: 'prepare' } });
     await panel.page.getByRole('button', { name: 'Prepare for an interview' }).press('Enter');
     await until(() => asked.length > 0, 'the extension is asked');
@@ -80,11 +80,13 @@ describe('the Home panel', () => {
 
   it('shows the topics of the current module only, is accessible, and fits a narrow panel', async () => {
     const { panel } = await show(UNDER_WAY);
-    await panel.sees('Seen, not mastered yet: Clocks');
+    await panel.sees('Mastered: Clocks');
+    await panel.sees('Which write wins?');
+    await panel.sees('Lamport clocks');
     await panel.sees('Clocks drift.');
     assert.deepEqual(await panel.page.locator('.stop:visible').allTextContents(), [
-      '✓Clocks, done',
-      'Quorums, in progress',
+      '✓Clocks, mastered',
+      'Quorums in progress',
     ]);
     await panel.audit();
   });

@@ -4,7 +4,7 @@ import type { Panel } from '../kit/panel.tsx';
 import type { Act } from './link.tsx';
 import { NextStep, Summary } from './next-step.tsx';
 import { Path } from './path.tsx';
-import { Interviews, Readiness, Today, Whiteboard } from './sections.tsx';
+import { Interviews, Shortcuts, Solved, Targets, Today } from './sections.tsx';
 
 export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
   const state = panel.state.value;
@@ -13,7 +13,7 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
   const act: Act = (action) => {
     if (action !== null) void panel.attempt('act', { action }, { timeout: LONGEST_RUN_MS });
   };
-  if (welcome) return <Welcome {...welcome} draw={state.drawDesign} act={act} />;
+  if (welcome) return <Welcome {...welcome} shortcuts={state.shortcuts} act={act} />;
   return (
     <main class="home">
       <header>
@@ -23,6 +23,7 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
           {interviewDate.detail === '' ? null : <span class="detail"> · {interviewDate.detail}</span>}
         </button>
       </header>
+      <Shortcuts {...state} act={act} />
       <div class="home-main">
         {summary && <Summary {...summary} act={act} />}
         <NextStep next={state.next} act={act} />
@@ -30,32 +31,31 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
       </div>
       <div class="home-side">
         <Today {...state} act={act} />
-        <Readiness {...state} act={act} />
-        <Whiteboard {...state} act={act} />
+        <Solved {...state} act={act} />
+        <Targets title="Course targets" targets={state.targets} act={act} />
+        <Targets title="Interview readiness" targets={state.readiness} act={act} />
         <Interviews {...state} act={act} />
       </div>
     </main>
   );
 }
 
-type WelcomeProps = NonNullable<HomeState['welcome']> & { readonly draw: HomeState['drawDesign']; readonly act: Act };
+type WelcomeProps = NonNullable<HomeState['welcome']> & Pick<HomeState, 'shortcuts'> & { readonly act: Act };
 
-function Welcome({ learn, prepare, draw, act }: WelcomeProps) {
+function Welcome({ learn, prepare, shortcuts, act }: WelcomeProps) {
   return (
     <main class="welcome">
       <h1>What brings you here?</h1>
       <button type="button" class="choice" onClick={() => act(learn)}>
         <strong>Learn from the start</strong>
-        <span class="detail">One topic at a time, about 20 minutes each</span>
+        <span class="detail">One topic at a time: learn, play, build, check</span>
       </button>
       <button type="button" class="choice" onClick={() => act(prepare)}>
         <strong>Prepare for an interview</strong>
         <span class="detail">A daily plan up to your interview date</span>
       </button>
-      <button type="button" class="choice" onClick={() => act(draw)}>
-        <strong>Draw a Design</strong>
-        <span class="detail">Sketch a system, run it under load, and see what breaks</span>
-      </button>
+      <p class="detail">Or jump right in:</p>
+      <Shortcuts shortcuts={shortcuts} act={act} />
     </main>
   );
 }

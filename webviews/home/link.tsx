@@ -17,3 +17,15 @@ export function Link({ link: { label, detail, action }, act }: { readonly link: 
     </>
   );
 }
+
+export function Links({ links, act }: { readonly links: readonly HomeLink[]; readonly act: Act }) {
+  return (
+    <ul class="lines">
+      {links.map((link) => (
+        <li key={`${link.label} ${link.detail}`}>
+          <Link link={link} act={act} />
+        </li>
+      ))}
+    </ul>
+  );
+}

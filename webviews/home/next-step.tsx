@@ -1,33 +1,40 @@
 /** The top of Home: what the learner has just finished, and the one thing to do next. */
-import type { HomeState } from '../../src/shared/contract/home.ts';
+import type { HomeState, PathStop } from '../../src/shared/contract/home.ts';
 import { Button } from '../kit/button.tsx';
 import { Html } from '../kit/html.tsx';
-import { Link, type Act } from './link.tsx';
-import { STATE_NAMES } from './path.tsx';
+import { Link, Links, type Act } from './link.tsx';
 
-export function Summary(summary: NonNullable<HomeState['summary']> & { readonly act: Act }) {
-  const { topic, html, objectives, isMastered, asked, toReview, deeper, act } = summary;
+const STATE_NAMES = {
+  new: 'new',
+  'in-progress': 'in progress',
+  done: 'done',
+  skipped: 'skipped',
+} as const satisfies Record<PathStop['state'], string>;
+
+type TopicSummary = NonNullable<HomeState['summary']>;
+
+export function Summary(summary: TopicSummary & { readonly act: Act }) {
+  const { topic, isMastered, toWorkOn, deeper, act } = summary;
   return (
     <section class="card summary" aria-labelledby="summary">
       <h2 id="summary">
         <span class={isMastered ? 'summary-check' : 'detail'} aria-hidden="true">
           {isMastered ? '✓' : '◐'}
         </span>{' '}
-        {!isMastered ? 'Seen, not mastered yet' : asked === 0 ? 'Finished' : 'Mastered'}: {topic}
+        {isMastered ? 'Mastered' : 'Not mastered yet'}: {topic}
       </h2>
-      {asked + toReview === 0 ? null : <p>{scoreOf(summary)}</p>}
-      <p class="detail">
-        {!isMastered ? 'What to work on:' : html === '' ? 'What you can do now:' : 'What you can explain now:'}
-      </p>
-      {html === '' ? (
-        <ul>
-          {objectives.map((objective) => (
-            <li key={objective}>{objective}</li>
-          ))}
-        </ul>
-      ) : (
-        <Html html={html} />
+      {isMastered && <Takeaways {...summary} />}
+      {toWorkOn.length === 0 ? null : (
+        <div class="missed">
+          <h3>What to work on</h3>
+          <Links links={toWorkOn} act={act} />
+          <p class="detail">
+            Practice brings back what you missed.
+            {isMastered ? '' : ' To master the topic, get its questions right on a later day.'}
+          </p>
+        </div>
       )}
+      {!isMastered && toWorkOn.length === 0 && <p>To master the topic, finish the steps that you left open.</p>}
       {deeper && (
         <p class="row">
           <Link link={deeper} act={act} />
@@ -37,11 +44,21 @@ export function Summary(summary: NonNullable<HomeState['summary']> & { readonly 
   );
 }
 
-function scoreOf({ asked, known, toReview }: NonNullable<HomeState['summary']>): string {
-  const score = asked === 0 ? '' : `${known} of ${asked} ${asked === 1 ? 'question' : 'questions'} right.`;
-  if (toReview === 0) return score;
-  const missed = toReview === 1 ? 'the question or prediction' : `the ${toReview} questions and predictions`;
-  return `${score} Practice brings back ${missed} that you missed. A right answer on a later day counts toward mastery.`;
+function Takeaways({ html, objectives }: TopicSummary) {
+  return (
+    <>
+      <p class="detail">{html === '' ? 'What you can do now:' : 'What you can explain now:'}</p>
+      {html === '' ? (
+        <ul>
+          {objectives.map((objective) => (
+            <li key={objective}>{objective}</li>
+          ))}
+        </ul>
+      ) : (
+        <Html html={html} />
+      )}
+    </>
+  );
 }
 
 export function NextStep({ next, act }: Pick<HomeState, 'next'> & { readonly act: Act }) {
@@ -51,25 +68,20 @@ export function NextStep({ next, act }: Pick<HomeState, 'next'> & { readonly act
         <h2>You're done for today</h2>
       </section>
     );
-  const { label, detail, action, steps, skips } = next;
+  const { label, detail, action, effort, stages, skips } = next;
   return (
     <section class="card next" aria-label="Next step">
       <div aria-live="polite">
         <p class="detail">Next · {detail}</p>
         <h2>{label}</h2>
+        {effort === '' ? null : <p class="detail">{effort}</p>}
       </div>
-      {steps.length < 2 ? null : (
-        <ol class="steps" aria-label="Steps of this topic">
-          {steps.map((step) => (
-            <li key={step.action}>
-              <button
-                type="button"
-                class={`step step-${step.state}`}
-                title={step.label}
-                aria-label={`${step.detail}: ${step.label}, ${STATE_NAMES[step.state]}`}
-                aria-current={step.isCurrent ? 'step' : undefined}
-                onClick={() => act(step.action)}
-              />
+      {stages.length < 2 ? null : (
+        <ol class="stages" aria-label="Steps of this topic">
+          {stages.map(({ name, steps }) => (
+            <li key={name} style={{ flexGrow: steps.length }}>
+              <span class="detail small">{name}</span>
+              <Steps steps={steps} act={act} />
             </li>
           ))}
         </ol>
@@ -81,5 +93,23 @@ export function NextStep({ next, act }: Pick<HomeState, 'next'> & { readonly act
         ))}
       </p>
     </section>
+  );
+}
+
+function Steps({ steps, act }: { readonly steps: readonly PathStop[]; readonly act: Act }) {
+  return (
+    <div class="steps">
+      {steps.map((step) => (
+        <button
+          key={step.action}
+          type="button"
+          class={`step step-${step.state}`}
+          title={step.label}
+          aria-label={`${step.detail}: ${step.label}, ${STATE_NAMES[step.state]}`}
+          aria-current={step.isCurrent ? 'step' : undefined}
+          onClick={() => act(step.action)}
+        />
+      ))}
+    </div>
   );
 }

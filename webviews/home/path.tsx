@@ -2,25 +2,14 @@
 import type { HomeState, PathStop } from '../../src/shared/contract/home.ts';
 import { Link, type Act } from './link.tsx';
 
-export const STATE_NAMES = {
-  new: 'new',
-  'in-progress': 'in progress',
-  seen: 'seen',
-  done: 'done',
-  skipped: 'skipped',
-} as const satisfies Record<PathStop['state'], string>;
-
 export function Path({ modules, act }: Pick<HomeState, 'modules'> & { readonly act: Act }) {
   return (
     <section class="path" aria-label="Your path">
-      {modules.map(({ id, title, done, seen, of, isCurrent, topics, assessment }) => (
+      {modules.map(({ id, title, mastered, isCurrent, topics, assessment }) => (
         <details key={id} open={isCurrent}>
           <summary>
             <h2>{title}</h2>
-            <span class="detail">
-              {seen === 0 ? '' : `${seen} seen · `}
-              {done}/{of} mastered
-            </span>
+            <span class="detail">{mastered}</span>
           </summary>
           <ol>
             {topics.map((topic) => (
@@ -54,7 +43,7 @@ function Stop({ stop, act }: { readonly stop: PathStop; readonly act: Act }) {
         <span>
           {label}
           {detail === '' ? null : <span class="detail"> {detail}</span>}
-          {state === 'skipped' || state === 'seen' ? null : <span class="visually-hidden">, {STATE_NAMES[state]}</span>}
+          {state === 'done' && <span class="visually-hidden">, mastered</span>}
         </span>
       </button>
     </li>

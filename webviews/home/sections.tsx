@@ -1,11 +1,12 @@
-/** What stands beside the path: today's plan, readiness, and past interviews. */
-import type { HomeLink, HomeState } from '../../src/shared/contract/home.ts';
-import { Link, type Act } from './link.tsx';
+/** What stands beside the path: shortcuts, today's plan, what is solved, the targets, and past interviews. */
+import type { HomeState } from '../../src/shared/contract/home.ts';
+import { Link, Links, type Act } from './link.tsx';
 
 type Props<Key extends keyof HomeState> = Pick<HomeState, Key> & { readonly act: Act };
 
 /** Earlier interviews are folded away. */
 const LATEST_INTERVIEWS = 5;
+const LATEST_SOLVED = 4;
 
 export function Today({ today, daysAhead, act }: Props<'today' | 'daysAhead'>) {
   return (
@@ -13,14 +14,14 @@ export function Today({ today, daysAhead, act }: Props<'today' | 'daysAhead'>) {
       <h2 id="today">
         Today <span class="detail">{today.detail}</span>
       </h2>
-      <Tasks tasks={today.tasks} act={act} />
+      <Links links={today.tasks} act={act} />
       {daysAhead.length === 0 ? null : (
         <details>
           <summary>Days ahead</summary>
           {daysAhead.map(({ label, tasks }) => (
             <div key={label}>
               <h3>{label}</h3>
-              <Tasks tasks={tasks} act={act} />
+              <Links links={tasks} act={act} />
             </div>
           ))}
         </details>
@@ -29,43 +30,53 @@ export function Today({ today, daysAhead, act }: Props<'today' | 'daysAhead'>) {
   );
 }
 
-function Tasks({ tasks, act }: { readonly tasks: readonly HomeLink[]; readonly act: Act }) {
+export function Shortcuts({ shortcuts, act }: Props<'shortcuts'>) {
   return (
-    <ul class="lines">
-      {tasks.map((task) => (
-        <li key={task.label}>
-          <Link link={task} act={act} />
-        </li>
+    <nav class="shortcuts" aria-label="Hands-on">
+      {shortcuts.map(({ label, detail, action }) => (
+        <button key={action} type="button" class="shortcut" onClick={() => act(action)}>
+          <strong>{label}</strong>
+          <span class="detail small">{detail}</span>
+        </button>
       ))}
-    </ul>
+    </nav>
   );
 }
 
-export function Readiness({ readiness, act }: Props<'readiness'>) {
+export function Solved({ solved, act }: Props<'solved'>) {
+  if (solved.length === 0) return null;
+  const earlier = solved.slice(LATEST_SOLVED);
   return (
-    <section aria-labelledby="readiness">
-      <h2 id="readiness">Readiness</h2>
-      <ul class="lines">
-        {readiness.map(({ label, detail, percent, action }) => (
-          <li key={`${label} ${action}`}>
-            <button type="button" class="competency" onClick={() => act(action)}>
-              <span>{label}</span>
-              <span class="detail">{percent}%</span>
-              <progress max={100} value={percent} aria-hidden="true" />
-              {detail === '' ? null : <span class="detail small">{detail}</span>}
-            </button>
-          </li>
-        ))}
-      </ul>
+    <section aria-labelledby="solved">
+      <h2 id="solved">Built and solved</h2>
+      <Links links={solved.slice(0, LATEST_SOLVED)} act={act} />
+      {earlier.length === 0 ? null : (
+        <details>
+          <summary>{earlier.length} more</summary>
+          <Links links={earlier} act={act} />
+        </details>
+      )}
     </section>
   );
 }
 
-export function Whiteboard({ drawDesign, act }: Props<'drawDesign'>) {
+export function Targets({ title, targets, act }: Props<'targets'> & { readonly title: string }) {
+  if (targets.length === 0) return null;
   return (
-    <section aria-labelledby="whiteboard">
-      <h2 id="whiteboard">Whiteboard</h2>
-      <Link link={{ label: 'Draw a Design', detail: '', action: drawDesign }} act={act} />
+    <section aria-label={title}>
+      <h2>{title}</h2>
+      <ul class="lines">
+        {targets.map((target) => (
+          <li key={target.label}>
+            {target.isMet && (
+              <span class="summary-check" role="img" aria-label="Met:">
+                ✓{' '}
+              </span>
+            )}
+            <Link link={target} act={act} />
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }

@@ -3,20 +3,29 @@ import type { ComponentChildren } from 'preact';
 
 interface OutcomeProps {
   readonly isRight: boolean;
+  /** What the answer lacks, if it's partly right. */
+  readonly missing?: string | undefined;
   /** Follows the verdict on its line. */
   readonly detail?: string;
   readonly children?: ComponentChildren;
 }
 
-export function Outcome({ isRight, detail = '', children }: OutcomeProps) {
+const LOOKS = {
+  right: { sign: '✓', verdict: 'Correct' },
+  partial: { sign: '◐', verdict: 'Partly correct: ' },
+  wrong: { sign: '✗', verdict: 'Not correct' },
+} as const;
+
+export function Outcome({ isRight, missing, detail = '', children }: OutcomeProps) {
+  const look = isRight ? 'right' : missing ? 'partial' : 'wrong';
   return (
-    <div class={isRight ? 'outcome outcome-right' : 'outcome outcome-wrong'}>
+    <div class={`outcome outcome-${look}`}>
       <p class="outcome-verdict">
         <span class="outcome-sign" aria-hidden="true">
-          {isRight ? '✓' : '✗'}
+          {LOOKS[look].sign}
         </span>{' '}
-        {isRight ? 'Correct' : 'Not correct'}
-        {detail}
+        {LOOKS[look].verdict}
+        {missing ?? detail}
       </p>
       {children}
     </div>

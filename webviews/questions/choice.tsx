@@ -32,7 +32,7 @@ export function ChoiceAnswer({ action, question, chosen, given, notes, onAnswer 
       }}
     >
       <fieldset class="options" disabled={given !== null}>
-        <legend class="visually-hidden">{question.multiple ? 'Choose all that are right' : 'Choose one'}</legend>
+        <legend class="visually-hidden">{question.multiple ? 'Select all that apply' : 'Choose one'}</legend>
         {question.shown.map((option) => {
           const note = notes[option];
           const isChosen = selected.includes(option);

@@ -86,5 +86,6 @@ export function describeJudgment(question: QuestionView | undefined): string {
 
 function spokenVerdict({ feedback }: AnsweringState): string {
   if (feedback === null || feedback.correct === null) return 'Compare your answer with the solution.';
+  if (feedback.missing) return `Partly correct: ${feedback.missing}.`;
   return feedback.correct ? 'Correct.' : 'Not correct.';
 }

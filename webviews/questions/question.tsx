@@ -34,11 +34,12 @@ interface QuestionProps {
 export function Question(props: QuestionProps) {
   const { panel, question, moves, figure } = props;
   const { questions, current, interview, feedback } = panel.state.value;
+  const isLoneDrill = questions.length === 1 && question.kind === 'flow';
+  const total = interview?.isOver === false ? '' : ` of ${questions.length}`;
   return (
     <article class="question" aria-labelledby="question-heading">
       <h2 id="question-heading" ref={moves.heading} tabIndex={-1} data-first-focus>
-        Question {current + 1}
-        {interview?.isOver === false ? null : ` of ${questions.length}`}
+        {isLoneDrill ? 'Find the race' : `Question ${current + 1}${total}`}
       </h2>
       <p class="question-facts">
         <span class="tag">{task(question)}</span>
@@ -155,7 +156,7 @@ export function ModelReading({ panel }: Pick<QuestionProps, 'panel'>) {
 function task({ kind, multiple }: QuestionView): string {
   switch (kind) {
     case 'choice':
-      return multiple ? 'Choose all that are right' : 'Choose one';
+      return multiple ? 'Select all that apply' : 'Choose one';
     case 'order':
       return 'Put in order';
     case 'number':

@@ -10,9 +10,9 @@ import { Sketch } from './sketch.tsx';
 
 export function Verdict({ feedback }: { readonly feedback: Feedback }) {
   if (feedback.correct === null) return null;
-  const { correct, number } = feedback;
+  const { correct, missing, number } = feedback;
   const detail = number === null ? '' : `: you answered ${number.given}, and it is ${number.right}`;
-  return <Outcome isRight={correct} detail={detail} />;
+  return <Outcome isRight={correct} missing={missing} detail={detail} />;
 }
 
 interface SolutionProps {

@@ -29,6 +29,7 @@ export function Steps({ panel, question, moves: { show, settle } }: StepsProps) 
       ? { label: `Next: ${next}`, go: () => panel.attempt('continue', null) }
       : { label: `Skipped: question ${skipped + 1}`, go: () => show(skipped) };
   })();
+  if (questions.length === 1 && question.kind === 'flow' && !onward.go) return null;
 
   return (
     <nav class="question-steps question-onward" aria-label="Next and previous question">

@@ -13,7 +13,7 @@ export function CheckedAgainst({ checked }: { readonly checked: Checked | null }
         Measured {checked.date} with the engine that runs here. A tolerance is stated by the source, or by whoever
         reproduced it before; our own are marked so.
       </p>
-      <p class="small muted">The command “Show Published Numbers” has the figures of every model.</p>
+      <p class="small muted">The command “Show Simulation Accuracy” has the figures of every model.</p>
       {checked.tables.map((table) => (
         <Figures key={table.title} table={table} />
       ))}

@@ -2,6 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useId } from 'preact/hooks';
 import { isRightAnswer, type SceneQuestion } from '../../src/shared/contract/scene-questions.ts';
+import { describeOmissions } from '../../src/shared/contract/selection.ts';
 import { Outcome } from '../kit/outcome.tsx';
 import { answerOrder } from './answer-order.ts';
 
@@ -27,7 +28,7 @@ export function Choices({ question: { question, answers }, chosen, tell, disable
     <fieldset class="options" disabled={disabled}>
       <legend class="scene-text">
         {tell(question)}
-        {isMultiple ? <span class="muted"> Choose all that are right.</span> : null}
+        {isMultiple ? <span class="muted"> Select all that apply.</span> : null}
       </legend>
       {answerOrder(question, texts).map((place) => (
         <label key={place} class="option option-label">
@@ -48,10 +49,15 @@ export function Choices({ question: { question, answers }, chosen, tell, disable
 export function Explanation({ question, chosen, tell }: QuestionProps) {
   const lines = question.answers.map((answer, place) => ({ ...answer, isChosen: chosen.includes(place) }));
   const mistaken = lines.filter(({ isRight, isChosen }) => isChosen && !isRight);
+  const missing = describeOmissions(
+    lines.map(({ isRight }) => isRight),
+    chosen,
+  );
+  const unchosen = missing ? 'You missed' : 'Right answer';
   return (
     <>
       <p class="scene-text">{tell(question.question)}</p>
-      <Outcome isRight={isRightAnswer(question, chosen)}>
+      <Outcome isRight={isRightAnswer(question, chosen)} missing={missing}>
         {mistaken.map(({ text }) => (
           <p key={text}>
             Your wrong answer: <s>{text}</s>
@@ -61,7 +67,7 @@ export function Explanation({ question, chosen, tell }: QuestionProps) {
           .filter(({ isRight }) => isRight)
           .map(({ text, isChosen }) => (
             <p key={text}>
-              {isChosen ? 'You chose' : 'Right answer'}: <strong>{text}</strong>
+              {isChosen ? 'You chose' : unchosen}: <strong>{text}</strong>
             </p>
           ))}
         <p>{tell(question.explanation)}</p>

@@ -243,6 +243,7 @@ questions:
   - id: added-twice
     kind: order
     difficulty: advanced
+    sequences: [[1, 2, 6], [1, 3, 4, 5, 6]]
     prompt: |
       A counter is replicated with Raft, without a single lost or reordered entry. Still, one click has added two. Put the steps that led to it in order.
     items:

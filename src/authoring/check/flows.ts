@@ -1,7 +1,8 @@
 /** Searches the flows of questions: a solution's has to pass, and a mistake's has to fail. */
 import { passes } from '../../shared/contract/flow-report.ts';
 import { withMistakeFlow } from '../../course/pack/design-questions.ts';
-import { comesTrue, predictionsFor, startOf, type Drill } from '../../course/practice/drills.ts';
+import type { Drill } from '../../course/pack/drills.ts';
+import { comesTrue, predictionsFor, startOf } from '../../course/practice/drills.ts';
 import { withSteps } from '../../simulation/designs/reading/flow-blocks.ts';
 import { examineTask } from '../../simulation/flows/examine.ts';
 import type { QuestionSource } from './question-sources.ts';

@@ -1,5 +1,6 @@
-/** Splits a topic into its core, which the path leads through in about 20 minutes, and the rest: "Go deeper". */
-import type { DistributedSystemsTopic } from './model.ts';
+/** Splits a topic into its core, which the path leads through, and the rest: "Go deeper". */
+import { isDrill } from './drills.ts';
+import type { DistributedSimulation, DistributedSystemsTopic, Question } from './model.ts';
 
 export type TopicPart = 'core' | 'deeper';
 
@@ -11,16 +12,24 @@ export function coreOf(topic: DistributedSystemsTopic): DistributedSystemsTopic 
   const { core, examples, exercises, questions } = topic;
   return {
     ...topic,
-    examples:
-      named(core?.simulations, examples, ({ simulationId }) => simulationId) ??
-      firstFew(examples, ({ kind }) => kind === 'scene'),
-    // An exercise takes longer than a whole core. But without questions, it's the only way to practice.
-    exercises:
-      named(core?.exercises, exercises, ({ exerciseId }) => exerciseId) ?? (questions.length === 0 ? exercises : []),
-    questions:
-      named(core?.questions, questions, ({ questionId }) => questionId) ??
-      firstFew(questions, ({ kind }) => kind !== 'design'),
+    examples: named(core?.simulations, examples, ({ simulationId }) => simulationId) ?? usualSimulations(examples),
+    exercises: named(core?.exercises, exercises, ({ exerciseId }) => exerciseId) ?? exercises,
+    questions: named(core?.questions, questions, ({ questionId }) => questionId) ?? usualQuestions(questions),
   };
+}
+
+export function isPuzzle(simulation: DistributedSimulation): boolean {
+  return simulation.kind === 'scene' && simulation.isPuzzle;
+}
+
+function usualSimulations(all: readonly DistributedSimulation[]): DistributedSimulation[] {
+  const narrated = all.filter((simulation) => !isPuzzle(simulation));
+  return [...firstFew(narrated, ({ kind }) => kind === 'scene'), ...all.filter(isPuzzle)];
+}
+
+function usualQuestions(all: readonly Question[]): Question[] {
+  const quiz = all.filter((question) => !isDrill(question));
+  return [...firstFew(quiz, ({ kind }) => kind !== 'design'), ...all.filter(isDrill).slice(0, 1)];
 }
 
 /** The topic without its core. */

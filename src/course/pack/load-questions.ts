@@ -100,6 +100,12 @@ function checkQuestion(loading: Loading, file: ValidFile<QuestionsFile>, questio
   if (question.kind === 'order') {
     for (const [item, text] of question.items.entries()) checkMarkdown(loading, file, [...at, 'items', item], text);
     loading.unique(file, 'item', question.items, (item) => [...at, 'items', item]);
+    const count = question.items.length;
+    for (const [place, sequence] of question.sequences?.entries() ?? []) {
+      if (sequence.every((item, index) => item > (sequence[index - 1] ?? 0) && item <= count)) continue;
+      const remedy = `Write ascending numbers from 1 to ${count}.`;
+      loading.reportAt(file, [...at, 'sequences', place], "This sequence doesn't follow the listed items.", remedy);
+    }
   }
 }
 

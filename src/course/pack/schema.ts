@@ -343,13 +343,13 @@ const TopicCore = v.pipe(
       ),
     ),
     exercises: v.exactOptional(
-      list(slug('The id of an exercise.'), 'By default none, or all in a topic without questions.', 0),
+      list(slug('The id of an exercise.'), 'By default all. Listed ones are required for mastery.', 0),
     ),
     questions: v.exactOptional(
       list(slug('The id of a question.'), 'In the order of the path. By default, the first three.', 0),
     ),
   }),
-  v.description('What the path leads through after the lesson, in about 20 minutes. The rest is under "Go deeper".'),
+  v.description('What the path leads through after the lesson. The rest is under "Go deeper".'),
 );
 
 export const TopicFile = v.pipe(
@@ -577,6 +577,14 @@ const judged = [
       kind: questionKind(v.literal('order')),
       ...questionBase,
       items: list(markdown('One item.'), 'The items in the right order; the learner sees them shuffled.', 3, 10),
+      sequences: v.exactOptional(
+        list(
+          list(v.pipe(v.number(), v.integer(), v.description('An item, counted from 1.')), 'Items in order.', 2, 10),
+          'If several orders are valid: an answer is right if it keeps the order within each of these sequences.',
+          1,
+          20,
+        ),
+      ),
     }),
     v.description('Put the items into order.'),
   ),
@@ -894,6 +902,7 @@ const drill = v.pipe(
   v.strictObject({
     kind: questionKind(v.literal('flow')),
     ...questionBase,
+    title: v.exactOptional(text('Names the situation in the tree. By default, the words of the id.', 100)),
     drawing: text('The boxes, as a Mermaid flowchart without a flow.', 5_000),
     effect: v.pipe(IntendedEffect, v.description('What the flow has to achieve, and under which faults.')),
     broken: v.exactOptional(steps('An unsafe flow. The learner predicts how it breaks, and then fixes it.')),

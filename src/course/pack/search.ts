@@ -1,5 +1,7 @@
 /** Finds parts of the course by words in their titles and texts, and topics by the symptoms that they explain. */
 import MiniSearch, { type SearchResult } from 'minisearch';
+import { isPuzzle } from './core.ts';
+import { drillTitle, isDrill, type Drill } from './drills.ts';
 import { readText, type PackFiles } from './files.ts';
 import { sectionsOf } from './markdown.ts';
 import { aliasesOf, type DistributedSystemsTopic, type GlossaryTerm, type Pack, type Question } from './model.ts';
@@ -7,7 +9,7 @@ import { meaningsIn, stem } from './search-words.ts';
 
 /** A part of the course that can be found, with the data to open it. */
 export interface Entry {
-  readonly kind: 'lesson' | 'simulation' | 'exercise' | 'question' | 'term';
+  readonly kind: 'lesson' | 'simulation' | 'exercise' | 'drill' | 'question' | 'term';
   readonly packId: string;
   readonly topicId: string;
   /** The id of the simulation, exercise or question. For a lesson, the id of a heading; null for its beginning. */
@@ -15,6 +17,8 @@ export interface Entry {
   readonly title: string;
   /** Searched in place of the title, if they differ. */
   readonly keywords?: string;
+  /** What people call this kind of entry, such as "simulator", and the languages of an exercise. */
+  readonly tags?: readonly string[];
   readonly text: string;
   /** The title of its topic. */
   readonly topic: string;
@@ -38,6 +42,10 @@ const MOST_TOPICS = 3;
 const FEWEST_SHARED = 2;
 const LONGEST_TITLE = 50;
 const LONGEST_EXCERPT = 200;
+
+const SIMULATION_TAGS = ['simulation', 'simulator', 'visualizer', 'visualization'];
+const EXERCISE_TAGS = ['exercise', 'coding exercise', 'lab', 'typescript'];
+const DRILL_TAGS = ['find the race', 'race', 'race condition', 'drill', 'flow drill'];
 
 export class SearchIndex {
   private readonly entries: readonly Entry[];
@@ -75,7 +83,10 @@ export class SearchIndex {
     return search;
   }
 
-  /** The best results first: those with all words in their title, then topics with such a symptom, then the rest. */
+  /**
+   * The best results first: those of the kind that the query asks for, those with all words in their title, topics with
+   * such a symptom, then the rest.
+   */
   find(query: string): readonly Hit[] {
     const named = this.hits(this.index.search(query, { combineWith: 'AND', fields: ['title'] }));
     const exact = this.index.search(query, { combineWith: 'AND' });
@@ -83,9 +94,32 @@ export class SearchIndex {
     // A text with all of the words is a better answer than a symptom with only one of them.
     const suffered = this.bySymptom(query, exact.length > 0 ? FEWEST_SHARED : 1);
     const isNamed = (hit: Hit): boolean => named.some(({ entry }) => entry === hit.entry);
-    return [...written.filter(isNamed), ...suffered, ...written]
+    return [...this.byTag(query), ...written.filter(isNamed), ...suffered, ...written]
       .filter((hit, place, all) => all.findIndex(({ entry }) => entry === hit.entry) === place)
       .slice(0, MOST_HITS);
+  }
+
+  /** The entries of a kind, as in "java", narrowed down by any other words, as in "CAP simulator". */
+  private byTag(query: string): readonly Hit[] {
+    const words = stemsIn(query);
+    const allTags = new Set(this.entries.flatMap(({ tags = [] }) => tags));
+    const asked = [...allTags].filter((tag) => stemsIn(tag).every((word) => words.includes(word)));
+    if (asked.length === 0) return [];
+    const tagged = this.entries.filter(({ tags = [] }) => asked.every((tag) => tags.includes(tag)));
+    const tagWords = asked.flatMap(stemsIn);
+    const subject = words.filter((word) => !tagWords.includes(word)).join(' ');
+    const found = subject === '' ? tagged : this.about(subject, tagged);
+    return found.map((entry) => ({ entry, excerpt: excerptOf(entry.text, []) }));
+  }
+
+  /** The entries that have the subject in their title, or in the title or a term of their topic. */
+  private about(subject: string, among: readonly Entry[]): readonly Entry[] {
+    const named = this.hits(this.index.search(subject, { combineWith: 'AND', fields: ['title'], prefix: false }));
+    return named.flatMap(({ entry }) => {
+      const namesTopic = entry.kind === 'term' || entry.itemId === null;
+      const isInTopic = ({ packId, topicId }: Entry): boolean => packId === entry.packId && topicId === entry.topicId;
+      return among.filter((each) => (namesTopic ? isInTopic(each) : each === entry));
+    });
   }
 
   /** The entries with all words but for typos, or else with any of the words. */
@@ -124,6 +158,10 @@ export class SearchIndex {
       .slice(0, MOST_TOPICS)
       .map(({ hit }) => hit);
   }
+}
+
+function stemsIn(text: string): string[] {
+  return (text.match(/[\p{L}\p{N}]+/gu) ?? []).flatMap((word) => stem(word) ?? []);
 }
 
 interface TopicTexts {
@@ -197,6 +235,7 @@ async function entriesOfTopic(topic: DistributedSystemsTopic, files: PackFiles):
       kind: 'simulation' as const,
       itemId: example.simulationId,
       title: example.title,
+      tags: isPuzzle(example) ? [...SIMULATION_TAGS, 'puzzle'] : SIMULATION_TAGS,
       text: [
         example.description,
         ...(example.kind === 'guided' ? example.steps.map((step) => `${step.title}: ${step.instruction}`) : []),
@@ -207,6 +246,7 @@ async function entriesOfTopic(topic: DistributedSystemsTopic, files: PackFiles):
       kind: 'exercise' as const,
       itemId: exercise.exerciseId,
       title: exercise.title,
+      tags: [...EXERCISE_TAGS, ...exercise.languages],
       text: [exercise.summary, ...exercise.cases.map((each) => each.description)].join('\n'),
     })),
     ...questions.map((question) => ({
@@ -214,6 +254,7 @@ async function entriesOfTopic(topic: DistributedSystemsTopic, files: PackFiles):
       kind: 'question' as const,
       itemId: question.questionId,
       ...wordsOf(question),
+      ...(isDrill(question) && drillWords(question)),
     })),
   ];
 }
@@ -235,6 +276,11 @@ function wordsOf(question: Question): Pick<Entry, 'title' | 'keywords' | 'text'>
     // Not among the keywords, or "SQS" would find a scenario before the lesson.
     text: [text, ...aliasesOf(question)].join('\n'),
   };
+}
+
+function drillWords(drill: Drill): Pick<Entry, 'kind' | 'title' | 'keywords' | 'tags'> {
+  const title = drillTitle(drill);
+  return { kind: 'drill', title, keywords: title, tags: DRILL_TAGS };
 }
 
 /** @param terms the words that were found, in the form that the index stores */

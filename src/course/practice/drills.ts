@@ -1,13 +1,11 @@
 /** Flow drills: build a safe flow, or predict how a given one breaks and then fix it. */
 import { passes } from '../../shared/contract/flow-report.ts';
 import { DAMAGE_KINDS, type DamageKind, type IntendedEffect } from '../../shared/contract/flow.ts';
-import type { Answer } from '../../shared/contract/questions.ts';
+import type { Answer, Feedback } from '../../shared/contract/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { flowBlocksIn, withFlowLines, withSteps } from '../../simulation/designs/reading/flow-blocks.ts';
 import { canCause, examineTask } from '../../simulation/flows/examine.ts';
-import type { Question } from '../pack/model.ts';
-
-export type Drill = Extract<Question, { kind: 'flow' }>;
+import type { Drill } from '../pack/drills.ts';
 
 interface Prediction {
   readonly damage: DamageKind;
@@ -48,9 +46,13 @@ export function comesTrue(drill: Drill, prediction: number | undefined): boolean
   return predicted !== undefined && canCause(startOf(drill), drill.effect, predicted.damage);
 }
 
-/** @throws UserError if it's no answer to a drill */
-export function isSolved(drill: Drill, answer: Answer): boolean {
+/**
+ * The verdict on a drill. A safe flow after a wrong prediction is partly correct, and returns for review.
+ * @throws UserError if it's no answer to a drill
+ */
+export function judgeDrill(drill: Drill, answer: Answer): Pick<Feedback, 'correct' | 'missing'> {
   if (answer.kind !== 'flow') throw new UserError('Build a flow first.');
-  const isPredicted = drill.broken === undefined || comesTrue(drill, answer.predicted);
-  return isPredicted && passes(examineTask(attemptAt(drill, answer.design), drill.effect));
+  if (!passes(examineTask(attemptAt(drill, answer.design), drill.effect))) return { correct: false };
+  if (drill.broken === undefined || comesTrue(drill, answer.predicted)) return { correct: true };
+  return { correct: false, missing: 'your flow is safe, but your prediction was wrong' };
 }

@@ -1,5 +1,6 @@
 /** Prepares questions for the panel, and grades answers. */
 import type { Answer, Feedback, QuestionView } from '../../shared/contract/questions.ts';
+import { describeOmissions } from '../../shared/contract/selection.ts';
 import { designsOf, tellMiss } from '../pack/design-questions.ts';
 import { wrongNumbers } from '../interview/arithmetic.ts';
 import { coveredPoints, mostPointsOf, type Marks } from '../interview/coverage.ts';
@@ -7,7 +8,8 @@ import { isWritten } from '../interview/material.ts';
 import { renderSnippet, renderSolution } from '../pack/markdown.ts';
 import type { InterviewGuide, ItemState, Question } from '../pack/model.ts';
 import { GUIDE_SECTIONS } from '../pack/solution-sections.ts';
-import { isSolved, predictionsFor, startOf } from './drills.ts';
+import { judgeDrill, predictionsFor, startOf } from './drills.ts';
+import { correctOrder } from './ordering.ts';
 import { readNumber } from './read-number.ts';
 import { shuffled } from '../../shared/util/shuffle.ts';
 import { UserError } from '../../shared/util/user-error.ts';
@@ -96,18 +98,19 @@ function judgementOf(question: Question, answer: Answer, cameAbout: readonly boo
     case 'choice':
       return judgeChoice(question.options, answer);
     case 'what-happens-next': {
-      const judged = judgeChoice(
+      const { optionNotes = [] } = judgeChoice(
         question.outcomes.map(({ note = '' }, outcome) => ({ right: cameAbout[outcome] ?? false, note })),
         answer,
       );
       // The learner makes one prediction, which is right if it comes true.
-      return { ...judged, correct: answer.kind === 'choice' && answer.chosen.every((outcome) => cameAbout[outcome]) };
+      return { optionNotes, correct: answer.kind === 'choice' && answer.chosen.every((outcome) => cameAbout[outcome]) };
     }
     case 'order': {
       const shown = shownOrder(question.questionId, question.items.length);
       if (answer.kind !== 'order' || answer.order.length !== shown.length || !areOptions(answer.order, shown.length))
         throw new UserError('Put each item into its place once.');
-      const order = question.items.map((_, place) => shown.indexOf(place));
+      const given = answer.order.map((option) => shown[option]!);
+      const order = correctOrder(question, given).map((item) => shown.indexOf(item));
       return { correct: order.every((option, place) => answer.order[place] === option), order };
     }
     case 'number': {
@@ -121,7 +124,7 @@ function judgementOf(question: Question, answer: Answer, cameAbout: readonly boo
       };
     }
     case 'flow':
-      return { correct: isSolved(question, answer) };
+      return judgeDrill(question, answer);
     case 'short-answer':
     case 'design': {
       if (answer.kind !== 'text' || answer.text.trim() === '') throw new UserError('Write an answer first.');
@@ -142,7 +145,12 @@ function judgeChoice(
 ): Judgement {
   if (answer.kind !== 'choice' || !areOptions(answer.chosen, options.length))
     throw new UserError('Choose at least one of the options.');
+  const missing = describeOmissions(
+    options.map(({ right }) => right),
+    answer.chosen,
+  );
   return {
+    ...(missing && { missing }),
     correct: options.every(({ right }, index) => right === answer.chosen.includes(index)),
     optionNotes: options.map(({ right, note }) => ({ right, note })),
   };

@@ -1,53 +1,66 @@
-/** Tells a topic that the learner has only seen from one that they have mastered. */
+/** The one measure of progress: how many topics the learner has mastered. */
 import { coreOf } from '../pack/core.ts';
-import type { DistributedSystemsTopic } from '../pack/model.ts';
+import type { DistributedSystemsTopic, ItemState, Question } from '../pack/model.ts';
 import { firstTries } from '../practice/days.ts';
-import { isCompleted } from './path.ts';
-import { idOf, itemsOf, itemState, questionKey, reviewsOf, type ItemKey, type Progress } from './progress.ts';
-
-type QuestionKey = ItemKey & { readonly kind: 'question' };
+import { isCompleted, isOpen, stateOnPath } from './path.ts';
+import { itemState, questionKey, reviewsOf, type Progress } from './progress.ts';
+import { hasItem, isChallenge, stepsOf, type Step } from './steps.ts';
 
 export interface Mastery {
-  /** Whether the core's exercises are solved and its questions known, and nothing waits for review. */
-  readonly isMastered: boolean;
-  /** How many questions the core has, and how many of them the learner knows. */
-  readonly asked: number;
-  readonly known: number;
-  /** The topic's questions and predictions that the learner has missed, and not made up for. */
-  readonly toReview: number;
+  /** A topic is `done` once it's mastered. */
+  readonly state: ItemState | 'skipped';
+  /** How many missed questions stand in the way. Wrong predictions never do. */
+  readonly missed: number;
 }
 
-/** @param predictions the wrong ones that practice can ask again. Others would wait for review forever */
-export function masteryOf(
+/** A topic is mastered once its lesson and scenes are finished or skipped, and its quiz is known. */
+export function masteryOf(progress: Progress, topic: DistributedSystemsTopic): Mastery {
+  const onPath = stateOnPath(progress, topic);
+  const steps = requiredSteps(topic);
+  if (onPath === 'new' || onPath === 'skipped' || steps.length === 0) return { state: onPath, missed: 0 };
+  const asked = steps.flatMap((step) => questionsIn(topic, step));
+  const isPassed = (step: Step): boolean =>
+    step.items.every((key) => (isChallenge(step) ? isCompleted(progress, key) : !isOpen(progress, key)));
+  const isMastered = steps.every(isPassed) && asked.every((question) => isKnown(progress, topic, question));
+  return { state: isMastered ? 'done' : 'in-progress', missed: missedQuestions(progress, topic, asked).length };
+}
+
+/** How many of these topics are mastered. Optional ones don't count. */
+export function countMastered(progress: Progress, topics: readonly DistributedSystemsTopic[]): Tally {
+  const required = topics.filter(({ optional }) => !optional);
+  return { done: required.filter((topic) => masteryOf(progress, topic).state === 'done').length, of: required.length };
+}
+
+export interface Tally {
+  readonly done: number;
+  readonly of: number;
+}
+
+/** The questions that the learner has missed, and not yet answered correctly on a later day. */
+export function missedQuestions(
   progress: Progress,
   topic: DistributedSystemsTopic,
-  predictions: { has(key: ItemKey): boolean },
-): Mastery {
-  const questions = new Map(topic.questions.map((question) => [question.questionId, question]));
-  // Practice never repeats a design question, so its latest attempt counts.
-  const isDesign = ({ itemId }: ItemKey): boolean => questions.get(itemId)?.kind === 'design';
-  const isKnown = (key: QuestionKey): boolean =>
-    itemState(progress, key) === 'done' && (isDesign(key) || wasRecalled(progress, key));
-  const returns = (key: QuestionKey): boolean => (questions.has(key.itemId) ? !isDesign(key) : predictions.has(key));
-  const core = coreOf(topic);
-  const asked = core.questions.length;
-  const known = core.questions.filter((question) => isKnown(questionKey(topic, question))).length;
-  const toReview = answeredIn(progress, topic).filter((key) => !isKnown(key) && returns(key)).length;
-  const isSolved = itemsOf(core).every((key) => key.kind !== 'exercise' || isCompleted(progress, key));
-  return { isMastered: isSolved && known === asked && toReview === 0, asked, known, toReview };
+  among: readonly Question[] = topic.questions,
+): Question[] {
+  const answered = among.filter((question) => reviewsOf(progress, questionKey(topic, question)).length > 0);
+  return answered.filter((question) => !isKnown(progress, topic, question));
 }
 
-/** Trying again with the solution in mind doesn't count. */
-function wasRecalled(progress: Progress, key: QuestionKey): boolean {
-  return firstTries(reviewsOf(progress, key)).at(-1)?.right === true;
+export function questionsIn(topic: DistributedSystemsTopic, step: Step): Question[] {
+  return topic.questions.filter((question) => hasItem(step, questionKey(topic, question)));
 }
 
-/** Includes predictions, which aren't among the topic's questions. */
-function answeredIn(progress: Progress, { packId, topicId }: DistributedSystemsTopic): QuestionKey[] {
-  const keyOf = (itemId: string): QuestionKey => ({ kind: 'question', packId, topicId, itemId });
-  const prefix = idOf(keyOf(''));
-  return Object.keys(progress.items)
-    .filter((id) => id.startsWith(prefix))
-    .map((id) => keyOf(id.slice(prefix.length)))
-    .filter((key) => reviewsOf(progress, key).length > 0);
+/** Challenges can be skipped, unless there is no quiz, or the topic's core names its exercises. */
+function requiredSteps(topic: DistributedSystemsTopic): Step[] {
+  const steps = stepsOf(coreOf(topic));
+  if (!steps.some(({ kind }) => kind === 'quiz')) return steps;
+  const requiresExercises = topic.core?.exercises !== undefined;
+  return steps.filter((step) => !isChallenge(step) || (step.kind === 'exercise' && requiresExercises));
+}
+
+/** Trying again with the solution in mind doesn't count, except for designs, which practice never repeats. */
+function isKnown(progress: Progress, topic: DistributedSystemsTopic, question: Question): boolean {
+  const key = questionKey(topic, question);
+  if (itemState(progress, key) !== 'done') return false;
+  return question.kind === 'design' || firstTries(reviewsOf(progress, key)).at(-1)?.right === true;
 }

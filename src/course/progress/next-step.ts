@@ -2,7 +2,8 @@
 import { coreOf } from '../pack/core.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
 import { isOpen, skippedAt } from './path.ts';
-import { itemProgress, itemsOf, itemState, type ItemKey, type Progress } from './progress.ts';
+import { itemProgress, itemState, type ItemKey, type Progress } from './progress.ts';
+import { itemsInOrder } from './steps.ts';
 
 /**
  * The first open item in the cores of the course, from the topic that the learner has reached; earlier topics come
@@ -15,7 +16,7 @@ export function nextStep(progress: Progress, topics: readonly DistributedSystems
   const ahead = [...topics.slice(reached), ...topics.slice(0, reached)];
   // Reading the lesson of an optional topic puts it on the path.
   const path = ahead.filter((topic) => !topic.optional || reachedAt(progress, topic) > 0);
-  const items = [...path.map(coreOf), ...ahead].flatMap(itemsOf);
+  const items = [...path.map(coreOf), ...ahead].flatMap(itemsInOrder);
   return (
     items.find((key) => isOpen(progress, key)) ??
     items.find((key) => itemState(progress, key) !== 'done' && skippedAt(progress, key) === undefined)
@@ -27,7 +28,7 @@ export function nextStep(progress: Progress, topics: readonly DistributedSystems
  * doesn't change the learner's place in the course, and neither do the questions that practice asks.
  */
 function reachedAt(progress: Progress, topic: DistributedSystemsTopic): number {
-  const [first] = itemsOf(coreOf(topic));
+  const [first] = itemsInOrder(coreOf(topic));
   if (!first) return 0;
   const item = itemProgress(progress, first);
   return item?.state === 'done' && item.kind !== 'question' ? item.changedAt : (skippedAt(progress, first) ?? 0);

@@ -175,7 +175,7 @@ export function questionKey({ packId, topicId }: TopicName, { questionId }: Ques
   return { kind: 'question', packId, topicId, itemId: questionId } as const satisfies ItemKey;
 }
 
-/** Everything that a topic offers, in the order in which it is shown. */
+/** Everything that a topic offers. */
 export function itemsOf(topic: DistributedSystemsTopic): ItemKey[] {
   const { packId, topicId } = topic;
   return [

@@ -15,6 +15,7 @@ const KINDS: Readonly<Record<Entry['kind'], string>> = {
   lesson: 'Lesson',
   simulation: 'Simulation',
   exercise: 'Exercise',
+  drill: 'Flow drill',
   question: 'Question',
 };
 

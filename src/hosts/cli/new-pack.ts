@@ -1,4 +1,4 @@
-/** `dsim new-pack TITLE`: makes a small pack that works, as New Pack does in the editor. */
+/** `dsim new-pack TITLE`: makes a small pack that works, as New Course Pack does in the editor. */
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { languages } from '../../course/grader/languages/language.ts';

@@ -3,9 +3,12 @@ import type * as vscode from 'vscode';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { PastInterview } from '../../course/interview/past.ts';
 import { aliasesOf } from '../../course/pack/model.ts';
-import type { Progress } from '../../course/progress/progress.ts';
+import { drillTitle, isDrill } from '../../course/pack/drills.ts';
+import { exerciseStep } from '../../course/progress/steps.ts';
+import { itemState, questionKey, type Progress } from '../../course/progress/progress.ts';
 import type { CourseService } from './course/course-service.ts';
 import type { FoundExercise, FoundSimulation, FoundTopic } from './course/catalog.ts';
+import { effortInWords } from './course/path-words.ts';
 import type { ItemRef, ModuleRef, TopicRef } from './course/refs.ts';
 import type { PastRound } from './experience/past-rounds.ts';
 import type { VsCode } from './host.ts';
@@ -225,7 +228,20 @@ export class Choices {
 
   async exercise(): Promise<ItemRef | undefined> {
     return this.pick(this.vscode.l10n.t('Choose an exercise'), async () =>
-      (await this.course.catalog()).exercises.map(exerciseChoice),
+      (await this.course.catalog()).exercises.map((found) => exerciseChoice(this.vscode, found)),
+    );
+  }
+
+  async drill(progress: Progress): Promise<ItemRef | undefined> {
+    const { l10n } = this.vscode;
+    return this.pick(l10n.t('Choose a flow to make safe'), async () =>
+      (await this.course.catalog()).topics.flatMap(({ topic }) =>
+        topic.questions.filter(isDrill).map((drill) => {
+          const ref = questionKey(topic, drill);
+          const description = itemState(progress, ref) === 'done' ? l10n.t('{0}: solved', topic.title) : topic.title;
+          return { label: drillTitle(drill), description, detail: drill.prompt.replaceAll(/\s+/g, ' ').trim(), ref };
+        }),
+      ),
     );
   }
 
@@ -309,12 +325,12 @@ function simulationChoice({ topic, simulation }: FoundSimulation): Choice<ItemRe
   };
 }
 
-function exerciseChoice(found: FoundExercise): Choice<ItemRef> {
+function exerciseChoice(vscode: VsCode, found: FoundExercise): Choice<ItemRef> {
   const { packId, topicId, exerciseId, title, summary } = found.exercise;
   return {
     label: title,
-    description: found.topic.title,
-    detail: withTerms(found, summary),
+    description: effortInWords(vscode, exerciseStep(found.topic, found.exercise)),
+    detail: withTerms(found, found.topic.title, summary),
     ref: { packId, topicId, itemId: exerciseId },
   };
 }

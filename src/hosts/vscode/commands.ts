@@ -3,6 +3,7 @@
  * registered commands and the README's table agree; a test compares them.
  */
 import type * as vscode from 'vscode';
+import type { ItemKey } from '../../course/progress/progress.ts';
 import { userMessageOf } from '../../shared/contract/errors.ts';
 import type { ItemRef, MarkableRef, ModuleRef, QuestionsRef, SolutionRef, TopicRef } from './course/refs.ts';
 import type { Disposables } from './disposables.ts';
@@ -27,6 +28,9 @@ export interface CommandArguments {
   openHome: [];
   search: [];
   continue: [module?: ModuleRef];
+  /** By default, the next step. */
+  skipStep: [item?: ItemKey];
+  findRace: [drill?: ItemRef];
   openLesson: [topic?: TopicRef];
   openSimulation: [simulation?: ItemRef];
   openRun: [file?: vscode.Uri];
@@ -91,6 +95,8 @@ export const commandTable: Readonly<Record<CommandName, { readonly inPalette: bo
   openHome: { inPalette: true },
   search: { inPalette: true },
   continue: { inPalette: true },
+  skipStep: { inPalette: true },
+  findRace: { inPalette: true },
   openLesson: { inPalette: true },
   openSimulation: { inPalette: true },
   openRun: { inPalette: true },

@@ -2,6 +2,8 @@
 import type * as vscode from 'vscode';
 import { UserError } from '../../shared/util/user-error.ts';
 import { nextStep } from '../../course/progress/next-step.ts';
+import { skipped } from '../../course/progress/path.ts';
+import { stepWith } from '../../course/progress/steps.ts';
 import { marked } from '../../course/progress/progress.ts';
 import type { Entry } from '../../course/pack/search.ts';
 import type { Choices } from './choices.ts';
@@ -16,7 +18,7 @@ import { commandTo, type NextStep } from './course/next-step.ts';
 import type { ProgressFiles } from './course/progress-files.ts';
 import { AUTHORS_GUIDE, documentationPage } from './course/documentation.ts';
 import type { ProgressService } from './course/progress-service.ts';
-import type { ItemRef, MarkableRef } from './course/refs.ts';
+import type { ItemRef, MarkableRef, QuestionsRef } from './course/refs.ts';
 import type { Exercises } from './exercises/lazy-actions.ts';
 import type { VsCode } from './host.ts';
 import { WALKTHROUGH } from './milestones.ts';
@@ -137,10 +139,15 @@ export function commandHandlers({
     await course.reload();
   };
   const search = new CourseSearch(vscode, index);
+  const openDrill = ({ packId, topicId, itemId }: ItemRef): Promise<void> => {
+    const drill: QuestionsRef = { packId, topicId, drillId: itemId };
+    return panels.openQuestions(drill);
+  };
   const openFound = ({ kind, packId, topicId, itemId }: Entry): Promise<void> => {
     const topic = { packId, topicId };
     if (kind === 'question') return panels.openQuestions(topic, undefined, itemId ?? undefined);
     if (kind === 'lesson' || kind === 'term' || itemId === null) return panels.openLesson(topic, itemId ?? undefined);
+    if (kind === 'drill') return openDrill({ ...topic, itemId });
     return kind === 'exercise' ? exercises.open({ ...topic, itemId }) : panels.openSimulation({ ...topic, itemId });
   };
   const run = ({ command, arguments: args = [] }: vscode.Command): Thenable<unknown> =>
@@ -161,6 +168,19 @@ export function commandHandlers({
       // On Home, the learner already sees the summary.
       const command = await next.command(panels.home.activeSubject === undefined);
       return command ? run(command) : panels.openHome();
+    },
+    skipStep: async (given) => {
+      const catalog = await course.catalog();
+      const item = given ?? (await next.skippableItem());
+      const found = item && catalog.topic(item);
+      const step = found && stepWith(found.topic, item);
+      if (!step) return panels.openHome();
+      await progress.update((before, now) => skipped(before, step.items, now));
+      await next.open();
+    },
+    findRace: async (ref) => {
+      const chosen = ref ?? (await choices.drill(progress.current));
+      if (chosen) await openDrill(chosen);
     },
     openLesson: (ref) => panels.openLesson(ref),
     openSimulation: (ref) => panels.openSimulation(ref),

@@ -12,11 +12,14 @@ export type HomeLink = v.InferOutput<typeof HomeLink>;
 /** A topic on the path, or a step of a topic's core. */
 export const PathStop = v.object({
   ...HomeLink.entries,
-  /** A topic is `seen` once its core is passed, and `done` once it is mastered. */
-  state: v.picklist(['new', 'in-progress', 'seen', 'done', 'skipped']),
+  /** A topic is `done` once it is mastered. */
+  state: v.picklist(['new', 'in-progress', 'done', 'skipped']),
   isCurrent: v.boolean(),
 });
 export type PathStop = v.InferOutput<typeof PathStop>;
+
+/** Something to aim for. The detail says where the learner stands. */
+const Target = v.object({ ...HomeLink.entries, isMet: v.boolean() });
 
 export const HomeState = v.object({
   /** The two ways to begin; null once the learner has begun. */
@@ -29,15 +32,21 @@ export const HomeState = v.object({
       html: v.string(),
       objectives: v.array(v.string()),
       isMastered: v.boolean(),
-      /** How many questions its core has, and how many of them the learner knows. */
-      asked: v.number(),
-      known: v.number(),
-      toReview: v.number(),
+      /** The questions and predictions that the learner missed. */
+      toWorkOn: v.array(HomeLink),
       deeper: v.nullable(HomeLink),
     }),
   ),
   /** Null if nothing is left, of the course or of today's plan. */
-  next: v.nullable(v.object({ ...HomeLink.entries, steps: v.array(PathStop), skips: v.array(HomeLink) })),
+  next: v.nullable(
+    v.object({
+      ...HomeLink.entries,
+      /** The time and languages of an exercise or a drill. */
+      effort: v.string(),
+      stages: v.array(v.object({ name: v.string(), steps: v.array(PathStop) })),
+      skips: v.array(HomeLink),
+    }),
+  ),
   interviewDate: HomeLink,
   today: v.object({ detail: v.string(), tasks: v.array(HomeLink) }),
   daysAhead: v.array(v.object({ label: v.string(), tasks: v.array(HomeLink) })),
@@ -45,18 +54,19 @@ export const HomeState = v.object({
     v.object({
       id: v.string(),
       title: v.string(),
-      /** Topics that are mastered, and those that are only seen. */
-      done: v.number(),
-      seen: v.number(),
-      of: v.number(),
+      /** Such as "2 of 12 mastered". */
+      mastered: v.string(),
       isCurrent: v.boolean(),
       topics: v.array(PathStop),
       assessment: v.nullable(HomeLink),
     }),
   ),
-  /** The detail says what would raise the percentage most. */
-  readiness: v.array(v.object({ ...HomeLink.entries, percent: v.number() })),
-  drawDesign: Action,
+  shortcuts: v.array(HomeLink),
+  /** Exercises, drills and puzzles, the latest first. */
+  solved: v.array(HomeLink),
+  targets: v.array(Target),
+  /** Empty unless the learner prepares for an interview. */
+  readiness: v.array(Target),
   mockInterview: Action,
   /** The latest first. The detail is the verdict. */
   interviews: v.array(v.object({ ...HomeLink.entries, date: v.string() })),

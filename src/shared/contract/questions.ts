@@ -77,9 +77,11 @@ export type CheckedEstimate = v.InferOutput<typeof CheckedEstimate>;
 export const Feedback = v.object({
   /** Null if learners judge their own answer against the rubric. */
   correct: v.nullable(v.boolean()),
+  /** What a partly correct answer lacks. */
+  missing: v.exactOptional(v.string()),
   /** For choices, whether each option is right, and why. */
   optionNotes: v.array(v.object({ right: v.boolean(), note: v.string() })),
-  /** For order questions, the right order. */
+  /** For order questions, a valid order that stays close to the learner's. */
   order: v.array(index),
   /** Sanitized HTML of the worked solution. */
   solution: v.string(),

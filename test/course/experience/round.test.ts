@@ -31,11 +31,8 @@ describe('a behavioral round', () => {
 
   it('counts toward readiness with the latest story for each principle', () => {
     const [full, empty] = [roundWith(ANSWERS), roundWith([])];
-    assert.deepEqual(behavioralReadiness([empty, full, full], 2), {
-      share: 0.5,
-      advice: { kind: 'story', missing: 1 },
-    });
-    assert.equal(behavioralReadiness([full, empty], 2).share, 0);
+    assert.deepEqual(behavioralReadiness([empty, full, full], 2), { done: 1, of: 2 });
+    assert.equal(behavioralReadiness([full, empty], 2).done, 0);
     assert.equal(behavioralReadiness([], 0), undefined);
   });
 });

@@ -18,16 +18,25 @@ describe("a topic's core", () => {
   const ids = ({ lesson, examples, exercises, questions }) =>
     [lesson ?? [], ...[...examples, ...exercises, ...questions].map((item) => Object.values(item)[0])].flat().join(' ');
 
-  it('is the lesson, three scenes and three short questions by default', () =>
-    assert.equal(ids(coreOf(topic)), 'lesson.md s1 s2 s3 q1 q2 q3'));
+  it('is the lesson, three scenes, the exercises and three short questions by default', () =>
+    assert.equal(ids(coreOf(topic)), 'lesson.md s1 s2 s3 code q1 q2 q3'));
 
-  it('leaves everything else to Go deeper', () => assert.equal(ids(deeperOf(topic)), 'guide s4 code design q4'));
+  it('leaves everything else to Go deeper', () => assert.equal(ids(deeperOf(topic)), 'guide s4 design q4'));
 
   it('has guides and exercises if there are too few scenes and no questions', () =>
     assert.equal(
       ids(coreOf({ ...topic, examples: topic.examples.slice(0, 2), questions: [] })),
       'lesson.md guide s1 code',
     ));
+
+  it('has the puzzles and the first drill, too', () => {
+    const examples = [{ simulationId: 'puzzle', kind: 'scene', isPuzzle: true }, ...topic.examples];
+    const drills = ['f1', 'f2'].map((questionId) => ({ questionId, kind: 'flow' }));
+    assert.equal(
+      ids(coreOf({ ...topic, examples, questions: [...drills, ...topic.questions] })),
+      'lesson.md s1 s2 s3 puzzle code q1 q2 q3 f1',
+    );
+  });
 
   it('is what the topic lists, in that order', () => {
     const core = { simulations: ['s4', 'guide'], exercises: ['code'], questions: [] };

@@ -30,6 +30,18 @@ describe('the search through the course', () => {
     assert.deepEqual(places('time of day'), ['term clocks/null']);
   });
 
+  it('lists entries by their kind or language, and narrows them down by topic', async () => {
+    const index = await SearchIndex.of([
+      { ...entry('lesson', 'CAP', 'A simulator in Java.'), itemId: null },
+      { ...entry('simulation', 'Election', ''), topicId: 'raft', tags: ['simulator'] },
+      { ...entry('simulation', 'Failover', ''), tags: ['simulator'] },
+      { ...entry('exercise', 'Policy', ''), tags: ['exercise', 'java'] },
+    ]);
+    assert.deepEqual(titlesIn(index, 'CAP simulators'), ['Failover', 'CAP']);
+    assert.deepEqual(titlesIn(index, 'java'), ['Policy', 'CAP']);
+    assert.deepEqual(titlesIn(index, 'java heap is full'), ['CAP']);
+  });
+
   it('leads from a term to the section that explains it', async () => {
     const lesson = 'A wall clock.\n\n## Dials\n\nEvery wall clock has one.\n\n## The wall clock\n\nIt hangs.\n';
     const index = await indexOf({ ...SAMPLE, 'topics/clocks/lesson.md': lesson });

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { comesTrue, isSolved, predictionsFor, startOf } from '../../../src/course/practice/drills.ts';
+import { comesTrue, judgeDrill, predictionsFor, startOf } from '../../../src/course/practice/drills.ts';
 import { withSteps } from '../../../src/simulation/designs/reading/flow-blocks.ts';
 import { LAST_SEAT } from './sample-drill.ts';
 
@@ -9,6 +9,8 @@ const answer = (steps, predicted, drawing = LAST_SEAT.drawing) => ({
   design: withSteps(drawing, steps),
   predicted,
 });
+
+const isSolved = (drill, given) => judgeDrill(drill, given).correct;
 
 describe('a flow drill', () => {
   const conflict = optionOf(LAST_SEAT, 'conflict');
@@ -32,7 +34,10 @@ describe('a flow drill', () => {
 
   it('is solved by a right prediction and a flow that passes, and not by either alone', () => {
     assert.equal(isSolved(LAST_SEAT, answer(LAST_SEAT.steps, conflict)), true);
-    assert.equal(isSolved(LAST_SEAT, answer(LAST_SEAT.steps, optionOf(LAST_SEAT, 'stuck'))), false);
+    assert.deepEqual(judgeDrill(LAST_SEAT, answer(LAST_SEAT.steps, optionOf(LAST_SEAT, 'stuck'))), {
+      correct: false,
+      missing: 'your flow is safe, but your prediction was wrong',
+    });
     assert.equal(isSolved(LAST_SEAT, answer(LAST_SEAT.steps, undefined)), false);
     assert.equal(isSolved(LAST_SEAT, answer(LAST_SEAT.broken, conflict)), false);
   });

@@ -6,7 +6,6 @@ import { interviewGoal, withGoal } from '../../../src/course/practice/goal.ts';
 import { fittingScenario, technicalRound } from '../../../src/course/practice/interview.ts';
 import { planUntil } from '../../../src/course/practice/plan.ts';
 import { lessonKey, marked, NO_PROGRESS, withInterview } from '../../../src/course/progress/progress.ts';
-import { designReadiness, readiness } from '../../../src/course/progress/readiness.ts';
 import { expectText } from '../../harness/expected.ts';
 import { answering, assessed, DAY, noon, topic } from './topics.ts';
 
@@ -91,16 +90,7 @@ describe('learners with all kinds of histories', () => {
       }
   });
 
-  it('are between 0% and 100% ready, and get advice until they reach 100%', () => {
-    for (const { seed, progress, pack } of learners)
-      for (const module of pack.modules) {
-        const { share, advice } = readiness(progress, module, noon);
-        assert.ok(share >= 0 && share <= 1, `learner ${seed} has a share of ${share}`);
-        assert.equal(advice === null, share === 1, `learner ${seed}`);
-      }
-  });
-
-  it('get plans, practice, interviews and advice that fit their goals', () =>
+  it('get plans, practice and interviews that fit their goals', () =>
     expectText(
       new URL('./learners.txt', import.meta.url),
       learners.slice(0, 10).flatMap((each) => [...adviceFor(each)]),
@@ -108,7 +98,7 @@ describe('learners with all kinds of histories', () => {
 });
 
 function* adviceFor(learner) {
-  const { seed, progress, past, pack, topics, assessment } = learner;
+  const { seed, progress, past, topics, assessment } = learner;
   const { level, rounds } = interviewGoal(progress);
   yield `\nLearner ${seed}: ${level}, ${rounds.join(' and ')} round, mock interviews so far: ${past.length}`;
   for (const days of [3, 15]) {
@@ -121,11 +111,6 @@ function* adviceFor(learner) {
   yield `  Weakest: ${idsOf(chooseWeakest(progress, topics, noon)).join(' ')}`;
   yield `  Technical round: ${idsOf(technicalRound(progress, topics, `${seed}`)).join(' ')}`;
   yield `  Design round: ${scenario ? idsOf([scenario])[0] : 'no scenario'}`;
-  const [first, second] = pack.modules.map((module) => readiness(progress, module, noon));
-  const parts = { 'module 1': first, 'module 2': second, designs: designReadiness(past, topics) };
-  for (const [part, ready] of Object.entries(parts))
-    if (ready)
-      yield `  Readiness for ${part}: ${Math.round(100 * ready.share)}%, next: ${JSON.stringify(ready.advice)}`;
 }
 
 function nameOf(task): string {

@@ -11,7 +11,6 @@ const topicWith = (kind: string) => ({
 });
 const topic = topicWith('choice');
 const keyOf = (questionId: string) => questionKey(topic, { questionId });
-const kept = { has: ({ itemId }) => itemId === PREDICTION };
 const right = (id: string, hour = 0) => ({ id, hour, isRight: true });
 const wrong = (id: string, hour = 0) => ({ id, hour, isRight: false });
 const after = (...answers) =>
@@ -19,7 +18,7 @@ const after = (...answers) =>
     (before, { id, hour, isRight }) => answered(before, keyOf(id), isRight, NOON + hour * HOUR),
     NO_PROGRESS,
   );
-const isMastered = (...answers) => masteryOf(after(...answers), topic, kept).isMastered;
+const isMastered = (...answers) => masteryOf(after(...answers), topic).state === 'done';
 
 describe('mastery of a topic', () => {
   it('takes a right answer to each question of its core', () =>
@@ -32,17 +31,27 @@ describe('mastery of a topic', () => {
 
   it('is lost with a wrong answer in a review', () => assert.equal(isMastered(right('q'), wrong('q', 24)), false));
 
-  it('waits for a missed prediction', () => {
-    const mastery = masteryOf(after(right('q'), wrong(PREDICTION)), topic, kept);
-    assert.deepEqual(mastery, { isMastered: false, asked: 1, known: 1, toReview: 1 });
-    assert.equal(isMastered(right('q'), wrong(PREDICTION), right(PREDICTION, 24)), true);
+  it("doesn't wait for a missed prediction", () =>
+    assert.deepEqual(masteryOf(after(right('q'), wrong(PREDICTION)), topic), { state: 'done', missed: 0 }));
+
+  it("takes the latest attempt at a design, which practice doesn't ask again", () =>
+    assert.equal(masteryOf(after(wrong('q'), right('q', 1)), topicWith('design')).state, 'done'));
+
+  it("doesn't wait for puzzles, drills or exercises", () => {
+    const examples = [{ simulationId: 'p', kind: 'scene', isPuzzle: true }];
+    const questions = [...topic.questions, { questionId: 'drill', kind: 'flow' }];
+    const full = { ...topic, examples, questions, exercises: [{ exerciseId: 'code' }] };
+    assert.equal(masteryOf(after(right('q'), wrong('drill')), full).state, 'done');
   });
 
-  it("doesn't wait for what practice can't ask again", () => {
-    assert.equal(isMastered(right('q'), wrong('Made: on another computer')), true);
-    assert.equal(masteryOf(after(wrong('q'), right('q', 1)), topicWith('design'), kept).isMastered, true);
+  it('waits for the lesson, and for exercises that the core names', () => {
+    for (const more of [
+      { lesson: 'lesson.md' },
+      { exercises: [{ exerciseId: 'code' }], core: { exercises: ['code'] } },
+    ])
+      assert.equal(masteryOf(after(right('q')), { ...topic, ...more }).state, 'in-progress');
   });
 
   it("doesn't take the rating “hard” for a wrong answer", () =>
-    assert.equal(masteryOf(rated(after(right('q')), keyOf('q'), 'hard', NOON), topic, kept).isMastered, true));
+    assert.equal(masteryOf(rated(after(right('q')), keyOf('q'), 'hard', NOON), topic).state, 'done'));
 });

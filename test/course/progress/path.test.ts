@@ -19,6 +19,7 @@ describe('the path', () => {
     examples: [],
     exercises: [{ exerciseId: 'code' }],
     questions: [{ questionId: 'why', kind: 'choice' }],
+    core: { exercises: [] },
     ...more,
   });
   const [first, optional, last] = [topicOf('first'), topicOf('optional', { optional: true }), topicOf('last')];
@@ -32,7 +33,14 @@ describe('the path', () => {
   };
   const finished = finish(NO_PROGRESS, first, 1);
 
-  it('passes exercises and optional topics by', () => assert.equal(place(finished), 'last/lesson'));
+  it('stops at an exercise before the questions, unless the learner skips it', () => {
+    const read = marked(NO_PROGRESS, lesson, true, 1);
+    const after = (progress) => nextStep(progress, [topicOf('first', { core: undefined })])?.itemId;
+    assert.deepEqual([read, skipped(read, [exercise], 2)].map(after), ['code', 'why']);
+  });
+
+  it('passes optional topics by, and exercises that a core leaves out', () =>
+    assert.equal(place(finished), 'last/lesson'));
 
   it('goes deeper once all cores are finished', () => assert.equal(place(finish(finished, last, 5)), 'last/code'));
 

@@ -63,7 +63,7 @@ for (const [edition, open] of Object.entries(EDITIONS)) {
     });
 
     it('survives a killed window, and with a server a change of folder', async () => {
-      await window.command(title('A System That You Built'));
+      await window.command(title('Rehearse a Project Deep Dive'));
       const project = await drawn(window, 'A system that you built');
       await project.getByLabel('What is the system called?').fill('Webhooks');
       await project.getByRole('tab', { name: 'Drawing' }).click();
@@ -74,7 +74,7 @@ for (const [edition, open] of Object.entries(EDITIONS)) {
       const folder = window.workspace && path.join(window.workspace, 'other');
       if (folder) mkdirSync(folder);
       await window.kill(folder);
-      await window.command(title('A System That You Built'));
+      await window.command(title('Rehearse a Project Deep Dive'));
       await window.page.locator('.quick-input-list').getByText('Webhooks').click();
       const again = await drawn(window, 'A system that you built');
       await again.getByRole('tab', { name: 'Drawing' }).click();

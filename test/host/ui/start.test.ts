@@ -10,7 +10,7 @@ describe('the window that npm start opens', () => {
   after(() => workbench.close());
 
   it('has the extension installed, and shows its notifications', async () => {
-    await choose(workbench, 'Start Exercise', 'Lamport clocks');
+    await choose(workbench, 'Start Exercise from Starter Code', 'Lamport clocks');
     await workbench.page.locator('.notification-toast', { hasText: 'Open a folder first' }).waitFor();
   });
 });

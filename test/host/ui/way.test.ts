@@ -29,7 +29,7 @@ describe("a newcomer's way through a window", () => {
     await insist('Listing the commands for packs', async () => {
       await page.keyboard.press('F1');
       await page.locator('.quick-input-widget input[type="text"]').fill(`>${title('Pack')}`, soon);
-      await rows.filter({ hasText: 'New Pack' }).waitFor(soon);
+      await rows.filter({ hasText: 'New Course Pack' }).waitFor(soon);
       listed = await rows.allTextContents();
     });
     assert.equal(listed.length, 1, listed.join(', '));

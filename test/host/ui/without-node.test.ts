@@ -78,13 +78,13 @@ describe('the extension in a browser, without Node', () => {
   it('keeps progress when the page is loaded again', async () => {
     await window.reload();
     await window.command('Focus on Topics View');
-    await treeItem(window, /^Lesson, in progress, next step/).waitFor();
+    await treeItem(window, /^Learn: Lesson, in progress, next step/).waitFor();
   });
 
   it('offers to open a local folder, starts the exercise there in TypeScript, and runs a design', async () => {
     const { page } = window;
     await page.evaluate(writing(FILES));
-    await choose(window, 'Start Exercise', 'Lamport clocks');
+    await choose(window, 'Start Exercise from Starter Code', 'Lamport clocks');
     await page.locator('.notifications-toasts').getByRole('button', { name: 'Open Folder…' }).click();
     await notification(`Python ${ELSEWHERE} Here, the exercise starts in TypeScript.`);
     await page.locator('.monaco-editor', { hasText: 'LamportClock' }).waitFor();
@@ -133,7 +133,7 @@ describe('the extension in a browser, without Node', () => {
   });
 
   it('says where programs and packs work', async () => {
-    await window.command(title('New Pack'));
+    await window.command(title('New Course Pack'));
     await notification(`Working with your own packs ${ELSEWHERE}`);
     await open('service.dsim');
     await window.page.getByText('Open in panel').click();

@@ -10,9 +10,9 @@ import {
 } from '../../../src/course/progress/progress.ts';
 import { Catalog } from '../../../src/hosts/vscode/course/catalog.ts';
 import { HomeActions } from '../../../src/hosts/vscode/home/actions.ts';
-import { readinessLines } from '../../../src/hosts/vscode/home/readiness.ts';
-import { rootNodes } from '../../../src/hosts/vscode/tree/nodes.ts';
-import { ASSESSMENT, load, SAMPLE, spoiled, type Files } from '../../course/pack/packs.ts';
+import { homeContent } from '../../../src/hosts/vscode/home/content.ts';
+import { MissedPredictions } from '../../../src/hosts/vscode/course/missed-predictions.ts';
+import { ASSESSMENT, load, SAMPLE } from '../../course/pack/packs.ts';
 import { createFake } from './fake.ts';
 
 const noon = new Date(2026, 0, 5, 12).getTime();
@@ -20,9 +20,9 @@ const noon = new Date(2026, 0, 5, 12).getTime();
 describe('Home', () => {
   const { vscode } = createFake();
 
-  /** The line about a module in which everything is done, except for the kinds of items that are left out. */
-  async function readinessWithout(leftOut: readonly ItemKey['kind'][], isRight = true, files: Files = SAMPLE) {
-    const catalog = new Catalog([await load(files)]);
+  /** Home after everything is done, except for the kinds of items that are left out. */
+  async function homeWithout(leftOut: readonly ItemKey['kind'][], isRight = true) {
+    const catalog = new Catalog([await load({ ...SAMPLE, ...ASSESSMENT })]);
     const finish = (before: Progress, { kind, ...key }: ItemKey): Progress => {
       if (leftOut.includes(kind)) return before;
       if (kind === 'question') return answered(before, { ...key, kind }, isRight || key.itemId !== 'why', noon);
@@ -31,41 +31,46 @@ describe('Home', () => {
         : marked(before, { ...key, kind }, true, noon);
     };
     const progress = catalog.topics.flatMap(({ topic }) => itemsOf(topic)).reduce(finish, NO_PROGRESS);
-    const { percent, detail, command } = readinessLines(vscode, catalog, progress, [], [], noon)[0]!;
-    return `${percent}%, ${detail}: ${command?.title} ${Object.values(command?.arguments?.[0] as object).join('/')}`;
+    const { event: onDidChange } = new vscode.EventEmitter();
+    const missed = new MissedPredictions({ keys: () => [], get: () => undefined });
+    return homeContent({
+      vscode,
+      course: { catalog: async () => catalog, onDidChange },
+      progress: { current: progress, missed, clock: () => noon, onDidChange },
+      plan: { days: async () => undefined, onDidChange },
+      written: { all: {} },
+      work: { all: () => [] },
+    }).state();
   }
+  const lines = (links) => links.map(({ label, detail, isMet }) => `${isMet ? '✓ ' : ''}${label}: ${detail}`);
 
-  it('says what would raise readiness most, and leads there', async () => {
+  it('lists the targets, with the same count of mastered topics as the path', async () => {
+    const { targets, modules } = await homeWithout([], false);
+    assert.equal(modules[0].mastered, '1 of 2 mastered');
+    assert.deepEqual(lines(targets), [
+      'Master over 85% of each module: Basics: 1 of 2 mastered',
+      'Get over 90% of questions right: 2 of 3 first tries in the last 30 days',
+      '✓ Solve over 80% of exercises: 1 of 1 solved',
+      'Score over 50% on Basics: not taken yet',
+    ]);
+  });
+
+  it('shows an exercise as the next step, and then as solved', async () => {
+    const [before, after] = [await homeWithout(['exercise']), await homeWithout([])];
+    assert.deepEqual([before.next.effort, before.solved], ['about 20 min · TypeScript', []]);
+    assert.deepEqual(lines(after.solved), [`${before.next.label}: Exercise · Clocks`]);
+  });
+
+  it('names only what the learner missed, and says when it returns', async () => {
+    const { summary, today } = await homeWithout([], false);
     assert.deepEqual(
-      await Promise.all([
-        readinessWithout([]),
-        readinessWithout([], false),
-        readinessWithout(['exercise']),
-        readinessWithout(['lesson', 'simulation']),
-        readinessWithout([], true, { ...SAMPLE, ...ASSESSMENT }),
-      ]),
-      [
-        '100%, ready: Practice sample/basics',
-        '85%, right at the first try: 66%: Practice sample/basics',
-        '61%, exercises to solve: 1: Open Exercise exercise/sample/clocks/counter',
-        '88%, steps to finish: 2: Continue sample/basics',
-        '75%, assessment answers to get right: 2: Take Assessment sample/basics',
-      ],
+      summary.toWorkOn.map(({ action }) => action),
+      ['openQuestions sample/order/why'],
     );
+    assert.deepEqual(lines(today.tasks), ['Practice: next review tomorrow']);
+    assert.deepEqual((await homeWithout([])).summary.toWorkOn, []);
   });
 
   it('runs nothing that it has not offered', () =>
     assert.rejects(new HomeActions(vscode).run('resetProgress'), /Home has no such action/));
-
-  it('has no line in the tree if no pack is loaded, so the view can say so', () =>
-    assert.deepEqual(rootNodes(new Catalog([])), []));
-
-  it('is followed by the whiteboard, and only by modules that have topics', async () => {
-    const files = spoiled('pack.json', '"modules": [', '"modules": [{ "id": "later", "title": "L", "topics": [] },');
-    const nodes = rootNodes(new Catalog([await load(files)]));
-    assert.deepEqual(
-      nodes.map((node) => (node.kind === 'module' ? node.moduleId : node.kind)),
-      ['home', 'whiteboard', 'basics'],
-    );
-  });
 });

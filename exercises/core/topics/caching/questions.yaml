@@ -39,7 +39,7 @@ questions:
     kind: order
     difficulty: intermediate
     prompt: |
-      Every write deletes the key from the cache, and yet the cache serves an old value for an hour. Put the events in the order in which this happens.
+      Every write updates the database and then deletes the key from the cache, and yet the cache serves an old value for an hour. Put the events in the order in which this happens.
     items:
       - A web server misses the key in the cache.
       - It reads version 1 from the database.
@@ -148,6 +148,7 @@ questions:
   - id: two-writers-one-cache
     kind: flow
     difficulty: beginner
+    title: Two writers, one cache
     prompt: |
       After each price change, the service writes the new price to the cache. Two editors change the same price at once.
     drawing: |
@@ -175,6 +176,7 @@ questions:
   - id: slow-reader-refills-the-cache
     kind: flow
     difficulty: intermediate
+    title: A price change with cache-aside
     prompt: |
       The service uses cache-aside: a writer invalidates the entry, and a reader that misses loads the price and caches it. Entries never expire. Keep the reader, and make sure that no stale price stays forever.
     drawing: |

@@ -87,6 +87,7 @@ questions:
   - id: how-a-write-is-lost
     kind: order
     difficulty: beginner
+    sequences: [[1, 2, 5, 6], [1, 3, 4], [3, 5]]
     prompt: An acknowledged write is lost in a failover. Put the steps in order.
     items:
       - The network cuts the leader off from its replicas.

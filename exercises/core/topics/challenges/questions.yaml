@@ -96,6 +96,7 @@ questions:
   - id: double-charge
     kind: order
     difficulty: beginner
+    sequences: [[1, 2, 3], [1, 4, 5, 6], [2, 6]]
     prompt: A customer pays twice, and no component has a bug that its own tests would find. Put the steps in order.
     items:
       - The shop asks the provider to charge the card.

@@ -224,6 +224,7 @@ questions:
   - id: index-follows-the-database
     kind: flow
     difficulty: intermediate
+    title: Keeping a search index current
     prompt: |
       A search index has to follow the prices in Postgres. The service can crash at any step, and events can arrive twice or out of order. Build the write and the indexer.
     drawing: |

@@ -84,6 +84,7 @@ questions:
   - id: life-of-a-hint
     kind: order
     difficulty: intermediate
+    sequences: [[1, 2, 3], [2, 4, 5]]
     prompt: "In Dynamo, a key belongs to n1, n2 and n3, and n3 is down. Put the steps of a write in order."
     items:
       - n1 gives the new version a vector clock and stores it.

@@ -140,6 +140,7 @@ questions:
   - id: last-unit-and-its-order
     kind: flow
     difficulty: intermediate
+    title: The last console in stock
     prompt: |
       One console is left. A purchase has to decrement the stock and store an order, which are two items in DynamoDB. Buyers race, and the service can crash whether or not the app retries. Build the flow.
     drawing: |

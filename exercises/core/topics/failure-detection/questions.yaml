@@ -85,6 +85,7 @@ questions:
   - id: long-pause
     kind: order
     difficulty: intermediate
+    sequences: [[1, 2, 3, 5], [1, 4, 5]]
     prompt: |
       A database leader stops for 30 seconds because of a long garbage collection. Put the steps that lead to a lost update in order.
     items:

@@ -154,6 +154,7 @@ questions:
   - id: key-saved-after-the-charge
     kind: flow
     difficulty: beginner
+    title: Retrying a slow payment
     prompt: |
       The provider takes a while, so the app times out and retries with the same request ID while the first attempt is still running. The service remembers the IDs that it has handled.
     drawing: |
@@ -181,6 +182,7 @@ questions:
   - id: top-up-exactly-once
     kind: flow
     difficulty: intermediate
+    title: Topping up a wallet
     prompt: |
       A request adds $10 to a wallet. The service can crash at any step, and the app retries with the same request ID, sometimes while the first attempt is still running. Build a flow that credits each top-up exactly once.
     drawing: |
@@ -204,6 +206,7 @@ questions:
   - id: retry-finds-its-own-seat
     kind: flow
     difficulty: intermediate
+    title: Retrying a booking
     prompt: |
       A conditional update gives the seat to only one buyer. The service can crash before it replies, and then the app retries.
     drawing: |

@@ -164,6 +164,7 @@ questions:
   - id: last-seat-in-a-transaction
     kind: flow
     difficulty: beginner
+    title: Two fans, one seat
     prompt: |
       Two fans click the last seat at once. The team has wrapped the booking in a transaction at read committed, the default in Postgres.
     drawing: |
@@ -195,6 +196,7 @@ questions:
   - id: overdraft-by-write-skew
     kind: flow
     difficulty: advanced
+    title: Two withdrawals at once
     prompt: |
       A balance is the sum of an account's ledger entries, and it covers one more withdrawal. Each withdrawal sums the entries under snapshot isolation, then inserts a new one. Two withdrawals arrive together.
     drawing: |
@@ -226,6 +228,7 @@ questions:
   - id: bid-at-the-deadline
     kind: flow
     difficulty: advanced
+    title: A bid at the deadline
     prompt: |
       An auction ends while bids are still arriving. Bids use a conditional update, and a job announces the winner. Every accepted bid has to count.
     drawing: |

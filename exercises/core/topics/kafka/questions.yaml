@@ -156,6 +156,7 @@ questions:
   - id: offsets-and-producer-retries
     kind: flow
     difficulty: advanced
+    title: Counting clicks from Kafka
     prompt: |
       The consumer stores its offset in the same transaction as the click count, so a replay changes nothing. The collector can crash before it replies, and then the phone sends the click again with the same ID.
     drawing: |

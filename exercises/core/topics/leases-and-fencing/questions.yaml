@@ -76,6 +76,7 @@ questions:
   - id: life-of-a-late-write
     kind: order
     difficulty: beginner
+    sequences: [[1, 2, 3, 4, 6], [2, 5, 6]]
     prompt: A client is paused in the middle of its work, and the store checks fencing tokens. Put the events in order.
     items:
       - Client A gets the lock with token 7 and reads from the store.
@@ -329,6 +330,7 @@ questions:
   - id: paused-lock-holder
     kind: flow
     difficulty: intermediate
+    title: A Redis lock with a TTL
     prompt: |
       A Redis lock with a TTL protects a read-modify-write of a usage total. A server can pause for longer than the TTL.
     drawing: |
@@ -359,6 +361,7 @@ questions:
   - id: bid-without-a-lock
     kind: flow
     difficulty: beginner
+    title: An auction on S3
     prompt: |
       An auction's top bid is an object in S3, which has conditional writes but no atomic update. Locks can expire while their holders are paused. Build a flow in which the highest bid wins.
     drawing: |

@@ -154,6 +154,7 @@ questions:
   - id: announce-every-order
     kind: flow
     difficulty: beginner
+    title: Announcing every order
     prompt: |
       The warehouse ships an order when it sees the event "order placed". The service can crash at any step, and the customer may not retry. Build a flow in which every stored order is announced, and no other.
     drawing: |
@@ -181,6 +182,7 @@ questions:
   - id: ack-before-the-work
     kind: flow
     difficulty: beginner
+    title: An invoice for each message
     prompt: |
       A worker stores an invoice for each message. To keep the queue short, it acknowledges the message as soon as it has received it. Workers are restarted at every deployment.
     drawing: |
@@ -211,6 +213,7 @@ questions:
   - id: text-at-most-once
     kind: flow
     difficulty: intermediate
+    title: Sending marketing texts
     prompt: |
       The SMS gateway has no idempotency keys. For marketing texts, the business would rather lose one in a crash than send it twice. Messages can be redelivered, and workers can crash. Build the flow.
     drawing: |

@@ -46,6 +46,7 @@ questions:
   - id: split-brain-run
     kind: order
     difficulty: advanced
+    sequences: [[1, 2, 3, 4], [3, 5, 6]]
     prompt: |
       A run of three-phase commit in which nobody crashes, and yet one side commits and the other aborts. Put the events in order.
     items:

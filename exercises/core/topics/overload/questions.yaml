@@ -108,6 +108,7 @@ questions:
   - id: last-slot-of-a-rate-limit
     kind: flow
     difficulty: beginner
+    title: A shared rate limit
     prompt: |
       Fifty API servers share a rate limit in Redis, and a customer has one request left in this window. Servers can crash. Wasting a slot is acceptable, but admitting too many requests isn't. Build the flow.
     drawing: |

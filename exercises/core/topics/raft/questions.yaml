@@ -30,7 +30,7 @@ questions:
     kind: order
     difficulty: intermediate
     prompt: |
-      A client sends a command to the leader of a healthy cluster. Put the steps in order.
+      A client sends a command to the leader of a healthy cluster, which answers as early as it safely can. Put the steps in order.
     items:
       - The leader appends the command to its own log, with its current term.
       - The leader sends AppendEntries with the entry to its followers.

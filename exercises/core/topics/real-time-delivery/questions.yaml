@@ -107,6 +107,7 @@ questions:
   - id: number-messages-in-commit-order
     kind: flow
     difficulty: advanced
+    title: Numbering chat messages
     prompt: |
       A device fetches the messages after the highest sequence number that it has seen. Two people send a message to the same conversation at once, and phones resend after a server crash. Store the messages so that no device skips one.
     drawing: |

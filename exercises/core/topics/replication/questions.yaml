@@ -42,6 +42,7 @@ questions:
   - id: failover
     kind: order
     difficulty: beginner
+    sequences: [[1, 2, 3, 4], [3, 5, 6]]
     prompt: The leader crashes and later restarts. Put the steps of the failover in order.
     items:
       - The replicas stop hearing from the leader.
@@ -51,7 +52,7 @@ questions:
       - The old leader restarts and learns that it was replaced.
       - It drops the writes that the new leader doesn't have.
     solution: |
-      Writes are impossible from the crash to the fourth step. Most of that time is the timeout, since a vote takes only a round trip or two.
+      Writes are impossible from the crash until there is a new leader. Most of that time is the timeout, since a vote takes only a round trip or two.
 
   - id: which-value
     kind: what-happens-next
@@ -122,6 +123,7 @@ questions:
   - id: bid-lost-in-a-failover
     kind: flow
     difficulty: beginner
+    title: Bidding during a failover
     prompt: |
       A Lua script in Redis compares and stores each bid atomically. Redis replicates asynchronously, and its primary can fail over.
     drawing: |

@@ -80,6 +80,7 @@ questions:
   - id: course-of-a-call
     kind: order
     difficulty: intermediate
+    sequences: [[1, 4], [2, 3, 4]]
     prompt: An attempt has failed. In which order should a client ask itself these questions? It stops at the first no, and it takes a token from the retry budget only if it really retries.
     items:
       - Could the same request succeed next time, and is it safe to send it twice?
@@ -87,7 +88,7 @@ questions:
       - Will the deadline still allow another attempt then?
       - Is there enough in the retry budget?
     solution: |
-      The first question is about the request itself: after a 404 there is nothing to discuss, nor after a timeout of a payment without an idempotency key. Whether there is time left depends on the wait, so the wait comes before the deadline. The budget comes last. If you take a token first and then find that the deadline is too close, you have paid for nothing.
+      It saves work to begin with the request itself: after a 404 there is nothing to discuss, nor after a timeout of a payment without an idempotency key. Whether there is time left depends on the wait, so the wait comes before the deadline. The budget comes last. If you take a token first and then find that the deadline is too close, you have paid for nothing.
   - id: cron-at-midnight
     kind: short-answer
     difficulty: advanced

@@ -119,6 +119,7 @@ questions:
   - id: release-the-seat-after-a-decline
     kind: flow
     difficulty: intermediate
+    title: Booking a seat and charging a card
     prompt: |
       A booking takes a seat and charges a card. The provider can decline the card, and the service can crash, after which the app retries. Build a flow in which a declined buyer keeps no seat, and no buyer pays without getting one.
     drawing: |
@@ -146,6 +147,7 @@ questions:
   - id: workflow-repeats-an-activity
     kind: flow
     difficulty: advanced
+    title: A transfer between two shards
     prompt: |
       A durable workflow moves money between two shards. After a worker crashes, the workflow resumes where it was. The sender's balance covers exactly one transfer.
     drawing: |
@@ -180,6 +182,7 @@ questions:
   - id: finish-an-abandoned-payment
     kind: flow
     difficulty: advanced
+    title: An abandoned payment
     prompt: |
       The service can crash after it has charged the card, and the customer may close the tab and never retry. There is no queue, but a job can scan the database. Build a flow that never leaves a charge without an order, or an order without a charge.
     drawing: |

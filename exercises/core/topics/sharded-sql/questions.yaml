@@ -94,7 +94,7 @@ questions:
     kind: order
     difficulty: beginner
     prompt: |
-      A shard moves to a new server while customers use it. Put the steps in order.
+      A shard moves to a new server while customers use it, and writes should pause as briefly as possible. Put the steps in order.
     items:
       - The new server copies a consistent snapshot of the rows.
       - The new server replays changes until its lag is small.

@@ -40,6 +40,7 @@ questions:
   - id: life-of-a-write
     kind: order
     difficulty: beginner
+    sequences: [[1, 2, 3], [2, 4, 5]]
     prompt: |
       PostgreSQL changes a row with its default settings. Put the events in order.
     items:

@@ -44,7 +44,7 @@ export async function newPack(services: AuthoringServices): Promise<vscode.Uri |
         workspaceFolder.uri.toString(),
       ),
     );
-  const title = await askTitle(vscode, l10n.t('New Pack'), l10n.t('Title of the pack, such as "Queues"'));
+  const title = await askTitle(vscode, l10n.t('New Course Pack'), l10n.t('Title of the pack, such as "Queues"'));
   if (title === undefined) return undefined;
   const parent = Uri.joinPath(workspaceFolder.uri, PACKS_FOLDER);
   const id = idFrom(title, 'pack', await namesIn(vscode, parent));

@@ -23,7 +23,7 @@ export async function choosePack({ vscode, course }: AuthoringServices): Promise
     .map(({ title, root }) => ({ label: title, description: root, uri: Uri.file(root) }));
   if (own.length === 0)
     throw new UserError(
-      l10n.t('You have no pack yet. Create one with New Pack, or name its folder with Add Pack Folder.'),
+      l10n.t('You have no pack yet. Create one with New Course Pack, or name its folder with Add Pack Folder.'),
     );
   return chooseFolder(vscode, own, l10n.t('Choose a pack'));
 }

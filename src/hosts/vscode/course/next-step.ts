@@ -1,10 +1,12 @@
 /** The learner's next step, as the tree, the panels and the command Continue know it. */
 import type * as vscode from 'vscode';
 import { coreOf, deeperOf, type TopicPart } from '../../../course/pack/core.ts';
+import { isDrill } from '../../../course/pack/drills.ts';
 import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
 import { justFinished } from '../../../course/progress/path.ts';
 import { isSameItem, itemsOf, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
+import { stepWith } from '../../../course/progress/steps.ts';
 import { commandId, commandOf, type CommandName } from '../commands.ts';
 import type { VsCode } from '../host.ts';
 import type { Catalog, FoundTopic } from './catalog.ts';
@@ -49,6 +51,11 @@ export class NextStep {
   /** The next step in the order of the course. Undefined if everything is done. */
   get item(): ItemKey | undefined {
     return this.place.item;
+  }
+
+  /** The same, but undefined with a plan, whose tasks are skipped on Home. */
+  async skippableItem(): Promise<ItemKey | undefined> {
+    return (await this.planned()) ? undefined : this.item;
   }
 
   /** The title for a button that leads to the next step; null if nothing is left to do. */
@@ -96,29 +103,17 @@ export function partWith(topic: DistributedSystemsTopic, item: ItemKey): TopicPa
 /** Names the part only if the topic's questions are split. */
 export function questionsRef(topic: DistributedSystemsTopic, part: TopicPart): QuestionsRef {
   const { packId, topicId } = topic;
-  const isSplit = [coreOf, deeperOf].every((each) => each(topic).questions.length > 0);
+  const isSplit = topic.questions.some(isDrill) || [coreOf, deeperOf].every((each) => each(topic).questions.length > 0);
   return { packId, topicId, ...(isSplit && { part }) };
 }
 
 export function commandTo(vscode: VsCode, topic: DistributedSystemsTopic, item: ItemKey): vscode.Command {
   const { kind, packId, topicId, itemId } = item;
-  const title = titleOf(vscode, topic, item);
+  const step = stepWith(topic, item);
+  if (step?.kind === 'drill') return commandOf('findRace', step.title, { packId, topicId, itemId });
+  const title = kind === 'question' ? vscode.l10n.t('Questions on {0}', topic.title) : (step?.title ?? topic.title);
   const ref = kind === 'question' ? questionsRef(topic, partWith(topic, item)) : { packId, topicId };
   return { command: commandId(OPENERS[kind]), title, arguments: [{ ...ref, itemId }] };
-}
-
-/** A lesson has the title of its topic. */
-function titleOf({ l10n }: VsCode, topic: DistributedSystemsTopic, { kind, itemId }: ItemKey): string {
-  switch (kind) {
-    case 'lesson':
-      return topic.title;
-    case 'simulation':
-      return topic.examples.find(({ simulationId }) => simulationId === itemId)?.title ?? topic.title;
-    case 'exercise':
-      return topic.exercises.find(({ exerciseId }) => exerciseId === itemId)?.title ?? topic.title;
-    case 'question':
-      return l10n.t('Questions on {0}', topic.title);
-  }
 }
 
 function topicOf({ topic }: FoundTopic): DistributedSystemsTopic {

@@ -11,9 +11,10 @@ export interface ModuleRef {
   readonly moduleId: string;
 }
 
-/** A topic's questions: all of them, or those of one part. */
+/** A topic's questions: all of them, the quiz of one part, or one flow drill. */
 export interface QuestionsRef extends TopicRef {
   readonly part?: TopicPart;
+  readonly drillId?: string;
   /** The question to show first. */
   readonly itemId?: string;
 }

@@ -1,4 +1,4 @@
-/** *Save Partner Sheet*: asks for a design scenario, and for a file. */
+/** *Save Mock Interview Script*: asks for a design scenario, and for a file. */
 import { isWritten } from '../../../course/interview/material.ts';
 import { partnerSheet } from '../../../course/interview/partner-sheet.ts';
 import { divesOf } from '../../../course/pack/deep-dives/dive.ts';

@@ -1,9 +1,11 @@
 /** A page about an exercise: its instructions with the button that starts or grades it, and other solutions once it is solved. */
 import type * as vscode from 'vscode';
+import { exerciseStep } from '../../../course/progress/steps.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId, commandOf, type CommandName } from '../commands.ts';
 import { inPack } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';
+import { effortInWords } from '../course/path-words.ts';
 import type { ItemRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
 import { OPEN_FOLDER } from '../new-files.ts';
@@ -42,9 +44,11 @@ export class ExercisePage {
   /** Shows the instructions, with the button that starts the exercise. */
   showInstructions(found: FoundExercise): Promise<void> {
     const { l10n } = this.vscode;
+    const step = exerciseStep(found.topic, found.exercise);
     return this.instruct(found, false, {
       button: commandOf('startExercise', l10n.t('Start Exercise'), refOf(found)),
-      remark: l10n.t('Copies the files into your workspace and opens them.'),
+      remark: l10n.t('Copies the files into your workspace. Plan on {0}.', effortInWords(this.vscode, step)),
+      other: commandOf('skipStep', l10n.t('Skip'), step.items[0]),
     });
   }
 
@@ -170,6 +174,8 @@ const COMMANDS: readonly CommandName[] = [
   'openSimulation',
   'openExercise',
   'openQuestions',
+  'findRace',
+  'skipStep',
   'practice',
   'mockInterview',
 ];

@@ -1,7 +1,7 @@
-/** Home: the next step, today's plan, the path, readiness, and past interviews. */
+/** Home: the next step, today's plan, the path, what is solved, the targets, and past interviews. */
 import { finishedRounds } from '../../../course/experience/round.ts';
 import { pastInterviews, type PastInterview } from '../../../course/interview/past.ts';
-import { countDue, interviewAhead } from '../../../course/practice/choose.ts';
+import { countDue, interviewAhead, nextReviewAt } from '../../../course/practice/choose.ts';
 import { daysUntil } from '../../../course/practice/days.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
 import { skipped } from '../../../course/progress/path.ts';
@@ -9,6 +9,7 @@ import { idOf, type ItemKey } from '../../../course/progress/progress.ts';
 import type { HomeContract, HomeLink, HomeState } from '../../../shared/contract/home.ts';
 import { commandId, commandOf } from '../commands.ts';
 import type { Catalog } from '../course/catalog.ts';
+import { describeShortcut, SHORTCUTS } from '../course/shortcuts.ts';
 import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { resultInWords, resumeInWords } from '../interview-results.ts';
@@ -19,8 +20,9 @@ import { HomeActions, type Line } from './actions.ts';
 import type { HomeServices } from './panel.ts';
 import { PathView } from './path.ts';
 import type { PlanDay } from './plan.ts';
-import { readinessLines } from './readiness.ts';
+import { solvedLines } from './solved.ts';
 import { topicSummary } from './summary.ts';
+import { readinessLines, targetLines, type TargetLine } from './targets.ts';
 
 export function homeContent(services: HomeServices): PanelContent<HomeContract> {
   const { vscode, course, progress, plan } = services;
@@ -39,7 +41,7 @@ export function homeContent(services: HomeServices): PanelContent<HomeContract> 
     title: vscode.l10n.t('Home'),
     onDidChange: changed.event,
     async state() {
-      const state = await homeState(services, actions);
+      const state = await homeState(services, actions, hasChosen);
       const isNewcomer = !hasChosen && Object.keys(progress.current.items).length + state.interviews.length === 0;
       const learn = isNewcomer && state.next?.action;
       return { welcome: learn ? { learn, prepare: actions.offer('prepare', prepare) } : null, ...state };
@@ -55,7 +57,11 @@ export function homeContent(services: HomeServices): PanelContent<HomeContract> 
   };
 }
 
-async function homeState(services: HomeServices, actions: HomeActions): Promise<Omit<HomeState, 'welcome'>> {
+async function homeState(
+  services: HomeServices,
+  actions: HomeActions,
+  wantsInterview: boolean,
+): Promise<Omit<HomeState, 'welcome'>> {
   const { vscode, course, progress, written, plan } = services;
   const [catalog, days] = await Promise.all([course.catalog(), plan.days()]);
   const { current } = progress;
@@ -71,9 +77,12 @@ async function homeState(services: HomeServices, actions: HomeActions): Promise<
   });
   // A plan has an order of its own, so the next step of the course would be a second, different answer.
   const item = days ? days[0]?.tasks.find(({ command }) => command)?.item : nextStep(current, topics);
-  const path = new PathView(vscode, catalog, progress, item, actions);
+  const path = new PathView(vscode, catalog, current, item, actions);
   const [today = unplannedDay(services, catalog), ...ahead] = days ?? [];
   const links = ({ tasks }: PlanDay): HomeLink[] => tasks.map((task) => actions.link(task));
+  const target = (line: TargetLine) => ({ ...actions.link(line), isMet: line.isMet });
+  const rounds = finishedRounds(written.all);
+  const isCandidate = wantsInterview || days !== undefined || past.length + rounds.length > 0;
   return {
     summary: await topicSummary(vscode, catalog, progress, actions),
     next: days ? plannedStep(vscode, today, actions, skip) : path.next(skip),
@@ -81,13 +90,10 @@ async function homeState(services: HomeServices, actions: HomeActions): Promise<
     today: { detail: today.label, tasks: links(today) },
     daysAhead: ahead.map((day) => ({ label: day.label, tasks: links(day) })),
     modules: path.modules(),
-    readiness: readinessLines(vscode, catalog, current, past, finishedRounds(written.all), now).map(
-      ({ percent, ...line }) => ({
-        ...actions.link(line),
-        percent,
-      }),
-    ),
-    drawDesign: actions.command(commandOf('drawDesign', '')),
+    shortcuts: SHORTCUTS.map((name) => actions.link(describeShortcut(vscode, name))),
+    solved: solvedLines(vscode, topics, current).map((line) => actions.link(line)),
+    targets: targetLines(vscode, catalog, current, now).map(target),
+    readiness: isCandidate ? readinessLines(vscode, catalog, past, rounds).map(target) : [],
     mockInterview: actions.command(commandOf('mockInterview', '')),
     interviews: [
       ...unfinishedIn(services.work, catalog).map((interview) => unfinishedLine(services, actions, interview)),
@@ -106,15 +112,32 @@ function plannedStep(
 ): HomeState['next'] {
   const task = tasks.find(({ command }) => command);
   if (!task) return null;
-  return { ...actions.link(task), steps: [], skips: task.skips ? [skip(l10n.t('Skip topic'), task.skips)] : [] };
+  return {
+    ...actions.link(task),
+    effort: '',
+    stages: [],
+    skips: task.skips ? [skip(l10n.t('Skip topic'), task.skips)] : [],
+  };
 }
 
-function unplannedDay({ vscode: { l10n }, progress }: HomeServices, { topics }: Catalog): PlanDay {
-  const { current, missed, clock } = progress;
-  const due = countDue(current, missed.among(topics.map(({ topic }) => topic)), clock());
-  const detail =
-    due === 0 ? l10n.t('no reviews due') : due === 1 ? l10n.t('1 review due') : l10n.t('{0} reviews due', due);
-  return { label: '', tasks: [{ label: l10n.t('Practice'), detail, command: commandOf('practice', '') }] };
+function unplannedDay(services: HomeServices, catalog: Catalog): PlanDay {
+  const label = services.vscode.l10n.t('Practice');
+  return {
+    label: '',
+    tasks: [{ label, detail: reviewsInWords(services, catalog), command: commandOf('practice', '') }],
+  };
+}
+
+function reviewsInWords({ vscode: { l10n }, progress }: HomeServices, catalog: Catalog): string {
+  const topics = progress.missed.among(catalog.topics.map(({ topic }) => topic));
+  const now = progress.clock();
+  const due = countDue(progress.current, topics, now);
+  if (due > 0) return due === 1 ? l10n.t('1 review due') : l10n.t('{0} reviews due', due);
+  const next = nextReviewAt(progress.current, topics, now);
+  if (next === undefined) return '';
+  const days = daysUntil(next, now);
+  if (days < 1) return l10n.t('next review in a few hours');
+  return days === 1 ? l10n.t('next review tomorrow') : l10n.t('next review in {0} days', days);
 }
 
 function interviewDateLine({ l10n, env }: VsCode, interview: number | undefined, now: number): Line {

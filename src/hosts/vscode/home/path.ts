@@ -2,39 +2,34 @@
 import { coreOf, partOf } from '../../../course/pack/core.ts';
 import type { CourseModule, DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { resultsOf } from '../../../course/progress/assessment.ts';
-import { masteryOf } from '../../../course/progress/mastery.ts';
-import { isCompleted, isOpen, stateOnPath } from '../../../course/progress/path.ts';
-import { isSameItem, itemsOf, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
+import { countMastered, masteryOf } from '../../../course/progress/mastery.ts';
+import { isOpen, stepState } from '../../../course/progress/path.ts';
+import type { ItemKey, Progress } from '../../../course/progress/progress.ts';
+import { hasItem, itemsInOrder, stepsOf, type Step } from '../../../course/progress/steps.ts';
 import type { HomeLink, HomeState, PathStop } from '../../../shared/contract/home.ts';
 import { commandOf } from '../commands.ts';
 import type { Catalog } from '../course/catalog.ts';
 import { commandTo, partWith } from '../course/next-step.ts';
-import type { ProgressService } from '../course/progress-service.ts';
+import { effortInWords, kindInWords, masteredInWords, stageInWords, standingInWords } from '../course/path-words.ts';
 import type { VsCode } from '../host.ts';
 import { assessmentInWords } from '../interview-results.ts';
 import type { HomeActions } from './actions.ts';
+
+type Stages = NonNullable<HomeState['next']>['stages'];
 
 export class PathView {
   private readonly vscode: VsCode;
   private readonly catalog: Catalog;
   private readonly progress: Progress;
-  private readonly missed: ProgressService['missed'];
   private readonly item: ItemKey | undefined;
   private readonly topic: DistributedSystemsTopic | undefined;
   private readonly actions: HomeActions;
 
   /** @param item the learner's next step */
-  constructor(
-    vscode: VsCode,
-    catalog: Catalog,
-    progress: ProgressService,
-    item: ItemKey | undefined,
-    actions: HomeActions,
-  ) {
+  constructor(vscode: VsCode, catalog: Catalog, progress: Progress, item: ItemKey | undefined, actions: HomeActions) {
     this.vscode = vscode;
     this.catalog = catalog;
-    this.progress = progress.current;
-    this.missed = progress.missed;
+    this.progress = progress;
     this.item = item;
     this.topic = item && catalog.topic(item)?.topic;
     this.actions = actions;
@@ -46,19 +41,21 @@ export class PathView {
     const { l10n } = vscode;
     const part = partWith(topic, item);
     const steps = stepsOf(partOf(topic, part));
-    const step = steps.find((keys) => keys.some((key) => isSameItem(key, item))) ?? [item];
-    const rest = steps.flat().filter((key) => isOpen(progress, key));
-    const kind = this.kindOf(item);
+    const step = steps.find((each) => hasItem(each, item));
+    if (!step) return null;
+    const rest = steps.flatMap(({ items }) => items).filter((key) => isOpen(progress, key));
+    const kind = kindInWords(vscode, step);
     return {
       ...this.actions.link({
-        label: item.kind === 'question' ? topic.title : commandTo(vscode, topic, item).title,
-        detail: item.kind === 'lesson' || item.kind === 'question' ? kind : `${kind} · ${topic.title}`,
+        label: step.title,
+        detail: step.title === topic.title ? kind : `${kind} · ${topic.title}`,
         command: commandTo(vscode, topic, item),
       }),
-      steps: part === 'core' ? steps.map((keys) => this.step(topic, keys, keys === step)) : [],
+      effort: effortInWords(vscode, step),
+      stages: part === 'core' ? this.stages(topic, steps, step) : [],
       skips: [
-        skip(l10n.t('Skip'), step),
-        ...(rest.some((key) => !step.includes(key)) ? [skip(l10n.t('Skip topic'), rest)] : []),
+        skip(l10n.t('Skip'), step.items),
+        ...(rest.some((key) => !hasItem(step, key)) ? [skip(l10n.t('Skip topic'), rest)] : []),
       ],
     };
   }
@@ -71,16 +68,12 @@ export class PathView {
 
   private module(packId: string, { moduleId, title, topics, assessment }: CourseModule): HomeState['modules'][number] {
     const { vscode, progress } = this;
-    const stops = topics.map((topic) => this.stop(topic));
-    const required = stops.filter((_, place) => !topics[place]!.optional);
     return {
       id: `${packId}/${moduleId}`,
       title,
-      done: required.filter(({ state }) => state === 'done').length,
-      seen: required.filter(({ state }) => state === 'seen').length,
-      of: required.length,
+      mastered: masteredInWords(vscode, countMastered(progress, topics)),
       isCurrent: topics.some((topic) => topic === this.topic),
-      topics: stops,
+      topics: topics.map((topic) => this.stop(topic)),
       assessment: assessment
         ? this.actions.link({
             label: vscode.l10n.t('Assessment'),
@@ -94,55 +87,30 @@ export class PathView {
   /** It leads to where the learner left the topic. */
   private stop(topic: DistributedSystemsTopic): PathStop {
     const { vscode, progress } = this;
-    const { state, detail } = this.standing(topic);
-    const key = itemsOf(coreOf(topic)).find((each) => isOpen(progress, each)) ?? itemsOf(topic)[0];
+    const mastery = masteryOf(progress, topic);
+    const detail = standingInWords(vscode, mastery) || (topic.optional ? vscode.l10n.t('optional') : '');
+    const key = itemsInOrder(coreOf(topic)).find((each) => isOpen(progress, each)) ?? itemsInOrder(topic)[0];
     return {
       ...this.actions.link({ label: topic.title, detail, command: key && commandTo(vscode, topic, key) }),
-      state,
+      state: mastery.state,
       isCurrent: topic === this.topic,
     };
   }
 
-  private standing(topic: DistributedSystemsTopic): Pick<PathStop, 'state' | 'detail'> {
-    const { l10n } = this.vscode;
-    const state = stateOnPath(this.progress, topic);
-    if (state === 'skipped') return { state, detail: l10n.t('skipped') };
-    const mastery = state === 'done' && masteryOf(this.progress, topic, this.missed);
-    if (!mastery || mastery.isMastered) return { state, detail: topic.optional ? l10n.t('optional') : '' };
-    const { toReview } = mastery;
-    return { state: 'seen', detail: toReview === 0 ? l10n.t('seen') : l10n.t('seen, {0} to review', toReview) };
+  private stages(topic: DistributedSystemsTopic, steps: readonly Step[], current: Step): Stages {
+    const stageOf = (step: Step): string => stageInWords(this.vscode, step);
+    return [...new Set(steps.map(stageOf))].map((name) => ({
+      name,
+      steps: steps.filter((step) => stageOf(step) === name).map((step) => this.step(topic, step, step === current)),
+    }));
   }
 
-  private step(topic: DistributedSystemsTopic, keys: Step, isCurrent: boolean): PathStop {
-    const { progress } = this;
-    const command = commandTo(this.vscode, topic, keys[0]);
-    const isPassed = !keys.some((key) => isOpen(progress, key));
+  private step(topic: DistributedSystemsTopic, step: Step, isCurrent: boolean): PathStop {
+    const command = commandTo(this.vscode, topic, step.items[0]);
     return {
-      ...this.actions.link({ label: command.title, detail: this.kindOf(keys[0]), command }),
-      state: !isPassed ? 'new' : keys.some((key) => isCompleted(progress, key)) ? 'done' : 'skipped',
+      ...this.actions.link({ label: command.title, detail: kindInWords(this.vscode, step), command }),
+      state: stepState(this.progress, step),
       isCurrent,
     };
   }
-
-  private kindOf({ kind }: ItemKey): string {
-    const { l10n } = this.vscode;
-    return {
-      lesson: l10n.t('Lesson'),
-      simulation: l10n.t('Simulation'),
-      exercise: l10n.t('Exercise'),
-      question: l10n.t('Questions'),
-    }[kind];
-  }
-}
-
-/** One item, or all questions, because they share a panel. */
-type Step = readonly [ItemKey, ...ItemKey[]];
-
-function stepsOf(topic: DistributedSystemsTopic): Step[] {
-  const items = itemsOf(topic);
-  const [question, ...others] = items.filter(({ kind }) => kind === 'question');
-  return [
-    ...items.filter(({ kind }) => kind !== 'question').map((key): Step => [key]),
-    ...(question ? [[question, ...others] as const] : []),
-  ];
 }

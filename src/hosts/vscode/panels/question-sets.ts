@@ -1,6 +1,7 @@
 /** Determines the questions of a question panel: those of one topic, or a mixed set for practice. */
 import * as v from 'valibot';
 import { partOf } from '../../../course/pack/core.ts';
+import { drillTitle, isDrill } from '../../../course/pack/drills.ts';
 import type { PastInterview } from '../../../course/interview/past.ts';
 import type { Dive } from '../../../course/pack/deep-dives/dive.ts';
 import type { Assessment, DistributedSystemsTopic, ItemState, Question } from '../../../course/pack/model.ts';
@@ -26,7 +27,12 @@ const QuestionRef = v.object({ packId: v.string(), topicId: v.string(), question
 
 /** A topic, a practice scope (null for everything), or a module's assessment. */
 export const QuestionsSubject = v.union([
-  v.object({ packId: v.string(), topicId: v.string(), part: v.exactOptional(v.picklist(['core', 'deeper'])) }),
+  v.object({
+    packId: v.string(),
+    topicId: v.string(),
+    part: v.exactOptional(v.picklist(['core', 'deeper'])),
+    drillId: v.exactOptional(v.string()),
+  }),
   v.object({ practice: v.nullable(PracticeScope) }),
   v.object({ assessment: v.object({ packId: v.string(), moduleId: v.string() }) }),
 ]);
@@ -115,11 +121,21 @@ export function assessmentOf({ l10n }: VsCode, catalog: Catalog, ref: ModuleRef)
 
 function topicSet({ l10n }: VsCode, catalog: Catalog, ref: QuestionsRef): QuestionSet {
   const topic = catalog.topic(ref)?.topic;
-  const asked = topic && ref.part ? partOf(topic, ref.part).questions : (topic?.questions ?? []);
+  const drill = topic?.questions.filter(isDrill).find(({ questionId }) => questionId === ref.drillId);
+  const asked = drill ? [drill] : topic ? quizOf(topic, ref) : [];
   if (!topic || asked.length === 0)
     throw new UserError(l10n.t('No loaded pack has questions on the topic "{0}".', ref.topicId));
   const questions = asked.map((question) => ({ id: question.questionId, topic, question }));
-  return { title: topic.title, tabTitle: l10n.t('Questions: {0}', topic.title), questions, since: null, endsAt: null };
+  const title = drill ? drillTitle(drill) : topic.title;
+  const tabTitle = drill ? l10n.t('Find the Race: {0}', title) : l10n.t('Questions: {0}', title);
+  return { title, tabTitle, questions, since: null, endsAt: null };
+}
+
+/** A part's drills are steps of their own. But a panel that an earlier version saved may have nothing else. */
+function quizOf(topic: DistributedSystemsTopic, { part }: QuestionsRef): readonly Question[] {
+  if (!part) return topic.questions;
+  const { questions } = partOf(topic, part);
+  return questions.every(isDrill) ? questions : questions.filter((question) => !isDrill(question));
 }
 
 async function ownSet({ l10n }: VsCode, catalog: Catalog, own: string, since: number): Promise<QuestionSet> {

@@ -1,30 +1,40 @@
 /** How a node of the topic tree looks in VS Code. */
 import path from 'node:path';
 import type * as vscode from 'vscode';
-import type { ItemState, PackProblem } from '../../../course/pack/model.ts';
-import { masteryOf } from '../../../course/progress/mastery.ts';
-import type { ItemKey } from '../../../course/progress/progress.ts';
+import type { PackProblem } from '../../../course/pack/model.ts';
+import type { Mastery } from '../../../course/progress/mastery.ts';
+import { hasFailed, itemState, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
+import type { Step } from '../../../course/progress/steps.ts';
 import { commandOf } from '../commands.ts';
-import { questionsRef } from '../course/next-step.ts';
-import type { ProgressService } from '../course/progress-service.ts';
+import { commandTo, questionsRef } from '../course/next-step.ts';
+import { effortInWords, kindInWords, masteredInWords, stageInWords, standingInWords } from '../course/path-words.ts';
+import { describeShortcut } from '../course/shortcuts.ts';
 import type { VsCode } from '../host.ts';
 import {
-  failures,
   leadsTo,
-  stateOf,
+  standingOf,
   tally,
-  topicsBehind,
   type CourseNode,
   type FaultyPackNode,
   type ProblemNode,
-  type SimulationNode,
+  type StepNode,
 } from './nodes.ts';
+
+const STEP_ICONS: Readonly<Record<Step['kind'], string>> = {
+  lesson: 'book',
+  scene: 'device-camera-video',
+  guide: 'play-circle',
+  puzzle: 'game',
+  exercise: 'code',
+  drill: 'bug',
+  quiz: 'comment-discussion',
+};
 
 /** @param next the learner's next step */
 export function treeItem(
   vscode: VsCode,
   node: CourseNode,
-  progress: ProgressService,
+  progress: Progress,
   next: ItemKey | undefined,
 ): vscode.TreeItem {
   const leadsOn = leadsTo(node, next);
@@ -32,41 +42,44 @@ export function treeItem(
   // VS Code keeps a node expanded or collapsed for as long as its id stays, and the tree has to follow the learner.
   item.id = leadsOn && (node.kind === 'module' || node.kind === 'topic') ? `${idOf(node)}:current` : idOf(node);
   item.contextValue = node.kind;
-  const state = stateOf(node, progress.current);
-  if (state !== undefined) describeState(vscode, item, node, state, progress, leadsOn);
+  const standing = standingOf(node, progress);
+  if (standing) describeState(vscode, item, node, standing, progress, leadsOn);
   const command = commandFor(vscode, node);
   if (command) item.command = command;
   decorate(vscode, item, node);
   return item;
 }
 
-function labelOf({ l10n }: VsCode, node: CourseNode): string {
+function labelOf(vscode: VsCode, node: CourseNode): string {
+  const { l10n } = vscode;
+  if ('step' in node) return stepLabel(vscode, node);
   switch (node.kind) {
     case 'home':
       return l10n.t('Home');
-    case 'whiteboard':
-      return l10n.t('Draw a Design');
+    case 'shortcut':
+      return describeShortcut(vscode, node.name).label;
     case 'pack':
       return node.pack.title;
     case 'module':
       return node.module.title;
     case 'topic':
       return node.topic.title;
-    case 'lesson':
-      return l10n.t('Lesson');
     case 'deeper':
       return l10n.t('Go deeper');
-    case 'simulation':
-      return simulationOf(node)?.title ?? node.itemId;
-    case 'exercise':
-      return exerciseOf(node)?.title ?? node.itemId;
-    case 'questions':
-      return node.part === 'core' ? l10n.t('Questions') : l10n.t('More questions');
     case 'faulty-pack':
       return node.result.title;
     case 'problem':
       return placeOf(node.problem);
   }
+}
+
+function stepLabel(vscode: VsCode, { step, part }: StepNode): string {
+  if (part === 'deeper') return step.kind === 'quiz' ? vscode.l10n.t('More questions') : step.title;
+  return `${stageInWords(vscode, step)}: ${hasOwnTitle(step) ? step.title : kindInWords(vscode, step)}`;
+}
+
+function hasOwnTitle({ kind }: Step): boolean {
+  return kind !== 'lesson' && kind !== 'quiz';
 }
 
 /**
@@ -97,8 +110,9 @@ function collapsibleState(
 function idOf(node: CourseNode): string {
   switch (node.kind) {
     case 'home':
-    case 'whiteboard':
       return node.kind;
+    case 'shortcut':
+      return `shortcut:${node.name}`;
     case 'pack':
       return `pack:${node.pack.packId}`;
     case 'module':
@@ -106,8 +120,7 @@ function idOf(node: CourseNode): string {
     case 'topic':
     case 'deeper':
       return `${node.kind}:${node.packId}/${node.topicId}`;
-    case 'questions':
-      return `questions:${node.packId}/${node.topicId}/${node.part}`;
+    case 'question':
     case 'lesson':
     case 'simulation':
     case 'exercise':
@@ -126,124 +139,75 @@ function describeState(
   vscode: VsCode,
   item: vscode.TreeItem,
   node: CourseNode,
-  state: ItemState,
-  { current: progress, missed }: ProgressService,
+  standing: Mastery,
+  progress: Progress,
   leadsOn: boolean,
 ): void {
   const { l10n } = vscode;
-  const counted = tally(node, progress);
-  const masteries = state === 'done' ? topicsBehind(node).map((topic) => masteryOf(progress, topic, missed)) : [];
-  const isOnlySeen = masteries.some(({ isMastered }) => !isMastered);
-  const failed =
-    node.kind === 'questions' || node.kind === 'exercise'
-      ? failures(node, progress)
-      : masteries.reduce((sum, { toReview }) => sum + toReview, 0);
-  // For a topic in progress, the number says more than the word, and there is only room for one of them.
-  const standing =
-    counted && state === 'in-progress'
-      ? l10n.t('{0} of {1} done', counted.done, counted.all)
-      : stateInWords(vscode, isOnlySeen ? 'seen' : state);
-  const failure = node.kind === 'exercise' ? l10n.t('tests fail') : l10n.t('{0} to review', failed);
-  const isNext = leadsOn && item.collapsibleState === vscode.TreeItemCollapsibleState.None;
+  const { state } = standing;
+  const step = 'step' in node ? node.step : undefined;
+  const counted = state === 'new' ? undefined : tally(node, progress);
+  const shown = counted ? masteredInWords(vscode, counted) : standingInWords(vscode, standing);
   const remarks = [
-    ...(node.kind === 'topic' && node.topic.optional ? [l10n.t('optional')] : []),
-    ...(failed > 0 ? [failure] : []),
-    ...(isNext ? [l10n.t('next step')] : []),
+    node.kind === 'topic' && node.topic.optional && l10n.t('optional'),
+    node.kind === 'exercise' && hasFailed(progress, node) && l10n.t('tests fail'),
+    step && leadsOn && l10n.t('next step'),
+    step && state !== 'done' && effortInWords(vscode, step),
   ];
-  // The check mark says that something is done.
-  const shown = [...(state === 'in-progress' || isOnlySeen ? [standing] : []), ...remarks];
-  if (shown.length > 0) item.description = shown.join(', ');
-  item.iconPath =
-    isOnlySeen || (failed > 0 && node.kind === 'questions' && !leadsOn)
-      ? new vscode.ThemeIcon('history')
-      : stateIcon(vscode, node, state, leadsOn && node.kind !== 'module');
+  const description = [shown, ...remarks].filter(Boolean).join(', ');
+  if (description !== '') item.description = description;
+  item.iconPath = stateIcon(vscode, node, standing, leadsOn && node.kind !== 'module');
+  const finished = node.kind === 'topic' ? l10n.t('mastered') : l10n.t('done');
+  const spoken = shown || (state === 'done' ? finished : l10n.t('new'));
+  const kind = step && hasOwnTitle(step) && kindInWords(vscode, step).toLowerCase();
   item.accessibilityInformation = {
-    label: [labelOf(vscode, node), ...whatItIs(vscode, node), standing, ...remarks].join(', '),
+    label: [labelOf(vscode, node), kind, spoken, ...remarks].filter(Boolean).join(', '),
   };
-  // Menus depend on the state.
-  item.contextValue = `${node.kind}.${state}${node.kind === 'module' && node.module.assessment ? '.assessed' : ''}`;
+  // Menus depend on the state, and offer the same after a skip as before it.
+  const stored = 'step' in node ? itemState(progress, node) : 'new';
+  const assessed = node.kind === 'module' && node.module.assessment ? '.assessed' : '';
+  item.contextValue = `${node.kind}.${state === 'skipped' ? stored : state}${assessed}`;
 }
 
-/** The icon's meaning for screen readers, if the label doesn't say it. */
-function whatItIs({ l10n }: VsCode, node: CourseNode): string[] {
-  switch (node.kind) {
-    case 'simulation':
-      return [simulationOf(node)?.kind === 'scene' ? l10n.t('scene') : l10n.t('simulation')];
-    case 'exercise':
-      return [l10n.t('exercise')];
-    default:
-      return [];
-  }
-}
-
-function stateInWords({ l10n }: VsCode, state: ItemState | 'seen'): string {
-  switch (state) {
-    case 'new':
-      return l10n.t('new');
-    case 'in-progress':
-      return l10n.t('in progress');
-    case 'seen':
-      return l10n.t('seen');
-    case 'done':
-      return l10n.t('done');
-  }
-}
-
+/** The icon tells the state, because a long title hides the description. */
 function stateIcon(
   { ThemeIcon, ThemeColor }: VsCode,
   node: CourseNode,
-  state: ItemState,
+  { state, missed }: Mastery,
   leadsOn: boolean,
 ): vscode.ThemeIcon {
-  if (state === 'done') return new ThemeIcon('pass-filled', new ThemeColor('testing.iconPassed'));
+  if (state === 'done' && missed === 0) return new ThemeIcon('pass-filled', new ThemeColor('testing.iconPassed'));
   const blue = new ThemeColor('charts.blue');
   if (leadsOn) return new ThemeIcon('arrow-circle-right', blue);
+  if (missed > 0) return new ThemeIcon('history');
+  if (state === 'skipped') return new ThemeIcon('debug-step-over');
   const kind = kindIcon(node);
   if (state === 'in-progress') return new ThemeIcon(kind ?? 'color-mode', blue);
   return new ThemeIcon(kind ?? 'circle-outline');
 }
 
 function kindIcon(node: CourseNode): string | undefined {
-  switch (node.kind) {
-    case 'lesson':
-      return 'book';
-    case 'deeper':
-      return 'telescope';
-    case 'simulation':
-      return simulationOf(node)?.kind === 'scene' ? 'device-camera-video' : 'play-circle';
-    case 'exercise':
-      return 'code';
-    case 'questions':
-      return 'comment-discussion';
-    default:
-      return undefined;
-  }
+  if ('step' in node) return STEP_ICONS[node.step.kind];
+  return node.kind === 'deeper' ? 'telescope' : undefined;
 }
 
 function commandFor(vscode: VsCode, node: CourseNode): vscode.Command | undefined {
-  const { l10n } = vscode;
   switch (node.kind) {
     case 'home':
-      return commandOf('openHome', l10n.t('Home'));
-    case 'whiteboard':
-      return commandOf('drawDesign', l10n.t('Draw a Design'));
-    case 'lesson':
-      return commandOf('openLesson', l10n.t('Open Lesson'), topicRef(node));
-    case 'simulation':
-      return commandOf('openSimulation', l10n.t('Open Simulation'), { ...topicRef(node), itemId: node.itemId });
-    case 'exercise':
-      return commandOf('openExercise', l10n.t('Open Exercise'), { ...topicRef(node), itemId: node.itemId });
-    case 'questions':
-      return commandOf('openQuestions', l10n.t('Open Questions'), questionsRef(node.topic, node.part));
+      return commandOf('openHome', vscode.l10n.t('Home'));
+    case 'shortcut':
+      return describeShortcut(vscode, node.name).command;
     case 'problem':
       return openProblem(vscode, node.problem);
     default:
-      return undefined;
+      return 'step' in node ? openStep(vscode, node) : undefined;
   }
 }
 
-function topicRef({ packId, topicId }: { packId: string; topicId: string }) {
-  return { packId, topicId };
+/** A quiz opens where the learner left it. */
+function openStep(vscode: VsCode, { topic, step, part }: StepNode): vscode.Command {
+  if (step.kind === 'quiz') return commandOf('openQuestions', step.title, questionsRef(topic, part));
+  return commandTo(vscode, topic, step.items[0]);
 }
 
 function openProblem(vscode: VsCode, { packRoot, file, line, column }: PackProblem): vscode.Command | undefined {
@@ -259,9 +223,12 @@ function openProblem(vscode: VsCode, { packRoot, file, line, column }: PackProbl
 
 function decorate(vscode: VsCode, item: vscode.TreeItem, node: CourseNode): void {
   switch (node.kind) {
-    case 'whiteboard':
-      item.iconPath = new vscode.ThemeIcon('type-hierarchy-sub');
+    case 'shortcut': {
+      const { icon, detail } = describeShortcut(vscode, node.name);
+      item.iconPath = new vscode.ThemeIcon(icon);
+      item.tooltip = detail;
       return;
+    }
     case 'home':
       item.iconPath = new vscode.ThemeIcon('home');
       return;
@@ -298,6 +265,7 @@ function decorate(vscode: VsCode, item: vscode.TreeItem, node: CourseNode): void
           vscode,
           exercise.title,
           exercise.summary,
+          effortInWords(vscode, node.step),
           difficultyInWords(vscode, exercise.difficulty),
         );
       return;
@@ -317,7 +285,7 @@ export function difficultyInWords({ l10n }: VsCode, difficulty: string): string 
   return l10n.t('Difficulty: {0}', difficulty);
 }
 
-function simulationTooltip(vscode: VsCode, node: SimulationNode): vscode.MarkdownString | undefined {
+function simulationTooltip(vscode: VsCode, node: StepNode): vscode.MarkdownString | undefined {
   const simulation = simulationOf(node);
   if (!simulation) return undefined;
   const steps =
@@ -349,11 +317,11 @@ function placeOf({ packRoot, file, line }: PackProblem): string {
   return file === '' ? packRoot : `${file}:${line}`;
 }
 
-function simulationOf({ topic, itemId }: SimulationNode) {
+function simulationOf({ topic, itemId }: StepNode) {
   return topic.examples.find(({ simulationId }) => simulationId === itemId);
 }
 
-function exerciseOf({ topic, itemId }: Extract<CourseNode, { kind: 'exercise' }>) {
+function exerciseOf({ topic, itemId }: StepNode) {
   return topic.exercises.find(({ exerciseId }) => exerciseId === itemId);
 }
 

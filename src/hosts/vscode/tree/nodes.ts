@@ -1,37 +1,41 @@
 /** The topic tree as plain data: its structure, and the content of each line. */
-import { coreOf, partOf, type TopicPart } from '../../../course/pack/core.ts';
+import { partOf, type TopicPart } from '../../../course/pack/core.ts';
 import type {
   CourseModule,
   DistributedSystemsTopic,
-  ItemState,
   Pack,
   PackProblem,
   PackResult,
 } from '../../../course/pack/model.ts';
-import { isCompleted, stateOnPath } from '../../../course/progress/path.ts';
+import {
+  countMastered,
+  masteryOf,
+  missedQuestions,
+  questionsIn,
+  type Mastery,
+  type Tally,
+} from '../../../course/progress/mastery.ts';
+import { stepState } from '../../../course/progress/path.ts';
 import {
   combinedState,
-  hasFailed,
   isSameItem,
   itemsOf,
-  itemState,
-  lessonKey,
+  topicState,
   type ItemKey,
   type Progress,
 } from '../../../course/progress/progress.ts';
+import { stepsOf, type Step } from '../../../course/progress/steps.ts';
 import type { Catalog } from '../course/catalog.ts';
+import { SHORTCUTS, type ShortcutName } from '../course/shortcuts.ts';
 
 export type CourseNode =
   | { readonly kind: 'home' }
-  | { readonly kind: 'whiteboard' }
+  | { readonly kind: 'shortcut'; readonly name: ShortcutName }
   | { readonly kind: 'pack'; readonly pack: Pack }
   | ModuleNode
   | TopicNode
   | DeeperNode
-  | LessonNode
-  | SimulationNode
-  | ExerciseNode
-  | QuestionsNode
+  | StepNode
   | FaultyPackNode
   | ProblemNode;
 
@@ -52,10 +56,8 @@ interface InTopic {
 type TopicNode = InTopic & { readonly kind: 'topic' };
 /** Holds what isn't in the topic's core. */
 type DeeperNode = InTopic & { readonly kind: 'deeper' };
-type LessonNode = InTopic & { readonly kind: 'lesson'; readonly itemId: string };
-export type SimulationNode = InTopic & { readonly kind: 'simulation'; readonly itemId: string };
-type ExerciseNode = InTopic & { readonly kind: 'exercise'; readonly itemId: string };
-type QuestionsNode = InTopic & { readonly kind: 'questions'; readonly part: TopicPart };
+/** A step of a topic. It doubles as the key of its first item, because menus pass the node to their commands. */
+export type StepNode = InTopic & ItemKey & { readonly step: Step; readonly part: TopicPart };
 export interface FaultyPackNode {
   readonly kind: 'faulty-pack';
   readonly result: PackResult;
@@ -75,7 +77,8 @@ export function rootNodes({ packs, results }: Catalog): CourseNode[] {
   const faulty = results.flatMap((result): CourseNode[] =>
     result.problems.length > 0 ? [{ kind: 'faulty-pack', result }] : [],
   );
-  return [...(loaded.length > 0 ? ([{ kind: 'home' }, { kind: 'whiteboard' }] as const) : []), ...loaded, ...faulty];
+  const shortcuts = SHORTCUTS.map((name): CourseNode => ({ kind: 'shortcut', name }));
+  return loaded.length === 0 ? faulty : [{ kind: 'home' }, ...shortcuts, ...loaded, ...faulty];
 }
 
 /** Packs that the user has added or is writing come before the long list of the built-in course. */
@@ -95,76 +98,33 @@ export function childNodes(node: CourseNode): CourseNode[] {
       return partNodes(node.topic, 'deeper');
     case 'faulty-pack':
       return node.result.problems.map((problem) => ({ kind: 'problem', problem }));
-    case 'home':
-    case 'whiteboard':
-    case 'lesson':
-    case 'simulation':
-    case 'exercise':
-    case 'questions':
-    case 'problem':
+    default:
       return [];
   }
 }
 
-/** Done, begun or new; undefined for nodes that can't be worked on. */
-export function stateOf(node: CourseNode, progress: Progress): ItemState | undefined {
-  switch (node.kind) {
-    case 'topic':
-      return topicStateOf(node.topic, progress);
-    case 'lesson':
-    case 'simulation':
-    case 'exercise':
-      return itemState(progress, node);
-    default: {
-      const states = statesBelow(node, progress);
-      return states && combinedState(states);
-    }
+/** Where the learner stands; undefined for nodes that can't be worked on. */
+export function standingOf(node: CourseNode, progress: Progress): Mastery | undefined {
+  if ('step' in node) {
+    const { topic, step } = node;
+    const quiz = step.kind === 'quiz' ? questionsIn(topic, step) : [];
+    return { state: stepState(progress, step), missed: missedQuestions(progress, topic, quiz).length };
   }
+  if (node.kind === 'topic') return masteryOf(progress, node.topic);
+  if (node.kind === 'deeper') return { state: topicState(progress, partOf(node.topic, 'deeper')), missed: 0 };
+  const states = requiredTopics(node)?.map((topic) => masteryOf(progress, topic).state);
+  return states && { state: combinedState(states.map((state) => (state === 'skipped' ? 'new' : state))), missed: 0 };
 }
 
-function topicStateOf(topic: DistributedSystemsTopic, progress: Progress): ItemState {
-  const state = stateOnPath(progress, topic);
-  return state === 'skipped' ? 'new' : state;
+/** How many topics of a pack or a module are mastered; undefined for other nodes. */
+export function tally(node: CourseNode, progress: Progress): Tally | undefined {
+  const topics = requiredTopics(node);
+  return topics && countMastered(progress, topics);
 }
 
-/** How many of the items below a node are done. A topic counts its core, and a module leaves out optional topics. */
-export function tally(
-  node: CourseNode,
-  progress: Progress,
-): { readonly done: number; readonly all: number } | undefined {
-  const states = statesBelow(node, progress);
-  return states && { done: states.filter((state) => state === 'done').length, all: states.length };
-}
-
-function statesBelow(node: CourseNode, progress: Progress): ItemState[] | undefined {
-  const ofTopics = ({ topics }: CourseModule): ItemState[] =>
-    topics.filter(({ optional }) => !optional).map((topic) => topicStateOf(topic, progress));
-  const ofItem = (key: ItemKey): ItemState => (isCompleted(progress, key) ? 'done' : itemState(progress, key));
-  switch (node.kind) {
-    case 'pack':
-      return node.pack.modules.flatMap(ofTopics);
-    case 'module':
-      return ofTopics(node.module);
-    case 'topic':
-      return itemsOf(coreOf(node.topic)).map(ofItem);
-    case 'deeper':
-    case 'questions':
-      return keysOf(node).map(ofItem);
-    default:
-      return undefined;
-  }
-}
-
-/** The topics that have to be mastered before a node gets its check mark. */
-export function topicsBehind(node: CourseNode): readonly DistributedSystemsTopic[] {
-  if (node.kind === 'topic') return [node.topic];
-  const modules = node.kind === 'pack' ? node.pack.modules : node.kind === 'module' ? [node.module] : [];
-  return modules.flatMap(({ topics }) => topics.filter(({ optional }) => !optional));
-}
-
-/** How many of a topic's items failed on the latest attempt. */
-export function failures(node: CourseNode, progress: Progress): number {
-  return keysOf(node).filter((key) => hasFailed(progress, key)).length;
+function requiredTopics(node: CourseNode): DistributedSystemsTopic[] | undefined {
+  const modules = node.kind === 'pack' ? node.pack.modules : node.kind === 'module' ? [node.module] : undefined;
+  return modules?.flatMap(({ topics }) => topics.filter(({ optional }) => !optional));
 }
 
 /** Whether a node is that item or contains it. */
@@ -173,7 +133,7 @@ export function leadsTo(node: CourseNode, item: ItemKey | undefined): boolean {
 }
 
 /** The items behind a node. */
-function keysOf(node: CourseNode): ItemKey[] {
+function keysOf(node: CourseNode): readonly ItemKey[] {
   switch (node.kind) {
     case 'module':
       return node.module.topics.flatMap(itemsOf);
@@ -181,14 +141,8 @@ function keysOf(node: CourseNode): ItemKey[] {
       return itemsOf(node.topic);
     case 'deeper':
       return itemsOf(partOf(node.topic, 'deeper'));
-    case 'questions':
-      return itemsOf(partOf(node.topic, node.part)).filter(({ kind }) => kind === 'question');
-    case 'lesson':
-    case 'simulation':
-    case 'exercise':
-      return [node];
     default:
-      return [];
+      return 'step' in node ? node.step.items : [];
   }
 }
 
@@ -211,14 +165,7 @@ function topicChildren(topic: DistributedSystemsTopic): CourseNode[] {
 }
 
 function partNodes(topic: DistributedSystemsTopic, part: TopicPart): CourseNode[] {
-  const base = inTopic(topic);
-  const { lesson, examples, exercises, questions } = partOf(topic, part);
-  return [
-    ...(lesson === null ? [] : [{ kind: 'lesson' as const, ...base, itemId: lessonKey(topic).itemId }]),
-    ...examples.map(({ simulationId }) => ({ kind: 'simulation' as const, ...base, itemId: simulationId })),
-    ...exercises.map(({ exerciseId }) => ({ kind: 'exercise' as const, ...base, itemId: exerciseId })),
-    ...(questions.length === 0 ? [] : [{ kind: 'questions' as const, ...base, part }]),
-  ];
+  return stepsOf(partOf(topic, part)).map((step) => ({ ...step.items[0], topic, step, part }));
 }
 
 function inTopic(topic: DistributedSystemsTopic): InTopic {

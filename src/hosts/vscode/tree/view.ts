@@ -49,7 +49,7 @@ export class CourseTree implements vscode.TreeDataProvider<CourseNode>, Disposab
   }
 
   getTreeItem(node: CourseNode): vscode.TreeItem {
-    return treeItem(this.vscode, node, this.progress, this.hasPlan ? undefined : this.next.item);
+    return treeItem(this.vscode, node, this.progress.current, this.hasPlan ? undefined : this.next.item);
   }
 
   async getChildren(node?: CourseNode): Promise<CourseNode[]> {

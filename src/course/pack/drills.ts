@@ -1,0 +1,14 @@
+/** Flow drills ("Find the Race"). A pack lists them among its questions, but the path offers each by itself. */
+import { capitalized } from '../../shared/util/text.ts';
+import type { Question } from './model.ts';
+
+export type Drill = Extract<Question, { kind: 'flow' }>;
+
+export function isDrill(question: Question): question is Drill {
+  return question.kind === 'flow';
+}
+
+/** A drill's title, or else the words of its id. */
+export function drillTitle({ title, questionId }: Drill): string {
+  return title ?? capitalized(questionId.replaceAll('-', ' '));
+}

@@ -1,0 +1,80 @@
+/** The steps of a topic, in the order of the path: learn, play, build, check. */
+import { coreOf, deeperOf, isPuzzle } from '../pack/core.ts';
+import { drillTitle, isDrill } from '../pack/drills.ts';
+import type { Difficulty, DistributedSystemsTopic, Exercise } from '../pack/model.ts';
+import { isSameItem, lessonKey, questionKey, type ItemKey } from './progress.ts';
+
+/** The stage to which each kind of step belongs. */
+export const STAGES = {
+  lesson: 'learn',
+  scene: 'play',
+  guide: 'play',
+  puzzle: 'play',
+  exercise: 'build',
+  drill: 'build',
+  quiz: 'check',
+} as const;
+
+/** Something that the learner opens, and finishes or skips as a whole. */
+export interface Step {
+  readonly kind: keyof typeof STAGES;
+  /** A lesson and a quiz have the title of their topic. */
+  readonly title: string;
+  /** Only a quiz has several. */
+  readonly items: readonly [ItemKey, ...ItemKey[]];
+  /** A rough estimate, for exercises and drills. */
+  readonly minutes?: number;
+  /** Those of an exercise, besides TypeScript. */
+  readonly languages?: readonly string[];
+}
+
+const EXERCISE_MINUTES: Readonly<Record<Difficulty, number>> = {
+  beginner: 20,
+  intermediate: 40,
+  advanced: 60,
+  expert: 120,
+};
+const DRILL_MINUTES = 10;
+
+/** The steps of a topic, or of one of its parts. */
+export function stepsOf(topic: DistributedSystemsTopic): Step[] {
+  const { packId, topicId, lesson, examples, exercises, questions } = topic;
+  const steps: Step[] = [];
+  if (lesson !== null) steps.push({ kind: 'lesson', title: topic.title, items: [lessonKey(topic)] });
+  for (const simulation of examples) {
+    const kind = isPuzzle(simulation) ? 'puzzle' : simulation.kind === 'scene' ? 'scene' : 'guide';
+    const item: ItemKey = { kind: 'simulation', packId, topicId, itemId: simulation.simulationId };
+    steps.push({ kind, title: simulation.title, items: [item] });
+  }
+  for (const drill of questions.filter(isDrill))
+    steps.push({ kind: 'drill', title: drillTitle(drill), items: [questionKey(topic, drill)], minutes: DRILL_MINUTES });
+  for (const exercise of exercises) steps.push(exerciseStep(topic, exercise));
+  const [first, ...others] = questions.filter((each) => !isDrill(each)).map((each) => questionKey(topic, each));
+  if (first) steps.push({ kind: 'quiz', title: topic.title, items: [first, ...others] });
+  return steps;
+}
+
+export function exerciseStep({ packId, topicId }: DistributedSystemsTopic, exercise: Exercise): Step {
+  const { exerciseId, title, difficulty, languages } = exercise;
+  const item: ItemKey = { kind: 'exercise', packId, topicId, itemId: exerciseId };
+  return { kind: 'exercise', title, items: [item], minutes: EXERCISE_MINUTES[difficulty], languages };
+}
+
+/** The items of a topic, or of one of its parts, in the order of its steps. */
+export function itemsInOrder(topic: DistributedSystemsTopic): ItemKey[] {
+  return stepsOf(topic).flatMap(({ items }) => items);
+}
+
+/** The step that has this item, in the core or under "Go deeper". */
+export function stepWith(topic: DistributedSystemsTopic, item: ItemKey): Step | undefined {
+  return [coreOf(topic), deeperOf(topic)].flatMap(stepsOf).find((step) => hasItem(step, item));
+}
+
+export function hasItem({ items }: Step, item: ItemKey): boolean {
+  return items.some((key) => isSameItem(key, item));
+}
+
+/** Whether the learner solves the step, as opposed to reading, watching or answering. */
+export function isChallenge({ kind }: Step): boolean {
+  return kind === 'puzzle' || STAGES[kind] === 'build';
+}

@@ -1,0 +1,40 @@
+/** The words for steps and progress, which the tree, Home and the pickers share. */
+import type { Mastery, Tally } from '../../../course/progress/mastery.ts';
+import { STAGES, type Step } from '../../../course/progress/steps.ts';
+import { capitalized } from '../../../shared/util/text.ts';
+import type { VsCode } from '../host.ts';
+
+export function stageInWords({ l10n }: VsCode, { kind }: Step): string {
+  const names = { learn: l10n.t('Learn'), play: l10n.t('Play'), build: l10n.t('Build'), check: l10n.t('Check') };
+  return names[STAGES[kind]];
+}
+
+export function kindInWords({ l10n }: VsCode, { kind }: Step): string {
+  return {
+    lesson: l10n.t('Lesson'),
+    scene: l10n.t('Scene'),
+    guide: l10n.t('Simulation'),
+    puzzle: l10n.t('Puzzle'),
+    exercise: l10n.t('Exercise'),
+    drill: l10n.t('Find the Race'),
+    quiz: l10n.t('Questions'),
+  }[kind];
+}
+
+/** The time and languages of an exercise or a drill, as in "about 40 min · TypeScript, Java". Empty for other steps. */
+export function effortInWords({ l10n }: VsCode, { minutes, languages }: Step): string {
+  if (minutes === undefined) return '';
+  const time = l10n.t('about {0} min', minutes);
+  return languages ? `${time} · ${['TypeScript', ...languages.map(capitalized)].join(', ')}` : time;
+}
+
+export function masteredInWords({ l10n }: VsCode, { done, of }: Tally): string {
+  return l10n.t('{0} of {1} mastered', done, of);
+}
+
+/** What to say beside a topic or a step. Empty if it's new or done, which its mark shows. */
+export function standingInWords({ l10n }: VsCode, { state, missed }: Mastery): string {
+  if (missed > 0) return l10n.t('{0} missed', missed);
+  if (state === 'skipped') return l10n.t('skipped');
+  return state === 'in-progress' ? l10n.t('in progress') : '';
+}

@@ -1,0 +1,36 @@
+/** The hands-on parts of the product, to which Home and the top of the tree lead. */
+import type * as vscode from 'vscode';
+import { commandOf } from '../commands.ts';
+import type { VsCode } from '../host.ts';
+
+export const SHORTCUTS = ['openSimulation', 'openExercise', 'findRace', 'drawDesign'] as const;
+export type ShortcutName = (typeof SHORTCUTS)[number];
+
+interface Shortcut {
+  readonly label: string;
+  readonly detail: string;
+  readonly icon: string;
+  readonly command: vscode.Command;
+}
+
+export function describeShortcut({ l10n }: VsCode, name: ShortcutName): Shortcut {
+  const look = {
+    openSimulation: {
+      label: l10n.t('Simulators'),
+      detail: l10n.t('Watch an algorithm, then break it'),
+      icon: 'play-circle',
+    },
+    openExercise: {
+      label: l10n.t('Coding Exercises'),
+      detail: l10n.t('Build it, and test it under faults'),
+      icon: 'code',
+    },
+    findRace: { label: l10n.t('Find the Race'), detail: l10n.t('Make a request flow safe'), icon: 'bug' },
+    drawDesign: {
+      label: l10n.t('Draw a Design'),
+      detail: l10n.t('Sketch a system, and run it'),
+      icon: 'type-hierarchy-sub',
+    },
+  }[name];
+  return { ...look, command: commandOf(name, look.label) };
+}

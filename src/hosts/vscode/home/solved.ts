@@ -1,0 +1,33 @@
+/** What the learner has built and solved. */
+import type { DistributedSystemsTopic } from '../../../course/pack/model.ts';
+import { itemProgress, type ItemProgress, type Progress } from '../../../course/progress/progress.ts';
+import { isChallenge, stepsOf } from '../../../course/progress/steps.ts';
+import { commandTo } from '../course/next-step.ts';
+import { kindInWords } from '../course/path-words.ts';
+import type { VsCode } from '../host.ts';
+import type { Line } from './actions.ts';
+
+/** The solved exercises, drills and puzzles, the latest first. */
+export function solvedLines(vscode: VsCode, topics: readonly DistributedSystemsTopic[], progress: Progress): Line[] {
+  const solved = topics.flatMap((topic) =>
+    stepsOf(topic)
+      .filter(isChallenge)
+      .flatMap((step) => {
+        const at = solvedAt(itemProgress(progress, step.items[0]));
+        return at === undefined ? [] : { topic, step, at };
+      }),
+  );
+  return solved
+    .toSorted((one, other) => other.at - one.at)
+    .map(({ topic, step }) => ({
+      label: step.title,
+      detail: `${kindInWords(vscode, step)} · ${topic.title}`,
+      command: commandTo(vscode, topic, step.items[0]),
+    }));
+}
+
+/** A drill stays solved even if a later review goes wrong. */
+function solvedAt(item: ItemProgress | undefined): number | undefined {
+  if (item?.kind === 'question') return item.reviews.find(({ right }) => right)?.at;
+  return item?.state === 'done' ? item.changedAt : undefined;
+}
