@@ -15,7 +15,7 @@ describe("an exercise's page", () => {
     mkdirSync(path.join(root, name), { recursive: true });
     writeFileSync(path.join(root, name, 'README.md'), readme);
     const own = { packId: 'own', topicId: 'queues', exerciseId: name, title: name, folder: name };
-    return { pack: { root }, exercise: { ...own, ...more } } as unknown as FoundExercise;
+    return { pack: { root }, topic: own, exercise: { ...own, ...more } } as unknown as FoundExercise;
   };
 
   it("closes if its instructions can't be read", async () => {
