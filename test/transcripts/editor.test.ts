@@ -106,7 +106,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.asks('act', { action: 'prepare' });
     yield* editor.asks('act', { action: 'skip sample/clocks/lesson/lesson' });
     yield* editor.runsOn('markDone', { kind: 'simulation', ...CLOCKS, itemId: 'tick' });
-    yield* editor.runs('continue');
+    yield* editor.runs('skipStep');
     const { questions } = await editor.waitsUntil<QuestionsState>(() => true);
     for (const [question, { kind }] of questions.entries()) {
       yield* briefly(editor.asks('show', { question }));

@@ -41,7 +41,7 @@ describe("a newcomer's way through a window", () => {
     await openSimulation(workbench, "A timeout can't tell slow from crashed");
     await workbench.command('View: Pin Editor');
     await openSimulation(workbench, 'A retry duplicates a write');
-    await openSimulation(workbench, 'Redelivery charges a card twice');
+    await openSimulation(workbench, 'A crash in the middle of a payment');
     await tab('A retry duplicates a write').waitFor({ state: 'detached' });
     assert.equal(await tab("A timeout can't tell slow from crashed").count(), 1);
   });

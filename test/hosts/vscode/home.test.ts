@@ -51,7 +51,7 @@ describe('Home', () => {
       'Master over 85% of each module: Basics: 1 of 2 mastered',
       'Get over 90% of questions right: 2 of 3 first tries in the last 30 days',
       '✓ Solve over 80% of exercises: 1 of 1 solved',
-      'Score over 50% on Basics: not taken yet',
+      'Score over 85% on Basics: not taken yet',
     ]);
   });
 
