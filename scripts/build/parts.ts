@@ -5,6 +5,7 @@ import { catalogChunks } from './catalog-chunks.ts';
 import { OLDEST } from '../compatibility/oldest.ts';
 import { inProject, root } from '../lib/project.ts';
 import { DEFINES_REQUIRE } from './chunks.ts';
+import { panelModules } from './panel-modules.ts';
 import { schemaWriter } from './schemas.ts';
 import { webExtension } from './web.ts';
 
@@ -30,6 +31,7 @@ const labTypes = 'src/course/grader/dsim/dsim.d.ts';
 const gradingTypes = 'src/course/grader/grading/api.ts';
 const schemaEntry = 'src/course/pack/schema.ts';
 const testEntry = 'test/host/index.ts';
+const spaceTimeEntry = 'webviews/simulation/space-time/main.ts';
 const webviewEntries: Readonly<Record<string, string>> = {
   toolkit: 'webviews/kit/toolkit.ts',
   home: 'webviews/home/main.tsx',
@@ -153,6 +155,12 @@ export const parts: Readonly<Record<PartName, (production: boolean) => readonly 
       // React Flow runs on Preact, which saves the whiteboard 200 KB and lets it use the kit.
       alias: { react: 'preact/compat', 'react-dom': 'preact/compat' },
       define: { 'process.env.NODE_ENV': '"production"' },
+    },
+    {
+      ...web(production),
+      entryPoints: { 'space-time': spaceTimeEntry },
+      format: 'iife',
+      plugins: [panelModules],
     },
   ],
   schemas: (production) => [

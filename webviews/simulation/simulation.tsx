@@ -38,7 +38,7 @@ import { Properties } from './properties.tsx';
 import { Scene } from './scene.tsx';
 import { Search } from './search.tsx';
 import { listenForShortcuts } from './shortcuts.ts';
-import { SpaceTime } from './space-time/space-time.tsx';
+import { LazySpaceTime } from './space-time/lazy.tsx';
 import { Stage } from './stage/stage.tsx';
 import { Stuck } from './stuck.tsx';
 import { TextEquivalent } from './text-equivalent.tsx';
@@ -145,7 +145,7 @@ export function Simulation({ model }: { readonly model: SimulationModel }) {
               ) : (
                 <Stage model={model} drawing={drawing} onDrawn={() => setDrawing(false)} insets={besideNetwork} />
               )}
-              {picture === 'network' ? null : <SpaceTime model={model} asText={asText} />}
+              {picture === 'network' ? null : <LazySpaceTime model={model} asText={asText} />}
               {arePictured && !comesFirst ? <Elements model={model} /> : null}
             </div>
           </>

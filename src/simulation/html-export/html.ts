@@ -29,7 +29,7 @@ export async function htmlOf(
     runs,
     host: HOST,
     modules: await modulesFor(folder, types),
-    panel: await built('webviews/simulation.js'),
+    panel: (await built('webviews/simulation.js')) + (await built('webviews/space-time.js')),
     style: (await built('webviews/simulation.css')) + (await ofDesigns('webviews/whiteboard.css')),
     toolkit: await built('webviews/toolkit.js'),
     whiteboard: await ofDesigns('webviews/whiteboard.js'),

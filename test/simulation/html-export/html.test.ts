@@ -26,6 +26,7 @@ const BUILT = {
   'THIRD_PARTY_NOTICES.txt': 'notices',
   'webviews/simulation.js': 'panel',
   'webviews/simulation.css': 'style',
+  'webviews/space-time.js': '',
   'webviews/toolkit.js': 'toolkit',
   'webviews/page.js': 'loader',
   'webviews/page.css': 'looks',

@@ -8,6 +8,7 @@ export function builtFiles(folder: string): Files {
   const panels = [
     'simulation.js',
     'simulation.css',
+    'space-time.js',
     'toolkit.js',
     'whiteboard.js',
     'whiteboard.css',
