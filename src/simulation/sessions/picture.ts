@@ -23,6 +23,11 @@ export function namesOf({ nodes, presentation }: PresentedSystem): NameOf {
   return (node) => (node === null ? 'the network' : labelOf(presentation, nodes[node]?.name ?? `node ${node}`));
 }
 
+/** Puts labels in place of numbered names such as c1. Checkers write their sentences without knowing the scene. */
+export function withLabels({ presentation }: PresentedSystem, text: string): string {
+  return presentation ? text.replace(/\b[a-z]+\d+\b/g, (name) => labelOf(presentation, name)) : text;
+}
+
 export function elementsAt(
   definition: SimulationDefinition<unknown>,
   { values, system, run }: PicturedRun,

@@ -24,7 +24,7 @@ import { withPast } from './chart-past.ts';
 import { narrateFault } from './faults.ts';
 import { messagesInFlight, messagesLost } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
-import { drawMainView, elementsAt, momentAt, namesOf } from './picture.ts';
+import { drawMainView, elementsAt, momentAt, namesOf, withLabels } from './picture.ts';
 
 type RunView = Pick<
   SimulationView,
@@ -97,7 +97,9 @@ export function describeRun(
           (definition.showsTimer?.(name) ?? true) ? { name, setAt, firesAt } : [],
         ),
       waiting: inFlight.waitingFor(id),
-      standing: [...waitingForDisk(node), ...(definition.standing?.(node, moment) ?? [])],
+      standing: [...waitingForDisk(node), ...(definition.standing?.(node, moment) ?? [])].map((text) =>
+        withLabels(system, text),
+      ),
     })),
     elements: past?.size ? { ...elements, series: withPast(past, elements.series) } : elements,
     ...(main && { main }),
@@ -114,7 +116,7 @@ export function describeRun(
       .map(({ from, to }) => ({ from, to, label: describeQuality(simulator.network.link(from, to).quality) })),
     majorities: definition.majorities?.(moment) ?? null,
     now: describeStep(definition, system, trace, events, moment, time > simulator.now),
-    properties: viewProperties(definition.watched(values), run, step, simulator.now, quietUntil),
+    properties: viewProperties(definition.watched(values), branch, step, simulator.now, quietUntil),
     violations: violationsOf(definition.watched(values), run),
     stuck: definition.stuck?.(moment) ?? null,
   };
@@ -222,7 +224,7 @@ function isNew({ label, value }: Field, before: NodeDescription | undefined): Fi
 
 function viewProperties(
   properties: readonly Property[],
-  run: Run<unknown>,
+  { run, system }: Branch,
   step: number,
   stepTime: Micros,
   quietUntil = stepTime,
@@ -240,7 +242,9 @@ function viewProperties(
       meaning,
       reference: { source, section },
       violation:
-        violation && shown ? { step: violation.step, headline: headlineOf(property), message: shown.message } : null,
+        violation && shown
+          ? { step: violation.step, headline: headlineOf(property), message: withLabels(system, shown.message) }
+          : null,
       openUntil: !violation && now < due ? due : null,
     };
   });
