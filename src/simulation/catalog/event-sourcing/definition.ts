@@ -67,7 +67,7 @@ export const eventSourcingSimulation = defineSimulation<BankMessage>({
   checkCommand: ({ node, command }) => void (node === READ_MODEL ? parseRebuild(command) : parseRequest(command)),
   icons: { h: ['service', 'handler'], store: 'log', view: 'database' },
   insets: insetsOfBank,
-  views: { handlers: writeSideOf, projection: readSideOf },
+  views: { handlers: writeSideOf, formats: (moment) => writeSideOf(moment, true), projection: readSideOf },
   describeNode: describeBankNode,
   standing: standingOfBank,
   elements: bankElements,

@@ -8,6 +8,7 @@ import { STORE } from '../../../engine/protocols/event-sourcing/system.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil } from '../kit/notes.ts';
 import { logLabel, type Box } from '../kit/views/log.ts';
+import { bankParameters } from './parameters.ts';
 
 export type BankMoment = PicturedMoment<BankMessage>;
 
@@ -52,6 +53,7 @@ export function trueBalance(events: readonly Recorded[], account: AccountName): 
 /** Each client's latest requests, with what it was told. */
 export function clientsOf(moment: BankMoment): LogClient[] {
   const notes = notesUntil<BankNote>(moment);
+  const { usesTokens } = bankParameters(moment.values);
   const clients = moment.simulator.nodes.filter(
     ({ id, kind }) => kind === 'client' && (moment.shown?.includes(id) ?? true),
   );
@@ -60,17 +62,20 @@ export function clientsOf(moment: BankMoment): LogClient[] {
     let asked = { at: 0, what: '' };
     for (const { node, note, at } of notes) {
       if (node !== id || !('serial' in note)) continue;
-      if (note.note === 'asked') asked = { at, what: describeRequest(note.request) };
+      if (note.note === 'asked') asked = { at, what: describeRequest(note.request, usesTokens) };
       const took = note.note === 'saw' ? `, ${Math.round((at - asked.at) / 1000)} ms` : '';
       requests.set(note.serial, { ...outcomeOf(note, storedEvents(moment)), detail: asked.what + took });
     }
+    if (requests.size === 0) requests.set(0, logLabel('', 'plain', 'no request yet'));
     const room = Math.max(1, Math.floor(MAX_REQUESTS / clients.length));
     return { name: moment.nameOf(id), node: id, requests: [...requests.values()].slice(-room) };
   });
 }
 
-const describeRequest = (request: Request): string =>
-  request.kind === 'read' ? 'read' : `${request.kind} ${dollars(request.amount)}`;
+function describeRequest(request: Request, usesTokens: boolean): string {
+  if (request.kind === 'read') return usesTokens ? 'read with token' : 'read';
+  return `${request.kind} ${dollars(request.amount)}`;
+}
 
 function outcomeOf(note: Extract<BankNote, { serial: number }>, events: readonly Recorded[]): LogLabel {
   if (note.note === 'asked') return logLabel('waiting…', 'active');

@@ -40,13 +40,16 @@ interface Attempt {
   readonly outcome: Extract<BankNote, { note: 'recorded' | 'conflict' }> | undefined;
 }
 
-export function writeSideOf(moment: BankMoment): LogView {
+/** @param showsFormats whether old events are drawn as they were written */
+export function writeSideOf(moment: BankMoment, showsFormats = bankFlaw(moment.values) === NO_UPCASTER): LogView {
   const account = followedAccount(moment);
   const stream = storedEvents(moment).filter((each) => each.account === account);
   const ids = [HANDLERS[0], STORE, HANDLERS[1]].filter((id) => id === STORE || (moment.shown?.includes(id) ?? true));
   const attempts = ids.map((id) => latestAttempts(moment, id, account));
   const rows = ids.map((id, row) =>
-    id === STORE ? storeRow(moment, stream, account) : handlerRow(moment, id, stream, attempts[row]!),
+    id === STORE
+      ? storeRow(moment, stream, account, showsFormats)
+      : handlerRow(moment, id, stream, attempts[row]!, showsFormats),
   );
   const appends = attempts.flatMap((own, from): LogArrow[] => {
     const last = own.at(-1);
@@ -88,12 +91,17 @@ function latestAttempts(moment: BankMoment, handler: NodeId, account: AccountNam
 const columnOf = ({ append, outcome }: Attempt): number =>
   outcome?.note === 'recorded' ? outcome.version - 1 : append.expected;
 
-function storeRow(moment: BankMoment, stream: readonly Recorded[], account: AccountName): LogRow {
+function storeRow(
+  moment: BankMoment,
+  stream: readonly Recorded[],
+  account: AccountName,
+  showsFormats: boolean,
+): LogRow {
   const store = moment.simulator.nodes[STORE]!;
   const snapshot = store.disk.get(snapshotCell(account)) as Account | undefined;
   const boxes = stream.map((recorded): Box => {
     const { command, event, version } = recorded;
-    const box = storedBox(moment, recorded, bankFlaw(moment.values) === NO_UPCASTER);
+    const box = storedBox(moment, recorded, showsFormats);
     const original = stream.find(
       (each) => each.command?.client === command?.client && each.command?.serial === command?.serial,
     );
@@ -110,15 +118,22 @@ function storeRow(moment: BankMoment, stream: readonly Recorded[], account: Acco
   });
 }
 
-function handlerRow(moment: BankMoment, id: NodeId, stream: readonly Recorded[], attempts: readonly Attempt[]): LogRow {
+function handlerRow(
+  moment: BankMoment,
+  id: NodeId,
+  stream: readonly Recorded[],
+  attempts: readonly Attempt[],
+  showsFormats: boolean,
+): LogRow {
   const handler = moment.simulator.nodes[id]!;
   const last = attempts.at(-1);
   if (!last) return nodeRow(moment, handler);
   const { account, version, balance, events } = last.loaded;
   const skipsOld = bankFlaw(moment.values) === NO_UPCASTER;
-  const replayed = stream
-    .slice(version - events, version)
-    .map((each) => (skipsOld && isOld(each) ? skippedBox(each) : logLabel(amountOf(each.event), 'plain', 'loaded')));
+  const replayed = stream.slice(version - events, version).map((each) => {
+    if (!showsFormats || !isOld(each)) return logLabel(amountOf(each.event), 'plain', 'loaded');
+    return skipsOld ? skippedBox(each) : logLabel(amountOf(each.event), 'good', 'upcast');
+  });
   const missed = stream
     .slice(version, columnOf(last))
     .map((): Box => ({ ...logLabel('?', 'bad', 'never seen'), state: 'open' }));

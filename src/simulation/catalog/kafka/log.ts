@@ -34,17 +34,19 @@ export function replicasOf(moment: Moment): LogView {
     headingOf: (offset) => `offset ${offset}`,
     rows,
     arrows,
-    legend: 'Dashed: not committed.',
   });
 }
 
 function producerOf(moment: Moment): LogClient {
   const { nodes } = moment.simulator;
   const { disk, life } = nodes[PRODUCER]!;
+  const { leader } = metadataIn(nodes[CONTROLLER]!.disk);
   const acknowledged = acknowledgedIn(disk).map(({ sequence }) => {
-    const copies = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence)).length;
+    const holders = BROKERS.filter((id) => logIn(nodes[id]!.disk).some((each) => each.sequence === sequence));
+    const copies = holders.length;
     const detail = `${recordName(sequence)} acknowledged`;
     if (copies === 0) return logLabel('✗ lost', 'bad', detail);
+    if (leader !== null && !holders.includes(leader)) return logLabel('✗ not on the leader', 'bad', detail);
     return logLabel(counted(copies, 'copy', 'copies'), copies === 1 ? 'warning' : 'good', detail);
   });
   const rejected = notesUntil<KafkaNote>(moment).flatMap(({ note }) => (note.note === 'rejected' ? note.sequence : []));
@@ -66,11 +68,11 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
   const log = logIn(disk);
   const leader = life instanceof Broker && life.isLeader ? life : undefined;
   const notes = notesUntil<KafkaNote>(moment).flatMap(({ node, note }) => (node === id ? note : []));
-  // A crashed broker has no high watermark to go by.
-  const committed = life instanceof Broker ? life.state.highWatermark : undefined;
   const stored = log.map(({ sequence }, offset): Box => {
-    if (committed === undefined) return logLabel(recordName(sequence), 'plain', 'on disk');
-    return { ...logLabel(recordName(sequence), 'active'), ...(offset >= committed && { state: 'open' }) };
+    const name = recordName(sequence);
+    if (!life) return logLabel(name, 'plain', 'on disk');
+    const isUncommitted = leader && offset >= leader.state.highWatermark;
+    return isUncommitted ? { ...logLabel(name, 'active', 'not committed'), state: 'open' } : logLabel(name, 'active');
   });
   const fates = new Map<number, string>();
   for (const note of notes) {
@@ -90,9 +92,9 @@ function replicaRow(moment: Moment, id: NodeId): LogRow {
 
 /** As the controller sees it. */
 function standingOf({ simulator: { nodes, network } }: Moment, id: NodeId): LogLabel {
-  const { leader, isr, elr } = metadataIn(nodes[CONTROLLER]!.disk);
+  const { leader, isr } = metadataIn(nodes[CONTROLLER]!.disk);
   if (id === leader) return logLabel('★ leader', 'active');
-  if (!isr.includes(id)) return logLabel('out of sync', 'warning', elr.includes(id) ? 'may be elected' : '');
+  if (!isr.includes(id)) return logLabel('out of sync', 'warning');
   return leader !== null && network.isBlocked(leader, id)
     ? logLabel('in sync', 'warning', 'but can’t fetch')
     : logLabel('in sync');

@@ -1,5 +1,6 @@
 /** Pictures shards that split, and the order in which the first application processes the records of one key. */
 import type { LogArrow, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import { Results } from '../../../engine/protocols/kinesis/results.ts';
 import type { Shard } from '../../../engine/protocols/kinesis/shard.ts';
 import { Worker } from '../../../engine/protocols/kinesis/worker.ts';
 import { bracket, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
@@ -97,8 +98,10 @@ function readerOf(moment: KinesisMoment, { id }: Shard): LogLabel {
 function resultsRow(moment: KinesisMoment, history: readonly Processed[]): LogRow {
   const firstLate = history.findIndex(({ isLate }) => isLate);
   const lastLate = history.findLastIndex(({ isLate }) => isLate);
-  const isOrdered = firstLate < 0;
-  const places = new Timeline(history.length, isOrdered ? undefined : firstLate + 1);
+  // The results also count parts of a batch, which are too small to draw.
+  const { life } = nodeNamed(moment, 'results');
+  const isOrdered = firstLate < 0 && !(life instanceof Results && life.stored.outOfOrder >= 1);
+  const places = new Timeline(history.length, firstLate < 0 ? undefined : firstLate + 1);
   const boxes = history.map((each, place): [number, Box] => [
     place + 1,
     { ...boxOf(each), tone: each.isLate ? 'bad' : 'plain' },

@@ -92,7 +92,9 @@ function workerRow(
       ...bracket(Math.min(...doubled), Math.max(...doubled) + 1, '✗ processed twice', 'bad'),
       ...(unread > MAX_USUAL_LAG ? lag : []),
     ],
-    result: hasLease ? logLabel('has the lease') : withoutLease(own.length > 0, task?.isEnd),
+    ...(kinesisParameters(moment.values).workers > 1 && {
+      result: hasLease ? logLabel('has the lease') : withoutLease(own.length > 0, task?.isEnd),
+    }),
   });
 }
 

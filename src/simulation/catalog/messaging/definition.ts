@@ -9,6 +9,7 @@ import { card } from '../kit/insets.ts';
 import { pipelineOf } from './log.ts';
 import { MESSAGING_PARAMETERS, messagingParameters, messagingSchedule } from './parameters.ts';
 import { MESSAGING_PREVENTION } from './prevention.ts';
+import { sequenceOfMessaging } from './sequence.ts';
 import { describeMessagingNode, messagingElements, standingOfMessaging } from './view.ts';
 import { MESSAGING_WORDS } from './words.ts';
 
@@ -29,7 +30,7 @@ export const messagingSimulation = defineSimulation<MessagingMessage>({
   checkCommand: ({ command }) => void parseOrder(command),
   icons: { producer: 'service', c: 'worker', database: 'database', queue: 'queue', log: 'log' },
   insets: () => [card('lanes')],
-  views: { log: pipelineOf },
+  views: { log: pipelineOf, sequence: sequenceOfMessaging },
   describeNode: describeMessagingNode,
   standing: standingOfMessaging,
   elements: messagingElements,

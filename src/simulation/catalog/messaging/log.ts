@@ -1,7 +1,6 @@
-/** Pictures the way of orders from top to bottom: the producer's table, the broker, the consumers and their results. */
+/** Pictures the way of orders from top to bottom: the producer's table, the broker and the consumers' results. */
 import type { LogRow, LogView } from '../../../shared/contract/views/log.ts';
 import { deadLettersIn } from '../../../engine/protocols/messaging/broker.ts';
-import { Consumer } from '../../../engine/protocols/messaging/consumer.ts';
 import { logIn } from '../../../engine/protocols/messaging/log.ts';
 import type { MessagingMessage, MessagingNote, Order } from '../../../engine/protocols/messaging/messages.ts';
 import { ordersIn, outboxIn, Producer } from '../../../engine/protocols/messaging/producer.ts';
@@ -23,16 +22,12 @@ const MAX_COLUMNS = 6;
 
 export function pipelineOf(moment: Moment): LogView {
   const { nodes } = moment.simulator;
-  const { brokers, consumers, database } = placesOf(messagingParameters(moment.values));
+  const { brokers, database } = placesOf(messagingParameters(moment.values));
   const rows = [
-    producerRow(
-      moment,
-      brokers.flatMap(({ node }) => publishedTo(moment, node)),
-    ),
+    producerRow(moment),
     ...brokers.flatMap(({ kind, node }) =>
       kind === 'queue' ? queueRow(moment, nodes[node]!) : partitionRows(moment, nodes[node]!),
     ),
-    ...consumers.map(({ node }) => consumerRow(moment, nodes[node]!)),
     resultsRow(moment, nodes[database]!),
     ...brokers.flatMap(({ node }) => deadLetterRow(moment, nodes[node]!)),
   ].filter(({ node }) => moment.shown?.includes(node!) ?? true);
@@ -46,18 +41,24 @@ function publishedTo(moment: Moment, broker: NodeId): Order[] {
   );
 }
 
-function producerRow(moment: Moment, published: readonly Order[]): LogRow {
+/** The saved orders that no broker has: those that are still to come, and those that the producer has forgotten. */
+export function unpublishedOrders(moment: Moment): Record<'pending' | 'lost', readonly string[]> {
+  const { disk, life } = moment.simulator.nodes[PRODUCER]!;
+  const idsIn = (envelopes: readonly { readonly message: MessagingMessage }[]): string[] =>
+    envelopes.flatMap(({ message }) => (message.type === 'publish' ? message.order.id : []));
+  const published = idsIn(deliveriesUntil(moment));
+  const remembered = life instanceof Producer ? life.pending : outboxIn(disk);
+  const coming = [...remembered.map(({ id }) => id), ...idsIn(moment.simulator.messagesInFlight())];
+  const missing = ordersIn(disk).flatMap(({ id }) => (published.includes(id) ? [] : id));
+  return { pending: missing.filter((id) => coming.includes(id)), lost: missing.filter((id) => !coming.includes(id)) };
+}
+
+function producerRow(moment: Moment): LogRow {
   const producer = moment.simulator.nodes[PRODUCER]!;
-  const { disk, life } = producer;
-  const inFlight = moment.simulator
-    .messagesInFlight()
-    .flatMap(({ message }) => (message.type === 'publish' ? message.order : []));
-  const pending = [...inFlight, ...(life instanceof Producer ? life.pending : [])];
-  const boxes = ordersIn(disk).map(({ id }) => {
-    const isAmong = (orders: readonly Order[]): boolean => orders.some((order) => order.id === id);
-    if (isAmong(outboxIn(disk))) return logLabel(id, 'active', 'saved, in the outbox');
-    if (isAmong(published)) return logLabel(id, 'plain', 'saved, published');
-    return isAmong(pending) ? logLabel(id, 'active', 'saved') : logLabel(`✗ ${id}`, 'bad', 'saved, never published');
+  const { pending, lost } = unpublishedOrders(moment);
+  const boxes = ordersIn(producer.disk).map(({ id }) => {
+    if (lost.includes(id)) return logLabel(`✗ ${id}`, 'bad', 'never published');
+    return pending.includes(id) ? logLabel(id, 'active', 'saved') : logLabel(id, 'plain', 'published');
   });
   return nodeRow(moment, producer, { records: inOrder(boxes) });
 }
@@ -107,28 +108,6 @@ function partitionRows(moment: Moment, log: Part): LogRow[] {
   });
 }
 
-/** The latest delivery of each order. */
-function consumerRow(moment: Moment, consumer: Part): LogRow {
-  const deliveries = deliveriesUntil(moment);
-  const sent = [...deliveries, ...moment.simulator.messagesInFlight()].filter(({ from }) => from === consumer.id);
-  const received = deliveries.flatMap(({ to, message }) =>
-    to === consumer.id && message.type === 'delivery' ? message : [],
-  );
-  const held = consumer.life instanceof Consumer ? consumer.life.state.held : [];
-  const latest = new Map(received.map((delivery) => [delivery.order.id, delivery]));
-  const boxes = [...latest.values()].map(({ order: { id, isMalformed }, receipt, attempt }): Box => {
-    if (isMalformed) return logLabel(`✗ ${id}`, 'bad', 'can’t read it');
-    if (held.some((each) => each.receipt === receipt))
-      return logLabel(id, 'active', attempt > 1 ? 'redelivered, working' : 'working');
-    if (!sent.some(({ message }) => message.type === 'result' && message.order === id))
-      return { ...logLabel(id, 'warning', 'no result'), state: 'void' };
-    const isAcknowledged = sent.some(({ message }) => message.type === 'acknowledge' && message.receipt === receipt);
-    if (!isAcknowledged) return logLabel(id, 'warning', 'done, no ack sent');
-    return logLabel(id, 'plain', attempt > 1 ? 'redelivered, done' : 'done');
-  });
-  return nodeRow(moment, consumer, { records: inOrder(boxes) });
-}
-
 function resultsRow(moment: Moment, database: Part): LogRow {
   const handled = moment.label('handled');
   const boxes = notesUntil<MessagingNote>(moment).flatMap(({ node, note }): Box[] => {
@@ -145,6 +124,8 @@ function resultsRow(moment: Moment, database: Part): LogRow {
 }
 
 function deadLetterRow(moment: Moment, broker: Part): LogRow[] {
-  const boxes = deadLettersIn(broker.disk).map(({ order }) => logLabel(`✗ ${order.id}`, 'bad', 'never handled'));
+  const boxes = deadLettersIn(broker.disk).map(({ order }) =>
+    logLabel(`✗ ${order.id}`, 'bad', order.isMalformed ? 'unreadable' : 'never acknowledged'),
+  );
   return boxes.length === 0 ? [] : [nodeRow(moment, broker, { name: 'Dead letters', records: inOrder(boxes) })];
 }

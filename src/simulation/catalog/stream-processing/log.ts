@@ -1,5 +1,5 @@
 /** Pictures each window as a column: the clicks that users made in it, what the job has counted, and what is billed. */
-import type { LogClient, LogRecord, LogView } from '../../../shared/contract/views/log.ts';
+import type { LogClient, LogMarker, LogRecord, LogView } from '../../../shared/contract/views/log.ts';
 import { billedIn, bookOn, clicksIn, repeatedIn } from '../../../engine/models/stream-processing/bill.ts';
 import { checkpointOn, Job } from '../../../engine/models/stream-processing/job.ts';
 import { partitionsIn } from '../../../engine/models/stream-processing/log.ts';
@@ -8,10 +8,11 @@ import { clicksOn } from '../../../engine/models/stream-processing/phone.ts';
 import { windowOf } from '../../../engine/models/stream-processing/settings.ts';
 import { BILL, JOB, LOG, PHONES } from '../../../engine/models/stream-processing/system.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
+import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil } from '../kit/notes.ts';
-import { cursor, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { bracket, cursor, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
 import { streamParameters } from './parameters.ts';
 
 type Moment = PicturedMoment<StreamMessage>;
@@ -39,6 +40,8 @@ export function windowsOf(moment: Moment): LogView {
   const { life, disk } = nodes[JOB]!;
   const operator = life instanceof Job ? life.state.operator : undefined;
   const checkpoint = checkpointOn(disk);
+  const watermark = Math.floor(Math.min(now, operator?.watermark ?? 0) / length);
+  const closed = watermark > 0 ? [cursor(watermark, 'watermark has passed')] : [];
 
   const users = {
     name: 'Real clicks',
@@ -54,10 +57,7 @@ export function windowsOf(moment: Moment): LogView {
       const open = operator?.windows.find((window) => window.start === start);
       return open && { ...logLabel(String(open.clicks.length), 'active', 'so far'), state: 'open' };
     }),
-    markers:
-      operator && parameters.usesEventTime
-        ? [cursor(Math.floor(Math.min(now, operator.watermark) / length), 'closed by the watermark')]
-        : [],
+    markers: [...(parameters.usesEventTime ? closed : []), ...outageOf(moment, length)],
   });
   const transactions = (['aborted', 'open'] as const).map((state) => ({
     name: state === 'open' ? 'Not committed' : 'Aborted',
@@ -94,6 +94,21 @@ function windowsOfClicks({ simulator: { nodes } }: Moment, length: Micros): Read
   const waiting = nodes.slice(0, PHONES).flatMap(({ disk }) => clicksOn(disk).waiting);
   const clicks = [...partitionsIn(nodes[LOG]!.disk).flat(), ...waiting];
   return new Map(clicks.map(({ id, time }) => [id, windowOf(time, length)]));
+}
+
+/** The windows in which the job was last down. */
+function outageOf({ trace, step, simulator }: Moment, length: Micros): LogMarker[] {
+  const row = emptyRow();
+  let end = simulator.now;
+  for (let event = trace.eventsUntil(step) - 1; event >= 0; event--) {
+    trace.read(event, row);
+    if (row.node !== JOB) continue;
+    if (row.code === EVENT_CODES.restart) end = row.time;
+    if (row.code !== EVENT_CODES.crash) continue;
+    const text = `✗ down for ${Math.round((end - row.time) / SECOND)} s`;
+    return bracket(Math.floor(row.time / length), Math.ceil(end / length), text, 'bad');
+  }
+  return [];
 }
 
 function billedBox(results: readonly Result[], made: number): Box {

@@ -4,9 +4,12 @@ import type { LogMarker, LogView } from '../../../../src/shared/contract/views/l
 const PADDING = 8;
 /** Below this width, a row's name and result stand above its records. */
 const MIN_WIDE = 560;
-const NAME_WIDTH = 116;
+/** More rows than this have no room for that. */
+const MAX_STACKED_ROWS = 6;
+const MAX_SIDE_SHARE = 0.22;
+const NAME_WIDTH = 124;
 const RESULT_WIDTH = 140;
-const MAX_COLUMN_WIDTH = 130;
+const MAX_COLUMN_WIDTH = 150;
 /** Generous for small type, so that nothing has to be measured. */
 const LETTER_WIDTH = 6.8;
 const LABEL_GAP = 8;
@@ -20,12 +23,20 @@ export interface Widths {
 }
 
 export function widthsOf({ columns, rows }: Pick<LogView, 'columns' | 'rows'>, width: number): Widths {
-  const isNarrow = width < MIN_WIDE;
-  const name = isNarrow ? 0 : NAME_WIDTH;
-  const result = isNarrow || rows.every((row) => !row.result) ? 0 : RESULT_WIDTH;
+  const isNarrow = width < MIN_WIDE && rows.length <= MAX_STACKED_ROWS;
+  const side = Math.floor(width * MAX_SIDE_SHARE);
+  const name = isNarrow ? 0 : Math.min(side, NAME_WIDTH);
+  const result = isNarrow || rows.every((row) => !row.result) ? 0 : Math.min(side, RESULT_WIDTH);
   const room = Math.max(0, width - 2 * PADDING - name - result);
   const column = Math.min(MAX_COLUMN_WIDTH, Math.floor(room / Math.max(1, columns.length)));
   return { isNarrow, name, column, track: column * columns.length, result };
+}
+
+/** Blanks as many headings as it takes for the others not to touch. */
+export function thinHeadings(headings: readonly string[], { column }: Pick<Widths, 'column'>): string[] {
+  const widest = LETTER_WIDTH * Math.max(1, ...headings.map(({ length }) => length));
+  const stride = Math.ceil(widest / Math.max(1, column));
+  return headings.map((heading, place) => (place % stride === 0 ? heading : ''));
 }
 
 export interface PlacedMarker {

@@ -10,7 +10,7 @@ import type {
 } from '../../../../src/shared/contract/views/log.ts';
 import type { ViewProps } from '../props.ts';
 import { useSize } from '../size.ts';
-import { placeMarkers, widthsOf, type Widths } from './layout.ts';
+import { placeMarkers, thinHeadings, widthsOf, type Widths } from './layout.ts';
 
 const HUES = 4;
 /** Rows grow to these heights if there is room. */
@@ -40,7 +40,7 @@ export function Log({ view, time }: ViewProps<LogView>) {
       <div class="log-grid" style={grid}>
         {!widths.isNarrow && <div class="log-axis">{axis}</div>}
         <div class="log-headings">
-          {columns.map((heading, column) => (
+          {thinHeadings(columns, widths).map((heading, column) => (
             <span key={column}>{heading}</span>
           ))}
         </div>

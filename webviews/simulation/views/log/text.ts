@@ -14,7 +14,7 @@ export function describeLog({ clients, rows, arrows, legend }: LogView): readonl
   ];
 }
 
-const describeRequest = ({ text, detail }: LogLabel): string => (detail ? `${detail} → ${text}` : text);
+const describeRequest = ({ text, detail }: LogLabel): string => [detail, text].filter(Boolean).join(' → ');
 
 function describeRow({ name, status, records, markers, result }: LogRow): string {
   const facts = [
@@ -28,8 +28,9 @@ function describeRow({ name, status, records, markers, result }: LogRow): string
 /** Equal neighbors are counted. */
 function describeRecords(records: readonly LogRecord[]): string {
   const runs: { readonly words: string; count: number }[] = [];
-  for (const { text, detail, state } of records) {
-    const words = withNotes(text, detail, state && STATES[state]) || 'box';
+  for (const { text, detail, state, fill } of records) {
+    const level = fill === undefined ? undefined : `${Math.round(100 * fill)}% full`;
+    const words = withNotes(text, detail, level, state && STATES[state]) || 'box';
     const last = runs.at(-1);
     if (last?.words === words) last.count++;
     else runs.push({ words, count: 1 });

@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { Timeline } from '../../../../../src/simulation/catalog/kinesis/batches.ts';
+import { bracket, cursor, inOrder, logLabel, logView } from '../../../../../src/simulation/catalog/kit/views/log.ts';
+import { PlayedRun } from '../../../../../src/simulation/playground/played-run.ts';
+import { sceneOf } from '../../../../../src/simulation/scenario/compile/compile.ts';
+import { placeMarkers, thinHeadings, widthsOf } from '../../../../../webviews/simulation/views/log/layout.ts';
+import { describeLog } from '../../../../../webviews/simulation/views/log/text.ts';
+
+const row = (texts: string, markers = []) => ({
+  name: 'log',
+  records: inOrder(texts.split(' ').map((text) => logLabel(text))),
+  markers,
+});
+
+describe('the log view', () => {
+  it('shows the last columns, and points to what lies before them', () => {
+    const rows = [row('a b c d', [cursor(3, 'reader')]), row('a'), row('a', bracket(1, 4, 'lag', 'warning'))];
+    const view = logView({ rows, width: 2, headingOf: String });
+    assert.deepEqual(view.columns, ['2', '3']);
+    assert.deepEqual(describeLog(view), [
+      'log: c, d; reader (after 1 of these)',
+      'log: empty; ← ends earlier (after 0 of these)',
+      'log: empty; ← lag',
+    ]);
+  });
+
+  it('counts equal neighbors in its text', () => {
+    assert.deepEqual(describeLog(logView({ rows: [row('a a b a')], width: 4 })), ['log: a 2 times, b, a']);
+  });
+
+  it('moves a label to the next line only if it would cover another, and keeps labels inside', () => {
+    const lines = placeMarkers([cursor(0, 'checkpoint'), cursor(1, 'reader'), cursor(10, 'end')], {
+      column: 30,
+      track: 300,
+    });
+    assert.deepEqual(
+      lines.map((line) => line.map(({ marker }) => marker.text)),
+      [['checkpoint', 'end'], ['reader']],
+    );
+    assert.ok(lines.flat().every(({ left, width }) => left >= 0 && left + width <= 300));
+  });
+
+  it('leaves out headings that would touch', () => {
+    assert.deepEqual(thinHeadings(['99', '100', '101'], { column: 21 }), ['99', '100', '101']);
+    assert.deepEqual(thinHeadings(['99', '100', '101'], { column: 20 }), ['99', '', '101']);
+  });
+
+  it('puts names above the rows if it is narrow and has few rows', () => {
+    const isNarrow = (rows: number, width: number) =>
+      widthsOf({ columns: [''], rows: Array(rows).fill(row('a')) }, width).isNarrow;
+    assert.deepEqual([isNarrow(6, 559), isNarrow(6, 560), isNarrow(7, 559)], [true, false, false]);
+  });
+
+  it('keeps an early focus of a long timeline in sight', () => {
+    const timeline = new Timeline(40, 5);
+    assert.equal(
+      timeline.numbers.map((_, column) => timeline.headingOf(column)).join(' '),
+      '3 4 5 6 7 8 9 10 … 34 35 36 37 38 39 40',
+    );
+    assert.deepEqual(
+      [2, 3, 20, 40].map((number) => timeline.after(number)),
+      [0, 1, 8, 16],
+    );
+  });
+
+  for (const [checkpoint, expected] of [
+    ['with-the-balances', /\+\$30 \(applied\).*\$100 \(✓ up to date\)/],
+    ['after-with-versions', /\+\$30 \(applied\).*\$100 \(✓ up to date\)/],
+    ['after-the-balances', /\+\$30 \(applied 2 times\).*\$130 \(✗ wrong\)/],
+    ['before-the-balances', /\+\$30 \(skipped, struck out\).*\$70 \(✗ wrong\)/],
+  ])
+    it(`shows what a crashed projection made of an event, with the checkpoint ${checkpoint}`, async () => {
+      const scene = sceneOf(`scenario "A crash"
+        system event-sourcing { clients 1, requests 0, checkpoint ${checkpoint} }
+        until 2s
+        view projection
+        at 400ms { c1 does "deposit A 30" wait until counted happens within 1s crash view restart view }`);
+      const run = new PlayedRun('', scene, async () => {});
+      await run.runTo(scene.until);
+      assert.match(describeLog(run.paneAt(scene.until).view).at(-1), expected);
+    });
+});
