@@ -127,7 +127,7 @@ function handlerRow(
 ): LogRow {
   const handler = moment.simulator.nodes[id]!;
   const last = attempts.at(-1);
-  if (!last) return nodeRow(moment, handler);
+  if (!last) return nodeRow(moment, handler, recognizedRetry(moment, id, stream));
   const { account, version, balance, events } = last.loaded;
   const skipsOld = bankFlaw(moment.values) === NO_UPCASTER;
   const replayed = stream.slice(version - events, version).map((each) => {
@@ -155,9 +155,20 @@ function handlerRow(
   });
 }
 
+/** A handler that answers without a decision of its own has found the command's event in the stream. */
+function recognizedRetry(moment: BankMoment, handler: NodeId, stream: readonly Recorded[]): Partial<LogRow> {
+  const answer = deliveriesUntil(moment).findLast(({ from }) => from === handler)?.message;
+  if (answer?.type !== 'done' || answer.recorded.account !== stream[0]?.account) return {};
+  const { event, version } = answer.recorded;
+  return {
+    records: inOrder([logLabel(amountOf(event), 'good', 'same command ID')], version - 1),
+    result: logLabel('a retry', 'good', 'appended nothing'),
+  };
+}
+
 function appendedBox({ append, outcome }: Attempt): Box {
   const amount = amountOf(append.event);
   if (!outcome) return { ...logLabel(amount, 'active', 'to append'), state: 'open' };
-  if (outcome.note === 'recorded') return logLabel(amount, 'active', 'appended');
+  if (outcome.note === 'recorded') return logLabel(amount, 'active', 'stored');
   return { ...logLabel(amount, 'warning', 'rejected: conflict'), state: 'void' };
 }

@@ -4,6 +4,7 @@ import { resultsIn } from '../../../engine/protocols/messaging/database.ts';
 import type { MessagingMessage, MessagingNote } from '../../../engine/protocols/messaging/messages.ts';
 import { placesOf, PRODUCER } from '../../../engine/protocols/messaging/system.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { deliveriesUntil } from '../kit/deliveries.ts';
 import { inWords } from '../kit/format.ts';
 import { sequenceOf } from '../kit/views/sequence.ts';
 import { unpublishedOrders } from './log.ts';
@@ -14,6 +15,7 @@ export function sequenceOfMessaging(moment: PicturedMoment<MessagingMessage>): S
   const { brokers, consumers, database } = placesOf(parameters);
   const handled = moment.label('handled');
   const { lost } = unpublishedOrders(moment);
+  const receivers = deliveriesUntil(moment).flatMap(({ to, message }) => (message.type === 'delivery' ? to : []));
   return sequenceOf<MessagingMessage, MessagingNote>(moment, {
     lanes: [PRODUCER, ...[...brokers, ...consumers].map(({ node }) => node), database],
     messages: {
@@ -39,7 +41,7 @@ export function sequenceOfMessaging(moment: PicturedMoment<MessagingMessage>): S
     status({ id, disk }) {
       if (id === PRODUCER && lost.length > 0) return { text: `✗ ${inWords(lost, 'and')} never published`, tone: 'bad' };
       if (id === database) return `${handled}: ${lastOf(resultsIn(disk).map(({ order }) => order))}`;
-      const keepsList = parameters.recognizedBy === 'consumer' && consumers.some(({ node }) => node === id);
+      const keepsList = parameters.recognizedBy === 'consumer' && receivers.includes(id);
       return keepsList ? `own list: ${lastOf((disk.get('handled') as string[] | undefined) ?? [])}` : undefined;
     },
   });

@@ -6,7 +6,7 @@ const PADDING = 8;
 const MIN_WIDE = 560;
 /** More rows than this have no room for that. */
 const MAX_STACKED_ROWS = 6;
-const MAX_SIDE_SHARE = 0.22;
+const MAX_SIDE_SHARE = 0.24;
 const NAME_WIDTH = 124;
 const RESULT_WIDTH = 140;
 const MAX_COLUMN_WIDTH = 150;
