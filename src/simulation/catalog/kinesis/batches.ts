@@ -29,7 +29,7 @@ export function shardsOf(moment: KinesisMoment): readonly Shard[] {
 /** A read may end inside a batch. The batch counts for the read that has its middle. */
 export const isBefore = ({ after, until }: Batch, position: number): boolean => (after + until) / 2 < position;
 
-export interface Processing extends Pick<Reading, 'application'> {
+export interface BatchRead extends Pick<Reading, 'application'> {
   readonly worker: NodeId;
   readonly shard: Shard;
   readonly batch: Batch;
@@ -38,7 +38,7 @@ export interface Processing extends Pick<Reading, 'application'> {
 }
 
 /** What has reached the results from some shards, in order. */
-export function processingsOf(moment: KinesisMoment, shards: readonly Shard[]): Processing[] {
+export function readsOf(moment: KinesisMoment, shards: readonly Shard[]): BatchRead[] {
   const reached = new Map<string, number>();
   return deliveriesUntil(moment).flatMap(({ from: worker, message }) => {
     if (message.type !== 'results') return [];

@@ -7,27 +7,25 @@ import { bracket, faultOf, logLabel, logView, nodeRow, type Box } from '../kit/v
 import {
   COLUMNS,
   nodeNamed,
-  processingsOf,
+  readsOf,
   secondOf,
   shardsOf,
   Timeline,
   type KinesisMoment,
-  type Processing,
+  type BatchRead,
 } from './batches.ts';
 
 const MAX_SHARDS = 5;
 
-interface Processed extends Processing {
+interface Processed extends BatchRead {
   /** Whether newer records of the key came before it. */
   readonly isLate: boolean;
 }
 
 export function orderOf(moment: KinesisMoment): LogView {
   const shards = shardsOf(moment).slice(-MAX_SHARDS);
-  const processings = processingsOf(moment, shards).filter(
-    ({ application, isRepeat }) => application === 1 && !isRepeat,
-  );
-  const histories = shards.map(({ from }) => historyOf(from, processings));
+  const reads = readsOf(moment, shards).filter(({ application, isRepeat }) => application === 1 && !isRepeat);
+  const histories = shards.map(({ from }) => historyOf(from, reads));
   const history = histories.find((each) => each.some(({ isLate }) => isLate)) ?? histories[0] ?? [];
   const lastBeforeSplit = shards.findLast(({ successors }) => successors)?.segments.at(-1);
   const timeline = new Timeline(
@@ -45,28 +43,28 @@ export function orderOf(moment: KinesisMoment): LogView {
   return logView({
     width: COLUMNS,
     headingOf: (column) => (timeline.numbers[column] === null ? '…' : ''),
-    rows: [...shards.map((shard) => shardRow(moment, shard, processings, timeline)), resultsRow(moment, history)],
+    rows: [...shards.map((shard) => shardRow(moment, shard, reads, timeline)), resultsRow(moment, history)],
     arrows,
     legend: 'Numbered by the second of arrival. Dashed: unread.',
   });
 }
 
-function historyOf(key: number, processings: readonly Processing[]): Processed[] {
+function historyOf(key: number, reads: readonly BatchRead[]): Processed[] {
   let youngest = 0;
-  return processings
+  return reads
     .filter(({ shard }) => shard.from <= key && key < shard.to)
-    .map((processing) => {
-      youngest = Math.max(youngest, processing.shard.id);
-      return { ...processing, isLate: processing.shard.id < youngest };
+    .map((read) => {
+      youngest = Math.max(youngest, read.shard.id);
+      return { ...read, isLate: read.shard.id < youngest };
     });
 }
 
-function boxOf({ shard, batch }: Pick<Processing, 'shard' | 'batch'>): Box {
+function boxOf({ shard, batch }: Pick<BatchRead, 'shard' | 'batch'>): Box {
   return { ...logLabel(String(secondOf(batch))), hue: shard.id };
 }
 
-function shardRow(moment: KinesisMoment, shard: Shard, processings: readonly Processing[], timeline: Timeline): LogRow {
-  const done = new Set(processings.map(({ batch }) => batch));
+function shardRow(moment: KinesisMoment, shard: Shard, reads: readonly BatchRead[], timeline: Timeline): LogRow {
+  const done = new Set(reads.map(({ batch }) => batch));
   const boxes = shard.segments.map((batch): [number, Box] => [
     secondOf(batch),
     { ...boxOf({ shard, batch }), ...(!done.has(batch) && { state: 'open' }) },

@@ -10,12 +10,12 @@ import {
   COLUMNS,
   isBefore,
   nodeNamed,
-  processingsOf,
+  readsOf,
   secondOf,
   shardsOf,
   Timeline,
   type KinesisMoment,
-  type Processing,
+  type BatchRead,
 } from './batches.ts';
 import { kinesisParameters } from './parameters.ts';
 
@@ -25,7 +25,7 @@ const MAX_USUAL_LAG = 2;
 interface Followed {
   readonly shard: Shard;
   readonly leases: readonly Lease[];
-  readonly processings: readonly Processing[];
+  readonly reads: readonly BatchRead[];
   readonly timeline: Timeline;
 }
 
@@ -38,9 +38,9 @@ export function workersOf(moment: KinesisMoment): LogView {
   );
   if (!shard) return logView({ width: COLUMNS, rows: [] });
   const leases = unfinished.filter((lease) => lease.shard === shard.id);
-  const processings = processingsOf(moment, [shard]);
+  const reads = readsOf(moment, [shard]);
   const last = secondAt(shard, Infinity);
-  const repeat = processings.find(({ isRepeat }) => isRepeat);
+  const repeat = reads.find(({ isRepeat }) => isRepeat);
   const checkpoints = leases.map(({ position }) => secondAt(shard, position));
   const timeline = new Timeline(last, repeat ? secondOf(repeat.batch) : Math.min(last, ...checkpoints));
   const source = nodeRow(moment, nodeNamed(moment, 'stream'), {
@@ -58,7 +58,7 @@ export function workersOf(moment: KinesisMoment): LogView {
     axis: 'Second',
     width: COLUMNS,
     headingOf: timeline.headingOf,
-    rows: [source, ...readers.map((worker) => workerRow(moment, worker, { shard, leases, processings, timeline }))],
+    rows: [source, ...readers.map((worker) => workerRow(moment, worker, { shard, leases, reads, timeline }))],
     legend: 'A box is one second of records. ✓ processed.',
   });
 }
@@ -71,10 +71,10 @@ function secondAt({ segments }: Shard, position: number): number {
 function workerRow(
   moment: KinesisMoment,
   worker: Node<KinesisMessage>,
-  { shard, leases, processings, timeline }: Followed,
+  { shard, leases, reads, timeline }: Followed,
 ): LogRow {
-  const own = processings.filter((each) => each.worker === worker.id);
-  const repeats = processings.filter(({ isRepeat, application }) => isRepeat && application === own[0]?.application);
+  const own = reads.filter((each) => each.worker === worker.id);
+  const repeats = reads.filter(({ isRepeat, application }) => isRepeat && application === own[0]?.application);
   const repeated = new Set(repeats.map(({ batch }) => batch));
   const records = timeline.place(
     own.map(({ batch }) => [secondOf(batch), repeated.has(batch) ? logLabel('2×', 'bad') : logLabel('✓', 'active')]),

@@ -1,7 +1,7 @@
 /** Pictures of storage engines: the writes that each confirms, the levels of the LSM tree, and its write-ahead log. */
 import type { LogClient, LogLabel, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import { BTreeEngine } from '../../../engine/models/storage-engines/btree.ts';
 import { StorageClients } from '../../../engine/models/storage-engines/clients.ts';
-import { StorageEngine } from '../../../engine/models/storage-engines/engine.ts';
 import { LsmEngine } from '../../../engine/models/storage-engines/lsm.ts';
 import type { StorageMessage, Write } from '../../../engine/models/storage-engines/messages.ts';
 import { ROWS_PER_PAGE } from '../../../engine/models/storage-engines/settings.ts';
@@ -44,7 +44,9 @@ export function throughputOf(moment: Moment): LogView {
     const rate = seconds.at(-1)?.written ?? 0;
     const isBehind = seconds.length > 0 && rate < MIN_SHARE * load;
     const amplification =
-      engine.life instanceof StorageEngine ? writeAmplification(engine.life.state.totals) : undefined;
+      engine.life instanceof LsmEngine || engine.life instanceof BTreeEngine
+        ? writeAmplification(engine.life.state.totals)
+        : undefined;
     return nodeRow(moment, engine, {
       ...(amplification !== undefined && { status: logLabel(`${whole(amplification)} rows to disk for each write`) }),
       records: inOrder(boxes),
