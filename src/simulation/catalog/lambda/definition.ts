@@ -11,6 +11,7 @@ import { watchedFor } from '../kit/watching.ts';
 import { elementsOfLambda } from './elements.ts';
 import { insetsOfLambda } from './insets.ts';
 import { LAMBDA_PARAMETERS, lambdaParameters } from './parameters.ts';
+import { messagesOfQueue } from './queue-log.ts';
 import { tenantsOfLambda } from './tenants.ts';
 import { trafficOfLambda } from './traffic.ts';
 import { describeLambdaNode, standingOfLambda } from './view.ts';
@@ -40,7 +41,7 @@ export const lambdaSimulation = defineSimulation<LambdaMessage>({
   }),
   ...LAMBDA_WORDS,
   icons: { lambda: 'function', database: 'database', queue: 'queue', stream: 'log' },
-  views: { traffic: trafficOfLambda, tenants: tenantsOfLambda },
+  views: { traffic: trafficOfLambda, tenants: tenantsOfLambda, queue: messagesOfQueue },
   insets: insetsOfLambda,
   describeNode: describeLambdaNode,
   standing: standingOfLambda,
