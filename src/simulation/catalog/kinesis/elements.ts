@@ -55,7 +55,7 @@ function groupsOf(nodes: Nodes): GroupView[] {
   return [
     named('Writing', writing),
     named(
-      'Consumer state',
+      'What consumers keep',
       nodes.filter((node) => !writing.includes(node) && !workers.includes(node)),
     ),
     named('Consumers', workers),
