@@ -19,6 +19,7 @@ import { GROUP_PARAMETERS, groupFlaw, groupParameters } from './parameters.ts';
 import { predictCommitOverGroups } from './predictions.ts';
 import { GROUP_SEARCH } from './search.ts';
 import { standingOfMember, stuckCommitOverGroups } from './standing.ts';
+import { sequenceOfGroups } from './sequence.ts';
 import { describeMember, groupIn } from './view.ts';
 import { GROUP_WORDS, SPANNER } from './words.ts';
 
@@ -54,6 +55,7 @@ export const commitOverGroupsSimulation = defineSimulation<GroupMessage>({
   icons: { a: 'database', b: 'database', c: 'database' },
   elements: elementsOfGroups,
   insets: insetsOfGroups,
+  views: { sequence: sequenceOfGroups },
   describeNode: describeMember,
   standing: standingOfMember,
   stuck: stuckCommitOverGroups,

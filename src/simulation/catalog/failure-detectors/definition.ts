@@ -13,6 +13,8 @@ import { watchedFor } from '../kit/watching.ts';
 import { detectorElements } from './elements.ts';
 import { insetsOfDetectors } from './insets.ts';
 import { clusterParameters, DETECTOR_PARAMETERS } from './parameters.ts';
+import { clusterOfDetectors } from './cluster.ts';
+import { sequenceOfDetectors } from './sequence.ts';
 import { describeNode } from './view.ts';
 import { DETECTOR_WORDS } from './words.ts';
 
@@ -41,6 +43,7 @@ export const detectorsSimulation = defineSimulation<DetectorMessage>({
   }),
   icons: { n: ['service', 'member'] },
   insets: insetsOfDetectors,
+  views: { cluster: clusterOfDetectors, sequence: sequenceOfDetectors },
   describeNode,
   standing,
   elements: detectorElements,

@@ -14,6 +14,7 @@ import { defineSimulation, type RunMoment } from '../kit/definition.ts';
 import { drawFaults } from '../kit/fault-level.ts';
 import { ringElements } from './elements.ts';
 import { insetsOfRing } from './insets.ts';
+import { logOfRing } from './log.ts';
 import { RING_PARAMETERS, ringParameters } from './parameters.ts';
 import { copies, describeNode } from './view.ts';
 import { RING_WORDS } from './words.ts';
@@ -32,6 +33,7 @@ export const hashRingSimulation = defineSimulation<RingMessage>({
   elements: ringElements,
   icons: { n: 'database' },
   insets: insetsOfRing,
+  views: { log: logOfRing },
   describeNode,
   standing,
   leavesOut: [

@@ -15,6 +15,7 @@ import { LEASE_PARAMETERS, LEASE_SEARCH, leaseFlaw, leaseParameters, piecesOfWor
 import { predictLease } from './predictions.ts';
 import { LEASE_PREVENTION } from './prevention.ts';
 import { standingOfLease, stuckLease } from './standing.ts';
+import { sequenceOfLease } from './sequence.ts';
 import { describeLeaseNode } from './view.ts';
 import { LEASE_WORDS } from './words.ts';
 
@@ -58,6 +59,7 @@ export const leaseSimulation = defineSimulation<LeaseMessage>({
   logWords: { mark: 'Token', settled: 'On disk' },
   icons: { lock: 'lock', store: 'database' },
   insets: insetsOfLease,
+  views: { sequence: sequenceOfLease },
   describeNode: describeLeaseNode,
   standing: standingOfLease,
   stuck: stuckLease,

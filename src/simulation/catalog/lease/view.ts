@@ -15,7 +15,7 @@ const ofClient = fieldsOf(LeaseClient);
 const ofStore = fieldsOnDisk(({ id }) => id === STORE);
 
 export const tokenOn = (disk: Disk, cell: 'token' | 'fence') => disk.get(cell) as Token | undefined;
-const lastWrite = ({ log }: Disk) => log.at(log.length - 1) as Write | undefined;
+export const lastWrite = ({ log }: Disk) => log.at(log.length - 1) as Write | undefined;
 
 export const LEASE_FIELDS = [
   ofService

@@ -13,6 +13,7 @@ import { defineSimulation } from '../kit/definition.ts';
 import { elementsOfMigration } from './elements.ts';
 import { MIGRATION_PARAMETERS, migrationParameters } from './parameters.ts';
 import { MIGRATION_PREVENTION } from './prevention.ts';
+import { logOfMigration } from './log.ts';
 import { describeMigrationNode } from './view.ts';
 import { MIGRATION_WORDS } from './words.ts';
 
@@ -30,6 +31,7 @@ export const migrationSimulation = defineSimulation<MigrationMessage>({
   monitor: () => new MigrationSafety(),
   prevention: MIGRATION_PREVENTION,
   icons: { old: 'database', new: 'database', backfill: 'worker' },
+  views: { log: logOfMigration },
   describeNode: describeMigrationNode,
   elements: elementsOfMigration,
   leavesOut: [

@@ -20,6 +20,8 @@ import { MULTI_PAXOS_PREVENTION } from './prevention.ts';
 import { predictMultiPaxos } from './predictions.ts';
 import { MULTI_PAXOS_SEARCH } from './search.ts';
 import { standingOfMultiPaxos, stuckMultiPaxos } from './standing.ts';
+import { logOfMultiPaxos } from './log.ts';
+import { sequenceOfMultiPaxos } from './sequence.ts';
 import { describeMultiPaxosNode } from './view.ts';
 import { MULTI_PAXOS_WORDS } from './words.ts';
 
@@ -59,6 +61,7 @@ export const multiPaxosSimulation = defineSimulation<MultiPaxosMessage>({
   checkCommand,
   logWords: { mark: 'Ballot', settled: 'Known to be chosen' },
   insets: insetsOfMultiPaxos,
+  views: { log: logOfMultiPaxos, sequence: sequenceOfMultiPaxos },
   describeNode: describeMultiPaxosNode,
   standing: standingOfMultiPaxos,
   stuck: stuckMultiPaxos,

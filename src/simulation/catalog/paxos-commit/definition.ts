@@ -14,6 +14,7 @@ import { standingOfPaxosCommit, stuckPaxosCommit } from './standing.ts';
 import { PAXOS_COMMIT_PARAMETERS, paxosCommitFlaw, paxosCommitParameters } from './parameters.ts';
 import { predictPaxosCommit } from './predictions.ts';
 import { PAXOS_COMMIT_SEARCH } from './search.ts';
+import { sequenceOfPaxosCommit } from './sequence.ts';
 import { describePaxosCommitNode } from './view.ts';
 import { PAXOS_COMMIT_WORDS } from './words.ts';
 
@@ -35,6 +36,7 @@ export const paxosCommitSimulation = defineSimulation<PaxosCommitMessage>({
   prevention: preventionByRules({ flawOf: paxosCommitFlaw, beyond: beyondMajorities(PAXOS_COMMIT) }),
   icons: { r: 'database' },
   insets: insetsOfPaxosCommit,
+  views: { sequence: sequenceOfPaxosCommit },
   describeNode: describePaxosCommitNode,
   standing: standingOfPaxosCommit,
   stuck: stuckPaxosCommit,

@@ -12,6 +12,7 @@ import { preventionByRules } from '../kit/remedies.ts';
 import { sqlElements } from './elements.ts';
 import { insetsOfSql } from './insets.ts';
 import { SQL_PARAMETERS, sqlParameters } from './parameters.ts';
+import { sequenceOfSql } from './sequence.ts';
 import { describeNode, standing } from './view.ts';
 import { SQL_WORDS } from './words.ts';
 
@@ -33,6 +34,7 @@ export const shardedSqlSimulation = defineSimulation<SqlMessage>({
   elements: sqlElements,
   icons: { db: ['database', 'database'], r: 'balancer', admin: 'client', c: ['client', 'client'] },
   insets: insetsOfSql,
+  views: { sequence: sequenceOfSql },
   describeNode,
   standing,
   commandForm(node, { nodes }) {

@@ -13,6 +13,7 @@ import { THREE_PHASE_PARAMETERS, threePhaseFlaw, threePhaseParameters } from './
 import { THREE_PHASE_PREVENTION } from './prevention.ts';
 import { predictThreePhase } from './predictions.ts';
 import { THREE_PHASE_SEARCH } from './search.ts';
+import { sequenceOfThreePhase } from './sequence.ts';
 import { describeThreePhaseNode } from './view.ts';
 import { THREE_PHASE_WORDS } from './words.ts';
 
@@ -34,6 +35,7 @@ export const threePhaseSimulation = defineSimulation<ThreePhaseMessage>({
   prevention: THREE_PHASE_PREVENTION,
   icons: { p: 'database' },
   insets: insetsOfCommit,
+  views: { sequence: sequenceOfThreePhase },
   describeNode: describeThreePhaseNode,
   standing: standingOfThreePhase,
   stuck: stuckThreePhase,

@@ -1,0 +1,28 @@
+/** What the sequence diagrams of commit protocols write on a lifeline about a transaction's outcome. */
+import type { Decision, TransactionId } from '../../../engine/protocols/atomic-commitment/transaction.ts';
+import type { TracedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import type { Caption, Occasion } from '../kit/views/sequence.ts';
+
+interface Decided {
+  readonly note: string;
+  readonly transaction: TransactionId;
+  readonly decision: Decision;
+}
+
+/** The caption of a participant that has voted yes. */
+export const IN_DOUBT: Caption = { text: 'in doubt', tone: 'warning', state: 'waiting' };
+
+/** The captions of `decided` notes. The first decision that contradicts an earlier one is marked as the damage. */
+export function decisionCaptions(moment: TracedMoment<unknown>): (note: Decided, occasion: Occasion) => Caption {
+  const decisions = notesUntil<Decided>(moment).filter(({ note }) => note.note === 'decided');
+  return ({ transaction, decision }, { event, node }) => {
+    const own = decisions.filter(({ note }) => note.transaction === transaction);
+    const first = own[0]!;
+    const text = `${decision}s`;
+    if (first.note.decision === decision) return { text, tone: decision === 'commit' ? 'good' : 'plain' };
+    if (own.find(({ note }) => note.decision === decision)?.event !== event) return { text, tone: 'bad' };
+    const split = `Split decision: ${moment.nameOf(first.node)} ${first.note.decision}s, but ${moment.nameOf(node)} ${text}`;
+    return { text, tone: 'bad', remark: { text: split, tone: 'bad' } };
+  };
+}

@@ -1,0 +1,69 @@
+/** Draws each server's slots, with their values and their holes, below what the clients were told. */
+import type { LogClient, LogRecord, LogRow, LogView } from '../../../shared/contract/views/log.ts';
+import type { MultiPaxosMessage, MultiPaxosNote, Slot } from '../../../engine/protocols/multi-paxos/messages.ts';
+import { MultiPaxosServer } from '../../../engine/protocols/multi-paxos/server.ts';
+import { SlotLog } from '../../../engine/protocols/multi-paxos/log.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { notesUntil } from '../kit/notes.ts';
+import { copiesInFlight } from '../kit/views/log-replicas.ts';
+import { logLabel, logView, nodeRow, type Box } from '../kit/views/log.ts';
+import { formatValue } from './format.ts';
+import { callsIn, describeCall } from './requests.ts';
+
+type Moment = PicturedMoment<MultiPaxosMessage>;
+
+const MAX_SLOTS = 4;
+const MAX_REQUESTS = 2;
+
+export function logOfMultiPaxos(moment: Moment): LogView {
+  const rows = moment.simulator.nodes.filter(({ kind }) => kind === 'server').map((node) => rowOf(node, moment));
+  return logView({
+    rows,
+    clients: clientsOf(moment),
+    arrows: copiesInFlight(moment, rows, (message) => (message.type === 'Accept' ? [message.slot - 1] : [])),
+    width: MAX_SLOTS,
+    axis: 'Slot',
+    headingOf: (column) => String(column + 1),
+    legend: 'Dashed: accepted, but this server doesn’t know it to be chosen.',
+  });
+}
+
+function rowOf(node: Node<MultiPaxosMessage>, moment: Moment): LogRow {
+  const { life, disk } = node;
+  if (!(life instanceof MultiPaxosServer)) {
+    const log = new SlotLog(disk);
+    return nodeRow(moment, node, { records: log.recover() === null ? recordsOf(log) : [] });
+  }
+  const { role } = life.state;
+  return nodeRow(moment, node, {
+    status: logLabel(role, role === 'leader' ? 'active' : 'plain'),
+    isSource: role === 'leader',
+    records: recordsOf(life.log),
+    result: logLabel(String(life.replica.state.executed), 'plain', 'executed'),
+  });
+}
+
+function recordsOf(log: SlotLog): LogRecord[] {
+  const first = Math.max(0, log.last - MAX_SLOTS);
+  const columns = Array.from({ length: log.last - first }, (_, offset) => first + offset);
+  return columns.map((column) => ({ ...boxOf(log, column + 1), column }));
+}
+
+function boxOf(log: SlotLog, slot: Slot): Box {
+  if (slot <= log.state.collected) return logLabel('snapshot');
+  const entry = log.at(slot);
+  if (!entry) return { ...logLabel('hole', 'bad'), state: 'open' };
+  const { value, ballot, chosen } = entry;
+  const label = logLabel(formatValue(value), 'plain', chosen ? '✓ chosen' : `ballot ${ballot}`);
+  return { ...label, hue: ballot, ...(!chosen && { state: 'open' }) };
+}
+
+function clientsOf(moment: Moment): LogClient[] {
+  const clients = moment.simulator.nodes.filter(({ kind }) => kind === 'client');
+  const calls = callsIn(notesUntil<MultiPaxosNote>(moment));
+  return clients.map(({ id }) => {
+    const latest = calls.filter(({ client }) => client === id).slice(-MAX_REQUESTS);
+    return { name: moment.nameOf(id), node: id, requests: latest.map((call) => describeCall(call, calls)) };
+  });
+}

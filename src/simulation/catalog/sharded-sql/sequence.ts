@@ -1,0 +1,54 @@
+/** Draws the way of each query from a router to the shards, and the steps of a move. */
+import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
+import { holdingOn } from '../../../engine/protocols/sharded-sql/database.ts';
+import type { SqlMessage, SqlNote } from '../../../engine/protocols/sharded-sql/messages.ts';
+import { shardName, type Query } from '../../../engine/protocols/sharded-sql/orders.ts';
+import { lostOrders } from '../../../engine/protocols/sharded-sql/properties.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { sequenceOf, type Wording } from '../kit/views/sequence.ts';
+import { sqlParameters } from './parameters.ts';
+import { mapOf, queryLabel, rowCount } from './view.ts';
+
+export function sequenceOfSql(moment: PicturedMoment<SqlMessage>): SequenceView {
+  const { nodes } = moment.simulator;
+  const { layout } = sqlParameters(moment.values);
+  const lost = new Set(lostOrders(nodes, layout).map(({ order }) => order));
+  return sequenceOf<SqlMessage, SqlNote>(moment, {
+    messages: {
+      query: ({ query }) => ({ text: shortLabel(query), isMinor: true }),
+      result: ({ rows }) => ({ text: `OK, ${rowCount(rows)}`, tone: 'good' }),
+      'shard-query': ({ query }) => shortLabel(query),
+      'shard-result': ({ rows }) => ({ text: rowCount(rows), isMinor: true }),
+      'not-here': () => ({ text: 'refused', tone: 'warning' }),
+      'index-query': ({ order }) => `index: order ${order}`,
+      'index-result': () => ({ text: 'index entry', isMinor: true }),
+      batch: ({ rows }) => (rows.length > 0 ? 'copy rows' : undefined),
+      map: ({ version }) => `map v${version}`,
+    },
+    notes: {
+      bought({ order }) {
+        const text = `Order ${order} is confirmed, but the shard’s new server doesn’t have it`;
+        return lost.has(order) ? { remark: { text, tone: 'bad' } } : undefined;
+      },
+      'timed-out': () => ({ text: '✗ query times out', tone: 'bad' }),
+      stopped: () => ({ text: 'stops serving', tone: 'warning' }),
+      switched: ({ shard, server }) => ({
+        remark: { text: `Shard ${shardName(shard)} now belongs to ${moment.nameOf(server)}`, tone: 'active' },
+      }),
+    },
+    status: (node) => statusOf(node, mapOf(nodes[layout.admin]!)?.version ?? 0),
+  });
+}
+
+function shortLabel(query: Query): string {
+  return query.kind === 'insert' ? `add order ${query.order}` : queryLabel(query);
+}
+
+function statusOf(node: Node<SqlMessage>, latestMap: number): Wording {
+  const holding = holdingOn(node.disk);
+  if (holding) return `${shardName(holding.shard)}: ${rowCount(holding.rows.length)}`;
+  const version = mapOf(node)?.version;
+  if (version === undefined) return undefined;
+  return version < latestMap ? { text: `map v${version}, stale`, tone: 'warning' } : `map v${version}`;
+}

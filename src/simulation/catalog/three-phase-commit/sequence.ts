@@ -1,0 +1,27 @@
+/** Draws the three phases, and how survivors decide without their coordinator. */
+import type { SequenceView } from '../../../shared/contract/views/sequence.ts';
+import type { ThreePhaseMessage, ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
+import { decisionCaptions, IN_DOUBT } from '../atomic-commitment/decision-captions.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { sequenceOf } from '../kit/views/sequence.ts';
+
+export function sequenceOfThreePhase(moment: PicturedMoment<ThreePhaseMessage>): SequenceView {
+  return sequenceOf<ThreePhaseMessage, ThreePhaseNote>(moment, {
+    messages: {
+      prepare: () => 'prepare',
+      vote: ({ yes }) => (yes ? 'yes' : 'no'),
+      precommit: () => 'precommit',
+      acknowledgement: () => ({ text: 'ack', isMinor: true }),
+      decision: ({ decision }) => decision,
+      'state-request': () => 'your state?',
+      inquiry: () => ({ text: 'outcome?', isMinor: true }),
+      state: ({ state }) => state,
+    },
+    notes: {
+      voted: ({ yes }) => (yes ? IN_DOUBT : undefined),
+      precommitted: () => ({ text: 'precommitted', tone: 'active', state: 'waiting' }),
+      terminating: () => ({ text: 'takes over', tone: 'active', state: 'waiting' }),
+      decided: decisionCaptions(moment),
+    },
+  });
+}
