@@ -9,7 +9,7 @@ import { loadPack } from '../../course/pack/load-pack.ts';
 import { byPlace } from '../../course/pack/loading.ts';
 import { linkedSimulations } from '../../course/pack/linked-simulations.ts';
 import { renderLesson } from '../../course/pack/markdown.ts';
-import type { DistributedSystemsTopic, Exercise, Mutant, Pack, PackProblem } from '../../course/pack/model.ts';
+import type { DistributedSystemsTopic, Exercise, Mutant, Pack, PackProblem, PackResult } from '../../course/pack/model.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
 import { parseYaml } from '../../course/pack/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
@@ -48,6 +48,8 @@ export interface Scripts {
 
 export interface CheckOptions {
   readonly scripts: Scripts;
+  /** Reads the built-in course, which the pack may refer to. */
+  readonly builtIn?: () => Promise<PackResult>;
   /** How many runs to carry out at the same time. One per core by default. */
   readonly jobs?: number;
   /** Multiplies the time limits of exercises, for slow machines. */
@@ -72,7 +74,8 @@ export interface CheckOptions {
 
 /** @returns the problems in the order of files and lines; none if the pack is fine */
 export async function checkPack(files: PackFiles, options: CheckOptions): Promise<readonly PackProblem[]> {
-  const loading = loadPack(files, { kind: 'folder', folder: files.root }, { simulations: parameterChecks(), checkOwn });
+  const environment = { simulations: parameterChecks(), checkOwn, builtIn: options.builtIn };
+  const loading = loadPack(files, { kind: 'folder', folder: files.root }, environment);
   const result = await watchLoading(loading, options.onSlowLoading);
   if (result.kind === 'faulty') return result.problems;
   const problems: PackProblem[] = [...result.problems];

@@ -1,4 +1,5 @@
 /** Checks that a lesson's links and images exist, and that nothing in it has to be removed. */
+import { BUILT_IN_ID, isBuiltIn } from './built-in.ts';
 import { FILE_START } from './document.ts';
 import { folderOf } from './files.ts';
 import type { PackLink } from './links.ts';
@@ -27,8 +28,29 @@ export async function checkLesson(loading: Loading, { topic }: LoadedTopic, topi
       );
   }
   for (const { link, ...at } of rendered.links) {
+    if (isBuiltIn(link.topicId ?? '')) {
+      if (!isInBuiltIn(loading, link))
+        loading.report(lesson, at, "This link into the built-in course can't be resolved.", loading.builtInRemedy);
+      continue;
+    }
     const missing = whatIsMissing(loading, link, topicId, topics);
     if (missing !== null) loading.report(lesson, at, missing, 'Correct the link, or add what it leads to.');
+  }
+}
+
+function isInBuiltIn({ builtIn }: Loading, link: PackLink): boolean {
+  const topics = builtIn?.modules.flatMap((module) => module.topics);
+  const target = topics?.find(({ topicId }) => `${BUILT_IN_ID}/${topicId}` === link.topicId);
+  if (!target) return false;
+  switch (link.kind) {
+    case 'topic':
+      return true;
+    case 'questions':
+      return target.questions.length > 0;
+    case 'simulation':
+      return target.examples.some(({ simulationId }) => simulationId === link.itemId);
+    case 'exercise':
+      return target.exercises.some(({ exerciseId }) => exerciseId === link.itemId);
   }
 }
 

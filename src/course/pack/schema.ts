@@ -891,6 +891,9 @@ const written = v.pipe(
         flow: v.exactOptional(v.pipe(MistakeFlow, v.description('The mistake as a flow that fails.'))),
       }),
     ),
+    withholdSolution: v.exactOptional(
+      v.pipe(v.boolean(), v.description("Whether the students' edition leaves out its solution and model answers.")),
+    ),
     deepDives: v.exactOptional(DeepDiveUses),
     turns: v.optional(list(Turn, 'How a mock interview goes on after the first answer.', 0, 5), []),
     interview: v.exactOptional(v.pipe(InterviewGuide, v.description('What a design round with stages needs.'))),

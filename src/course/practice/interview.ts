@@ -28,16 +28,20 @@ function levelOf(share: number): number {
 }
 
 /**
- * The scenarios that fill a whole interview: all of a topic that has nothing else, and elsewhere those after which the
- * interviewer has more to ask. Other design questions only cover their topic, in ten minutes.
+ * The scenarios that fill a whole interview: all of a topic that has nothing else but drills, and elsewhere those with
+ * turns, deep dives or a guide. Other design questions only cover their topic, in ten minutes.
  */
 export function designScenarios(topics: readonly DistributedSystemsTopic[]): TopicQuestion[] {
   return topics.flatMap((topic) => {
-    const hasOnlyDesigns = topic.questions.every(({ kind }) => kind === 'design');
+    const hasOnlyDesigns = topic.questions.every(({ kind }) => kind === 'design' || kind === 'flow');
     return topic.questions
-      .filter((question) => hasOnlyDesigns || (question.kind === 'design' && stepsOf(question).length > 1))
+      .filter((question) => question.kind === 'design' && (hasOnlyDesigns || hasMoreToAsk(question)))
       .map((question) => ({ topic, question }));
   });
+}
+
+function hasMoreToAsk(question: Question): boolean {
+  return 'turns' in question && Boolean(question.turns.length || question.deepDives?.length || question.interview);
 }
 
 /**

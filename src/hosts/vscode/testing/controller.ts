@@ -90,6 +90,7 @@ export class ExerciseTesting implements Disposable {
         true,
       ),
     };
+    this.disposables.add(vscode.workspace.onDidChangeTextDocument((edit) => this.outdateResults(edit)));
     this.disposables.add(copies.onDidChange(() => void this.show()));
     this.disposables.add(course.onDidChange(() => (this.isShown ? void this.show() : undefined)));
   }
@@ -123,6 +124,14 @@ export class ExerciseTesting implements Disposable {
 
   dispose(): void {
     this.disposables.dispose();
+  }
+
+  private outdateResults({ document, contentChanges }: vscode.TextDocumentChangeEvent): void {
+    for (const item of this.items.all()) {
+      const copy = this.items.copyOf(item);
+      if (copy && isInside(copy.folder, document.uri) && contentChanges.length > 0)
+        this.controller.invalidateTestResults(item);
+    }
   }
 
   private async refresh(): Promise<void> {
