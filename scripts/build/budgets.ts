@@ -1,5 +1,7 @@
 /** Byte budgets for the code that users wait for: the host's on activation, and a panel's when it opens. */
+import { statSync } from 'node:fs';
 import type { Metafile } from 'esbuild';
+import { inProject } from '../lib/project.ts';
 
 const kilobyte = 1024;
 
@@ -28,7 +30,7 @@ export function checkBudgets(outputs: Metafile['outputs']): void {
   }
 }
 
-/** The size of entry points with all their static imports. */
+/** The size of entry points with all their static imports, as they ship: esbuild counts them before trimming. */
 function initialBytes(outputs: Metafile['outputs'], entries: readonly string[]): number {
   const reached = new Set(entries);
   for (const file of reached) {
@@ -36,7 +38,7 @@ function initialBytes(outputs: Metafile['outputs'], entries: readonly string[]):
       if (imported.kind !== 'dynamic-import' && imported.external !== true) reached.add(imported.path);
     }
   }
-  return [...reached].reduce((sum, file) => sum + (outputs[file]?.bytes ?? 0), 0);
+  return [...reached].reduce((sum, file) => sum + statSync(inProject(file)).size, 0);
 }
 
 function kilobytes(bytes: number): string {

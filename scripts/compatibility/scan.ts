@@ -29,7 +29,7 @@ const isLater = ({ support }: Feature): boolean => support === 'later';
 export function createScanner(runtime: Runtime): (text: string, isStylesheet?: boolean) => readonly string[] {
   const signs = [...signsOfApis(apisOf(runtime)), ...(runtime === 'chrome' ? signsOfStyles() : [])];
   return (text, isStylesheet = false) => {
-    const words = new Set(text.match(/\w+/g)).union(new Set(text.match(/[a-z]+(?:-[a-z]+)+/g)));
+    const words = new Set([/\w+/g, /[a-z]+(?:-[a-z]+)+/g].flatMap((word) => text.match(word) ?? []));
     const found = signs
       .filter((sign) => isStylesheet || !isAmbiguous(sign))
       .filter(({ word, use, definition }) => words.has(word) && use.test(text) && !definition?.test(text));
