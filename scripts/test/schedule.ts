@@ -8,8 +8,6 @@ export interface Scheduled {
   readonly lock?: 'editor' | 'apt';
   /** Whether it takes no lane, because it mostly waits for a download. */
   readonly isBackground?: boolean;
-  /** Whether it takes every lane. */
-  readonly isAlone?: boolean;
 }
 
 /** @param secondsOf how long a job is expected to take */
@@ -24,7 +22,7 @@ export async function schedule<Job extends Scheduled>(
   const waiting = jobs.toSorted((one, other) => urgency(other) - urgency(one) || secondsOf(other) - secondsOf(one));
   const unfinished = new Set(jobs.map(({ name }) => name));
   const running = new Map<Job, Promise<void>>();
-  const lanesOf = ({ isBackground, isAlone }: Job): number => (isBackground ? 0 : isAlone ? lanes : 1);
+  const lanesOf = ({ isBackground }: Job): number => (isBackground ? 0 : 1);
   const isReady = ({ after = [], lock }: Job): boolean =>
     !after.some((name) => unfinished.has(name)) && !(lock && [...running.keys()].some((job) => job.lock === lock));
 

@@ -32,9 +32,6 @@ const MINUTE = 60_000;
 const SMOKE = 'smoke';
 const SMOKE_TESTS = ['test/webviews/simulation/simulation.test.ts'];
 
-/** On a busy machine, the browser edition's last save can lose the race with a reload: docs/behavioral.md. */
-const RELOAD_WHILE_TYPING = 'test/host/ui/experience.test.ts';
-
 const definitions = {
   lint,
   /** Checks all texts for readers against scripts/vocabulary.txt and American English. */
@@ -128,10 +125,7 @@ function browser(options: SuiteOptions): readonly Job[] {
 /** Tests inside the extension host, and from outside, with mouse and keyboard. */
 function host(options: SuiteOptions): readonly Job[] {
   const outside = options.scenario === undefined ? testFiles('test/host/ui/**/*.test.ts') : [];
-  return [
-    ...chosenScenarios(options).map((scenario) => serverJob(scenario, options)),
-    ...fileJobs(outside, options).map((job) => ({ ...job, isAlone: job.name === RELOAD_WHILE_TYPING })),
-  ];
+  return [...chosenScenarios(options).map((scenario) => serverJob(scenario, options)), ...fileJobs(outside, options)];
 }
 
 /** All except that of the smoke suite, unless it is named. */

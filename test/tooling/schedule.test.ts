@@ -47,12 +47,6 @@ describe('the schedule of test jobs', () => {
     assert.deepEqual(await startsOf(jobs), { first: 0, a: 0, second: 2, b: 4 });
   });
 
-  it('starts a job that runs alone only when every lane is free, and nothing beside it', async () => {
-    const [a, b] = [{ seconds: 2 }, { seconds: 1 }];
-    assert.deepEqual(await startsOf({ alone: { seconds: 3, isAlone: true }, a, b }), { alone: 0, a: 3, b: 3 });
-    assert.deepEqual(await startsOf({ alone: { seconds: 0.5, isAlone: true }, a, b }), { a: 0, b: 0, alone: 2 });
-  });
-
   it('gives a background job no lane', async () => {
     const jobs = { course: { seconds: 9, isBackground: true }, a: { seconds: 1 }, b: { seconds: 1 } };
     assert.deepEqual(await startsOf(jobs), { course: 0, a: 0, b: 0 });

@@ -52,6 +52,7 @@ export class AssistantTools implements Disposable {
     return {
       pool: (scenes, size) => runService.create(scenes, size),
       threads: spareThreads(),
+      // These links are clicked in this window, which opens its own scheme even in a browser.
       linkBase: `${vscode.env.uriScheme}://${extensionId}`,
       course: () => index.get(),
     };

@@ -6,8 +6,11 @@ import { deflateRawSync, inflateRawSync } from 'node:zlib';
 import * as v from 'valibot';
 import type { Kept, KeptFiles } from './kept-files.ts';
 
-/** VS Code writes the whole state at each change, so it has to stay small. Beyond this, the oldest copies go. */
-const MOST_CHARACTERS = 1_500_000;
+/**
+ * The room for each kind of copies, beyond which the oldest go. VS Code writes an extension's whole state at each
+ * change, and warns above 512 KB. The first three share the global state with the progress.
+ */
+const MAX_CHARACTERS = { answers: 230_000, drafts: 90_000, predictions: 30_000, runs: 1_500_000 };
 
 /** A restored file's time differs from its copy's by less than this. */
 const ROUNDING_MS = 0.01;
@@ -21,13 +24,15 @@ export class BackedUp implements Kept {
   private readonly files: KeptFiles;
   private readonly state: Pick<Kept, 'get' | 'update'>;
   private readonly stateKey: string;
+  private readonly room: number;
   /** The last valid state, so that reading many values checks it only once. */
   private checked: readonly Copy[] = [];
 
-  constructor(files: KeptFiles, state: Pick<Kept, 'get' | 'update'>, name: string) {
+  constructor(files: KeptFiles, state: Pick<Kept, 'get' | 'update'>, name: keyof typeof MAX_CHARACTERS) {
     this.files = files;
     this.state = state;
     this.stateKey = `backup.${name}`;
+    this.room = MAX_CHARACTERS[name];
   }
 
   keys(): readonly string[] {
@@ -71,7 +76,10 @@ export class BackedUp implements Kept {
 
   private async replace(keys: readonly string[], fresh: readonly Copy[]): Promise<void> {
     const all = [...this.copies.filter(({ key }) => !keys.includes(key)), ...fresh];
-    const kept = latestThatFit(all.toSorted((left, right) => left.at - right.at));
+    const kept = latestThatFit(
+      all.toSorted((left, right) => left.at - right.at),
+      this.room,
+    );
     await this.state.update(this.stateKey, kept.length === 0 ? undefined : kept);
   }
 
@@ -87,12 +95,13 @@ function copiesOf(key: string, value: unknown, at: number): Copy[] {
   return value === undefined ? [] : [{ key, at, deflated: deflateRawSync(JSON.stringify(value)).toString('base64') }];
 }
 
-function latestThatFit(copies: readonly Copy[]): Copy[] {
+function latestThatFit(copies: readonly Copy[], characters: number): Copy[] {
   const kept: Copy[] = [];
-  let room = MOST_CHARACTERS;
+  let room = characters;
   for (const copy of copies.toReversed()) {
-    if (copy.deflated.length > room) continue;
-    room -= copy.deflated.length;
+    const { length } = JSON.stringify(copy);
+    if (length > room) continue;
+    room -= length;
     kept.unshift(copy);
   }
   return kept;

@@ -6,16 +6,40 @@ import type * as inNode from './storage.ts';
 /** The latest last. */
 const Entries = v.fallback(v.array(v.tuple([v.string(), v.unknown()])), []);
 
-export const storageOf: typeof inNode.storageOf = (_, { globalState, workspaceState }) => ({
-  journal: undefined,
-  answers: keptIn(globalState, 'kept.answers'),
-  predictions: keptIn(globalState, 'kept.predictions'),
-  drafts: keptIn(globalState, 'kept.drafts'),
-  runs: keptIn(workspaceState, 'kept.runs'),
-  catchUp: async () => undefined,
-});
+type State = Pick<Kept, 'get' | 'update'>;
 
-function keptIn(state: Pick<Kept, 'get' | 'update'>, name: string): Kept {
+export const storageOf: typeof inNode.storageOf = (_, { globalState, workspaceState }) => {
+  const global = oneWriteAtATime(globalState);
+  return {
+    journal: undefined,
+    answers: keptIn(global, 'kept.answers'),
+    predictions: keptIn(global, 'kept.predictions'),
+    drafts: keptIn(global, 'kept.drafts'),
+    runs: keptIn(workspaceState, 'kept.runs'),
+    catchUp: async () => undefined,
+  };
+};
+
+/** Each key press is saved here. Those that come during a write share the next one, so no backlog builds up. */
+function oneWriteAtATime(state: State): State {
+  const unwritten = new Map<string, unknown>();
+  let writing = Promise.resolve();
+  const write = async (): Promise<void> => {
+    const batch = [...unwritten];
+    await Promise.all(batch.map(([key, value]) => state.update(key, value)));
+    for (const [key, value] of batch) if (unwritten.get(key) === value) unwritten.delete(key);
+  };
+  return {
+    get: (key) => unwritten.get(key) ?? state.get(key),
+    update(key, value) {
+      unwritten.set(key, value);
+      writing = writing.then(write, write);
+      return writing;
+    },
+  };
+}
+
+function keptIn(state: State, name: string): Kept {
   const entries = () => v.parse(Entries, state.get(name));
   return {
     keys: () => entries().map(([key]) => key),

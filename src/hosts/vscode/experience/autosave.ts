@@ -2,13 +2,11 @@
 import type { Shelf, Work } from '../../../course/experience/work.ts';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
+import { SAVE_EVERY_MS } from '../course/save-interval.ts';
 import type { Disposable } from '../disposables.ts';
 import type { ExperienceServices } from './panels.ts';
 
 type Services = Pick<ExperienceServices, 'vscode' | 'written' | 'progress'>;
-
-/** Each save writes a file and all of VS Code's global state. */
-const SAVE_EVERY_MS = 300;
 
 export class Autosave implements Disposable {
   private readonly services: Services;

@@ -8,6 +8,7 @@ import { messageOf } from '../../../shared/contract/errors.ts';
 import type { PanelContract } from '../../../shared/contract/protocol.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
 import { columnBeside } from '../columns.ts';
+import { SAVE_EVERY_MS } from '../course/save-interval.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { inBackground } from '../errors.ts';
 import { readShipped } from '../files.ts';
@@ -47,9 +48,6 @@ export interface PanelEnvironment {
   /** Restores the panels of earlier versions whose subjects now belong to another kind. */
   readonly successor?: { restore(panel: vscode.WebviewPanel, restored: unknown): Promise<void> };
 }
-
-/** At most this much typing is lost if a window is killed. */
-const SAVE_EVERY_MS = 400;
 
 interface OpenPanel<C extends PanelContract, Subject> {
   readonly subject: Subject;

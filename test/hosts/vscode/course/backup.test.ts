@@ -82,9 +82,9 @@ describe("the copies of a learner's files in VS Code's state", () => {
     const { files, kept } = container('old');
     const incompressible = (bytes: number) => createHash('shake256', { outputLength: bytes }).digest('base64');
     files.restore('small', incompressible(10), 1000);
-    files.restore('large and earlier', incompressible(600_000), 2000);
-    files.restore('large and later', incompressible(600_000), 3000);
-    files.restore('too large', incompressible(1_200_000), 4000);
+    files.restore('large and earlier', incompressible(100_000), 2000);
+    files.restore('large and later', incompressible(100_000), 3000);
+    files.restore('too large', incompressible(200_000), 4000);
     await kept.catchUp();
     assert.deepEqual(container('new').kept.keys(), ['small', 'large and later']);
   });
@@ -96,6 +96,14 @@ describe("the copies of a learner's files in VS Code's state", () => {
     for (const name of ['answers', 'predictions']) keptFiles(folder, name).restore('a', 1, 1000);
     await storageWith(createMemento()).catchUp();
     assert.deepEqual(state.keys(), ['backup.answers', 'backup.predictions']);
+  });
+
+  it('stay well below the 512 KB of global state at which VS Code warns', async () => {
+    const storage = storageWith(createMemento());
+    const value = createHash('shake256', { outputLength: 20_000 }).digest('base64');
+    for (const kept of [storage.answers, storage.drafts, storage.predictions])
+      for (let key = 0; key < 16; key++) await kept.update(String(key), value);
+    assert.ok(JSON.stringify(state.keys().map((key) => state.get(key))).length < 360_000);
   });
 
   it('include runs only on a remote machine, in the state of the workspace', async () => {
