@@ -7,7 +7,7 @@ import { inProject, root } from '../lib/project.ts';
 import { DEFINES_REQUIRE } from './chunks.ts';
 import { panelModules } from './panel-modules.ts';
 import { schemaWriter } from './schemas.ts';
-import { webExtension } from './web.ts';
+import { ONE_KATEX, webExtension } from './web.ts';
 
 export const partNames = ['host', 'web', 'lab', 'webviews', 'schemas', 'tests'] as const;
 export type PartName = (typeof partNames)[number];
@@ -110,7 +110,7 @@ export const parts: Readonly<Record<PartName, (production: boolean) => readonly 
         'page-host': pageEntry,
         'cli/dsim': cliEntry,
       },
-      alias: { ajv: './scripts/build/no-ajv.ts', 'ajv-formats': './scripts/build/no-ajv.ts' },
+      alias: { ...ONE_KATEX, ajv: './scripts/build/no-ajv.ts', 'ajv-formats': './scripts/build/no-ajv.ts' },
       format: 'esm',
       splitting: true,
       plugins: [catalogChunks],

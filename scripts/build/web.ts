@@ -43,6 +43,9 @@ const withoutNode: Plugin = {
   },
 };
 
+/** We import KaTeX and its plugin for Markdown requires it, which would bundle both of its builds. */
+export const ONE_KATEX = { katex: './node_modules/katex/dist/katex.mjs' };
+
 /** VS Code loads a single script, as a CommonJS module. A Web Worker loads it as a plain script. */
 export const webExtension: BuildOptions = {
   outdir: 'dist/web',
@@ -52,7 +55,7 @@ export const webExtension: BuildOptions = {
   globalName: 'entry',
   footer: { js: "if (typeof module === 'object') module.exports = entry; else entry.runThread();" },
   external: ['vscode'],
-  alias: { 'node:path': 'pathe' },
+  alias: { ...ONE_KATEX, 'node:path': 'pathe' },
   plugins: [withoutNode],
 };
 

@@ -2,6 +2,7 @@
 import { SOLID } from '../../course/interview/deep-dives/outcome.ts';
 import { numeralsIn } from '../../course/interview/evidence.ts';
 import { spokenNumber } from '../../course/pack/deep-dives/blanks.ts';
+import { isBuiltIn } from '../../course/pack/built-in.ts';
 import { divesOf, LEVELS, type Dive, type Probe } from '../../course/pack/deep-dives/dive.ts';
 import { deepDivePath } from '../../course/pack/deep-dives/load.ts';
 import { readText, type PackFiles } from '../../course/pack/files.ts';
@@ -30,7 +31,8 @@ export async function checkDeepDives(files: PackFiles, pack: Pack, report: Repor
   const reported = new Set<string>();
   for (const { dive, question, list, id, message, remedy } of found) {
     const key = `${dive.id} ${message}`;
-    if (reported.has(key)) continue;
+    // An author can't change the wording of a built-in dive.
+    if (reported.has(key) || isBuiltIn(dive.id)) continue;
     reported.add(key);
     const file = deepDivePath(dive.id);
     const document = parseYaml(await readText(files, file, LARGEST_FILE));

@@ -1,4 +1,4 @@
-/** The students' edition of a pack: without solutions, mutants, and cases that only the instructor runs. */
+/** The students' edition of a pack: without exercises' solutions, mutants, and cases that only the instructor runs. */
 import { UserError } from '../../shared/util/user-error.ts';
 import { readTests } from '../../course/grader/exercise-files.ts';
 import { LANGUAGES } from '../../course/pack/exercise-folders.ts';
@@ -9,6 +9,7 @@ import { renderLesson } from '../../course/pack/markdown.ts';
 import type { CodeFile } from '../../course/pack/outline.ts';
 import { ExerciseFile, PackFile, TopicFile } from '../../course/pack/schema.ts';
 import { validate } from '../../course/pack/validate.ts';
+import { withholdAnswers } from './answers.ts';
 import { giveawaysOf, type Giveaway, type Secret } from './giveaways.ts';
 import { placeholdersIn, type Placeholder } from './placeholders.ts';
 import { visibleTests } from './visible-tests.ts';
@@ -34,6 +35,8 @@ export interface Edition {
   readonly files: ReadonlyMap<string, Uint8Array>;
   /** What may give away a solution. */
   readonly warnings: readonly Giveaway[];
+  /** The answers to questions that students get. */
+  readonly answers: readonly Giveaway[];
   /** Their lines are those of the author's files. */
   readonly placeholders: readonly Placeholder[];
 }
@@ -67,6 +70,7 @@ export async function studentsEdition(files: PackFiles): Promise<Edition> {
   const placeholders = placeholdersIn(textsOf((path) => /(^|\/)(pack|topic|simulation)\.json$/.test(path)));
   const write = (path: string, text: string): void => void edition.set(path, new TextEncoder().encode(text));
   write('pack.json', jsonOf({ ...pack, edition: 'students' }));
+  const answers = withholdAnswers(edition);
   const secrets: Secret[] = [];
   const strays: Giveaway[] = [];
   for (const folder of exercises) {
@@ -109,7 +113,7 @@ export async function studentsEdition(files: PackFiles): Promise<Edition> {
     textsOf((path) => TEXT.test(path)),
   );
   const warnings = [...copies, ...strays.filter(({ file }) => !copies.some((copy) => copy.file === file))];
-  return { pack, files: edition, warnings, placeholders };
+  return { pack, files: edition, warnings, answers, placeholders };
 }
 
 /** What students are to write in one language, and the files in its starter that the solution doesn't have. */

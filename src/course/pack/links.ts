@@ -5,8 +5,11 @@
  *     questions:                  the questions of this topic; questions:raft those of another
  *     simulation:leader-crash     a simulation of this topic; simulation:raft/leader-crash one of another
  *     exercise:lamport-clocks     an exercise of this topic; exercise:time-and-order/lamport-clocks one of another
+ *
+ * A topic of the built-in course has `core/` before its id: topic:core/raft, simulation:core/raft/leader-crash.
  */
 import type { LessonLink } from '../../shared/contract/lesson.ts';
+import { BUILT_IN_ID, resolveTopic } from './built-in.ts';
 
 /** The topic is null if it is the lesson's own. The item is null for topics and questions. */
 export interface PackLink {
@@ -16,8 +19,9 @@ export interface PackLink {
 }
 
 const ID = '[a-z0-9]+(?:-[a-z0-9]+)*';
-const TOPIC_LINK = new RegExp(`^(topic|questions):(${ID})?$`);
-const ITEM_LINK = new RegExp(`^(simulation|exercise):(?:(${ID})/)?(${ID})$`);
+const TOPIC = `(?:${BUILT_IN_ID}/)?${ID}`;
+const TOPIC_LINK = new RegExp(`^(topic|questions):(${TOPIC})?$`);
+const ITEM_LINK = new RegExp(`^(simulation|exercise):(?:(${TOPIC})/)?(${ID})$`);
 
 /** Null if it isn't a link into the pack. */
 export function parsePackLink(href: string): PackLink | null {
@@ -31,6 +35,7 @@ export function parsePackLink(href: string): PackLink | null {
 
 /** The link in the form that panels and the extension exchange. */
 export function lessonLink(link: PackLink, packId: string, ownTopicId: string): LessonLink {
-  const parts = [packId, link.topicId ?? ownTopicId, ...(link.itemId === null ? [] : [link.itemId])];
+  const topic = resolveTopic(link.topicId ?? ownTopicId, packId);
+  const parts = [topic.packId, topic.topicId, ...(link.itemId === null ? [] : [link.itemId])];
   return { kind: link.kind, target: parts.join('/') };
 }

@@ -26,12 +26,13 @@ export interface PackSource {
 export async function loadCourse(sources: readonly PackSource[], environment: LoadEnvironment): Promise<PackResult[]> {
   const distinct = new Map(sources.toReversed().map((source) => [source.files.root, source]));
   const inOrder = sources.filter((source) => distinct.get(source.files.root) === source);
+  // A pack with an index needs no parsers.
+  const load = async ({ files, origin, indexed }: PackSource, builtIn?: LoadEnvironment['builtIn']) =>
+    indexed ?? (await import('./load-pack.ts')).loadPack(files, origin, { ...environment, builtIn });
+  const first = inOrder.find(({ origin }) => origin.kind === 'built-in');
+  const builtIn = first && load(first);
   const results = await Promise.all(
-    inOrder.map(
-      // A pack with an index needs no parsers.
-      async ({ files, origin, indexed }) =>
-        indexed ?? (await import('./load-pack.ts')).loadPack(files, origin, environment),
-    ),
+    inOrder.map((source) => (source === first ? builtIn! : load(source, builtIn && (() => builtIn)))),
   );
   return withOnePackForEachId(results);
 }

@@ -1,4 +1,5 @@
 /** Loads and checks one pack. */
+import { BUILT_IN_ID } from './built-in.ts';
 import { loadDeepDives } from './deep-dives/load.ts';
 import { parseJson } from './json-document.ts';
 import type { PackFiles } from './files.ts';
@@ -69,6 +70,10 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
   loading.isForStudents = file.value.edition === 'students';
   loading.hasPrefixWords = hasPrefixWords(file.value.engine);
   const fits = checkPackFile(loading, file);
+  if (packId !== BUILT_IN_ID && !satisfies('0.1.11', file.value.engine)) {
+    const builtIn = await environment.builtIn?.();
+    if (builtIn?.kind === 'loaded') loading.builtIn = builtIn.pack;
+  }
   loading.own = await loadSimulations(loading, packId);
   const topicIds = file.value.modules.flatMap(({ topics }) => topics);
   loading.deepDives = await loadDeepDives(loading, topicIds);

@@ -6,7 +6,7 @@ import type * as v from 'valibot';
 import { FILE_START, type DataDocument, type DataPath, type Flaw, type Position } from './document.ts';
 import { readText, type PackFiles } from './files.ts';
 import type { Inventory } from './inventory.ts';
-import type { DeepDiveTemplate, PackProblem, PackSimulation } from './model.ts';
+import type { DeepDiveTemplate, Pack, PackProblem, PackResult, PackSimulation } from './model.ts';
 import { validate } from './validate.ts';
 
 export type ParameterCheck = (parameters: Readonly<Record<string, number | string>>) => void;
@@ -23,6 +23,8 @@ export interface LoadEnvironment {
    * itself, with the place and the remedy.
    */
   readonly checkOwn?: (own: PackSimulation) => ParameterCheck;
+  /** Reads the built-in course, for a pack that may refer to it. */
+  readonly builtIn?: (() => Promise<PackResult>) | undefined;
 }
 
 export interface OwnChecked {
@@ -52,6 +54,8 @@ export class Loading {
   own: ReadonlyMap<string, OwnChecked> = new Map();
   /** The pack's deep dives by id. Null stands for one with a mistake. */
   deepDives: ReadonlyMap<string, DeepDiveTemplate | null> = new Map();
+  /** The built-in course, if the pack's format lets it refer to that. */
+  builtIn: Pack | undefined;
   private readonly found: PackProblem[] = [];
 
   constructor(files: PackFiles, inventory: Inventory, environment: LoadEnvironment, isShipped: boolean) {
@@ -80,6 +84,11 @@ export class Loading {
 
   reportFlaws(file: string, flaws: readonly Flaw[]): void {
     for (const flaw of flaws) this.report(file, flaw, flaw.message, flaw.remedy);
+  }
+
+  /** The remedy for a name that the built-in course doesn't have. */
+  get builtInRemedy(): string {
+    return this.builtIn ? 'Correct the id.' : 'To use the built-in course, write "engine": "^0.1.12" in pack.json.';
   }
 
   /** Null if the file can't be read, which is then reported. */

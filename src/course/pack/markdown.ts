@@ -1,7 +1,7 @@
 /**
  * Renders the Markdown of packs as HTML that is safe to show in a panel, because anybody may have written it. It has no
- * raw HTML and no attributes other than those set here. Links lead only to https addresses and into the pack, and
- * images come only from the pack.
+ * raw HTML and no attributes other than those set here and in math.ts. Links lead only to https addresses and into
+ * packs, and images come only from the pack.
  *
  * The Markdown is first parsed to tokens. Then everything that isn't allowed is removed, and only the rest is rendered.
  * The rules for links and images write nothing unless a token was approved, so anything overlooked here is dropped.
@@ -13,6 +13,7 @@ import { FILE_START, type Flaw, type Position } from './document.ts';
 import { IMAGE_NAME, resolveInPack } from './files.ts';
 import type { ExplainedTerm, Glossary } from './glossary.ts';
 import { lessonLink, parsePackLink, type PackLink } from './links.ts';
+import { addMath } from './math.ts';
 
 /** A lesson's position in its pack, and how to address its images. */
 export interface LessonContext {
@@ -376,6 +377,7 @@ function createParser(): Parser {
   rules['fence'] = (tokens, index) => fence(tokens[index]);
   // A second guard: the default rules would write raw HTML if the parser ever let some through.
   rules['html_block'] = rules['html_inline'] = (tokens, index) => escape(tokens[index]?.content ?? '');
+  addMath(markdown);
   return markdown;
 }
 

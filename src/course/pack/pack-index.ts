@@ -49,6 +49,14 @@ export async function readIndexed(index: string, root: string, origin: PackOrigi
   }
 }
 
+/** The built-in course, from its index if that is current. @param root `exercises/core` in a package or a checkout */
+export async function loadBuiltIn(root: string): Promise<PackResult> {
+  const files = nodeFiles(root);
+  const origin = { kind: 'built-in' } as const;
+  const indexed = await readIndexed(path.join(root, '../../dist/course.json'), files.root, origin);
+  return indexed ?? (await import('./load-pack.ts')).loadPack(files, origin, {});
+}
+
 /** Covers the names in the folder of each topic, design and simulation too: a new lesson changes no other file. */
 async function fingerprint(root: string, files: readonly string[]): Promise<string> {
   const below = async (folder: string): Promise<string[]> =>

@@ -1,6 +1,7 @@
 /** Loads a pack's deep dives: deep-dives/<id>.yaml. */
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
+import { borrowDives } from '../built-in.ts';
 import type { DataPath } from '../document.ts';
 import type { Loading, ValidFile } from '../loading.ts';
 import type { DeepDiveTemplate } from '../model.ts';
@@ -21,7 +22,7 @@ export function deepDivePath(diveId: string): string {
   return `${FOLDER}/${diveId}.yaml`;
 }
 
-/** Reports problems. @param topicIds the pack's topics */
+/** The pack's own and the built-in ones. Reports problems. @param topicIds the pack's topics */
 export async function loadDeepDives(loading: Loading, topicIds: readonly string[]): Promise<Loading['deepDives']> {
   const files = new Map<string, File | null>();
   for (const name of loading.inventory.namesIn(FOLDER)) {
@@ -47,7 +48,9 @@ export async function loadDeepDives(loading: Loading, topicIds: readonly string[
     for (const flaw of flaws) loading.reportAt(file, ...flaw);
     return flaws.length === 0 ? { diveId, ...dive } : null;
   };
-  return new Map([...files].map(([diveId, file]) => [diveId, file && checked(diveId, file)]));
+  const dives = new Map([...files].map(([diveId, file]) => [diveId, file && checked(diveId, file)]));
+  if (loading.builtIn) for (const dive of borrowDives(loading.builtIn)) dives.set(dive.diveId, dive);
+  return dives;
 }
 
 function* unknownTopics(dive: DeepDiveFile, topicIds: readonly string[]): Iterable<Flaw> {

@@ -78,7 +78,11 @@ export const DeepDiveFile = v.pipe(
 export type DeepDiveFile = v.InferOutput<typeof DeepDiveFile>;
 
 export const DeepDiveUse = v.strictObject({
-  dive: slug('The name of a file in deep-dives/, without ".yaml".'),
+  dive: v.pipe(
+    v.string(),
+    v.regex(/^(core\/)?[a-z0-9]+(-[a-z0-9]+)*$/, 'Write the id of a dive, such as "backlogs" or "core/backpressure".'),
+    v.description('The name of a file in deep-dives/, without ".yaml". A built-in dive has "core/" before it.'),
+  ),
   opening: v.exactOptional(text("Replaces the dive's open question.", 600)),
   with: v.optional(named(filling, "The scenario's nouns and numbers, by the names of the dive's blanks."), {}),
   about: v.optional(list(slug('The id of a responsibility.'), 'The responsibilities that it examines.', 0, 12), []),

@@ -1,6 +1,7 @@
 /** Loads and checks the deep dives that a design question names, and the nouns and numbers that it gives them. */
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
+import { isBuiltIn } from '../built-in.ts';
 import type { DataPath } from '../document.ts';
 import type { Loading, ValidFile } from '../loading.ts';
 import type { DeepDiveTemplate, Estimate } from '../model.ts';
@@ -36,8 +37,8 @@ export function checkDeepDives(loading: Loading, file: ValidFile<unknown>, scena
     const report: Report = (path, message, remedy) =>
       loading.reportAt(file, [...at, 'deepDives', index, ...path], message, remedy);
     const template = loading.deepDives.get(use.dive);
-    if (template === undefined)
-      report(['dive'], `There is no deep dive "${use.dive}".`, `Add ${deepDivePath(use.dive)}, or correct the id.`);
+    const remedy = isBuiltIn(use.dive) ? loading.builtInRemedy : `Add ${deepDivePath(use.dive)}, or correct the id.`;
+    if (template === undefined) report(['dive'], `There is no deep dive "${use.dive}".`, remedy);
     if (!template) continue;
     checkNames(use, template, scenario, report);
     checkFilling(use, template, scenario, report);

@@ -8,11 +8,13 @@ import { checkPack } from '../../../authoring/check/check-pack.ts';
 import { distinct, findGaps } from '../../../authoring/check/gaps/find-gaps.ts';
 import { nodeFiles } from '../../../course/pack/node-files.ts';
 import type { PackProblem } from '../../../course/pack/model.ts';
+import { loadBuiltIn } from '../../../course/pack/pack-index.ts';
 import { post } from '../threads/work.ts';
 import type { CheckInput, CheckProgress, Checked } from './check.ts';
 
-const { folder, exercise, ...options } = workerData as CheckInput;
+const { folder, builtInFolder, exercise, ...options } = workerData as CheckInput;
 const files = nodeFiles(folder);
+const builtIn = () => loadBuiltIn(builtInFolder);
 const stopped = new AbortController();
 parentPort?.once('message', () => stopped.abort());
 parentPort?.unref();
@@ -22,7 +24,7 @@ const onProgress = (done: number, of: number): void =>
   post<CheckProgress, Checked>({ kind: 'progress', progress: { done, of } });
 
 const problems =
-  exercise === undefined ? await checkPack(files, { ...options, signal, onProgress }) : await gapsIn(exercise);
+  exercise === undefined ? await checkPack(files, { ...options, builtIn, signal, onProgress }) : await gapsIn(exercise);
 post<CheckProgress, Checked>({ kind: 'end', end: problems });
 
 /** Changes to the solution that no test case detects, as problems of the solution. */

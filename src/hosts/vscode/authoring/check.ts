@@ -15,6 +15,7 @@ import { chooseExercise, choosePack, type AuthoringServices } from './own-packs.
 
 export type CheckInput = Pick<CheckOptions, 'scripts' | 'timeLimitFactor'> & {
   readonly folder: string;
+  readonly builtInFolder: string;
   /** The exercise whose tests are searched for gaps; by default, the whole pack is checked. */
   readonly exercise?: string;
 };
@@ -116,6 +117,7 @@ async function check(
   const script = (...parts: string[]): string => Uri.joinPath(extensionUri, 'dist', ...parts).fsPath;
   const input: CheckInput = {
     folder: pack.fsPath,
+    builtInFolder: Uri.joinPath(extensionUri, 'exercises', 'core').fsPath,
     ...(exercise !== undefined && { exercise }),
     scripts: {
       grading: script('lab-child.cjs'),

@@ -32,7 +32,7 @@ export async function saveEdition(
   await saveFile(workspace, file, vsixOf(edition));
   void window.showInformationMessage(
     l10n.t(
-      'Saved without solutions and hidden cases. Students install the file with "Extensions: Install from VSIX…".',
+      'Saved without hidden cases and solutions to exercises. Questions keep their answers unless they have "withholdSolution". Students install the file with "Extensions: Install from VSIX…".',
     ),
   );
   if (edition.placeholders.length === 0) return;

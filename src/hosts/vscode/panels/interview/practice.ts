@@ -1,5 +1,6 @@
 /** The practice that a review leads to. */
 import type { Exercise } from '../../../../shared/contract/scorecard.ts';
+import { resolveTopic } from '../../../../course/pack/built-in.ts';
 import type { DistributedSystemsTopic } from '../../../../course/pack/model.ts';
 import { isPracticed } from '../../../../course/practice/choose.ts';
 import { itemState, questionKey, started, type Progress } from '../../../../course/progress/progress.ts';
@@ -31,7 +32,7 @@ export function openExercise(services: InterviewServices, set: QuestionSet, exer
       ...(set.own === undefined ? { scenario, format } : { own: set.own }),
     });
   }
-  const topic = { packId: scenario.packId, topicId: exercise.topicId };
+  const topic = resolveTopic(exercise.topicId, scenario.packId);
   return exercise.kind === 'lesson' ? services.openLesson(topic) : services.openQuestion(topic, exercise.questionId);
 }
 

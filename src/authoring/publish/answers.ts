@@ -1,0 +1,95 @@
+/** The answers to questions in a students' edition: takes out those that the author withholds, and lists the others. */
+import * as v from 'valibot';
+import { stringify } from 'yaml';
+import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
+import { decode, folderOf, joinPath } from '../../course/pack/files.ts';
+import { GUIDE_SECTIONS } from '../../course/pack/solution-sections.ts';
+import { validate } from '../../course/pack/validate.ts';
+import { parseYaml } from '../../course/pack/yaml-document.ts';
+import { listed } from '../../shared/util/text.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import type { Giveaway } from './giveaways.ts';
+
+const WITHHELD = 'Your instructor has withheld this solution.';
+
+/** Loose, so that everything else is written back as it was. */
+const Question = v.looseObject({
+  id: v.string(),
+  withholdSolution: v.optional(v.boolean()),
+  turns: v.optional(v.array(v.looseObject({}))),
+  interview: v.optional(v.looseObject({})),
+});
+type Question = v.InferOutput<typeof Question>;
+
+const Questions = v.looseObject({ questions: v.array(Question) });
+
+type Files = Map<string, Uint8Array>;
+
+/**
+ * Removes the solutions of questions with `withholdSolution` from the files.
+ * @returns the answers that students still get @throws UserError for a file that can't be read, and may withhold some
+ */
+export function withholdAnswers(files: Files): readonly Giveaway[] {
+  return [...files.keys()].sort().flatMap((file) => {
+    if (/^topics\/[^/]+\/questions\.yaml$/.test(file)) return withholdInList(files, file);
+    if (/^topics\/[^/]+\/designs\/[^/]+\/question\.yaml$/.test(file)) return withholdInFolder(files, file);
+    return /^(assessments|deep-dives)\//.test(file) ? [{ file, message: 'all answers' }] : [];
+  });
+}
+
+function withholdInList(files: Files, file: string): readonly Giveaway[] {
+  const { questions } = read(files, file, Questions);
+  const withheld = questions.filter((question) => question.withholdSolution);
+  const shipped = questions.filter((question) => !question.withholdSolution).map(({ id }) => `"${id}"`);
+  const edited = questions.map((each) =>
+    each.withholdSolution ? { ...withoutAnswers(each), solution: WITHHELD } : each,
+  );
+  if (withheld.length > 0) write(files, file, stringify({ questions: edited }));
+  const messages = [...(shipped.length > 0 ? [`the answers to ${listed(shipped)}`] : []), ...withheld.map(whatRemains)];
+  return messages.map((message) => ({ file, message }));
+}
+
+function withholdInFolder(files: Files, file: string): readonly Giveaway[] {
+  const question = read(files, file, Question);
+  const folder = folderOf(file);
+  if (!question.withholdSolution)
+    return [
+      {
+        file: folder,
+        message: `the whole solution. To leave it out, add "withholdSolution: true" to ${DESIGN_FILES.question}`,
+      },
+    ];
+  write(files, file, stringify(withoutAnswers(question)));
+  write(files, joinPath(folder, DESIGN_FILES.solution), `${WITHHELD}\n`);
+  files.delete(joinPath(folder, DESIGN_FILES.diagram));
+  return [{ file: folder, message: whatRemains(question) }];
+}
+
+function whatRemains({ id }: Question): string {
+  return `only what grades "${id}", such as its rubric, estimates and conditions`;
+}
+
+/** YAML leaves out what is undefined. Earlier formats don't know `withholdSolution`, so that goes too. */
+function withoutAnswers({ turns, interview, ...question }: Question): object {
+  const modelAnswers = Object.fromEntries(Object.keys(GUIDE_SECTIONS).map((member) => [member, WITHHELD]));
+  return {
+    ...question,
+    withholdSolution: undefined,
+    design: undefined,
+    mistakes: undefined,
+    levels: undefined,
+    turns: turns?.map((turn) => ({ ...turn, solution: WITHHELD })),
+    interview: interview && { ...interview, ...modelAnswers, security: undefined, cost: undefined },
+  };
+}
+
+function read<Schema extends v.GenericSchema>(files: Files, file: string, schema: Schema): v.InferOutput<Schema> {
+  const { value, flaws } = validate(schema, parseYaml(decode(files.get(file)!)));
+  const [flaw] = flaws;
+  if (value === null) throw new UserError(`${file}:${flaw?.line}: ${flaw?.message} ${flaw?.remedy}`);
+  return value;
+}
+
+function write(files: Files, file: string, text: string): void {
+  files.set(file, new TextEncoder().encode(text));
+}
