@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { checkPack } from '../../authoring/check/check-pack.ts';
 import { findPackFolders, nodeFiles } from '../../course/pack/node-files.ts';
+import { loadBuiltIn } from '../../course/pack/pack-index.ts';
 import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, parsed, timeLimitFactorOf } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';
 import { complainOfSlow } from './slow-loading.ts';
@@ -51,6 +52,7 @@ export async function checkPacks(args: readonly string[], context: CommandContex
     };
     const problems = await checkPack(nodeFiles(root), {
       scripts: context.scripts,
+      builtIn: () => loadBuiltIn(context.builtInPack),
       jobs,
       timeLimitFactor,
       signal: stopping.signal,

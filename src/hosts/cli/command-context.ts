@@ -2,6 +2,7 @@
 import type { Scripts } from '../../authoring/check/check-pack.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
+import type { WriteOptions } from './backups.ts';
 
 /** The exit code of a command that the user interrupted. */
 export const INTERRUPTED = 130;
@@ -11,8 +12,8 @@ export interface CommandContext {
   expand(pattern: string): readonly string[];
   /** @throws Error if it can't be read */
   readFile(file: string): string;
-  /** @throws Error if it can't be written */
-  writeFile(file: string, text: string): void;
+  /** Keeps a copy of what a user wrote there. @throws Error if it can't be written */
+  writeFile(file: string, content: string | Uint8Array, options?: WriteOptions): void;
   print(text: string): void;
   complain(text: string): void;
   readonly cores: number;

@@ -133,7 +133,7 @@ function size(found: Found, context: CommandContext): Found {
   if (text === found.text) return found;
   if (file !== '-') {
     try {
-      context.writeFile(file, found.replacedBy(text));
+      context.writeFile(file, found.replacedBy(text), { isEdit: true });
     } catch (error) {
       throw new UsageError(`${file} can't be written: ${messageOf(error)}`);
     }

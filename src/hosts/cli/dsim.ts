@@ -43,7 +43,7 @@ export const OVERVIEW = `usage: dsim COMMAND …
   new-pack TITLE               creates a small, working course pack
   reference [NAME]             prints the API for solutions, simulations and tests
   check-pack FOLDER            checks a course pack for problems
-  pack FOLDER                  builds a pack's edition for students, without solutions
+  pack FOLDER                  builds a pack's edition for students, without the exercises' solutions
   check-history FILE           checks the consistency of a recorded history
   maelstrom PROGRAM            runs a program written for Maelstrom, and checks its history
   mcp                          starts an MCP server with scenarios, histories and the course

@@ -19,13 +19,13 @@ export function withImports(context: CommandContext): CommandContext {
       imported.add(file);
       return importDrawing(content);
     },
-    writeFile: (file, text) => {
+    writeFile: (file, content, options) => {
       if (imported.has(file))
         throw new UserError(
           'an imported drawing is never changed.',
           `Work on a copy: dsim design "${file}" --mermaid > design.mmd`,
         );
-      context.writeFile(file, text);
+      context.writeFile(file, content, options);
     },
   };
 }

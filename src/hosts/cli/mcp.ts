@@ -6,9 +6,8 @@ import { CallToolRequestSchema, ErrorCode, ListToolsRequestSchema, McpError } fr
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Means } from '../assistant-tools/tool.ts';
 import { tools } from '../assistant-tools/tools.ts';
-import { loadPack } from '../../course/pack/load-pack.ts';
 import { nodeFiles } from '../../course/pack/node-files.ts';
-import { readIndexed } from '../../course/pack/pack-index.ts';
+import { loadBuiltIn } from '../../course/pack/pack-index.ts';
 import { entriesOf, SearchIndex } from '../../course/pack/search.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
 import { ownSimulations } from '../../simulation/catalog/own-simulations.ts';
@@ -58,7 +57,7 @@ export async function serveTools(args: readonly string[], context: CommandContex
     pool: (scenes, size) => context.pool(scenes, size),
     threads: context.cores,
     linkBase: `${values.editor}://${publisher}.${name}`,
-    course: lazily(() => watchLoading(indexOf(context.builtInPack, project), complainOfSlow('the course', context))),
+    course: lazily(() => watchLoading(indexOf(context.builtInPack), complainOfSlow('the course', context))),
   };
   const server = serverOf(means, version);
   const closed = new Promise<void>((resolve) => {
@@ -106,13 +105,8 @@ function lazily<Result>(make: () => Promise<Result>): () => Promise<Result> {
   return () => (made ??= make());
 }
 
-/** @param project the folder that may contain an index of the pack, made by the build */
-async function indexOf(pack: string, project: string): Promise<SearchIndex> {
-  const files = nodeFiles(pack);
-  const origin = { kind: 'built-in' } as const;
-  const loaded =
-    (await readIndexed(path.join(project, 'dist', 'course.json'), files.root, origin)) ??
-    (await loadPack(files, origin, {}));
+async function indexOf(pack: string): Promise<SearchIndex> {
+  const loaded = await loadBuiltIn(pack);
   if (loaded.kind === 'faulty') throw new UserError("The course can't be read.", 'Install the extension again.');
-  return SearchIndex.of(await entriesOf(loaded.pack, files));
+  return SearchIndex.of(await entriesOf(loaded.pack, nodeFiles(pack)));
 }

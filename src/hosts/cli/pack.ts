@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { nodeFiles } from '../../course/pack/node-files.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
-import { writeWhole, writeWholeFolder } from '../../shared/os/write-whole.ts';
+import { writeWholeFolder } from '../../shared/os/write-whole.ts';
 import { studentsEdition } from '../../authoring/publish/students-edition.ts';
 import { vsixOf } from '../../authoring/publish/vsix.ts';
 import { parsed } from './arguments.ts';
@@ -42,8 +42,12 @@ export async function pack(args: readonly string[], context: CommandContext): Pr
     complainOfSlow(`the pack in ${folder}`, context),
   );
   if (values.vsix === undefined) writeWholeFolder(out, edition.files);
-  else writeWhole(values.vsix, vsixOf(edition));
+  else context.writeFile(values.vsix, vsixOf(edition));
   context.print(`The students' edition of "${edition.pack.title}" is in ${values.vsix ?? out}.`);
+  if (edition.answers.length > 0) {
+    const lines = edition.answers.map(({ file, message }) => `  ${path.join(folder, file)}: ${message}`);
+    context.print(['Students can read these answers in it:', ...lines].join('\n'));
+  }
   if (edition.warnings.length > 0) {
     const lines = edition.warnings.map(({ file, message }) => `  ${path.join(folder, file)}: ${message}`);
     context.complain(['It may give away a solution. Look at these files before you hand it out:', ...lines].join('\n'));

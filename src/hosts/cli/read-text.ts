@@ -2,7 +2,7 @@
 import { readFileSync, readSync, statSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { UserError } from '../../shared/util/user-error.ts';
-import { decodeExactly } from '../../course/pack/files.ts';
+import { decode, decodeExactly } from '../../course/pack/files.ts';
 
 /** The most that fits into a string, with some room for processing. */
 export const MOST_MEGABYTES = 400;
@@ -25,6 +25,16 @@ export function readText(file: string): string {
   const bytes = file === '-' ? standardInput() : readFileSync(file);
   const [first, second] = bytes;
   return decodeExactly(first === 0x1f && second === 0x8b ? unpacked(bytes) : bytes);
+}
+
+/** Decodes Unicode, or else Windows-1252, in which Excel and old editors on Windows save umlauts. */
+export function decodeLeniently(bytes: Uint8Array): string {
+  try {
+    return decode(bytes, true);
+  } catch {
+    // Without `stream`, Node 20 reads it as Latin-1, which lacks letters such as Š.
+    return new TextDecoder('windows-1252').decode(bytes, { stream: true });
+  }
 }
 
 function checkFile(file: string): void {

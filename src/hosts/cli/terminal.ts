@@ -2,9 +2,9 @@
 import { existsSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { globSync, isDynamicPattern } from 'tinyglobby';
-import { writeWhole } from '../../shared/os/write-whole.ts';
 import { createPoolFor } from '../../programs/own-code/worker-pool.ts';
 import { Programs } from '../../programs/own-code/programs.ts';
+import { writeWithBackup } from './backups.ts';
 import { dsim } from './dsim.ts';
 import { readText } from './read-text.ts';
 import { handleWriteErrors, streamTo } from './standard-streams.ts';
@@ -37,6 +37,10 @@ export async function main({
     if (isShown) stderr.write('\r\u001b[K');
     isShown = false;
   };
+  const complain = (text: string): void => {
+    clear();
+    stderr.write(`${text}\n`);
+  };
   let started: Programs | undefined;
   const programs = (): Programs => (started ??= new Programs({ script: scripts.programs }));
   process.exitCode = await dsim(process.argv.slice(2), {
@@ -47,19 +51,17 @@ export async function main({
     types,
     expand: filesOf,
     readFile: readText,
-    writeFile: (file, text) => {
+    writeFile: (file, content, options) => {
       const stream = streamTo(file);
-      if (stream) stream.write(text);
-      else writeWhole(file, text);
+      if (stream) return void stream.write(content);
+      const backup = writeWithBackup(file, content, options);
+      if (backup !== undefined) complain(`The earlier ${file} is kept as ${backup}.`);
     },
     print: (text) => {
       clear();
       stdout.write(`${text}\n`);
     },
-    complain: (text) => {
-      clear();
-      stderr.write(`${text}\n`);
-    },
+    complain,
     cores: availableParallelism(),
     isWatched: stderr.isTTY,
     progress: (what, done, of, unit) => {

@@ -10,17 +10,19 @@ import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, parsed, timeLimitFactorOf } fro
 import { INTERRUPTED, type CommandContext } from '../command-context.ts';
 import { complainOfSlow } from '../slow-loading.ts';
 import { UsageError } from '../usage-error.ts';
+import type { Sheet } from './csv.ts';
 import { findExercise, type Exercise } from './exercise.ts';
 import { failedInRuns, recordRun } from './failing-runs.ts';
 import { feedbackOf, pageNamesOf, runFileOf } from './feedback.ts';
+import { enterGrades, openGradebook } from './gradebook.ts';
 import { gradescopeOf } from './gradescope.ts';
 import { isPassed, type Grade, type Grades } from './grades.ts';
 import { jsonOf, junitOf, tableOf } from './outputs.ts';
 import { lookLikeTeams } from './platforms.ts';
-import { chosen, earlierGrades } from './regrade.ts';
+import { chosen } from './regrade.ts';
 import { noticeOfUnreleased, releaseOf, type Release } from './release.ts';
 import { similaritiesOf } from './similar.ts';
-import { csvOf, updated, type Sheet } from './spreadsheet.ts';
+import { csvOf } from './spreadsheet.ts';
 import { readSubmission, readSubmissions, type Code, type Submission } from './submissions.ts';
 
 const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
@@ -38,9 +40,9 @@ const GRADE_USAGE = `usage: dsim grade EXERCISE SUBMISSIONS [options]
   --gradescope FILE
                    writes the results.json of an autograder on Gradescope; goes with --single
   --json FILE      writes the results as JSON
-  --csv FILE       writes them for a spreadsheet
+  --csv FILE       writes them for a spreadsheet, or enters them into the roster or the grades in FILE
   --semicolons     separates the columns of that file with semicolons, and writes decimal commas
-  --update         replaces only the rows of these submissions in that file, and keeps the rest
+  --update         SUBMISSIONS is a part of the class, so nobody in that file counts as absent
   --only NAME      grades only this learner, with --update if there is a --csv; repeat it for more
   --junit FILE     writes them as JUnit XML, with a suite for each learner
 ${GRADING_USAGE}
@@ -92,7 +94,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
       "This is the students' edition of the exercise, which lacks your hidden cases. Grade with the whole pack.",
     );
   const isUpdate = values.update === true || values.only !== undefined;
-  const earlier = isUpdate && values.csv !== undefined ? earlierGrades(values.csv, exercise, context) : undefined;
+  const earlier = values.csv === undefined ? undefined : openGradebook(values.csv, exercise, isUpdate);
   const all = values.single
     ? [await readSubmission(folder, exercise)]
     : withoutTeamNumbers(await readSubmissions(folder, exercise), values, context);
@@ -112,7 +114,12 @@ export async function grade(args: readonly string[], context: CommandContext): P
   try {
     const grades = await gradeAll(submissions, work);
     if (stopping.signal.aborted) return INTERRUPTED;
-    report({ exercise, grades, similarities: similaritiesOf(all, exercise) }, values, earlier, context);
+    report(
+      { exercise, grades, similarities: similaritiesOf(all, exercise) },
+      { ...values, isUpdate },
+      earlier,
+      context,
+    );
     if (values.feedback !== undefined) {
       const runs = values['no-runs'] ? new Set<string>() : await writeRuns(values.feedback, submissions, grades, work);
       if (stopping.signal.aborted) return INTERRUPTED;
@@ -151,29 +158,33 @@ function withoutTeamNumbers(
   return submissions.map((submission) => ({ ...submission, id: undefined, folder: undefined }));
 }
 
+interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gradescope', string>>> {
+  readonly semicolons?: boolean;
+  readonly isUpdate: boolean;
+}
+
 /**
  * Prints first, because a file may not be writable, for example while it is open in a spreadsheet.
- * @param earlier the rows of the CSV file, if it is to be updated
+ * @param earlier the content of the CSV file, if it has any
  */
-function report(
-  grades: Grades,
-  files: Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gradescope', string>>> & {
-    readonly semicolons?: boolean;
-  },
-  earlier: Sheet | undefined,
-  context: CommandContext,
-): void {
+function report(grades: Grades, outputs: Outputs, earlier: Sheet | undefined, context: CommandContext): void {
   context.print(tableOf(grades));
-  const update = earlier && updated(earlier, grades);
-  if (update?.added.length) context.print(`New in ${files.csv}: ${listed(update.added)}.`);
   for (const [file, write] of [
-    [files.json, jsonOf],
-    [files.csv, (all: Grades) => update?.text ?? csvOf(all, files.semicolons)],
-    [files.junit, junitOf],
-    [files.gradescope, gradescopeOf],
+    [outputs.json, jsonOf],
+    [outputs.junit, junitOf],
+    [outputs.gradescope, gradescopeOf],
   ] as const) {
     if (file !== undefined) context.writeFile(file, write(grades));
   }
+  const { csv, semicolons, isUpdate } = outputs;
+  if (csv === undefined) return;
+  if (!earlier) return context.writeFile(csv, csvOf(grades, semicolons));
+  const sheet = semicolons ? { ...earlier, separator: ';' } : earlier;
+  const { text, added, absent, kept } = enterGrades(sheet, grades, isUpdate);
+  context.writeFile(csv, text, { isEdit: true });
+  if (added.length > 0) context.print(`New in ${csv}: ${listed(added)}.`);
+  if (absent > 0) context.print(`Students in ${csv} without a submission: ${absent}.`);
+  if (kept > 0) context.print(`Students in ${csv} who keep an earlier grade: ${kept}.`);
 }
 
 interface Work {

@@ -1,9 +1,6 @@
-/** `--only` and `--update`: grades some learners again, into the file that has the whole class. */
-import { messageOf } from '../../../shared/contract/errors.ts';
-import type { CommandContext } from '../command-context.ts';
+/** `--only`: chooses the learners to grade again. */
 import { UsageError } from '../usage-error.ts';
-import type { Exercise } from './exercise.ts';
-import { plainName, readSheet, type Sheet } from './spreadsheet.ts';
+import { plainName, withoutAccents } from './names.ts';
 import type { Submission } from './submissions.ts';
 
 /** @param names of learners, or their ids; a part of a name is enough if only one has it @throws UsageError */
@@ -33,35 +30,4 @@ function resembling(submissions: readonly Submission[], name: string): readonly 
   ];
   const found = tests.map((fits) => submissions.filter(({ learner }) => fits(withoutAccents(learner))));
   return found.find(({ length }) => length > 0) ?? [];
-}
-
-/** Letters that Unicode doesn't split into a base and an accent. */
-const BASES: Readonly<Record<string, string>> = {
-  ø: 'o',
-  ł: 'l',
-  đ: 'd',
-  ð: 'd',
-  ı: 'i',
-  ß: 'ss',
-  æ: 'ae',
-  œ: 'oe',
-  þ: 'th',
-};
-
-function withoutAccents(name: string): string {
-  return plainName(name)
-    .normalize('NFKD')
-    .replace(/[\u0300-\u036f'’]/g, '')
-    .replace(/./g, (letter) => BASES[letter] ?? letter);
-}
-
-/** @throws UsageError */
-export function earlierGrades(file: string, exercise: Exercise, { readFile }: CommandContext): Sheet {
-  let text: string;
-  try {
-    text = readFile(file);
-  } catch (error) {
-    throw new UsageError(`${file} can't be updated: ${messageOf(error)}`);
-  }
-  return readSheet(text, file, exercise);
 }

@@ -2,11 +2,11 @@
 import path from 'node:path';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { decode } from '../../../course/pack/files.ts';
-import { languages, type Language } from '../../../course/grader/languages/language.ts';
+import { java, languages, type Language } from '../../../course/grader/languages/language.ts';
 import { isCode, isCodeIn, languageAmong, LEARNER_FILE } from '../../../course/grader/learner-files.ts';
 import { LARGEST_FILE } from '../../../course/grader/exercise-files.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
+import { decodeLeniently } from '../read-text.ts';
 import { UsageError } from '../usage-error.ts';
 import { givenInLanguage, type Exercise } from './exercise.ts';
 import { readClass, readOne, type HandedFile, type HandedIn, type Learner } from './handed-in.ts';
@@ -66,7 +66,7 @@ async function submissionOf({ files, ...learner }: HandedIn, exercise: Exercise)
 /** @throws UserError that says why there is nothing to grade */
 async function codeOf(handedIn: HandedIn['files'], original: Exercise): Promise<Code> {
   const all = await withoutStarter(await handedIn(), original);
-  const language = languageAmong(all.map((file) => file.path));
+  const language = languageOf(all, original);
   const exercise = language ? inLanguage(original, language) : original;
   const code = all
     .filter((file) => (language ? isCodeIn(language, file.path) : LEARNER_FILE.test(file.path)))
@@ -99,6 +99,16 @@ async function codeOf(handedIn: HandedIn['files'], original: Exercise): Promise<
   if (other !== null) throw new UserError(other);
   // If the exercise has one file and the learner handed in one, that is the answer, whatever its name.
   return { entry: exercise.files.length === 1 && sources.length === 1 && only ? only.path : entry, sources };
+}
+
+/** In Java, a public class needs a file of its own name. So the file named after an export can be the entry. */
+function languageOf(files: readonly HandedFile[], { request }: Exercise): Language | undefined {
+  const language = languageAmong(files.map((file) => file.path));
+  if (language?.id !== java.id) return language;
+  const names = files.map((file) => path.posix.basename(file.path).replace(NUMBER, ''));
+  const entries = [java.entry, ...request.exports.map((name) => name + java.extension)];
+  const entry = entries.find((name) => names.includes(name)) ?? java.entry;
+  return { ...java, entry, build: java.build!.map((argument) => argument.replace(java.entry, entry)) };
 }
 
 /** Learners who work in another language leave the TypeScript starter unchanged. */
@@ -161,17 +171,8 @@ function textsOf(
   nameOf: (path: string) => string = (file) => file,
 ): Promise<readonly SourceFile[]> {
   return Promise.all(
-    files.map(async (file) => ({ path: nameOf(file.path), text: textOf(await file.read(LARGEST_FILE)) })),
+    files.map(async (file) => ({ path: nameOf(file.path), text: decodeLeniently(await file.read(LARGEST_FILE)) })),
   );
-}
-
-/** Old editors on Windows save umlauts in an encoding of their own. */
-function textOf(bytes: Uint8Array): string {
-  try {
-    return decode(bytes, true);
-  } catch {
-    return new TextDecoder('windows-1252').decode(bytes);
-  }
 }
 
 /**

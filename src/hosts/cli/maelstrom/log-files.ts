@@ -2,12 +2,20 @@
 import { closeSync, mkdirSync, mkdtempSync, openSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
+import { markAsWritten, writeWithBackup } from '../backups.ts';
 
 /** Bytes of one file. A program that logs in a loop would otherwise fill the disk. */
 const LARGEST = 100_000_000;
 
+interface LogFile {
+  readonly name: string;
+  readonly descriptor: number;
+  size: number;
+}
+
 export class LogFiles {
-  private readonly files = new Map<string, { readonly descriptor: number; size: number }>();
+  private readonly files = new Map<string, LogFile>();
+  private readonly notices: string[] = [];
   private folder: string | undefined;
   private problem: string | undefined;
   private isClosed = false;
@@ -31,15 +39,26 @@ export class LogFiles {
   /** @returns where the logs are, as a sentence; undefined if no node has written anything */
   close(): string | undefined {
     this.isClosed = true;
-    for (const { descriptor } of this.files.values()) closeSync(descriptor);
+    for (const { name, descriptor } of this.files.values()) {
+      closeSync(descriptor);
+      markAsWritten(name);
+    }
     if (this.problem !== undefined)
       return `The nodes' standard error wasn't saved completely: ${this.problem}. Choose another folder with --logs.`;
-    return this.files.size === 0 ? undefined : `Each node's standard error is in ${this.folder}.`;
+    return this.files.size === 0
+      ? undefined
+      : [`Each node's standard error is in ${this.folder}.`, ...this.notices].join(' ');
+  }
+
+  private open(name: string): LogFile {
+    const backup = writeWithBackup(name, '');
+    if (backup !== undefined) this.notices.push(`The earlier ${name} is kept as ${backup}.`);
+    return { name, descriptor: openSync(name, 'w'), size: 0 };
   }
 
   private write(node: string, line: string): void {
     this.folder ??= mkdtempSync(path.join(tmpdir(), 'dsim-logs-'));
-    const file = this.files.get(node) ?? { descriptor: openSync(path.join(this.folder, `${node}.log`), 'w'), size: 0 };
+    const file = this.files.get(node) ?? this.open(path.join(this.folder, `${node}.log`));
     this.files.set(node, file);
     if (file.size > LARGEST) return;
     file.size += writeSync(file.descriptor, `${line}\n`);

@@ -3,7 +3,8 @@ import { feedbackOf } from '../../../../src/hosts/cli/grade/feedback.ts';
 import { gradescopeOf } from '../../../../src/hosts/cli/grade/gradescope.ts';
 import { jsonOf, junitOf, tableOf } from '../../../../src/hosts/cli/grade/outputs.ts';
 import { chosen } from '../../../../src/hosts/cli/grade/regrade.ts';
-import { csvOf, readSheet, updated } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
+import { enterGrades, readSheet } from '../../../../src/hosts/cli/grade/gradebook.ts';
+import { csvOf } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
 import { expectText } from '../../../harness/expected.ts';
 import { BROKEN, EXERCISE, HOSTILE, UNLIKE } from './results.ts';
 
@@ -71,7 +72,7 @@ Failures by test case:
   it("replace rows by id in a file that a spreadsheet has saved, and keep the instructor's columns", () => {
     const saved = 'note;learner;id;points;counts;starts;lasts;secret\n"a; ""b""\nc";Ben;7;1,5\n;;;\nsick;Ben;8;2\n';
     const again = { ...grades, grades: ['Ben', 'Cem'].map((learner, at) => ({ ...BROKEN, learner, id: `${8 + at}` })) };
-    const { text, added } = updated(readSheet(saved, 'grades.csv', EXERCISE), again);
+    const { text, added } = enterGrades(readSheet(saved, 'grades.csv', EXERCISE, true), again, true);
     assert.deepEqual(added, ['Cem']);
     assert.deepEqual(
       text.split('\r\n').map((row) => /^.*?"(?:learner|Ben|Cem)";[^;]*;[^;]*/s.exec(row)?.[0]),
@@ -84,7 +85,7 @@ Failures by test case:
       ],
     );
     assert.throws(
-      () => readSheet('learner,counts\n', 'grades.csv', EXERCISE),
+      () => readSheet('learner,counts\n', 'grades.csv', EXERCISE, true),
       /^UserError: grades\.csv has no column "starts"/,
     );
   });
@@ -186,7 +187,7 @@ Failures by test case:
     const added = ({ rows, id }: { rows: string[]; id?: string }) => {
       const text = ['', 'learner\tid\tcounts\tstarts\tlasts\tsecret', ...rows].join('\n');
       const again = { ...grades, grades: [{ ...BROKEN, learner: 'Zoë Li', id }] };
-      return updated(readSheet(text, 'grades.csv', EXERCISE), again).added;
+      return enterGrades(readSheet(text, 'grades.csv', EXERCISE, true), again, true).added;
     };
 
     it('replace the row with the same name, however it is spelled', () => {

@@ -1,0 +1,92 @@
+/** Finds each learner's row in a list of a class: ours, an instructor's own, or the export of a learning platform. */
+import { UsageError } from '../usage-error.ts';
+import type { Sheet } from './csv.ts';
+import type { Learner } from './handed-in.ts';
+import { plainName, withoutAccents } from './names.ts';
+
+const COLUMNS = {
+  id: /^(id|identifier|sid|(student|user)[ _]?id)$/,
+  name: /^(student|((full|student)[ _]?)?name)$/,
+  firstName: /^(first|given)[ _]?name$/,
+  lastName: /^(last|family|sur)[ _]?name$/,
+  login: /^(login|(github[ _])?username|e-?mail( address)?)$/,
+};
+
+/** Who a row is about. */
+interface Student {
+  readonly row: number;
+  /** The name under which they were graded before; empty if they weren't. */
+  readonly learner: string;
+  readonly ids: readonly string[];
+  /** As `lettersOf` gives them. */
+  readonly names: readonly string[];
+}
+
+/** Whether some column says who a row is about. */
+export function namesStudents({ head }: Sheet): boolean {
+  return head.includes('learner') || Object.values(COLUMNS).some((title) => columnsOf(head, title).length > 0);
+}
+
+/** The rows that are about somebody. */
+export function studentsIn({ head, rows }: Sheet): readonly Student[] {
+  const students = rows.map((cells, row) => {
+    const under = (title: RegExp): string[] =>
+      columnsOf(head, title).flatMap((column) => plainName(String(cells[column])) || []);
+    const joined = [...under(COLUMNS.lastName), ...under(COLUMNS.firstName)].join(',');
+    const logins = under(COLUMNS.login).flatMap((login) => [login, login.replace(/@.*/, '')]);
+    const names = [...under(COLUMNS.name), joined].flatMap(inEveryOrder);
+    return {
+      row,
+      learner: plainName(String(cells[head.indexOf('learner')] ?? '')).replace(/^'(?=[=+\-@])/, ''),
+      ids: under(COLUMNS.id).map((id) => id.replace(/^participant /, '')),
+      names: [...names, ...logins].flatMap((name) => lettersOf(name) || []),
+    };
+  });
+  // Canvas puts a row "Points Possible" below the head.
+  return students.filter(({ learner, ids, names }) => learner || ids[0] || (names[0] && names[0] !== 'pointspossible'));
+}
+
+/**
+ * The row of each learner who has one: by their id, or else by their name.
+ * @throws UsageError if several rows fit, because a guess could give a grade to the wrong student
+ */
+export function findRows(sheet: Sheet, learners: readonly Learner[]): ReadonlyMap<Learner, number> {
+  const open = new Set(studentsIn(sheet));
+  const hasId = ({ ids }: Student, { id }: Learner): boolean => id !== undefined && ids.includes(plainName(id));
+  // A roster may have the university's ids, which say nothing about the platform's.
+  const hasSameIds = learners.some((each) => [...open].some((student) => hasId(student, each)));
+  const isNamesake = (student: Student, { id }: Learner): boolean =>
+    id !== undefined && student.ids.length > 0 && (hasSameIds || student.learner !== '');
+  const rules: readonly (typeof hasId)[] = [
+    hasId,
+    (student, each) => !isNamesake(student, each) && student.learner === plainName(each.learner),
+    (student, each) => !isNamesake(student, each) && student.names.includes(lettersOf(each.learner)),
+  ];
+  const found = new Map<Learner, number>();
+  for (const fits of rules) {
+    const waiting = learners.filter((each) => !found.has(each));
+    for (const each of waiting) {
+      const [student, other] = [...open].filter((candidate) => fits(candidate, each));
+      if (other) throw new UsageError(`The file has several rows for ${each.learner}. Remove all but one.`);
+      if (!student || waiting.some((rival) => rival !== each && fits(student, rival))) continue;
+      found.set(each, student.row);
+      open.delete(student);
+    }
+  }
+  return found;
+}
+
+function columnsOf(head: Sheet['head'], title: RegExp): readonly number[] {
+  return [...head.keys()].filter((column) => title.test(plainName(head[column]!)));
+}
+
+/** A name beginning with each of its words, because the family name may come first or last. */
+function inEveryOrder(name: string): readonly string[] {
+  const words = name.split(/[\s,]+/);
+  return words.map((_, start) => [...words.slice(start), ...words.slice(0, start)].join(''));
+}
+
+/** Canvas calls "Müller, José" `mullerjose`. */
+function lettersOf(name: string): string {
+  return withoutAccents(name).replace(/[^\p{L}\p{N}]/gu, '');
+}

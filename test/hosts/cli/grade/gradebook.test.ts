@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { parseCsv } from '../../../../src/hosts/cli/grade/csv.ts';
+import { enterGrades, readSheet } from '../../../../src/hosts/cli/grade/gradebook.ts';
+import { decodeLeniently } from '../../../../src/hosts/cli/read-text.ts';
+import { BROKEN, EXERCISE, UNLIKE } from './results.ts';
+
+function enter(text: string, learners: object[], exercise = EXERCISE) {
+  const grades = learners.map((learner) => ({ ...BROKEN, problem: 'graded', ...learner }));
+  const entered = enterGrades(
+    readSheet(text, 'a.csv', exercise, false),
+    { exercise, grades, similarities: UNLIKE },
+    false,
+  );
+  const written = decodeLeniently(Buffer.from(entered.text));
+  const { head, rows } = parseCsv(written);
+  return { ...entered, written, head, column: (name) => rows.map((row) => row[head.indexOf(name)]) };
+}
+
+describe('grades in a roster', () => {
+  const JOSE = { learner: 'mullerjose', id: '14' };
+
+  for (const [kind, roster] of Object.entries({
+    'Canvas ids': 'Student,ID\nPepe,14\nAbe,15',
+    'Moodle ids': 'Identifier,Full name\nParticipant 14,Pepe\nParticipant 15,Abe',
+    'other ids and family names first': 'Name,Student ID\n"Müller, José",007\nAbe,008',
+    'first and last names': 'sep=;\r\nFirst name;Last name\r\nJosé;Müller\r\nAbe;Absent\r\n;\r\n',
+    addresses: 'Email\nmuller.jose@example.org\nabe@example.org',
+  }))
+    it(`find their row by ${kind}, and mark the absent`, () => {
+      const first = enter(roster, [JOSE]);
+      assert.deepEqual(first.column('remark'), ['graded', 'no submission']);
+      assert.equal(enter(first.written, [JOSE]).written, first.written);
+    });
+
+  it("keep the instructor's cells, in the encodings of Excel", () => {
+    const ansi = Buffer.from('Name;Code\n\x8aimon;007;extra', 'latin1');
+    for (const bytes of [ansi, Buffer.from('\ufeffName\tCode\nŠimon\t007\textra', 'utf16le')]) {
+      const { column } = enter(decodeLeniently(bytes), [{ learner: 'simon' }]);
+      assert.deepEqual(['Name', 'Code', ''].flatMap(column), ['Šimon', '007', 'extra']);
+    }
+  });
+
+  it('get rows of their own if a name could mean somebody else', () => {
+    assert.deepEqual(enter('Name\nAn Li', [{ learner: 'anli' }, { learner: 'lian' }]).added, ['anli', 'lian']);
+    assert.deepEqual(enter('Name,ID\nPepe,14\nAbe,15', [JOSE, { learner: 'Abe', id: '16' }]).added, ['Abe']);
+  });
+
+  it('keep earlier grades of others, unless the cases have changed', () => {
+    const { written } = enter('Name,note\nAna,ill\nBen,', [{ learner: 'Ana' }]);
+    assert.deepEqual(enter(written, [{ learner: 'Ben' }]).column('remark'), ['graded', 'graded']);
+    const changed = enter(written, [{ learner: 'Ben' }], { ...EXERCISE, cases: EXERCISE.cases.slice(1) });
+    assert.deepEqual(['note', 'remark'].flatMap(changed.column), ['ill', '', 'no submission', 'graded']);
+    assert.ok(!changed.head.includes('counts'));
+  });
+
+  it('are refused by a file that names no students, or has points of its own', () => {
+    assert.throws(() => enter('Dear diary', []), /a\.csv isn't a roster/);
+    assert.throws(() => enter('Name,points\nAna,3', []), /has a column "points"/);
+  });
+});
