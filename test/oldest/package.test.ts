@@ -1,4 +1,4 @@
-/** What a candidate does with the package, in the oldest VS Code that it admits with its Node and its web APIs. */
+/** What a candidate does with the package, in the oldest VS Code that it admits, with its Node and its web APIs. */
 import assert from 'node:assert/strict';
 import { globSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { installPackage } from '../../scripts/vscode-server/extension.ts';
 import { oldestServer } from '../../scripts/vscode-server/install.ts';
 import { until } from '../harness/until.ts';
 import { openWorkbench, type Workbench } from '../harness/workbench.ts';
-import { choose, drawn, openSimulation, press, title } from '../host/ui/learner.ts';
+import { choose, drawn, openFreePlay, press, title } from '../host/ui/learner.ts';
 import { removeLaterApis } from './old-chromium.ts';
 
 const install = (dataFolder: string): Promise<void> =>
@@ -55,10 +55,10 @@ for (const hasApi of [true, false])
     });
 
     for (const [topic, name] of [
-      ['CAP', 'Lose a write yourself'],
-      ['Raft', 'Three servers'],
+      ['CAP', 'Multi-region replication and quorums'],
+      ['Raft', 'Raft'],
     ] as const)
-      it(`runs a simulation of ${topic}`, async () => press(await openSimulation(workbench, name), 'Step forward', 3));
+      it(`runs a simulation of ${topic}`, async () => press(await openFreePlay(workbench, name), 'Step forward', 3));
 
     it('grades an exercise', async () => {
       await choose(workbench, 'Start Exercise from Starter Code', 'Lamport clocks');
