@@ -1,8 +1,8 @@
-/** A client that talks to the replica in its region, one operation at a time. It doesn't retry. */
+/** A client that talks to the replica in its region, one operation at a time. It retries only if told to. */
 import { Actor } from '../../sim/actor.ts';
 import type { NodeId } from '../../sim/process.ts';
 import type { Micros } from '../../sim/time.ts';
-import { parseStoreCommand, type StoreCommand, type UpdateKind } from './commands.ts';
+import { isRetry, parseStoreCommand, type StoreCommand, type UpdateKind } from './commands.ts';
 import type { Failure, StoreMessage, StoreNote } from './messages.ts';
 
 export interface ClientOptions {
@@ -11,6 +11,8 @@ export interface ClientOptions {
   readonly patience: Micros;
   /** The operations that the store supports besides reads; writes by default. */
   readonly updates?: readonly UpdateKind[] | undefined;
+  /** Whether a retry repeats the number of the failed operation, by which a replica can recognize it. */
+  readonly idempotencyKeys?: boolean;
 }
 
 interface ClientState {
@@ -19,10 +21,12 @@ interface ClientState {
   /** The operations that come after it. */
   waiting: readonly StoreCommand[];
   serial: number;
+  /** The last operation, if it has failed. */
+  failed: StoreCommand | null;
 }
 
 export class StoreClient extends Actor<StoreMessage, StoreNote, ClientOptions> {
-  state: ClientState = { current: null, waiting: [], serial: 0 };
+  state: ClientState = { current: null, waiting: [], serial: 0, failed: null };
 
   onStart(): void {}
 
@@ -33,8 +37,13 @@ export class StoreClient extends Actor<StoreMessage, StoreNote, ClientOptions> {
 
   /** @throws UserError for an invalid command */
   onCommand(text: string): void {
+    if (isRetry(text)) return this.retry();
     this.state.waiting = [...this.state.waiting, parseStoreCommand(text, this.options.updates)];
     if (!this.state.current) this.next();
+  }
+
+  objectionTo(text: string): string | undefined {
+    return isRetry(text) && !this.state.failed ? 'A client can only retry after an error or a timeout.' : undefined;
   }
 
   onMessage(_: NodeId, message: StoreMessage): void {
@@ -53,13 +62,26 @@ export class StoreClient extends Actor<StoreMessage, StoreNote, ClientOptions> {
     const { state } = this;
     const [command, ...waiting] = state.waiting;
     if (!command) return;
-    state.current = command;
     state.waiting = waiting;
-    state.serial++;
+    this.begin({ note: 'invoked', serial: state.serial + 1, command });
+  }
+
+  private retry(): void {
+    const { failed: command, serial } = this.state;
+    if (!command) return;
+    this.begin({ note: 'invoked', serial: this.options.idempotencyKeys ? serial : serial + 1, command, isRetry: true });
+  }
+
+  private begin(note: Extract<StoreNote, { note: 'invoked' }>): void {
+    const { state } = this;
+    const { serial, command } = note;
+    state.current = command;
+    state.failed = null;
+    state.serial = serial;
     this.context.store.set('serial', state.serial);
     this.context.store.sync();
-    this.context.note({ note: 'invoked', serial: state.serial, command });
-    this.context.send(this.options.replica, { type: 'request', serial: state.serial, command });
+    this.context.note(note);
+    this.context.send(this.options.replica, { type: 'request', serial, command });
     this.context.setTimer('patience', this.options.patience);
   }
 
@@ -70,6 +92,7 @@ export class StoreClient extends Actor<StoreMessage, StoreNote, ClientOptions> {
   private end(note: StoreNote): void {
     this.context.note(note);
     this.context.cancelTimer('patience');
+    this.state.failed = note.note === 'failed' ? note.command : null;
     this.state.current = null;
     this.next();
   }

@@ -17,6 +17,11 @@ export interface WriteCommand {
 
 export type StoreCommand = RegisterRead | WriteCommand;
 
+/** Whether a text tells a client to repeat its failed operation. */
+export function isRetry(text: string): boolean {
+  return text.trim() === 'retry';
+}
+
 /**
  * @param updates the kinds that the store supports
  * @throws UserError that lists the valid commands, or for too large a number

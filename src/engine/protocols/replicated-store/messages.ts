@@ -76,7 +76,7 @@ export type StoreMessage =
 /** Events worth naming in the trace. */
 export type StoreNote =
   // By clients.
-  | { readonly note: 'invoked'; readonly serial: number; readonly command: StoreCommand }
+  | { readonly note: 'invoked'; readonly serial: number; readonly command: StoreCommand; readonly isRetry?: true }
   | { readonly note: 'completed'; readonly serial: number; readonly command: StoreCommand; readonly value: Value }
   | { readonly note: 'failed'; readonly serial: number; readonly command: StoreCommand; readonly why: Failure }
   // By replicas with an asynchronous leader.

@@ -14,6 +14,8 @@ export interface StoreParameters extends Omit<ReplicaOptions, 'replicas' | 'plac
   readonly kind: StoreKind;
   /** Each has one replica and one client. */
   readonly regions: number;
+  /** Whether retries can be recognized. Only stores in which every replica takes writes check for that. */
+  readonly idempotencyKeys?: boolean;
   readonly loss: number;
   readonly duplication: number;
 }
@@ -27,7 +29,8 @@ export interface StoreSystem extends System<StoreMessage> {
  * Replicas come first, then the clients in the same order.
  * @throws UserError if the preset doesn't have this many regions
  */
-export function storeSystem({ kind, regions, loss, duplication, ...options }: StoreParameters): StoreSystem {
+export function storeSystem(parameters: StoreParameters): StoreSystem {
+  const { kind, regions, idempotencyKeys = false, loss, duplication, ...options } = parameters;
   if (!Number.isInteger(regions) || regions < 1 || regions > MOST_PLACES)
     throw new UserError(`A store has 1 to ${MOST_PLACES} regions, not ${regions}.`);
   const { oneWay, names } = kind.places ?? REGIONS;
@@ -44,6 +47,7 @@ export function storeSystem({ kind, regions, loss, duplication, ...options }: St
         replica: region,
         patience: options.deadline + 100 * MILLISECOND,
         updates: kind.updates,
+        idempotencyKeys,
       }),
   }));
   const nodes = [...replicas, ...clients];

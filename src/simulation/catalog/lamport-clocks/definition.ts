@@ -15,6 +15,7 @@ import { wordsFrom } from '../kit/dictionary.ts';
 import { drawFaults, FAULT_PARAMETERS } from '../kit/fault-level.ts';
 import { fieldsOf, rowsOf } from '../kit/fields.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
+import { sequenceOf } from '../kit/views/sequence.ts';
 import { number } from '../kit/vocabulary.ts';
 import { insetsOfClocks } from './insets.ts';
 
@@ -113,6 +114,14 @@ export const lamportSimulation = defineSimulation<Stamped>({
   }),
   checkCommand: ({ node, command }, { nodes }) => void receiverOf(command, node, nodes.length),
   insets: insetsOfClocks,
+  views: {
+    sequence: (moment) =>
+      sequenceOf<Stamped, StampedEvent>(moment, {
+        messages: ({ timestamp }) => `stamped ${timestamp}`,
+        notes: (event) => `${VERBS[event.note]}: ${sumOf(event)}`,
+        status: ({ life }) => (life instanceof LamportProcess ? `clock: ${life.clock}` : undefined),
+      }),
+  },
   describeNode: (node, nameOf) => {
     const { life } = node;
     const described = { role: 'process', badge: 'P', fields: rowsOf(FIELDS, node, nameOf), log: [] };

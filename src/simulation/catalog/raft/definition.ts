@@ -16,6 +16,7 @@ import { drawFaults } from '../kit/fault-level.ts';
 import { watchedFor } from '../kit/watching.ts';
 import { raftCluster } from './cluster.ts';
 import { insetsOfRaft } from './insets.ts';
+import { raftLogs } from './logs.ts';
 import { majoritiesOfRaft } from './majorities.ts';
 import { RAFT_PARAMETERS, raftFlaw, raftParameters } from './parameters.ts';
 import { predictRaft } from './predictions.ts';
@@ -54,7 +55,7 @@ export const raftSimulation = defineSimulation<RaftMessage>({
   checkCommand,
   logWords: { mark: 'Term', settled: 'Committed' },
   insets: insetsOfRaft,
-  views: { cluster: raftCluster },
+  views: { cluster: raftCluster, log: raftLogs },
   describeNode: describeRaftNode,
   standing: standingOfRaft,
   stuck: stuckRaft,

@@ -14,9 +14,8 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
-import type { MessageLook } from '../kit/views/cluster-wires.ts';
 import { clusterView, type Answer, type ClusterEvent, type ServerLook } from '../kit/views/cluster.ts';
-import { ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
+import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
 import { roundsUntil, type Round } from './rounds.ts';
 import { stampedValuesOf } from './view.ts';
 
@@ -38,14 +37,14 @@ export function storeCluster(moment: Moment): ClusterView {
   return clusterView(moment, {
     describeServer: (node) => describeReplica(node, surviving, moment),
     serverOf: ({ id }) => id - replicas,
-    describeMessage: (message) => describeMessage(message, moment),
+    describeMessage: (message) => describePeerMessage(message, label),
     linger: 400 * MILLISECOND,
     requests: rounds.map((round, position) => {
       const problem = problems[position];
       return {
         event: round.event,
         node: round.client - replicas,
-        text: `${nameOf(round.client)} ${sayCommand(round.command, label)}`,
+        text: `${nameOf(round.client)} ${sayCommand(round.command, label, 's')}`,
         result: resultOf(round, moment),
         damage: (problem && DAMAGE[problem]) ?? null,
         answers: answersTo(round, moment),
@@ -76,8 +75,9 @@ function holdingsOf(replica: Replica, rounds: readonly Round[], { label }: Momen
   const stale: Remark = { text: 'stale', tone: 'warning' };
   if (replica instanceof SiblingsReplica)
     return stampedValuesOf(replica).map(({ key, value, stamp }) => {
-      const isBehind = replica instanceof LastWriterWinsReplica && isStale(key, value, rounds);
-      return { text: sayEntry(key, value, label), remark: isBehind ? stale : { text: stamp, tone: 'plain' } };
+      const isTimed = replica instanceof LastWriterWinsReplica;
+      const stamped: Remark = { text: isTimed ? `stamped ${stamp}` : stamp, tone: 'plain' };
+      return { text: sayEntry(key, value, label), remark: isTimed && isStale(key, value, rounds) ? stale : stamped };
     });
   return Array.from(replica.contents(), ([key, value]) => ({
     text: sayEntry(key, value, label),
@@ -128,6 +128,8 @@ function eventsOf({ event, node, note }: Noted<StoreNote>, { label, nameOf }: Mo
     case 'dropped':
     case 'discarded':
       return [{ event, node, text: `drops ${sayEntry(note.key, note.value, label)}`, tone: 'bad' }];
+    case 'overruled':
+      return [{ event, node, text: 'ignores it: earlier timestamp', tone: 'bad' }];
     case 'conflict':
       return [{ event, node, text: 'conflict: keeps both', tone: 'warning' }];
     case 'repairs':
@@ -138,39 +140,5 @@ function eventsOf({ event, node, note }: Noted<StoreNote>, { label, nameOf }: Mo
       return [{ event, node, text: `now R = ${note.readQuorum}, W = ${note.writeQuorum}`, tone: 'active' }];
     default:
       return [];
-  }
-}
-
-function describeMessage(message: StoreMessage, { label }: Moment): MessageLook | undefined {
-  switch (message.type) {
-    case 'replicate': {
-      const last = message.writes.at(-1);
-      if (!last) return { label: 'heartbeat', kind: 'routine' };
-      return { label: `copy ${sayEntry(last.key, last.value, label)}`, kind: 'request' };
-    }
-    case 'store':
-    case 'stand-in':
-      return { label: `store ${sayEntry(message.key, message.value, label)}`, kind: 'request' };
-    case 'merge':
-      if (message.isComparison) return undefined;
-      return { label: `copy ${Object.keys(message.states).map(label).join(', ')}`, kind: 'request' };
-    case 'query':
-    case 'claim':
-      return { label: `latest ${label(message.key)}?`, kind: 'request' };
-    case 'forward':
-    case 'pass-on':
-      return { label: `forward ${message.command.op}`, kind: 'request' };
-    case 'campaign':
-      return { label: 'vote for me?', kind: 'request' };
-    case 'vote':
-      return { label: message.granted ? 'vote' : 'no vote', kind: 'reply' };
-    case 'found':
-      return { label: 'my version', kind: 'reply' };
-    case 'stored':
-    case 'confirm':
-    case 'accepted':
-      return { label: 'stored', kind: 'reply' };
-    default:
-      return undefined;
   }
 }

@@ -1,6 +1,7 @@
 /** The simulation of a store that is replicated across regions, to explore CAP and PACELC. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import {
+  isRetry,
   parseQuorums,
   parseStoreCommand,
   type UpdateKind,
@@ -22,6 +23,7 @@ import { storeCluster } from './cluster.ts';
 import { storeElements } from './elements.ts';
 import { storeParameters, STORE_PARAMETERS, storeOf } from './parameters.ts';
 import { STORE_PREVENTION } from './prevention.ts';
+import { requestSequence, storeSequence } from './sequence.ts';
 import { describeNode } from './view.ts';
 import { STORE_WORDS } from './words.ts';
 
@@ -52,7 +54,7 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
   logWords: { mark: 'Value', settled: 'On disk' },
   icons: { s: 'database' },
   insets: () => [card('operations')],
-  views: { cluster: storeCluster },
+  views: { cluster: storeCluster, sequence: storeSequence, requests: requestSequence },
   describeNode,
   commandForm: (node, system, told) => {
     if (system.nodes[node]?.kind === 'client')
@@ -61,10 +63,10 @@ export const replicatedStoreSimulation = defineSimulation<StoreMessage>({
       ? { verb: 'Set', label: 'Replicas that reads (R) and writes (W) of its region wait for', suggestion: 'R 1 W 1' }
       : undefined;
   },
-  checkCommand: ({ node, command }, system) =>
-    void (system.nodes[node]?.kind === 'server'
-      ? parseQuorums(command)
-      : parseStoreCommand(command, updatesOf(system))),
+  checkCommand: ({ node, command }, system) => {
+    if (system.nodes[node]?.kind === 'server') parseQuorums(command);
+    else if (!isRetry(command)) parseStoreCommand(command, updatesOf(system));
+  },
   about: 'A store replicated over regions: quorums (R + W > N), last writer wins, CRDTs, lost and stale data.',
   example: `
     scenario "Two regions write during a partition"

@@ -3,6 +3,7 @@ import { MOST_PLACES, REGIONS } from '../../../engine/protocols/replicated-store
 import type { Handoff } from '../../../engine/protocols/replicated-store/replica.ts';
 import {
   ASYNCHRONOUS_LEADER,
+  CRDT_COUNTER,
   DYNAMODB_EVENTUAL,
   DYNAMODB_STRONG,
   QUORUM,
@@ -74,6 +75,16 @@ export const STORE_PARAMETERS = [
     ],
     { onlyWith: onlyWith(QUORUM) },
   ),
+  choice(
+    'idempotencyKeys',
+    'Idempotency keys',
+    'Whether a counter recognizes a request that a client repeats with the command “retry”.',
+    [
+      ['off', 'A retry looks like a new request, so it may be counted twice.'],
+      ['on', 'A retry has the same key as the first attempt, and only one of them counts.'],
+    ],
+    { onlyWith: onlyWith(CRDT_COUNTER) },
+  ),
   count(
     'requests',
     'Background requests',
@@ -102,6 +113,7 @@ export function storeParameters(values: Values): StoreParameters {
     writeQuorum: value('writeQuorum'),
     copies: value('copies'),
     handoff: HANDOFFS[value('handoff')]!,
+    idempotencyKeys: storeOf(values) === CRDT_COUNTER && value('idempotencyKeys') === 1,
     loss: 0,
     duplication: 0,
   };

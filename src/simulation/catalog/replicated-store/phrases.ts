@@ -1,6 +1,7 @@
 /** Words for the data and the operations of a store, with the labels of a scene. */
 import { elementsOf, type StoreCommand, type Value } from '../../../engine/protocols/replicated-store/commands.ts';
-import type { Failure } from '../../../engine/protocols/replicated-store/messages.ts';
+import type { Failure, StoreMessage } from '../../../engine/protocols/replicated-store/messages.ts';
+import type { MessageLook } from '../kit/views/cluster-wires.ts';
 
 type Label = (word: string) => string;
 
@@ -30,12 +31,47 @@ export function sayEntry(key: string, value: Value, label: Label): string {
   return `${label(key)} = ${sayValue(key, value, label)}`;
 }
 
-/** A command, to follow a client's name: "sets price = 10". */
-export function sayCommand(command: StoreCommand, label: Label): string {
-  if (command.op === 'read') return `reads ${label(command.key)}`;
+/** A command as a request, "set price = 10", or with an ending to follow a name: "sets price = 10". */
+export function sayCommand(command: StoreCommand, label: Label, ending: '' | 's' = ''): string {
+  if (command.op === 'read') return `read${ending} ${label(command.key)}`;
   const { op, key, value } = command;
-  if (op === 'write') return `sets ${sayEntry(key, value, label)}`;
-  if (op === 'increment') return `adds ${value} to ${label(key)}`;
-  if (op === 'decrement') return `takes ${value} from ${label(key)}`;
-  return `${op}s ${sayValue(key, value, label)}`;
+  if (op === 'write') return `set${ending} ${sayEntry(key, value, label)}`;
+  if (op === 'increment') return `add${ending} ${value} to ${label(key)}`;
+  if (op === 'decrement') return `take${ending} ${value} from ${label(key)}`;
+  return `${op}${ending} ${sayValue(key, value, label)}`;
+}
+
+/** A message between replicas; undefined if a picture leaves it out. */
+export function describePeerMessage(message: StoreMessage, label: Label): MessageLook | undefined {
+  switch (message.type) {
+    case 'replicate': {
+      const last = message.writes.at(-1);
+      if (!last) return { label: 'heartbeat', kind: 'routine' };
+      return { label: `copy ${sayEntry(last.key, last.value, label)}`, kind: 'request' };
+    }
+    case 'store':
+    case 'stand-in':
+      return { label: `store ${sayEntry(message.key, message.value, label)}`, kind: 'request' };
+    case 'merge':
+      if (message.isComparison) return undefined;
+      return { label: `copy ${Object.keys(message.states).map(label).join(', ')}`, kind: 'request' };
+    case 'query':
+    case 'claim':
+      return { label: `latest ${label(message.key)}?`, kind: 'request' };
+    case 'forward':
+    case 'pass-on':
+      return { label: `forward ${message.command.op}`, kind: 'request' };
+    case 'campaign':
+      return { label: 'vote for me?', kind: 'request' };
+    case 'vote':
+      return { label: message.granted ? 'vote' : 'no vote', kind: 'reply' };
+    case 'found':
+      return { label: 'my version', kind: 'reply' };
+    case 'stored':
+    case 'confirm':
+    case 'accepted':
+      return { label: 'stored', kind: 'reply' };
+    default:
+      return undefined;
+  }
 }

@@ -11,6 +11,7 @@ interface Progress {
   /** The event that began the operation. */
   readonly event: EventId;
   readonly command: StoreCommand;
+  readonly isRetry: boolean;
   readonly asked: Set<NodeId>;
   /** The replicas that stored the write or answered the read, with their values if they sent any. */
   readonly answered: Map<NodeId, Value | undefined>;
@@ -33,7 +34,8 @@ export function roundsUntil({ trace, step }: TracedMoment<StoreMessage>): Round[
       const note = row.detail as StoreNote;
       operations = withNote(operations, row.node, row.time, note);
       if (note.note !== 'invoked') continue;
-      const progress: Progress = { event, command: note.command, asked: new Set(), answered: new Map() };
+      const { command, isRetry = false } = note;
+      const progress: Progress = { event, command, isRetry, asked: new Set(), answered: new Map() };
       all.push(progress);
       open.set(keyOf({ client: row.node, serial: note.serial }), progress);
     } else if (row.code === EVENT_CODES.send) recordSending(open, row.detail as StoreMessage, row.target);

@@ -35,6 +35,7 @@ export const STORE_FIELDS = [
   ofClient
     .flag('waits', 'Whether the client waits for an answer.', ({ state }) => state.current !== null)
     .shownAs('waits for', (_, { state }) => (state.current ? formatStoreCommand(state.current) : 'nothing')),
+  ofClient.flag('may-retry', 'Whether the client’s last operation has failed.', ({ state }) => state.failed !== null),
   fieldsOnDisk(({ kind, life }) => kind === 'client' && !life).row('waits for', () => 'nothing'),
 ];
 

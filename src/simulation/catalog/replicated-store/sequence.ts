@@ -1,0 +1,108 @@
+/** Shows a replicated store as a sequence diagram: what each client asked, what was done, and what it was told. */
+import type { Phrase, SequenceView } from '../../../shared/contract/views/sequence.ts';
+import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
+import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
+import type { Node } from '../../../engine/sim/node.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { emptyRow, EVENT_CODES, type Envelope, type EventId, type TraceEvent } from '../../../engine/sim/trace.ts';
+import type { PicturedMoment } from '../kit/definition.ts';
+import { sequenceOf, type Caption, type Wording } from '../kit/views/sequence.ts';
+import { storeParameters } from './parameters.ts';
+import { describePeerMessage, ERRORS, sayCommand, sayEntry, sayValue } from './phrases.ts';
+import { roundsUntil, type Round } from './rounds.ts';
+
+type Moment = PicturedMoment<StoreMessage>;
+
+const DUPLICATE: Phrase = { text: 'The same request is applied again', tone: 'bad' };
+
+/** The sequence of all messages but routine ones. */
+export function storeSequence(moment: Moment): SequenceView {
+  return drawSequence(moment, (message) => {
+    const look = describePeerMessage(message, moment.label);
+    return look?.kind === 'routine' ? undefined : look?.label;
+  });
+}
+
+/** The sequence of the messages between clients and their replicas. */
+export function requestSequence(moment: Moment): SequenceView {
+  return drawSequence(moment, () => undefined);
+}
+
+function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => Wording): SequenceView {
+  const { label, nameOf, elements } = moment;
+  const { idempotencyKeys } = storeParameters(moment.values);
+  const rounds = roundsUntil(moment);
+  const effects = effectsOf(rounds, moment);
+  return sequenceOf<StoreMessage, StoreNote>(moment, {
+    messages: (message, { event, at, node, to }) => {
+      if (message.type === 'failure') return { text: ERRORS[message.why], tone: 'bad' };
+      if (message.type === 'request') {
+        const prefix = roundOf(rounds, node, message.serial, event).isRetry ? 'retry: ' : '';
+        return `${prefix}${sayCommand(message.command, label)}${idempotencyKeys ? `, key #${message.serial}` : ''}`;
+      }
+      if (message.type !== 'reply') return describeOther(message);
+      const round = roundOf(rounds, to, message.serial, event);
+      const { command, outcome } = round;
+      const text = command.op === 'read' ? sayValue(command.key, message.value, label) : 'OK';
+      if (outcome?.kind === 'failed' && outcome.at <= at) return { text: `${text}, too late`, tone: 'warning' };
+      if (elements.operations[rounds.indexOf(round)]?.problem?.kind !== 'wrong') return text;
+      return { text, tone: 'bad', remark: { text: `Stale read: ${nameOf(to)} misses an earlier write`, tone: 'bad' } };
+    },
+    arrivals: (_, { event }) => effects.get(event),
+    notes: {
+      failed: ({ why }) => (why === 'no-answer' ? { text: 'timeout', tone: 'warning' } : undefined),
+      'takes-over': () => 'elected leader',
+      dropped: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, label)}`, tone: 'bad' }),
+      discarded: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, label)}`, tone: 'bad' }),
+      overruled: () => ({ text: 'ignored: earlier timestamp', tone: 'bad' }),
+    },
+    status: (node) => statusOf(node, rounds, moment),
+  });
+}
+
+/** The operation that a message belongs to. With idempotency keys, several attempts have one number. */
+function roundOf(rounds: readonly Round[], client: NodeId, serial: number, before: EventId): Round {
+  return rounds.findLast((round) => round.client === client && round.serial === serial && round.event < before)!;
+}
+
+/** What replicas did about the writes that they answered at once, by the event that delivered the request. */
+function effectsOf(rounds: readonly Round[], { trace, step, label }: Moment): Map<EventId, Caption> {
+  const effects = new Map<EventId, Caption>();
+  const applied = new Set<Round>();
+  const row = emptyRow();
+  for (let each = 1; each <= step; each++) {
+    const event = trace.firstEvent(each);
+    trace.read(event, row);
+    if (row.code !== EVENT_CODES.deliver) continue;
+    const sending = row.cause;
+    trace.read(sending, row);
+    const message = row.detail as StoreMessage;
+    if (message.type !== 'request' || message.command.op === 'read') continue;
+    const { client, event: invoked } = roundOf(rounds, row.node, message.serial, sending);
+    const first = rounds.findLast((round) => round.client === client && round.event <= invoked && !round.isRetry)!;
+    const caused = trace.eventsOf(each);
+    if (!caused.some(isReply)) continue;
+    const text = sayCommand(message.command, label, 's');
+    if (!caused.some(({ kind }) => kind === 'sync')) effects.set(event, { text: 'known key: skips it', tone: 'good' });
+    else effects.set(event, applied.has(first) ? { text, tone: 'bad', remark: DUPLICATE } : { text, tone: 'good' });
+    applied.add(first);
+  }
+  return effects;
+}
+
+function isReply({ kind, payload }: TraceEvent): boolean {
+  return kind === 'send' && (payload as Envelope<StoreMessage>).message.type === 'reply';
+}
+
+function statusOf({ id, life }: Node<StoreMessage>, rounds: readonly Round[], { label }: Moment): Wording {
+  if (life instanceof Replica) {
+    const entries = Array.from(life.contents(), ([key, value]) => sayEntry(key, value, label));
+    return `${life.isLeader ? 'leader: ' : ''}${entries.join(', ') || 'nothing saved'}`;
+  }
+  const last = rounds.findLast(({ client }) => client === id);
+  if (!last) return undefined;
+  const { command, outcome } = last;
+  if (!outcome) return { text: 'waiting…', tone: 'active' };
+  if (outcome.kind === 'failed') return { text: 'outcome unknown', tone: 'warning' };
+  return command.op === 'read' ? `sees ${sayValue(command.key, outcome.value, label)}` : 'was told OK';
+}
