@@ -4,13 +4,20 @@ import { formatCommand } from '../../../engine/protocols/raft/commands.ts';
 import type { RaftMessage, RaftNote, VoteReason } from '../../../engine/protocols/raft/messages.ts';
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
 import { MILLISECOND } from '../../../engine/sim/time.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { counted } from '../kit/format.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import type { MessageLook } from '../kit/views/cluster-wires.ts';
-import { clusterView, type ClusterEvent, type ClusterRequest, type ServerLook } from '../kit/views/cluster.ts';
+import {
+  clusterView,
+  type Answer,
+  type ClusterEvent,
+  type ClusterRequest,
+  type ServerLook,
+} from '../kit/views/cluster.ts';
 import { attemptsUntil, type Attempt } from './attempts.ts';
 import { formatResult } from './format.ts';
 import { termOn } from './view.ts';
@@ -48,9 +55,13 @@ function describeServer(node: Node<RaftMessage>, { logOf, nameOf }: Moment): Ser
   const last = logOf(node.id).at(-1);
   const remark: Remark = last
     ? { text: `${last.label} ${last.settled ? 'committed' : 'uncommitted'}`, tone: last.settled ? 'good' : 'warning' }
-    : { text: votedFor === null ? 'no vote' : `voted for ${nameOf(votedFor)}`, tone: 'plain' };
+    : { text: votedFor === null ? 'hasn’t voted' : `voted for ${nameOf(votedFor)}`, tone: 'plain' };
   const timer = node.timerNamed('election');
-  const countdown = timer?.isSet ? { name: 'timeout', from: timer.setAt, until: timer.firesAt } : null;
+  // All bars have the same scale, so that the shortest one runs out first.
+  const longest = node.life.options.electionTimeoutMax;
+  const countdown = timer?.isSet
+    ? { name: 'election timer', from: timer.firesAt - longest, until: timer.firesAt }
+    : null;
   return { role, isLeader: role === 'leader', holds, remarks: [remark], countdown };
 }
 
@@ -60,15 +71,12 @@ function electionsOf(notes: readonly Noted<RaftNote>[], { simulator, nameOf }: M
     if (election.note !== 'election') return [];
     const { term } = election;
     const ofTerm = byTerm.get(term)!;
-    const winners = ofTerm.filter(({ note }) => note.note === 'leader');
+    const winners = ofTerm.flatMap(({ node, note }) => (note.note === 'leader' ? { node, votes: note.votes } : []));
     const win = winners.find(({ node }) => node === candidate);
-    const votes = new Map<number, VoteReason>();
-    for (const { node, note } of ofTerm)
-      if (note.note === 'vote' && note.candidate === candidate) votes.set(node, note.why);
-    const answers = Array.from(votes, ([node, why]) => ({ node, text: VOTES[why], counts: why === 'granted' }));
-    const tally = counted(1 + answers.filter(({ counts }) => counts).length, 'vote');
     const { life } = simulator.nodes[candidate]!;
     const isRunning = life instanceof RaftServer && life.state.role === 'candidate' && life.state.currentTerm === term;
+    const answers = votesFor(candidate, ofTerm, isRunning ? life.elections.state.votes : win?.votes);
+    const tally = counted(1 + answers.filter(({ counts }) => counts).length, 'vote');
     const withoutWin: Remark = isRunning
       ? { text: `${tally} so far`, tone: 'active' }
       : { text: `not elected: ${tally}`, tone: 'warning' };
@@ -81,6 +89,17 @@ function electionsOf(notes: readonly Noted<RaftNote>[], { simulator, nameOf }: M
       answers,
     };
   });
+}
+
+/** @param received the votes that reached the candidate before it won; unknown once it has lost */
+function votesFor(candidate: NodeId, ofTerm: readonly Noted<RaftNote>[], received?: readonly NodeId[]): Answer[] {
+  const answers = new Map<NodeId, Answer>();
+  for (const { node, note } of ofTerm) {
+    if (note.note !== 'vote' || note.candidate !== candidate) continue;
+    const isUncounted = note.granted && received?.includes(node) === false;
+    if (!isUncounted) answers.set(node, { node, text: VOTES[note.why], counts: note.granted });
+  }
+  return [...answers.values()];
 }
 
 function describeAttempt(attempt: Attempt, { nameOf }: Moment): ClusterRequest {

@@ -25,7 +25,6 @@ export function raftLogs(moment: Moment): LogView {
     .sort((one, other) => termOn(other.disk) - termOn(one.disk))[0];
   const leadersTerms = new Map((leader ? logOf(leader.id) : []).map(({ index, mark }) => [index, mark]));
   const conflicts = ({ index, mark }: LogEntryView): boolean => (leadersTerms.get(index) ?? mark) !== mark;
-  const lastElected = notes.findLast(({ note }) => note.note === 'leader')?.node;
   return replicatedLogs(moment, {
     legend: 'Filled: known to be committed. Dashed: not yet.',
     clients: simulator.nodes
@@ -38,14 +37,16 @@ export function raftLogs(moment: Moment): LogView {
     }),
     rowOf: ({ id, life, disk }) => {
       const role = life instanceof RaftServer ? life.state.role : 'down';
+      const tone = role === 'leader' ? 'active' : 'plain';
+      const own = notes.filter(({ node }) => node === id).map(({ note }) => note);
+      const elected = own.findLast((note) => note.note === 'leader');
       return {
-        status: logLabel(`${role}, term ${termOn(disk)}`, role === 'leader' ? 'active' : 'plain'),
+        status: logLabel(`${role}, term ${termOn(disk)}`, tone),
         isSource: id === leader?.id,
-        markers: markersOf(
-          logOf(id).filter(conflicts),
-          notes.filter(({ node }) => node === id),
-        ),
-        ...(!life && id === lastElected && { result: logLabel('was leader', 'bad') }),
+        markers: markersOf(logOf(id).filter(conflicts), own),
+        ...(elected && {
+          result: logLabel(role === 'leader' ? 'leader' : 'old leader', tone, `of term ${elected.term}`),
+        }),
       };
     },
     carries: (message) =>
@@ -54,19 +55,24 @@ export function raftLogs(moment: Moment): LogView {
 }
 
 /** Marks a server's conflicting entries, or else those that its latest append replaced. */
-function markersOf(conflicting: readonly LogEntryView[], notes: readonly Noted<RaftNote>[]): LogMarker[] {
+function markersOf(conflicting: readonly LogEntryView[], notes: readonly RaftNote[]): LogMarker[] {
   const [first] = conflicting;
   if (first) return bracket(first.index - 1, conflicting.at(-1)!.index, 'differs from the leader’s log', 'bad');
-  const last = notes.map(({ note }) => note).findLast((note) => note.note === 'appended');
+  const last = notes.findLast((note) => note.note === 'appended');
   return last ? bracket(last.first - 1, last.first - 1 + last.truncated, 'overwritten by the leader', 'warning') : [];
 }
 
-function describeClient({ id }: Node<RaftMessage>, notes: readonly Noted<RaftNote>[], { nameOf }: Moment): LogClient {
+function describeClient(
+  { id, life }: Node<RaftMessage>,
+  notes: readonly Noted<RaftNote>[],
+  { nameOf }: Moment,
+): LogClient {
   const requests = new Map<number, LogLabel>();
   for (const { node, note } of notes) {
     if (node !== id || !('command' in note)) continue;
     const asked = formatCommand(note.command);
-    if (note.note === 'invoked') requests.set(note.serial, logLabel('waiting…', 'active', asked));
+    if (note.note === 'invoked')
+      requests.set(note.serial, life ? logLabel('waiting…', 'active', asked) : logLabel('no answer', 'warning', asked));
     else if (note.note === 'session-lost' || 'refused' in note.result)
       requests.set(note.serial, logLabel('refused', 'bad', asked));
     else

@@ -62,7 +62,7 @@ function describeReplica({ life }: Node<StoreMessage>, rounds: readonly Round[],
     role: life.isLeader ? 'leader' : role,
     isLeader: life.isLeader,
     holds: holdingsOf(life, rounds, moment),
-    remarks: staleCacheOf(life, moment),
+    remarks: [...conflictsOf(life), ...staleCacheOf(life, moment)],
     countdown: null,
   };
 }
@@ -93,6 +93,11 @@ function isStale(key: string, value: Value, rounds: readonly Round[]): boolean {
   return writes.some(({ invoked, outcome }) => invoked >= writtenAt && outcome?.kind === 'completed');
 }
 
+function conflictsOf(replica: Replica): Remark[] {
+  const registers = replica instanceof SiblingsReplica ? Object.values(replica.registers) : [];
+  return registers.some(({ entries }) => entries.length > 1) ? [{ text: 'conflict', tone: 'warning' }] : [];
+}
+
 function staleCacheOf(replica: Replica, { label }: Moment): Remark[] {
   if (!(replica instanceof CachedReads)) return [];
   return [...replica.contents()].flatMap(([key, value]): Remark[] => {
@@ -107,7 +112,7 @@ function resultOf({ command, invoked, outcome }: Round, { label }: Moment): Rema
   if (outcome.kind === 'failed')
     return { text: ERRORS[outcome.why], tone: outcome.why === 'no-answer' ? 'warning' : 'bad' };
   const told = command.op === 'read' ? `gets ${sayValue(command.key, outcome.value, label)}` : 'OK';
-  return { text: `${told} in ${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms`, tone: 'good' };
+  return { text: `${told} (${Math.ceil((outcome.at - invoked) / MILLISECOND)} ms)`, tone: 'good' };
 }
 
 function answersTo({ command, outcome, asked, answered }: Round, { label }: Moment): Answer[] {
@@ -130,8 +135,6 @@ function eventsOf({ event, node, note }: Noted<StoreNote>, { label, nameOf }: Mo
       return [{ event, node, text: `drops ${sayEntry(note.key, note.value, label)}`, tone: 'bad' }];
     case 'overruled':
       return [{ event, node, text: 'ignores it: earlier timestamp', tone: 'bad' }];
-    case 'conflict':
-      return [{ event, node, text: 'conflict: keeps both', tone: 'warning' }];
     case 'repairs':
       return [{ event, node, text: `read repair of ${note.outdated.map(nameOf).join(', ')}`, tone: 'good' }];
     case 'hands-over':

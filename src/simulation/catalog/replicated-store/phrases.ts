@@ -36,9 +36,8 @@ export function sayCommand(command: StoreCommand, label: Label, ending: '' | 's'
   if (command.op === 'read') return `read${ending} ${label(command.key)}`;
   const { op, key, value } = command;
   if (op === 'write') return `set${ending} ${sayEntry(key, value, label)}`;
-  if (op === 'increment') return `add${ending} ${value} to ${label(key)}`;
-  if (op === 'decrement') return `take${ending} ${value} from ${label(key)}`;
-  return `${op}${ending} ${sayValue(key, value, label)}`;
+  const verb = { increment: 'add', decrement: 'subtract', add: 'add', remove: 'remove' }[op];
+  return `${verb}${ending} ${sayValue(key, value, label)}`;
 }
 
 /** A message between replicas; undefined if a picture leaves it out. */

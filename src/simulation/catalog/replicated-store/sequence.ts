@@ -2,7 +2,6 @@
 import type { Phrase, SequenceView } from '../../../shared/contract/views/sequence.ts';
 import type { StoreMessage, StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
 import { Replica } from '../../../engine/protocols/replicated-store/replica.ts';
-import type { Node } from '../../../engine/sim/node.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { emptyRow, EVENT_CODES, type Envelope, type EventId, type TraceEvent } from '../../../engine/sim/trace.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
@@ -33,6 +32,7 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
   const { idempotencyKeys } = storeParameters(moment.values);
   const rounds = roundsUntil(moment);
   const effects = effectsOf(rounds, moment);
+  const hasDuplicate = [...effects.values()].some(({ remark }) => remark === DUPLICATE);
   return sequenceOf<StoreMessage, StoreNote>(moment, {
     messages: (message, { event, at, node, to }) => {
       if (message.type === 'failure') return { text: ERRORS[message.why], tone: 'bad' };
@@ -56,7 +56,10 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
       discarded: ({ key, value }) => ({ text: `drops ${sayEntry(key, value, label)}`, tone: 'bad' }),
       overruled: () => ({ text: 'ignored: earlier timestamp', tone: 'bad' }),
     },
-    status: (node) => statusOf(node, rounds, moment),
+    status: ({ id, life }) =>
+      life instanceof Replica
+        ? { text: contentsOf(life, moment), tone: hasDuplicate ? 'bad' : 'plain' }
+        : knowledgeOf(id, rounds, moment),
   });
 }
 
@@ -83,7 +86,7 @@ function effectsOf(rounds: readonly Round[], { trace, step, label }: Moment): Ma
     const caused = trace.eventsOf(each);
     if (!caused.some(isReply)) continue;
     const text = sayCommand(message.command, label, 's');
-    if (!caused.some(({ kind }) => kind === 'sync')) effects.set(event, { text: 'known key: skips it', tone: 'good' });
+    if (!caused.some(({ kind }) => kind === 'sync')) effects.set(event, { text: 'duplicate: skips it', tone: 'good' });
     else effects.set(event, applied.has(first) ? { text, tone: 'bad', remark: DUPLICATE } : { text, tone: 'good' });
     applied.add(first);
   }
@@ -94,11 +97,13 @@ function isReply({ kind, payload }: TraceEvent): boolean {
   return kind === 'send' && (payload as Envelope<StoreMessage>).message.type === 'reply';
 }
 
-function statusOf({ id, life }: Node<StoreMessage>, rounds: readonly Round[], { label }: Moment): Wording {
-  if (life instanceof Replica) {
-    const entries = Array.from(life.contents(), ([key, value]) => sayEntry(key, value, label));
-    return `${life.isLeader ? 'leader: ' : ''}${entries.join(', ') || 'nothing saved'}`;
-  }
+function contentsOf(replica: Replica, { label }: Moment): string {
+  const entries = Array.from(replica.contents(), ([key, value]) => sayEntry(key, value, label));
+  return `${replica.isLeader ? 'leader: ' : ''}${entries.join(', ') || 'nothing saved'}`;
+}
+
+/** What a client knows of its last operation. */
+function knowledgeOf(id: NodeId, rounds: readonly Round[], { label }: Moment): Wording {
   const last = rounds.findLast(({ client }) => client === id);
   if (!last) return undefined;
   const { command, outcome } = last;

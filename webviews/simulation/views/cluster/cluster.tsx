@@ -10,6 +10,9 @@ import { progressOf } from './layout.ts';
 import { Dividers, Toned } from './parts.tsx';
 import { Wires } from './wires.tsx';
 
+/** Longer values would wrap in large type. */
+const MAX_LARGE_TEXT = 18;
+
 const OUTAGES: Partial<Record<ClusterServer['status'], Remark>> = {
   crashed: { text: 'crashed', tone: 'bad' },
   paused: { text: 'frozen', tone: 'warning' },
@@ -76,7 +79,7 @@ function Server({ server, time }: { readonly server: ClusterServer; readonly tim
       </div>
       {holds.map(({ text, remark }, position) => (
         <div key={position} class="cluster-line">
-          <span class="cluster-value">{text}</span>
+          <strong class={text.length <= MAX_LARGE_TEXT ? 'cluster-value' : ''}>{text}</strong>
           {remark && <Toned remark={remark} />}
         </div>
       ))}

@@ -10,20 +10,10 @@ const MAX_AIR = 7;
 /** Shows as many whole rows as fit. */
 export function History({ view: { history, dividers } }: { readonly view: ClusterView }) {
   const box = useRef<HTMLDivElement>(null);
-  // Only the browser knows how the texts wrap. A row that is left out keeps its height, so one measurement is enough.
-  useLayoutEffect(() => {
-    const rows = [...box.current!.querySelectorAll<HTMLElement>('.cluster-row')];
-    box.current!.style.removeProperty('--air');
-    const room = box.current!.clientHeight;
-    const heights = rows.map((row) => row.getBoundingClientRect().height);
-    const hidden = rowsToHide(history, heights, room);
-    rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
-    const spare = heights.reduce((left, height, position) => (hidden.has(position) ? left : left - height), room);
-    const air = Math.min(MAX_AIR, Math.floor(spare / 2 / (rows.length - hidden.size || 1)));
-    box.current!.style.setProperty('--air', `${air}px`);
-  });
+  useLayoutEffect(() => fitRows(box.current!, history));
   return (
     <div class="cluster-history" ref={box}>
+      <div class="cluster-gap">some earlier steps are hidden</div>
       {history.map((row, position) => (
         <div key={position} class="cluster-row cluster-columns">
           <Dividers columns={row.dividers} />
@@ -35,6 +25,19 @@ export function History({ view: { history, dividers } }: { readonly view: Cluste
       </div>
     </div>
   );
+}
+
+/** Only the browser knows how texts wrap. What is left out keeps its height, so one measurement is enough. */
+function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
+  box.style.removeProperty('--air');
+  const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
+  const rows = [...box.querySelectorAll('.cluster-row')];
+  const heights = rows.map((row) => row.getBoundingClientRect().height);
+  const spare = heights.reduce((left, height) => left - height, box.clientHeight);
+  const hidden = rowsToHide(history, heights, box.clientHeight - (spare < 0 ? gap.offsetHeight : 0));
+  gap.toggleAttribute('data-left-out', hidden.size === 0);
+  rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
+  if (spare > 0) box.style.setProperty('--air', `${Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length))}px`);
 }
 
 function Event({ row }: { readonly row: Extract<HistoryRow, { kind: 'event' }> }) {
