@@ -1,0 +1,54 @@
+import assert from 'node:assert/strict';
+import * as v from 'valibot';
+import { MainView } from '../../../../../src/shared/contract/views/main-view.ts';
+import { dividersOf, sidesOf } from '../../../../../src/simulation/catalog/kit/views/cluster-faults.ts';
+import { PlayedRun } from '../../../../../src/simulation/playground/played-run.ts';
+import { sceneOf } from '../../../../../src/simulation/scenario/compile/compile.ts';
+import { describeView } from '../../../../../webviews/simulation/views/text.ts';
+import { examples } from '../../../../harness/expected.ts';
+
+async function playToEnd(text: string) {
+  const scene = sceneOf(`scenario "Test" ${text}`);
+  const played = new PlayedRun('', scene, async () => {});
+  await played.runTo(scene.until);
+  return { view: v.parse(MainView, played.paneAt(scene.until).view), objections: played.objections };
+}
+
+describe('the views of stores and of Raft', () => {
+  examples(new URL('./cluster.txt', import.meta.url), async (input) => {
+    const { view, objections } = await playToEnd(input);
+    return [...describeView(view), ...objections];
+  });
+});
+
+describe('the dividing line of a cluster', () => {
+  it('needs every link between two sides to be broken', () => {
+    assert.deepEqual(
+      sidesOf([0, 1, 2], (from, to) => from === 1 || to === 1),
+      [[0, 2], [1]],
+    );
+    assert.deepEqual(
+      sidesOf([0, 1, 2], (from) => from === 1),
+      [[0, 1, 2]],
+    );
+    assert.deepEqual(
+      sidesOf([0, 1, 2], (from, to) => from + to === 1),
+      [[0, 1, 2]],
+    );
+  });
+
+  it('stands between neighbors on different sides', () => {
+    assert.deepEqual(dividersOf([0, 2, 1], [[0, 2], [1]]), [2]);
+    assert.deepEqual(dividersOf([0, 1, 2], [[0, 2], [1]]), [1, 2]);
+  });
+
+  it('stays in the history for as long as the partition lasted', async () => {
+    const { view } = await playToEnd(`system replicated-store until 1s view cluster
+      at 1ms { c1 does "read x"  partition s2 from the rest  c3 does "read x"  heal }`);
+    assert.deepEqual(
+      view.history.map(({ dividers }) => dividers),
+      [[], [2], [2], []],
+    );
+    assert.deepEqual(view.dividers, []);
+  });
+});

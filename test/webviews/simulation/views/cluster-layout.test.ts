@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { endOf, progressOf, rowsToHide } from '../../../../webviews/simulation/views/cluster/layout.ts';
+
+describe('the layout of the cluster view', () => {
+  it('ends a lost message at the first partition on its way, or else short of its receiver', () => {
+    assert.equal(endOf({ sender: 0, receiver: 2, fate: 'arrived' }, []), 2.5);
+    assert.equal(endOf({ sender: 0, receiver: 2, fate: 'lost' }, [1, 2]), 1);
+    assert.equal(endOf({ sender: 2, receiver: 0, fate: 'lost' }, [1, 2]), 2);
+    assert.equal(endOf({ sender: 1, receiver: 2, fate: 'lost' }, [1]), 2.2);
+  });
+
+  it('keeps a message between its ends, even if it takes no time', () => {
+    assert.deepEqual(
+      [0, 15, 30].map((time) => progressOf({ from: 10, until: 20 }, time)),
+      [0, 0.5, 1],
+    );
+    assert.equal(progressOf({ from: 10, until: 10 }, 10), 1);
+  });
+
+  it('hides ordinary rows first, then the partition, then the damage', () => {
+    const fine = { kind: 'request', column: 0, dividers: [], result: { tone: 'good' }, damage: null };
+    const rows = [
+      { ...fine, damage: { tone: 'bad' } },
+      { kind: 'event', column: null, dividers: [1] },
+      fine,
+      fine,
+      fine,
+    ];
+    const hiddenIn = (room: number) => [...rowsToHide(rows, [10, 10, 10, 10, 10], room)];
+    assert.deepEqual(hiddenIn(50), []);
+    assert.deepEqual(hiddenIn(49), [2]);
+    assert.deepEqual(hiddenIn(10), [2, 3, 1, 0]);
+  });
+});
