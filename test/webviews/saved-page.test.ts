@@ -113,7 +113,7 @@ describe('a saved page', () => {
   it('keeps the picture of a scene in its place on a phone', async () => {
     const { session, scene } = played(scenarioOf('challenges', 'from-the-future'));
     const page = await open(await pageOf(session, scene), { viewport: { width: 360, height: 740 } });
-    await expectSteadyPicture(page);
+    await expectSteadyPicture(page, '.main-picture');
   });
 
   it('plays back what a program did, also in a sandboxed frame', async () => {

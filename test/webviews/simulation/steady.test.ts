@@ -23,12 +23,12 @@ describe('the picture of a scene', () => {
   for (const [where, width] of Object.entries(WIDTHS)) {
     it(`keeps its place and size through questions, a violation and the ending: ${where}`, async () => {
       const { page, region } = await open('challenges', 'from-the-future', width);
-      await expectSteadyPicture(page);
+      await expectSteadyPicture(page, '.main-picture');
       await region('Violation').waitFor();
     });
 
     it(`does so on a ring of nodes, whose legend grows: ${where}`, async () => {
-      await expectSteadyPicture((await open('raft', 'old-leader', width)).page);
+      await expectSteadyPicture((await open('raft', 'read-index', width)).page);
     });
 
     it(`does so on the whiteboard of a design: ${where}`, async () => {
