@@ -38,11 +38,11 @@ describe("a newcomer's way through a window", () => {
 
   it('leaves only the last simulation open, and those that are pinned', async () => {
     const tab = (name: string) => workbench.page.locator('.tab', { hasText: name });
-    await openSimulation(workbench, "A timeout can't tell slow from crashed");
+    await openSimulation(workbench, 'Two requests, no answer');
     await workbench.command('View: Pin Editor');
-    await openSimulation(workbench, 'A retry duplicates a write');
+    await openSimulation(workbench, 'Retrying a donation');
     await openSimulation(workbench, 'A crash in the middle of a payment');
-    await tab('A retry duplicates a write').waitFor({ state: 'detached' });
-    assert.equal(await tab("A timeout can't tell slow from crashed").count(), 1);
+    await tab('Retrying a donation').waitFor({ state: 'detached' });
+    assert.equal(await tab('Two requests, no answer').count(), 1);
   });
 });
