@@ -31,8 +31,8 @@ export interface ScreenshotScenario {
 export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'topics', prepare: showCourse },
   { name: 'lesson', prepare: showLessonBesideScene },
-  { name: 'raft', prepare: (workbench) => showScene(workbench, "A deposed leader can't commit", 3) },
-  { name: 'cap', prepare: (workbench) => showScene(workbench, 'Failover in a partition loses a write', 4) },
+  { name: 'raft', prepare: (workbench) => showScene(workbench, 'A leader on the smaller side', 2) },
+  { name: 'cap', prepare: (workbench) => showScene(workbench, 'A failover during a partition', 4) },
   { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator recovers from a crash', 3) },
   { name: 'dynamodb', prepare: (workbench) => showScene(workbench, 'Split for heat', 3) },
   { name: 'space-time', prepare: showSpaceTime },
@@ -64,7 +64,7 @@ async function showLessonBesideScene(workbench: Workbench): Promise<void> {
   await choose(workbench, 'Open Lesson', 'CAP and PACELC');
   const lesson = await drawn(workbench, 'CAP and PACELC');
   await lesson.getByRole('button', { name: 'Open in the simulator' }).first().click();
-  await goToMoment(await drawn(workbench, 'Failover in a partition loses a write'), 4);
+  await goToMoment(await drawn(workbench, 'A failover during a partition'), 4);
 }
 
 async function showScene(workbench: Workbench, scene: string, moment: number): Promise<Frame> {

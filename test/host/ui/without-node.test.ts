@@ -69,9 +69,9 @@ describe('the extension in a browser, without Node', () => {
   });
 
   it('plays a scene, and searches for a violation on a thread', async () => {
-    const scene = await openSimulation(window, "A timeout can't tell slow from crashed");
+    const scene = await openSimulation(window, 'Two requests, no answer');
     await press(scene, 'Step forward', 2);
-    assert.match(await position(scene).innerText(), /step 8 of 54/);
+    assert.match(await position(scene).innerText(), /step 11 of 52/);
     await searchForSplitBrain(await openFreePlay(window, 'Raft'));
   });
 

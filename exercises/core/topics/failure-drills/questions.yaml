@@ -173,7 +173,7 @@ questions:
       - answer: The failover is to blame.
         why: It did its job, and writes worked again within 2.4 seconds. The loss was possible from the moment of the early confirmation.
     followUps: ["How many other bookings may be missing, and how do you find them?"]
-    references: ["Scene: Failover loses an acknowledged write (Replication)"]
+    references: ["Scene: The leader crashes after a write (Replication)"]
     checkedOn: "2026-12-20"
 
   - id: pays-again
