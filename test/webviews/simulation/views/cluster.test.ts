@@ -1,0 +1,48 @@
+import assert from 'node:assert/strict';
+import { frames } from '../../panels.ts';
+import { simulationPanels } from '../panel.ts';
+
+const CROWDED = `scenario "Crowded" system replicated-store until 9s view cluster
+  label s1 "Virginia", s2 "Oregon", s3 "Ireland", c1 "Ana", c2 "Ben", x "price"
+  at 1s {
+    partition s1, c1 from the rest
+    c1 does "write x 12"
+    wait 4s
+    heal
+    wait 1s
+    ${Array.from({ length: 10 }, (_, value) => `c2 does "write x ${value}"`).join('\n')}
+    wait 2s
+    say "The end."
+  }
+  expect "Ana's write is lost." violation of no-lost-write`;
+
+/** Runs in the page. */
+function findSpoiledLabels(view: Element): string[] {
+  const frame = view.getBoundingClientRect();
+  const labels = [...view.querySelectorAll('.cluster-server, .cluster-message, .cluster-row > div')]
+    .filter((label) => label.checkVisibility({ visibilityProperty: true }))
+    .map((label) => ({ text: label.textContent, box: label.getBoundingClientRect() }));
+  return labels
+    .filter(({ box }) => {
+      const isCut = box.left < frame.left || box.right > frame.right || box.bottom > frame.bottom;
+      const inItsWay = labels.filter(({ box: other }) => other.left < box.right && box.left < other.right);
+      return (
+        isCut || inItsWay.some(({ box: other }) => other !== box && other.top < box.bottom && box.top < other.bottom)
+      );
+    })
+    .map(({ text }) => text);
+}
+
+describe('the cluster view', () => {
+  const panels = simulationPanels();
+
+  for (const width of [360, 930])
+    it(`keeps the damage of a long history in sight, and covers no label, ${width} px wide`, async () => {
+      const { page } = await panels.showScene(CROWDED, { width, height: 800 });
+      const view = page.locator('.cluster-view');
+      await view.getByText('Ben sets price = 9').waitFor();
+      await frames(page, 2);
+      assert.ok(await view.getByText('write lost').isVisible());
+      assert.deepEqual(await view.evaluate(findSpoiledLabels), []);
+    });
+});
