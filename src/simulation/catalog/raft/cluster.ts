@@ -54,7 +54,7 @@ function describeServer(node: Node<RaftMessage>, { logOf, nameOf }: Moment): Ser
   const { role, votedFor } = node.life.state;
   const last = logOf(node.id).at(-1);
   const remark: Remark = last
-    ? { text: `${last.label} ${last.settled ? 'committed' : 'uncommitted'}`, tone: last.settled ? 'good' : 'warning' }
+    ? { text: `${last.label} ${last.settled ? 'committed' : 'pending'}`, tone: last.settled ? 'good' : 'warning' }
     : { text: votedFor === null ? 'hasn’t voted' : `voted for ${nameOf(votedFor)}`, tone: 'plain' };
   const timer = node.timerNamed('election');
   // All bars have the same scale, so that the shortest one runs out first.
