@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { frames } from '../../panels.ts';
-import { simulationPanels } from '../panel.ts';
+import { played, simulationPanels } from '../panel.ts';
 
 const CROWDED = `scenario "Crowded" system replicated-store until 9s view cluster
   label s1 "Virginia", s2 "Oregon", s3 "Ireland", c1 "Ana", c2 "Ben", x "price"
@@ -11,8 +11,6 @@ const CROWDED = `scenario "Crowded" system replicated-store until 9s view cluste
     heal
     wait 1s
     ${Array.from({ length: 10 }, (_, value) => `c2 does "write x ${value}"`).join('\n')}
-    wait 2s
-    say "The end."
   }
   expect "Ana's write is lost." violation of no-lost-write`;
 
@@ -38,7 +36,9 @@ describe('the cluster view', () => {
 
   for (const width of [360, 930])
     it(`keeps the damage of a long history in sight, and covers no label, ${width} px wide`, async () => {
-      const { page } = await panels.showScene(CROWDED, { width, height: 800 });
+      const { session } = played(CROWDED);
+      await session.seek({ time: 8_500_000 });
+      const { page } = await panels.show(session, { width, height: 800 });
       const view = page.locator('.cluster-view');
       await view.getByText('Ben sets price = 9').waitFor();
       await frames(page, 2);
