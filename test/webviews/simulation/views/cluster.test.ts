@@ -38,7 +38,7 @@ describe('the cluster view', () => {
     it(`keeps the damage of a long history in sight, and covers no label, ${width} px wide`, async () => {
       const { session } = played(CROWDED);
       await session.seek({ time: 8_500_000 });
-      const { page } = await panels.show(session, { width, height: 800 });
+      const { page } = await panels.show(session, { width, height: 800, kept: { look: { tools: false } } });
       const view = page.locator('.cluster-view');
       await view.getByText('Ben sets price = 9').waitFor();
       await frames(page, 2);
