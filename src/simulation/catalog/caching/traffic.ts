@@ -11,7 +11,8 @@ import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { failedIn, together } from '../kit/tallies.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
-import { formatRate, outcome, pool, stationOf, status, wire } from '../kit/views/traffic.ts';
+import { messagesOfSecond } from '../kit/views/traffic-messages.ts';
+import { formatRate, outcome, pool, stationOf, status, wire, type Counted } from '../kit/views/traffic.ts';
 import { cachedKeys } from './view.ts';
 
 type Moment = PicturedMoment<CachingMessage>;
@@ -80,6 +81,19 @@ function cacheOf(moment: Moment): Station {
   });
 }
 
+/** The rows that the database returned in its last full second. */
+function answersOf(moment: Moment, { state: { past } }: Database): Counted[] {
+  if (!past) return [];
+  const ages = messagesOfSecond(moment, past.latest.at).flatMap(({ at, message }) =>
+    message.type === 'rows' ? message.reads.map(({ since }) => at - since) : [],
+  );
+  const late = ages.filter((age) => age > TIMEOUT).length;
+  return [
+    ['success', ages.length - late, 'answered'],
+    ['failure', late, 'too late'],
+  ];
+}
+
 function databaseOf(moment: Moment): Station {
   const { life } = moment.simulator.nodes[DATABASE]!;
   if (!(life instanceof Database)) return stationOf(moment, DATABASE, { icon: 'database', wire: wire() });
@@ -92,7 +106,7 @@ function databaseOf(moment: Moment): Station {
   return stationOf(moment, DATABASE, {
     icon: 'database',
     status: waiting.length > workers ? backlog : status('plain', `up to ${formatRate(capacity)}`),
-    wire: wire(['active', queries, 'queries']),
+    wire: wire(['active', queries, 'queries'], ...answersOf(moment, life)),
     parts: [
       pool('queue', 'Queue', ['waiting', waiting.length, 'queries']),
       pool('slots', 'Workers', ['active', working.length, 'busy'], ['idle', workers - working.length, 'idle']),

@@ -1,10 +1,9 @@
 /** What traveled between callers, service and dependency in one second. */
 import type { CallsMessage } from '../../../engine/models/calls-under-load/messages.ts';
 import type { Second } from '../../../engine/models/calls-under-load/tally.ts';
-import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import { emptyRow, EVENT_CODES } from '../../../engine/sim/trace.ts';
 import type { TracedMoment } from '../kit/definition.ts';
 import { failedIn } from '../kit/tallies.ts';
+import { messagesOfSecond } from '../kit/views/traffic-messages.ts';
 
 export interface Rates extends Pick<Second, 'begun' | 'retries' | 'answered' | 'paid'> {
   /** Calls that failed for good. */
@@ -25,7 +24,7 @@ export const blockedIn = ({ begun, sent, retries }: Second): number => begun - (
 export function ratesIn(moment: TracedMoment<CallsMessage>, second: Second | undefined): Rates {
   const sent = { answers: 0, rejected: 0, lookups: 0, results: 0 };
   if (!second) return { ...sent, begun: 0, retries: 0, answered: 0, paid: 0, failed: 0, blocked: 0, late: 0 };
-  for (const message of messagesOfSecond(moment, second.at)) {
+  for (const { message } of messagesOfSecond(moment, second.at)) {
     if (message.type === 'answers') {
       sent.answers += message.answered.length;
       sent.rejected += message.rejected.length;
@@ -33,13 +32,4 @@ export function ratesIn(moment: TracedMoment<CallsMessage>, second: Second | und
   }
   const late = sent.answers - second.answered;
   return { ...second, ...sent, late, failed: failedIn(second), blocked: blockedIn(second) };
-}
-
-function* messagesOfSecond({ trace, step }: TracedMoment<CallsMessage>, start: Micros): Iterable<CallsMessage> {
-  const row = emptyRow();
-  for (let event = trace.eventsUntil(step) - 1; event >= 0; event--) {
-    trace.read(event, row);
-    if (row.time < start) return;
-    if (row.code === EVENT_CODES.send && row.time < start + SECOND) yield row.detail as CallsMessage;
-  }
 }

@@ -46,14 +46,10 @@ function callersOf(moment: Moment, clients: CallingClients | undefined, rates: R
   });
 }
 
-/** Below this share of answers to new calls, callers are falling behind. */
-const KEEPING_UP = 0.75;
-
 /** A call only fails after its last retry, but its caller is in trouble long before. */
 function experienceOf({ begun, answered, failed, retries }: Rates): Status {
-  if (failed === 0 && retries > 0) return status('warning', 'retrying');
-  if (failed === 0 && answered < KEEPING_UP * begun) return status('warning', 'waiting');
-  return outcome(answered, failed);
+  if (failed > 0 || retries === 0) return outcome(answered, failed, begun);
+  return answered === 0 ? status('bad', 'no answers') : status('warning', 'retrying');
 }
 
 function wireToService(moment: Moment, rates: Rates): Wire {

@@ -36,7 +36,7 @@ const CAUSES: Readonly<Record<Reason, string>> = {
 
 export function trafficOfDynamo(moment: Moment): TrafficView {
   const { nodes, now } = moment.simulator;
-  const { operation, itemBytes, throughput, rate, startsAt } = dynamoParameters(moment.values);
+  const { operation, itemBytes, throughput, rate, startsAt, admission } = dynamoParameters(moment.values);
   const budget = budgetOf(operation);
   const units = unitsOf(operation, itemBytes);
   const provisioned = throughput[budget] / units;
@@ -55,6 +55,7 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
       return { name, load: 1, status: status('warning', `${formatRate(demand)}, bursting`) };
     return partition(name, demand, limit, each.state.splitMinutes > 0 ? 'splitting' : '');
   };
+  const isShareSpent = admission === 'per-partition' && cause === 'provisioned-throughput';
   const showsBurst = startsAt > 0 || sent > provisioned;
   return {
     kind: 'traffic',
@@ -65,7 +66,7 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
       {
         name: `Table, provisioned for ${formatRate(provisioned)}`,
         icon: 'database',
-        status: cause ? status('warning', CAUSES[cause]) : status('plain', ''),
+        status: cause ? status('warning', CAUSES[isShareSpent ? 'key-range' : cause]) : status('plain', ''),
         wire: wire(['active', sent, `${budget}s`], ['success', served, 'served'], ['rejected', throttled, 'throttled']),
         parts: [
           ...(showsBurst ? burstOf(moment, budget, throughput[budget]) : []),

@@ -33,7 +33,10 @@ export function trafficOfLambda(moment: Moment): TrafficView {
     crossing: 3 * SECOND,
     fullRate: 1.5 * moment.values['rate']!,
     stations: [
-      stationOf(moment, APPLICATION, { icon: 'client', status: outcome(succeeded, failed + throttled) }),
+      stationOf(moment, APPLICATION, {
+        icon: 'client',
+        status: outcome(succeeded, failed + throttled, isBlocked ? rate : 0),
+      }),
       stationOf(moment, lambda.id, {
         icon: 'function',
         wire: wire(

@@ -23,6 +23,8 @@ const MAX_CELLS = 50;
 const MAX_BRANCHES = 10;
 /** From this share of failed requests on, it's an outage. */
 const OUTAGE = 0.2;
+/** Below this share of answers to new requests, callers are falling behind. */
+const KEEPING_UP = 0.75;
 /** A load below this is at its limit, apart from rounding. */
 const OVERLOAD = 1.01;
 
@@ -44,10 +46,12 @@ export function stationOf<Message>(
 }
 
 /** The status of callers, from the results of their latest requests. */
-export function outcome(succeeded: number, failed: number): Status {
+export function outcome(succeeded: number, failed: number, sent = 0): Status {
+  if (failed === 0 && succeeded < KEEPING_UP * sent) return status('warning', 'waiting');
   if (succeeded + failed === 0) return status('plain', '');
   const share = failed / (succeeded + failed);
-  if (Math.round(100 * share) === 0) return status('good', 'all served');
+  if (Math.round(failed) === 0) return status('good', 'all served');
+  if (share < 0.01) return status('warning', '<1% fail');
   return status(share < OUTAGE ? 'warning' : 'bad', `${percent(share)} fail`);
 }
 

@@ -1,0 +1,22 @@
+/** Reads from the trace the traffic that no process counts. */
+import { SECOND, type Micros } from '../../../../engine/sim/time.ts';
+import { emptyRow, EVENT_CODES } from '../../../../engine/sim/trace.ts';
+import type { TracedMoment } from '../definition.ts';
+
+interface Sent<Message> {
+  readonly at: Micros;
+  readonly message: Message;
+}
+
+/** The messages that were sent in the second from `start`, latest first. */
+export function messagesOfSecond<Message>({ trace, step }: TracedMoment<Message>, start: Micros): Sent<Message>[] {
+  const messages: Sent<Message>[] = [];
+  const row = emptyRow();
+  for (let event = trace.eventsUntil(step) - 1; event >= 0; event--) {
+    trace.read(event, row);
+    if (row.time < start) break;
+    if (row.code === EVENT_CODES.send && row.time < start + SECOND)
+      messages.push({ at: row.time, message: row.detail as Message });
+  }
+  return messages;
+}

@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { chartOf, withTotal } from '../../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
+import { branches, outcome, partition, pool, wire } from '../../../../../src/simulation/catalog/kit/views/traffic.ts';
+
+const labelsOf = (groups) => groups.map(({ label }) => label);
+const secondsOf = (counts) => counts.map((count, second) => ({ at: second * 1e6, count }));
+const FAILED = ['failure', 'failed', ({ count }) => count];
+
+describe('the parts of a traffic view', () => {
+  it('show an outage from one failure in five, and no verdict without requests', () => {
+    assert.deepEqual(outcome(0, 0), { tone: 'plain', text: '' });
+    assert.deepEqual(outcome(100, 0), { tone: 'good', text: 'all served' });
+    assert.deepEqual(outcome(81, 19), { tone: 'warning', text: '19% fail' });
+    assert.deepEqual(outcome(80, 20), { tone: 'bad', text: '20% fail' });
+  });
+
+  it('don’t call it served when answers fall behind the requests', () => {
+    assert.equal(outcome(75, 0, 100).text, 'all served');
+    assert.equal(outcome(74, 0, 100).text, 'waiting');
+  });
+
+  it('don’t round a few failures away', () => {
+    assert.deepEqual(outcome(4990, 10), { tone: 'warning', text: '<1% fail' });
+  });
+
+  it('send requests one way and results the other, without empty flows', () => {
+    const { sent, returned } = wire(
+      ['active', 2000, 'calls'],
+      ['retry', 1, 'retries'],
+      ['success', 0, 'served'],
+      ['rejected', 5, 'throttled'],
+    );
+    assert.deepEqual(labelsOf(sent), ['2,000 calls/s', '1 retry/s']);
+    assert.deepEqual(labelsOf(returned), ['5/s throttled']);
+  });
+
+  it('give each slot of a small pool a cell', () => {
+    assert.deepEqual(pool('slots', '', ['active', 2, ''], ['idle', 1, '']).cells, ['active', 'active', 'idle']);
+  });
+
+  it('scale a large pool to 50 cells, and keep its smallest groups', () => {
+    const { cells } = pool('slots', '', ['failure', 1, ''], ['active', 5000, ''], ['idle', 1, '']);
+    assert.deepEqual(cells, ['failure', ...Array(48).fill('active'), 'idle']);
+  });
+
+  it('throttle a partition only above its limit', () => {
+    assert.deepEqual(partition('p', 1000, 1000).status, { tone: 'plain', text: '1,000/s' });
+    assert.deepEqual(partition('p', 1100, 1000).status, { tone: 'bad', text: '100/s throttled' });
+  });
+
+  it('keep the busiest of too many branches, in their order', () => {
+    const all = Array.from({ length: 12 }, (_, rate) => partition(`p${rate}`, rate, 100));
+    const shown = branches('', all).branches;
+    assert.equal(shown.map(({ name }) => name).join(), 'p3,p4,p5,p6,p7,p8,p9,p10,p11,3 more');
+    assert.equal(shown.at(-1).status.text, 'up to 2/s');
+  });
+});
+
+describe('the chart of a traffic view', () => {
+  it('has a layer only once it has a value, so that the legend gives nothing away', () => {
+    assert.deepEqual(chartOf(secondsOf([0, 0]), { title: '', layers: [FAILED] }).layers, []);
+    const seconds = secondsOf([0, 2, 3]);
+    assert.deepEqual(chartOf(seconds, { title: '', layers: [withTotal(seconds, FAILED)] }).layers, [
+      { mark: 'failure', name: 'failed (5 in all)', values: [0, 2, 3] },
+    ]);
+  });
+
+  it('averages the seconds of a long run', () => {
+    const { layers, end } = chartOf(secondsOf(Array.from({ length: 200 }, (_, second) => second % 2)), {
+      title: '',
+      layers: [FAILED],
+    });
+    assert.deepEqual(layers[0].values, Array(100).fill(0.5));
+    assert.equal(end, 200e6);
+  });
+});

@@ -1,0 +1,80 @@
+import assert from 'node:assert/strict';
+import { chartOf } from '../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
+import { branches, partition, pool, status, wire } from '../../../../src/simulation/catalog/kit/views/traffic.ts';
+import { contactsOn, lanesOf, layOut } from '../../../../webviews/simulation/views/traffic/layout.ts';
+import { placeFlags, stack } from '../../../../webviews/simulation/views/traffic/plot.ts';
+import { describeTraffic } from '../../../../webviews/simulation/views/traffic/text.ts';
+
+const dotsAt = (...rates) => lanesOf(wire(...rates), 130, 100)[0].dots;
+
+describe('the traffic view', () => {
+  it('stacks its stations where they don’t fit side by side', () => {
+    assert.deepEqual(
+      [layOut(370, 2), layOut(600, 2), layOut(600, 3), layOut(760, 3)].map(({ isStacked }) => isStacked),
+      [true, false, true, false],
+    );
+  });
+
+  it('adds dots as a rate grows, and moves none', () => {
+    const more = dotsAt(['active', 60, '']);
+    assert.equal(more.length, 6);
+    assert.deepEqual(more.slice(0, 3), dotsAt(['active', 30, '']));
+  });
+
+  it('keeps a dot for a trickle beside a flood', () => {
+    assert.deepEqual(
+      dotsAt(['active', 9000, ''], ['retry', 1, '']).map(({ mark }) => mark),
+      [...Array(9).fill('active'), 'retry'],
+    );
+  });
+
+  it('turns requests back at an open breaker, and at the station behind a closed one', () => {
+    const lanesIf = (state) =>
+      lanesOf({ ...wire(['active', 5, ''], ['rejected', 5, '']), breaker: { state } }, 130, 100);
+    const [hinge, latch] = contactsOn(130);
+    assert.equal(lanesIf('open')[0].to, hinge);
+    assert.ok(lanesIf('open')[1].from < hinge);
+    assert.ok(lanesIf('closed')[1].from > latch);
+  });
+
+  it('stacks the layers of its chart', () => {
+    assert.deepEqual(stack([{ values: [1, 2] }, { values: [10, 0] }]), [
+      [1, 2],
+      [11, 2],
+    ]);
+  });
+
+  it('turns and raises flags to keep them apart, and drops the oldest without room', () => {
+    const place = (...poles) =>
+      placeFlags(
+        poles.map((x) => ({ x, label: 'breaker opens' })),
+        400,
+      ).map(({ x, side, row }) => `${x} ${side} ${row}`);
+    assert.deepEqual(place(390), ['390 left 0']);
+    assert.deepEqual(place(200, 210), ['200 left 0', '210 right 0']);
+    assert.deepEqual(place(10, 20, 30), ['20 right 1', '30 right 0']);
+  });
+
+  it('has an equivalent in words', () => {
+    const partitions = [0, 30, 0].map((rate, place) => partition(`p${place}`, rate, 10));
+    const table = {
+      name: 'Table',
+      status: status('warning', 'hot'),
+      wire: wire(['active', 30, 'writes']),
+      parts: [pool('queue', 'Queue'), branches('limit 10/s', partitions)],
+    };
+    const chart = chartOf([{ at: 0 }], {
+      title: 'Writes',
+      layers: [['success', 'served', () => 10]],
+      events: [{ at: 1e6, label: 'sale' }],
+    });
+    assert.deepEqual(describeTraffic({ stations: [table], chart }), [
+      'To Table: 30 writes/s. Back: nothing',
+      'Table: hot',
+      'Queue: empty',
+      'p0, p2: idle; p1: 20/s throttled (limit 10/s)',
+      'Writes: 10 served',
+      'So far: sale at 1 s',
+    ]);
+  });
+});
