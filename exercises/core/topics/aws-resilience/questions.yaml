@@ -67,7 +67,7 @@ questions:
     followUps:
       - Ready machines have to be checked again from time to time. What does that do to the limit?
       - Which alarm would have told you at 12:05?
-    references: ["Fact DO4: Amazon's summary of the event of October 2025", "Scene: Congestive collapse during EC2's recovery"]
+    references: ["Fact DO4: Amazon's summary of the event of October 2025", "Scene: EC2 after DynamoDB is back"]
     checkedOn: "2026-12-20"
 
   - id: spare-servers

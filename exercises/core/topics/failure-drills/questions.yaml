@@ -27,7 +27,7 @@ questions:
     followUps:
       - Who might still want the old answers?
       - What would you see within five seconds if somebody had forgotten to switch off the retries of one client?
-    references: ["Scene: A backlog outlasts the retries (Incident response and troubleshooting)"]
+    references: ["Scene: The retries are switched off (Incident response and troubleshooting)"]
     checkedOn: "2026-12-20"
 
   - id: shop-without-errors
@@ -112,7 +112,7 @@ questions:
     followUps:
       - n2 is stopped. How many more servers may fail now?
       - Which metric would you put an alarm on?
-    references: ["Ongaro 2014, section 9.6", "Scene: An asymmetric partition forces elections (Incident response and troubleshooting)"]
+    references: ["Ongaro 2014, section 9.6", "Scene: A server that can send but not receive (Incident response and troubleshooting)"]
     checkedOn: "2026-12-20"
 
   - id: late-write
@@ -240,7 +240,7 @@ questions:
 
       **Cause.** Arrivals exceed the capacity, and the queue is unbounded. **Evidence.** The number of waiting queries, from the first second on. The error rate says nothing for nine seconds, and then it's too late. **Mitigation.** Limit the function's concurrency, to 50 for example: then 200 orders a second succeed, and the others are rejected immediately. Better still, put the orders into a queue of their own.
     followUps: ["Which alarm would you set, and how many seconds before the first failure would it go off?"]
-    references: ["Scene: Lambda concurrency overloads a database (Lambda: concurrency and cold starts)"]
+    references: ["Scene: A sale, a function and a small database (Lambda: concurrency and cold starts)"]
     checkedOn: "2026-12-20"
 
   - id: throttled-checkout
@@ -277,7 +277,7 @@ questions:
       - answer: Ask AWS for a higher limit.
         why: The import sends 5,000 requests a second and would need 2,500 executions. It would fill the new limit as well.
     followUps: ["In spring, the checkout is ten times as busy. What does your reservation do?"]
-    references: ["Scene: Reserved concurrency stops a noisy neighbor (Lambda: concurrency and cold starts)"]
+    references: ["Scene: A checkout and an import share an account (Lambda: concurrency and cold starts)"]
     checkedOn: "2026-12-20"
 
   - id: late-fraud-detection
@@ -342,7 +342,7 @@ questions:
 
       **Cause.** DynamoDB keeps up to five minutes of unused capacity, and the test lives on it. **Mitigation.** Provision for 200 and some headroom, or use on-demand mode. And test for longer than the burst capacity lasts. You can't see it in a real table, so compute it.
     followUps: ["The same test runs right after a busy hour. What's different?"]
-    references: ["DynamoDB Developer Guide, Burst and adaptive capacity", "Scene: Burst capacity runs out (DynamoDB: partitions and capacity)"]
+    references: ["DynamoDB Developer Guide, Burst and adaptive capacity", "Scene: A load test on an idle table (DynamoDB: partitions and capacity)"]
     checkedOn: "2026-12-20"
 
   - id: nobody-asks
