@@ -29,8 +29,8 @@ const KEYS: Readonly<Record<Pattern, string>> = {
 const CAUSES: Readonly<Record<Reason, string>> = {
   'provisioned-throughput': 'out of capacity',
   'key-range': 'hot partition',
-  'index-throughput': 'its index is out of capacity',
-  'index-key-range': 'hot partition in its index',
+  'index-throughput': 'its GSI is out of capacity',
+  'index-key-range': 'hot partition in its GSI',
   'no-route': 'partitions not found',
 };
 

@@ -10,7 +10,9 @@ const dotsAt = (...rates) => lanesOf(wire(...rates), 130, 100)[0].dots;
 describe('the traffic view', () => {
   it('stacks its stations where they don’t fit side by side', () => {
     assert.deepEqual(
-      [layOut(370, 2), layOut(600, 2), layOut(600, 3), layOut(760, 3)].map(({ isStacked }) => isStacked),
+      [layOut(370, 360, 2), layOut(600, 360, 2), layOut(600, 360, 3), layOut(760, 360, 3)].map(
+        ({ isStacked }) => isStacked,
+      ),
       [true, false, true, false],
     );
   });

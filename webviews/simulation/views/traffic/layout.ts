@@ -7,12 +7,16 @@ export interface Layout {
   readonly wireLength: number;
 }
 
-const MIN_WIDTH_PER_STATION = 225;
-const STACKED_WIRE_LENGTH = 44;
+const MIN_WIDTH = { overall: 540, perStation: 225 };
 
-export function layOut(width: number, stations: number): Layout {
-  const isStacked = width < Math.max(540, MIN_WIDTH_PER_STATION * stations);
-  return { isStacked, wireLength: isStacked ? STACKED_WIRE_LENGTH : Math.round(width / (stations > 2 ? 6 : 4.2)) };
+/** Stacked wires share the height that stations and chart don't need. */
+const STACKED = { minWire: 44, maxWire: 110, neededHeight: 360 };
+
+export function layOut(width: number, height: number, stations: number): Layout {
+  if (width >= Math.max(MIN_WIDTH.overall, MIN_WIDTH.perStation * stations))
+    return { isStacked: false, wireLength: Math.round(width / (2 * stations)) };
+  const share = Math.round((height - STACKED.neededHeight) / Math.max(1, stations - 1));
+  return { isStacked: true, wireLength: Math.min(STACKED.maxWire, Math.max(STACKED.minWire, share)) };
 }
 
 /** The lanes' positions across a wire, and its breadth. An open breaker's lever needs the room before the first. */

@@ -11,8 +11,8 @@ import { WireLanes } from './wire.tsx';
 
 export function Traffic({ view, time }: ViewProps<TrafficView>) {
   const ref = useRef<HTMLDivElement>(null);
-  const { width } = useSize(ref);
-  const layout = layOut(width, view.stations.length);
+  const { width, height } = useSize(ref);
+  const layout = layOut(width, height, view.stations.length);
   return (
     <div ref={ref} class={`traffic ${layout.isStacked ? 'traffic-stacked' : 'traffic-wide'}`}>
       <div class="traffic-path">
