@@ -122,7 +122,7 @@ describe('the simulation panel: its picture', () => {
   }
 
   it('shows beside a lesson which partitions a split has left on a node', async () => {
-    const { session, scene } = played(scenarioOf('dynamodb-partitions', 'split'));
+    const { session, scene } = played(scenarioOf('dynamodb-partitions', 'split').replace('view traffic', ''));
     await session.seek({ time: 303_000_000 });
     const panel = await show(session, { width: 460, height: 700, kept: { look: { tools: false } } }, { scene });
     assert.deepEqual(
