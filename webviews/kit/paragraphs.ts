@@ -11,11 +11,21 @@ export type Font = keyof typeof FONTS;
 /** Gives the width of a line in pixels. */
 export type Ruler = (line: string, font: Font) => number;
 
+const MAX_REMEMBERED = 5000;
+
+/** It remembers its results, because a picture that plays asks for the same lines in every frame. */
 export function rulerFor(family: string): Ruler {
   const pen = document.createElement('canvas').getContext('2d')!;
+  const widths = new Map<string, number>();
   return (line, font) => {
+    const key = `${font} ${line}`;
+    const known = widths.get(key);
+    if (known !== undefined) return known;
+    if (widths.size >= MAX_REMEMBERED) widths.clear();
     pen.font = `${FONTS[font].weight} ${FONTS[font].size}px ${family}`;
-    return pen.measureText(line).width;
+    const { width } = pen.measureText(line);
+    widths.set(key, width);
+    return width;
   };
 }
 

@@ -111,7 +111,7 @@ export const votesTimer = (explain: (node: string) => Said) => ({
 
 /** Explains the commands of users: a coordinator begins a transaction, and a participant aborts one. */
 export const userCommands = (begins: Reference, aborts: Reference) => (command: string, node: string, nameOf: NameOf) =>
-  isCoordinator(node)
+  isCoordinator(node, nameOf)
     ? ([
         userBegins(command, node, nameOf),
         `The transaction's work is done. ${node} now has to commit it at every participant, or at none.`,
@@ -123,9 +123,9 @@ export const userCommands = (begins: Reference, aborts: Reference) => (command: 
         aborts,
       ] as const);
 
-/** In two- and three-phase commit, the names of coordinators start with this letter. */
-export function isCoordinator(name: string): boolean {
-  return name.startsWith('c');
+/** In two- and three-phase commit, coordinators are c, c1 and c2. The first node is one, whatever its label. */
+export function isCoordinator(name: string, nameOf?: NameOf): boolean {
+  return name === nameOf?.(0) || /^c\d*$/.test(name);
 }
 
 export function named(nodes: readonly NodeId[], nameOf: NameOf): string {

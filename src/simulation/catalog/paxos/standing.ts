@@ -27,12 +27,13 @@ export function standingOfPaxos(node: Node<PaxosMessage>, moment: RunMoment<Paxo
 }
 
 function ofProposer(
-  { id, name }: Node<PaxosMessage>,
+  { id }: Node<PaxosMessage>,
   state: ProposerState,
   acceptors: readonly NodeId[],
   moment: RunMoment<PaxosMessage>,
 ): string[] {
   const { nameOf } = moment;
+  const name = nameOf(id);
   const needed = majorityOf([acceptors], nameOf);
   const missing = (have: readonly NodeId[]) =>
     awaited(
@@ -63,7 +64,7 @@ function ofProposer(
 }
 
 function ofLearner(
-  { name }: Node<PaxosMessage>,
+  { id }: Node<PaxosMessage>,
   { learned, tallies }: LearnerState,
   acceptors: readonly NodeId[],
   { nameOf }: RunMoment<PaxosMessage>,
@@ -77,7 +78,7 @@ function ofLearner(
     ? `it has only heard that ${listed(best.acceptors, nameOf)} accepted ${formatProposal(best)}`
     : 'it has not heard of any accepted value';
   return [
-    `${name} hasn't learned a value because ${heard}. It needs to hear from ${majority(acceptors.length)} acceptors in one ballot.`,
+    `${nameOf(id)} hasn't learned a value because ${heard}. It needs to hear from ${majority(acceptors.length)} acceptors in one ballot.`,
   ];
 }
 

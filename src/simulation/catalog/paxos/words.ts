@@ -199,14 +199,9 @@ export const PAXOS_WORDS = wordsFrom<PaxosMessage, PaxosNote>({
     },
   },
   syncs(node) {
-    const { roles } = rolesByName(node);
-    const record = [
-      ...(roles.includes('proposer') ? ['the ballots that it has used'] : []),
-      ...(roles.includes('acceptor') ? ['what it has promised and accepted'] : []),
-    ].join(', and ');
     return [
       `${node} syncs its record to disk`,
-      `The others will rely on what ${node} says next, so it must survive a crash. The record holds ${record}.`,
+      `The others will rely on what ${node} says next, so it must survive a crash. A proposer records the ballots that it has used, and an acceptor what it has promised and accepted.`,
       paper('section 2.5'),
     ];
   },

@@ -16,6 +16,7 @@ import { insetsOfS3 } from './insets.ts';
 import { S3_PARAMETERS, s3Parameters } from './parameters.ts';
 import { S3_PREVENTION } from './prevention.ts';
 import { sequenceOfS3 } from './sequence.ts';
+import { trafficOfS3 } from './traffic.ts';
 import { describeS3Node, standingOfS3 } from './view.ts';
 import { S3_WORDS } from './words.ts';
 
@@ -52,7 +53,7 @@ export const s3Simulation = defineSimulation<S3Message>({
   }),
   ...S3_WORDS,
   icons: { index: 'database', disk: 'object-store' },
-  views: { sequence: sequenceOfS3, disks: sequenceOfDisks },
+  views: { sequence: sequenceOfS3, disks: sequenceOfDisks, traffic: trafficOfS3 },
   insets: insetsOfS3,
   describeNode: describeS3Node,
   standing: standingOfS3,

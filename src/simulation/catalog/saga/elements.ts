@@ -7,6 +7,7 @@ import type { TracedMoment } from '../kit/definition.ts';
 import { linksBetween } from '../kit/links.ts';
 import { logOf } from './view.ts';
 import { WHY_REFUSED } from './words.ts';
+import { OUTCOMES } from './outcomes.ts';
 
 export function sagaElements(moment: TracedMoment<SagaMessage>): Partial<ElementsView> {
   const customers = moment.simulator.nodes.flatMap(({ id, kind }) => (kind === 'client' ? [id] : []));
@@ -57,7 +58,8 @@ function ordersOf({ trace, step }: TracedMoment<SagaMessage>): Iterable<Operatio
         ...order,
         problem: { kind: 'refused', why: `The orchestrator cancels order ${note.order}: ${WHY_REFUSED[note.why]}.` },
       });
-    if (note.note === 'heard' && order) orders.set(note.order, { ...order, result: note.outcome, to: row.time });
+    if (note.note === 'heard' && order)
+      orders.set(note.order, { ...order, result: OUTCOMES[note.outcome], to: row.time });
   }
   return orders.values();
 }

@@ -28,9 +28,9 @@ export const SAGA_PARAMETERS = [
   choice(
     'whenOnHold',
     'Last item on hold',
-    'What the stock service tells the next customer while the last item is reserved for an order that may still be cancelled.',
+    'What the stock service tells the next customer while the last item is reserved for an order that may still be canceled.',
     [
-      ['refuse', 'Out of stock. If the other order is then cancelled, the item stays unsold.'],
+      ['refuse', 'Out of stock. If the other order is then canceled, the item stays unsold.'],
       [
         'wait',
         'Nothing until the other order has ended. This is a semantic lock: no sale is lost, but customers wait for each other.',

@@ -12,6 +12,7 @@ import type { NodeId } from '../../../engine/sim/process.ts';
 import type { NameOf, NodeDescription, RunMoment } from '../kit/definition.ts';
 import { fieldsFrom, fieldsOf, fieldsOnDisk, orElse, rowsOf } from '../kit/fields.ts';
 import { awaited, whenItFires, whyIdle } from '../kit/standing.ts';
+import { OUTCOMES } from './outcomes.ts';
 
 function endedIn(log: readonly SagaRecord[], outcome: 'completed' | 'cancelled'): number {
   return log.filter((entry) => entry.record === 'ended' && entry.outcome === outcome).length;
@@ -38,7 +39,7 @@ export const SAGA_FIELDS = [
   ofLog.number('completed', 'Orders that completed.', (log) => endedIn(log, 'completed')).shownAs('completed'),
   ofLog
     .number('cancelled', 'Orders whose steps were all compensated.', (log) => endedIn(log, 'cancelled'))
-    .shownAs('cancelled'),
+    .shownAs('canceled'),
   ofLedger(PAYMENT, 'charges', 'How often payment has charged a card.', 'charge').shownAs('charged'),
   ofLedger(PAYMENT, 'refunds', 'How often payment has refunded an order.', 'refund').shownAs('refunded'),
   ofLedger(SHIPPING, 'parcels', 'How many parcels have left.', 'ship').shownAs('shipped'),
@@ -97,7 +98,8 @@ export function logOf({ disk: { log, syncedLength } }: Node<SagaMessage>): LogEn
 function describeEntry(entry: SagaRecord | LedgerEntry | undefined): Pick<LogEntryView, 'label' | 'mark'> {
   if (!entry) return { label: 'damaged', mark: '?' };
   if ('record' in entry && entry.record === 'accepted') return { label: `accepted ${entry.order}`, mark: '▸' };
-  if ('record' in entry && entry.record === 'ended') return { label: `${entry.outcome} ${entry.order}`, mark: '■' };
+  if ('record' in entry && entry.record === 'ended')
+    return { label: `${OUTCOMES[entry.outcome]} ${entry.order}`, mark: '■' };
   const isRefused = 'record' in entry ? entry.record === 'refused' : entry.refused !== null;
   const isUndone = STEPS.some(({ undo }) => undo === entry.action);
   return {

@@ -8,6 +8,7 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { SAGA_FIELDS, underWayIn } from './view.ts';
+import { OUTCOMES } from './outcomes.ts';
 
 const PAPER: Reference = { source: 'Garcia-Molina and Salem 1987', section: 'abstract' };
 const RETRIES: Reference = { source: 'Temporal, Saga pattern', section: '“Best practices”' };
@@ -80,7 +81,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     outcome: {
       title: 'outcome',
       meaning: 'Tells a customer how the order ended.',
-      label: ({ order, outcome }) => `${order} ${outcome}`,
+      label: ({ order, outcome }) => `${order} ${OUTCOMES[outcome]}`,
       arrives: ({ message, receiver }) => [
         message.outcome === 'completed'
           ? `${receiver} is told that the parcel is on its way.`
@@ -102,7 +103,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     reserve: command(
       'reserve',
       'Tells stock to put an item on hold.',
-      'The second step. No other customer can buy the item, though this order may still be cancelled.',
+      'The second step. No other customer can buy the item, though this order may still be canceled.',
       ISOLATION,
     ),
     release: command(
@@ -157,7 +158,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       meaning: 'A customer hears how an order ended.',
       fields: [ORDER, OUTCOME],
       happens: ({ order, outcome }, node) => [
-        `${node} hears that order ${order} is ${outcome}`,
+        `${node} hears that order ${order} is ${OUTCOMES[outcome]}`,
         "That is the orchestrator's view. The services' ledgers show what was really charged, refunded and shipped.",
       ],
     },
@@ -190,7 +191,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       meaning: 'An order has ended.',
       fields: [ORDER, OUTCOME],
       happens: ({ order, outcome }, node) => [
-        `${node} ends order ${order}: ${outcome}`,
+        `${node} ends order ${order}: ${OUTCOMES[outcome]}`,
         outcome === 'completed' ? 'All steps are done.' : 'It has no compensation left to send.',
         PAPER,
       ],
@@ -234,7 +235,7 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       fields: [ORDER],
       happens: ({ order }, node) => [
         `${node} keeps ${order} waiting`,
-        'The last items are on hold for orders that may still be cancelled. The orchestrator will ask again.',
+        'The last items are on hold for orders that may still be canceled. The orchestrator will ask again.',
         ISOLATION,
       ],
     },

@@ -29,7 +29,7 @@ export function standingOfTwoPhase(node: Node<TwoPhaseMessage>, moment: RunMomen
   if (idle) return idle;
   if (node.life instanceof Coordinator) return ofCoordinator(node, node.life, moment);
   return [...held].flatMap(([transaction, { coordinator, participants }]) => [
-    `${node.name} is waiting for ${awaited(node.id, [coordinator], moment)} and keeps its resource locked for ${transaction}. It has voted yes, so it may neither commit nor abort until it hears the decision.`,
+    `${moment.nameOf(node.id)} is waiting for ${awaited(node.id, [coordinator], moment)} and keeps its resource locked for ${transaction}. It has voted yes, so it may neither commit nor abort until it hears the decision.`,
     ...whoElseIsAsked(node, participants, moment),
   ]);
 }
@@ -48,10 +48,11 @@ function whoElseIsAsked(
 }
 
 function ofCoordinator(
-  { id, name }: Node<TwoPhaseMessage>,
+  { id }: Node<TwoPhaseMessage>,
   coordinator: Coordinator,
   moment: RunMoment<TwoPhaseMessage>,
 ): string[] {
+  const name = moment.nameOf(id);
   return [...coordinator.capture().open].map(([transaction, open]) => {
     if (open.phase === 'committing')
       return `${name} can't forget ${transaction} yet. It is committed, but ${name} still needs an acknowledgment from ${awaited(id, open.unacknowledged, moment)}.`;

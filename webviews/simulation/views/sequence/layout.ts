@@ -39,6 +39,16 @@ const MIN_LANE_FOR_LARGE_TEXT = 120;
 /** The latest rows show what is going on, so they outlast older key rows. */
 const LATEST_ROWS = 3;
 
+const OMISSION: SequenceRow = {
+  id: 0,
+  states: [],
+  remark: { text: '⋯ steps not shown ⋯', tone: 'plain' },
+  label: null,
+  arrows: [],
+  marks: [],
+  weight: 'normal',
+};
+
 export function layOut(view: SequenceView, width: number, height: number, ruler: Ruler): Layout {
   const sheet = { width, lanes: view.lanes.length, ruler };
   const isWide = width >= Math.max(MIN_WIDTH_FOR_LARGE_TEXT, sheet.lanes * MIN_LANE_FOR_LARGE_TEXT);
@@ -84,6 +94,7 @@ function shorten(rows: readonly RowLayout[], space: number, sheet: Sheet): reado
   const key = rows.filter(({ row }) => row.weight === 'key').slice(-LATEST_ROWS);
   const rankOf = (each: RowLayout): number => [key, latest, [damage]].findLastIndex((kept) => kept.includes(each));
   const hidden = new Set<RowLayout>();
+  const omission = layOutRow(OMISSION, sheet);
   let shown = rows;
   for (const next of rows.toSorted((one, other) => rankOf(one) - rankOf(other))) {
     if (heightOf(shown) <= space) break;
@@ -91,17 +102,15 @@ function shorten(rows: readonly RowLayout[], space: number, sheet: Sheet): reado
     // A count of repetitions means nothing without the rows that repeat.
     const count = rows[rows.indexOf(next) + 1];
     if (count?.row.repeatsFrom !== undefined) hidden.add(count);
-    shown = rows.flatMap((each, position) => {
-      if (!hidden.has(each)) return each;
-      return hidden.has(rows[position + 1]!) ? [] : layOutRow(omissionUpTo(each.row), sheet);
-    });
+    // The last of several hidden rows stands for them all.
+    shown = rows
+      .filter((each, position) => !hidden.has(each) || !hidden.has(rows[position + 1]!))
+      .map((each) => {
+        const { id, states } = each.row;
+        return hidden.has(each) ? { ...omission, row: { ...OMISSION, id, states } } : each;
+      });
   }
   return shown;
-}
-
-function omissionUpTo({ id, states }: SequenceRow): SequenceRow {
-  const remark = { text: '⋯ steps not shown ⋯', tone: 'plain' } as const;
-  return { id, states, remark, label: null, arrows: [], marks: [], weight: 'normal' };
 }
 
 function stack(rows: readonly RowLayout[], top: number, space: number): PlacedRow[] {

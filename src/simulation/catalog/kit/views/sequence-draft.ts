@@ -131,7 +131,9 @@ export class SequenceDraft {
       const followsMark = own.arrows.length === 0 && (own.at === this.now || this.isLast(own));
       if (followsMark || (own.arrows[0]?.sentAt === this.now && canJoin(own, arrow, caption))) return own;
     }
-    return this.rowsOpenTo(arrow.from).find((row) => canJoin(row, arrow, caption));
+    // A late reply joins the other replies, but a new request doesn't join one that is over.
+    const isOpen = (row: DraftRow): boolean => this.cursor !== null || !hasReached(row, arrow.to);
+    return this.rowsOpenTo(arrow.from).find((row) => isOpen(row) && canJoin(row, arrow, caption));
   }
 
   /** A message arrives in the row in which it left, unless that would change the order at its receiver. */

@@ -67,7 +67,7 @@ const MAX_EVENTS = 20_000;
 const MAX_CAPTIONS = 1000;
 
 /** More than any picture has room for. */
-const MAX_ROWS = 80;
+const MAX_ROWS = 50;
 
 export function sequenceOf<Message, Note = never>(
   moment: Moment<Message>,
