@@ -48,6 +48,11 @@ export function sequenceOfS3(moment: PicturedMoment<S3Message>): SequenceView {
       'complete-upload': () => 'complete the upload',
       response: describeResponse,
     },
+    arrivals: {
+      // Caches only matter if the scene gives the front ends lifelines of their own.
+      checked: ({ isLatest }) =>
+        moment.shown && { text: `witness: ${isLatest ? 'current' : 'outdated'}`, tone: 'active' },
+    },
     notes: {
       written: ({ key, etag }) => ({ text: `${key} = ${contentOf(etag)}`, tone: 'active' }),
       answered: (_, { event }) => ({ remark: remarks.get(event) }),

@@ -35,7 +35,7 @@ export interface DraftRow {
 export const LONG_SILENCE = 500 * MILLISECOND;
 
 /** How many rows up an event looks for one to share. */
-const MAX_LOOKBACK = 6;
+const MAX_ROWS_BACK = 6;
 
 interface Flight {
   readonly arrow: Arrow;
@@ -126,7 +126,7 @@ export class SequenceDraft {
   }
 
   private rowToLeaveIn(arrow: Arrow, caption: Caption): DraftRow | undefined {
-    const own = this.drafted.slice(-MAX_LOOKBACK).findLast((row) => touches(row, arrow.from));
+    const own = this.drafted.slice(-MAX_ROWS_BACK).findLast((row) => touches(row, arrow.from));
     if (own && !own.remark) {
       const followsMark = own.arrows.length === 0 && (own.at === this.now || this.isLast(own));
       if (followsMark || (own.arrows[0]?.sentAt === this.now && canJoin(own, arrow, caption))) return own;
@@ -176,7 +176,7 @@ export class SequenceDraft {
 
   /** The recent rows below everything that has happened on a lane. */
   private rowsOpenTo(lane: number): readonly DraftRow[] {
-    const rows = this.drafted.slice(-MAX_LOOKBACK);
+    const rows = this.drafted.slice(-MAX_ROWS_BACK);
     return rows.slice(rows.findLastIndex((row) => touches(row, lane) || !this.isRecent(row)) + 1);
   }
 

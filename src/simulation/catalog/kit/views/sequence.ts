@@ -30,14 +30,14 @@ export interface Occasion {
   readonly node: NodeId;
 }
 
-type Captioner<Item, Context> = (item: Item, context: Context) => Wording;
+type Describer<Item, Context> = (item: Item, context: Context) => Wording;
 
 type NameIn<Item, Tag extends string> = Item extends Readonly<Record<Tag, infer Name extends string>> ? Name : never;
 
 /** One function for all items, or one for each type that is shown. They are called in no particular order. */
-type Captioners<Item, Tag extends string, Context> =
-  | Captioner<Item, Context>
-  | { readonly [Name in NameIn<Item, Tag>]?: Captioner<Item & Readonly<Record<Tag, Name>>, Context> };
+type Describers<Item, Tag extends string, Context> =
+  | Describer<Item, Context>
+  | { readonly [Name in NameIn<Item, Tag>]?: Describer<Item & Readonly<Record<Tag, Name>>, Context> };
 
 /** Nodes that share a lifeline, such as the servers of one service. Messages between them are hidden. */
 export interface LaneGroup {
@@ -46,12 +46,12 @@ export interface LaneGroup {
 }
 
 export interface SequenceOptions<Message, Note> {
-  readonly messages: Captioners<Message, 'type', Occasion & { readonly to: NodeId }>;
+  readonly messages: Describers<Message, 'type', Occasion & { readonly to: NodeId }>;
   /** What a message changes where it arrives, for processes that write no note. `node` is the receiver. */
-  readonly arrivals?: Captioners<Message, 'type', Occasion>;
-  readonly notes?: Captioners<Note, 'note', Occasion>;
-  readonly timers?: Captioner<string, Occasion>;
-  readonly commands?: Captioner<string, Occasion>;
+  readonly arrivals?: Describers<Message, 'type', Occasion>;
+  readonly notes?: Describers<Note, 'note', Occasion>;
+  readonly timers?: Describer<string, Occasion>;
+  readonly commands?: Describer<string, Occasion>;
   /** From left to right, unless the scene picks nodes. By default, the clients and then the servers. */
   readonly lanes?: readonly (NodeId | LaneGroup)[];
   /** What a node holds now, for the foot of its lifeline. A group shows the first that it finds. */
@@ -144,14 +144,14 @@ function collectCaptions<Message, Note>(
 }
 
 function lookUp<Item, Tag extends string, Context>(
-  captioners: Captioners<Item, Tag, Context>,
+  describers: Describers<Item, Tag, Context>,
   tag: Tag,
   item: Item,
   context: Context,
 ): Wording {
-  if (typeof captioners === 'function') return captioners(item, context);
+  if (typeof describers === 'function') return describers(item, context);
   // Each entry expects its own type of item, and is only looked up for that type.
-  const table = captioners as Readonly<Record<string, Captioner<Item, Context> | undefined>>;
+  const table = describers as Readonly<Record<string, Describer<Item, Context> | undefined>>;
   return table[(item as Record<Tag, string>)[tag]]?.(item, context);
 }
 
