@@ -224,9 +224,11 @@ function openProblem(vscode: VsCode, { packRoot, file, line, column }: PackProbl
 function decorate(vscode: VsCode, item: vscode.TreeItem, node: CourseNode): void {
   switch (node.kind) {
     case 'shortcut': {
-      const { icon, detail } = describeShortcut(vscode, node.name);
+      const { icon, label, detail } = describeShortcut(vscode, node.name);
       item.iconPath = new vscode.ThemeIcon(icon);
       item.tooltip = detail;
+      // Otherwise screen readers would get only the tooltip.
+      item.accessibilityInformation = { label };
       return;
     }
     case 'home':
