@@ -1,0 +1,41 @@
+import assert from 'node:assert/strict';
+import { nodeFiles } from '../../../src/course/pack/node-files.ts';
+import { entriesOf, SearchIndex } from '../../../src/course/pack/search.ts';
+import { nextStep } from '../../../src/course/progress/next-step.ts';
+import { answered, graded, marked, NO_PROGRESS } from '../../../src/course/progress/progress.ts';
+import { stepWith } from '../../../src/course/progress/steps.ts';
+import { CORE, corePack } from '../pack/loaded.ts';
+
+function finish(progress, key, now: number) {
+  if (key.kind === 'question') return answered(progress, key, true, now);
+  return key.kind === 'exercise' ? graded(progress, key, [], [], now) : marked(progress, key, true, now);
+}
+
+/** In which topic, counted from 1, a newcomer who only presses Continue first meets this kind of step. */
+async function firstTopicWith(kind: string): Promise<number> {
+  const topics = (await corePack()).modules.flatMap((module) => module.topics);
+  let progress = NO_PROGRESS;
+  for (let now = 1; ; now++) {
+    const key = nextStep(progress, topics);
+    assert.ok(key, `The path has no ${kind}.`);
+    const place = topics.findIndex(({ topicId }) => topicId === key.topicId);
+    if (stepWith(topics[place], key).kind === kind) return place + 1;
+    progress = finish(progress, key, now);
+  }
+}
+
+describe('a newcomer to the built-in course', () => {
+  it('reaches a puzzle in the first topic', async () => assert.equal(await firstTopicWith('puzzle'), 1));
+
+  it('writes code by the third topic', async () => assert.ok((await firstTopicWith('exercise')) <= 3));
+
+  it('finds simulators, drills and exercises by searching', async () => {
+    const index = await SearchIndex.of(await entriesOf(await corePack(), nodeFiles(CORE)));
+    const found = ['CAP simulator', 'find the race', 'java'].map((query) => index.find(query)[0].entry);
+    assert.deepEqual(
+      found.map(({ kind }) => kind),
+      ['simulation', 'drill', 'exercise'],
+    );
+    assert.equal(found[0].topicId, 'cap');
+  });
+});
