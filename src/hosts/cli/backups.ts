@@ -32,6 +32,11 @@ export function writeWithBackup(
   return backup;
 }
 
+/** Copies a user's file before a command opens it for writing. @returns the name of the copy, if it made one */
+export function backUp(file: string): string | undefined {
+  return hashOfUsersContent(file) === undefined ? undefined : copyAside(file);
+}
+
 /** Records a file that a command has written piece by piece. */
 export function markAsWritten(file: string): void {
   const hash = hashOfUsersContent(file);
@@ -56,7 +61,7 @@ function copyAside(file: string): string {
   try {
     copyFileSync(file, backup, constants.COPYFILE_EXCL);
   } catch (error) {
-    throw notWritten(`A copy of ${file}`, error);
+    throw notWritten(file, error);
   }
   return backup;
 }

@@ -175,6 +175,6 @@ describe('files that the manifest names', () => {
   it('exist', () => {
     const files = found(text('package.json'), /"(\.?\/?(?:media|syntaxes|l10n)[^"]*)"/g);
     assert.ok(files.length > 5);
-    for (const file of files) assert.ok(existsSync(path.join(root, file)), file);
+    for (const file of files) assert.ok(globSync(file, { cwd: root }).length > 0, file);
   });
 });

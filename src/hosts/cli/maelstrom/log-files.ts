@@ -2,7 +2,7 @@
 import { closeSync, mkdirSync, mkdtempSync, openSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { markAsWritten, writeWithBackup } from '../backups.ts';
+import { backUp, markAsWritten } from '../backups.ts';
 
 /** Bytes of one file. A program that logs in a loop would otherwise fill the disk. */
 const LARGEST = 100_000_000;
@@ -51,7 +51,7 @@ export class LogFiles {
   }
 
   private open(name: string): LogFile {
-    const backup = writeWithBackup(name, '');
+    const backup = backUp(name);
     if (backup !== undefined) this.notices.push(`The earlier ${name} is kept as ${backup}.`);
     return { name, descriptor: openSync(name, 'w'), size: 0 };
   }
