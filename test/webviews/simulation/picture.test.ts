@@ -122,7 +122,8 @@ describe('the simulation panel: its picture', () => {
   }
 
   it('shows beside a lesson which partitions a split has left on a node', async () => {
-    const { session, scene } = played(scenarioOf('dynamodb-partitions', 'split').replace('view traffic', ''));
+    const withGraph = scenarioOf('dynamodb-partitions', 'split').replace(/^(view|compare|slider|switch) .*/gm, '');
+    const { session, scene } = played(withGraph);
     await session.seek({ time: 303_000_000 });
     const panel = await show(session, { width: 460, height: 700, kept: { look: { tools: false } } }, { scene });
     assert.deepEqual(
