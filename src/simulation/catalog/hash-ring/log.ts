@@ -47,6 +47,6 @@ export function logOfRing(moment: PicturedMoment<RingMessage>): LogView {
 
 function recordAt(server: NodeId, { key, from, to }: Placed): LogRecord | undefined {
   const record = { ...logLabel(`k${key + 1}`), column: key };
-  if (server === to) return from === to ? record : { ...record, tone: 'warning', detail: 'moved' };
+  if (server === to) return from === to ? record : { ...record, tone: 'warning' };
   return server === from ? { ...record, state: 'void' } : undefined;
 }

@@ -153,7 +153,7 @@ export function stuckThreePhase({ simulator, values, nameOf }: RunMoment<ThreePh
   if (!blocked) return undefined;
   const { doubt, left, what } = blocked;
   const { everybody } = doubt;
-  const holding = left.filter((node) => !isCoordinator(nameOf(node)));
+  const holding = left.filter((node) => !isCoordinator(simulator.nodes[node]!.name));
   return {
     what,
     why: [

@@ -66,7 +66,7 @@ const WHY_DECIDED: Reasons<DecisionReason> = {
   'all-have-crashed': () => [
     `All the others crashed after voting, too. A node that had decided would know, so none did, and it is safe to abort.`,
   ],
-  told: (node) => [`${node} learns the decision${isCoordinator(node) ? '' : ' and releases its resource'}.`],
+  told: (node) => [`${node} learns the decision and releases any resource that it holds.`],
 };
 
 export const THREE_PHASE_WORDS = wordsFrom<ThreePhaseMessage, ThreePhaseNote>({
@@ -156,8 +156,8 @@ export const THREE_PHASE_WORDS = wordsFrom<ThreePhaseMessage, ThreePhaseNote>({
     precommitted: {
       meaning: 'A node learns that everyone voted yes.',
       fields: [TRANSACTION],
-      happens: ({ transaction }, node) =>
-        isCoordinator(node)
+      happens: ({ transaction }, node, nameOf) =>
+        isCoordinator(node, nameOf)
           ? [
               `${node} precommits ${transaction}`,
               `Everyone voted yes, but ${node} doesn't commit yet. First, everyone has to learn about the votes. No node may commit while a live node could still be uncertain: after a crash, the survivors couldn't tell what to do.`,
