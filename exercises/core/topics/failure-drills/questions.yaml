@@ -134,7 +134,7 @@ questions:
       - answer: The refusal comes before c2's write.
         why: Until the store has seen token 2, it has no reason to refuse token 1.
     followUps: ["The store can't check tokens. What do you do?"]
-    references: ["Scene: A fencing token stops a paused lock holder (Locks, leases and fencing)"]
+    references: ["Scene: A frozen holder meets a fencing token (Locks, leases and fencing)"]
     checkedOn: "2026-12-20"
 
   - id: vanished-booking

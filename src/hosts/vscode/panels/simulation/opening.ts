@@ -96,11 +96,12 @@ async function openRetiredGuide({ runService }: Services, scene: SimulationScene
 
 async function openFreePlay({ vscode, runService }: Services, type: string, saved: Saved): Promise<Opened> {
   const { definitionOfType } = await import('../../../../simulation/catalog/definitions.ts');
-  const title = vscode.l10n.t('Free play: {0}', (await definitionOfType(type)).title);
-  return {
-    setting: { simulationId: type, title, guide: [], scene: null },
-    session: await (saved ? runService.restore(saved.session) : runService.begin(type, {})),
-  };
+  const definition = await definitionOfType(type);
+  const title = vscode.l10n.t('Free play: {0}', definition.title);
+  const session = await (saved ? runService.restore(saved.session) : runService.begin(type, {}));
+  // Before the first steps, all nodes are down.
+  if (!saved) await session.seek({ time: definition.opensAt ?? 0 });
+  return { setting: { simulationId: type, title, guide: [], scene: null }, session };
 }
 
 async function openGuided(
