@@ -33,7 +33,7 @@ export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'lesson', prepare: showLessonBesideScene },
   { name: 'raft', prepare: (workbench) => showScene(workbench, 'A leader on the smaller side', 2) },
   { name: 'cap', prepare: (workbench) => showScene(workbench, 'A failover during a partition', 4) },
-  { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator recovers from a crash', 3) },
+  { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator crashes mid-order', 3) },
   { name: 'dynamodb', prepare: (workbench) => showScene(workbench, 'Split for heat', 3) },
   { name: 'space-time', prepare: showSpaceTime },
   { name: 'search', prepare: showSearch },

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import type * as vscode from 'vscode';
@@ -71,6 +71,9 @@ describe('the assembled extension', () => {
   const subscriptions: vscode.Disposable[] = [];
   beforeEach(() => {
     fake = createFake();
+    // Scenes are read through the editor's file system.
+    for (const file of globSync('exercises/core/topics/{paxos,raft}/scenarios/*', { cwd: project }))
+      fake.files.set(path.join(root, file), readFileSync(path.join(project, file), 'utf8'));
     const context = {
       extensionPath: root,
       extensionUri: FakeUri.file(root),
