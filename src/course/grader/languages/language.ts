@@ -150,7 +150,8 @@ export const java: Language = {
     '{language}',
     '-d',
     '{shared}',
-    '{language}/DsimDriver.java',
+    // Only solutions refer to the last ones.
+    ...['Driver', 'Blocking', 'Executor'].map((name) => `{language}/Dsim${name}.java`),
   ],
   build: [
     ...JAVAC,
@@ -169,28 +170,17 @@ export const java: Language = {
   },
   forbidden: [
     {
-      pattern: String.raw`${JAVA_CODE}\bsynchronized\b`,
+      pattern: String.raw`${JAVA_CODE}(?:\bnew (?:\w*ThreadPoolExecutor|ExecutorCompletionService|FutureTask|TimerTask)\b|\bForkJoinPool[.(]|\bThread\.of[A-Z]|\.invokeAny\(|\.parallelStream\(|\)\.parallel\(\))`,
       message:
-        'Leave out synchronized. Only one thread runs at a time anyway, and if yours waited in there, it would lock out all others.',
+        'This would run outside of virtual time. Use a pool from Executors, a CompletableFuture or Dsim.async() instead.',
     },
     {
-      pattern: String.raw`${JAVA_CODE}\b(?:new Thread|Executors\.|Thread\.of\w+|CompletableFuture\.\w+Async)\b`,
-      message: "The simulation doesn't see your own threads. Start concurrent work with Dsim.async().",
-    },
-    {
-      pattern: String.raw`${JAVA_CODE}\b(?:Thread|TimeUnit\.\w+)\.sleep\(`,
-      message: 'This would stop every node, in real time. Call Dsim.sleep().',
-    },
-    {
-      pattern: String.raw`${JAVA_CODE}\b(?:System\.(?:currentTimeMillis|nanoTime)|Instant\.now)\(`,
-      message: 'This is real time, but the simulation uses virtual time. Call Dsim.now().',
-    },
-    {
-      pattern: String.raw`${JAVA_CODE}\b(?:Math\.random\(|new Random\(\)|ThreadLocalRandom\.current\()`,
-      message: 'These random numbers would make runs irreproducible. Call Dsim.random().',
+      pattern: String.raw`${JAVA_CODE}\b(?:new (?:CyclicBarrier|Phaser|Exchanger|SynchronousQueue|DelayQueue)\b|LockSupport\.park)`,
+      message:
+        'This would block outside of virtual time. Use a CountDownLatch, a LinkedBlockingQueue or Dsim.await() instead.',
     },
   ],
-  surprises: 'UUID.randomUUID(), System.identityHashCode(), and threads of your own',
+  surprises: 'the order of Set.of() and Map.of(), Collections.shuffle() without a Random, and files',
   toolchain: {
     commands: [['javac']],
     version: ['--version'],

@@ -7,7 +7,8 @@ import path from 'node:path';
 import { runToEnd, type Ending } from '../../../shared/os/run-to-end.ts';
 import type { ProgramCommand } from '../messages.ts';
 import type { Location, SourceFile } from '../verdict.ts';
-import { explainImport, type Language } from './language.ts';
+import { adaptJava } from './java-source.ts';
+import { explainImport, java, type Language } from './language.ts';
 import { findInstallation, type Installation } from './toolchain.ts';
 
 type Built =
@@ -111,7 +112,7 @@ export class ProgramBuilder {
   private async buildIn(key: string, language: Language, sources: readonly SourceFile[], start: Start): Promise<Built> {
     this.place ??= mkdir(this.parent, { recursive: true }).then(() => mkdtemp(path.join(this.parent, 'dsim-')));
     const solution = path.join(await this.place, key);
-    for (const { path: file, text } of sources) {
+    for (const { path: file, text } of language.id === java.id ? adaptJava(sources) : sources) {
       const target = path.join(solution, ...file.split('/'));
       await mkdir(path.dirname(target), { recursive: true });
       await writeFile(target, text);

@@ -56,10 +56,7 @@ export function hostBridge(realm: Realm): HostBridge {
     mistake: safe((described) => realm.notice(realm.errorOf(decode(described) as WireError)), undefined),
     settled: safe((life, task, outcome) => realm.taskEnded(life, task, outcome), undefined),
     callback: safe((id, values) => callBack(realm, id, values), 'v'),
-    resolve: safe(
-      (from, specifier) => (specifier === 'dsim' ? 'dsim' : (resolveImport(from, specifier, modules) ?? '')),
-      '',
-    ),
+    resolve: safe((from, specifier) => resolveImport(from, specifier, modules) ?? '', ''),
     math: safe(deterministicMath, NaN),
     storeGet: safe((key) => (machine().store.get(key) as string | undefined) ?? nothing, nothing),
     storeAll: safe(() => {

@@ -39,7 +39,12 @@ describe('the texts of all exercises', () => {
   before(() => {
     for (const exercise of packExercises) {
       const { cases, hints, approach = '' } = exercise;
-      const ofCases = cases.flatMap((each) => [each.title, each.description, ...(each.hints ?? [])]);
+      const ofCases = cases.flatMap((each) => [
+        each.step?.task ?? '',
+        each.title,
+        each.description,
+        ...(each.hints ?? []),
+      ]);
       texts.set(exercise, [...ofCases, ...hints, approach, ...sentencesOf(exercise)]);
     }
   });

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { java } from '../../../../src/course/grader/languages/language.ts';
 import type { GradeRequest, Verdict } from '../../../../src/course/grader/verdict.ts';
 import { file, request, resultOf, sourceGrader } from '../support.ts';
@@ -223,22 +224,42 @@ describe('a solution in Java', function () {
     );
   });
 
-  it('explains what replaces locks and threads', async () => {
-    const outcomeWith = async (from: string, to: string) => outcomeOf(await grade(TILL.replace(from, to)));
-    assert.equal(await outcomeWith('int addSale', '// Nothing here is synchronized. new Thread()\n  $&'), 'completed');
-    assert.equal(
-      await outcomeWith('int addSale', 'synchronized $&'),
-      'Solution.java:25:1: compile-error: Leave out synchronized. Only one thread runs at a time anyway, and if yours waited in there, it would lock out all others.',
+  it('runs the clocks, threads and locks of the JDK in virtual time', async () => {
+    const expected = {
+      clocks: [1_500, 1_500, 1_500, 1_500, 2030],
+      monitors: ['a 10', 'b 20', 'woken 25'],
+      locks: ['busy 5', 'signaled 20', 'read 30', 'read 30', 'written 40'],
+      pools: ['job 10', 'job 10', 'job 20', 'tick 20', 'tick 50', 'tick 80'],
+      futures: ['both 20', 'late 25', 'timeout 30'],
+      threads: ['item 10', 'interrupted 15', 'permit 20'],
+      stores: ['7 [1.5] 2030-01-01T00:00:00Z Paid[cents=3]', '{1=Paid[cents=4]}', '[a]'],
+      chance: [4, true],
+    };
+    const cases = Object.entries(expected).map(
+      ([name, value]) =>
+        `${name}: (t) => t.expect.equal(t.learner.create('Everyday', t.learner.store).call('${name}'), ${JSON.stringify(value)}, ''),`,
     );
-    const unseen = "The simulation doesn't see your own threads. Start concurrent work with Dsim.async().";
-    for (const [own, message] of Object.entries({
-      'new Thread(store::sync).start();': unseen,
-      'Thread.ofVirtual().start(store::sync);': unseen,
-      'Thread.sleep(5);': 'This would stop every node, in real time. Call Dsim.sleep().',
-      'System.nanoTime();': 'This is real time, but the simulation uses virtual time. Call Dsim.now().',
-      'Math.random();': 'These random numbers would make runs irreproducible. Call Dsim.random().',
-    }))
-      assert.equal(await outcomeWith('sales++;', own), `Solution.java:26:1: compile-error: ${message}`);
+    const verdict = await grade(readFileSync(new URL('Everyday.java', import.meta.url), 'utf8'), {}, cases.join('\n'));
+    assert.equal(outcomeOf(verdict), 'completed');
+    assert.deepEqual(
+      verdict.cases.filter(({ state }) => state !== 'passed'),
+      [],
+    );
+  });
+
+  it('suspects a lock that is held during a call', async () => {
+    const verdict = await grade(TILL.replace('int addSale', 'synchronized $&'), { cases: ['sells'] });
+    assert.match(
+      resultOf(verdict, 'sells').message,
+      /^They take as long as one.*had to wait for a lock.*Solution.java:25/s,
+    );
+  });
+
+  it('names the line and the replacement of what would leave virtual time', async () => {
+    const outcomeWith = async (line: string) => outcomeOf(await grade(TILL.replace('sales++;', line)));
+    assert.equal(await outcomeWith('// No new Phaser() here.'), 'completed');
+    assert.match(await outcomeWith('totals().parallelStream();'), /^Solution.java:26:1: .* Use a pool from Executors/);
+    assert.match(await outcomeWith('new CyclicBarrier(2);'), /^Solution.java:26:1: .* Use a CountDownLatch/);
   });
 
   it("reports why it can't be run", async () => {

@@ -1,4 +1,7 @@
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -9,6 +12,8 @@ import java.util.random.RandomGenerator;
  * <p>Time passes only when nothing is left to do, and everything random is seeded, so every run can be repeated. One
  * piece of code runs at a time. Others can run only where yours waits: in {@code sleep}, {@code await}, {@code sync},
  * and in calls of other services.
+ *
+ * <p>The JDK's clocks, random numbers, threads, executors, futures and locks work, too, in virtual time.
  */
 public final class Dsim {
   /** Waits in virtual time. */
@@ -48,6 +53,24 @@ public final class Dsim {
     return driver.random();
   }
 
+  /** Writes a record, a list or a map as JSON, since the JDK can't. */
+  public static String toJson(Object value) {
+    return driver.toJson(value);
+  }
+
+  /**
+   * Reads JSON. Missing fields are null or 0.
+   *
+   * @throws IllegalArgumentException if the text is malformed, or doesn't fit the type
+   */
+  public static <T> T fromJson(String json, Class<T> type) {
+    return driver.fromJson(json, type);
+  }
+
+  /** Marks the map in a record that holds all fields for which the record has no component. */
+  @Retention(RetentionPolicy.RUNTIME)
+  public @interface OtherFields {}
+
   /** Something that was started, and may have ended. */
   public interface Pending<T> {
     boolean isDone();
@@ -66,14 +89,18 @@ public final class Dsim {
   }
 
   /**
-   * A node's disk. Values are records, lists, maps, texts and numbers, and are copied. Reads see every write at once,
-   * but a crash loses what was written since the last {@code sync} that has finished.
+   * A node's disk. Values are records, plain objects, collections, strings and numbers, and are copied. Reads see every
+   * write at once, but a crash loses what was written since the last {@code sync} that has finished.
    */
   public interface Store {
     /** The value that was last set, or null. */
     <T> T get(String key, Class<T> type);
 
+    /** The list or set that was last set, or null. */
     <T> List<T> getList(String key, Class<T> itemType);
+
+    /** The map that was last set, or null. With {@code get(key, Map.class)}, its types would be lost. */
+    <K, V> Map<K, V> getMap(String key, Class<K> keyType, Class<V> valueType);
 
     void set(String key, Object value);
 
@@ -119,6 +146,10 @@ public final class Dsim {
     long now();
 
     RandomGenerator random();
+
+    String toJson(Object value);
+
+    <T> T fromJson(String json, Class<T> type);
   }
 
   static Driver driver;

@@ -184,7 +184,7 @@ final class DsimDriver {
       String text = line.toString(StandardCharsets.UTF_8);
       line.reset();
       // A life that ends may still print in a `finally`.
-      ((DsimLife) Dsim.driver).did("print", text, DsimModules.callers());
+      DsimLife.running().did("print", text, DsimModules.callers());
     }
   }
 }

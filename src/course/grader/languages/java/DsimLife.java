@@ -1,10 +1,12 @@
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -16,6 +18,7 @@ final class DsimLife implements Dsim.Driver {
 
   final DsimTasks tasks = new DsimTasks(this);
   final Map<Integer, Object> objects = new HashMap<>();
+  final Map<Object, DsimMonitor> monitors = new IdentityHashMap<>();
   final Random random;
   double now;
   boolean isOver;
@@ -27,6 +30,8 @@ final class DsimLife implements Dsim.Driver {
   private int lastTimer;
   private int lastSync;
   private boolean isInstant;
+  private boolean isLooking;
+  private boolean hasWarned;
   private DsimModules modules;
 
   /** @param begin its seed and disk, and its place in the network */
@@ -35,6 +40,22 @@ final class DsimLife implements Dsim.Driver {
     int id = begin.containsKey("node") ? DsimDriver.number(begin.get("node")) : -1;
     Dsim.Store store = new DsimStore.OfNode(this, DsimDriver.object(begin.get("store")));
     node = DsimNode.of(this, id, DsimDriver.number(begin.get("nodes")), store);
+  }
+
+  /** The life whose code is running. */
+  static DsimLife running() {
+    return (DsimLife) Dsim.driver;
+  }
+
+  /** Constructors, inspect() and conditions run on a borrowed thread, and nothing else runs until they end. */
+  boolean isExemptFromLocks() {
+    return isInstant || isLooking || isOver;
+  }
+
+  /** Names something that may explain a later failure. */
+  void warn(String message) {
+    if (!hasWarned) did("mistake", new TreeMap<>(Map.of("name", "Warning", "message", message, "frames", DsimModules.callers())));
+    hasWarned = true;
   }
 
   /** The solution, which is loaded when it is first needed. */
@@ -106,7 +127,7 @@ final class DsimLife implements Dsim.Driver {
         yield map;
       }
       case "set" -> DsimDriver.revive(content);
-      case "error" -> new Dsim.RemoteError((String) DsimDriver.object(content).get("message"));
+      case "error" -> modules().errorOf(DsimDriver.object(content));
       case "callback" -> (DsimValues.Callback) (type, values) -> callBack(DsimDriver.number(content), type, values);
       case "promise" -> promise(DsimDriver.number(content));
       case "store" -> node.store();
@@ -151,11 +172,14 @@ final class DsimLife implements Dsim.Driver {
   }
 
   /** Also holds for a condition that throws. It throws once more where the solution waits for it. */
-  private static boolean hasEnded(BooleanSupplier condition) {
+  private boolean hasEnded(BooleanSupplier condition) {
+    isLooking = true;
     try {
       return condition.getAsBoolean();
     } catch (RuntimeException | Error error) {
       return true;
+    } finally {
+      isLooking = false;
     }
   }
 
@@ -168,7 +192,7 @@ final class DsimLife implements Dsim.Driver {
   @Override
   public <T> Dsim.Pending<T> async(Callable<T> work) {
     Started<T> started = new Started<>();
-    DsimTasks.start(() -> started.run(work));
+    if (!isOver) DsimTasks.start(() -> started.run(work));
     return started;
   }
 
@@ -221,6 +245,20 @@ final class DsimLife implements Dsim.Driver {
   }
 
   @Override
+  public String toJson(Object value) {
+    return DsimWriter.kept(value);
+  }
+
+  @Override
+  public <T> T fromJson(String json, Class<T> type) {
+    try {
+      return type.cast(DsimValues.fit(DsimDriver.revive(DsimJson.parse(json)), type));
+    } catch (RuntimeException error) {
+      throw new IllegalArgumentException("This isn't the JSON of a " + type.getSimpleName() + ": " + json, error);
+    }
+  }
+
+  @Override
   public RandomGenerator random() {
     return random;
   }
@@ -228,7 +266,10 @@ final class DsimLife implements Dsim.Driver {
   void sync() {
     int number = ++lastSync; // The tests number theirs downwards.
     did("sync", number);
+    DsimThread own = DsimTasks.thread();
+    own.isSyncing = true;
     valueOf(promise(number));
+    own.isSyncing = false;
     promises.remove(number);
   }
 }

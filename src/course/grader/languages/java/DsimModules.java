@@ -72,10 +72,30 @@ final class DsimModules extends ClassLoader {
     List<String> names = new ArrayList<>();
     String inside = ENTRY + "$";
     for (String name : codes.keySet()) names.add(name.startsWith(inside) ? name.substring(inside.length()) : name);
+    for (String name : List.copyOf(names)) if (name.endsWith("Exception")) names.add(asError(name));
     if (codes.containsKey(ENTRY))
       for (Method method : type(ENTRY).getDeclaredMethods())
         if (Modifier.isStatic(method.getModifiers()) && !method.isSynthetic()) names.add(method.getName());
     return names;
+  }
+
+  /** What the tests call a CircuitOpenError is a CircuitOpenException in Java. */
+  private static String asError(String name) {
+    return name.replaceFirst("Exception$", "Error");
+  }
+
+  /** An error of the tests: the solution's exception of that name, if it has one that takes a message. */
+  RuntimeException errorOf(Map<String, Object> error) {
+    String message = (String) error.get("message");
+    for (String name : codes.keySet()) {
+      if (!name.matches(".+(Error|Exception)") || !asError(name).equals(error.get("name"))) continue;
+      try {
+        if (DsimCalls.create(type(name), new Object[] {message}) instanceof RuntimeException own) return own;
+      } catch (Throwable unfit) {
+        break;
+      }
+    }
+    return new Dsim.RemoteError(message);
   }
 
   private boolean isStateless() {
@@ -97,8 +117,11 @@ final class DsimModules extends ClassLoader {
   }
 
   private static boolean isImmutable(Object value) {
-    if (value == null || value instanceof String || value instanceof Number || value instanceof Enum) return true;
+    if (value == null || value instanceof String || value instanceof Enum) return true;
+    if (value instanceof DsimClock || value instanceof DsimRandom) return true;
     String type = value.getClass().getName();
+    if (value instanceof Number) return !type.startsWith("java.util.concurrent.");
+    if (value instanceof System.Logger || type.equals("java.util.logging.Logger")) return true;
     if (value instanceof Iterable<?> items && type.startsWith("java.util.ImmutableCollections$")) {
       for (Object item : items) if (!isImmutable(item)) return false;
       return true;
@@ -127,7 +150,7 @@ final class DsimModules extends ClassLoader {
     }
     List<Object> exports = new ArrayList<>();
     for (Class<?> type = error.getClass(); type != null; type = type.getSuperclass())
-      if (type.getClassLoader() instanceof DsimModules) exports.add(type.getSimpleName());
+      if (type.getClassLoader() instanceof DsimModules) exports.addAll(List.of(type.getSimpleName(), asError(type.getSimpleName())));
     Map<String, Object> result = new LinkedHashMap<>();
     result.put("name", error.getClass().getSimpleName());
     result.put("message", error.getMessage() == null ? "" : error.getMessage());

@@ -1,6 +1,7 @@
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -20,6 +21,15 @@ abstract class DsimStore implements Dsim.Store {
     if (!(read(key) instanceof List<?> items)) return null;
     List<T> result = new ArrayList<>();
     for (Object item : items) result.add((T) DsimValues.fit(item, itemType));
+    return result;
+  }
+
+  @Override
+  @SuppressWarnings("unchecked")
+  public <K, V> Map<K, V> getMap(String key, Class<K> keyType, Class<V> valueType) {
+    if (!(read(key) instanceof Map<?, ?> entries)) return null;
+    Map<K, V> result = new LinkedHashMap<>();
+    entries.forEach((name, item) -> result.put((K) DsimValues.fitKey(name, keyType), (V) DsimValues.fit(item, valueType)));
     return result;
   }
 

@@ -48,6 +48,15 @@ final class DsimTasks {
     ready.add(work);
   }
 
+  /** The running piece of work, as solutions see it. */
+  static DsimThread thread() {
+    return Worker.current().thread;
+  }
+
+  static void runAs(DsimThread thread) {
+    Worker.current().thread = thread;
+  }
+
   /** Called by the code of a piece of work. */
   void await(BooleanSupplier condition) {
     if (life.isOver && ++refusals < PATIENCE) throw new LifeEnded();
@@ -80,6 +89,7 @@ final class DsimTasks {
         DsimDriver.next();
         continue;
       } else if (own == null) {
+        runAs(new DsimThread());
         work.run();
         continue;
       } else {
@@ -102,6 +112,7 @@ final class DsimTasks {
 
   private static final class Worker extends Thread {
     private volatile boolean hasTurn = true;
+    private DsimThread thread;
 
     static Worker current() {
       return (Worker) Thread.currentThread();

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Turns JSON into the types that a solution declares. */
 final class DsimValues {
@@ -45,6 +46,7 @@ final class DsimValues {
   static Object fit(Object value, Type type) {
     if (type instanceof ParameterizedType generic) return fitGeneric(value, generic);
     if (value == null || type == Object.class || !(type instanceof Class<?> target)) return value;
+    if (DsimObjects.PARSERS.containsKey(target)) return DsimObjects.PARSERS.get(target).apply(value.toString());
     if (value instanceof Number number) return fitNumber(number, target);
     if (value instanceof String text) return target.isEnum() ? fitEnum(text, target) : text;
     if (target.isArray() && value instanceof List<?> items) {
@@ -59,8 +61,9 @@ final class DsimValues {
       if (target.isRecord()) return makeRecord(fields, target);
       if (target.isSealed()) return fit(value, partFor(fields, target));
       if (target.isInterface() && !Map.class.isAssignableFrom(target)) return serve(target, fields);
+      if (DsimObjects.isOwn(target)) return DsimObjects.make(fields, target);
     }
-    return value;
+    return target.isInstance(value) ? value : fitCollection(value, target, Object.class, Object.class);
   }
 
   private static Object fitGeneric(Object value, ParameterizedType type) {
@@ -69,8 +72,13 @@ final class DsimValues {
     if (target == Optional.class) return Optional.ofNullable(fit(value, parts[0]));
     if (value == null) return null;
     if (value instanceof Callback callback) return implement(target, callback, type);
+    boolean isCollection = Map.class.isAssignableFrom(target) || Iterable.class.isAssignableFrom(target);
+    return isCollection ? fitCollection(value, target, parts) : fit(value, target);
+  }
+
+  private static Object fitCollection(Object value, Class<?> target, Type... parts) {
     if (Map.class.isAssignableFrom(target) && value instanceof Map<?, ?> entries) {
-      Map<Object, Object> result = emptyOf(target, List.of(new LinkedHashMap<>(), new TreeMap<>()));
+      Map<Object, Object> result = emptyOf(target, List.of(new LinkedHashMap<>(), new TreeMap<>(), new ConcurrentHashMap<>()));
       entries.forEach((name, item) -> result.put(fitKey(name, parts[0]), fit(item, parts[1])));
       return result;
     }
@@ -80,7 +88,7 @@ final class DsimValues {
       for (Object item : items) result.add(fit(item, parts[0]));
       return result;
     }
-    return fit(value, target);
+    return value;
   }
 
   /** The first of the usual collections that has the declared type, or else one of that type. */
@@ -94,7 +102,7 @@ final class DsimValues {
     }
   }
 
-  private static Object fitKey(Object key, Type type) {
+  static Object fitKey(Object key, Type type) {
     if (type == Integer.class) return Integer.valueOf(String.valueOf(key));
     return type == Long.class ? Long.valueOf(String.valueOf(key)) : fit(key, type);
   }
@@ -106,6 +114,8 @@ final class DsimValues {
       return number.intValue();
     }
     if (target == double.class || target == Double.class) return number.doubleValue();
+    if (target == float.class || target == Float.class) return number.floatValue();
+    if (target == byte.class || target == Byte.class) return number.byteValue();
     if (target == long.class || target == Long.class) return number.longValue();
     return number;
   }
@@ -123,7 +133,7 @@ final class DsimValues {
   private static Object fitEnum(String text, Class<?> target) {
     String name = text.toUpperCase().replaceAll("[^A-Z0-9]+", "_");
     for (Object constant : target.getEnumConstants()) {
-      if (!((Enum<?>) constant).name().equals(name)) continue;
+      if (!((Enum<?>) constant).name().equalsIgnoreCase(name)) continue;
       spellings.get(target)[((Enum<?>) constant).ordinal()] = text;
       return constant;
     }
@@ -135,8 +145,14 @@ final class DsimValues {
     return known == null ? constant.name().toLowerCase().replace('_', '-') : known;
   }
 
-  /** The components of a record. */
-  record Shape(String[] names, Type[] types, Method[] accessors, Constructor<?> constructor) {
+  /** The components of a record. @param rest the index of the one with {@code Dsim.OtherFields}, or -1 */
+  record Shape(String[] names, Type[] types, Method[] accessors, Constructor<?> constructor, int rest) {
+    Map<?, ?> restOf(Map<?, ?> fields) {
+      Map<?, ?> others = new LinkedHashMap<>(fields);
+      for (String name : names) others.remove(name);
+      return others;
+    }
+
     Object read(Record item, int index) {
       try {
         return accessors[index].invoke(item);
@@ -156,7 +172,9 @@ final class DsimValues {
           Type[] types = new Type[count];
           Method[] accessors = new Method[count];
           Class<?>[] classes = new Class<?>[count];
+          int rest = -1;
           for (int index = 0; index < count; index++) {
+            if (components[index].isAnnotationPresent(Dsim.OtherFields.class)) rest = index;
             names[index] = components[index].getName();
             types[index] = components[index].getGenericType();
             accessors[index] = components[index].getAccessor();
@@ -166,7 +184,7 @@ final class DsimValues {
           try {
             Constructor<?> constructor = type.getDeclaredConstructor(classes);
             constructor.setAccessible(true);
-            return new Shape(names, types, accessors, constructor);
+            return new Shape(names, types, accessors, constructor, rest);
           } catch (NoSuchMethodException error) {
             throw new IllegalStateException(error);
           }
@@ -181,7 +199,7 @@ final class DsimValues {
     Shape shape = shapeOf(target);
     Object[] values = new Object[shape.names.length];
     for (int index = 0; index < values.length; index++) {
-      Object value = fit(fieldOf(fields, shape.names[index]), shape.types[index]);
+      Object value = fit(index == shape.rest ? shape.restOf(fields) : fieldOf(fields, shape.names[index]), shape.types[index]);
       boolean isPrimitive = shape.types[index] instanceof Class<?> type && type.isPrimitive();
       values[index] = value == null && isPrimitive ? fitPresent(null, shape.types[index]) : value;
     }

@@ -1,7 +1,9 @@
-import java.util.Arrays;
+import java.lang.reflect.Array;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Writes a solution's values as JSON. */
 final class DsimWriter {
@@ -40,7 +42,7 @@ final class DsimWriter {
     else if (value instanceof Double || value instanceof Float) writeFraction(((Number) value).doubleValue());
     else if (value instanceof Number) out.append(value);
     else if (value instanceof Written written) out.append(written.json());
-    else if (value instanceof Record item) writeRecord(item, null);
+    else if (value instanceof Record item) writeRecord(item, kindOf(item));
     else if (value instanceof Enum<?> constant) writeText(DsimValues.spellingOf(constant));
     else if (value instanceof Optional<?> optional) write(optional.orElse(null));
     else if (value instanceof Set<?> set) {
@@ -48,10 +50,11 @@ final class DsimWriter {
       writeItems(set).append('}');
     } else if (value instanceof Map<?, ?> map) writeMap(map);
     else if (value instanceof Iterable<?> items) writeItems(items);
-    else if (value instanceof Object[] items) writeItems(Arrays.asList(items));
-    else if (value instanceof int[] items) writeItems(Arrays.stream(items).boxed().toList());
-    else if (value instanceof long[] items) writeItems(Arrays.stream(items).boxed().toList());
+    else if (value.getClass().isArray())
+      writeItems(IntStream.range(0, Array.getLength(value)).mapToObj(index -> Array.get(value, index)).toList());
     else if (value instanceof Character letter) writeText(letter.toString());
+    else if (DsimObjects.PARSERS.containsKey(value.getClass())) writeText(value.toString());
+    else if (!leavesOutNull && DsimObjects.isOwn(value.getClass())) writeMap(DsimObjects.read(value));
     else writeTagged("opaque", String.valueOf(value));
     return out;
   }
@@ -95,23 +98,21 @@ final class DsimWriter {
 
   private void writeRecord(Record item, String kind) {
     DsimValues.Shape shape = DsimValues.shapeOf(item.getClass());
-    out.append('{');
-    boolean isFirst = true;
-    if (kind != null) {
-      out.append("\"kind\":");
-      writeText(kind);
-      isFirst = false;
-    }
+    Map<Object, Object> fields = new LinkedHashMap<>();
+    if (kind != null) fields.put("kind", kind);
     for (int index = 0; index < shape.names().length; index++) {
       Object value = shape.read(item, index);
-      if (value == null && leavesOutNull) continue;
-      if (!isFirst) out.append(',');
-      isFirst = false;
-      writeText(shape.names()[index]);
-      out.append(':');
-      write(value);
+      if (index == shape.rest() && value instanceof Map<?, ?> others) fields.putAll(others);
+      else if (value != null || !leavesOutNull) fields.put(shape.names()[index], value);
     }
-    out.append('}');
+    writeMap(fields);
+  }
+
+  /** A part of a sealed interface can be read back only with its kind. */
+  private String kindOf(Record item) {
+    if (leavesOutNull) return null;
+    for (Class<?> type : item.getClass().getInterfaces()) if (type.isSealed()) return DsimValues.kindOf(item.getClass());
+    return null;
   }
 
   private void writeText(String text) {

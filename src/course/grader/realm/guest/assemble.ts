@@ -7,6 +7,7 @@ import type { guardHost } from './host.ts';
 import type { captureIntrinsics } from './intrinsics.ts';
 import type { createLives } from './lives.ts';
 import type { createModules } from './modules.ts';
+import type { createPlatform } from './platform.ts';
 import type { createPrint } from './print.ts';
 
 /** The functions of this folder, as they are inside the context. */
@@ -17,6 +18,7 @@ export interface GuestParts {
   readonly createCodec: typeof createCodec;
   readonly createPrint: typeof createPrint;
   readonly createDsim: typeof createDsim;
+  readonly createPlatform: typeof createPlatform;
   readonly createModules: typeof createModules;
   readonly installGlobals: typeof installGlobals;
   readonly createGuest: typeof createGuest;
@@ -41,7 +43,8 @@ export function assembleGuest(parts: GuestParts, hostBridge: HostBridge, entry: 
     };
   const print = parts.createPrint(intrinsics, host, () => codec);
   const dsim = parts.createDsim(intrinsics, host, lives, () => codec, print);
-  const modules = parts.createModules(intrinsics, host, lives, dsim.module, entry);
+  const platform = parts.createPlatform(intrinsics, host);
+  const modules = parts.createModules(intrinsics, host, lives, { ...platform.modules, dsim: dsim.module }, entry);
   const revivers = {
     callback,
     promise: lives.promise,
@@ -51,6 +54,6 @@ export function assembleGuest(parts: GuestParts, hostBridge: HostBridge, entry: 
     held: (handle: number): unknown => lives.now().objects[handle],
   };
   const codec = parts.createCodec(intrinsics, revivers, modules.classesOf);
-  parts.installGlobals(intrinsics, host, lives, codec, print, sealed);
+  parts.installGlobals(intrinsics, host, lives, codec, print, platform.globals, sealed);
   return parts.createGuest(intrinsics, host, lives, codec, modules);
 }

@@ -11,6 +11,7 @@ export function installGlobals(
   lives: Lives,
   codec: Codec,
   print: Print,
+  platform: Readonly<Record<string, unknown>>,
   sealed: boolean,
 ): void {
   const { defineProperty, construct, String, TypeError, freeze, trunc, dateToString } = intrinsics;
@@ -195,5 +196,6 @@ export function installGlobals(
   installMath();
   installConsole();
   installClone();
+  for (const [name, value] of Object.entries(platform)) define(globalThis, name, value);
   removeTheRest();
 }

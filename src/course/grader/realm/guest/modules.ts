@@ -6,13 +6,21 @@ type Exports = Record<string, unknown>;
 type Wrapper = (exports: Exports, require: (specifier: unknown) => Exports, module: { exports: Exports }) => void;
 
 /** The learner's modules: compiled once, and instantiated in each life. */
-export function createModules(intrinsics: Intrinsics, host: HostBridge, lives: Lives, dsim: Exports, entry: string) {
+export function createModules(
+  intrinsics: Intrinsics,
+  host: HostBridge,
+  lives: Lives,
+  builtIn: Readonly<Record<string, Exports>>,
+  entry: string,
+) {
   const { create, Error, String } = intrinsics;
   const wrappers = create(null) as Record<string, Wrapper>;
+  const given = create(null) as Record<string, Exports>;
+  for (const [name, exports] of Object.entries(builtIn)) given[name] = given[`node:${name}`] = exports;
 
   const refuse = (specifier: string): never => {
     const error = new Error(
-      `Cannot import "${specifier}": your program can import only its own files, such as "./queue.ts", and "dsim".`,
+      `Cannot import "${specifier}": your program can import only its own files, such as "./queue.ts", "dsim", "node:crypto" and "node:timers/promises".`,
     );
     error.name = 'ImportError';
     throw error;
@@ -35,8 +43,8 @@ export function createModules(intrinsics: Intrinsics, host: HostBridge, lives: L
   };
 
   const importFrom = (life: Life, from: string, specifier: string): Exports => {
+    if (given[specifier]) return given[specifier];
     const path = host.resolve(from, specifier);
-    if (path === 'dsim') return dsim;
     return path === '' ? refuse(specifier) : load(life, path);
   };
 

@@ -12,6 +12,7 @@ import { guardHost } from './host.ts';
 import { captureIntrinsics } from './intrinsics.ts';
 import { createLives } from './lives.ts';
 import { createModules } from './modules.ts';
+import { createPlatform } from './platform.ts';
 import { createPrint } from './print.ts';
 
 /** The name under which the guest's own code appears in stack traces. */
@@ -24,6 +25,7 @@ const parts: GuestParts = {
   createCodec,
   createPrint,
   createDsim,
+  createPlatform,
   createModules,
   installGlobals,
   createGuest,

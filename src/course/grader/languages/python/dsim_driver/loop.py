@@ -9,6 +9,7 @@ from typing import Any, Callable, Iterable
 from . import wire
 
 _MISTAKES = (AssertionError, AttributeError, NameError, NotImplementedError, TypeError)
+_SUSPECTS = (LookupError, ValueError, ArithmeticError, RuntimeError)
 _as_completed = asyncio.as_completed
 
 
@@ -60,8 +61,13 @@ class Loop(asyncio.AbstractEventLoop):
                 handle._run()
         while self._failures:
             task = self._failures.pop()
-            if task._log_traceback:  # Nobody has looked at it yet.
+            if not task._log_traceback:  # Other code has looked at it.
+                continue
+            if isinstance(task._exception, _MISTAKES):
                 self._failed(task.exception())
+            else:  # It may have been raised on purpose, to be awaited later.
+                message = f"a background task ended with {task._exception!r}"
+                wire.did("mistake", {**wire.describe(task._exception), "name": "Warning", "message": message})
 
     def fire(self, timer: int) -> None:
         handle = self._timers.pop(timer, None)
@@ -81,7 +87,8 @@ class Loop(asyncio.AbstractEventLoop):
         self._last += 1
         self._timers[self._last] = handle
         self._numbers[id(handle)] = self._last
-        wire.did("timer", self._last, max(0, delay * 1000))
+        # At least a microsecond, or a loop that waits for a rounding error would never get there.
+        wire.did("timer", self._last, max(0.001, delay * 1000) if delay > 0 else 0)
         return handle
 
     def call_at(self, when, callback, *args, context=None):
@@ -96,14 +103,14 @@ class Loop(asyncio.AbstractEventLoop):
     def create_future(self):
         return Future(self)
 
-    def create_task(self, coro, *, name=None, context=None):
+    def create_task(self, coro, *, name=None, **options):
         task = Task(coro, self, name)
         task.add_done_callback(self._look_at)
         return task
 
     def _look_at(self, task: Task) -> None:
         """Otherwise, a mistake in a task that is never awaited would go unnoticed."""
-        if isinstance(task._exception, _MISTAKES):
+        if isinstance(task._exception, _MISTAKES + _SUSPECTS):
             self._failures.append(task)
 
     def call_exception_handler(self, context: dict[str, Any]):

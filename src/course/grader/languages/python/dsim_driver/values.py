@@ -7,6 +7,8 @@ from __future__ import annotations
 
 import collections.abc
 import dataclasses
+import datetime
+import decimal
 import enum
 import functools
 import inspect
@@ -15,6 +17,7 @@ import re
 import sys
 import types
 import typing
+import uuid
 from typing import Any, Callable
 
 Fit = Callable[[Any], Any]
@@ -25,6 +28,7 @@ def _set(items: list[Any]) -> set[Any] | list[Any]:
     return items if any(isinstance(item, (dict, list)) for item in items) else set(items)
 
 
+_Datetime = datetime.datetime  # The module gets a virtual one.
 _UNIONS = (typing.Union, getattr(types, "UnionType", typing.Union))
 _WAITING = (collections.abc.Awaitable, collections.abc.Coroutine)
 
@@ -139,6 +143,10 @@ def _plain(value: Any) -> Any:
         return {name: _named(getattr(value, field)) for field, name in names}
     if isinstance(value, enum.Enum):
         return value.value
+    if isinstance(value, decimal.Decimal):
+        return int(value) if value == int(value) else float(value)
+    if isinstance(value, (uuid.UUID, _Datetime)):
+        return str(value)
     if isinstance(value, (set, frozenset)):
         return {"$": "set", "v": [_named(item) for item in value]}
     if isinstance(value, collections.abc.Awaitable):
@@ -205,6 +213,9 @@ def _fitter(hint: Any) -> Fit:
         return _named_tuple(hint)
     if isinstance(hint, type) and issubclass(hint, enum.Enum):
         return lambda value: None if value is None else hint(value)
+    if hint in (uuid.UUID, decimal.Decimal, datetime.datetime):
+        parse = getattr(hint, "fromisoformat", hint)
+        return lambda value: None if value is None else parse(str(value))
     if origin in _UNIONS:
         return _union([part for part in parts if part is not type(None)])
     if origin in _WAITING:
@@ -280,7 +291,7 @@ def _collection(origin: type, parts: tuple[Any, ...]) -> Fit:
     if origin is tuple and parts[-1:] != (...,):
         fits = [fitter(part) for part in parts]
         return lambda value: tuple(fit(item) for fit, item in zip(fits, value)) if isinstance(value, list) else value
-    make = next((each for each in (tuple, frozenset) if origin is each), None)
+    make = next((each for each in (tuple, frozenset, collections.deque) if origin is each), None)
     make = make or (set if issubclass(origin, collections.abc.Set) else list)
     item = fitter(parts[0])
     return lambda value: make(map(item, value)) if isinstance(value, (list, set)) else value

@@ -41,6 +41,9 @@ def install(now: Callable[[], float], seed: Callable[[], int]) -> None:
     datetime.datetime = VirtualDatetime
     # For uuid4() and the module `secrets`.
     os.urandom = random._urandom = random.randbytes
+    # Without a seed, random.Random() would ask the operating system for one.
+    plain_seed = random.Random.seed
+    random.Random.seed = lambda self, a=None, version=2: plain_seed(self, random.getrandbits(64) if a is None else a, version)
     asyncio.as_completed = as_completed
 
     def differing_hash(value: object) -> int:

@@ -1,0 +1,154 @@
+import java.util.ArrayDeque;
+import java.util.Date;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+
+/** {@code ReentrantLock} in virtual time. It is always fair. */
+public class DsimLock implements Lock {
+  private final Deque<DsimThread> queue = new ArrayDeque<>();
+  private DsimThread owner;
+  private int holds;
+
+  public DsimLock() {}
+
+  public DsimLock(boolean isFair) {}
+
+  /** Whether anything but its owner keeps threads out. */
+  boolean isBarred() {
+    return false;
+  }
+
+  @Override
+  public void lock() {
+    acquire(Dsim.Driver.FOREVER);
+  }
+
+  @Override
+  public void lockInterruptibly() throws InterruptedException {
+    if (DsimThread.interrupted()) throw new InterruptedException();
+    lock();
+  }
+
+  @Override
+  public boolean tryLock() {
+    if (DsimLife.running().isExemptFromLocks()) return true;
+    boolean isFree = owner == null && queue.isEmpty() && !isBarred();
+    return (isFree || isHeldByCurrentThread()) && take();
+  }
+
+  @Override
+  public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
+    return acquire(Math.max(0, DsimThread.millisOf(time, unit)));
+  }
+
+  private boolean acquire(long milliseconds) {
+    if (tryLock()) return true;
+    if (owner != null && !owner.isSyncing)
+      DsimLife.running().warn("a call had to wait for a lock that another call held while it was waiting, or never released");
+    DsimThread own = DsimThread.currentThread();
+    queue.add(own);
+    boolean isFree = Dsim.driver.await(() -> owner == null && queue.peek() == own && !isBarred(), milliseconds);
+    queue.remove(own);
+    return isFree && take();
+  }
+
+  private boolean take() {
+    owner = DsimThread.currentThread();
+    holds++;
+    return true;
+  }
+
+  @Override
+  public void unlock() {
+    if (DsimLife.running().isExemptFromLocks()) return;
+    requireOwner();
+    if (--holds == 0) owner = null;
+  }
+
+  public boolean isLocked() {
+    return owner != null;
+  }
+
+  public boolean isHeldByCurrentThread() {
+    return owner == DsimThread.currentThread();
+  }
+
+  public boolean hasQueuedThreads() {
+    return !queue.isEmpty();
+  }
+
+  private void requireOwner() {
+    if (!isHeldByCurrentThread() && !DsimLife.running().isExemptFromLocks())
+      throw new IllegalMonitorStateException("The current thread doesn't hold the lock.");
+  }
+
+  @Override
+  public Condition newCondition() {
+    return new Waiters();
+  }
+
+  private final class Waiters implements Condition {
+    private final Deque<DsimThread> waiting = new ArrayDeque<>();
+
+    /** @param unit null to wait without a limit */
+    @Override
+    public boolean await(long time, TimeUnit unit) throws InterruptedException {
+      requireOwner();
+      DsimThread own = DsimThread.currentThread();
+      int held = holds;
+      waiting.add(own);
+      owner = null;
+      holds = 0;
+      try {
+        if (unit != null) return DsimThread.block(() -> !waiting.contains(own), time, unit);
+        DsimThread.block(() -> !waiting.contains(own));
+        return true;
+      } finally {
+        waiting.remove(own);
+        lock();
+        holds = held;
+      }
+    }
+
+    @Override
+    public void await() throws InterruptedException {
+      await(0, null);
+    }
+
+    @Override
+    public void awaitUninterruptibly() {
+      try {
+        await();
+      } catch (InterruptedException interrupt) {
+        awaitUninterruptibly();
+        DsimThread.currentThread().interrupt();
+      }
+    }
+
+    @Override
+    public long awaitNanos(long time) throws InterruptedException {
+      long start = DsimClock.nanoTime();
+      await(time, TimeUnit.NANOSECONDS);
+      return time - (DsimClock.nanoTime() - start);
+    }
+
+    @Override
+    public boolean awaitUntil(Date deadline) throws InterruptedException {
+      return await(deadline.getTime() - Dsim.now(), TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    public void signal() {
+      requireOwner();
+      waiting.poll();
+    }
+
+    @Override
+    public void signalAll() {
+      requireOwner();
+      waiting.clear();
+    }
+  }
+}
