@@ -1,6 +1,7 @@
 /** The students' edition of a pack: without exercises' solutions, mutants, and cases that only the instructor runs. */
 import { UserError } from '../../shared/util/user-error.ts';
 import { readTests } from '../../course/grader/exercise-files.ts';
+import { keepSteps } from '../../course/pack/exercise-steps.ts';
 import { LANGUAGES } from '../../course/pack/exercise-folders.ts';
 import { decode, folderOf, joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
 import { takeInventory, type Inventory } from '../../course/pack/inventory.ts';
@@ -90,7 +91,7 @@ export async function studentsEdition(files: PackFiles): Promise<Edition> {
     const hidden = exercise.cases.filter((each) => !cases.includes(each)).map(({ id }) => id);
     if (cases.length === 0)
       throw new UserError(`${inFolder('exercise.json')}: Students need at least one case that is visible.`);
-    write(inFolder('exercise.json'), jsonOf({ ...exercise, cases }));
+    write(inFolder('exercise.json'), jsonOf({ ...exercise, cases: keepSteps(exercise.cases, cases) }));
     if (hidden.length === 0) continue;
     const tests = await readTests(files, folder);
     for (const path of below(folder, /^tests\//)) edition.delete(path);

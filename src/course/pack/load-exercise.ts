@@ -149,6 +149,8 @@ function checkCases(loading: Loading, file: ValidFile<ExerciseFile>, folder: str
       '"mutants" is missing.',
       'Add it: Wrong variants of the solution, each of which the tests must refuse.',
     );
+  if (!cases[0]?.step && cases.some(({ step }) => step))
+    loading.reportAt(file, ['cases', 0], 'This case comes before the first step.', 'Give it a "step", too.');
   loading.unique(file, 'case', caseIds, (index) => ['cases', index, 'id']);
   loading.unique(file, 'mutant', names, (index) => ['mutants', index, 'name']);
   loading.unlisted(file, 'mutants', `${folder}/mutants`, names, '.patch');

@@ -399,6 +399,15 @@ const Case = v.strictObject({
   hints: v.exactOptional(
     list(text('One hint.', 1000), 'Hints for code that fails here, from the gentlest to the plainest.', 1, 20),
   ),
+  step: v.exactOptional(
+    v.pipe(
+      v.strictObject({
+        title: text('What the learner builds in this step.', 60),
+        task: text("This step's part of the task, in a sentence or two.", 500),
+      }),
+      v.description('Begins a step, which has this case and those that follow, up to the next step.'),
+    ),
+  ),
   starterPasses: v.exactOptional(
     v.pipe(v.boolean(), v.description('Whether the starter passes the case, which then guards what already works.')),
   ),

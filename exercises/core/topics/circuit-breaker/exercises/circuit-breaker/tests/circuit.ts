@@ -70,7 +70,7 @@ export class Circuit {
       this.t.advance(10);
       this.expectLetThrough(
         attempt,
-        `Call ${index + 1} of ${script} (F fails, S succeeds) has to be let through. ${why}`,
+        `${why} So call ${index + 1} of ${script} (F fails, S succeeds) has to be let through.`,
       );
     });
   }
@@ -100,6 +100,8 @@ export class Circuit {
   }
 
   expectRefused(attempt: Attempt, message: string): void {
+    if (attempt.called() && outcomeOf(attempt) === 'refused')
+      this.t.expect.fail('A breaker that refuses a call doesn’t run its action.');
     const refused = !attempt.called() && outcomeOf(attempt) === 'refused';
     this.t.expect.ok(refused, message, {
       expected: 'the call is refused at once with a CircuitOpenError',

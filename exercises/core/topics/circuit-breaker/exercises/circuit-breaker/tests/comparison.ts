@@ -25,8 +25,8 @@ export function expectToAgree(t: Grading): void {
 function callAtRandom(t: Grading, history: History): void {
   const { random } = history;
   const options: Options = {
-    // Eighths, so that no rounding decides.
-    failureRate: random.between(2, 8) / 8,
+    // Binary fractions are exact, so no rounding decides. Some are just above a rate that a few calls can reach.
+    failureRate: Math.min(1, random.between(2, 8) / 8 + random.pick([0, 0, 1 / 1_024])),
     window: (2 + random.upTo(1_000)) * 10 + 5,
     minimumCalls: random.between(1, 6),
     slowCall: random.pick([100, 30, 700]),
@@ -69,6 +69,8 @@ class Comparison {
   private readonly circuit: Circuit;
   private readonly model: Model;
   private readonly underWay: { readonly endsAt: number; readonly end: () => void }[] = [];
+  /** The last end of a call that changed the state or came too late. It is the likely cause of a difference. */
+  private lastChange = '';
 
   constructor(t: Grading, options: Options) {
     this.t = t;
@@ -84,17 +86,19 @@ class Comparison {
     const attempt = this.start(succeed, duration);
     const admission = model.begin(t.now);
     if (!admission) {
-      circuit.expectRefused(attempt, model.rule);
+      circuit.expectRefused(attempt, model.rule + this.lastChange);
       return attempt.call;
     }
-    circuit.expectLetThrough(attempt, model.rule);
+    circuit.expectLetThrough(attempt, model.rule + this.lastChange);
     const endsAt = t.now + duration;
     const end = (): void => {
       const change = model.end(admission, endsAt, succeed);
-      if (change)
-        t.note(
-          `At ${endsAt} ms, a call ${succeed ? 'succeeded' : 'failed'} after ${duration} ms${succeed && duration > this.options.slowCall ? ', which is slow' : ''}. ${change}`,
-        );
+      if (change) {
+        const slow = succeed && duration > this.options.slowCall ? ', which is slow' : '';
+        const told = `At ${endsAt} ms, a call ${succeed ? 'succeeded' : 'failed'} after ${duration} ms${slow}. ${change}`;
+        t.note(told);
+        this.lastChange = ` ${told}`;
+      }
       t.expect.ok(outcomeOf(attempt) === (succeed ? 'succeeded' : 'failed'), 'A call ends as its action does.', {
         expected: `the call has ${succeed ? 'succeeded' : 'failed'}`,
         actual: `the call ${endOf(attempt)}`,

@@ -32,6 +32,7 @@ class Week {
   private release: Release = 1;
   /** The release whose rebuild has returned last. No crash brings older numbers back. */
   private rebuilt: Release = 1;
+  private rebuiltAt = -Infinity;
   private rebuilds: Call[] = [];
   private readers: Reader[] = [];
   /** The most that a customer has seen of each product since the process started. */
@@ -118,7 +119,10 @@ class Week {
     const running = this.rebuilds.find(({ state }) => state === 'pending');
     if (running) return running;
     const call = this.projection.start('rebuild');
-    call.whenReturned(() => (this.rebuilt = this.release));
+    call.whenReturned(() => {
+      this.rebuilt = this.release;
+      this.rebuiltAt = this.t.now;
+    });
     this.rebuilds.push(call);
     return call;
   }
@@ -137,8 +141,12 @@ class Week {
     this.readers = this.readers.filter(({ call }) => call.state === 'pending');
     for (const { token, from } of this.readers) {
       const since = Math.max(from, token ? (this.saleOf(token)?.at ?? Infinity) : 0);
+      const despite =
+        this.rebuiltAt >= from
+          ? 'even if a rebuild has replaced the numbers while it was waiting'
+          : 'however many other readers are waiting';
       if (t.now - since > PROMPT + PER_SALE * this.sales.length)
-        t.expect.fail('revenue() returns once its sale is counted, however many other readers are waiting.', {
+        t.expect.fail(`revenue() returns once its sale is counted, ${despite}.`, {
           expected: 'it returns',
           actual: `the call with ${token ? JSON.stringify(token) : 'no token'} still waits after ${PROMPT} ms`,
           at,

@@ -28,7 +28,9 @@ export class Shop {
   /** How many sales were read. */
   read = 0;
   /** How much longer than usual the next read takes. */
-  delayOfRead = (): number => 0;
+  delayOfRead: (partition: number) => number = () => 0;
+  /** The last revenue of each product that the running process has returned. */
+  private readonly seen = new Map<string, number>();
   private readonly t: Grading;
   private readonly sales: readonly Sale[][];
   private readonly overlap: number;
@@ -62,6 +64,7 @@ export class Shop {
   /** The learner's projection in a new life. */
   open(release: Release = 1): LearnerObject {
     const { t } = this;
+    this.seen.clear();
     const read = (partition: number, after: number) => {
       const sales = this.sales[partition];
       if (!sales || typeof after !== 'number')
@@ -71,7 +74,7 @@ export class Shop {
         });
       const page = after < sales.length ? sales.slice(Math.max(0, after - this.overlap), after + PAGE) : [];
       this.read += page.length;
-      return t.after(READ_TAKES + this.delayOfRead(), page);
+      return t.after(READ_TAKES + this.delayOfRead(partition), page);
     };
     const value = (sale: Sale) => valueOf(sale, release);
     const log = { partitions: this.sales.length, read: t.callback(read) };
@@ -87,11 +90,23 @@ export class Shop {
 
   revenue(projection: LearnerObject, product: string, token?: Pick<Sale, 'partition' | 'offset'>): Revenue {
     const values = token ? [{ partition: token.partition, offset: token.offset }] : [];
-    return this.t.expect.shape<Revenue>(
+    const revenue = this.t.expect.shape<Revenue>(
       projection.call('revenue', product, ...values),
       { cents: 'number', isFresh: 'boolean' },
       'What revenue() returns',
     );
+    const before = this.seen.get(product) ?? 0;
+    this.t.expect.ok(
+      revenue.cents >= before,
+      'No customer sees a smaller number than before. A rebuild replaces the old numbers only at a moment when it has caught up with them in every partition.',
+      {
+        expected: `${product}: at least ${before} cents`,
+        actual: `${product}: ${revenue.cents} cents`,
+        at: 'Projection.rebuild',
+      },
+    );
+    this.seen.set(product, revenue.cents);
+    return revenue;
   }
 
   /** What the log says. @param through counts only this sale, and those before it in its partition */
@@ -106,13 +121,15 @@ export class Shop {
   }
 
   /** Each number is what the log adds up to. */
-  expectRight(projection: LearnerObject, when: string, release: Release = 1): void {
+  expectRight(projection: LearnerObject, when: string, release: Release = 1, remedy = ''): void {
     for (const product of this.products) {
       const expected = this.total(product, release);
       const actual = this.t.untold(() => this.revenue(projection, product).cents);
+      const isOld = ([1, 2] as const).some((older) => older < release && actual === this.total(product, older));
+      const shortfall = isOld ? 'These are the numbers of an earlier release.' : 'Some are missing.';
       if (actual !== expected)
         this.t.expect.fail(
-          `Every sale counts once ${when}. ${actual > expected ? 'Some were counted twice.' : 'Some are missing.'}`,
+          `Every sale counts once ${when}. ${actual > expected ? 'Some were counted twice.' : shortfall} ${remedy}`.trim(),
           {
             expected: `${product}: ${expected} cents`,
             actual: `${product}: ${actual} cents`,

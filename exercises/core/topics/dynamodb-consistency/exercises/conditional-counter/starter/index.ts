@@ -55,18 +55,21 @@ export interface UpdateInput {
    * - `ADD seats :n` adds to a number, and `ADD names :s` adds the elements of a `Set`. What isn't there yet begins as
    * 0 or empty.
    * - `DELETE names :s` takes elements out of a set.
-   * - `SET name = :v` sets an attribute.
+   * - `SET a = :v, b = b - :n` sets attributes, and `REMOVE a` removes one.
    *
    * Several actions of a kind stand behind each other with commas: `ADD seats :n, names :s DELETE others :o`.
    */
   readonly UpdateExpression: string;
   /**
-   * Such as `seats >= :n`, `contains(names, :v)` or `attribute_exists(names)`, each with `NOT` before it if you like,
-   * joined by `AND`.
+   * Such as `seats >= :n`, `contains(names, :v)` or `attribute_exists(names)`, combined with `AND`, `OR`, `NOT`
+   * and parentheses.
    */
   readonly ConditionExpression?: string;
   /** By name, with the colon. */
-  readonly ExpressionAttributeValues: Readonly<Record<string, unknown>>;
+  readonly ExpressionAttributeValues?: Readonly<Record<string, unknown>>;
+  /** The attributes that placeholders such as `#order` stand for. */
+  readonly ExpressionAttributeNames?: Readonly<Record<string, string>>;
+  readonly ReturnValues?: 'NONE' | 'ALL_OLD' | 'ALL_NEW' | 'UPDATED_OLD' | 'UPDATED_NEW';
 }
 
 /**
@@ -92,8 +95,8 @@ export class DynamoDBDocument {
     return this.#request('Get', input);
   }
 
-  /** Carries out all actions at once, or nothing. */
-  update(input: UpdateInput): Promise<void> {
+  /** Carries out all actions at once, or nothing. There is a result only with `ReturnValues`. */
+  update<Item>(input: UpdateInput): Promise<{ readonly Attributes: Item } | undefined> {
     return this.#request('Update', input);
   }
 

@@ -1,66 +1,119 @@
-/** As much of DynamoDB's expressions as a box office needs. */
+/**
+ * What DynamoDB's condition and update expressions have in common: tokens, document paths and placeholders.
+ * https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/Expressions.OperatorsAndFunctions.html
+ */
 export type Item = Readonly<Record<string, unknown>>;
-export type Values = Readonly<Record<string, unknown>>;
-type Misread = (message: string) => never;
+export type Path = readonly (string | number)[];
+/** A value in an expression; undefined for a missing attribute. */
+export type Operand = (item: Item) => unknown;
 
-/** The item after an update: `ADD seats :n, names :s DELETE others :o SET name = :v`. */
-export function changed(expression: string, item: Item, values: Values, misread: Misread): Item {
-  const next: Record<string, unknown> = { ...item };
-  const clauses = expression.trim().split(/\s*\b(?=(?:ADD|DELETE|SET)\s)/);
-  for (const clause of clauses) {
-    const [, verb, actions] =
-      /^(ADD|DELETE|SET)\s+(.+)$/s.exec(clause.trim()) ??
-      misread(`“${clause}” begins with neither ADD, DELETE nor SET.`);
-    for (const action of actions!.split(',')) {
-      const [, name, isSet, valueName] =
-        /^(\w+)(?:\s*(=)\s*|\s+)(:\w+)$/.exec(action.trim()) ?? misread(`“${action.trim()}” isn’t understood.`);
-      if ((isSet !== undefined) !== (verb === 'SET')) misread(`“${action.trim()}” doesn’t go with ${verb}.`);
-      const value = valueOf(valueName!, values, misread);
-      next[name!] = verb === 'SET' ? value : combined(verb!, next[name!], value, misread);
+export interface Placeholders {
+  readonly ExpressionAttributeNames?: Readonly<Record<string, string>> | null;
+  readonly ExpressionAttributeValues?: Item | null;
+}
+
+/** The expression can't be parsed. */
+export class ExpressionError extends Error {}
+
+export class Tokens {
+  private readonly tokens: string[];
+  private readonly placeholders: Placeholders;
+
+  constructor(expression: string, placeholders: Placeholders) {
+    this.tokens = expression.match(/[#:]?\w+|<>|<=|>=|\S/g) ?? [];
+    this.placeholders = placeholders;
+  }
+
+  get isAtEnd(): boolean {
+    return this.tokens.length === 0;
+  }
+
+  /** Takes the next token if it is one of these. Keywords may be in any case. */
+  take<Word extends string>(...words: readonly Word[]): Word | undefined {
+    const found = words.find((word) => word === this.tokens[0]?.toUpperCase());
+    if (found) this.tokens.shift();
+    return found;
+  }
+
+  expect<Word extends string>(...words: readonly Word[]): Word {
+    return this.take(...words) ?? this.fail(words.map((word) => `“${word}”`).join(' or '));
+  }
+
+  /** Takes the name and the opening parenthesis of one of these functions. */
+  takeCall<Name extends string>(...names: readonly Name[]): Name | undefined {
+    const found = names.find((name) => name === this.tokens[0] && this.tokens[1] === '(');
+    if (found) this.tokens.splice(0, 2);
+    return found;
+  }
+
+  /** One or more things, with commas between them. */
+  list<Thing>(parse: () => Thing): Thing[] {
+    const things = [parse()];
+    while (this.take(',')) things.push(parse());
+    return things;
+  }
+
+  path(): Path {
+    const path: (string | number)[] = [this.name()];
+    for (let mark = this.take('.', '['); mark; mark = this.take('.', '[')) {
+      path.push(mark === '.' ? this.name() : Number(this.match(/^\d+$/, 'an index')));
+      if (mark === '[') this.expect(']');
     }
+    return path;
   }
-  return next;
-}
 
-function combined(verb: string, before: unknown, value: unknown, misread: Misread): unknown {
-  if (value instanceof Set) {
-    const elements = before instanceof Set ? [...before] : [];
-    return new Set(verb === 'ADD' ? [...elements, ...value] : elements.filter((element) => !value.has(element)));
+  value(): unknown {
+    return this.resolve(this.match(/^:\w/, 'a placeholder such as :n'), 'ExpressionAttributeValues');
   }
-  if (verb === 'ADD' && typeof value === 'number') return ((before as number | undefined) ?? 0) + value;
-  return misread(`${verb} takes a Set${verb === 'ADD' ? ' or a number' : ''}.`);
-}
 
-/** Conditions that are joined by AND. What compares an attribute that isn't there doesn't hold. */
-export function holds(expression: string, item: Item, values: Values, misread: Misread): boolean {
-  return expression.split(/\s+AND\s+/).every((part) => {
-    const [, not, condition] = /^(NOT\s+)?(.+)$/s.exec(part.trim())!;
-    return holdsAlone(condition!, item, values, misread) === (not === undefined);
-  });
-}
-
-function holdsAlone(condition: string, item: Item, values: Values, misread: Misread): boolean {
-  const [, exists, attribute] = /^attribute_(exists|not_exists)\(\s*(\w+)\s*\)$/.exec(condition) ?? [];
-  if (attribute !== undefined) return (item[attribute] !== undefined) === (exists === 'exists');
-  const [, set, element] = /^contains\(\s*(\w+)\s*,\s*(:\w+)\s*\)$/.exec(condition) ?? [];
-  if (set !== undefined) {
-    const value = valueOf(element!, values, misread);
-    return item[set] instanceof Set && (item[set] as Set<unknown>).has(value);
+  /** A path or a value. */
+  operand(): Operand {
+    if (/^(:\w+|\d+|["'])$/.test(this.tokens[0] ?? '')) {
+      const value = this.value();
+      return () => value;
+    }
+    const path = this.path();
+    return (item) => valueAt(item, path);
   }
-  const [, name, operator, valueName] =
-    /^(\w+)\s*(=|<>|<=|>=|<|>)\s*(:\w+)$/.exec(condition) ?? misread(`“${condition}” isn’t understood.`);
-  const [left, right] = [item[name!] as number | undefined, valueOf(valueName!, values, misread) as number];
-  if (left === undefined) return false;
-  return {
-    '=': left === right,
-    '<>': left !== right,
-    '<': left < right,
-    '<=': left <= right,
-    '>': left > right,
-    '>=': left >= right,
-  }[operator!]!;
+
+  fail(wanted: string): never {
+    const [found] = this.tokens;
+    const advice = found === '-' ? ' A name with a hyphen needs a placeholder in ExpressionAttributeNames.' : '';
+    throw new ExpressionError(`expected ${wanted}, but found ${found ? `“${found}”` : 'the end'}.${advice}`);
+  }
+
+  private name(): string {
+    const name = this.match(/^#?\w/, 'an attribute');
+    return name.startsWith('#') ? String(this.resolve(name, 'ExpressionAttributeNames')) : name;
+  }
+
+  private match(pattern: RegExp, wanted: string): string {
+    return pattern.test(this.tokens[0] ?? '') ? this.tokens.shift()! : this.fail(wanted);
+  }
+
+  private resolve(placeholder: string, among: keyof Placeholders): unknown {
+    const value = this.placeholders[among]?.[placeholder];
+    if (value === undefined) throw new ExpressionError(`${placeholder} isn’t among the ${among}.`);
+    return value;
+  }
 }
 
-function valueOf(valueName: string, values: Values, misread: Misread): unknown {
-  return valueName in values ? values[valueName] : misread(`${valueName} isn’t among the ExpressionAttributeValues.`);
+/** DynamoDB's name for the type of a value; empty for a missing one. */
+export function typeOf(value: unknown): string {
+  if (value === undefined) return '';
+  if (value === null) return 'NULL';
+  if (value instanceof Set) return `${typeOf([...value][0])}S`;
+  if (Array.isArray(value)) return 'L';
+  const scalars: Readonly<Record<string, string>> = { string: 'S', number: 'N', boolean: 'BOOL' };
+  return scalars[typeof value] ?? 'M';
+}
+
+/** Whether a step of a path can lead into a value: an index into a list, or a name into a map. */
+export function leadsInto(step: string | number, value: unknown): value is Item {
+  return typeOf(value) === (typeof step === 'number' ? 'L' : 'M');
+}
+
+export function valueAt(value: unknown, [step, ...rest]: Path): unknown {
+  if (step === undefined) return value;
+  return leadsInto(step, value) && Object.hasOwn(value, step) ? valueAt(value[step], rest) : undefined;
 }

@@ -70,11 +70,16 @@ class Day {
     for (const { call } of this.pending) call.wait();
     const sold = this.orders.reduce((sum, { seats, isSold }) => sum + (isSold ? seats : 0), 0);
     const { seats } = table;
-    t.expect.equal(seats, SEATS - sold, 'The seats that are left and those of all orders add up.', {
-      expected: `${SEATS - sold} of ${SEATS} seats left, since ${sold} are sold`,
-      actual: `${seats} left`,
-      at: 'BoxOffice.sell',
-    });
+    t.expect.equal(
+      seats,
+      SEATS - sold,
+      'The seats that are left and those of all orders add up. Change the count and the order in one update, so that no crash or retry can come between them.',
+      {
+        expected: `${SEATS - sold} of ${SEATS} seats left, since ${sold} are sold`,
+        actual: `${seats} left`,
+        at: 'BoxOffice.sell',
+      },
+    );
     for (const server of this.servers)
       t.expect.equal(server.call('left'), seats, 'left() says how many seats are left now.', { at: 'BoxOffice.left' });
   }

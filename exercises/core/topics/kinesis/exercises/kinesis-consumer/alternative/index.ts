@@ -85,6 +85,8 @@ export class Worker {
 
   private async readOnce(ShardId: string, holding: Holding): Promise<void> {
     const { checkpoint } = holding;
+    // Before the read, which may be throttled for longer than a lease lasts.
+    if (Date.now() - holding.renewedAt > 2_000) await this.renew(ShardId, holding, checkpoint);
     holding.iterator ??= (
       await this.kinesis.getShardIterator(
         checkpoint === 'TRIM_HORIZON'
@@ -95,16 +97,16 @@ export class Worker {
     const { Records, NextShardIterator } = await this.kinesis.getRecords({ ShardIterator: holding.iterator });
     for (const record of Records) await this.application.handle(record);
     const next = NextShardIterator ? (Records.at(-1)?.SequenceNumber ?? checkpoint) : 'SHARD_END';
-    if (next !== checkpoint || Date.now() - holding.renewedAt > 2_000) {
-      await this.leases.put(
-        { leaseKey: ShardId, leaseOwner: this.name, leaseCounter: holding.counter + 1, checkpoint: next },
-        holding.counter,
-      );
-      holding.counter++;
-      holding.checkpoint = next;
-      holding.renewedAt = Date.now();
-    }
+    if (next !== checkpoint) await this.renew(ShardId, holding, next);
     holding.iterator = NextShardIterator;
+  }
+
+  private async renew(leaseKey: string, holding: Holding, checkpoint: string): Promise<void> {
+    const lease = { leaseKey, leaseOwner: this.name, leaseCounter: holding.counter + 1, checkpoint };
+    await this.leases.put(lease, holding.counter);
+    holding.counter++;
+    holding.checkpoint = checkpoint;
+    holding.renewedAt = Date.now();
   }
 }
 

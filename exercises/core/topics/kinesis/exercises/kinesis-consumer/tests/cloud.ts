@@ -72,6 +72,10 @@ export class Cloud {
   private readonly lost = new Set<string>();
   /** Shards whose lease a worker has ever written, in the same form. */
   private readonly written = new Set<string>();
+  /** When each worker was last kept from renewing: by a pause, a crash, or throttling of anything but GetRecords. */
+  private readonly hinderedAt = new Map<string, number>();
+  /** What has kept each worker from reading since its last record. */
+  private readonly obstacles = new Map<string, string>();
   private readonly sent: string[] = [];
   /** How many records were handled before each crash. */
   private readonly crashes: number[] = [];
@@ -106,6 +110,7 @@ export class Cloud {
     const { held = [] } = worker;
     if (worker.held) this.history.add(`${name} wakes up`);
     worker.held = undefined;
+    this.hinderedAt.set(name, this.t.now);
     for (const { deferred, work } of held) {
       const result = work();
       if (result instanceof Refusal) deferred.reject(result.message);
@@ -155,6 +160,7 @@ export class Cloud {
     this.t.crash();
     const { now } = this.t;
     this.handled.splice(0, Infinity, ...this.handled.filter(({ until }) => until <= now));
+    for (const name of this.workers.keys()) this.hinderedAt.set(name, now);
     this.crashes.push(this.handled.length);
     this.history.add('the machine crashes');
   }
@@ -174,7 +180,7 @@ export class Cloud {
       const shard = this.shardOf(first);
       const later = this.sent.slice(this.sent.indexOf(first));
       this.fail(
-        `Every record is handled, ${when}.`,
+        `Every record is handled, ${when}. ${this.whyUnread(shard!)}`,
         'no record is left out',
         `${missing.slice(0, 5).join(', ')} ${missing.length > 5 ? `and ${missing.length - 5} more ` : ''}not handled`,
         this.handled.find(({ data }) => later.includes(data) && this.shardOf(data) === shard) ?? { data: first },
@@ -270,12 +276,16 @@ export class Cloud {
   private callsOf(name: string): Ref {
     const { t } = this;
     return t.callback((action: string, input: never) => {
+      const { held } = this.workers.get(name) ?? {};
       const work = (): unknown => {
-        const result = this.answer(name, action, input);
+        const result = this.answer(name, action, input, held !== undefined);
         if (result instanceof Refusal) this.history.add(`${action} of ${name} fails: ${result.message}`);
+        if (result instanceof Refusal) this.obstacles.set(name, `${action} has failed with ${result.message}`);
+        if (Object(input).ShardIteratorType === 'LATEST')
+          this.obstacles.set(name, 'reads from LATEST, which skips them');
+        if (action === 'handle') this.obstacles.delete(name);
         return result;
       };
-      const { held } = this.workers.get(name) ?? {};
       if (held) {
         const deferred = t.deferred();
         held.push({ deferred, work });
@@ -291,9 +301,12 @@ export class Cloud {
     });
   }
 
-  private answer(worker: string, action: string, input: never): unknown {
-    if (action !== 'handle' && this.isThrottled(action))
+  /** @param wasHeld whether the call has waited for a pause to end, and takes no more time */
+  private answer(worker: string, action: string, input: never, wasHeld: boolean): unknown {
+    if (action !== 'handle' && this.isThrottled(action)) {
+      if (action !== 'GetRecords') this.hinderedAt.set(worker, this.t.now);
       return new Refusal('ProvisionedThroughputExceededException', `${action} was called too often`);
+    }
     switch (action) {
       case 'ListShards':
         return {
@@ -312,7 +325,7 @@ export class Cloud {
       case 'PutItem':
         return this.write(worker, input);
       default:
-        return this.handle(worker, input);
+        return this.handle(worker, input, wasHeld);
     }
   }
 
@@ -386,6 +399,7 @@ export class Cloud {
     });
     this.tellWrite(worker, lease, before);
     if (before && this.writers.get(lease.leaseKey) !== worker) this.expectFree(worker, before);
+    if (lease.checkpoint !== before?.checkpoint) this.expectTrueCheckpoint(worker, lease);
     this.writtenAt.set(lease.leaseKey, t.now);
     this.written.add(own);
     this.leases.set(lease.leaseKey, lease);
@@ -397,15 +411,89 @@ export class Cloud {
   /** A worker may also give up a lease, by leaving it without an owner or by reading its shard to the end. */
   private expectFree(worker: string, { leaseKey, leaseOwner, checkpoint }: Lease): void {
     const age = this.t.now - this.writtenAt.get(leaseKey)!;
-    if (age < LEASE_LASTS && leaseOwner === this.writers.get(leaseKey) && checkpoint !== 'SHARD_END')
+    const holder = this.writers.get(leaseKey)!;
+    if (!leaseOwner.includes(holder) || checkpoint === 'SHARD_END') return;
+    if (age < LEASE_LASTS)
       this.fail(
         'A lease is free only when its counter hasn’t changed for ten seconds.',
         `${worker} leaves ${leaseKey} to ${leaseOwner}`,
         `it takes the lease ${Math.round(age)} ms after its last write`,
       );
+    const sinceHindered = this.t.now - (this.hinderedAt.get(holder) ?? -Infinity);
+    const couldRenew = !this.workers.get(holder)?.held && sinceHindered > age + LEASE_LASTS;
+    if (!couldRenew) return;
+    this.expectRunning();
+    this.fail(
+      'A running worker renews its leases, also while it has nothing to read or its reads are throttled.',
+      `${holder} writes the lease of ${leaseKey} at least every ten seconds`,
+      `it hasn’t for ${Math.round(age)} ms, so ${worker} takes over`,
+    );
   }
 
-  private handle(worker: string, { Data: data }: { readonly Data: string }): undefined {
+  /** A crash can come at any moment, so a checkpoint is never ahead of the application. */
+  private expectTrueCheckpoint(worker: string, { leaseKey, checkpoint }: Lease): void {
+    const shard = this.shards.find(({ id }) => id === leaseKey);
+    if (!shard) return;
+    if (checkpoint === 'SHARD_END' && !shard.isClosed)
+      this.fail(
+        'A shard ends only when it has no next iterator. An empty page isn’t its end.',
+        `${worker} keeps reading ${leaseKey}`,
+        'it saves the checkpoint SHARD_END',
+      );
+    const skipped = this.firstUnhandled(shard.records.slice(0, positionOf(shard, checkpoint)));
+    if (skipped !== undefined)
+      this.fail(
+        'A checkpoint covers only records that the application is done with. Otherwise the next worker skips them.',
+        `${skipped} is handled first`,
+        `${worker} saves a checkpoint that covers it`,
+        { data: skipped },
+      );
+  }
+
+  /** The rules for handling a record, for a worker that uses leases. */
+  private expectTurn(worker: string, shard: Shard, data: string): void {
+    const lease = this.leases.get(shard.id);
+    if (!lease || this.writers.get(shard.id) !== worker) return;
+    for (const parent of this.shards.filter(({ id }) => shard.parents.includes(id))) {
+      const older = this.firstUnhandled(parent.records);
+      if (older !== undefined)
+        this.fail(
+          `A child shard is read only after ${shard.parents.length > 1 ? 'both of its parents are' : 'its parent is'} read to the end.`,
+          `${older} of ${parent.id} is handled first`,
+          `${worker} handles ${data} of ${shard.id}`,
+          { data },
+        );
+    }
+    const unsaved = shard.records.findIndex(({ Data }) => Data === data) + 1 - positionOf(shard, lease.checkpoint);
+    if (unsaved > PER_CALL)
+      this.fail(
+        'A worker saves a checkpoint after each batch, and goes on only once that has succeeded. A crash now would repeat more than one call’s worth of records.',
+        `at most ${PER_CALL} records after the checkpoint`,
+        `${data} is record ${unsaved} after it`,
+        { data },
+      );
+  }
+
+  private firstUnhandled(records: Shard['records']): string | undefined {
+    const done = new Set(this.handled.filter(({ until }) => until <= this.t.now).map(({ data }) => data));
+    return records.find(({ Data }) => !done.has(Data))?.Data;
+  }
+
+  /** What the lease table says about a shard whose records are left. */
+  private whyUnread({ id, parents }: Shard): string {
+    const holder = this.writers.get(id);
+    const open = parents.find((parent) => this.leases.get(parent)?.checkpoint !== 'SHARD_END');
+    if (open) return `${open}, a parent of ${id}, never got the checkpoint SHARD_END.`;
+    if (holder === undefined) {
+      return `No worker has taken the lease of ${id}.`;
+    }
+    const age = this.t.now - this.writtenAt.get(id)!;
+    if (age <= LEASE_LASTS)
+      return `${holder} has the lease of ${id}, but ${this.obstacles.get(holder) ?? 'doesn’t read them'}.`;
+    return `The lease of ${id} is free, since its counter has been ${this.leases.get(id)?.leaseCounter} for ${Math.round(age / 1_000)} seconds, but no worker takes it.`;
+  }
+
+  private handle(worker: string, { Data: data }: { readonly Data: string }, wasHeld: boolean): undefined {
     const shard = this.shardOf(data)?.id;
     const own = `${worker} ${shard}`;
     this.history.add(`${worker} handles`, shard, data);
@@ -416,7 +504,13 @@ export class Cloud {
         `it handles ${data}`,
         { data },
       );
-    this.handled.push({ worker, data, until: this.t.now + this.handling(data), hasLease: this.written.has(own) });
+    if (shard) this.expectTurn(worker, this.shardOf(data)!, data);
+    this.handled.push({
+      worker,
+      data,
+      until: this.t.now + (wasHeld ? 0 : this.handling(data)),
+      hasLease: this.written.has(own),
+    });
     return undefined;
   }
 
@@ -431,4 +525,10 @@ export class Cloud {
     else if (before?.checkpoint !== checkpoint)
       this.history.add(`${worker} saves the checkpoint ${where} for ${leaseKey}`, leaseKey);
   }
+}
+
+/** How many records of a shard a checkpoint covers. */
+function positionOf({ records }: Shard, checkpoint: string): number {
+  if (checkpoint === 'SHARD_END') return records.length;
+  return records.findIndex(({ SequenceNumber }) => SequenceNumber === checkpoint) + 1;
 }

@@ -1,5 +1,6 @@
 import type { Fault, Grading, SimulationOptions } from 'dsim/grading';
 import { History } from './history.ts';
+import { adoptsLaterTerms } from './terms.ts';
 
 /** What a server shows of itself. */
 export interface Server {
@@ -28,6 +29,8 @@ export function run(t: Grading, options: Run): void {
   const { servers, until, faults = [], network = { latency: [1, 10] }, sync = [1, 1], check } = options;
   const seen = new Map<number, Server>();
   const history = new History();
+  const isPrompt = sync[1] <= 1 && !faults.some(({ kind }) => ['pause', 'slow', 'slow-disk'].includes(kind));
+  const checkTerms = isPrompt ? adoptsLaterTerms(t) : undefined;
   t.simulate({
     nodes: servers,
     noun: 'server',
@@ -44,6 +47,7 @@ export function run(t: Grading, options: Run): void {
         else seen.delete(node);
       }
       history.add(now, events, seen);
+      checkTerms?.(now, events, seen);
       check([...seen.values()], now, history);
     },
   });

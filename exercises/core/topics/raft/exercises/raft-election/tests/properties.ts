@@ -20,8 +20,13 @@ export function expectElections(t: Grading, seeds: number, runCluster: (t: Gradi
   const look: Check = (up) => {
     isElected ||= up.some(isLeader);
   };
-  t.seeds(seeds, (t) => runCluster(t, look));
-  t.expect.ok(isElected, `No server was elected in any of ${seeds} runs.`, { at });
+  let runs = 0;
+  t.seeds(seeds, (t) => {
+    runs++;
+    runCluster(t, look);
+  });
+  // When a later failure is repeated, only its seed runs.
+  t.expect.ok(isElected || runs < seeds, `No server was elected in any of ${seeds} runs.`, { at });
 }
 
 /** At each deadline somebody leads, and a majority of the servers is in the leader's term. */
@@ -73,6 +78,8 @@ export function expectPromptElections(t: Grading): void {
     });
     times.push(elected);
   });
+  // When a later failure is repeated, only its seed runs.
+  if (times.length <= 1) return;
   const mean = Math.round(times.reduce((sum, time) => sum + time, 0) / times.length);
   t.expect.ok(mean < 240, 'Three servers take too long to elect their first leader.', {
     expected: 'about 200 ms: the first election timeout ends after 150 to 300 ms, and two votes are enough',

@@ -19,8 +19,8 @@ record CircuitBreakerOptions(
     double failureRate, long window, int minimumCalls, long slowCall, long openTime, int probes) {}
 
 /** The breaker has refused a call. */
-class CircuitOpenError extends RuntimeException {
-  CircuitOpenError(String message) {
+class CircuitOpenException extends RuntimeException {
+  CircuitOpenException(String message) {
     super(message);
   }
 }
@@ -56,7 +56,7 @@ class CircuitBreaker {
    * Calls the action, unless the breaker refuses.
    *
    * @return the result of the action
-   * @throws CircuitOpenError if the breaker refused the call
+   * @throws CircuitOpenException if the breaker refused the call
    * @throws Exception that of the action
    */
   <T> T execute(Callable<T> action) throws Exception {
@@ -76,11 +76,11 @@ class CircuitBreaker {
   /** Returns the state in which the call begins. */
   private State admit() {
     if (state instanceof Open open) {
-      if (Dsim.now() < open.until()) throw new CircuitOpenError("The circuit is open.");
+      if (Dsim.now() < open.until()) throw new CircuitOpenException("The circuit is open.");
       state = new HalfOpen();
     }
     if (state instanceof HalfOpen halfOpen && ++halfOpen.admitted > options.probes())
-      throw new CircuitOpenError("The circuit is half-open and its probes are out.");
+      throw new CircuitOpenException("The circuit is half-open and its probes are out.");
     return state;
   }
 

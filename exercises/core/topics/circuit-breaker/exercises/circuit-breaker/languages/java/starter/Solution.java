@@ -17,8 +17,8 @@ record CircuitBreakerOptions(
     double failureRate, long window, int minimumCalls, long slowCall, long openTime, int probes) {}
 
 /** The breaker has refused a call. */
-class CircuitOpenError extends RuntimeException {
-  CircuitOpenError(String message) {
+class CircuitOpenException extends RuntimeException {
+  CircuitOpenException(String message) {
     super(message);
   }
 }
@@ -34,7 +34,7 @@ class CircuitBreaker {
    * Calls the action, unless the breaker refuses.
    *
    * @return the result of the action
-   * @throws CircuitOpenError if the breaker refused the call
+   * @throws CircuitOpenException if the breaker refused the call
    * @throws Exception that of the action
    */
   <T> T execute(Callable<T> action) throws Exception {

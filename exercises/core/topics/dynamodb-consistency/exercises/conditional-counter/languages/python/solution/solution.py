@@ -106,18 +106,11 @@ class Table:
     def __init__(self, send: Send):
         self._send = send
 
-    async def get_item(self, *, Key: dict[str, str], ConsistentRead: bool = False) -> dict[str, Any]:
+    async def get_item(self, *, Key: dict[str, str], ConsistentRead: bool = False, **options: Any) -> dict[str, Any]:
         """Returns `{"Item": …}`. Without `ConsistentRead`, any replica answers, and it may be behind."""
-        return await self._request("Get", Key=Key, ConsistentRead=ConsistentRead)
+        return await self._request("Get", Key=Key, ConsistentRead=ConsistentRead, **options)
 
-    async def update_item(
-        self,
-        *,
-        Key: dict[str, str],
-        UpdateExpression: str,
-        ExpressionAttributeValues: dict[str, Any],
-        ConditionExpression: str | None = None,
-    ) -> None:
+    async def update_item(self, *, Key: dict[str, str], UpdateExpression: str, **options: Any) -> dict[str, Any]:
         """Carries out all actions at once, or nothing.
 
         `UpdateExpression` has one or more actions:
@@ -125,22 +118,18 @@ class Table:
         - `ADD seats :n` adds to a number, and `ADD names :s` adds the elements of a set. What isn't there yet begins as
           0 or empty.
         - `DELETE names :s` takes elements out of a set.
-        - `SET name = :v` sets an attribute.
+        - `SET a = :v, b = b - :n` sets attributes, and `REMOVE a` removes one.
 
         Several actions of a kind stand behind each other with commas: `ADD seats :n, names :s DELETE others :o`.
 
-        `ConditionExpression` is something like `seats >= :n`, `contains(names, :v)` or `attribute_exists(names)`, each
-        with `NOT` before it if you like, joined by `AND`. `ExpressionAttributeValues` has the values by name, with the
-        colon.
+        The options:
+
+        - `ConditionExpression` is a string such as `seats >= :n`, `contains(names, :v)` or `attribute_exists(names)`,
+          combined with `AND`, `OR`, `NOT` and parentheses.
+        - `ExpressionAttributeValues` and `ExpressionAttributeNames` say what `:n` and `#name` stand for.
+        - With `ReturnValues`, the result has `Attributes`.
         """
-        condition = {} if ConditionExpression is None else {"ConditionExpression": ConditionExpression}
-        await self._request(
-            "Update",
-            Key=Key,
-            UpdateExpression=UpdateExpression,
-            ExpressionAttributeValues=ExpressionAttributeValues,
-            **condition,
-        )
+        return await self._request("Update", Key=Key, UpdateExpression=UpdateExpression, **options) or {}
 
     async def _request(self, operation: Literal["Get", "Update"], **request: Any) -> Any:
         try:

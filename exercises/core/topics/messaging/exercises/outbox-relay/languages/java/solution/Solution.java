@@ -1,0 +1,100 @@
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/** An order service that publishes what it saves, by way of a transactional outbox. */
+class OrderService {
+  private static final long RETRY_AFTER = 200;
+
+  private final Broker broker;
+  private final Dsim.Store store;
+  private final List<Message> outbox;
+  private final List<String> dead;
+  /** Customers whose messages are being published. */
+  private final Set<String> busy = new HashSet<>();
+
+  /** Made when the process starts, and again after each crash. Only what is synced to the store survives. */
+  OrderService(Broker broker, Dsim.Store store) {
+    this.broker = broker;
+    this.store = store;
+    outbox = Objects.requireNonNullElseGet(store.getList("outbox", Message.class), ArrayList::new);
+    dead = Objects.requireNonNullElseGet(store.getList("dead", String.class), ArrayList::new);
+  }
+
+  /** Publishes what is waiting, and from then on whatever is placed. It may run for as long as the process lives. */
+  void start() {
+    for (Message message : outbox) startRelay(message.order().customer());
+  }
+
+  /** Returns once the order is saved, whatever the broker does. */
+  void place(Order order) {
+    // One sync for both: the order and its message are on the disk together, or neither is.
+    outbox.add(new Message("placed " + order.id(), order));
+    store.set("order " + order.id(), order);
+    store.set("outbox", outbox);
+    store.sync();
+    startRelay(order.customer());
+  }
+
+  Optional<Order> find(String id) {
+    return Optional.ofNullable(store.get("order " + id, Order.class));
+  }
+
+  /** The ids of the orders whose message the broker has refused. */
+  List<String> deadLetters() {
+    return List.copyOf(dead);
+  }
+
+  private void startRelay(String customer) {
+    if (busy.add(customer)) Dsim.async(() -> relay(customer));
+  }
+
+  /** Publishes the messages of one customer, one after the other. */
+  private void relay(String customer) {
+    for (var next = oldestOf(customer); next.isPresent(); next = oldestOf(customer)) {
+      Message message = next.get();
+      // Its order may still be on the way to the disk. The broker must not hear of it before it is there.
+      store.sync();
+      if (publishUntilAnswered(message) == Answer.REFUSED) {
+        dead.add(message.order().id());
+        store.set("dead", dead);
+      }
+      outbox.remove(message);
+      store.set("outbox", outbox);
+      store.sync();
+    }
+    busy.remove(customer);
+  }
+
+  private Optional<Message> oldestOf(String customer) {
+    return outbox.stream().filter(message -> message.order().customer().equals(customer)).findFirst();
+  }
+
+  private Answer publishUntilAnswered(Message message) {
+    while (true) {
+      try {
+        return broker.publish(message);
+      } catch (Dsim.RemoteError timeout) {
+        Dsim.sleep(RETRY_AFTER);
+      }
+    }
+  }
+}
+
+record Order(String id, String customer, String item) {}
+
+/** @param id yours to choose: no other message has it, and it stays the same however often the message is published */
+record Message(String id, Order order) {}
+
+enum Answer {
+  CONFIRMED,
+  REFUSED
+}
+
+interface Broker {
+  /** @throws Dsim.RemoteError if there is no answer in time: then you don't know whether the broker has the message */
+  Answer publish(Message message);
+}

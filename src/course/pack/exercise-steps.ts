@@ -1,0 +1,34 @@
+/** The steps into which an exercise groups its test cases. */
+import type { ExerciseCase } from './model.ts';
+
+export interface ExerciseStep {
+  /** From 1. */
+  readonly number: number;
+  readonly title: string;
+  readonly task: string;
+  readonly caseIds: readonly string[];
+}
+
+/** The steps in order; none if no case begins one. */
+export function stepsOf(cases: readonly ExerciseCase[]): readonly ExerciseStep[] {
+  const steps: (ExerciseStep & { caseIds: string[] })[] = [];
+  for (const { id, step } of cases) {
+    if (step) steps.push({ ...step, number: steps.length + 1, caseIds: [] });
+    steps.at(-1)?.caseIds.push(id);
+  }
+  return steps;
+}
+
+/** The step that a case belongs to. */
+export function stepWith(cases: readonly ExerciseCase[], caseId: string | undefined): ExerciseStep | undefined {
+  return stepsOf(cases).find(({ caseIds }) => caseIds.some((id) => id === caseId));
+}
+
+/** Some of an exercise's cases, in the same steps, even if the case that began a step is gone. */
+export function keepSteps(all: readonly ExerciseCase[], kept: readonly ExerciseCase[]): readonly ExerciseCase[] {
+  return kept.map((each, position) => {
+    const step = stepWith(all, each.id);
+    const isFirst = step && step.number !== stepWith(all, kept[position - 1]?.id)?.number;
+    return isFirst ? { ...each, step: { title: step.title, task: step.task } } : each;
+  });
+}
