@@ -5,7 +5,18 @@ import { inProject } from '../lib/project.ts';
 
 const kilobyte = 1024;
 
-const PANELS = ['home', 'simulation', 'lesson', 'questions', 'interview', 'plots', 'design', 'stories', 'project'];
+const PANELS = [
+  'home',
+  'simulation',
+  'lesson',
+  'questions',
+  'interview',
+  'plots',
+  'calls',
+  'design',
+  'stories',
+  'project',
+];
 
 const budgets: readonly { readonly entries: readonly string[]; readonly bytes: number }[] = [
   { entries: ['dist/extension.js'], bytes: 250 * kilobyte },

@@ -41,6 +41,7 @@ const webviewEntries: Readonly<Record<string, string>> = {
   questions: 'webviews/questions/main.tsx',
   interview: 'webviews/interview/main.tsx',
   plots: 'webviews/plots/main.tsx',
+  calls: 'webviews/calls/main.tsx',
   design: 'webviews/design/main.tsx',
   stories: 'webviews/stories/main.tsx',
   project: 'webviews/project/main.tsx',

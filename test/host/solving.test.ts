@@ -50,8 +50,8 @@ describe('an exercise from start to green', function () {
     assert.equal(await statusInTree(), 'in progress');
   });
 
-  it('fails with its starter code', async () => {
-    assert.deepEqual(new Set(Object.values(statesOf(await grade()))), new Set(['failed']));
+  it('fails its first step with its starter code', async () => {
+    assert.deepEqual(Object.values(statesOf(await grade())), ['failed', 'failed', ...Array(4).fill('skipped')]);
     assert.equal(await statusInTree(), 'in progress');
   });
 

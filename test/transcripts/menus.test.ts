@@ -104,7 +104,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.runs('runExercise');
     const [test] = parts.testing.items.all();
     const [, negative] = childrenOf(test);
-    yield* editor.runs('openFailingRun', '1. double(2) throws Error: \\$(bug).');
+    yield* editor.runs('openFailingRun');
     yield* editor.runsOn('openFailingRun', negative);
     yield* editor.runsOn('openFailingRun', { folder: editor.file(copy).toString(), caseId: 'gone' });
     yield* editor.runsOn('openInstructions', negative);

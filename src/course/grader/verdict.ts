@@ -23,6 +23,21 @@ export interface Story {
   readonly isWhole: boolean;
 }
 
+/** A row in the sequence of calls that led to a failure. */
+export type CallEvent =
+  | {
+      /** The test calls the code, which returns. The code sends a request to a service of the test, which responds. */
+      readonly kind: 'call' | 'return' | 'request' | 'response';
+      /** The learner's object, such as `boxOffice2`; empty for a function. */
+      readonly object: string;
+      readonly text: string;
+      readonly isError?: boolean;
+      readonly place?: Location;
+    }
+  | { readonly kind: 'pause' | 'note' | 'crash'; readonly text: string }
+  /** The last `length` events happen again and again. */
+  | { readonly kind: 'repeat'; readonly text: string; readonly length: number };
+
 type CaseState = 'passed' | 'failed' | 'errored' | 'skipped';
 
 /**
@@ -37,6 +52,8 @@ export interface CaseResult {
   readonly location?: Location | undefined;
   readonly stack?: readonly Frame[] | undefined;
   readonly story?: Story | undefined;
+  /** The last calls, if the case has failed without a simulation. */
+  readonly calls?: readonly CallEvent[] | undefined;
   /** The test's hint for this way of failing, as it is written: with its variants for other languages. */
   readonly hint?: string | undefined;
   /** The seed of the run that failed. */

@@ -126,6 +126,7 @@ export function activateExtension(host: VsCode, context: Context): ExtensionPart
   disposables.add(solutionDocuments(vscode, course));
   disposables.add(vscode.workspace.onDidChangeWorkspaceFolders(() => inBackground(vscode, exercises.resume())));
   inBackground(vscode, exercises.resume());
+  disposables.add(progress.onDidChange(() => inBackground(vscode, exercises.refreshPage())));
   disposables.add(testing.onDidSolve((found) => inBackground(vscode, exercises.showSolved(found))));
   const choices = new Choices(vscode, course);
   const panels = disposables.add(

@@ -190,8 +190,7 @@ export function commandHandlers({
     openFailingRun: async (from) => {
       const found = await failingRun(typeof from === 'object' && 'caseId' in from ? caseOf(from) : from);
       if (!found) return;
-      if ('result' in found)
-        await (await import('./testing/story-walk.ts')).walkThrough(vscode, found.copy, found.result);
+      if ('result' in found) await panels.calls.open(await testing.failingRuns.openCalls(found), besideText());
       else await panels.simulation.open(found, besideText());
     },
     playWithCode: async (file) => {

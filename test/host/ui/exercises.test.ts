@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
-import { choose, drawn, openFile, title } from './learner.ts';
+import { choose, openFile, title } from './learner.ts';
 
 describe('an exercise in a window', () => {
   let workbench: Workbench;
@@ -36,7 +36,7 @@ describe('an exercise in a window', () => {
     await openFile(workbench, 'index.ts');
     await workbench.command(title("Run the Exercise's Tests"));
     await page
-      .getByRole('status', { name: 'Lamport clocks: 0 of 6 tests pass. Failed: Local events advance' })
+      .getByRole('status', { name: 'Lamport clocks: 0 of 6 tests pass. Failed: 1.1 Local events advance' })
       .waitFor();
     assert.match((await page.locator(':focus').getAttribute('aria-label')) ?? '', /^index\.ts/);
   });
@@ -49,15 +49,19 @@ describe('an exercise in a window', () => {
       .getByText('Each clock has a counter of its own')
       .click({ position: { x: 5, y: 5 } });
     await results.locator('a', { hasText: 'Open the Failing Run' }).click();
-    await page.locator('.quick-input-list').getByText('tick() throws').click();
-    await page.locator('.statusbar').getByText('Ln 29,').waitFor();
+    const calls = await workbench.webview('Your code: Each clock has a counter of its own');
+    await calls.getByRole('button', { name: 'tick()' }).first().click();
+    await page.locator('.monaco-editor .selected-text').first().waitFor();
   });
 
   it('shows the failures below the code, and makes room for the failing run', async () => {
     const results = workbench.page.locator('.part.panel').getByRole('tab', { name: 'Test Results', selected: true });
+    await openFile(workbench, 'index.ts');
+    await workbench.command(title("Run the Exercise's Tests"));
     await results.waitFor();
+    await workbench.page.getByRole('status', { name: '0 of 6 tests pass' }).waitFor();
     await workbench.command(title('Open the Failing Run'));
-    await drawn(workbench, 'Your code: If a happened before b, then C(a) < C(b)');
+    await workbench.page.getByRole('tab', { name: 'Your code: Local events advance' }).waitFor();
     await results.waitFor({ state: 'hidden' });
   });
 

@@ -124,7 +124,7 @@ describe('the extension in a browser, without Node', () => {
     await window.command(title("Run the Exercise's Tests"));
     await page.getByRole('status', { name: 'Lamport clocks: 0 of 6 tests pass.' }).waitFor();
     await window.command(title('Open the Failing Run'));
-    await drawn(window, 'Your code: If a happened before b, then C(a) < C(b)');
+    await drawn(window, 'Your code: Local events advance the counter (IR1)');
     const solution = inProject('exercises/core/topics/time-and-order/exercises/lamport-clocks/solution/index.ts');
     await closeEditors();
     await page.evaluate(writing({ 'exercises/lamport-clocks/index.ts': readFileSync(solution, 'utf8') }));

@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import * as v from 'valibot';
+import { callsContract } from '../../../src/shared/contract/calls.ts';
 import { designContract } from '../../../src/shared/contract/design.ts';
 import { projectContract, storiesContract } from '../../../src/shared/contract/experience.ts';
 import { homeContract } from '../../../src/shared/contract/home.ts';
@@ -22,6 +23,7 @@ const CONTRACTS = {
   questions: questionsContract,
   interview: interviewContract,
   plots: plotsContract,
+  calls: callsContract,
   design: designContract,
   stories: storiesContract,
   project: projectContract,

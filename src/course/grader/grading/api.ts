@@ -29,7 +29,7 @@ export interface Grading {
   crash(): void;
   /**
    * Makes a function to pass to the learner's code, which sees what it returns (plain data, `after`, `failAfter` or
-   * `deferred().promise`) or throws. It can't call the learner's code. In TypeScript and Python, an error with the `name`
+   * `deferred().promise`) or throws. It can't call the learner's code. Except in Go, an error with the `name`
    * of an error class that the learner exports arrives as an instance of that class.
    */
   callback(work: (...values: never[]) => unknown): Ref;

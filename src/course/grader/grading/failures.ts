@@ -1,4 +1,4 @@
-import { inspect } from 'node:util';
+import { inspectValue } from '../inspect.ts';
 import { Judgement } from '../realm/judgement.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 
@@ -61,5 +61,5 @@ export function reasonOf(failure: unknown, aside = /\d+/g): string | undefined {
 export function show(value: unknown): string {
   return typeof value === 'string'
     ? value
-    : inspect(value, { depth: 8, breakLength: 80, maxArrayLength: 50, maxStringLength: 1_000 });
+    : inspectValue(value, { depth: 8, breakLength: 80, maxArrayLength: 50, maxStringLength: 1_000 });
 }

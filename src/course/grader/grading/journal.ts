@@ -2,9 +2,20 @@
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import type { UnsyncedWrite } from '../realm/life.ts';
 import type { Settled } from '../realm/task.ts';
-import { decode, MachineRef } from '../realm/wire.ts';
-import type { Location, Story } from '../verdict.ts';
+import { CallbackRef, decode, MachineRef } from '../realm/wire.ts';
+import type { CallEvent, Location, Story } from '../verdict.ts';
 import type { NotedMoment, SimulationView } from './api.ts';
+import { sequenceOfCalls } from './call-sequence.ts';
+import {
+  subjectOf,
+  type Answer,
+  type CalledBack,
+  type CreatedObject,
+  type Entry,
+  type JournalCall,
+  type Reply,
+} from './journal-entry.ts';
+import { refrainAt } from './refrain.ts';
 import { losing, shown, span, type PlaceOf } from './words.ts';
 
 /** The most sentences of a story. The last ones matter most. */
@@ -12,55 +23,15 @@ const MOST_TOLD = 30;
 const MOST_KEPT = 2_000;
 /** The most crashes, notes and disturbances to tell from before those sentences. The cause is often among them. */
 const MOST_CAUSES = 8;
+/** The longest sequence of sentences whose repetition is noticed. */
+const MAX_REFRAIN = 6;
 const GAP: Told = { text: '(Some steps are left out.)' };
-
-/** What comes of a promise that a function of the test has returned. */
-export interface Answer {
-  readonly milliseconds: number;
-  readonly value?: unknown;
-  readonly error?: string;
-}
-
-interface CalledBack {
-  readonly kind: 'called back';
-  readonly name: string;
-  readonly values: readonly unknown[];
-  answer?: Answer;
-}
-
-type Entry =
-  | { readonly kind: 'created'; readonly object: CreatedObject; readonly values: readonly unknown[] }
-  | { readonly kind: 'called'; readonly call: JournalCall }
-  | { readonly kind: 'ended'; readonly call: JournalCall; readonly end: () => string }
-  | CalledBack
-  | { readonly kind: 'passed'; readonly milliseconds: number }
-  | {
-      readonly kind: 'crashed';
-      readonly what: string;
-      readonly lost: readonly UnsyncedWrite[];
-      /** The moment, if this is about a node in a simulation. */
-      readonly of?: NotedMoment & { readonly name: string };
-    }
-  | { readonly kind: 'noted'; readonly text: string; readonly moment?: NotedMoment | undefined };
 
 const hasMachine = (values: readonly unknown[]): boolean => values.some((value) => value instanceof MachineRef);
 
 /** A sentence about a moment of a simulation. */
 export interface ToldMoment extends NotedMoment {
   readonly text: string;
-}
-
-/** An instance of a learner's class, with its number among those of the same life, from 1. */
-export interface CreatedObject {
-  readonly className: string;
-  readonly ordinal: number;
-}
-
-export interface JournalCall {
-  /** The object whose method it is; undefined for a function. */
-  readonly object: CreatedObject | undefined;
-  readonly name: string;
-  readonly values: readonly unknown[];
 }
 
 /** A sentence of a story, with the export or method that it is about. */
@@ -76,6 +47,10 @@ export class Journal {
   private created = new Map<string, number>();
   private readonly several = new Set<string>();
   private isWhole = true;
+  /** How many entries were forgotten. */
+  private dropped = 0;
+  /** The object that has each function of the test, by the function's id; undefined if several have it. */
+  private readonly holders = new Map<number, CreatedObject | undefined>();
   private readonly stressed = new Set<Entry | undefined>();
   /** The crashes and restarts of the latest simulation. */
   private readonly watched = new Set<Entry>();
@@ -89,6 +64,9 @@ export class Journal {
     if (ordinal > 1) this.several.add(className);
     const object = { className, ordinal };
     this.hasStore ||= hasMachine(values);
+    const parts = values.flatMap((value) => [value, ...Object.values(Object(value) as Record<string, unknown>)]);
+    for (const part of parts)
+      if (part instanceof CallbackRef) this.holders.set(part.id, this.holders.has(part.id) ? undefined : object);
     this.add({ kind: 'created', object, values });
     return object;
   }
@@ -99,7 +77,7 @@ export class Journal {
   }
 
   end(call: JournalCall, settled: Settled): void {
-    this.add({ kind: 'ended', call, end: () => endOf(settled) });
+    this.add({ kind: 'ended', call, end: () => endOf(settled), isError: settled.kind === 'threw' });
   }
 
   /** A call returned something that stays in the learner's realm. */
@@ -108,13 +86,15 @@ export class Journal {
     this.add({ kind: 'ended', call, end: () => `returns ${value}` });
   }
 
-  /** @returns a function that records what the call will come to */
-  callBack(name: string, values: readonly unknown[]): (answer: Answer) => void {
-    const entry: CalledBack = { kind: 'called back', name, values };
+  /** The learner's code calls a function of the test. */
+  callBack(name: string, values: readonly unknown[], id = -1): CalledBack {
+    const entry: CalledBack = { kind: 'called back', name, values, object: this.holders.get(id) };
     this.add(entry);
-    return (answer) => {
-      entry.answer = answer;
-    };
+    return entry;
+  }
+
+  reply(to: CalledBack, reply: Reply): void {
+    to.reply ??= { ...reply, position: this.dropped + this.entries.length };
   }
 
   /** Marks the last or the next entry as a disturbance, which the story tells however long ago it was. */
@@ -164,7 +144,12 @@ export class Journal {
 
   /** Goes on with what another journal has recorded. */
   append(other: Journal): void {
-    for (const entry of other.entries) this.add(entry);
+    const shift = this.dropped + this.entries.length - other.dropped;
+    for (const entry of other.entries) {
+      if (entry.kind === 'called back' && entry.reply)
+        entry.reply = { ...entry.reply, position: entry.reply.position + shift };
+      this.add(entry);
+    }
   }
 
   /** Whether a test has noted moments of a simulation. */
@@ -215,6 +200,15 @@ export class Journal {
     };
   }
 
+  /** The last calls, for a sequence diagram. */
+  calls(placeOf: PlaceOf, declarationOf: (name: string) => Location): readonly CallEvent[] {
+    return sequenceOfCalls(this.entries, this.dropped, {
+      nameOf: (object) => this.nameOf(object),
+      sentenceOf: (entry) => this.sentence(entry, placeOf),
+      declarationOf,
+    });
+  }
+
   private sentences(placeOf: PlaceOf): readonly Told[] {
     const { entries } = this;
     const told: Told[] = [];
@@ -253,6 +247,7 @@ export class Journal {
     if (this.entries.length < 2 * MOST_KEPT) return;
     const causes = this.entries.slice(0, -MOST_KEPT).filter((each) => this.isCause(each));
     this.entries = [...causes.slice(-MOST_CAUSES), ...this.entries.slice(-MOST_KEPT)];
+    this.dropped += 2 * MOST_KEPT - this.entries.length;
     this.isWhole = false;
   }
 
@@ -289,14 +284,6 @@ export class Journal {
   }
 }
 
-/** The export or method whose code runs, as in `LamportClock.receive`. */
-function subjectOf(entry: Entry): string | undefined {
-  if (entry.kind === 'created') return entry.object.className;
-  if (entry.kind !== 'called' && entry.kind !== 'ended') return undefined;
-  const { object, name } = entry.call;
-  return object ? `${object.className}.${name}` : name;
-}
-
 /** The last sentences, after the latest causes from before them. */
 function shortened(sentences: readonly Told[]): readonly Told[] {
   const earlier = sentences.slice(0, -MOST_TOLD);
@@ -309,15 +296,12 @@ function shortened(sentences: readonly Told[]): readonly Told[] {
   ];
 }
 
-/** The longest sequence of sentences whose repetition is noticed. */
-const LONGEST_REFRAIN = 6;
-
 /** Tells repeated sequences once. */
 function folded(sentences: readonly Told[]): readonly Told[] {
   const texts = sentences.map(({ text }) => text);
   const told: Told[] = [];
   for (let position = 0; position < sentences.length;) {
-    const { length, times } = refrainAt(texts, position);
+    const { length, times } = refrainAt(texts, position, MAX_REFRAIN);
     told.push(...sentences.slice(position, position + length));
     if (times > 1)
       told.push({
@@ -326,20 +310,6 @@ function folded(sentences: readonly Told[]): readonly Told[] {
     position += length * times;
   }
   return told;
-}
-
-/** The shortest sequence that begins here and occurs at least three times in a row; otherwise the single sentence. */
-function refrainAt(
-  sentences: readonly string[],
-  position: number,
-): { readonly length: number; readonly times: number } {
-  for (let length = 1; length <= LONGEST_REFRAIN; length++) {
-    let end = position + length;
-    while (end < sentences.length && sentences[end] === sentences[end - length]) end++;
-    const times = Math.floor((end - position) / length);
-    if (times >= 3) return { length, times };
-  }
-  return { length: 1, times: 1 };
 }
 
 function endOf(settled: Settled): string {

@@ -4,7 +4,8 @@ import type { Task } from '../realm/task.ts';
 import { HeldRef, MachineRef } from '../realm/wire.ts';
 import type { Call, Held, Learner, LearnerObject } from './api.ts';
 import { createCall } from './calls.ts';
-import type { CreatedObject, Journal } from './journal.ts';
+import type { CreatedObject } from './journal-entry.ts';
+import type { Journal } from './journal.ts';
 
 /** The machine or node on which the learner's code runs, with a way to wait for it. */
 export interface Place {

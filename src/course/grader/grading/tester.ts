@@ -31,7 +31,8 @@ import { createExpect } from './expect.ts';
 import { ExpectationError, SeededFailure } from './failures.ts';
 import { drawCrashes, drawFaults } from './faults.ts';
 import { runHistory } from './histories/histories.ts';
-import { Journal, type Answer } from './journal.ts';
+import type { Answer, Reply } from './journal-entry.ts';
+import { Journal } from './journal.ts';
 import { createLearner, type Place } from './learner.ts';
 import { Disturber, type Disturbed } from './pairs/disturber.ts';
 import { tryPairs, type Seeds } from './pairs/pairs.ts';
@@ -60,14 +61,11 @@ export interface Way extends Seeds {
   simulate<Message>(realm: Realm, seed: number, options: Simulated<Message>, called: (name: string) => void): void;
 }
 
-/** A promise whose outcome is known, so a story can tell it with the call that returned it. */
-class ScheduledRef extends PromiseRef {
-  readonly answer: Answer;
-
-  constructor(id: number, answer: Answer) {
-    super(id);
-    this.answer = answer;
-  }
+/** A promise of the test, which tells the journal what comes of it. */
+class ReplyRef extends PromiseRef {
+  /** Its outcome if that is known in advance, so a story can tell it with the call that returned it. */
+  answer: Answer | undefined;
+  onSettled: ((reply: Reply) => void) | undefined;
 }
 
 /** The `t` of a test case, for one seed. */
@@ -142,11 +140,21 @@ export class Tester implements Grading, Place, Disturbed {
 
   callback(work: (...values: never[]) => unknown): Ref {
     const { name } = work;
-    const id = this.realm.addCallback((...values) => {
-      const answered = this.journal.callBack(name, values);
-      const result = work(...(values as never[]));
-      if (result instanceof ScheduledRef) answered(result.answer);
-      return result;
+    const id: number = this.realm.addCallback((...values) => {
+      const { journal } = this;
+      const entry = journal.callBack(name, values, id);
+      try {
+        const result = work(...(values as never[]));
+        if (result instanceof ReplyRef) {
+          if (result.answer) entry.answer = result.answer;
+          result.onSettled = (reply) => journal.reply(entry, reply);
+        } else if (result !== undefined) journal.reply(entry, { value: result });
+        return result;
+      } catch (error) {
+        if (error instanceof Error && !(error instanceof ExpectationError))
+          journal.reply(entry, { error: error.message });
+        throw error;
+      }
     });
     this.callbacks.push(id);
     return new CallbackRef(id, name);
@@ -160,13 +168,19 @@ export class Tester implements Grading, Place, Disturbed {
     return this.scheduled({ milliseconds, error: message });
   }
 
-  deferred(): Deferred & { readonly promise: PromiseRef } {
+  deferred(): Deferred & { readonly promise: ReplyRef } {
     const { life } = this.bench;
-    const id = life.newPromise();
+    const promise = new ReplyRef(life.newPromise());
     return {
-      promise: new PromiseRef(id),
-      resolve: (value) => life.settlePromise(id, `v${encode(value)}`),
-      reject: (message) => life.settlePromise(id, `t${encode(new Error(message))}`),
+      promise,
+      resolve(value) {
+        promise.onSettled?.({ value });
+        life.settlePromise(promise.id, `v${encode(value)}`);
+      },
+      reject(error) {
+        promise.onSettled?.({ error });
+        life.settlePromise(promise.id, `t${encode(new Error(error))}`);
+      },
     };
   }
 
@@ -359,7 +373,8 @@ export class Tester implements Grading, Place, Disturbed {
     this.clock.schedule(micros(milliseconds), () =>
       error === undefined ? deferred.resolve(value) : deferred.reject(error),
     );
-    return new ScheduledRef(deferred.promise.id, answer);
+    deferred.promise.answer = answer;
+    return deferred.promise;
   }
 
   private attempts(): Attempts {

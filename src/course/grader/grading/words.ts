@@ -1,5 +1,5 @@
 /** Values and durations in words, for the stories of failures. */
-import { inspect } from 'node:util';
+import { inspectValue } from '../inspect.ts';
 import { listed } from '../../../shared/util/text.ts';
 import type { UnsyncedWrite } from '../realm/life.ts';
 import type { SimulationOptions } from './api.ts';
@@ -8,7 +8,7 @@ const MOST_LETTERS = 200;
 
 /** A value on one line, shortened if it is long. */
 export function shown(value: unknown): string {
-  const text = inspect(value, {
+  const text = inspectValue(value, {
     depth: 4,
     compact: true,
     breakLength: Infinity,

@@ -1,4 +1,5 @@
 import { format } from 'node:util';
+import { restoreClassNames } from '../inspect.ts';
 import type { RealmOutput } from '../realm/realm.ts';
 import type { Frame, GradeEvent } from '../verdict.ts';
 
@@ -42,7 +43,7 @@ export class Output implements RealmOutput {
   }
 
   print(values: readonly unknown[], frame: Frame | undefined, label: string): void {
-    const text = shortened((label === '' ? '' : `[${label}] `) + format(...values));
+    const text = shortened((label === '' ? '' : `[${label}] `) + restoreClassNames(format(...values)));
     const printed: Printed = { kind: 'output', text, ...(frame && { location: placeOf(this.refine(frame)) }) };
     if (!this.beginning.isFull) {
       this.beginning.add(text);

@@ -197,10 +197,10 @@ async function runCase(id: string, cases: Cases, trials: ReadonlySet<string>, co
     failure = error;
   }
   const durationMs = performance.now() - start;
-  let story = tester.journal.tell(
-    (key) => sources.writeOf(key),
-    (name) => sources.declarationOf(name),
-  );
+  const writeOf = sources.writeOf.bind(sources);
+  const declarationOf = sources.declarationOf.bind(sources);
+  let story = tester.journal.tell(writeOf, declarationOf);
+  const calls = failed && story && !tester.hasSimulated && tester.journal.calls(writeOf, declarationOf);
   // Only the few events that led to the failure matter, and recording finds them.
   const hasTime = job.seconds !== null && durationMs < job.seconds * sandbox.slowdown * 1_000 * PART_FOR_STORY;
   const failedSeed = failure instanceof SeededFailure ? failure.seed : seed;
@@ -229,6 +229,7 @@ async function runCase(id: string, cases: Cases, trials: ReadonlySet<string>, co
         id,
         ...describeFailure(failure, sources, tester.lastCalled),
         ...(story && { story }),
+        ...(calls && { calls }),
         ...(tester.hasSimulated && { hasRun: true }),
         durationMs,
       }

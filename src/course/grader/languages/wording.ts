@@ -77,8 +77,10 @@ function namesOf(language: Language, { notation }: Dialect, sources: readonly So
   const inCode = new Set(sources.flatMap(({ text }) => wordsOf(text.replace(/\/\/.*/g, ''))));
   // `ring` is an object of the type `Ring`, and not another way to write that.
   const types = new Set(sources.flatMap(({ text }) => [...text.matchAll(/^type (\w+)/gm)].map(([, name]) => name)));
+  const nameException = (error: string, stem: string): string =>
+    !inCode.has(error) && inCode.has(`${stem}Exception`) ? `${stem}Exception` : error;
   return (text) =>
-    text.replace(/\b[a-z]\w*\b/g, (word, at: number) => {
+    text.replace(/\b([A-Z]\w+)Error\b/g, nameException).replace(/\b[a-z]\w*\b/g, (word, at: number) => {
       if (word === 'undefined' || word === 'null') return notation.words[word] ?? word;
       const name = nameIn(language, word);
       if (name === word || !words.has(name) || types.has(name)) return word;
@@ -97,12 +99,13 @@ function isCode(text: string, start: number, end: number): boolean {
 }
 
 export function reword(result: CaseResult, wording: Wording): CaseResult {
-  const { story } = result;
+  const { story, calls } = result;
   return {
     ...result,
     message: wording(result.message),
     ...(result.expected !== undefined && { expected: wording(result.expected) }),
     ...(result.actual !== undefined && { actual: wording(result.actual) }),
+    ...(calls && { calls: calls.map((event) => ({ ...event, text: wording(event.text) })) }),
     ...(story && { story: { ...story, steps: story.steps.map(wording) } }),
   };
 }

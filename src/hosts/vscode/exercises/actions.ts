@@ -29,7 +29,7 @@ export class ExerciseActions {
   private readonly hintsShown = new Map<string, number>();
 
   constructor(services: ActionServices) {
-    this.page = new ExercisePage(services.vscode, services.extensionUri);
+    this.page = new ExercisePage(services.vscode, services.extensionUri, services.progress);
     this.services = { ...services, page: this.page };
   }
 
@@ -181,6 +181,10 @@ export class ExerciseActions {
     }
     await this.openSolution({ ...ref, isAlternative: false, ...(language !== undefined && { language }) });
     if (approach !== undefined) void vscode.window.showInformationMessage((await wordingFor(found))(approach));
+  }
+
+  async refreshPage(): Promise<void> {
+    await this.page.refresh();
   }
 
   /** Shows what the learner can do next after solving an exercise. */

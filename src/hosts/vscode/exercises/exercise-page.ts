@@ -7,12 +7,14 @@ import { inPack } from '../computer.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import { effortInWords } from '../course/path-words.ts';
 import type { ItemRef } from '../course/refs.ts';
+import type { ProgressService } from '../course/progress-service.ts';
 import type { VsCode } from '../host.ts';
 import { OPEN_FOLDER } from '../new-files.ts';
 import type { GradableCopy } from '../testing/items.ts';
 import { escapeHtml } from '../panels/shell.ts';
 import { isSolutionHidden } from './hidden-solutions.ts';
 import { renderInstructions, wordingFor } from './pack-content.ts';
+import { renderSteps } from './step-list.ts';
 
 /** The editor column for instructions. The code is in the next one, for every exercise. */
 export const READING_COLUMN = 1;
@@ -26,6 +28,8 @@ interface Content {
   readonly remark: string;
   /** A plain link after the remark. */
   readonly other?: vscode.Command;
+  /** Whether the learner's steps stand above the text. */
+  readonly hasSteps?: boolean;
   /** Safe HTML. */
   readonly text: string;
 }
@@ -34,9 +38,13 @@ interface Content {
 export class ExercisePage {
   private readonly vscode: VsCode;
   private readonly extensionUri: vscode.Uri;
+  private readonly progress: ProgressService;
+  /** Writes the present page again, with the latest results. */
+  private redraw: (() => Promise<void>) | undefined;
   private panel: vscode.WebviewPanel | undefined;
 
-  constructor(vscode: VsCode, extensionUri: vscode.Uri) {
+  constructor(vscode: VsCode, extensionUri: vscode.Uri, progress: ProgressService) {
+    this.progress = progress;
     this.vscode = vscode;
     this.extensionUri = extensionUri;
   }
@@ -59,6 +67,7 @@ export class ExercisePage {
     return this.instruct(found, preserveFocus, {
       button: commandOf('runTests', l10n.t('Run Tests'), file),
       remark: '',
+      hasSteps: true,
     });
   }
 
@@ -98,6 +107,11 @@ ${isSolutionHidden(this.vscode, found.exercise) ? '' : comparison}`,
     }));
   }
 
+  /** Updates the learner's steps, without bringing the page to the front. */
+  async refresh(): Promise<void> {
+    await this.redraw?.();
+  }
+
   close(): void {
     this.panel?.dispose();
   }
@@ -110,10 +124,11 @@ ${isSolutionHidden(this.vscode, found.exercise) ? '' : comparison}`,
   }
 
   private async show(
-    { pack, exercise }: FoundExercise,
+    found: FoundExercise,
     preserveFocus: boolean,
     read: (address: (uri: vscode.Uri) => string) => Promise<Content>,
   ): Promise<void> {
+    const { pack, exercise } = found;
     const { Uri, env } = this.vscode;
     const bundles = Uri.joinPath(this.extensionUri, 'dist', 'webviews');
     const panel = (this.panel ??= this.create(preserveFocus));
@@ -124,6 +139,7 @@ ${isSolutionHidden(this.vscode, found.exercise) ? '' : comparison}`,
       button,
       remark,
       other,
+      hasSteps,
       text,
     } = await read(address).catch((error: unknown) => {
       panel.dispose();
@@ -136,7 +152,7 @@ ${isSolutionHidden(this.vscode, found.exercise) ? '' : comparison}`,
       enableCommandUris: [...COMMANDS.map(commandId), OPEN_FOLDER],
       localResourceRoots: [bundles, inPack(this.vscode, pack)],
     };
-    webview.html = `<!DOCTYPE html>
+    const pageWith = (steps: string): string => `<!DOCTYPE html>
 <html lang="${escapeHtml(env.language)}">
 <head>
 <meta charset="UTF-8">
@@ -147,11 +163,18 @@ ${isSolutionHidden(this.vscode, found.exercise) ? '' : comparison}`,
 <body>
 <main class="instructions">
 <p class="instructions-start">${button ? linkTo(button) : ''} ${escapeHtml(remark)}${other ? ` ${linkTo(other)}` : ''}</p>
-<div class="prose">${text}</div>
+${steps}<div class="prose">${text}</div>
 </main>
 </body>
 </html>`;
-    panel.reveal(READING_COLUMN, preserveFocus);
+    const redraw = async (): Promise<void> => {
+      const steps = hasSteps ? await renderSteps(this.vscode, found, this.progress.current) : '';
+      // VS Code ignores a page that hasn't changed, so the reader keeps their place.
+      if (this.panel === panel && this.redraw === redraw) webview.html = pageWith(steps);
+    };
+    this.redraw = redraw;
+    await redraw();
+    if (this.panel === panel) panel.reveal(READING_COLUMN, preserveFocus);
   }
 
   private create(preserveFocus: boolean): vscode.WebviewPanel {

@@ -24,6 +24,7 @@ export function lazyExercises(services: ActionServices): Exercises {
     openInstructionsAt: async (file) => (await load()).openInstructionsAt(file),
     showHint: async (copy, caseId) => (await load()).showHint(copy, caseId),
     showSolution: async (copy) => (await load()).showSolution(copy),
+    refreshPage: async () => (await loading)?.refreshPage(),
     showSolved: async (found) => (await load()).showSolved(found),
     openSolution: async (ref) => (await load()).openSolution(ref),
   };

@@ -1,6 +1,7 @@
 /** Reads an exercise from its pack: the learner's files, and the tests. */
 import { joinPath, readText } from '../../../course/pack/files.ts';
 import { LANGUAGES } from '../../../course/pack/exercise-folders.ts';
+import { stepsOf } from '../../../course/pack/exercise-steps.ts';
 import {
   LARGEST_FILE,
   readLanguageSources,
@@ -47,12 +48,13 @@ export async function readInstructions(found: FoundExercise): Promise<string> {
   const hasOwn =
     language !== undefined &&
     (await files.list(joinPath(folder, LANGUAGES, language))).some(({ name }) => name === 'README.md');
-  if (hasOwn) return readText(files, own, LARGEST_FILE);
-  const [text, wording] = await Promise.all([
-    readText(files, joinPath(folder, 'README.md'), LARGEST_FILE),
+  const [text, wording, { completeTask }] = await Promise.all([
+    readText(files, hasOwn ? own : joinPath(folder, 'README.md'), LARGEST_FILE),
     wordingFor(found),
+    import('../../../course/grader/languages/task.ts'),
   ]);
-  return wording(text);
+  const steps = stepsOf(found.exercise.cases).map((step) => ({ ...step, task: wording(step.task) }));
+  return completeTask(hasOwn ? text : wording(text), steps, language);
 }
 
 /** Chooses the variants of hints and instructions for the learner's language, and writes names as it does. */

@@ -50,6 +50,7 @@ export interface PanelKind<C extends PanelContract, Subject> {
     | 'questions'
     | 'interview'
     | 'plots'
+    | 'calls'
     | 'design'
     | 'stories'
     | 'project';

@@ -1,6 +1,7 @@
 /** The kinds of panels, and how to open them. */
 import type * as vscode from 'vscode';
 import type { Question } from '../../../course/pack/model.ts';
+import type { CallsContract } from '../../../shared/contract/calls.ts';
 import type { DesignContract } from '../../../shared/contract/design.ts';
 import type { ProjectContract, StoriesContract } from '../../../shared/contract/experience.ts';
 import type { HomeContract } from '../../../shared/contract/home.ts';
@@ -30,6 +31,7 @@ import type { VsCode } from '../host.ts';
 import { Experiments } from '../language-model/experiments.ts';
 import type { LanguageModels } from '../language-model/language-models.ts';
 import type { RunService } from '../scenario/run-service.ts';
+import { callsPanel, type CallsSubject } from '../testing/calls-panel.ts';
 import type { FailingRuns } from '../testing/failing-runs.ts';
 import type { ClosedPanels } from './closed-panels.ts';
 import type { Handover } from './figures/handover.ts';
@@ -75,6 +77,7 @@ export interface Panels extends Disposable {
   readonly questions: PanelManager<QuestionsContract, Previewable<QuestionsSubject>>;
   readonly interview: PanelManager<InterviewContract, InterviewSubject>;
   readonly plots: PanelManager<PlotsContract, PlotsSubject>;
+  readonly calls: PanelManager<CallsContract, CallsSubject>;
   readonly design: PanelManager<DesignContract, DesignSubject>;
   readonly stories: PanelManager<StoriesContract, object>;
   readonly project: PanelManager<ProjectContract, { at: number }>;
@@ -407,6 +410,7 @@ export function createPanels({
     questions,
     interview,
     plots,
+    calls: disposables.add(new PanelManager(environment, callsPanel(vscode))),
     design,
     stories,
     project,

@@ -15,6 +15,7 @@ import type { CourseService } from '../course/course-service.ts';
 import { inLanguage } from '../exercises/languages.ts';
 import { wordingFor } from '../exercises/pack-content.ts';
 import type { VsCode } from '../host.ts';
+import type { CallsSubject } from './calls-panel.ts';
 import type { CodeMarks } from './code-marks.ts';
 import type { GradableCopy } from './items.ts';
 import { gradeRequest } from './request.ts';
@@ -151,13 +152,22 @@ export class FailingRuns {
 
   /**
    * The failed calls of a case. For the exercise's own item, or without arguments for the exercise that was graded last,
-   * the first ones, unless a simulation has failed, too.
+   * those of its first failure, unless that is a simulation.
    */
   callsOf(copy = this.graded, caseId = copy?.folder.toString()): FailedCalls | undefined {
     if (!copy || caseId === undefined) return undefined;
     if (caseId !== copy.folder.toString()) return this.calls.get(keyOf(copy, caseId));
-    if ([...this.failures.values()].some(({ name }) => name.folder === caseId)) return undefined;
-    return [...this.calls.values()].find((failed) => failed.copy.folder.toString() === caseId);
+    const keys = copy.found.exercise.cases.map(({ id }) => keyOf(copy, id));
+    const first = keys.find((key) => this.calls.has(key) || this.failures.has(key));
+    return first === undefined ? undefined : this.calls.get(first);
+  }
+
+  /** Describes failed calls for their panel, and closes the test results, which would cover it. */
+  async openCalls({ copy, result }: FailedCalls): Promise<CallsSubject> {
+    const { vscode, results } = this.services;
+    const [{ describeCalls }] = await Promise.all([import('./calls-view.ts'), results.close()]);
+    const title = copy.found.exercise.cases.find(({ id }) => id === result.id)?.title ?? result.id;
+    return { folder: copy.folder.toString(), shown: describeCalls(vscode, title, result) };
   }
 
   /** Options that make the grader repeat exactly this run. */

@@ -1,5 +1,6 @@
 /** The Testing view's items: one for each copy of an exercise, with its test cases below. */
 import type * as vscode from 'vscode';
+import { stepWith } from '../../../course/pack/exercise-steps.ts';
 import type { ExerciseCase } from '../../../course/pack/model.ts';
 import type { Catalog, FoundExercise } from '../course/catalog.ts';
 import { inLanguage } from '../exercises/languages.ts';
@@ -50,7 +51,8 @@ export class ExerciseItems {
     const copy = this.copies.get(item);
     if (!copy || item.parent) return;
     const uri = this.entryOf(copy);
-    item.children.replace(copy.found.exercise.cases.map((testCase, index) => this.caseItem(testCase, index, uri)));
+    const { cases } = copy.found.exercise;
+    item.children.replace(cases.map((_, index) => this.caseItem(cases, index, uri)));
   }
 
   entryOf({ folder, found }: GradableCopy): vscode.Uri {
@@ -91,8 +93,12 @@ export class ExerciseItems {
     return item;
   }
 
-  private caseItem({ id, title }: ExerciseCase, index: number, uri: vscode.Uri): vscode.TestItem {
-    const item = this.controller.createTestItem(id, title, uri);
+  /** The third test of step 2 is numbered 2.3. An item for each step would change the IDs that VS Code has stored. */
+  private caseItem(cases: readonly ExerciseCase[], index: number, uri: vscode.Uri): vscode.TestItem {
+    const { id, title } = cases[index]!;
+    const step = stepWith(cases, id);
+    const label = step ? `${step.number}.${step.caseIds.indexOf(id) + 1} ${title}` : title;
+    const item = this.controller.createTestItem(id, label, uri);
     item.sortText = String(index).padStart(4, '0');
     // Puts a button that runs all cases next to the first line in the editor.
     item.range = new this.vscode.Range(0, 0, 0, 0);

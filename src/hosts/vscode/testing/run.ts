@@ -4,15 +4,7 @@ import { userMessageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { graded, itemState } from '../../../course/progress/progress.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
-import type { Wording } from '../../../course/grader/languages/wording.ts';
-import type {
-  CaseResult,
-  DebugOptions,
-  GradeEvent,
-  GradeOptions,
-  Grader,
-  GradeRequest,
-} from '../../../course/grader/verdict.ts';
+import type { DebugOptions, GradeEvent, GradeOptions, Grader, GradeRequest } from '../../../course/grader/verdict.ts';
 import type { FoundExercise } from '../course/catalog.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import { Disposables } from '../disposables.ts';
@@ -21,7 +13,8 @@ import { saveSources } from '../exercises/sources.ts';
 import type { VsCode } from '../host.ts';
 import type { FailingRuns } from './failing-runs.ts';
 import type { ExerciseItems, GradableCopy } from './items.ts';
-import { hasFailingRun, MESSAGE_CONTEXT, reportOf, terminalLines, testMessage, toLocation } from './messages.ts';
+import { hasFailingRun, MESSAGE_CONTEXT } from './messages.ts';
+import { Report } from './report.ts';
 import { gradeRequest } from './request.ts';
 import type { ResultStatus } from './result-status.ts';
 
@@ -146,9 +139,8 @@ async function grade(
         return { ...result, title: item?.label ?? result.id, run: hasFailingRun(result) ? item : undefined };
       }),
     );
-    if (verdict.cases.some(hasFailingRun))
-      run.appendOutput(terminalLines(`\n${vscode.l10n.t('Select a failed test to see what happened, step by step.')}`));
-    const failure = verdict.cases.find(({ hasRun }) => hasRun);
+    report.conclude(verdict.cases);
+    const failure = verdict.cases.find(hasFailingRun);
     if (failure) failingRuns.prepare(copy, failure.id);
     if (more !== undefined) return;
     const key = {
@@ -164,93 +156,6 @@ async function grade(
     if (!wasDone && isDone()) services.solved(copy.found);
   } finally {
     disposables.dispose();
-  }
-}
-
-/** Passes the grader's reports on to the Testing view, in order. */
-class Report {
-  private readonly vscode: VsCode;
-  private readonly run: vscode.TestRun;
-  private readonly copy: GradableCopy;
-  private readonly wording: Wording;
-  private readonly items: ReadonlyMap<string, vscode.TestItem>;
-  private readonly ended: Set<string>;
-  private readonly isPart: boolean;
-  private running: vscode.TestItem | undefined;
-  /** The output of the running case. */
-  private printed: string[] = [];
-
-  constructor(
-    vscode: VsCode,
-    run: vscode.TestRun,
-    copy: GradableCopy,
-    wording: Wording,
-    items: ReadonlyMap<string, vscode.TestItem>,
-    ended: Set<string>,
-    isPart: boolean,
-  ) {
-    this.vscode = vscode;
-    this.run = run;
-    this.copy = copy;
-    this.wording = wording;
-    this.items = items;
-    this.ended = ended;
-    this.isPart = isPart;
-  }
-
-  hear(event: GradeEvent): void {
-    switch (event.kind) {
-      case 'case-started':
-        this.running = this.items.get(event.id);
-        this.printed = [];
-        if (this.running) this.run.started(this.running);
-        return;
-      case 'output':
-        this.printed.push(...event.text.split('\n'));
-        this.run.appendOutput(
-          terminalLines(event.text),
-          event.location && toLocation(this.vscode, this.copy, event.location),
-          this.running,
-        );
-        return;
-      case 'case-ended':
-        this.end(event.result);
-        return;
-      case 'recorded':
-        // Running tests never requests a recording.
-        return;
-    }
-  }
-
-  private end(result: CaseResult): void {
-    const item = this.items.get(result.id);
-    if (!item) return;
-    this.ended.add(result.id);
-    this.running = undefined;
-    switch (result.state) {
-      case 'passed':
-        if (this.isPart) {
-          this.run.appendOutput(
-            terminalLines(this.vscode.l10n.t('This run passes. To see whether the others do, run the test.')),
-            undefined,
-            item,
-          );
-          this.run.skipped(item);
-        } else this.run.passed(item, result.durationMs);
-        return;
-      case 'skipped':
-        this.run.appendOutput(terminalLines(`${item.label}: ${result.message}`));
-        this.run.skipped(item);
-        return;
-      case 'failed':
-      case 'errored': {
-        // VS Code shows the output of all cases first, and that of one case when the user selects it.
-        this.run.appendOutput(terminalLines(`\n✗ ${item.label}\n${reportOf(this.vscode, result)}`), undefined, item);
-        const message = testMessage(this.vscode, this.copy, result, this.printed, this.wording);
-        this.run[result.state](item, [message], result.durationMs);
-        return;
-      }
-    }
   }
 }
 

@@ -12,6 +12,7 @@ import { describeMessage, describeNode, narrateTimer } from '../../catalog/progr
 import type { RecordedSystem } from './in-file.ts';
 import { LEARNER, type ClientRequest } from './record.ts';
 import { narratePrinted, requestsAt } from './requests.ts';
+import { drawFailingRun } from './sequence.ts';
 
 /** The task that the learner's processes were written for. */
 export interface Task {
@@ -64,6 +65,9 @@ export function learnerSimulation(
     describeNode,
     describeMessage,
     ...(task.requests && { elements: ({ simulator }) => ({ operations: requestsAt(task.requests!, simulator.now) }) }),
+    // Another schedule has another record, which its system carries.
+    views: { sequence: (moment) => drawFailingRun(moment, (moment.simulator.system as RecordedSystem).record) },
+    ...(!task.requests && { defaultView: 'sequence' }),
     narrate: task.requests ? narratePrinted : narrateTimer,
   });
 }

@@ -11,7 +11,7 @@ export const passed = (id: string) => ({ id, state: 'passed', message: '', durat
 export const failed = (id: string, details = {}) => ({ ...passed(id), state: 'failed', message: 'No.', ...details });
 
 /** The exercise "Double" in the Testing view. Its cases are "Positive" and "Negative", and its grader is a stub. */
-export async function exerciseInTestingView() {
+export async function exerciseInTestingView(changes = {}) {
   const fake = createFake();
   const { vscode } = fake;
   const folder = vscode.Uri.file('/copy');
@@ -27,6 +27,7 @@ export async function exerciseInTestingView() {
       { id: 'negative', title: 'Negative' },
     ],
     limits: { seconds: SECONDS_FOR_A_CASE },
+    ...changes,
   };
   const found = { pack: { root: inProject('test/fixtures/packs/tiny') }, topic: {}, exercise };
   const grader = {
@@ -43,12 +44,14 @@ export async function exerciseInTestingView() {
     },
   };
   const onDidChange = () => ({ dispose() {} });
+  const copies = [{ folder, manifest: {} }];
+  const progress = new ProgressService(vscode, createMemento());
   const testing = new ExerciseTesting({
     vscode,
     log: vscode.window.createOutputChannel('Log', { log: true }),
     course: { onDidChange, catalog: async () => ({ exercise: () => found }) },
-    copies: { onDidChange, all: async () => [{ folder, manifest: {} }] },
-    progress: new ProgressService(vscode, createMemento()),
+    copies: { onDidChange, all: async () => copies },
+    progress,
     grader: async () => grader,
   });
   await testing.discover();
@@ -58,5 +61,5 @@ export async function exerciseInTestingView() {
     await testing.run(new vscode.TestRunRequest(), options);
     return run;
   }
-  return { ...fake, folder, grader, failingRuns: testing.failingRuns, runTests };
+  return { ...fake, folder, found, copies, progress, testing, grader, failingRuns: testing.failingRuns, runTests };
 }

@@ -20,6 +20,7 @@ const LEARNER = `
     async onMessage() { this.heard += 1; this.context.store.set('kept', this.heard); await this.context.store.sync(); }
   }
 `;
+import { describeSequence } from '../../../../webviews/simulation/views/sequence/text.ts';
 
 const CASES = `'counts': (t) => {
   t.seeds(3, (t) => t.simulate({
@@ -66,6 +67,11 @@ describe('a learner’s failing run in the panel', function () {
         [2, ['crash', 'restart']],
       ],
     );
+  });
+
+  it('is a sequence diagram with the crash and the failure in it', async () => {
+    const { main } = await open(records[1]).seek({ step: records[1].failure.step });
+    assert.match(describeSequence(main).join('\n'), /node 1 \[✗ crashes\].*The test fails here/s);
   });
 
   it('still knows its clients and external nodes when it is read back', () => {

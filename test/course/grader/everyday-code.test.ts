@@ -1,0 +1,52 @@
+import assert from 'node:assert/strict';
+import { restoreClassNames } from '../../../src/course/grader/inspect.ts';
+import { request, sourceGrader } from './support.ts';
+
+describe('everyday TypeScript', () => {
+  const grader = sourceGrader({ reuse: true });
+  after(() => grader.dispose());
+  const resultOf = async (code: string, body = `t.expect.fail(String(t.learner.call('f')))`) =>
+    (await grader.grade(request(code, `only: (t) => { ${body} },`))).cases[0];
+
+  it('gets UUIDs that differ from each other and after a crash, but not between runs', async () => {
+    const code = `import { randomUUID } from 'node:crypto'; export const f = () => [randomUUID(), crypto.randomUUID()];`;
+    const body = `const first = t.learner.call('f'); t.crash(); t.expect.fail(String([first, t.learner.call('f')]))`;
+    const { message } = await resultOf(code, body);
+    assert.match(message, /^([\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12},?){4}$/);
+    assert.equal(new Set(message.split(',')).size, 4);
+    assert.equal((await resultOf(code, body)).message, message);
+  });
+
+  it('aborts a wait in virtual time, and encodes text', async () => {
+    const { message } = await resultOf(`import { setTimeout } from 'timers/promises';
+      export const f = () => setTimeout(50, 0, { signal: AbortSignal.timeout(20) })
+        .catch(({ name }) => [name, performance.now(), new TextEncoder().encode('aé').join()]);`);
+    assert.equal(message, 'AbortError,20,97,195,169');
+  });
+
+  it('has its calls and their replies recorded in the order in which they happen', async () => {
+    const { calls } = await resultOf(
+      'export class A { constructor(private ask) {} f(time) { return this.ask(time); } }',
+      `const ask = (time) => (time > 5 ? t.failAfter(time, 'late') : t.after(time, 'ok'));
+       const [one, two] = [1, 2].map(() => t.learner.create('A', t.callback(ask)));
+       const slow = one.start('f', 9); two.call('f', 1); slow.wait(); t.expect.fail('No.')`,
+    );
+    assert.deepEqual(
+      calls.slice(2).map(({ object, kind, text }) => `${object} ${kind}: ${text}`),
+      [
+        'a1 call: f(9)',
+        'a1 request: ask(9)',
+        'a2 call: f(1)',
+        'a2 request: ask(1)',
+        "a2 response: 'ok'",
+        "a2 return: returns 'ok'",
+        'a1 response: late',
+        'a1 return: f(9) throws Error: late',
+      ],
+    );
+  });
+
+  it('has its values written alike in Node 20', () => {
+    assert.equal(restoreClassNames('Object(1) [ Object(0) [Map] {} ]'), '[ Map(0) {} ]');
+  });
+});

@@ -1,0 +1,50 @@
+import assert from 'node:assert/strict';
+import { keepSteps } from '../../../../src/course/pack/exercise-steps.ts';
+import { readInstructions } from '../../../../src/hosts/vscode/exercises/pack-content.ts';
+import { renderSteps } from '../../../../src/hosts/vscode/exercises/step-list.ts';
+import { exerciseInTestingView, failed, passed } from './exercise.ts';
+
+const cases = [
+  { id: 'a', title: 'A', step: { title: 'Begin', task: 'Double it.' } },
+  { id: 'b', title: 'B' },
+  { id: 'c', title: 'C', step: { title: 'Finish', task: 'Mind <0.' } },
+];
+
+async function afterRun(...results) {
+  const view = await exerciseInTestingView({ cases });
+  view.grader.results = results;
+  return { ...view, run: await view.runTests() };
+}
+
+describe('an exercise in steps', () => {
+  it('shows only the failures of the current step, and ends with the first', async () => {
+    const { run } = await afterRun(failed('a', { message: 'Too small.' }), failed('b'), failed('c'));
+    assert.deepEqual(run.states, { '1.1 A': 'failed', '1.2 B': 'failed', '2.1 C': 'skipped' });
+    assert.ok(run.output.endsWith('Step 1 of 2: Begin\nFix this first: 1.1 A\nToo small.\n'), run.output);
+  });
+
+  it('counts a later test that passes, and shows its failure if it runs alone', async () => {
+    assert.equal((await afterRun(failed('a'), passed('c'))).run.states['2.1 C'], 'passed');
+    assert.equal((await afterRun(failed('c'))).run.states['2.1 C'], 'failed');
+  });
+
+  it('says so when all tests pass', async () => {
+    assert.equal((await afterRun(passed('a'), passed('b'), passed('c'))).run.output.trim(), '3 of 3 tests pass.');
+  });
+
+  it('opens the first failure, even if a later one has a simulation', async () => {
+    const { failingRuns } = await afterRun(failed('a', { story: { steps: [] } }), failed('c', { hasRun: true }));
+    assert.equal(failingRuns.callsOf().result.id, 'a');
+  });
+
+  it('checks off finished steps, and gives the task of the next', async () => {
+    const { vscode, found, progress } = await afterRun(passed('a'), passed('b'), failed('c'));
+    const html = await renderSteps(vscode, found, progress.current);
+    assert.equal(html.replace(/(<.*?>)+/g, '|'), '|Begin ✓|Finish| · 0 of 1 tests pass|Mind &#60;0.|');
+    assert.match(await readInstructions(found), /1\. \*\*Begin\.\*\* Double it\..*crypto\.randomUUID/s);
+  });
+
+  it('keeps a step whose first case is hidden', () => {
+    assert.deepEqual(keepSteps(cases, cases.slice(1)), [{ ...cases[1], step: cases[0].step }, cases[2]]);
+  });
+});
