@@ -22,7 +22,7 @@ function ofEngine(part: string): Restriction {
   const before = ENGINE.slice(0, ENGINE.indexOf(part) + 1).map((each) => `src/engine/${each}`);
   return {
     path: `src/engine/${part}`,
-    imports: [util, `${contract}/slowdowns.ts`, `${contract}/flow.ts`, ...before],
+    imports: [util, `${contract}/slowdowns.ts`, `${contract}/flow.ts`, `${contract}/presentation.ts`, ...before],
     packages: [],
   };
 }

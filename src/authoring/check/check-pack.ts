@@ -9,7 +9,14 @@ import { loadPack } from '../../course/pack/load-pack.ts';
 import { byPlace } from '../../course/pack/loading.ts';
 import { linkedSimulations } from '../../course/pack/linked-simulations.ts';
 import { renderLesson } from '../../course/pack/markdown.ts';
-import type { DistributedSystemsTopic, Exercise, Mutant, Pack, PackProblem, PackResult } from '../../course/pack/model.ts';
+import type {
+  DistributedSystemsTopic,
+  Exercise,
+  Mutant,
+  Pack,
+  PackProblem,
+  PackResult,
+} from '../../course/pack/model.ts';
 import { watchLoading } from '../../course/pack/slow-loading.ts';
 import { parseYaml } from '../../course/pack/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';

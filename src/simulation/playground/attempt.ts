@@ -32,7 +32,7 @@ export async function playMoves(
 ): Promise<Attempt> {
   const puzzle = scene.puzzle!;
   const moves = choices.map((choice) => findMove(puzzle, choice));
-  const changes = Object.assign({}, ...moves.map(({ parameters }) => parameters), fix?.parameters);
+  const changes = Object.fromEntries([...moves, fix].flatMap((each) => Object.entries(each?.parameters ?? {})));
   const watched = withParameters({ ...scene, claims: watchFor(puzzle.win), plots: [] }, changes);
   const played = new PlayedRun(fix?.label ?? 'Your run', watched, pause);
   await played.runTo(puzzle.from);

@@ -45,7 +45,9 @@ export function vary(scene: Scene, positions: readonly number[]): readonly Varia
     begin,
     then: then.map((each) => (each.kind === 'branching' ? { ...each, chosen: positions[all.indexOf(each)]! } : each)),
   }));
-  const changes = controls.map(({ parameter, options }, control) => [parameter, options[positions[control]!]!.value]);
+  const changes = controls.map(
+    ({ parameter, options }, control) => [parameter, options[positions[control]!]!.value] as const,
+  );
   const varied = withParameters({ ...scene, strands, claims: [], plots: [] }, Object.fromEntries(changes));
   if (!comparison) return [{ label: '', scene: varied }];
   return comparison.options.map(({ label, value }) => ({

@@ -13,6 +13,7 @@ import { ProcessGroup } from '../../../src/shared/os/process-group.ts';
 import { examples } from '../../harness/expected.ts';
 import { play, pretend, stopPretending } from './child/machine.ts';
 import { file, request, sourceGrader } from './support.ts';
+import { prepareReaper } from '../../../src/shared/os/reaper.ts';
 
 type Puppet = EventEmitter & { stderr: PassThrough };
 /** No real process has such an id. */
@@ -101,6 +102,8 @@ async function played(input: string): Promise<string[]> {
 }
 
 describe('the children of the grader', () => {
+  // Otherwise the first program would start it through the mock.
+  before(prepareReaper);
   before(() => compile([file('a.ts', '')], 'a.ts'));
   afterEach(stopPretending);
 

@@ -5,11 +5,14 @@ import { syncBuiltinESMExports } from 'node:module';
 import { PassThrough } from 'node:stream';
 import { mock } from 'node:test';
 import { ProcessGroup } from '../../../../src/shared/os/process-group.ts';
+import { prepareReaper } from '../../../../src/shared/os/reaper.ts';
 
 /** What a tool prints and its exit code, or what happens while it hangs. */
 export type Answer = readonly [stdout: string, stderr?: string, code?: number] | (() => unknown);
 
 export function fakeMachine() {
+  // Otherwise the first program would start it through the mock.
+  before(prepareReaper);
   /** The first tool that matches the beginning of a command answers it. */
   const machine = { tools: {} as Record<string, Answer>, started: [] as string[], options: {} as SpawnOptions };
   function spawn(file: string, args: readonly string[], options: SpawnOptions): EventEmitter {
