@@ -12,7 +12,7 @@ type Form = ExportFormat | 'scenario';
 const FORMS: Readonly<Record<Form, { readonly name: string; readonly purpose: string }>> = {
   run: {
     name: 'Run file',
-    purpose: 'All branches with their parameters. Open it again with “Open Saved Simulation…”.',
+    purpose: 'All branches with their parameters. Open it again with “Open Saved Run…”.',
   },
   scenario: {
     name: 'Scenario',

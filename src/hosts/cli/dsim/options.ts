@@ -17,7 +17,7 @@ options for "run" only:
   --seeds A..B     overrides the scenario's seeds; a single number runs one seed
   --jobs N         the number of threads; the number of cores by default
   --shard I/N      the I-th of N equal parts of all seeds of all files, so that N machines share the work
-  --run FILE       where to write the first failing run, for "Open Saved Simulation…" in the editor;
+  --run FILE       where to write the first failing run, for "Open Saved Run…" in the editor;
                    beside the scenario by default
   --no-run         writes no run
   --no-shrink      writes the original failing run instead of a minimal one

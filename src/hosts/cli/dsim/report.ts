@@ -106,7 +106,7 @@ function linesOf(outcome: Outcome, shard: Shard, success: string): readonly stri
     ...undecidedLines(outcome),
     ...(run
       ? [
-          `The run with seed ${run.seed} is in ${run.file}: open it with "Open Saved Simulation…" in the editor.`,
+          `The run with seed ${run.seed} is in ${run.file}: open it with "Open Saved Run…" in the editor.`,
           ...(run.shrinking === null ? [] : [run.shrinking]),
         ]
       : []),

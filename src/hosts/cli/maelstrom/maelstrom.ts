@@ -50,7 +50,7 @@ export async function runMaelstrom(args: readonly string[], context: Terminal, m
     if (values.json !== undefined) writeFile(values.json, `${JSON.stringify(dataOf(order, outcome), null, 2)}\n`);
     if (values.run !== undefined) {
       writeFile(values.run, JSON.stringify(await storedProgramRun(program, order.workload, outcome)));
-      print(`\nThe run is in ${values.run}: open it with "Open Saved Simulation…" in VS Code.`);
+      print(`\nThe run is in ${values.run}: open it with "Open Saved Run…" in VS Code.`);
     }
     return EXIT_CODES[outcome.judgement.verdict];
   } finally {

@@ -31,7 +31,7 @@ export const USAGE = `usage: dsim maelstrom --workload NAME [options] PROGRAM [A
   --consistency L   the isolation level to check; strict-serializable by default
   --availability A  the fraction of requests that must succeed, such as 0.99 or total; none by default
   --seed N          for latencies, requests and faults; 1 by default
-  --run FILE        writes the run, for "Open Saved Simulation…" in the editor
+  --run FILE        writes the run, for "Open Saved Run…" in the editor
   --json FILE       writes the verdict and the metrics as JSON
   --logs FOLDER     gets each node's standard error; a temporary one by default
   --log-stderr      also prints standard error

@@ -10,7 +10,7 @@ const COUNTERPARTS = new Map([
   ['--consistency-models', '--consistency'],
 ]);
 
-const STEP_THROUGH = 'Add --run FILE, and open that with "Open Saved Simulation…" in VS Code: it has every message.';
+const STEP_THROUGH = 'Add --run FILE, and open that with "Open Saved Run…" in VS Code: it has every message.';
 const FIXED_SHAPE = 'Clients use three keys at a time, and a transaction has up to four operations.';
 
 const ANSWERS = new Map([

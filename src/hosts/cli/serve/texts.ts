@@ -93,7 +93,7 @@ PUT replaces a value, and POST appends to it. A request with the same \`client\`
 ${result.join('\n')}
 \`\`\`
 
-Open [${FILES.page}](${FILES.page}) in a browser to step through that run, or [${FILES.run}](${FILES.run}) with *Open Saved Simulation…* in VS Code. \`dsim run ${FILES.scenario}\` makes a new one.
+Open [${FILES.page}](${FILES.page}) in a browser to step through that run, or [${FILES.run}](${FILES.run}) with *Open Saved Run…* in VS Code. \`dsim run ${FILES.scenario}\` makes a new one.
 
 One run can find a bug, but can't prove that there is none. Killing a process also leaves the page cache intact, so this is no test of a power failure.
 `;
