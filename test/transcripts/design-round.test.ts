@@ -2,7 +2,7 @@
 import { inProject } from '../../scripts/lib/project.ts';
 import { linesOf } from '../harness/expected.ts';
 import { coreDives, expertMove, toldScorecard, toldVerdict } from '../course/interview/interviewee.ts';
-import { deepDive } from './kit/candidates.ts';
+import { walkthrough } from './kit/candidates.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
 import { transcripts } from './kit/transcript.ts';
 
@@ -78,7 +78,7 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
       yield `interviewer: ${plain(questions[current].prompt)}`;
       yield `candidate: ${CHANGES[current - 1].text}`;
       yield* await ask('answer', { kind: 'text', ...CHANGES[current - 1] });
-      yield* deepDive(editor);
+      yield* walkthrough(editor);
     } else {
       yield `## ${stage}`;
       if (stage === 'requirements') {
@@ -93,7 +93,7 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
       yield* await ask('endStage', { stage, endpoints, ...work });
       // Every stage has to survive this.
       await linesOf(editor.reloads());
-      yield* deepDive(editor);
+      yield* walkthrough(editor);
     }
   }
   const { interview, stages } = await state();

@@ -1,7 +1,7 @@
 /** What learners and authors do in the editor, with the tree, Home, dialogs, panels and files that they see. */
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../scripts/lib/project.ts';
-import type { Move } from '../../src/shared/contract/deep-dive.ts';
+import type { Move } from '../../src/shared/contract/walkthrough.ts';
 import type { Edit } from '../../src/shared/contract/design.ts';
 import type { PlotsState } from '../../src/shared/contract/plots.ts';
 import type { QuestionsState } from '../../src/shared/contract/questions.ts';
@@ -19,7 +19,7 @@ import {
   TINY,
   withCounter,
 } from './kit/course.ts';
-import { deepDive } from './kit/candidates.ts';
+import { walkthrough } from './kit/candidates.ts';
 import { indented } from './kit/disk.ts';
 import { briefly, inEditor, type Editor } from './kit/editor.ts';
 
@@ -60,11 +60,11 @@ async function* waitsFor(editor: Editor, method: string, params: unknown = null)
 /** A move in the deep dive, and the end of the run that it is about. */
 async function* moves(editor: Editor, move: Move): AsyncIterable<string> {
   const isReady = (state: QuestionsState) =>
-    state.deepDive?.step.kind !== 'follow-up' ||
-    !state.deepDive.step.prediction ||
-    state.deepDive.step.prediction.predicted === null ||
-    !!state.deepDive.step.prediction.seen;
-  const step = (await editor.waitsUntil(isReady)).deepDive?.id;
+    state.walkthrough?.step.kind !== 'follow-up' ||
+    !state.walkthrough.step.prediction ||
+    state.walkthrough.step.prediction.predicted === null ||
+    !!state.walkthrough.step.prediction.seen;
+  const step = (await editor.waitsUntil(isReady)).walkthrough?.id;
   yield* editor.asks('move', { step, move }, { isOver: isReady });
 }
 
@@ -251,10 +251,10 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* moves(editor, { kind: 'predict', impact: 'errors' });
     yield* briefly(editor.asks('watch'));
     yield* editor.closes();
-    yield* deepDive(editor);
+    yield* walkthrough(editor);
     for (const question of [0, 1]) yield* editor.asks('show', { question });
     yield* editor.asks('answer', words('More servers.', '1,000'));
-    yield* deepDive(editor, { fix: SHOP.replace('2 at a time', '200 at a time') });
+    yield* walkthrough(editor, { fix: SHOP.replace('2 at a time', '200 at a time') });
     yield* waitsFor(editor, 'runDesign', { isWanted: true });
     yield* editor.asks('judge', { marks: [true, false] });
     yield* editor.asks('show', { question: 1 });
@@ -276,7 +276,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     const design = 'flowchart LR\n  users[300 users] --> api -.-> db[(Spots)]\n  %% goal: no booking lost\n';
     yield* editor.asks('answer', { ...words('Drivers book a spot.'), design });
     yield* editor.reloads();
-    yield* deepDive(editor);
+    yield* walkthrough(editor);
     yield* editor.asks('answer', words('The database.'));
     yield* waitsFor(editor, 'answer', words('Nothing works.'));
     yield* editor.closes();
@@ -320,7 +320,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.runs('mockInterview', 'Design a shop');
     yield* waitsFor(editor, 'converse', { model: 'stand-in', level: 'senior' });
     yield* editor.asks('say', { text: 'First I ask who buys there.\n2 TB / 1 TB = 20.', sketch: SHOP });
-    yield* deepDive(editor);
+    yield* walkthrough(editor);
     await editor.waitsUntil(({ conversation }: QuestionsState) => !conversation?.isAnswering);
     yield* waitsFor(editor, 'say', { text: '', sketch: '' });
     yield* editor.reloads();

@@ -27,6 +27,6 @@ function inWords({ level, grade, points, needed, of, scorecard }: Decision): str
   const all = of === 1 ? '1 point' : `${of} points`;
   if (points !== null)
     return `${verdict}: you covered ${points} of ${all}, and ${needed} ${needed === 1 ? 'is' : 'are'} needed.`;
-  if (grade === 'hire') return `${verdict}, if your text covers ${needed} of ${all}, with the essential ones.`;
+  if (grade === 'undecided') return `${verdict}. Its points were never marked.`;
   return `${verdict}${grade === 'strong-no-hire' ? '' : ' at best'}, whatever your text covers.`;
 }

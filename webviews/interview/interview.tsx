@@ -9,7 +9,7 @@ import { useMoves, type Moves } from '../questions/moves.ts';
 import { Navigation } from '../questions/navigation.tsx';
 import { Question } from '../questions/question.tsx';
 import { Conversation, PinnedQuestion, Transcript } from './conversation.tsx';
-import { DeepDive } from './deep-dive/deep-dive.tsx';
+import { Walkthrough } from './walkthrough/walkthrough.tsx';
 import { Probing } from './probing/probing.tsx';
 import { Review } from './review.tsx';
 import { FormatChoice } from './stages/format-choice.tsx';
@@ -18,12 +18,13 @@ import { CurrentStage } from './stages/stages.tsx';
 import { TimeLeft } from './time-left.tsx';
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, questions, interview, conversation, stages, deepDive, probing, endsAt, current } = panel.state.value;
+  const { title, questions, interview, conversation, stages, walkthrough, probing, endsAt, current } =
+    panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
-  const moves = useMoves(answeringPart(panel), deepDive !== undefined || Boolean(stages?.stage));
+  const moves = useMoves(answeringPart(panel), walkthrough !== undefined || Boolean(stages?.stage));
   const typed = (name: string) => drafts.textOf(`${questions[current]!.id}/${name}`);
-  const talk = deepDive ? (
-    <DeepDive panel={panel} deepDive={deepDive} typed={typed} sketch={conversation && typed('sketch')} />
+  const talk = walkthrough ? (
+    <Walkthrough panel={panel} walkthrough={walkthrough} typed={typed} sketch={conversation && typed('sketch')} />
   ) : probing ? (
     <Probing panel={panel} probing={probing} typed={typed} />
   ) : conversation ? (
@@ -40,7 +41,7 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
         <h1 class={stages?.stage ? 'visually-hidden' : undefined}>{title}</h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
-        {conversation && !deepDive && <PinnedQuestion said={conversation.said} />}
+        {conversation && !walkthrough && <PinnedQuestion said={conversation.said} />}
         {talk || interview.isOver || questions.length === 1 ? null : (
           <Navigation questions={questions} current={current} onShow={(position) => void moves.show(position)} />
         )}

@@ -6,7 +6,7 @@ import '../drawing/drawing.css';
 import '../flows/flows.css';
 import '../questions/questions.css';
 import './conversation.css';
-import './deep-dive/deep-dive.css';
+import './walkthrough/walkthrough.css';
 import './probing/probing.css';
 import './stages/stages.css';
 import './scorecard.css';

@@ -1,6 +1,6 @@
 /** Tells a candidate what their design will be judged against. */
 import type { Conditions } from '../../shared/contract/conditions.ts';
-import type { Brief } from '../../shared/contract/deep-dive.ts';
+import type { Brief } from '../../shared/contract/walkthrough.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { generalConditions } from '../../simulation/designs/general-conditions.ts';

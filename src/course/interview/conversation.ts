@@ -1,6 +1,16 @@
 /** A design interview as a conversation: what was said, as a language model gets it. */
-import type { Said } from '../../shared/contract/questions.ts';
+import * as v from 'valibot';
+import { Level, Said } from '../../shared/contract/questions.ts';
 import { quoted } from './material.ts';
+
+/** The state that survives a window reload. */
+export const SavedConversation = v.object({
+  model: v.string(),
+  level: Level,
+  said: v.array(Said),
+  probed: v.optional(v.string()),
+});
+export type SavedConversation = v.InferOutput<typeof SavedConversation>;
 
 /** @param wrongNumbers the mistakes that our own checks found in the numbers */
 export function candidateMessage({ text, sketch }: Said, wrongNumbers: readonly string[]): string {

@@ -1,6 +1,6 @@
 /** The state and the methods of the interview panel, which shows its solutions at the end. */
 import * as v from 'valibot';
-import { DeepDiveState, Move } from './deep-dive.ts';
+import { WalkthroughState, Move } from './walkthrough.ts';
 import { DiveOutcome } from './dives.ts';
 import { ProbingMove, ProbingState } from './probing.ts';
 import type { PanelContract } from './protocol.ts';
@@ -20,7 +20,7 @@ export const InterviewState = v.object({
   /** Null until the candidate has chosen a format. Omitted if the interview has no stages. */
   stages: v.exactOptional(v.nullable(StagesState)),
   /** Hides the questions and the conversation, from when a drawing is handed in until nothing is left to ask about it. */
-  deepDive: v.exactOptional(DeepDiveState),
+  walkthrough: v.exactOptional(WalkthroughState),
   /** Hides the questions, from the last change of the constraints until the wrap-up. */
   probing: v.exactOptional(ProbingState),
   /** Whether a flow or deep dives follow the conversation. */
@@ -45,7 +45,7 @@ export const interviewContract = {
     endStage: { params: StageWork, result: InterviewState },
     /** Goes on after a stage's feedback. */
     goOn: { params: v.null(), result: InterviewState },
-    /** A move in the deep dive. It is ignored if `step` is no longer the current one. */
+    /** A move in the walkthrough. It is ignored if `step` is no longer the current one. */
     move: { params: v.object({ step: v.string(), move: Move }), result: InterviewState },
     /** It is ignored if `step` is no longer the current one. Only the move `check` hands in the `design`. */
     probe: { params: v.object({ step: v.string(), move: ProbingMove, design: v.string() }), result: InterviewState },

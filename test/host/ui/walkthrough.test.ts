@@ -31,11 +31,11 @@ describe("the walkthrough of a candidate's drawing, in the window", () => {
     await interview.getByRole('application', { name: 'Whiteboard' }).focus();
     for (const key of ['ArrowRight', 'Enter', 'ArrowRight', 'ArrowRight', 'Enter', 'ArrowRight', 'Enter'])
       await workbench.page.keyboard.press(key);
-    assert.equal(await interview.locator('.deep-dive-path').innerText(), 'Users → API → DynamoDB');
+    assert.equal(await interview.locator('.walkthrough-path').innerText(), 'Users → API → DynamoDB');
     await interview.getByLabel(/never get the same code/).selectOption({ label: 'Nothing does' });
     await interview.getByRole('button', { name: 'Confirm', disabled: false }).click();
 
     await interview.getByRole('heading', { name: 'Follow-up question' }).waitFor();
-    assert.match(await interview.locator('.deep-dive-path').innerText(), /never get the same code/);
+    assert.match(await interview.locator('.walkthrough-path').innerText(), /never get the same code/);
   });
 });

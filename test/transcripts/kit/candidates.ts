@@ -50,7 +50,7 @@ export class Interviews {
     await this.ask('write');
     for (const [place, text] of answers.entries()) {
       await this.ask('answer', { kind: 'text', text, numbers: numbers[place] ?? [], ...(place === 0 && { design }) });
-      yield* deepDive(this.editor, habits);
+      yield* walkthrough(this.editor, habits);
     }
   }
 
@@ -78,10 +78,10 @@ export class Interviews {
 }
 
 /** Answers all questions about the drawing, and tells each step in a few lines. */
-export async function* deepDive(editor: Editor, habits: Habits = {}): AsyncIterable<string> {
+export async function* walkthrough(editor: Editor, habits: Habits = {}): AsyncIterable<string> {
   for (;;) {
-    const { deepDive: state } = await editor.waitsUntil(
-      ({ deepDive: now }: InterviewState) => !now || moveOf(now, habits) !== undefined,
+    const { walkthrough: state } = await editor.waitsUntil(
+      ({ walkthrough: now }: InterviewState) => !now || moveOf(now, habits) !== undefined,
     );
     if (!state) return;
     const move = moveOf(state, habits)!;

@@ -389,8 +389,11 @@ async function* lookAt(panel: FakePanel, { page, changes, run }: Seen): AsyncIte
 
 /** A walkthrough shows the drawing's boxes, but none of their settings. */
 function withBoxesByName(state) {
-  if (!state.deepDive?.drawing) return state;
-  return { ...state, deepDive: { ...state.deepDive, drawing: state.deepDive.drawing.boxes.map(({ label }) => label) } };
+  if (!state.walkthrough?.drawing) return state;
+  return {
+    ...state,
+    walkthrough: { ...state.walkthrough, drawing: state.walkthrough.drawing.boxes.map(({ label }) => label) },
+  };
 }
 
 /** A design is measured after each change. */

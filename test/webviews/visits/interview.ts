@@ -44,7 +44,7 @@ const brief = {
   failures: ['a store crashes'],
 };
 const dive = (id: string, step: object, notice = '') => ({
-  deepDive: {
+  walkthrough: {
     id,
     change: '',
     design: 'good',
@@ -136,7 +136,7 @@ export const interview = script(
     'audit; fill Or defend = Cheap.; click Keep it',
     'click Fix the drawing; click Mermaid text; fill Your design as = bad',
     ['click Hand it in', dive('unreadable', { kind: 'unreadable', why: 'No arrows.' })],
-    ['click Go on without', { deepDive: undefined, endsAt: 60_000 }],
+    ['click Go on without', { walkthrough: undefined, endsAt: 60_000 }],
     [
       'fill Your answer = Yes.; click Compare',
       {

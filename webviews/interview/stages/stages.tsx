@@ -118,10 +118,10 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const showsScenario = !isOpening && (stage === 'estimates' || stages.format.mode === 'drill');
   return (
     <>
-      {isOpening && stages.opening !== '' && <p class="deep-dive-path">{stages.opening}</p>}
+      {isOpening && stages.opening !== '' && <p class="walkthrough-path">{stages.opening}</p>}
       {isOpening && stages.opening === '' && <Html class="prose" html={scenario.prompt} />}
       {isOpening && clarifying}
-      {showsScenario && <Html class="prose deep-dive-path" html={scenario.prompt} />}
+      {showsScenario && <Html class="prose walkthrough-path" html={scenario.prompt} />}
       {stage === 'design' && scenario.brief && <BriefView brief={scenario.brief} />}
       {stage === 'estimates' && <Estimates estimates={scenario.estimates} numbers={numbers} />}
       <WrittenField
@@ -182,7 +182,7 @@ function Change({ panel, drafts }: StageProps) {
   };
   return (
     <>
-      <Html class="prose deep-dive-path" html={question.prompt} />
+      <Html class="prose walkthrough-path" html={question.prompt} />
       {question.brief && <BriefView brief={question.brief} />}
       <WrittenField
         panel={answeringPart(panel)}

@@ -1,7 +1,7 @@
 /** The stages of a design round: what the candidate has asked and written, and how long each stage took. */
 import * as v from 'valibot';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
-import { Exchange, Format, Stage, STAGE_TITLES, StageWork, type Pace } from '../../../shared/contract/stages.ts';
+import { Exchange, Format, STAGE_TITLES, StageWork, type Pace, type Stage } from '../../../shared/contract/stages.ts';
 import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
 import type { Fact } from '../../pack/model.ts';
 import type { WrittenQuestion } from '../material.ts';
@@ -12,29 +12,20 @@ import { CHANGE_MS, timetableOf, turnsIn } from './timetable.ts';
 
 export const SavedStages = v.object({
   format: Format,
-  /** Whether the round has a flow or deep dives. One that an earlier version began has neither, and keeps its rules. */
-  isProbed: v.optional(v.boolean()),
-  /** How many changes the interviewer has left out to make up time. */
-  droppedTurns: v.optional(v.number()),
+  /** How many of the scenario's changes fit into the time. */
+  turns: v.number(),
   asked: v.array(v.object({ ...Exchange.entries, facts: v.array(v.string()) })),
   /** In the order of the round, each with the milliseconds that it took. */
   ended: v.array(v.object({ ...StageWork.entries, spent: v.number() })),
-  /** Those whose feedback the candidate has read. */
-  read: v.array(Stage),
-  /** The milliseconds in the current stage. The clock stops while the interview is closed. */
+  /** When the current stage began, without the time in which the interview was closed. */
+  since: v.number(),
+  /** The milliseconds in the current stage when the interview was stored. */
   elapsed: v.number(),
 });
 export type SavedStages = v.InferOutput<typeof SavedStages>;
 
-export function beforeFirstStage(format: Format): SavedStages {
-  return { format, asked: [], ended: [], read: [], elapsed: 0 };
-}
-
 /** A scenario as a round of this format asks it: with its guide's points, and with the changes that fit into the time. */
-export function askedIn(
-  { format, isProbed = false, droppedTurns = 0 }: Pick<SavedStages, 'format' | 'isProbed' | 'droppedTurns'>,
-  question: WrittenQuestion,
-): WrittenQuestion {
+function askedIn({ turns }: SavedStages, question: WrittenQuestion): WrittenQuestion {
   const added = question.interview?.rubric ?? [];
   const pointsIn = (area: (typeof REVIEW_AREAS)[number]): number[] => [
     ...(question.areas?.[area] ?? []),
@@ -44,59 +35,30 @@ export function askedIn(
     ...question,
     rubric: [...question.rubric, ...added.map(({ point }) => point)],
     areas: Object.fromEntries(REVIEW_AREAS.map((area) => [area, pointsIn(area)])),
-    turns: question.turns.slice(0, Math.max(0, turnsIn(format, isProbed) - droppedTurns)),
+    turns: question.turns.slice(0, turns),
   };
 }
 
 export class Stages {
   readonly question: WrittenQuestion;
-  private readonly clock: () => number;
-  private state: SavedStages;
-  private begunAt: number;
+  readonly format: Format;
+  readonly asked: SavedStages['asked'];
+  readonly ended: SavedStages['ended'];
+  readonly since: number;
+  private readonly saved: SavedStages;
 
-  constructor(question: WrittenQuestion, saved: SavedStages, clock: () => number) {
-    this.question = question;
-    this.clock = clock;
-    this.state = saved;
-    this.begunAt = clock() - saved.elapsed;
-  }
-
-  get saved(): SavedStages {
-    return { ...this.state, elapsed: this.current ? this.clock() - this.begunAt : 0 };
-  }
-
-  get format(): Format {
-    return this.state.format;
-  }
-
-  get isProbed(): boolean {
-    return this.state.isProbed ?? false;
-  }
-
-  get asked(): SavedStages['asked'] {
-    return this.state.asked;
-  }
-
-  get ended(): SavedStages['ended'] {
-    return this.state.ended;
-  }
-
-  get since(): number {
-    return this.begunAt;
+  constructor(scenario: WrittenQuestion, saved: SavedStages) {
+    this.question = askedIn(saved, scenario);
+    this.format = saved.format;
+    this.asked = saved.asked;
+    this.ended = saved.ended;
+    this.since = saved.since;
+    this.saved = saved;
   }
 
   /** Undefined once all have ended. */
   get current(): Stage | undefined {
     return this.pace.find(({ spent }) => spent === null)?.stage;
-  }
-
-  /** The first stage whose feedback is due. The review is the feedback on the wrap-up. */
-  get unread(): Stage | undefined {
-    const { format, ended, read } = this.state;
-    if (format.mode === 'mock') return undefined;
-    const hasFeedback = (stage: Stage): boolean =>
-      stage !== 'wrap-up' && (stage !== 'deep-dives' || this.isProbed || this.question.turns.length > 0);
-    return ended.find(({ stage }) => hasFeedback(stage) && !read.includes(stage))?.stage;
   }
 
   get pace(): Pace {
@@ -121,36 +83,34 @@ export class Stages {
     return this.ended.find((work) => work.stage === stage);
   }
 
-  ask(typed: string): void {
+  afterAsking(typed: string): SavedStages {
     const asked = questionsIn(typed).map((question) => {
       const sheet = this.question.interview?.facts ?? [];
       const facts = factsFor(question, sheet);
       const answer = facts.map((fact) => fact.answer).join(' ') || replyWithoutFact(question, sheet);
       return { question, answer, facts: facts.map(({ id }) => id) };
     });
-    this.state = { ...this.state, asked: [...this.asked, ...asked] };
+    return { ...this.saved, asked: [...this.asked, ...asked] };
   }
 
-  /** Does nothing unless it is the current stage. */
-  end(work: StageWork): void {
-    if (work.stage !== this.current) return;
-    const now = this.clock();
-    this.state = {
-      ...this.state,
-      ended: [...this.ended, { ...work, text: work.text.trim(), spent: now - this.begunAt }],
-    };
-    this.begunAt = now;
-    if (work.stage !== 'design' || this.format.mode !== 'mock' || !this.isProbed) return;
+  afterEnding(work: StageWork, now: number): SavedStages {
+    const ended = { ...work, text: work.text.trim(), spent: now - this.since };
+    return { ...this.saved, ended: [...this.ended, ended], since: now };
+  }
+
+  /** If the candidate is late, the interviewer leaves out changes to have time for probing. */
+  afterCatchingUp(): SavedStages {
     const late = this.pace.reduce((sum, { planned, spent }) => sum + (spent ?? planned) - planned, 0);
-    if (late >= CHANGE_MS) this.state = { ...this.state, droppedTurns: Math.floor(late / CHANGE_MS) };
+    const fitting = Math.max(0, turnsIn(this.format, true) - Math.floor(late / CHANGE_MS));
+    return { ...this.saved, turns: Math.min(this.saved.turns, fitting) };
   }
 
-  /** A drill ends with its feedback. Reading feedback doesn't count toward a stage that hasn't begun. */
-  goOn(): void {
-    const { unread, format } = this;
-    if (unread === undefined || format.mode === 'drill') return;
-    this.state = { ...this.state, read: [...this.state.read, unread] };
-    if (unread !== 'design') this.begunAt = this.clock();
+  pausedAt(now: number): SavedStages {
+    return { ...this.saved, elapsed: this.current ? now - this.since : 0 };
+  }
+
+  resumedAt(now: number): SavedStages {
+    return { ...this.saved, since: now - this.saved.elapsed };
   }
 
   /** With the candidate's endpoints and partition key. */

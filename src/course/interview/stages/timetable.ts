@@ -22,10 +22,10 @@ export function timetableOf(format: Format): { stage: Stage; planned: number }[]
 }
 
 /** How many of a scenario's changes the interviewer gets to. Probing takes the time of one. */
-export function turnsIn(format: Format, isProbed: boolean): number {
+export function turnsIn(format: Format, hasProbing: boolean): number {
   if (format.mode === 'drill') return 0;
   const timetable = TIMETABLES[format.minutes];
-  return (isProbed ? timetable.probed : timetable).turns;
+  return (hasProbing ? timetable.probed : timetable).turns;
 }
 
 /** @param format missing for a conversation */

@@ -1,7 +1,7 @@
 /** The interviewer's questions about a design, and how well the candidate predicted what a run shows. */
 import * as v from 'valibot';
 import { FAILURES, type Conditions, type FailureName } from '../../../shared/contract/conditions.ts';
-import { Impact, type Foresight } from '../../../shared/contract/deep-dive.ts';
+import { Impact, type Foresight } from '../../../shared/contract/walkthrough.ts';
 import type { Finding, Judgment } from '../../../shared/contract/judgment.ts';
 import { ReviewArea } from '../../../shared/contract/scorecard.ts';
 import { planOf } from '../../../engine/designs/plan.ts';

@@ -1,7 +1,7 @@
 /** One drawing under one set of conditions: the candidate walks each operation through it, and answers for what we find. */
 import * as v from 'valibot';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
-import type { Move } from '../../../shared/contract/deep-dive.ts';
+import type { Move } from '../../../shared/contract/walkthrough.ts';
 import {
   Confirmations,
   counts,
@@ -72,6 +72,11 @@ export class Round {
     this.agenda = agenda;
     this.judged = judged(saved.design, agenda.conditions, saved.confirmed);
     this.step = saved.isSkipped ? undefined : this.nextStep();
+  }
+
+  /** Undefined unless the step is one. */
+  get followUp(): FollowUp | undefined {
+    return this.step?.kind === 'follow-up' ? this.step.followUp : undefined;
   }
 
   /** @throws UserError if the move doesn't fit the step */

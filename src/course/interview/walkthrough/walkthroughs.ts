@@ -1,7 +1,7 @@
 /** The rounds of an interview: one for the scenario's drawing, and one for each change of its conditions. */
 import * as v from 'valibot';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
-import type { Move } from '../../../shared/contract/deep-dive.ts';
+import type { Move } from '../../../shared/contract/walkthrough.ts';
 import { counts } from '../../../shared/contract/judgment.ts';
 import { ReviewArea } from '../../../shared/contract/scorecard.ts';
 import { listed } from '../../../shared/util/text.ts';
@@ -24,8 +24,8 @@ export interface Entry {
   readonly conditions: Conditions | undefined;
   /** The design with its paths and our sizes written into it, once it has been judged. */
   readonly sized?: string | undefined;
-  /** Whether a flow or deep dives follow. They take the place of predictions. */
-  readonly isProbed?: boolean;
+  /** Whether runs are shown without a prediction, because a flow or deep dives follow. */
+  readonly isTold?: boolean;
 }
 
 /** It is stored, so a review stays as it was when the judge changes. */
@@ -50,154 +50,134 @@ export type SavedWalkthroughs = v.InferOutput<typeof SavedWalkthroughs>;
 
 const PREDICTIONS = 2;
 
-export class Walkthroughs {
-  private rounds: SavedWalkthroughs;
-  private open: { readonly entry: Entry; readonly round: Round } | undefined;
+/** A round that waits for the candidate. */
+export interface OpenRound {
+  readonly entry: Entry;
+  readonly round: Round;
+}
 
-  constructor(saved: SavedWalkthroughs = {}) {
-    this.rounds = saved;
+/** Goes on to the first round that has something to ask. @param handedIn in the order of the interview */
+export function advance(
+  before: SavedWalkthroughs,
+  handedIn: readonly Entry[],
+): { rounds: SavedWalkthroughs; open?: OpenRound } {
+  const rounds = { ...before };
+  for (const [place, entry] of handedIn.entries()) {
+    const kept = rounds[entry.id];
+    if (entry.design === '' || (kept?.handedIn === entry.design && (kept.result ?? kept.isSkipped))) continue;
+    const earlier = handedIn.slice(0, place);
+    const round = roundFor(rounds, entry, earlier);
+    if (round.step) return { rounds: withRound(rounds, entry, round), open: { entry, round } };
+    rounds[entry.id] = { ...round.saved, handedIn: entry.design, result: resultOf(rounds, round, entry, earlier) };
   }
+  return { rounds };
+}
 
-  get saved(): SavedWalkthroughs {
-    return this.rounds;
-  }
+export function withRound(rounds: SavedWalkthroughs, entry: Entry, round: Round): SavedWalkthroughs {
+  return { ...rounds, [entry.id]: { ...round.saved, handedIn: entry.design } };
+}
 
-  /** The round that waits for the candidate. */
-  get current(): { readonly entry: Entry; readonly round: Round } | undefined {
-    return this.open;
-  }
+/** The entries with the candidate's fixes, which carry over to those that aren't handed in yet. */
+export function revised(rounds: SavedWalkthroughs, entries: readonly Entry[]): Entry[] {
+  return entries.map((entry, place) => {
+    const kept = rounds[entry.id];
+    if (kept?.handedIn === entry.design) return { ...entry, design: kept.design, sized: kept.result?.sized };
+    const before = latestOf(rounds, entries.slice(0, place));
+    return before?.handedIn === entry.design ? { ...entry, design: before.design } : entry;
+  });
+}
 
-  /** Goes on to the first round that has something to ask. @param handedIn in the order of the interview */
-  advance(handedIn: readonly Entry[]): void {
-    this.open = undefined;
-    for (const [place, entry] of handedIn.entries()) {
-      const kept = this.rounds[entry.id];
-      if (entry.design === '' || (kept?.handedIn === entry.design && (kept.result ?? kept.isSkipped))) continue;
-      const earlier = handedIn.slice(0, place);
-      const round = this.roundFor(entry, earlier);
-      const result = round.step ? undefined : this.resultOf(round, entry, earlier);
-      this.rounds = { ...this.rounds, [entry.id]: { ...round.saved, handedIn: entry.design, result } };
-      if (!round.step) continue;
-      this.open = { entry, round };
-      return;
-    }
-  }
+export function recordOf(rounds: SavedWalkthroughs, entries: readonly Entry[]): DesignRecord {
+  const begun = entries.flatMap(({ id, design }) => (design === '' ? [] : (rounds[id] ?? [])));
+  const results = begun.flatMap(({ result }) => result ?? []);
+  const problems = problemsOf(rounds, entries).map(({ problem, entry }) => ({
+    ...problem,
+    isUnderChange: entry.change !== '',
+  }));
+  return {
+    gap: begun.length === 0 ? 'no drawing' : results.length < begun.length ? 'no walkthrough' : undefined,
+    ...(results.at(-1)?.isUnlabeled && { isUnlabeled: true }),
+    problems,
+    followUps: begun.flatMap(({ followUps }) => followUps),
+    strengths: results.flatMap(({ strengths }) => strengths),
+    remarks: [...new Set(results.flatMap(({ remarks }) => remarks))],
+  };
+}
 
-  /** Call `advance` afterward. @throws UserError if the move doesn't fit the step */
-  make(move: Move): void {
-    this.change((round) => round.after(move));
-  }
+/** A new round begins where the one before it ended. */
+function roundFor(rounds: SavedWalkthroughs, entry: Entry, earlier: readonly Entry[]): Round {
+  const agenda = {
+    conditions: entry.conditions,
+    discussed: problemsOf(rounds, earlier).map(({ problem }) => problem.id),
+    predictions: entry.change === '' && !entry.isTold ? PREDICTIONS : 0,
+    isTold: entry.isTold ?? false,
+    hasLoadTest: entry.change === '' && entry.conditions !== undefined,
+  };
+  const kept = rounds[entry.id];
+  const start = kept ?? latestOf(rounds, earlier);
+  if (!start) return new Round({ ...NO_ROUND, design: entry.design }, agenda);
+  const { design, confirmed, walked, isSkipped, handedIn } = start;
+  const round = new Round({ design, confirmed, walked, isSkipped, followUps: kept?.followUps ?? [] }, agenda);
+  const isSame = entry.design === handedIn || entry.design === design;
+  return isSame ? round : round.after({ kind: 'revise', design: entry.design });
+}
 
-  /** @param seen the run of the current follow-up */
-  see(seen: Seen): void {
-    this.change((round) => round.seeing(seen));
-  }
+/** Undefined if the candidate skipped the walkthrough. */
+function resultOf(
+  rounds: SavedWalkthroughs,
+  { saved, judged: now }: Round,
+  { change }: Entry,
+  earlier: readonly Entry[],
+): Result | undefined {
+  if (saved.isSkipped || !now.judgment) return undefined;
+  const { findings, operations, sizes, text } = now.judgment;
+  const known = problemsOf(rounds, earlier);
+  const fixed = known.filter(({ problem, entry }) => {
+    // Only its own round runs a load test, so nothing else can show that the goal is met.
+    if (problem.id === LOAD_TEST) return false;
+    const { judgment } = judged(saved.design, entry.conditions, saved.confirmed);
+    const isSettled = judgment?.outcome !== 'open' && judgment?.questions.every(({ answer }) => answer);
+    return isSettled && !judgment?.findings.some(({ id }) => id === problem.id);
+  });
+  const run = saved.followUps.find(({ id, tested }) => id === LOAD_TEST && tested === text)?.seen;
+  const problems = [...findings.filter(counts).map(problemOf), ...(run?.missed ? [run.missed] : [])];
+  const { load, failures } = now.conditions;
+  const passed = {
+    architecture: `You walked ${listed(operations.map(({ name }) => `“${name}”`))} through the design, and it has no gap.`,
+    scaling: run?.impact
+      ? `It carried ${rateOf(load)} in the run. ${run.text}`
+      : `Nothing keeps it from carrying ${rateOf(load)}.`,
+    failures:
+      failures.length === 0
+        ? ''
+        : `We found no flaw in what it does when ${listed(
+            failures.map(({ when }) => when),
+            'or',
+          )}.`,
+  };
+  // What holds of a design that doesn't do the job is no merit.
+  const isFine = (area: ReviewArea): boolean => !problems.some((each) => [area, 'architecture'].includes(each.area));
+  return {
+    problems: problems.filter(({ id }) => !known.some(({ problem }) => problem.id === id)),
+    fixed: fixed.map(({ problem }) => problem.id),
+    strengths: (change === '' ? (['architecture', 'scaling', 'failures'] as const) : [])
+      .filter((area) => isFine(area) && passed[area] !== '')
+      .map((area) => ({ area, text: passed[area] })),
+    remarks: [...(change === '' ? sizes : []), ...findings.flatMap((each) => (counts(each) ? [] : each.statement))],
+    sized: text,
+    ...(isUnlabeled(saved.design, now.conditions, now.judgment) && { isUnlabeled: true }),
+  };
+}
 
-  /** The entries with the candidate's fixes, which carry over to those that aren't handed in yet. */
-  revised(entries: readonly Entry[]): Entry[] {
-    return entries.map((entry, place) => {
-      const kept = this.rounds[entry.id];
-      if (kept?.handedIn === entry.design) return { ...entry, design: kept.design, sized: kept.result?.sized };
-      const before = this.latestOf(entries.slice(0, place));
-      return before?.handedIn === entry.design ? { ...entry, design: before.design } : entry;
-    });
-  }
+/** Those that no later drawing has fixed, each with the entry that had it first. */
+function problemsOf(rounds: SavedWalkthroughs, entries: readonly Entry[]): { problem: Problem; entry: Entry }[] {
+  return entries.reduce<{ problem: Problem; entry: Entry }[]>((known, entry) => {
+    const { problems = [], fixed = [] } = rounds[entry.id]?.result ?? {};
+    const left = known.filter(({ problem }) => !fixed.includes(problem.id));
+    return [...left, ...problems.map((problem) => ({ problem, entry }))];
+  }, []);
+}
 
-  recordOf(entries: readonly Entry[]): DesignRecord {
-    const rounds = entries.flatMap(({ id, design }) => (design === '' ? [] : (this.rounds[id] ?? [])));
-    const results = rounds.flatMap(({ result }) => result ?? []);
-    const problems = this.problemsOf(entries).map(({ problem, entry }) => ({
-      ...problem,
-      isUnderChange: entry.change !== '',
-    }));
-    return {
-      gap: rounds.length === 0 ? 'no drawing' : results.length < rounds.length ? 'no walkthrough' : undefined,
-      ...(results.at(-1)?.isUnlabeled && { isUnlabeled: true }),
-      problems,
-      followUps: rounds.flatMap(({ followUps }) => followUps),
-      strengths: results.flatMap(({ strengths }) => strengths),
-      remarks: [...new Set(results.flatMap(({ remarks }) => remarks))],
-    };
-  }
-
-  private change(next: (round: Round) => Round): void {
-    if (!this.open) return;
-    const { entry } = this.open;
-    const round = next(this.open.round);
-    this.open = { entry, round };
-    this.rounds = { ...this.rounds, [entry.id]: { ...round.saved, handedIn: entry.design } };
-  }
-
-  /** A new round begins where the one before it ended. */
-  private roundFor(entry: Entry, earlier: readonly Entry[]): Round {
-    const agenda = {
-      conditions: entry.conditions,
-      discussed: this.problemsOf(earlier).map(({ problem }) => problem.id),
-      predictions: entry.change === '' && !entry.isProbed ? PREDICTIONS : 0,
-      isTold: entry.isProbed ?? false,
-      hasLoadTest: entry.change === '' && entry.conditions !== undefined,
-    };
-    const kept = this.rounds[entry.id];
-    const start = kept ?? this.latestOf(earlier);
-    if (!start) return new Round({ ...NO_ROUND, design: entry.design }, agenda);
-    const { design, confirmed, walked, isSkipped, handedIn } = start;
-    const round = new Round({ design, confirmed, walked, isSkipped, followUps: kept?.followUps ?? [] }, agenda);
-    const isSame = entry.design === handedIn || entry.design === design;
-    return isSame ? round : round.after({ kind: 'revise', design: entry.design });
-  }
-
-  /** Undefined if the candidate skipped the walkthrough. */
-  private resultOf({ saved, judged: now }: Round, { change }: Entry, earlier: readonly Entry[]): Result | undefined {
-    if (saved.isSkipped || !now.judgment) return undefined;
-    const { findings, operations, sizes, text } = now.judgment;
-    const known = this.problemsOf(earlier);
-    const fixed = known.filter(({ problem, entry }) => {
-      // Only its own round runs a load test, so nothing else can show that the goal is met.
-      if (problem.id === LOAD_TEST) return false;
-      const { judgment } = judged(saved.design, entry.conditions, saved.confirmed);
-      const isSettled = judgment?.outcome !== 'open' && judgment?.questions.every(({ answer }) => answer);
-      return isSettled && !judgment?.findings.some(({ id }) => id === problem.id);
-    });
-    const run = saved.followUps.find(({ id, tested }) => id === LOAD_TEST && tested === text)?.seen;
-    const problems = [...findings.filter(counts).map(problemOf), ...(run?.missed ? [run.missed] : [])];
-    const { load, failures } = now.conditions;
-    const passed = {
-      architecture: `You walked ${listed(operations.map(({ name }) => `“${name}”`))} through the design, and it has no gap.`,
-      scaling: run?.impact
-        ? `It carried ${rateOf(load)} in the run. ${run.text}`
-        : `Nothing keeps it from carrying ${rateOf(load)}.`,
-      failures:
-        failures.length === 0
-          ? ''
-          : `We found no flaw in what it does when ${listed(
-              failures.map(({ when }) => when),
-              'or',
-            )}.`,
-    };
-    // What holds of a design that doesn't do the job is no merit.
-    const isFine = (area: ReviewArea): boolean => !problems.some((each) => [area, 'architecture'].includes(each.area));
-    return {
-      problems: problems.filter(({ id }) => !known.some(({ problem }) => problem.id === id)),
-      fixed: fixed.map(({ problem }) => problem.id),
-      strengths: (change === '' ? (['architecture', 'scaling', 'failures'] as const) : [])
-        .filter((area) => isFine(area) && passed[area] !== '')
-        .map((area) => ({ area, text: passed[area] })),
-      remarks: [...(change === '' ? sizes : []), ...findings.flatMap((each) => (counts(each) ? [] : each.statement))],
-      sized: text,
-      ...(isUnlabeled(saved.design, now.conditions, now.judgment) && { isUnlabeled: true }),
-    };
-  }
-
-  /** Those that no later drawing has fixed, each with the entry that had it first. */
-  private problemsOf(entries: readonly Entry[]): { problem: Problem; entry: Entry }[] {
-    return entries.reduce<{ problem: Problem; entry: Entry }[]>((known, entry) => {
-      const { problems = [], fixed = [] } = this.rounds[entry.id]?.result ?? {};
-      const left = known.filter(({ problem }) => !fixed.includes(problem.id));
-      return [...left, ...problems.map((problem) => ({ problem, entry }))];
-    }, []);
-  }
-
-  private latestOf(entries: readonly Entry[]): SavedWalkthroughs[string] | undefined {
-    return entries.flatMap(({ id }) => this.rounds[id] ?? []).at(-1);
-  }
+function latestOf(rounds: SavedWalkthroughs, entries: readonly Entry[]): SavedWalkthroughs[string] | undefined {
+  return entries.flatMap(({ id }) => rounds[id] ?? []).at(-1);
 }

@@ -1,8 +1,7 @@
 /** A design interview in which a language model asks the questions. */
 import type * as vscode from 'vscode';
-import * as v from 'valibot';
 import { messageOf } from '../../../shared/contract/errors.ts';
-import { Level, Said, type ConversationState } from '../../../shared/contract/questions.ts';
+import type { ConversationState, Level, Said } from '../../../shared/contract/questions.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
 import { wrongNumbers } from '../../../course/interview/arithmetic.ts';
 import {
@@ -13,12 +12,12 @@ import {
   type Situation,
 } from '../../../course/interview/briefing.ts';
 import {
-  answerOf,
   candidateMessage,
   fewerTurns,
   NO_EXPERIMENTS,
   PARTS_LEFT_OUT,
   runMessage,
+  type SavedConversation,
 } from '../../../course/interview/conversation.ts';
 import type { WrittenQuestion } from '../../../course/interview/material.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
@@ -26,15 +25,6 @@ import type { VsCode } from '../host.ts';
 import type { Experiments } from './experiments.ts';
 import type { LanguageModels } from './language-models.ts';
 import type { Prompt } from './tokens.ts';
-
-/** The state that survives a window reload. */
-export const SavedConversation = v.object({
-  model: v.string(),
-  level: Level,
-  said: v.array(Said),
-  probed: v.optional(v.string()),
-});
-export type SavedConversation = v.InferOutput<typeof SavedConversation>;
 
 /** How often the panel updates while the interviewer is speaking. */
 const SHOW_EVERY_MS = 80;
@@ -46,6 +36,8 @@ export interface Runs extends Pick<Experiments, 'tools' | 'carryOut'> {
   /** Lets the candidate walk through their latest drawing and answer for it, and then tells what came of that. */
   examine(): Promise<string>;
   situation(): Promise<Situation>;
+  /** Gets the conversation as soon as it has changed. */
+  keep?(conversation: SavedConversation): void;
 }
 
 export class Conversation implements Disposable {
@@ -94,11 +86,6 @@ export class Conversation implements Disposable {
     return { model: this.model, level: this.level, said: [...this.said], ...(this.probed && { probed: this.probed }) };
   }
 
-  /** Everything that the candidate has said. */
-  get answer(): string {
-    return answerOf(this.said);
-  }
-
   async preview(level: Level): Promise<string> {
     const situation = await this.runs.situation();
     return `${conversationPrompt(this.steps, level, situation)}\n\n${situationMessage(situation)}`;
@@ -109,6 +96,7 @@ export class Conversation implements Disposable {
     this.level = level;
     const opening = this.steps[0]?.interview?.opening;
     this.said = opening === undefined ? [] : [{ from: 'interviewer', text: opening, sketch: '' }];
+    this.runs.keep?.(this.saved);
     if (opening === undefined) void this.listen();
   }
 
@@ -116,6 +104,7 @@ export class Conversation implements Disposable {
   say(text: string, sketch: string, model = this.model): void {
     this.model = model;
     if (text.trim() !== '' || sketch !== '') this.said = [...this.said, { from: 'candidate', text, sketch }];
+    this.runs.keep?.(this.saved);
     void this.listen();
   }
 
@@ -172,6 +161,7 @@ export class Conversation implements Disposable {
           const { text: spoken, mark = this.probed } = withoutMark(reply);
           this.probed = mark;
           if (spoken !== '') this.add(before, { from: 'interviewer', text: spoken, sketch: '' });
+          else this.runs.keep?.(this.saved);
         },
       });
       if (calls.length === 0) return;
@@ -193,6 +183,7 @@ export class Conversation implements Disposable {
 
   private add(before: readonly Said[], next: Said): void {
     this.said = [...before, next];
+    this.runs.keep?.(this.saved);
     this.changes.trigger();
   }
 

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { partOf } from '../../../course/pack/core.ts';
 import { drillTitle, isDrill } from '../../../course/pack/drills.ts';
 import type { PastInterview } from '../../../course/interview/past.ts';
-import type { Dive } from '../../../course/pack/deep-dives/dive.ts';
 import type { Assessment, DistributedSystemsTopic, ItemState, Question } from '../../../course/pack/model.ts';
 import { idOf, itemState, questionKey, reviewsOf, type Progress } from '../../../course/progress/progress.ts';
 import { Format } from '../../../shared/contract/stages.ts';
@@ -72,8 +71,6 @@ export interface QuestionSet {
   readonly endsAt: number | null;
   /** For an interview about a system of the learner's own, which counts toward no topic. */
   readonly own?: string;
-  /** Those of a design interview's scenario. */
-  readonly dives?: readonly Dive[];
 }
 
 /** The data for restoring a mixed set after a reload. */

@@ -1,5 +1,4 @@
 import assert from 'node:assert/strict';
-import { askedIn, beforeFirstStage, Stages } from '../../../../src/course/interview/stages/stages.ts';
 import { timetableOf } from '../../../../src/course/interview/stages/timetable.ts';
 import { conditionsOf } from '../../../../src/course/pack/design-questions.ts';
 
@@ -18,21 +17,6 @@ describe('the time of a mock', () => {
         minutes * MINUTE,
       );
     });
-
-  it('has no room for a change if the design is four minutes late', () => {
-    const changes = [26.9, 27].map((minutes) => {
-      let now = 0;
-      const stages = new Stages(
-        question,
-        { ...beforeFirstStage({ mode: 'mock', minutes: 45 }), isProbed: true },
-        () => now,
-      );
-      now = minutes * MINUTE;
-      while (stages.current !== 'deep-dives') stages.end({ stage: stages.current, text: '' });
-      return askedIn(stages.saved, question).turns.length;
-    });
-    assert.deepEqual(changes, [1, 0]);
-  });
 });
 
 describe('a change of the load', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Walkthroughs } from '../../../../src/course/interview/walkthrough/walkthroughs.ts';
+import { advance, recordOf, withRound } from '../../../../src/course/interview/walkthrough/walkthroughs.ts';
 
 const conditions = {
   load: 40,
@@ -17,16 +17,18 @@ const WITHOUT_STORE = chart('users --> api');
 
 /** The scenario's drawing, and then one for each change to ten thousand times the load. */
 function interview(...designs: string[]) {
-  const dive = new Walkthroughs();
   const entries = designs.map((design, place) => ({
     id: `${place}`,
     change: place === 0 ? '' : 'More.',
     design,
     conditions: place === 0 ? conditions : { ...conditions, load: 400_000 },
   }));
-  dive.advance(entries);
-  const step = () => dive.current?.round.step;
-  const make = (move: object) => (dive.make(move), dive.advance(entries));
+  let now = advance({}, entries);
+  const round = () => now.open?.round;
+  const step = () => round()?.step;
+  const goOn = (next) => void (now = advance(withRound(now.rounds, now.open.entry, next), entries));
+  const make = (move: object) => goOn(round().after(move));
+  const see = (seen: object) => goOn(round().seeing(seen));
   const confirm = (answers = {}, path = step().stop.operation?.path ?? []) => make({ kind: 'confirm', path, answers });
   /** Confirms every stop, and gives each open question its last option unless it is about retries. */
   const walk = (retries = 'api') => {
@@ -39,7 +41,7 @@ function interview(...designs: string[]) {
   };
   /** Ends the load test. */
   const run = (missed?: object) => {
-    dive.see({ impact: 'none', text: 'It ran.', missed });
+    see({ impact: 'none', text: 'It ran.', missed });
     make({ kind: 'continue', defense: '' });
   };
   const leave = () => {
@@ -47,7 +49,7 @@ function interview(...designs: string[]) {
     if (step().followUp.shownBy) make({ kind: 'predict', impact: 'errors' });
     make({ kind: 'continue', defense: '' });
   };
-  return { dive, step, make, confirm, walk, run, leave, record: () => dive.recordOf(entries) };
+  return { round, see, step, make, confirm, walk, run, leave, record: () => recordOf(now.rounds, entries) };
 }
 
 describe('the walkthrough', () => {
@@ -78,9 +80,9 @@ describe('the walkthrough', () => {
 
   it('takes the arrow from the box that the path returns to', () => {
     const hopsAlong = (...path: string[]) => {
-      const { dive, confirm } = interview(`${SHOP}  api --> auth[Auth service] --> db\n`);
+      const { round, confirm } = interview(`${SHOP}  api --> auth[Auth service] --> db\n`);
       confirm({ 'write-once': 'api' }, path);
-      return dive.current.round.judged.judgment.operations[0].hops.map(({ from, to }) => `${from} ${to}`);
+      return round().judged.judgment.operations[0].hops.map(({ from, to }) => `${from} ${to}`);
     };
     assert.deepEqual(hopsAlong('users', 'api', 'auth', 'api', 'db'), ['users api', 'api auth', 'api db']);
     assert.ok(hopsAlong('users', 'api', 'auth', 'db').includes('auth db'));
@@ -172,9 +174,9 @@ describe('the load test', () => {
   });
 
   it('runs again after a fix, and remembers what was fixed', () => {
-    const { dive, walk, make, run, step, record } = interview(SHOP);
+    const { see, walk, make, run, step, record } = interview(SHOP);
     walk();
-    dive.see({ impact: 'slow', text: 'It ran.', missed });
+    see({ impact: 'slow', text: 'It ran.', missed });
     make({ kind: 'revise', design: SHOP.replace('PostgreSQL', 'MySQL') });
     assert.equal(step().followUp.seen, undefined);
     run();

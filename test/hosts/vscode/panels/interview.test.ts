@@ -194,8 +194,8 @@ describe('a mock interview in its panel', () => {
       covered: { [id]: [0, 1], [`${id}/1`]: [0] },
       tryouts: { [id]: { design, texts: [], summary: 'It ran.', results: [], flaws } },
     };
-    const { interview, deepDive, runs } = await (await open(panel)).state();
-    assert.equal(deepDive, undefined);
+    const { interview, walkthrough, runs } = await (await open(panel)).state();
+    assert.equal(walkthrough, undefined);
     assert.equal(runs?.tryouts[0]?.summary, 'It ran.');
     const counts = { level: 'senior', points: 3, needed: 2, of: 3 };
     assert.deepEqual(interview?.decision, { ...counts, grade: 'no-hire', reasons: ['It is too slow.'] });
@@ -258,10 +258,10 @@ describe('a mock interview in its panel', () => {
 
     it('ignores a second click on a step that is over', async () => {
       const panel = await open();
-      const { id: step } = (await handIn(panel)).deepDive!;
+      const { id: step } = (await handIn(panel)).walkthrough!;
       const move = { kind: 'confirm', path: ['users', 'api', 'db'], answers: { 'write-once': 'no box' } } as const;
       const first = await panel.methods.move({ step, move }, signal);
-      assert.equal(first.deepDive?.step.kind, 'follow-up');
+      assert.equal(first.walkthrough?.step.kind, 'follow-up');
       assert.deepEqual(await panel.methods.move({ step, move }, signal), first);
     });
 
@@ -276,7 +276,7 @@ describe('a mock interview in its panel', () => {
       await panel.methods.read({ model: 'stand-in', level: null }, signal);
       await read;
       assert.deepEqual(sent, [[{ role: 1, content: preview }]]);
-      const { step } = (await panel.state()).deepDive!;
+      const { step } = (await panel.state()).walkthrough!;
       assert.deepEqual(step.questions.at(-1).answer, { option: 'api', source: 'model' });
       assert.deepEqual(Object.values(panel.restoreData().walkthroughs)[0].confirmed.answers, {});
     });

@@ -2,31 +2,31 @@
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
-import type { Answer, Level } from '../../../../shared/contract/questions.ts';
+import { EditedField } from '../../../../shared/contract/questions.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
-import { accepts, isFinished, type InterviewEvent } from '../../../../course/interview/machine.ts';
+import type { InterviewEvent } from '../../../../course/interview/events.ts';
+import type { Interview } from '../../../../course/interview/interview.ts';
 import { chatPrompt } from '../../../../course/interview/material.ts';
+import { mistakesIn } from '../../../../course/interview/mistakes.ts';
 import { pastInterviews } from '../../../../course/interview/past.ts';
-import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
+import { writtenIn } from '../../../../course/interview/situation.ts';
 import { readApi } from '../../../../course/interview/stages/endpoints.ts';
+import { awaitsPrediction } from '../../../../course/interview/walkthrough/follow-ups.ts';
 import { divesOf } from '../../../../course/pack/deep-dives/dive.ts';
 import { conditionsOf } from '../../../../course/pack/design-questions.ts';
 import { drawn } from '../../designs/beside-answers.ts';
-import { Disposables } from '../../disposables.ts';
+import { Replay } from '../../designs/findings.ts';
+import { openReplay } from '../../designs/tryouts.ts';
 import { inBackground } from '../../errors.ts';
-import { Reader } from '../../language-model/reader.ts';
 import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../edited-field.ts';
-import { judgementWith, type Judgement } from '../judge.ts';
-import { questionAt, questionSet, SavedSet, type InterviewSubject, type QuestionSet } from '../question-sets.ts';
-import { stepsIn, type Step } from './answers.ts';
-import { Interview } from './interview.ts';
+import { questionAt, questionSet, SavedSet, type InterviewSubject } from '../question-sets.ts';
 import type { InterviewServices } from './kind.ts';
-import { migrate } from './migrate.ts';
-import { openExercise, practicedTopics } from './practice.ts';
-import { savedSetOf, type Saved } from './saved.ts';
-import { writtenIn } from './situation.ts';
-import { viewOfInterview } from './view.ts';
+import { openExercise } from './practice.ts';
+import { Session } from './session.ts';
+
+/** What the panel stores beside the state of the interview. */
+const Stored = v.optional(v.looseObject({ set: SavedSet, edited: v.optional(EditedField) }));
 
 /** @param before the result of `restoreData` */
 export async function interviewContent(
@@ -34,168 +34,155 @@ export async function interviewContent(
   subject: InterviewSubject,
   before: unknown,
 ): Promise<PanelContent<InterviewContract>> {
-  const kept = before ?? pastInterviews(services.written.all).find(({ at }) => at === subject.past)?.panel;
-  const set = await compose(services, subject, v.parse(v.optional(v.object({ set: SavedSet })), kept)?.set);
-  const stepIds = set.questions.flatMap(stepsIn).map(({ id }) => id);
-  const saved = kept === undefined ? undefined : migrate(kept, stepIds);
-  const judgement = await judgementWith(services.runService);
-  // Otherwise, the scenario would be there before the interviewer is.
-  await services.models.listed();
-  return new InterviewContent(services, judgement, subject, set, saved);
+  const stored = v.parse(
+    Stored,
+    before ?? pastInterviews(services.written.all).find(({ at }) => at === subject.past)?.panel,
+  );
+  const changed = new services.vscode.EventEmitter<void>();
+  const session = await openSession(services, subject, () => changed.fire(), stored);
+  const editor = new FieldEditor(services.vscode, () => changed.fire(), stored?.edited);
+  return new InterviewContent(services, subject, session, editor, changed);
 }
 
-/** Creates an interview, or recreates a saved one. */
-async function compose(
-  { vscode, course, progress, written }: InterviewServices,
+/** Creates an interview, or recreates a stored one. */
+async function openSession(
+  services: InterviewServices,
   subject: InterviewSubject,
-  saved?: SavedSet,
-) {
+  changed: () => void,
+  stored?: v.InferOutput<typeof Stored>,
+): Promise<Session> {
+  const { vscode, course, progress, written, models } = services;
   const catalog = await course.catalog();
   const learner = { current: progress.current, missed: progress.missed, past: pastInterviews(written.all) };
-  const set = await questionSet(vscode, catalog, learner, subject, progress.clock(), saved);
-  const [scenario] = set.questions;
-  const pack = scenario && catalog.topic(scenario.topic)?.pack;
-  return { ...set, dives: scenario && pack ? divesOf(pack, scenario.question) : [] };
+  const set = await questionSet(vscode, catalog, learner, subject, progress.clock(), stored?.set);
+  const scenario = set.questions[0]!;
+  const pack = catalog.topic(scenario.topic)?.pack;
+  const dives = pack ? divesOf(pack, scenario.question) : [];
+  const drills = catalog.topics
+    .filter(({ topic }) => topic.packId === scenario.topic.packId)
+    .flatMap(({ topic }) => topic.questions.map((question) => ({ topic, question })));
+  // Otherwise, the scenario would be there before the interviewer is.
+  await models.listed();
+  const session = new Session(services, { ...set, dives, drills, mistakes: mistakesIn(learner.past) }, changed, stored);
+  await session.open();
+  if (subject.format) await session.dispatch({ kind: 'begin', format: subject.format });
+  return session;
 }
 
 class InterviewContent implements PanelContent<InterviewContract> {
   readonly title: string;
   readonly onDidChange: vscode.Event<void>;
   readonly methods: PanelContent<InterviewContract>['methods'] = {
-    show: ({ question }) => this.show(question),
-    answer: (answer) => this.answer(answer),
+    begin: (format) => this.send({ kind: 'begin', format }),
+    ask: ({ question }) => this.send({ kind: 'ask', question }),
+    endStage: (work) => this.handIn({ kind: 'endStage', work }),
+    goOn: () => this.send({ kind: 'goOn' }),
+    finish: () => this.send({ kind: 'finish' }),
+    write: () => this.send({ kind: 'write' }),
+    judge: ({ marks }) => this.send({ kind: 'mark', marks }),
     move: ({ step, move }) =>
-      this.on('move', async (interview) => {
-        interview.walkthrough.make(step, move);
-        if (move.kind === 'continue') this.editor.close();
-        await interview.proceed();
-        // The answers that a language model is about to propose would come too late.
-        if (interview.walkthrough.openQuestions.length === 0) this.reader.forget();
-        await this.readConversation();
-      }),
-    probe: ({ step, move, design }) =>
-      this.on('probe', async (interview) => {
-        if (!(await interview.probing.make(step, move, design, interview.transcript?.model))) return;
-        await interview.proceed();
-        await this.readConversation();
-      }),
-    judge: ({ marks }) => this.on('judge', (interview) => interview.mark(this.shown, marks)),
-    draw: async ({ text, edit }) => drawn(text, edit, this.step(0).question),
-    runDesign: ({ isWanted }) =>
-      this.on('runDesign', (interview) =>
-        interview.tryouts.run(isWanted ? interview.entries : [], () =>
-          inBackground(this.services.vscode, interview.keep()),
-        ),
-      ),
-    openRun: (result) => this.interview.tryouts.open(this.interview.entries, result),
-    begin: (format) => this.on('begin', (interview) => interview.beginStages(format)),
-    ask: ({ question }) => this.on('ask', ({ stages }) => stages?.ask(question)),
-    readApi: async ({ text }) => readApi(text, conditionsOf(this.step(0).question)?.requests ?? []),
-    endStage: (work) =>
-      this.on('endStage', async (interview) => {
-        await interview.endStage(work);
-        this.editor.close();
-      }),
-    goOn: () => this.on('goOn', ({ stages }) => stages?.goOn()),
-    edit: async (field) => {
-      await this.editor.open(field);
+      move.kind === 'continue' ? this.handIn({ kind: 'move', step, move }) : this.send({ kind: 'move', step, move }),
+    probe: ({ step, move, design }) => this.after(this.session.probe(step, move, design)),
+    show: ({ question }) => {
+      questionAt(this.services.vscode, this.interview.answers.asked, question);
+      return this.send({ kind: 'show', question });
+    },
+    answer: async (answer) => {
+      const { shown } = this.interview;
+      await this.session.runScenario(shown);
+      // A second click must not answer the next question.
+      return shown.id === this.interview.shown.id ? this.handIn({ kind: 'answer', answer }) : this.state();
+    },
+    draw: async ({ text, edit }) => drawn(text, edit, this.interview.scenario.question),
+    readApi: async ({ text }) => readApi(text, conditionsOf(this.interview.scenario.question)?.requests ?? []),
+    runDesign: ({ isWanted }) => {
+      const { session, services } = this;
+      const entries = isWanted && this.isInReview ? this.interview.entries : [];
+      session.tryouts.run(entries, () => inBackground(services.vscode, session.keep()));
       return this.state();
     },
+    openRun: (result) => this.session.tryouts.open(this.interview.entries, result),
+    edit: (field) => this.after(this.editor.open(field)),
     typed: async (field) => (this.editor.typed(field), null),
-    again: () => this.again(),
+    again: () => this.after(this.again()),
     chooseAnother: async () => {
       // The list waits for the learner, and the page doesn't.
       inBackground(this.services.vscode, this.services.choose());
       return null;
     },
     copy: async () => {
-      await this.services.vscode.env.clipboard.writeText(chatPrompt(await writtenIn(this.interview)));
+      await this.services.vscode.env.clipboard.writeText(chatPrompt(writtenIn(this.interview)));
       return null;
     },
-    read: ({ model, level }) => this.read(model, level),
+    preview: ({ level }) => this.session.preview(level),
+    read: ({ model, level }) => this.after(this.session.read(model, level)),
     stop: () => {
-      if (!this.interview.walkthrough.isOpen) this.interview.conversation?.stop();
-      this.reader.forget();
+      this.conversation?.stop();
+      this.session.reader.forget();
       return this.state();
     },
-    converse: ({ model, level }) => this.on('converse', ({ conversation }) => conversation?.begin(model, level)),
-    say: ({ text, sketch, model }) =>
-      this.on('say', ({ conversation }) => {
-        conversation?.say(text, sketch, model);
-        this.editor.close();
-      }),
-    finish: () =>
-      this.on('finish', async (interview) => {
-        await interview.finishConversation();
-        await this.readConversation();
-      }),
-    write: () => this.on('write', (interview) => interview.endConversation()),
-    preview: async ({ level }) => {
-      const { walkthrough, conversation, text } = this.interview;
-      if (walkthrough.isOpen) return walkthrough.proposalPrompt(text);
-      return conversation && level ? conversation.preview(level) : reviewPrompt(await this.request(level));
+    converse: ({ model, level }) => {
+      this.conversation?.begin(model, level);
+      return this.state();
+    },
+    say: ({ text, sketch, model }) => {
+      if (this.conversation) this.editor.close();
+      this.conversation?.say(text, sketch, model);
+      return this.state();
     },
     openDesign: async ({ index }) => {
-      if (this.accepts('openDesign')) await this.services.openDesign(this.shown.question, index);
+      if (this.isInReview) await this.services.openDesign(this.interview.shown.question, index);
       return null;
     },
     practice: async (exercise) => {
-      if (this.accepts('practice')) await openExercise(this.services, this.interview.set, exercise);
+      if (this.isInReview) await openExercise(this.services, this.session.saved.set, exercise);
       return null;
     },
     watch: async () => {
-      const { topic, question } = this.shown;
-      if (this.interview.walkthrough.isOpen) await this.interview.walkthrough.watch();
-      else if (this.interview.isOver && question.kind === 'what-happens-next')
+      const { topic, question } = this.interview.shown;
+      if (this.interview.walkthrough) await this.watchFollowUp();
+      else if (this.isInReview && question.kind === 'what-happens-next')
         await this.services.openScenario(question.scenario, topic.packId);
       return null;
     },
   };
   private readonly services: InterviewServices;
-  private readonly judgement: Judgement;
   private readonly subject: InterviewSubject;
   private readonly editor: FieldEditor;
-  private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
-  private readonly reader: Reader;
-  private interview: Interview;
+  private session: Session;
 
   constructor(
     services: InterviewServices,
-    judgement: Judgement,
     subject: InterviewSubject,
-    set: QuestionSet,
-    saved: Saved | undefined,
+    session: Session,
+    editor: FieldEditor,
+    changed: vscode.EventEmitter<void>,
   ) {
     this.services = services;
-    this.judgement = judgement;
     this.subject = subject;
-    this.title = set.tabTitle;
-    this.changed = this.disposables.add(new services.vscode.EventEmitter<void>());
-    this.onDidChange = this.changed.event;
-    this.interview = new Interview(services, judgement, set, () => this.changed.fire(), saved);
-    if (subject.format) this.interview.beginStages(subject.format);
-    this.editor = this.disposables.add(new FieldEditor(services.vscode, () => this.changed.fire(), saved?.edited));
-    this.reader = this.disposables.add(new Reader(services.vscode, services.models, () => this.changed.fire()));
+    this.session = session;
+    this.editor = editor;
+    this.changed = changed;
+    this.onDidChange = changed.event;
+    this.title = session.interview.set.title;
   }
 
   async state(): Promise<InterviewState> {
-    const { judgement, services, reader } = this;
-    const viewer = { judgement, learnerId: services.vscode.env.machineId, reader: reader.state };
-    return { ...(await viewOfInterview(this.interview, viewer)), ...this.editor.state };
+    return { ...this.session.view, ...this.editor.state };
   }
 
-  restoreData(): Saved {
-    return { ...this.interview.saved, ...this.editor.state };
+  restoreData(): Session['saved'] {
+    return { ...this.session.saved, ...this.editor.state };
   }
 
   isUnderWay(): boolean {
-    return this.interview.hasWork && !this.isFinished();
+    return this.interview.hasBegun && !this.isFinished();
   }
 
   /** Its review is among the past interviews, where it can still be marked. */
   isFinished(): boolean {
-    return isFinished(this.interview.phase);
+    return this.interview.isFinished;
   }
 
   /** A look at other questions must not end an interview. */
@@ -210,29 +197,39 @@ class InterviewContent implements PanelContent<InterviewContract> {
   }
 
   dispose(): void {
-    this.interview.dispose();
-    this.disposables.dispose();
+    for (const each of [this.session, this.editor, this.changed]) each.dispose();
   }
 
-  private get shown(): Step {
-    return this.step(this.interview.current);
+  private get interview(): Interview {
+    return this.session.interview;
   }
 
-  private accepts(event: InterviewEvent): boolean {
-    return accepts(this.interview.phase, event);
+  private get isInReview(): boolean {
+    return this.interview.phase.kind === 'review';
   }
 
-  /** Handles an event if the current phase accepts it. */
-  private async on(
-    event: InterviewEvent,
-    handle: (interview: Interview) => Promise<void> | void,
-  ): Promise<InterviewState> {
-    if (this.accepts(event)) await handle(this.interview);
+  /** Undefined while a walkthrough interrupts it. */
+  private get conversation(): Session['conversation'] {
+    return this.interview.walkthrough ? undefined : this.session.conversation;
+  }
+
+  private async after(work: Promise<unknown>): Promise<InterviewState> {
+    await work;
     return this.state();
   }
 
-  private async again(): Promise<InterviewState> {
-    const { own, questions } = savedSetOf(this.interview.set);
+  private send(event: InterviewEvent): Promise<InterviewState> {
+    return this.after(this.session.dispatch(event));
+  }
+
+  /** Sends an event with a text, and closes the editor in which that was written. */
+  private async handIn(event: InterviewEvent): Promise<InterviewState> {
+    if (await this.session.dispatch(event)) this.editor.close();
+    return this.state();
+  }
+
+  private async again(): Promise<void> {
+    const { own, questions } = this.session.saved.set;
     const { interview, past } = this.subject;
     const same = {
       interview,
@@ -240,52 +237,24 @@ class InterviewContent implements PanelContent<InterviewContract> {
     };
     if (past !== undefined) await this.services.openInterview(same);
     else if (this.isFinished()) await this.begin(same);
-    return this.state();
   }
 
   private async begin(subject: InterviewSubject): Promise<void> {
-    const set = await compose(this.services, subject);
-    this.interview.dispose();
-    this.reader.forget();
-    this.interview = new Interview(this.services, this.judgement, set, () => this.changed.fire());
-    if (subject.format) this.interview.beginStages(subject.format);
+    const next = await openSession(this.services, subject, () => this.changed.fire());
+    this.session.dispose();
+    this.session = next;
   }
 
-  private show(place: number): Promise<InterviewState> {
-    this.step(place);
-    this.interview.current = Math.min(place, this.interview.answers.reached - 1);
-    return this.state();
-  }
-
-  private async answer(answer: Answer): Promise<InterviewState> {
-    const { answers, current, phase } = this.interview;
-    if (phase === 'walkthrough')
-      throw new UserError(this.services.vscode.l10n.t('Finish the questions about your drawing first.'));
-    if (!this.accepts('answer') || !(await this.interview.answer(this.shown, answer))) return this.state();
-    this.editor.close();
-    const open = answers.steps.flatMap((other, index) => (answers.to(other) ? [] : [index]));
-    return this.show(open.find((index) => index > current) ?? open[0] ?? 0);
-  }
-
-  /** The model that led a conversation reviews it, once the last question is answered. */
-  private async readConversation(): Promise<void> {
-    const { isOver, isSpoken, transcript } = this.interview;
-    if (isOver && isSpoken && transcript) await this.read(transcript.model, transcript.level);
-  }
-
-  private async read(model: string, level: Level | null): Promise<InterviewState> {
-    const { interview, reader } = this;
-    if (interview.walkthrough.isOpen) interview.walkthrough.propose(reader, model, interview.text);
-    else if (interview.isOver)
-      reader.read(model, await this.request(level), (review) => interview.adopt(review, level));
-    return this.state();
-  }
-
-  private async request(level: Level | null): Promise<ReviewRequest> {
-    return { answers: await writtenIn(this.interview), level, topics: await practicedTopics(this.services) };
-  }
-
-  private step(place: number): Step {
-    return questionAt(this.services.vscode, this.interview.answers.steps, place);
+  private async watchFollowUp(): Promise<void> {
+    const followUp = this.interview.walkthrough?.round.followUp;
+    if (!followUp?.seen?.run || awaitsPrediction(followUp))
+      throw new UserError(this.services.vscode.l10n.t('There is no run yet.'));
+    const { run, text: details } = followUp.seen;
+    await openReplay(this.services, {
+      text: run.text,
+      replay: v.parse(Replay, run.replay),
+      headline: followUp.question,
+      details,
+    });
   }
 }

@@ -4,9 +4,8 @@ import { resolveTopic } from '../../../../course/pack/built-in.ts';
 import type { DistributedSystemsTopic } from '../../../../course/pack/model.ts';
 import { isPracticed } from '../../../../course/practice/choose.ts';
 import { itemState, questionKey, started, type Progress } from '../../../../course/progress/progress.ts';
-import type { QuestionSet } from '../question-sets.ts';
+import type { SavedSet } from '../question-sets.ts';
 import type { InterviewServices } from './kind.ts';
-import { savedSetOf } from './saved.ts';
 
 type Services = Pick<InterviewServices, 'course' | 'progress'>;
 
@@ -23,8 +22,8 @@ const DRILLED_STAGES = {
   'trade-offs': 'design',
 } as const;
 
-export function openExercise(services: InterviewServices, set: QuestionSet, exercise: Exercise): Promise<void> {
-  const scenario = savedSetOf(set).questions[0]!;
+export function openExercise(services: InterviewServices, set: SavedSet, exercise: Exercise): Promise<void> {
+  const scenario = set.questions[0]!;
   if (exercise.kind === 'stage') {
     const format = { mode: 'drill', stage: DRILLED_STAGES[exercise.area] } as const;
     return services.openInterview({

@@ -1,12 +1,11 @@
 /** What the page shows of the stages. It gets the fact sheet and the model answers only once the candidate may see them. */
-import type { StagesState } from '../../../../shared/contract/stages.ts';
-import { feedbackOnStage } from '../../../../course/interview/stages/feedback.ts';
-import type { Stages } from '../../../../course/interview/stages/stages.ts';
+import type { Stage, StagesState } from '../../../shared/contract/stages.ts';
+import { feedbackOnStage } from './feedback.ts';
+import type { Stages } from './stages.ts';
 
-/** @param isDiving whether a question about the drawing is open, which comes before any feedback */
-export function viewOfStages(stages: Stages, isDiving: boolean): StagesState {
+/** @param unread the stage whose feedback is shown */
+export function viewOfStages(stages: Stages, unread: Stage | undefined): StagesState {
   const { format, current, pace, since, question } = stages;
-  const unread = isDiving ? undefined : stages.unread;
   const showsFacts = unread === 'requirements' || (current === undefined && format.mode !== 'drill');
   return {
     format,

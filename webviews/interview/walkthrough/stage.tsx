@@ -1,12 +1,12 @@
-/** The frame of every step of the deep dive: the interviewer's words beside the drawing, and what we sized below it. */
+/** The frame of every step of the walkthrough: the interviewer's words beside the drawing, and what we sized below it. */
 import type { ComponentChildren } from 'preact';
-import type { DeepDiveState, Move } from '../../../src/shared/contract/deep-dive.ts';
+import type { WalkthroughState, Move } from '../../../src/shared/contract/walkthrough.ts';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import type { Panel } from '../../kit/panel.tsx';
 
 export interface StepProps {
   readonly panel: Panel<InterviewContract>;
-  readonly deepDive: DeepDiveState;
+  readonly walkthrough: WalkthroughState;
   /** @returns whether the extension accepted it */
   readonly move: (move: Move) => Promise<boolean>;
   /** Opens the drawing for changes. */
@@ -14,17 +14,17 @@ export interface StepProps {
 }
 
 interface StageProps {
-  readonly deepDive: DeepDiveState;
+  readonly walkthrough: WalkthroughState;
   readonly heading: string;
   readonly picture: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
-export function Stage({ deepDive: { change, notice, sizes }, heading, picture, children }: StageProps) {
+export function Stage({ walkthrough: { change, notice, sizes }, heading, picture, children }: StageProps) {
   return (
-    <div class="deep-dive-stage">
-      <div class="deep-dive-talk">
-        <p class="deep-dive-notice" role="status">
+    <div class="walkthrough-stage">
+      <div class="walkthrough-talk">
+        <p class="walkthrough-notice" role="status">
           {notice}
         </p>
         {change !== '' && <p class="muted">After the change: “{change}”</p>}
@@ -33,10 +33,10 @@ export function Stage({ deepDive: { change, notice, sizes }, heading, picture, c
         </h2>
         {children}
       </div>
-      <div class="deep-dive-drawing">
+      <div class="walkthrough-drawing">
         {picture}
         {sizes.length > 0 && (
-          <div class="deep-dive-sizes">
+          <div class="walkthrough-sizes">
             <strong>What we sized for you</strong>
             <ul>
               {sizes.map((size) => (

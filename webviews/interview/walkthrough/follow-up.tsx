@@ -1,7 +1,7 @@
 /** A follow-up question: the candidate predicts, sees the run, and then fixes the design or defends it. */
 import { useSignal, type Signal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { IMPACTS, type FollowUpView, type Foresight, type Impact } from '../../../src/shared/contract/deep-dive.ts';
+import { IMPACTS, type FollowUpView, type Foresight, type Impact } from '../../../src/shared/contract/walkthrough.ts';
 import { Whiteboard } from '../../drawing/whiteboard.tsx';
 import { Button } from '../../kit/button.tsx';
 import { answeringPart } from '../../questions/answering.ts';
@@ -31,16 +31,16 @@ interface FollowUpProps extends StepProps {
 }
 
 export function FollowUp(props: FollowUpProps) {
-  const { deepDive, step, move } = props;
+  const { walkthrough, step, move } = props;
   const { question, boxes, prediction, problem } = step;
   const isKnown = prediction === null || prediction.seen !== null;
   return (
     <Stage
-      deepDive={deepDive}
+      walkthrough={walkthrough}
       heading={step.isLoadTest ? 'Load test' : 'Follow-up question'}
-      picture={<Whiteboard drawing={deepDive.drawing} highlight={{ boxes }} />}
+      picture={<Whiteboard drawing={walkthrough.drawing} highlight={{ boxes }} />}
     >
-      <p class="deep-dive-path">{question}</p>
+      <p class="walkthrough-path">{question}</p>
       {prediction && <Prediction {...props} prediction={prediction} />}
       {step.isLoadTest && !isKnown && (
         <button type="button" class="review-link" onClick={() => void move({ kind: 'skip' })}>
@@ -81,7 +81,7 @@ function Prediction({ panel, move, prediction }: StepProps & { prediction: NonNu
       </>
     );
   return (
-    <div ref={outcome} class="deep-dive-outcome" tabIndex={-1} role="status">
+    <div ref={outcome} class="walkthrough-outcome" tabIndex={-1} role="status">
       {predicted && (
         <p>
           <strong>Your prediction:</strong> {CHOICES[predicted]}.
@@ -108,7 +108,7 @@ function Prediction({ panel, move, prediction }: StepProps & { prediction: NonNu
 }
 
 function Response(props: FollowUpProps & { problem: NonNullable<FollowUpView['problem']> }) {
-  const { panel, deepDive, move, edit, defense, problem } = props;
+  const { panel, walkthrough, move, edit, defense, problem } = props;
   const { statement, remedy } = problem;
   const help = useRef<HTMLDivElement>(null);
   const hint = async (): Promise<void> => {
@@ -116,7 +116,7 @@ function Response(props: FollowUpProps & { problem: NonNullable<FollowUpView['pr
   };
   return (
     <>
-      <div ref={help} class="deep-dive-outcome" tabIndex={-1}>
+      <div ref={help} class="walkthrough-outcome" tabIndex={-1}>
         {statement !== null && (
           <p>
             <strong>The problem:</strong> {statement}
@@ -128,7 +128,7 @@ function Response(props: FollowUpProps & { problem: NonNullable<FollowUpView['pr
           </p>
         )}
       </div>
-      <div class="deep-dive-actions">
+      <div class="walkthrough-actions">
         <Button onClick={edit}>Fix the drawing</Button>
         <Button appearance="secondary" onClick={() => void move({ kind: 'back' })}>
           Change my answers
@@ -141,7 +141,7 @@ function Response(props: FollowUpProps & { problem: NonNullable<FollowUpView['pr
       </div>
       <WrittenField
         panel={answeringPart(panel)}
-        field={`${deepDive.id}/defense`}
+        field={`${walkthrough.id}/defense`}
         label="Or defend the trade-off"
         text={defense}
         rows={2}

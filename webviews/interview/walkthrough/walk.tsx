@@ -1,6 +1,6 @@
 /** One operation's path through the drawing, and who does what. The candidate confirms both, or corrects them. */
 import { useSignal } from '@preact/signals';
-import type { WalkView } from '../../../src/shared/contract/deep-dive.ts';
+import type { WalkView } from '../../../src/shared/contract/walkthrough.ts';
 import { legsOf, type Leg } from '../../../src/shared/util/legs.ts';
 import { nameOf } from '../../drawing/names.ts';
 import { Whiteboard } from '../../drawing/whiteboard.tsx';
@@ -18,8 +18,8 @@ const SOURCES = {
 
 const SIGNS = { call: '→', lookup: '⇄', 'hand-off': '⇢' } as const;
 
-export function Walkthrough({ panel, deepDive, move, edit, step }: StepProps & { readonly step: WalkView }) {
-  const { drawing, links } = deepDive;
+export function Walk({ panel, walkthrough, move, edit, step }: StepProps & { readonly step: WalkView }) {
+  const { drawing, links } = walkthrough;
   const { position, total, operation, questions } = step;
   /** The boxes that the candidate has clicked, in order. Without any, our proposal stands. */
   const picked = useSignal<readonly string[]>([]);
@@ -38,7 +38,7 @@ export function Walkthrough({ panel, deepDive, move, edit, step }: StepProps & {
   };
   return (
     <Stage
-      deepDive={deepDive}
+      walkthrough={walkthrough}
       heading={`Walkthrough, ${position} of ${total}. ${operation?.title ?? 'The design as a whole'}`}
       picture={
         <Whiteboard
@@ -50,7 +50,7 @@ export function Walkthrough({ panel, deepDive, move, edit, step }: StepProps & {
     >
       {operation && (
         <div>
-          <div class="deep-dive-path" aria-live="polite">
+          <div class="walkthrough-path" aria-live="polite">
             {path.length === 0 && <p>We see no path for it.</p>}
             {chainsOf(legs).map((chain, place) => (
               <p key={place}>
@@ -80,7 +80,7 @@ export function Walkthrough({ panel, deepDive, move, edit, step }: StepProps & {
         </div>
       )}
       {questions.map(({ id, text, options, answer }) => (
-        <label key={id} class="deep-dive-question">
+        <label key={id} class="walkthrough-question">
           {text} <span class="muted small">{answer && SOURCES[answer.source]}</span>
           <select
             value={answer?.option ?? ''}
@@ -99,7 +99,7 @@ export function Walkthrough({ panel, deepDive, move, edit, step }: StepProps & {
           </select>
         </label>
       ))}
-      <div class="deep-dive-actions">
+      <div class="walkthrough-actions">
         <Button disabled={questions.some(({ answer }) => !answer)} onClick={() => void confirm()}>
           Confirm
         </Button>

@@ -57,7 +57,7 @@ const FollowUpView = v.object({
 });
 export type FollowUpView = v.InferOutput<typeof FollowUpView>;
 
-export const DeepDiveState = v.object({
+export const WalkthroughState = v.object({
   /** Differs from one step to the next. */
   id: text,
   /** What the interviewer has changed; empty for the scenario itself. */
@@ -73,7 +73,7 @@ export const DeepDiveState = v.object({
   notice: text,
   step: v.variant('kind', [WalkView, FollowUpView, v.object({ kind: v.literal('unreadable'), why: text })]),
 });
-export type DeepDiveState = v.InferOutput<typeof DeepDiveState>;
+export type WalkthroughState = v.InferOutput<typeof WalkthroughState>;
 
 export const Move = v.variant('kind', [
   /** Answers one question, which may change the path that we propose. */

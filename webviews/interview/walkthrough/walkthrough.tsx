@@ -1,7 +1,7 @@
 /** The drawing beside the interviewer's questions about it: first the walkthrough, and then the follow-ups. */
 import { useSignal, type Signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { DeepDiveState, Move } from '../../../src/shared/contract/deep-dive.ts';
+import type { WalkthroughState, Move } from '../../../src/shared/contract/walkthrough.ts';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
@@ -10,19 +10,19 @@ import { BriefView } from '../../questions/brief.tsx';
 import { Whiteboard } from '../../questions/whiteboard.tsx';
 import { FollowUp } from './follow-up.tsx';
 import { Stage, type StepProps } from './stage.tsx';
-import { Walkthrough } from './walkthrough.tsx';
+import { Walk } from './walk.tsx';
 
-interface DeepDiveProps {
+interface WalkthroughProps {
   readonly panel: Panel<InterviewContract>;
-  readonly deepDive: DeepDiveState;
+  readonly walkthrough: WalkthroughState;
   /** A text that survives a reload. */
   readonly typed: (name: string) => Signal<string>;
   /** The drawing of a conversation, which gets the fixes. */
   readonly sketch: Signal<string> | undefined;
 }
 
-export function DeepDive({ panel, deepDive, typed, sketch }: DeepDiveProps) {
-  const { id, design, brief, step } = deepDive;
+export function Walkthrough({ panel, walkthrough, typed, sketch }: WalkthroughProps) {
+  const { id, design, brief, step } = walkthrough;
   /** The drawing while the candidate changes it; empty otherwise. */
   const revision = typed(`${id}/revision`);
   const isEditing = useSignal(revision.peek() !== '');
@@ -35,7 +35,7 @@ export function DeepDive({ panel, deepDive, typed, sketch }: DeepDiveProps) {
 
   const props: StepProps = {
     panel,
-    deepDive,
+    walkthrough,
     move: async (move: Move) => (await panel.attempt('move', { step: id, move })) !== null,
     edit() {
       revision.value = design;
@@ -53,17 +53,17 @@ export function DeepDive({ panel, deepDive, typed, sketch }: DeepDiveProps) {
     close();
   };
   return (
-    <section class="deep-dive" ref={section} aria-label="Questions about your drawing">
+    <section class="walkthrough" ref={section} aria-label="Questions about your drawing">
       {isEditing.value ? (
         <Stage
-          deepDive={deepDive}
+          walkthrough={walkthrough}
           heading="Change your drawing"
           picture={<Whiteboard panel={answeringPart(panel)} design={revision} />}
         >
           {step.kind === 'follow-up' && <p>{step.problem?.statement ?? step.question}</p>}
           {step.kind === 'follow-up' && step.problem?.remedy && <p>{step.problem.remedy}</p>}
           <p class="muted">What you have confirmed stays, unless your change affects it.</p>
-          <div class="deep-dive-actions">
+          <div class="walkthrough-actions">
             <Button disabled={revision.value === design} onClick={() => void handIn()}>
               Hand it in again
             </Button>
@@ -73,13 +73,13 @@ export function DeepDive({ panel, deepDive, typed, sketch }: DeepDiveProps) {
           </div>
         </Stage>
       ) : step.kind === 'walk' ? (
-        <Walkthrough key={`${id} ${design}`} {...props} step={step} />
+        <Walk key={`${id} ${design}`} {...props} step={step} />
       ) : step.kind === 'follow-up' ? (
         <FollowUp key={id} {...props} step={step} defense={typed(`${id}/defense`)} />
       ) : (
-        <Stage deepDive={deepDive} heading="We can't judge this drawing yet" picture={<pre>{design}</pre>}>
+        <Stage walkthrough={walkthrough} heading="We can't judge this drawing yet" picture={<pre>{design}</pre>}>
           <p>{step.why}</p>
-          <div class="deep-dive-actions">
+          <div class="walkthrough-actions">
             <Button onClick={props.edit}>Change the drawing</Button>
             <Button appearance="secondary" onClick={() => void props.move({ kind: 'skip' })}>
               Go on without a verdict

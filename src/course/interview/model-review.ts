@@ -1,7 +1,7 @@
 /** A language model's review of a mock interview, as it is stored and as the panel shows it. */
 import * as v from 'valibot';
-import { Level, Reviewed, ReviewedPoint, type Decision } from '../../../../shared/contract/questions.ts';
-import { Opinion } from '../../../../course/interview/review.ts';
+import { Level, Reviewed, ReviewedPoint, type Decision } from '../../shared/contract/questions.ts';
+import { Opinion } from './review.ts';
 
 export const SavedReview = v.object({
   ...Reviewed.entries,

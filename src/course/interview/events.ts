@@ -1,0 +1,42 @@
+/** What can happen to an interview, and what it asks its host to do. */
+import type { ProbingMove } from '../../shared/contract/probing.ts';
+import type { Answer, Level } from '../../shared/contract/questions.ts';
+import type { Format, StageWork } from '../../shared/contract/stages.ts';
+import type { Move } from '../../shared/contract/walkthrough.ts';
+import type { Asked } from './answers.ts';
+import type { SavedConversation } from './conversation.ts';
+import type { Marks } from './coverage.ts';
+import type { Revision } from './probing/probing.ts';
+import type { Review } from './review.ts';
+import type { Seen } from './walkthrough/follow-ups.ts';
+
+export type InterviewEvent =
+  /** The first event of a new or a stored interview. */
+  | { kind: 'open' }
+  | { kind: 'show'; question: number }
+  | { kind: 'begin'; format: Format }
+  | { kind: 'ask'; question: string }
+  | { kind: 'endStage'; work: StageWork }
+  | { kind: 'goOn' }
+  | { kind: 'answer'; answer: Answer }
+  | { kind: 'talk'; conversation: SavedConversation }
+  | { kind: 'finish' }
+  | { kind: 'write' }
+  | { kind: 'move'; step: string; move: Move }
+  /** The run behind the walkthrough's follow-up has ended. */
+  | { kind: 'ran'; seen: Seen }
+  | { kind: 'probe'; step: string; move: ProbingMove; revision?: Revision | undefined }
+  | { kind: 'mark'; marks: Marks }
+  // What a language model has replied:
+  | { kind: 'proposed'; proposals: Record<string, string> }
+  | { kind: 'diveRead'; reply: string }
+  | { kind: 'reviewed'; review: Review; level: Level | null; practice: string[] };
+
+export type Effect =
+  | { kind: 'keepText'; asked: Asked; text: string }
+  | { kind: 'record'; asked: Asked; isRight: boolean }
+  | { kind: 'keepInterview' }
+  /** Leads to `diveRead`. */
+  | { kind: 'readDive'; model: string; prompt: string }
+  /** Leads to `reviewed`. */
+  | { kind: 'review'; model: string; level: Level };

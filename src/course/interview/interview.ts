@@ -1,0 +1,139 @@
+/** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
+import type { DesignQuestion } from '../../shared/contract/judgment.ts';
+import type { Level, Said } from '../../shared/contract/questions.ts';
+import { withoutReplaced } from '../../simulation/designs/judge/verdict.ts';
+import { conditionsOf } from '../pack/design-questions.ts';
+import { Answers, type Asked } from './answers.ts';
+import { answerOf, designOf } from './conversation.ts';
+import { isWritten } from './material.ts';
+import { Stages } from './stages/stages.ts';
+import type { Context, InterviewSet, State } from './state.ts';
+import type { Step } from './steps.ts';
+import { advance, revised, type Entry, type OpenRound, type SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
+
+/** Finding the open round judges the drawing, and the panel asks for it far more often than it changes. */
+const openRounds = new WeakMap<SavedWalkthroughs, OpenRound | undefined>();
+
+export class Interview {
+  readonly state: State;
+  readonly context: Context;
+  readonly set: InterviewSet;
+  readonly phase: Step;
+  readonly answers: Answers;
+  /** Undefined unless the candidate has chosen a format with stages. */
+  readonly stages: Stages | undefined;
+
+  constructor(state: State, context: Context) {
+    this.state = state;
+    this.context = context;
+    this.set = context.set;
+    this.phase = state.steps[0]!;
+    const first = this.set.questions[0]!;
+    this.stages = state.stages && isWritten(first.question) ? new Stages(first.question, state.stages) : undefined;
+    const questions = this.stages ? [{ ...first, question: this.stages.question }] : this.set.questions;
+    this.answers = new Answers(questions, state, context.outcomes);
+  }
+
+  with(changes: Partial<State>): Interview {
+    return new Interview({ ...this.state, ...changes }, this.context);
+  }
+
+  /** Whether such a step is the current one, or still to come. */
+  awaits(kind: Step['kind']): boolean {
+    return this.state.steps.some((step) => step.kind === kind);
+  }
+
+  /** The state to store, with the clock stopped. */
+  get saved(): State {
+    return { ...this.state, stages: this.stages?.pausedAt(this.context.now) };
+  }
+
+  get scenario(): Asked {
+    return this.answers.asked[0]!;
+  }
+
+  get shown(): Asked {
+    return this.answers.asked[this.state.current]!;
+  }
+
+  /** The steps with which the scenario can test a finished design. */
+  get depth(): Step[] {
+    return this.set.dives.length > 0 || conditionsOf(this.scenario.question)?.flow ? [{ kind: 'probing' }] : [];
+  }
+
+  get said(): Said[] {
+    return this.state.conversation?.said ?? [];
+  }
+
+  get isTalking(): boolean {
+    return this.awaits('invitation') || this.awaits('conversation');
+  }
+
+  /** Whether a conversation was held to its end, and not continued in writing. */
+  get isSpoken(): boolean {
+    return this.said.length > 0 && this.answers.areSpoken;
+  }
+
+  get isGuided(): boolean {
+    return this.stages?.format.mode === 'guided';
+  }
+
+  get hasBegun(): boolean {
+    return this.stages !== undefined || this.said.length > 0 || !this.answers.isEmpty;
+  }
+
+  /** Whether it has reached its review, or a drill its feedback. */
+  get isFinished(): boolean {
+    return this.hasBegun && this.state.steps.length === 1;
+  }
+
+  /** Whether the candidate can still choose a format. Only a scenario of a pack has stages. */
+  get canHaveStages(): boolean {
+    const isScenario = this.set.own === undefined && this.scenario.question.kind === 'design';
+    return isScenario && ['invitation', 'choosing'].includes(this.phase.kind);
+  }
+
+  get level(): Level {
+    const { review, conversation, decision } = this.state;
+    return review?.level ?? conversation?.level ?? decision?.level ?? this.context.level;
+  }
+
+  /** All that the candidate has said or written. */
+  get text(): string {
+    const texts = Object.values(this.state.answers).flatMap((each) => (each.kind === 'text' ? each.text : []));
+    return [...new Set([answerOf(this.said), ...texts])].join('\n\n').trim();
+  }
+
+  /** The design under the scenario and under each change, as it was drawn. */
+  get drawn(): readonly Entry[] {
+    const hasProbing = this.awaits('probing') || this.state.probing !== undefined;
+    return this.answers.entries(designOf(this.said)).map((entry) => {
+      if (!entry.conditions) return entry;
+      const conditions = this.stages?.applyTo(entry.conditions) ?? entry.conditions;
+      return { ...entry, conditions: hasProbing ? withoutReplaced(conditions) : conditions, isTold: hasProbing };
+    });
+  }
+
+  /** Those that are ready for a walkthrough. The changes of a conversation come up once it is over. */
+  get handedIn(): readonly Entry[] {
+    return this.isTalking ? this.drawn.slice(0, 1) : this.drawn.filter(({ id }) => id in this.state.answers);
+  }
+
+  /** The designs, with the candidate's fixes. */
+  get entries(): readonly Entry[] {
+    return revised(this.state.walkthroughs, this.drawn);
+  }
+
+  /** The round that waits for the candidate. */
+  get walkthrough(): OpenRound | undefined {
+    if (this.phase.kind !== 'walkthrough') return undefined;
+    const { walkthroughs } = this.state;
+    if (!openRounds.has(walkthroughs)) openRounds.set(walkthroughs, advance(walkthroughs, this.handedIn).open);
+    return openRounds.get(walkthroughs);
+  }
+
+  /** The questions of the walkthrough that have no answer yet. */
+  get openQuestions(): readonly DesignQuestion[] {
+    return this.walkthrough?.round.judged.judgment?.questions.filter(({ answer }) => !answer) ?? [];
+  }
+}

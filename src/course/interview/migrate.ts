@@ -1,0 +1,109 @@
+/** Brings a stored interview of any released version into the current format. */
+import * as v from 'valibot';
+import { Level, type Decision } from '../../shared/contract/questions.ts';
+import { Stage } from '../../shared/contract/stages.ts';
+import { Interview } from './interview.ts';
+import { SavedReview } from './model-review.ts';
+import { SavedStages } from './stages/stages.ts';
+import { turnsIn } from './stages/timetable.ts';
+import { INITIAL_STATE, State, VERSION, type Context } from './state.ts';
+import { conversationSteps, stagedSteps, writtenSteps, type Step } from './steps.ts';
+import { earlierDecision, Flaw } from './verdict/earlier-decision.ts';
+import { writtenPerformance } from './verdict/verdict.ts';
+import { SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
+
+/** The first versions with language models kept the verdict in the model's review. */
+const ModelDecision = v.object({
+  level: Level,
+  hire: v.boolean(),
+  points: v.number(),
+  needed: v.number(),
+  of: v.number(),
+});
+
+/** All formats through version 2. Each added fields. */
+const Earlier = v.object({
+  ...v.omit(State, ['steps']).entries,
+  version: v.optional(v.literal(2)),
+  mode: v.optional(v.string()),
+  earlierRules: v.optional(v.string()),
+  /** Before version 2, in place of `mode`. */
+  isTalking: v.optional(v.boolean()),
+  /** Before version 2, in place of `walkthroughs`. */
+  deepDive: v.optional(SavedWalkthroughs),
+  /** Before version 2, it was null until the candidate had chosen a format. */
+  stages: v.nullish(
+    v.object({
+      ...v.omit(SavedStages, ['turns', 'since']).entries,
+      isProbed: v.optional(v.boolean(), false),
+      droppedTurns: v.optional(v.number(), 0),
+      read: v.array(Stage),
+    }),
+  ),
+  review: v.optional(v.object({ ...SavedReview.entries, decision: v.nullish(ModelDecision) })),
+  tryouts: v.optional(v.record(v.string(), v.object({ flaws: v.optional(v.array(Flaw)) })), {}),
+});
+type Earlier = v.InferOutput<typeof Earlier>;
+
+/**
+ * Freezes the review of a finished interview, and gives an unfinished one the steps that it has left.
+ * @throws ValiError if it is damaged, or from a newer version
+ */
+export function migrate(stored: unknown, context: Context): State {
+  if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(State, stored);
+  const old = v.parse(Earlier, stored);
+  const content = v.parse(State, {
+    ...old,
+    version: VERSION,
+    steps: INITIAL_STATE.steps,
+    stages: stagesOf(old, context),
+    walkthroughs: old.deepDive ?? old.walkthroughs,
+  });
+  const interview = new Interview(content, context);
+  const hadWalkthroughs = old.version ? old.earlierRules !== 'runs' : old.deepDive !== undefined;
+  const endsWithAnswers = !hadWalkthroughs || interview.entries.length === 0;
+  const stated = old.decision ?? decisionOfModel(old);
+  const isFinished = stated !== undefined || (endsWithAnswers && interview.answers.areComplete);
+  if (!isFinished) return { ...content, steps: [{ kind: 'walkthrough' }, ...stepsLeft(old, interview)] };
+  const decision = stated ?? decisionOfRuns(old, interview);
+  // Without points, such a grade was only the best that was still possible.
+  const isOpen = decision?.points === null && !decision.scorecard && !decision.grade.endsWith('no-hire');
+  return {
+    ...content,
+    steps: [{ kind: 'review', isFrozen: true }],
+    decision: isOpen ? { ...decision, grade: 'undecided' } : decision,
+  };
+}
+
+function stagesOf({ stages }: Earlier, { set, now }: Context): SavedStages | undefined {
+  const { question } = set.questions[0]!;
+  if (!stages || question.kind !== 'design') return undefined;
+  const turns = Math.max(0, turnsIn(stages.format, stages.isProbed) - stages.droppedTurns);
+  return { ...stages, turns: Math.min(turns, question.turns.length), since: now };
+}
+
+function stepsLeft({ mode, isTalking, stages }: Earlier, { said, depth, answers, hasBegun }: Interview): Step[] {
+  if (stages)
+    return stagedSteps(stages.format, answers.asked.length - 1, stages.isProbed ? depth : []).filter((step) => {
+      if (step.kind === 'feedback') return !stages.read.includes(step.stage);
+      return step.kind !== 'stage' || !stages.ended.some(({ stage }) => stage === step.stage);
+    });
+  if (isTalking ?? mode === 'conversation') return hasBegun ? conversationSteps(depth) : [{ kind: 'invitation' }];
+  if (!hasBegun && (stages === null || mode === 'choosing')) return [{ kind: 'choosing' }];
+  return writtenSteps(said.length > 0 ? depth : []);
+}
+
+function decisionOfModel({ review }: Earlier): Decision | undefined {
+  if (!review?.decision) return undefined;
+  const { hire, ...counts } = review.decision;
+  return { ...counts, grade: hire ? 'hire' : 'no-hire', reasons: [] };
+}
+
+function decisionOfRuns({ tryouts }: Earlier, interview: Interview): Decision | undefined {
+  const { entries, set } = interview;
+  const [scenario] = entries;
+  if (!scenario) return undefined;
+  const isRunNeeded = scenario.conditions !== undefined || set.own !== undefined || scenario.design !== '';
+  const flaws = entries.map(({ id }) => tryouts[id]?.flaws);
+  return earlierDecision(writtenPerformance(interview), flaws, isRunNeeded);
+}

@@ -1,0 +1,273 @@
+/** All transitions of an interview, as a pure function. */
+import type { Answer } from '../../shared/contract/questions.ts';
+import type { Format, StageWork } from '../../shared/contract/stages.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { checkEstimates } from '../practice/estimates.ts';
+import { isCovered } from '../practice/questions.ts';
+import type { Asked } from './answers.ts';
+import { answerOf, designOf } from './conversation.ts';
+import type { Effect, InterviewEvent } from './events.ts';
+import { Interview } from './interview.ts';
+import { isWritten } from './material.ts';
+import { withoutStep } from './model-review.ts';
+import { agendaOf } from './probing/agenda.ts';
+import { afterMove, readingOf, startProbing, viewOfProbing } from './probing/probing.ts';
+import { metPoints } from './review.ts';
+import { turnsIn } from './stages/timetable.ts';
+import type { Context, State } from './state.ts';
+import { conversationSteps, stagedSteps, writtenSteps, type Step } from './steps.ts';
+import { verdictOn } from './verdict/verdict.ts';
+import { idOfStep, noticeOn } from './walkthrough/view.ts';
+import { advance, withRound } from './walkthrough/walkthroughs.ts';
+
+/** Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
+type Handler = (interview: Interview, event: InterviewEvent, effects: Effect[]) => Interview | undefined;
+
+const HANDLERS: Readonly<Record<Step['kind'], Handler>> = {
+  invitation: (interview, event, effects) =>
+    inConversation(interview, event, effects) ?? atStart(interview, event, effects),
+  choosing: atStart,
+  conversation: inConversation,
+  stage: inStage,
+  feedback: inFeedback,
+  walkthrough: inWalkthrough,
+  questions: (interview, event, effects) =>
+    event.kind === 'answer' ? give(interview, event.answer, effects) : undefined,
+  probing: inProbing,
+  review: inReview,
+};
+
+/**
+ * The state after an event, and what the host has to do. A late event, such as a second click, returns the same state.
+ * @throws UserError if what the candidate has handed in doesn't fit
+ */
+export function step(state: State, event: InterviewEvent, context: Context): { state: State; effects: Effect[] } {
+  const before = new Interview(state, context);
+  const effects: Effect[] = [];
+  const handled = inAnyPhase(before, event) ?? HANDLERS[before.phase.kind](before, event, effects);
+  if (!handled) return { state, effects };
+  const after = settle(handled);
+  const hasEnded = after.phase.kind === 'review' && before.phase.kind !== 'review';
+  return { state: (hasEnded ? beginReview(after, effects) : after).state, effects };
+}
+
+/** Goes on to the first step that needs the candidate. That also skips what a changed pack no longer has. */
+function settle(interview: Interview): Interview {
+  const { phase, state, context, stages, answers } = interview;
+  switch (phase.kind) {
+    case 'invitation': {
+      const canTalk = context.hasModel && answers.asked.every(({ question }) => question.kind === 'design');
+      return canTalk ? interview : settle(interview.with({ steps: [{ kind: 'choosing' }] }));
+    }
+    case 'choosing':
+      return interview.canHaveStages ? interview : interview.with({ steps: writtenSteps() });
+    case 'stage': {
+      if (stages && phase.stage !== 'deep-dives') return interview;
+      // The steps before this one were its work, so it only stops the clock.
+      const work = { stage: phase.stage, text: '', numbers: [], endpoints: {}, design: '' };
+      return settle(leave(interview, { stages: stages?.afterEnding(work, context.now) }));
+    }
+    case 'walkthrough': {
+      const { rounds: walkthroughs, open } = advance(state.walkthroughs, interview.handedIn);
+      return open ? interview.with({ walkthroughs }) : settle(leave(interview, { walkthroughs }));
+    }
+    case 'questions':
+      return answers.areComplete ? settle(leave(interview)) : interview;
+    case 'probing': {
+      const agenda = agendaOf(interview);
+      const probing = state.probing ?? startProbing(agenda, interview.entries.at(-1)?.design ?? '');
+      return viewOfProbing(agenda, probing) ? interview.with({ probing }) : settle(leave(interview, { probing }));
+    }
+    default:
+      return interview;
+  }
+}
+
+/** Ends the current step. */
+function leave(interview: Interview, changes: Partial<State> = {}): Interview {
+  return interview.with({ ...changes, steps: interview.state.steps.slice(1) });
+}
+
+function beginWalkthrough(interview: Interview): Interview {
+  return interview.with({ steps: [{ kind: 'walkthrough' }, ...interview.state.steps] });
+}
+
+function inAnyPhase(interview: Interview, event: InterviewEvent): Interview | undefined {
+  const { state, stages, context } = interview;
+  if (event.kind === 'open') return show(interview.with({ stages: stages?.resumedAt(context.now) }), state.current);
+  return event.kind === 'show' ? show(interview, event.question) : undefined;
+}
+
+function show(interview: Interview, question: number): Interview {
+  return interview.with({ current: Math.min(question, interview.answers.reached - 1) });
+}
+
+function atStart(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  if (event.kind === 'answer') return give(interview.with({ steps: writtenSteps() }), event.answer, effects);
+  return event.kind === 'begin' && interview.canHaveStages ? beginStages(interview, event.format) : undefined;
+}
+
+function beginStages(interview: Interview, format: Format): Interview {
+  const { depth, answers, context } = interview;
+  const turns = Math.min(answers.asked.length - 1, turnsIn(format, depth.length > 0));
+  return interview.with({
+    steps: stagedSteps(format, turns, depth),
+    stages: { format, turns, asked: [], ended: [], since: context.now, elapsed: 0 },
+  });
+}
+
+/** Answers the question that is shown, and shows the next open one. Only the first answer counts. */
+function give(interview: Interview, answer: Answer, effects: Effect[]): Interview | undefined {
+  const { answers, shown, state } = interview;
+  answers.validate(shown, answer);
+  if (answers.to(shown)) return undefined;
+  if (answer.kind === 'text') effects.push({ kind: 'keepText', asked: shown, text: answer.text });
+  const answered = interview.with({ answers: { ...state.answers, [shown.id]: answer } });
+  const open = answers.asked.flatMap((asked, place) => (answered.answers.to(asked) ? [] : place));
+  return beginWalkthrough(show(answered, open.find((place) => place > state.current) ?? open[0] ?? 0));
+}
+
+function inConversation(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  const { said, depth, scenario } = interview;
+  if (event.kind === 'write')
+    return said.length > 0 ? leave(interview) : interview.with({ steps: [{ kind: 'choosing' }] });
+  if (event.kind === 'talk') {
+    const { conversation } = event;
+    const steps: Step[] = conversation.said.length > 0 ? conversationSteps(depth) : [{ kind: 'invitation' }];
+    const heard = interview.with({ conversation, steps });
+    return designOf(conversation.said) === designOf(said) ? heard : beginWalkthrough(heard);
+  }
+  const text = answerOf(said);
+  if (event.kind !== 'finish' || text === '') return undefined;
+  effects.push({ kind: 'keepText', asked: scenario, text });
+  const answers = Object.fromEntries(interview.answers.asked.map(({ id }) => [id, { kind: 'text', text } as const]));
+  return beginWalkthrough(leave(interview, { answers }));
+}
+
+function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  const stages = interview.stages!;
+  if (event.kind === 'ask') return interview.with({ stages: stages.afterAsking(event.question) });
+  if (event.kind !== 'endStage' || event.work.stage !== stages.current) return undefined;
+  const { work } = event;
+  if (work.stage === 'estimates') checkEstimates(stages.question.estimates, work.numbers, new Map());
+  const ended = leave(interview, { stages: stages.afterEnding(work, interview.context.now) });
+  if (work.stage === 'design' && ended.awaits('review')) return handIn(ended, work, effects);
+  const { scenario, state } = ended;
+  const answer = state.answers[scenario.id];
+  if (answer?.kind !== 'text') return ended;
+  // What is written after the design extends the answer.
+  const { text } = ended.stages!;
+  effects.push({ kind: 'keepText', asked: scenario, text });
+  return ended.with({ answers: { ...state.answers, [scenario.id]: { ...answer, text } } });
+}
+
+/** The stages up to the design make one answer to the scenario. */
+function handIn(interview: Interview, { design }: StageWork, effects: Effect[]): Interview | undefined {
+  const stages = interview.stages!;
+  if (stages.text === '') throw new UserError('Explain your design in a few sentences first.');
+  const { numbers = [] } = stages.workOf('estimates') ?? {};
+  const keepsTime = !interview.isGuided && interview.awaits('probing');
+  const paced = keepsTime ? interview.with({ stages: stages.afterCatchingUp() }) : interview;
+  return give(paced, { kind: 'text', text: stages.text, numbers, design }, effects);
+}
+
+function inFeedback(interview: Interview, event: InterviewEvent): Interview | undefined {
+  const { stages, state, context, isFinished } = interview;
+  if (event.kind !== 'goOn' || isFinished) return undefined;
+  // Reading doesn't count toward the next stage, but the deep dives have begun with the walkthrough.
+  if (stages?.current === 'deep-dives') return leave(interview);
+  return leave(interview, { stages: state.stages && { ...state.stages, since: context.now } });
+}
+
+function inWalkthrough(interview: Interview, event: InterviewEvent): Interview | undefined {
+  const { phase, state, walkthrough } = interview;
+  if (!walkthrough || phase.kind !== 'walkthrough') return undefined;
+  const { entry, round } = walkthrough;
+  const ahead = state.steps.slice(1);
+  switch (event.kind) {
+    case 'answer':
+      throw new UserError('Finish the questions about your drawing first.');
+    case 'ran':
+      return interview.with({ walkthroughs: withRound(state.walkthroughs, entry, round.seeing(event.seen)) });
+    case 'proposed': {
+      const { proposals } = event;
+      const notice = Object.keys(proposals).length === 0 ? 'The language model found no answers in your text.' : '';
+      return interview.with({ steps: [{ ...phase, proposals, notice }, ...ahead] });
+    }
+    case 'move': {
+      if (event.step !== idOfStep(walkthrough)) return undefined;
+      const next = round.after(event.move);
+      const notice = event.move.kind === 'revise' ? noticeOn(round, next) : '';
+      return interview.with({
+        steps: [{ ...phase, notice }, ...ahead],
+        walkthroughs: withRound(state.walkthroughs, entry, next),
+      });
+    }
+    default:
+      return undefined;
+  }
+}
+
+function inProbing(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  const { probing: before, conversation } = interview.state;
+  if (!before) return undefined;
+  const agenda = agendaOf(interview);
+  if (event.kind === 'diveRead')
+    return interview.with({ probing: readingOf(agenda, before)?.after(event.reply) ?? before });
+  if (event.kind !== 'probe' || event.step !== viewOfProbing(agenda, before)?.id) return undefined;
+  const probing = afterMove(agenda, before, event.move, event.revision);
+  const reading = event.move.kind === 'say' && agenda.isSpoken && readingOf(agenda, probing);
+  if (reading && conversation) effects.push({ kind: 'readDive', model: conversation.model, prompt: reading.prompt });
+  return interview.with({ probing });
+}
+
+/** Results are recorded only now, because the tree shows them at once. */
+function beginReview(interview: Interview, effects: Effect[]): Interview {
+  const { answers, isSpoken, state } = interview;
+  for (const asked of answers.asked) {
+    const isRight = answers.feedbackOn(asked)?.correct ?? null;
+    if (isRight !== null) effects.push({ kind: 'record', asked, isRight });
+  }
+  const decided = conclude(interview.with({ current: 0 }), effects);
+  if (isSpoken && state.conversation)
+    effects.push({ kind: 'review', model: state.conversation.model, level: state.conversation.level });
+  return decided;
+}
+
+function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  const { state, answers, shown } = interview;
+  if (event.kind === 'mark') {
+    const covered = answers.coveredBy(shown, event.marks);
+    const marked = interview.with({ marks: { ...state.marks, [shown.id]: [...event.marks] } });
+    if (marked.answers.marksOf(shown).includes(null)) return conclude(marked, effects);
+    // A complete set of marks replaces a language model's.
+    const review = state.review && withoutStep(state.review, shown.id);
+    return conclude(cover(marked.with({ review }), shown, covered, effects), effects);
+  }
+  if (event.kind !== 'reviewed') return undefined;
+  const { level, practice } = event;
+  const { estimates, summary, opinion } = event.review;
+  const written = answers.asked.filter(({ question }) => isWritten(question));
+  const points = Object.fromEntries(written.map(({ id }, place) => [id, [...(event.review.points[place] ?? [])]]));
+  let reviewed = interview.with({ review: { points, estimates, summary, level, practice, ...(level && { opinion }) } });
+  for (const asked of written) reviewed = cover(reviewed, asked, metPoints(points[asked.id]!), effects);
+  return conclude(reviewed, effects);
+}
+
+/** @param covered the points of the rubric that the answer covers */
+function cover(interview: Interview, asked: Asked, covered: readonly number[], effects: Effect[]): Interview {
+  const { id, question, isTurn } = asked;
+  if (!isTurn && question.kind !== 'design')
+    effects.push({ kind: 'record', asked, isRight: isCovered(question, covered) });
+  return interview.with({ covered: { ...interview.state.covered, [id]: [...covered] } });
+}
+
+/** Updates the verdict. A scenario counts as answered right while that is an offer. */
+function conclude(interview: Interview, effects: Effect[]): Interview {
+  const decision = verdictOn(interview);
+  const [wasRight, isRight] = [interview.state.decision, decision].map((each) => each && each.grade === 'hire');
+  if (isRight !== undefined && isRight !== wasRight && !interview.isGuided)
+    effects.push({ kind: 'record', asked: interview.scenario, isRight });
+  effects.push({ kind: 'keepInterview' });
+  return interview.with({ decision });
+}

@@ -1,0 +1,59 @@
+/** The state of an interview, which is stored, and its context, which isn't. */
+import * as v from 'valibot';
+import { Decision, type Level } from '../../shared/contract/questions.ts';
+import type { Dive } from '../pack/deep-dives/dive.ts';
+import type { TopicQuestion } from '../practice/choose.ts';
+import { SavedAnswers, type Outcomes } from './answers.ts';
+import { SavedConversation } from './conversation.ts';
+import type { Mistakes } from './mistakes.ts';
+import { SavedReview } from './model-review.ts';
+import { SavedProbing } from './probing/probing.ts';
+import { SavedStages } from './stages/stages.ts';
+import { Step } from './steps.ts';
+import { SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
+
+export const VERSION = 3;
+
+/** Only `migrate` knows the earlier formats. */
+export const State = v.object({
+  version: v.literal(VERSION),
+  /** The steps that are left. The first one is the phase, and the last one never ends. */
+  steps: v.pipe(v.array(Step), v.nonEmpty()),
+  /** The position of the question that is shown. */
+  current: v.optional(v.number(), 0),
+  ...SavedAnswers.entries,
+  stages: v.optional(SavedStages),
+  conversation: v.optional(SavedConversation),
+  walkthroughs: v.optional(SavedWalkthroughs, {}),
+  probing: v.optional(SavedProbing),
+  review: v.optional(SavedReview),
+  decision: v.optional(Decision),
+});
+export type State = v.InferOutput<typeof State>;
+
+export const INITIAL_STATE: State = v.parse(State, { version: VERSION, steps: [{ kind: 'invitation' }] });
+
+/** What an interview is about. */
+export interface InterviewSet {
+  readonly title: string;
+  readonly questions: readonly (TopicQuestion & { readonly id: string })[];
+  readonly since: number | null;
+  readonly endsAt: number | null;
+  /** A system of the learner's own, which counts toward no topic. */
+  readonly own?: string;
+  readonly dives: readonly Dive[];
+  /** The questions of the scenario's pack that a review can recommend. */
+  readonly drills: readonly TopicQuestion[];
+  readonly mistakes: Mistakes;
+}
+
+/** All that an interview knows of the world around it. */
+export interface Context {
+  readonly set: InterviewSet;
+  readonly now: number;
+  /** The level that the learner is preparing for. */
+  readonly level: Level;
+  /** Whether a language model is available. */
+  readonly hasModel: boolean;
+  readonly outcomes: Outcomes;
+}

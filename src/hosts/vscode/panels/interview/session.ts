@@ -1,0 +1,233 @@
+/** Connects an interview to the editor: it holds the state, carries out the effects, and owns threads and language models. */
+import * as v from 'valibot';
+import type { InterviewState } from '../../../../shared/contract/interview.ts';
+import type { ProbingMove } from '../../../../shared/contract/probing.ts';
+import type { Level } from '../../../../shared/contract/questions.ts';
+import type { Asked } from '../../../../course/interview/answers.ts';
+import type { Effect, InterviewEvent } from '../../../../course/interview/events.ts';
+import { Interview } from '../../../../course/interview/interview.ts';
+import { isWritten } from '../../../../course/interview/material.ts';
+import { migrate } from '../../../../course/interview/migrate.ts';
+import { writtenInterview } from '../../../../course/interview/past.ts';
+import { proposalPrompt } from '../../../../course/interview/proposals.ts';
+import { step } from '../../../../course/interview/reducer.ts';
+import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
+import { findingsIn, situationOf, writtenIn } from '../../../../course/interview/situation.ts';
+import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../../../../course/interview/state.ts';
+import { summaryOf } from '../../../../course/interview/verdict/verdict.ts';
+import { viewOfInterview } from '../../../../course/interview/view.ts';
+import { pendingRun } from '../../../../course/interview/walkthrough/pending-run.ts';
+import { conditionsOf } from '../../../../course/pack/design-questions.ts';
+import { interviewGoal } from '../../../../course/practice/goal.ts';
+import { answered, idOf, questionKey } from '../../../../course/progress/progress.ts';
+import { Job } from '../../designs/job.ts';
+import { SavedTryouts, Tryouts } from '../../designs/tryouts.ts';
+import type { Disposable } from '../../disposables.ts';
+import { inBackground } from '../../errors.ts';
+import { Conversation, type Runs } from '../../language-model/conversation.ts';
+import { Reader } from '../../language-model/reader.ts';
+import { judgementWith } from '../judge.ts';
+import type { SavedSet } from '../question-sets.ts';
+import type { InterviewServices } from './kind.ts';
+import { practicedTopics, practiceLater } from './practice.ts';
+
+export class Session implements Disposable {
+  readonly tryouts: Tryouts;
+  readonly reader: Reader;
+  /** Undefined for an interview in writing, and once the conversation is over. */
+  conversation: Conversation | undefined;
+  private readonly services: InterviewServices;
+  private readonly set: InterviewSet;
+  private readonly changed: () => void;
+  private readonly job: Job;
+  private readonly outcomes = new Map<string, readonly boolean[]>();
+  private state: State;
+  /** The id of the walkthrough's run in progress. */
+  private running: string | undefined;
+  /** Lets the conversation go on after a walkthrough. */
+  private resume: (() => void) | undefined;
+
+  /** Call `open` next. @param changed called when something has changed by itself */
+  constructor(services: InterviewServices, set: InterviewSet, changed: () => void, stored?: unknown) {
+    this.services = services;
+    this.set = set;
+    this.changed = changed;
+    this.state = stored === undefined ? INITIAL_STATE : migrate(stored, this.context);
+    const { tryouts } = v.parse(v.object({ tryouts: v.optional(SavedTryouts) }), stored ?? {});
+    this.tryouts = new Tryouts(services, changed, tryouts);
+    this.reader = new Reader(services.vscode, services.models, changed);
+    this.job = new Job(services.runService, () => {
+      const { complaint } = this.job;
+      if (complaint !== null)
+        this.post({ kind: 'ran', seen: { impact: null, text: `We couldn't run this. ${complaint}` } });
+      changed();
+    });
+  }
+
+  get interview(): Interview {
+    return new Interview(this.state, this.context);
+  }
+
+  get view(): InterviewState {
+    const { interview } = this;
+    return viewOfInterview(interview, {
+      conversation: this.conversation?.state,
+      runs: this.tryouts.state(interview.entries),
+      learnerId: this.services.vscode.env.machineId,
+      reader: this.reader.state,
+    });
+  }
+
+  get saved(): State & { set: SavedSet; tryouts: SavedTryouts } {
+    const { since, own } = this.set;
+    const questions = this.set.questions.map(({ topic: { packId, topicId }, question: { questionId } }) => ({
+      packId,
+      topicId,
+      questionId,
+    }));
+    const set = { since: since ?? 0, ...(own !== undefined && { own }), questions };
+    return { ...this.interview.saved, set, tryouts: this.tryouts.saved };
+  }
+
+  async open(): Promise<void> {
+    const { answers } = this.interview;
+    // A scenario that no longer runs only leaves its question without feedback.
+    await Promise.allSettled(
+      answers.asked.filter((asked) => answers.to(asked)).map((asked) => this.runScenario(asked)),
+    );
+    await this.dispatch({ kind: 'open' });
+  }
+
+  /** The state changes at once, and the effects follow. @returns false if the event came too late */
+  async dispatch(event: InterviewEvent): Promise<boolean> {
+    const { state, effects } = step(this.state, event, this.context);
+    if (state === this.state) return false;
+    this.state = state;
+    const { interview } = this;
+    // What a language model is about to reply would come too late.
+    if (event.kind === 'probe' || (event.kind === 'move' && interview.openQuestions.length === 0)) this.reader.forget();
+    this.updateRun(interview);
+    this.updateConversation(interview);
+    for (const effect of effects) await this.carryOut(effect);
+    return true;
+  }
+
+  /** Finds out what happens next, if the question asks that. */
+  async runScenario({ id, topic, question }: Asked): Promise<void> {
+    if (question.kind !== 'what-happens-next') return;
+    const judgement = await judgementWith(this.services.runService);
+    const claims = question.outcomes.map(({ claim }) => claim);
+    this.outcomes.set(id, await judgement.evaluateClaims(question.scenario, claims, topic.packId));
+  }
+
+  /** Makes a move in the flow or a deep dive. A flow that is handed in is searched first. */
+  async probe(id: string, move: ProbingMove, design: string): Promise<void> {
+    const isHandedIn = move.kind === 'check';
+    const task = isHandedIn ? conditionsOf(this.interview.scenario.question)?.flow : undefined;
+    const pool = task && (await this.services.runService.create([], 1));
+    const report = task && (await pool?.examineFlow(design, task).finally(() => pool.stop()));
+    await this.dispatch({ kind: 'probe', step: id, move, revision: isHandedIn ? { design, report } : undefined });
+  }
+
+  /** What a language model would be sent now. */
+  async preview(level: Level | null): Promise<string> {
+    const { walkthrough, text, openQuestions } = this.interview;
+    if (walkthrough) return proposalPrompt(text, walkthrough.round.saved.design, openQuestions);
+    return this.conversation && level ? this.conversation.preview(level) : reviewPrompt(await this.request(level));
+  }
+
+  /** Has a language model propose answers in the walkthrough, or review the interview. */
+  async read(model: string, level: Level | null): Promise<void> {
+    const { phase, openQuestions } = this.interview;
+    if (phase.kind === 'walkthrough')
+      this.reader.propose(model, await this.preview(level), openQuestions, (proposals) =>
+        this.post({ kind: 'proposed', proposals }),
+      );
+    else if (phase.kind === 'review')
+      this.reader.read(model, await this.request(level), async (review) => {
+        const practice = await practiceLater(this.services, review.practice);
+        await this.dispatch({ kind: 'reviewed', review, level, practice });
+      });
+  }
+
+  /** Keeps the finished interview among the past ones. */
+  async keep(): Promise<void> {
+    await this.services.written.keep(...writtenInterview({ ...summaryOf(this.interview), panel: this.saved }));
+  }
+
+  dispose(): void {
+    for (const each of [this.conversation, this.reader, this.job, this.tryouts]) each?.dispose();
+  }
+
+  private get context(): Context {
+    const { progress, models } = this.services;
+    const { level } = interviewGoal(progress.current);
+    return {
+      set: this.set,
+      now: progress.clock(),
+      level,
+      hasModel: Boolean(models.names?.length),
+      outcomes: this.outcomes,
+    };
+  }
+
+  private post(event: InterviewEvent): void {
+    inBackground(this.services.vscode, this.dispatch(event));
+  }
+
+  private async carryOut(effect: Effect): Promise<void> {
+    const { written, progress } = this.services;
+    if (effect.kind === 'keepInterview') await this.keep();
+    else if (effect.kind === 'review') await this.read(effect.model, effect.level);
+    else if (effect.kind === 'readDive')
+      this.reader.comment(effect.model, effect.prompt, (reply) => this.post({ kind: 'diveRead', reply }));
+    else if (this.set.own === undefined) {
+      const key = questionKey(effect.asked.topic, effect.asked.question);
+      if (effect.kind === 'keepText') await written.keep(idOf(key), effect.text);
+      else await progress.update((before, now) => answered(before, key, effect.isRight, now));
+    }
+  }
+
+  /** Starts the run that the walkthrough waits for, and stops any other. */
+  private updateRun({ walkthrough }: Interview): void {
+    const run = walkthrough && pendingRun(walkthrough);
+    if (run?.id === this.running) return;
+    this.running = run?.id;
+    this.job.stop();
+    if (!run) return;
+    this.job.start(run.start, (seen) => {
+      this.post({ kind: 'ran', seen });
+      this.changed();
+    });
+  }
+
+  private updateConversation({ isTalking, phase, answers, state }: Interview): void {
+    if (!isTalking) {
+      this.conversation?.dispose();
+      this.conversation = undefined;
+      return;
+    }
+    const { vscode, models } = this.services;
+    const questions = answers.asked.map(({ question }) => question).filter(isWritten);
+    this.conversation ??= new Conversation(vscode, models, this.runs, questions, this.changed, state.conversation);
+    if (phase.kind !== 'walkthrough') this.resume?.();
+  }
+
+  private get runs(): Runs {
+    const { experiments } = this.services;
+    return {
+      tools: () => experiments.tools(),
+      carryOut: (call, signal) => experiments.carryOut(call, signal),
+      keep: (conversation) => this.post({ kind: 'talk', conversation }),
+      situation: async () => situationOf(this.interview),
+      examine: async () => {
+        if (this.interview.walkthrough) await new Promise<void>((resolve) => (this.resume = resolve));
+        return findingsIn(this.interview);
+      },
+    };
+  }
+
+  private async request(level: Level | null): Promise<ReviewRequest> {
+    return { answers: writtenIn(this.interview), level, topics: await practicedTopics(this.services) };
+  }
+}

@@ -1,0 +1,54 @@
+/** A small scenario with a change and a flow, and an interview about it without an editor. */
+import { Interview } from '../../../src/course/interview/interview.ts';
+import { step } from '../../../src/course/interview/reducer.ts';
+import { INITIAL_STATE, type Context } from '../../../src/course/interview/state.ts';
+import { viewOfInterview } from '../../../src/course/interview/view.ts';
+import { packOf } from '../pack/loaded.ts';
+import { load, SAMPLE } from '../pack/packs.ts';
+
+const SCENARIO = `questions:
+  - id: seats
+    kind: design
+    difficulty: advanced
+    prompt: Design a box office.
+    rubric: [Sells each seat once]
+    solution: Sell each seat once, with a conditional update.
+    estimates: [{ id: rate, ask: Bookings, unit: /s, times: [40] }]
+    turns:
+      - { prompt: Ten times as many., rubric: [Adds servers], solution: Add servers. }
+      - { prompt: Now worldwide., rubric: [Adds regions], solution: Add regions. }
+    conditions:
+      load: 40
+      requests: [{ name: book, share: 1, does: writes }]
+      goals: [no accepted order lost]
+      flow:
+        ask: Two fans want the last seat.
+        records: [{ name: seat, rule: one holder }]
+        faults: [race]
+`;
+export const DESIGN = 'flowchart LR\n  users --> api[Booking service x4] --> db[(PostgreSQL)]';
+export const TEXT = 'Sell each seat once, with a conditional update.';
+
+export async function boxOffice(): Promise<Context> {
+  const { modules } = packOf(await load({ ...SAMPLE, 'topics/order/questions.yaml': SCENARIO }));
+  const topic = modules.flatMap(({ topics }) => topics).find(({ topicId }) => topicId === 'order');
+  const questions = [{ id: 'seats', topic, question: topic.questions[0] }];
+  const set = { title: 'Mock', questions, since: 0, endsAt: null, dives: [], drills: [], mistakes: { dives: [] } };
+  return { set, now: 0, level: 'senior', hasModel: false, outcomes: new Map() };
+}
+
+/** Opens an interview. It fails if an event changes the state that it was given. */
+export function open(context: Context, state = INITIAL_STATE) {
+  const effects = [];
+  const send = (event): void => {
+    const before = JSON.stringify(state);
+    const next = step(state, event, context);
+    if (JSON.stringify(state) !== before) throw new Error(`The event "${event.kind}" has changed its input.`);
+    state = next.state;
+    effects.push(...next.effects);
+  };
+  const interview = () => new Interview(state, context);
+  const steps = () => state.steps.map(({ kind, stage }) => (kind === 'stage' ? stage : kind));
+  send({ kind: 'open' });
+  return { send, effects, interview, steps, view: () => viewOfInterview(interview(), { learnerId: '', reader: null }) };
+}
