@@ -3,7 +3,7 @@
  * answer.
  */
 import * as v from 'valibot';
-import { Brief } from './deep-dive.ts';
+import { Brief } from './walkthrough.ts';
 import { DrawingView, Edit } from './design.ts';
 import { figureMethods } from './figure-methods.ts';
 import { FlowReport } from './flow-report.ts';

@@ -5,7 +5,7 @@ import { corePack } from '../pack/loaded.ts';
 import type { PanelContent } from '../../../src/hosts/vscode/panels/content.ts';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import type { ProbingMove, ProbingState } from '../../../src/shared/contract/probing.ts';
-import type { DeepDiveState, Impact, Move } from '../../../src/shared/contract/deep-dive.ts';
+import type { WalkthroughState, Impact, Move } from '../../../src/shared/contract/walkthrough.ts';
 import type { Decision } from '../../../src/shared/contract/questions.ts';
 
 export interface Habits {
@@ -19,7 +19,7 @@ export interface Habits {
 }
 
 /** Undefined while a run is in progress. */
-export function moveOf({ step, design }: DeepDiveState, habits: Habits): Move | undefined {
+export function moveOf({ step, design }: WalkthroughState, habits: Habits): Move | undefined {
   const { says = {}, predicts = 'errors', fix = design, defense = '', skips } = habits;
   if (step.kind === 'unreadable' || (step.kind === 'walk' && skips)) return { kind: 'skip' };
   if (step.kind === 'walk') {
@@ -36,14 +36,14 @@ export function moveOf({ step, design }: DeepDiveState, habits: Habits): Move | 
 
 /** Answers all questions about the drawing in a panel, and waits for its runs. */
 export async function walkThrough(panel: PanelContent<InterviewContract>, habits: Habits = {}): Promise<void> {
-  for (let { deepDive } = await panel.state(); deepDive; { deepDive } = await panel.state()) {
-    const move = moveOf(deepDive, habits);
-    await (move ? panel.methods.move({ step: deepDive.id, move }, new AbortController().signal) : setTimeout(20));
+  for (let { walkthrough } = await panel.state(); walkthrough; { walkthrough } = await panel.state()) {
+    const move = moveOf(walkthrough, habits);
+    await (move ? panel.methods.move({ step: walkthrough.id, move }, new AbortController().signal) : setTimeout(20));
   }
 }
 
 /** What the page shows when the candidate makes a move that ends a step. */
-export function* toldStep({ step, change, notice }: DeepDiveState, move: Move): Iterable<string> {
+export function* toldStep({ step, change, notice }: WalkthroughState, move: Move): Iterable<string> {
   if (move.kind === 'choose' || move.kind === 'predict') return;
   if (notice) yield notice;
   const prefix = change && `After “${change}” `;

@@ -1,4 +1,4 @@
-/** Which questions get a drawing beside the answer, and what the page shows of it. */
+/** What the page shows of a drawing beside an answer. */
 import type { Edit } from '../../../shared/contract/design.ts';
 import { counts, standingOf } from '../../../shared/contract/judgment.ts';
 import type { QuestionsState } from '../../../shared/contract/questions.ts';
@@ -11,24 +11,12 @@ import { formatOf } from '../../../simulation/designs/import/formats.ts';
 import { importDrawing } from '../../../simulation/designs/import/import.ts';
 import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
 import { viewOfFlow } from '../../../simulation/flows/flow-view.ts';
-import { edited, isBlank } from './edits.ts';
+import { edited } from './edits.ts';
 
 /** Settings that a question's conditions decide, and not the candidate. */
 const LOAD = ['rate', 'keys', 'hotKey'];
 /** It has no load and no goals, because the question sets them. */
 const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(Database)]\n';
-
-/**
- * Undefined unless it is a design question, or one of its turns that changes the conditions.
- * @param turn from 0
- */
-export function entryFor(id: string, drawing: string, question: Question, turn?: number): Entry | undefined {
-  if (question.kind !== 'design') return undefined;
-  const conditions = conditionsOf(question, turn);
-  const design = isBlank(drawing) ? '' : drawing;
-  if (turn === undefined) return { id, design, change: '', conditions };
-  return conditions && { id, design, change: question.turns[turn]!.prompt.trim(), conditions };
-}
 
 /**
  * Outside an interview nobody confirms how we read a drawing, so only what it states can count against it. The rest

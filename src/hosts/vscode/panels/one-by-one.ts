@@ -19,7 +19,8 @@ import { chatPrompt, isWritten, type Answered } from '../../../course/interview/
 import { metPoints, reviewPrompt, type ReviewRequest } from '../../../course/interview/review.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import { answered, idOf, questionKey, rated, reviewsOf, started } from '../../../course/progress/progress.ts';
-import { drawn, entryFor, judgedAsDrawn } from '../designs/beside-answers.ts';
+import { entryFor } from '../../../course/interview/walkthrough/entry.ts';
+import { drawn, judgedAsDrawn } from '../designs/beside-answers.ts';
 import { SavedTryouts, Tryouts } from '../designs/tryouts.ts';
 import { Disposables } from '../disposables.ts';
 import { Reader } from '../language-model/reader.ts';
