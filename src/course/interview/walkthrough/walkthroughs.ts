@@ -1,13 +1,12 @@
 /** The rounds of an interview: one for the scenario's drawing, and one for each change of its conditions. */
 import * as v from 'valibot';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
-import type { Move } from '../../../shared/contract/walkthrough.ts';
 import { counts } from '../../../shared/contract/judgment.ts';
 import { ReviewArea } from '../../../shared/contract/scorecard.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { rateOf } from '../brief.ts';
 import type { DesignRecord } from './design-record.ts';
-import { Problem, problemOf, type Seen } from './follow-ups.ts';
+import { Problem, problemOf } from './follow-ups.ts';
 import { isUnlabeled, judged } from '../judged.ts';
 import { LOAD_TEST } from './load-test.ts';
 import { NO_ROUND, Round, SavedRound } from './round.ts';
