@@ -39,7 +39,7 @@ export function viewOfInterview(
     const isMissed = isOver && (decision ? decision.grade !== 'hire' : !answers.isRight(asked, told[place] ?? null));
     const state = answers.to(asked) === null ? 'new' : isMissed ? 'in-progress' : 'done';
     // If a conversation has broken off, the candidate continues in writing with everything said so far.
-    const written = place === 0 ? answerOf(said) : '';
+    const written = place === 0 && !conversation ? answerOf(said) : '';
     const entry = entries.find((each) => each.id === id);
     // The rates after a change are what its estimates ask for.
     const hidesRates = asked.isTurn && state === 'new' && estimatesOf(question).length > 0;
