@@ -46,6 +46,7 @@ const webviewEntries: Readonly<Record<string, string>> = {
   stories: 'webviews/stories/main.tsx',
   project: 'webviews/project/main.tsx',
   whiteboard: 'webviews/whiteboard/main.tsx',
+  solution: 'webviews/solution/main.tsx',
   page: 'webviews/page/main.ts',
   diagram: 'webviews/diagram/main.ts',
 };

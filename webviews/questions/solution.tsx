@@ -1,10 +1,11 @@
 /** Feedback on an answer: whether it was right, the worked solution, and the rubric for judging it oneself. */
 import type { ComponentChildren } from 'preact';
+import { useState } from 'preact/hooks';
 import type { Feedback } from '../../src/shared/contract/questions.ts';
 import { Button } from '../kit/button.tsx';
-import { Html } from '../kit/html.tsx';
 import { Outcome } from '../kit/outcome.tsx';
 import type { AnsweringPanel } from './answering.ts';
+import { Illustrated, Picture } from './illustrated.tsx';
 import { LEVELS } from './levels.ts';
 import { Sketch } from './sketch.tsx';
 
@@ -58,7 +59,7 @@ export function Solution({ feedback, rubric, panel, onOpenDesign }: SolutionProp
       <div class="solution">
         <div>
           <h3>Worked solution</h3>
-          <Html class="prose" html={feedback.solution} />
+          <Illustrated panel={panel} html={feedback.solution} />
         </div>
         {rubric}
       </div>
@@ -83,7 +84,7 @@ export function Solution({ feedback, rubric, panel, onOpenDesign }: SolutionProp
           </dl>
         </>
       )}
-      <Mistakes mistakes={mistakes} onOpenDesign={onOpenDesign} />
+      <Mistakes mistakes={mistakes} panel={panel} onOpenDesign={onOpenDesign} />
       {followUps.length === 0 ? null : (
         <>
           <h3>What comes next in an interview</h3>
@@ -103,7 +104,9 @@ export function Solution({ feedback, rubric, panel, onOpenDesign }: SolutionProp
   );
 }
 
-function Mistakes({ mistakes, onOpenDesign }: Pick<Feedback, 'mistakes'> & Pick<SolutionProps, 'onOpenDesign'>) {
+type MistakesProps = Pick<Feedback, 'mistakes'> & Pick<SolutionProps, 'panel' | 'onOpenDesign'>;
+
+function Mistakes({ mistakes, panel, onOpenDesign }: MistakesProps) {
   if (mistakes.length === 0) return null;
   return (
     <>
@@ -124,11 +127,23 @@ function Mistakes({ mistakes, onOpenDesign }: Pick<Feedback, 'mistakes'> & Pick<
                 >
                   Run this mistake
                 </button>
+                <Failure panel={panel} index={design.index} />
               </dd>
             )}
           </div>
         ))}
       </dl>
     </>
+  );
+}
+
+/** A mistake's picture. It costs a run, so it waits until it is asked for. */
+function Failure({ panel, index }: { readonly panel: AnsweringPanel; readonly index: number }) {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>See it fail</summary>
+      {isOpen && <Picture panel={panel} name={index} />}
+    </details>
   );
 }

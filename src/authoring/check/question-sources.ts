@@ -33,6 +33,7 @@ export async function designSourcesOf(
     const placeOf = (...path: DataPath): Place => {
       if (!own) return { file: listFile, at: document.locate(['questions', index, ...path]) };
       if (path[0] === 'design') return { file: paths.diagram, at: FILE_START };
+      if (path[0] === 'solution') return { file: paths.solution, at: FILE_START };
       return { file: paths.question, at: document.locate(path) };
     };
     sources.push({ question, placeOf });

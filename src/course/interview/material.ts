@@ -1,6 +1,7 @@
 /** The material for a reviewer, as text: the questions of an interview, their rubrics, and the candidate's answers. */
 import { REVIEW_AREAS } from '../../shared/contract/scorecard.ts';
 import type { Question } from '../pack/model.ts';
+import { withoutPictures } from '../pack/solution-pictures.ts';
 
 /** A question with the candidate's answer. */
 export interface Answered {
@@ -43,7 +44,7 @@ export function materialOf(steps: readonly Answered[]): string {
         '### What a good answer contains',
         question.rubric.map((line) => `${++point}. ${line}`).join('\n'),
         '### One good answer, among others',
-        question.solution.trim(),
+        withoutPictures(question.solution).trim(),
         '### What the candidate answered',
         ...(transcript === undefined || step > 0
           ? []

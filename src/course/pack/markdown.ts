@@ -27,7 +27,7 @@ export interface LessonContext {
   imageUrl(path: string): string;
 }
 
-/** Embedded code that isn't Markdown: a diagram or a scenario. */
+/** Embedded code that isn't Markdown: a diagram, a scenario or a picture. */
 interface Embedded {
   readonly source: string;
   /** The line of the lesson on which the source begins. */
@@ -75,7 +75,15 @@ export function renderSnippet(source: string): Rendered {
 
 /** A worked solution. Panels show it below a heading of the third level, so its own begin at the fourth. */
 export function renderSolution(source: string): string {
-  return new Rendering(source, null).withHeadingsFrom(4).render().html;
+  return new Rendering(source, null).withHeadingsFrom(4).withPictureSlots().render().html;
+}
+
+/** The `picture` blocks of a worked solution, in order. */
+export function pictureBlocksIn(source: string): readonly Embedded[] {
+  return parser
+    .parse(source, {})
+    .filter(isPicture)
+    .map((token) => ({ ...embedded(token, token.map!), source: token.content.trim() }));
 }
 
 /** The Markdown under a `##` heading. Empty if there is no such heading. */
@@ -162,6 +170,12 @@ class Rendering {
     const levelOf = ({ tag }: Token): number => Number(tag.slice(1));
     const shift = top - Math.min(top, ...headings.map(levelOf));
     for (const heading of headings) heading.tag = `h${Math.min(6, levelOf(heading) + shift)}`;
+    return this;
+  }
+
+  /** Turns each `picture` block into an empty element, which the panel fills. */
+  withPictureSlots(): this {
+    for (const token of this.tokens.filter(isPicture)) clear(token, { 'data-picture': token.content.trim() });
     return this;
   }
 
@@ -398,6 +412,10 @@ function fence(token: Token | undefined): string {
 /** The source begins on the line after the fence. */
 function embedded({ content }: Token, [fence]: readonly [number, number]): Embedded {
   return { source: content, line: fence + 2 };
+}
+
+function isPicture(token: Token): boolean {
+  return token.type === 'fence' && language(token) === 'picture';
 }
 
 function language(token: Token): string {

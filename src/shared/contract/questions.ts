@@ -10,6 +10,7 @@ import { FlowReport } from './flow-report.ts';
 import { continueMethod, NextStep } from './next-step.ts';
 import type { PanelContract } from './protocol.ts';
 import { Grade, Scorecard } from './scorecard.ts';
+import { PictureName, SolutionPicture } from './solution-picture.ts';
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -302,6 +303,8 @@ export function answeringMethods<State extends v.GenericSchema>(state: State) {
     preview: { params: v.object({ level: v.nullable(Level) }), result: v.string() },
     /** Opens the run behind a prediction, once it is made. */
     watch: { params: v.null(), result: v.null() },
+    /** Makes a picture of the solution that is shown, which may take a run. */
+    picture: { params: v.object({ name: PictureName }), result: SolutionPicture, concurrent: true },
     /** Opens the solution's design or a mistake's in the design panel, once the question is answered. */
     openDesign: { params: v.object({ index }), result: v.null() },
   } as const;

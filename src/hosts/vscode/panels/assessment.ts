@@ -37,6 +37,7 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     typed: async () => null,
     draw: () => Promise.reject(new Error('An assessment has nothing to draw.')),
     checkFlow: () => Promise.reject(new Error('An assessment has no drills.')),
+    picture: noFigure,
     openFigure: noFigure,
     seekFigure: noFigure,
     answerFigure: noFigure,

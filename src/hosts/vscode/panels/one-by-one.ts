@@ -32,6 +32,7 @@ import type { FindFigure } from './figures/runs.ts';
 import { judge, type Judgement } from './judge.ts';
 import { isFinished, questionAt, SavedSet, stateIn, type AskedQuestion, type QuestionSet } from './question-sets.ts';
 import type { QuestionsPanelServices } from './questions.ts';
+import { servePicture } from './solution-picture.ts';
 
 /** The state that survives a window reload: the current question, its answer, and the set to which it belongs. */
 const Saved = v.object({
@@ -100,6 +101,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
     rate: ({ ease }) => this.rate(ease),
     more: () => this.more(),
     continue: () => this.services.next.open(),
+    picture: ({ name }, signal) => servePicture(this.services.runService, this.shown.question, name, signal),
     openDesign: async ({ index }) => {
       if (this.feedback) await this.services.openDesign(this.shown.question, index);
       return null;

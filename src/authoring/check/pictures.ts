@@ -1,0 +1,51 @@
+/** Checks that a solution's pictures name only what the question has, and that its paths explain the whole drawing. */
+import type { DrawingView } from '../../shared/contract/design.ts';
+import type { Chains } from '../../shared/contract/solution-picture.ts';
+import { arrowFor, hopsAlong } from '../../shared/util/chains.ts';
+import { listed } from '../../shared/util/text.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
+import { conditionsOf, designsOf } from '../../course/pack/design-questions.ts';
+import { pictureBlocksIn } from '../../course/pack/markdown.ts';
+import { parsePicture } from '../../course/pack/solution-pictures.ts';
+import { viewOfDrawing } from '../../simulation/designs/board/view.ts';
+import type { QuestionSource } from './question-sources.ts';
+import type { Report } from './report.ts';
+
+export function checkPictures({ question, placeOf }: QuestionSource, report: Report): void {
+  const blocks = pictureBlocksIn(question.solution);
+  if (blocks.length === 0) return;
+  const { file, at } = placeOf('solution');
+  const [design] = designsOf(question);
+  if (!design) return report(file, at, 'The solution has pictures, but no design.', 'Add one, or remove them.');
+  const drawing = viewOfDrawing(design.text);
+  // In YAML, the text begins on the line after `solution: |`.
+  const offset = file.endsWith(DESIGN_FILES.solution) ? 0 : at.line;
+  const shown = new Set<string>();
+  for (const [place, { source, line }] of blocks.entries()) {
+    try {
+      if (blocks.findIndex((block) => block.source === source) < place)
+        throw new UserError('The solution already has this picture.', 'Remove one of the two.');
+      const subject = parsePicture(source, question);
+      if (subject.kind === 'flow' && !conditionsOf(question)?.flow)
+        throw new UserError('The question has no flow.', 'Add "conditions.flow", or remove the picture.');
+      if (subject.kind !== 'path') continue;
+      for (const id of subject.chains.flat()) shown.add(id);
+      checkPath(subject.chains, drawing);
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      report(file, { line: offset + line, column: 1 }, error.problem, error.remedy);
+    }
+  }
+  const unshown = drawing.boxes.filter(({ id }) => !shown.has(id)).map(({ id }) => `"${id}"`);
+  if (shown.size > 0 && unshown.length > 0)
+    report(file, at, `No picture shows ${listed(unshown)}.`, 'Put every box of the design on a path.');
+}
+
+function checkPath(chains: Chains, { boxes, arrows }: DrawingView): void {
+  const ids = boxes.map(({ id }) => id);
+  const unknown = chains.flat().find((id) => !ids.includes(id));
+  if (unknown !== undefined) throw new UserError(`The design has no box "${unknown}".`, `It has ${listed(ids)}.`);
+  const gap = hopsAlong(chains).find((hop) => !arrowFor(hop, arrows));
+  if (gap) throw new UserError(`No arrow joins "${gap.from}" and "${gap.to}".`, 'Draw one, or correct the path.');
+}

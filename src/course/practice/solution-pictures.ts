@@ -1,0 +1,80 @@
+/** Makes the pictures of a worked solution from the question's own drawing, flow and mistakes. */
+import type { Conditions } from '../../shared/contract/conditions.ts';
+import type { DrawingView } from '../../shared/contract/design.ts';
+import type { PictureName, RunPicture, SolutionPicture } from '../../shared/contract/solution-picture.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { missesOf } from '../../simulation/designs/answers/answers.ts';
+import { viewOfDrawing } from '../../simulation/designs/board/view.ts';
+import { runnable } from '../../simulation/designs/model/model.ts';
+import { readModel } from '../../simulation/designs/model/read-model.ts';
+import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
+import { conditionsOf, designsOf, tellMiss, type QuestionDesign } from '../pack/design-questions.ts';
+import type { Question } from '../pack/model.ts';
+import { chainsBefore, parsePicture, type PictureSubject } from '../pack/solution-pictures.ts';
+
+type Pool = Pick<WorkerPool, 'examineFlow' | 'tryOut' | 'playback'>;
+
+/**
+ * One picture of the question's solution.
+ * @param openPool called only if the picture needs a search or a run
+ * @throws UserError if the question has no such picture, or the pool was stopped
+ */
+export async function makePicture(
+  question: Question,
+  name: PictureName,
+  openPool: () => Promise<Pool>,
+): Promise<SolutionPicture> {
+  const subject: PictureSubject =
+    typeof name === 'number' ? { kind: 'mistake', index: name } : parsePicture(name, question);
+  const designs = designsOf(question);
+  const design = designs[subject.kind === 'mistake' ? subject.index : 0];
+  const conditions = conditionsOf(question);
+  if (!design || !conditions) throw new UserError('The question has no design for this picture.');
+  const { text, mistake } = design;
+  if (subject.kind === 'path') {
+    const earlier = chainsBefore(String(name), question.solution);
+    return { kind: 'path', drawing: viewOfDrawing(text), lit: subject.chains, earlier };
+  }
+
+  const pool = await openPool();
+  if (mistake?.misses === undefined) {
+    const report = finished(await pool.examineFlow(text, conditions.flow));
+    return { kind: 'flow', title: mistake?.answer ?? 'The solution, step by step', report };
+  }
+  const drawing = viewOfDrawing(text);
+  return {
+    kind: 'run',
+    title: mistake.answer,
+    outcome: tellMiss(mistake),
+    drawing,
+    changed: changedBoxes(viewOfDrawing(designs[0]!.text), drawing),
+    playback: await playMistake(design, conditions, pool),
+  };
+}
+
+async function playMistake(
+  { text, mistake }: QuestionDesign,
+  conditions: Conditions,
+  pool: Pool,
+): Promise<RunPicture['playback']> {
+  const failures = conditions.failures.filter(({ when }) => when === mistake?.when);
+  const tryout = finished(await pool.tryOut(text, { ...conditions, failures }));
+  const miss = missesOf(tryout).find(({ goal }) => goal === mistake?.misses);
+  if (!miss) throw new UserError("The run didn't miss the goal that this mistake names.", "Tell the pack's author.");
+  const story = { cause: miss.cause ?? 'The load arrives', effect: miss.seen, replay: miss.replay };
+  return finished(await pool.playback(runnable(readModel(tryout.text)).design, story)).playback;
+}
+
+function changedBoxes(before: DrawingView, after: DrawingView): string[] {
+  const describe = ({ id, label, kind, numbers }: DrawingView['boxes'][number]): string => {
+    const stated = numbers.filter(({ isStated }) => isStated).map(({ name, value }) => [name, value]);
+    return JSON.stringify([id, label, kind, stated]);
+  };
+  const known = new Set(before.boxes.map(describe));
+  return after.boxes.filter((box) => !known.has(describe(box))).map(({ id }) => id);
+}
+
+function finished<Result>(result: Result | undefined): Result {
+  if (result === undefined) throw new UserError('The run was stopped.');
+  return result;
+}

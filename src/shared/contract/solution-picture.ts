@@ -1,0 +1,38 @@
+/** The pictures in a design's worked solution. */
+import * as v from 'valibot';
+import { DrawingView } from './design.ts';
+import { FlowReport } from './flow-report.ts';
+import { Playback } from './live.ts';
+
+const text = v.string();
+
+/** Boxes by id, each joined to the next by an arrow. */
+const Chains = v.array(v.array(text));
+export type Chains = v.InferOutput<typeof Chains>;
+
+/** The text of a `picture` block, or a mistake's position among the question's designs. */
+export const PictureName = v.union([text, v.pipe(v.number(), v.integer(), v.minValue(1))]);
+export type PictureName = v.InferOutput<typeof PictureName>;
+
+/** The drawing as far as the solution has explained it, with one path lit. */
+const PathPicture = v.object({ kind: v.literal('path'), drawing: DrawingView, lit: Chains, earlier: Chains });
+export type PathPicture = v.InferOutput<typeof PathPicture>;
+
+/** The search of a flow: the solution's, or a mistake's. */
+const FlowPicture = v.object({ kind: v.literal('flow'), title: text, report: FlowReport });
+export type FlowPicture = v.InferOutput<typeof FlowPicture>;
+
+/** The run in which a mistake misses its goal. */
+const RunPicture = v.object({
+  kind: v.literal('run'),
+  title: text,
+  outcome: text,
+  drawing: DrawingView,
+  /** The boxes that differ from the solution's. */
+  changed: v.array(text),
+  playback: Playback,
+});
+export type RunPicture = v.InferOutput<typeof RunPicture>;
+
+export const SolutionPicture = v.variant('kind', [PathPicture, FlowPicture, RunPicture]);
+export type SolutionPicture = v.InferOutput<typeof SolutionPicture>;

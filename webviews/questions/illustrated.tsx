@@ -1,0 +1,83 @@
+/** The text of a solution with its pictures. Each is made when the reader comes near it. */
+import './illustrated.css';
+import { render } from 'preact';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import type { PictureName } from '../../src/shared/contract/solution-picture.ts';
+import { fetchBundle } from '../kit/bundles.ts';
+import { Html } from '../kit/html.tsx';
+import type { MountPicture } from '../solution/api.ts';
+import type { AnsweringPanel } from './answering.ts';
+
+/** A run takes seconds, but several may share a slow processor. */
+const RUN_TIMEOUT_MS = 180_000;
+
+export function Illustrated({ panel, html }: { readonly panel: AnsweringPanel; readonly html: string }) {
+  const content = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const slots = [...content.current!.querySelectorAll<HTMLElement>('[data-picture]')];
+    for (const slot of slots) render(<Picture panel={panel} name={slot.dataset['picture']!} />, slot);
+    return () => slots.forEach((slot) => render(null, slot));
+  }, [html]);
+  return <Html class="prose" html={html} content={content} />;
+}
+
+/** A picture of the solution that is shown. Removing it stops its run. */
+export function Picture({ panel, name }: { readonly panel: AnsweringPanel; readonly name: PictureName }) {
+  const holder = useRef<HTMLDivElement>(null);
+  const [status, setStatus] = useState<'waiting' | 'drawn' | Error>('waiting');
+  const hasFailed = status instanceof Error;
+  useLayoutEffect(() => {
+    if (hasFailed) return undefined;
+    const removal = new AbortController();
+    const { signal } = removal;
+    const draw = async (): Promise<void> => {
+      await whenNear(holder.current!, signal);
+      const made = panel.request('picture', { name }, { signal, timeout: RUN_TIMEOUT_MS });
+      const [mount, picture] = await Promise.all([loadBundle(), made]);
+      if (signal.aborted) return;
+      signal.addEventListener('abort', mount(holder.current!, picture));
+      setStatus('drawn');
+    };
+    draw().catch((error: Error) => signal.aborted || setStatus(error));
+    return () => removal.abort();
+  }, [name, hasFailed]);
+  return (
+    <>
+      <div ref={holder} />
+      {status === 'waiting' && <p class="picture-placeholder muted">Preparing the picture…</p>}
+      {hasFailed && (
+        <p class="picture-placeholder">
+          {status.message}
+          <button type="button" class="review-link" onClick={() => setStatus('waiting')}>
+            Try again
+          </button>
+        </p>
+      )}
+    </>
+  );
+}
+
+function whenNear(element: Element, signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    // A webview is a frame, in which the margin only counts with an explicit root.
+    const observer = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && resolve(), {
+      root: document,
+      rootMargin: '100% 0px',
+    });
+    observer.observe(element);
+    signal.addEventListener('abort', () => observer.disconnect());
+  });
+}
+
+let bundle: Promise<MountPicture> | undefined;
+
+function loadBundle(): Promise<MountPicture> {
+  bundle ??= fetchBundle('solution').then(
+    () => globalThis.mountSolutionPicture!,
+    () => {
+      bundle = undefined;
+      throw new Error('The picture couldn’t be loaded.');
+    },
+  );
+  return bundle;
+}

@@ -1,0 +1,10 @@
+/** What a panel knows of the bundle that draws a solution's pictures. */
+import type { SolutionPicture } from '../../src/shared/contract/solution-picture.ts';
+
+/** Draws the picture into the element, and returns a function that removes it. */
+export type MountPicture = (element: HTMLElement, picture: SolutionPicture) => () => void;
+
+declare global {
+  /** Defined once `solution.js` has loaded. */
+  var mountSolutionPicture: MountPicture | undefined;
+}

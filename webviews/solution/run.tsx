@@ -1,0 +1,47 @@
+/** The run of a mistake. It opens at the second in which the goal is missed, and a slider leads through the rest. */
+import { useState } from 'preact/hooks';
+import type { RunPicture } from '../../src/shared/contract/solution-picture.ts';
+import { meterOf } from '../whiteboard/art.tsx';
+import { boxName, Still } from './still.tsx';
+
+export function Run({ title, outcome, drawing, changed, playback: { chain, seconds } }: RunPicture) {
+  const [second, setSecond] = useState(chain.at(-1)!.second);
+  const { boxes, caption } = seconds[second]!;
+  const boxLook = (id: string) => {
+    const load = boxes.find((box) => box.id === id);
+    const tag = changed.includes(id) ? 'changed' : undefined;
+    return { emphasis: 'plain', load: load && meterOf(load), tag } as const;
+  };
+  const troubles = boxes.flatMap(({ id, trouble }) => (trouble ? `${boxName(drawing, id)}: ${trouble}` : []));
+  const label = [`The design at ${second} s`, ...troubles].join('. ');
+  return (
+    <figure class="solution-figure" data-fails>
+      <figcaption>{title}</figcaption>
+      <p class="solution-outcome">
+        <span aria-hidden="true">✗</span> <strong>{outcome}</strong>
+      </p>
+      <Still drawing={drawing} label={label} showsLoads boxLook={boxLook} arrowLook={() => 'plain'} />
+      <div class="solution-time">
+        <input
+          type="range"
+          aria-label="Time in the run"
+          aria-valuetext={`${second} s: ${caption}`}
+          max={seconds.length - 1}
+          value={second}
+          onInput={({ currentTarget }) => setSecond(currentTarget.valueAsNumber)}
+        />
+        <span>
+          {second} s: {caption}
+        </span>
+      </div>
+      {chain.map((link) => (
+        <p key={link.text}>
+          <button type="button" class="review-link" onClick={() => setSecond(link.second)}>
+            At {link.second} s
+          </button>{' '}
+          {link.text}
+        </p>
+      ))}
+    </figure>
+  );
+}
