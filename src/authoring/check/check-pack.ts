@@ -35,6 +35,7 @@ import { checksOfExercise } from './exercises.ts';
 import { checkFlows } from './flows.ts';
 import { checksOfGuides } from './guides.ts';
 import { translationsOf } from './language-files.ts';
+import { checkPictures } from './pictures.ts';
 import { designSourcesOf, firstLineOf } from './question-sources.ts';
 import { checksOfPlaygrounds } from './playgrounds.ts';
 import type { Report } from './report.ts';
@@ -227,6 +228,7 @@ async function contentOf(files: PackFiles, topic: DistributedSystemsTopic, repor
     : [];
   const sources = await designSourcesOf(topic, read);
   for (const source of sources) checkFlows(source, report);
+  for (const source of sources) checkPictures(source, report);
   const designs = sources.flatMap((source) => designsIn(source, report));
   // Only solutions are drawn by Mermaid.
   const drawn = designs.flatMap(({ text, file, at, mistake }) =>

@@ -1,11 +1,18 @@
 /** What the candidate learns about the stages: after each one in a guided round or a drill, and in the review. */
 import { STAGE_TITLES, type StageFeedback, type StagesState } from '../../../src/shared/contract/stages.ts';
-import { Html } from '../../kit/html.tsx';
+import type { AnsweringPanel } from '../../questions/answering.ts';
+import { Illustrated } from '../../questions/illustrated.tsx';
 import { Evidence } from '../scorecard.tsx';
 import { Exchanges } from './clarifying.tsx';
 import { clockOf } from './stage-bar.tsx';
 
-export function Feedback({ feedback, stages }: { readonly feedback: StageFeedback; readonly stages: StagesState }) {
+interface FeedbackProps {
+  readonly panel: AnsweringPanel;
+  readonly feedback: StageFeedback;
+  readonly stages: StagesState;
+}
+
+export function Feedback({ panel, feedback, stages }: FeedbackProps) {
   const { observations, points, model } = feedback;
   const own = stages.notes.find(({ stage }) => stage === stages.stage);
   return (
@@ -25,7 +32,7 @@ export function Feedback({ feedback, stages }: { readonly feedback: StageFeedbac
       {model !== '' && (
         <div>
           <h3>A model answer</h3>
-          <Html class="prose" html={model} />
+          <Illustrated panel={panel} html={model} />
         </div>
       )}
       {points.length > 0 && (

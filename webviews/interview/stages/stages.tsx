@@ -61,7 +61,7 @@ export function CurrentStage(props: StageProps) {
           {feedback && ': feedback'}
         </h2>
         {feedback ? (
-          <Feedback feedback={feedback} stages={stages} />
+          <Feedback panel={answeringPart(panel)} feedback={feedback} stages={stages} />
         ) : stage === 'deep-dives' ? (
           <Change {...props} />
         ) : (

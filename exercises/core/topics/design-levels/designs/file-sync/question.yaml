@@ -105,9 +105,9 @@ mistakes:
     design:
       changes: |
         + api -.-> later[Upload in progress x10] --> blocks
-        - %% request "save": laptops -> blocks, laptops -> api -> list, api -> waiting -> others
+        - %% request "save": laptops -> blocks, laptops -> api -> list -> changes -> notifier -> channels -> waiting -> others
         + %% later: service, 1 s, 200 at a time
-        + %% request "save": api -> list, api -> waiting -> others, api -> later -> blocks
+        + %% request "save": api -> list -> changes -> notifier -> channels -> waiting -> others, api -> later -> blocks
       misses: no saved version lost
       when: a server crashes
 followUps:
