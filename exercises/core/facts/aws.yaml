@@ -73,6 +73,9 @@ sources:
   eventbridge-quotas: https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-quota.html
   eventbridge-put: https://docs.aws.amazon.com/eventbridge/latest/userguide/eb-putevents.html
   firehose-put: https://docs.aws.amazon.com/firehose/latest/APIReference/API_PutRecord.html
+  dax: https://docs.aws.amazon.com/amazondynamodb/latest/developerguide/DAX.consistency.html
+  kinesis-distribution: https://docs.aws.amazon.com/kinesis/latest/APIReference/API_UpdateStreamRecordDistributionStrategy.html
+  step-functions: https://docs.aws.amazon.com/step-functions/latest/dg/concepts-standard-vs-express.html
   price-list: https://pricing.us-east-1.amazonaws.com/offers/v1.0/aws/index.json
   cloudfront-prices: https://aws.amazon.com/cloudfront/pricing/
   sqs-prices: https://aws.amazon.com/sqs/pricing/
@@ -481,8 +484,8 @@ facts:
     kind: documented
     source: kinesis-mapping
     topics: [lambda-events]
-  L13-week:
-    says: With the default settings, a bad record can block its shard for up to a week. Splitting a batch doesn't use up retries.
+  L13-blocked:
+    says: With the default settings, a bad record blocks its shard until it expires, which takes up to a year. Splitting a batch doesn't use up retries.
     kind: documented
     source: kinesis-destination
     topics: [lambda-events]
@@ -561,9 +564,14 @@ facts:
     source: kinesis-on-demand
     topics: [kinesis]
   K7:
-    says: The records of one partition key can never use more than one shard, also in on-demand mode.
+    says: By default, the records of one partition key go to one shard, also in on-demand mode.
     kind: documented
     source: kinesis-concepts
+    topics: [kinesis]
+  K7-auto:
+    says: An on-demand stream with the record distribution strategy AUTO ignores partition keys, and keeps no order by key.
+    kind: documented
+    source: kinesis-distribution
     topics: [kinesis]
   K9:
     says: The hash of the partition key, a number of 128 bits, decides on the shard. The open shards together cover all hashes.
@@ -602,7 +610,32 @@ facts:
     values: { readUnits: 40000, writeUnits: 40000 }
     kind: documented
     source: dynamodb-quotas
-    topics: [running-designs]
+    topics: [running-designs, dynamodb-partitions]
+  D22:
+    says: DAX is write-through, and passes strong reads on. A write doesn't invalidate its query cache, whose default TTL is five minutes.
+    kind: documented
+    source: dax
+    topics: [dynamodb-consistency]
+  L5-timeout:
+    says: A function runs for at most 15 minutes. On Managed Instances, asynchronous work may take 90.
+    kind: documented
+    source: lambda-quotas
+    topics: [lambda-execution]
+  S10:
+    says: Standard-IA bills at least 30 days, Glacier Instant and Flexible Retrieval 90, and Deep Archive 180. The first two bill at least 128 KB.
+    kind: documented
+    source: s3-classes
+    topics: [s3-scale]
+  S11:
+    says: A restore takes minutes to 12 hours from Glacier Flexible Retrieval, and up to 12 hours from Deep Archive, or 48 in bulk.
+    kind: documented
+    source: s3-classes
+    topics: [s3-scale]
+  workflow-types:
+    says: A Standard workflow of Step Functions runs for up to a year, and is billed per state transition. An Express workflow runs for up to five minutes.
+    kind: documented
+    source: step-functions
+    topics: [saga]
   G2:
     says: By default, all APIs of an account in a region share a quota of requests a second.
     values: { requests: 10000 }

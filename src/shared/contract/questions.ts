@@ -304,7 +304,7 @@ export function answeringMethods<State extends v.GenericSchema>(state: State) {
     /** Opens the run behind a prediction, once it is made. */
     watch: { params: v.null(), result: v.null() },
     /** Makes a picture of the solution that is shown, which may take a run. */
-    picture: { params: v.object({ name: PictureName }), result: SolutionPicture, concurrent: true },
+    picture: { params: v.object({ name: PictureName }), result: SolutionPicture, isConcurrent: true },
     /** Opens the solution's design or a mistake's in the design panel, once the question is answered. */
     openDesign: { params: v.object({ index }), result: v.null() },
   } as const;

@@ -129,6 +129,6 @@ questions:
 
       Start every post with one part and keep the number of parts with the post. Raise it when the writes are throttled for their key range. Lowering it isn't urgent.
 
-      Adding one is not idempotent: a retry after a timeout may count twice. If that matters, store the like itself with a condition that it doesn't exist yet, and count the likes from the table's stream. Use the user as the partition key (`user#9`, `post#123`). With the post as the key, all its likes would hit one partition, and DynamoDB needs minutes to split it. An alternative
+      Adding one is not idempotent: a retry after a timeout may count twice. If that matters, store the like itself with a condition that it doesn't exist yet, and count the likes from the table's stream. The stream's consumer can get a batch twice, so it has to deduplicate too: it marks each like as counted, on the condition that it isn't yet, in the same transaction as the increment. Use the user as the partition key (`user#9`, `post#123`). With the post as the key, all its likes would hit one partition, and DynamoDB needs minutes to split it. An alternative
       is to put likes into a stream and add them up in batches, which turns 20,000 writes into a few.
     references: ["DynamoDB Developer Guide, “Best practices for designing and using partition keys effectively”"]

@@ -12,8 +12,8 @@ questions:
         note: A CDN can serve public photos to anyone. Private ones need an access check, such as a signed URL.
       - text: Is the average photo closer to 2 MB or to 4 MB?
         note: Either way, photos go into object storage behind a CDN. State an assumption, and move on.
-      - text: Is the workload read-heavy or write-heavy?
-        note: You can predict that photos are viewed more often than they're uploaded, so say it instead of asking.
+      - text: Do people upload their photos as JPEG or as HEIC?
+        note: Either way, a worker converts each upload into the sizes and formats that you serve. The design stays the same.
     solution: |
       A useful question has two plausible answers that lead to different systems. If you can predict the answer, state it as an assumption and move on.
   - id: cost-of-a-periodic-check
