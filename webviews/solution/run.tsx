@@ -34,12 +34,12 @@ export function Run({ title, outcome, drawing, changed, playback: { chain, secon
           {second} s: {caption}
         </span>
       </div>
-      {chain.map((link) => (
+      {chain.map((link, place) => (
         <p key={link.text}>
           <button type="button" class="review-link" onClick={() => setSecond(link.second)}>
-            At {link.second} s
-          </button>{' '}
-          {link.text}
+            {place === 0 ? 'Cause' : 'Result'}
+          </button>
+          : {link.text}
         </p>
       ))}
     </figure>

@@ -61,7 +61,7 @@ async function playMistake(
   const tryout = finished(await pool.tryOut(text, { ...conditions, failures }));
   const miss = missesOf(tryout).find(({ goal }) => goal === mistake?.misses);
   if (!miss) throw new UserError("The run didn't miss the goal that this mistake names.", "Tell the pack's author.");
-  const story = { cause: miss.cause ?? 'The load arrives', effect: miss.seen, replay: miss.replay };
+  const story = { cause: `${miss.cause ?? 'The load alone, with nothing broken'}.`, effect: miss.seen, replay: miss.replay };
   return finished(await pool.playback(runnable(readModel(tryout.text)).design, story)).playback;
 }
 

@@ -17,7 +17,7 @@ questions:
       - text: Split shard 2 in the middle.
         note: The match has one hash, so all of its moves end up in one of the halves again.
       - text: Switch to on-demand mode before the second half begins.
-        note: On-demand mode splits busy shards too, but it can't divide a key either.
+        note: On-demand mode splits busy shards too, but by default it doesn't divide a key either.
       - text: Aggregate several moves into one record.
         right: true
         note: The shard is at its limit for records and uses a fifth of its bytes.
