@@ -37,9 +37,9 @@ export function checkPictures({ question, placeOf }: QuestionSource, report: Rep
       report(file, { line: offset + line, column: 1 }, error.problem, error.remedy);
     }
   }
-  const unshown = drawing.boxes.filter(({ id }) => !shown.has(id)).map(({ id }) => `"${id}"`);
-  if (shown.size > 0 && unshown.length > 0)
-    report(file, at, `No picture shows ${listed(unshown)}.`, 'Put every box of the design on a path.');
+  const missing = drawing.boxes.filter(({ id }) => !shown.has(id)).map(({ id }) => `"${id}"`);
+  if (shown.size > 0 && missing.length > 0)
+    report(file, at, `No picture shows ${listed(missing)}.`, 'Put every box of the design on a path.');
 }
 
 function checkPath(chains: Chains, { boxes, arrows }: DrawingView): void {

@@ -39,7 +39,7 @@ export async function makePicture(
   const pool = await openPool();
   if (mistake?.misses === undefined) {
     const report = finished(await pool.examineFlow(text, conditions.flow));
-    return { kind: 'flow', title: mistake?.answer ?? 'The solution, step by step', report };
+    return { kind: 'flow', title: mistake?.answer ?? "The solution's flow", report };
   }
   const drawing = viewOfDrawing(text);
   return {
@@ -61,7 +61,11 @@ async function playMistake(
   const tryout = finished(await pool.tryOut(text, { ...conditions, failures }));
   const miss = missesOf(tryout).find(({ goal }) => goal === mistake?.misses);
   if (!miss) throw new UserError("The run didn't miss the goal that this mistake names.", "Tell the pack's author.");
-  const story = { cause: `${miss.cause ?? 'The load alone, with nothing broken'}.`, effect: miss.seen, replay: miss.replay };
+  const story = {
+    cause: `${miss.cause ?? 'The load alone, with nothing broken'}.`,
+    effect: miss.seen,
+    replay: miss.replay,
+  };
   return finished(await pool.playback(runnable(readModel(tryout.text)).design, story)).playback;
 }
 

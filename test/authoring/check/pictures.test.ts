@@ -4,7 +4,7 @@ import { illustrated } from '../../course/practice/sample-pictures.ts';
 
 const WHOLE = 'path: users -> api -> db';
 
-const CASES = [
+const CASES: [string[], string][] = [
   [[WHOLE, 'path: db -> api', 'mistake: Use one thread'], ''],
   [['path: users -> api'], '1: No picture shows "db".'],
   [[`${WHOLE} -> cache`], '4: The design has no box "cache".'],
