@@ -4,7 +4,7 @@ import type { RunPicture } from '../../src/shared/contract/solution-picture.ts';
 import { meterOf } from '../whiteboard/art.tsx';
 import { boxName, Still } from './still.tsx';
 
-export function Run({ title, outcome, drawing, changed, playback: { chain, seconds } }: RunPicture) {
+export function Run({ title, outcome, drawing, changed, playback: { chain, seconds, note } }: RunPicture) {
   const [second, setSecond] = useState(chain.at(-1)!.second);
   const { boxes, caption } = seconds[second]!;
   const boxLook = (id: string) => {
@@ -42,6 +42,7 @@ export function Run({ title, outcome, drawing, changed, playback: { chain, secon
           : {link.text}
         </p>
       ))}
+      {note !== '' && <p class="small muted">{note}</p>}
     </figure>
   );
 }

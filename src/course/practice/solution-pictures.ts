@@ -1,7 +1,9 @@
 /** Makes the pictures of a worked solution from the question's own drawing, flow and mistakes. */
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import type { DrawingView } from '../../shared/contract/design.ts';
-import type { PictureName, RunPicture, SolutionPicture } from '../../shared/contract/solution-picture.ts';
+import type { Playback } from '../../shared/contract/live.ts';
+import type { PictureName, SolutionPicture } from '../../shared/contract/solution-picture.ts';
+import { greatest } from '../../shared/util/greatest.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { missesOf } from '../../simulation/designs/answers/answers.ts';
 import { viewOfDrawing } from '../../simulation/designs/board/view.ts';
@@ -52,11 +54,7 @@ export async function makePicture(
   };
 }
 
-async function playMistake(
-  { text, mistake }: QuestionDesign,
-  conditions: Conditions,
-  pool: Pool,
-): Promise<RunPicture['playback']> {
+async function playMistake({ text, mistake }: QuestionDesign, conditions: Conditions, pool: Pool): Promise<Playback> {
   const failures = conditions.failures.filter(({ when }) => when === mistake?.when);
   const tryout = finished(await pool.tryOut(text, { ...conditions, failures }));
   const miss = missesOf(tryout).find(({ goal }) => goal === mistake?.misses);
@@ -66,7 +64,20 @@ async function playMistake(
     effect: miss.seen,
     replay: miss.replay,
   };
-  return finished(await pool.playback(runnable(readModel(tryout.text)).design, story)).playback;
+  const { playback } = finished(await pool.playback(runnable(readModel(tryout.text)).design, story));
+  if (miss.kind === 'errors') return endingAtWorst(playback);
+  if (['latency', 'done', 'recovery'].includes(miss.kind)) return playback;
+  return { ...playback, note: 'This run follows each request, so it may use only a part of the load.' };
+}
+
+/** Errors are counted over a span, and may be over by its end. The result then points to the second with most trouble. */
+function endingAtWorst(playback: Playback): Playback {
+  const { chain, seconds } = playback;
+  const result = chain.at(-1)!;
+  const troubledAt = (second: number) => seconds[second]!.boxes.filter(({ trouble }) => trouble);
+  if (troubledAt(result.second).some(({ id }) => result.boxes.includes(id))) return playback;
+  const second = greatest([result.second, ...seconds.keys()], (each) => troubledAt(each).length)!;
+  return { ...playback, chain: chain.with(-1, { ...result, second }) };
 }
 
 function changedBoxes(before: DrawingView, after: DrawingView): string[] {
