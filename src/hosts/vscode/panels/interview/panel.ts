@@ -21,6 +21,7 @@ import { inBackground } from '../../errors.ts';
 import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../edited-field.ts';
 import { questionAt, questionSet, SavedSet, type InterviewSubject } from '../question-sets.ts';
+import { servePicture } from '../solution-picture.ts';
 import type { InterviewServices } from './kind.ts';
 import { openExercise } from './practice.ts';
 import { Session } from './session.ts';
@@ -94,6 +95,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
       return shown.id === this.interview.shown.id ? this.handIn({ kind: 'answer', answer }) : this.state();
     },
     draw: async ({ text, edit }) => drawn(text, edit, this.interview.scenario.question),
+    picture: ({ name }, signal) => servePicture(this.services.runService, this.interview.scenario.question, name, signal),
     readApi: async ({ text }) => readApi(text, conditionsOf(this.interview.scenario.question)?.requests ?? []),
     runDesign: ({ isWanted }) => {
       const { session, services } = this;
