@@ -11,7 +11,7 @@ if ((await run(process.execPath, [inProject('scripts/build.ts'), '--production']
 const folder = path.join(cacheFolder, 'animation');
 await rm(folder, { recursive: true, force: true });
 await mkdir(folder, { recursive: true });
-const workbench = await openWindow({ viewport: { width: 1000, height: 700 } });
+const workbench = await openWindow({ viewport: { width: 900, height: 720 } });
 const frames: { readonly file: string; readonly milliseconds: number }[] = [];
 try {
   await wear(workbench, 'dark');

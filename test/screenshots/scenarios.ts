@@ -30,7 +30,7 @@ export interface ScreenshotScenario {
 
 export const screenshotScenarios: readonly ScreenshotScenario[] = [
   { name: 'topics', prepare: showCourse },
-  { name: 'lesson', prepare: showLessonBesideScene },
+  { name: 'lesson', prepare: showSceneOfLesson },
   { name: 'raft', prepare: (workbench) => showScene(workbench, 'A leader on the smaller side', 2) },
   { name: 'cap', prepare: (workbench) => showScene(workbench, 'A failover during a partition', 4) },
   { name: 'saga', prepare: (workbench) => showScene(workbench, 'The orchestrator crashes mid-order', 3) },
@@ -59,7 +59,7 @@ async function showCourse(workbench: Workbench): Promise<void> {
   await treeItem(workbench, /^Go deeper/).waitFor();
 }
 
-async function showLessonBesideScene(workbench: Workbench): Promise<void> {
+async function showSceneOfLesson(workbench: Workbench): Promise<void> {
   await closeSideBar(workbench);
   await choose(workbench, 'Open Lesson', 'CAP and PACELC');
   const lesson = await drawn(workbench, 'CAP and PACELC');
