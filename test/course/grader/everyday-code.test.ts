@@ -38,9 +38,9 @@ describe('everyday TypeScript', () => {
         'a1 request: ask(9)',
         'a2 call: f(1)',
         'a2 request: ask(1)',
-        "a2 response: 'ok'",
+        "a2 response: 'ok' (after 1 ms)",
         "a2 return: returns 'ok'",
-        'a1 response: late',
+        'a1 response: late (after 9 ms)',
         'a1 return: f(9) throws Error: late',
       ],
     );

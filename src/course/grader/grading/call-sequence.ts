@@ -2,7 +2,7 @@
 import type { CallEvent, Location } from '../verdict.ts';
 import { subjectOf, type CalledBack, type CreatedObject, type Entry } from './journal-entry.ts';
 import { refrainAt } from './refrain.ts';
-import { shown } from './words.ts';
+import { shown, span } from './words.ts';
 
 const MAX_ENTRIES = 1_000;
 const MAX_EVENTS = 60;
@@ -32,10 +32,11 @@ function eventsOf(entries: readonly Entry[], first: number, words: Words): reado
   let lastCall: Entry | undefined;
   const nameOf = (object = active): string => (object ? words.nameOf(object) : '');
   const codeOf = (entry: Entry) => ({ object: nameOf(), place: words.declarationOf(subjectOf(entry)!) });
-  const request = ({ name, values, object, reply }: CalledBack): void => {
+  const request = ({ name, values, object, answer, reply }: CalledBack): void => {
     events.push({ kind: 'request', object: nameOf(object), text: callText(name || 'call', values) });
     if (!reply) return;
-    const text = reply.error ?? (reply.value === undefined ? 'done' : shown(reply.value));
+    const result = reply.error ?? (reply.value === undefined ? 'done' : shown(reply.value));
+    const text = answer ? `${result} (after ${span(answer.milliseconds)})` : result;
     const response: CallEvent = { kind: 'response', object: nameOf(object), text, isError: reply.error !== undefined };
     replies.set(reply.position, [...(replies.get(reply.position) ?? []), response]);
   };

@@ -170,12 +170,12 @@ export const java: Language = {
   },
   forbidden: [
     {
-      pattern: String.raw`${JAVA_CODE}(?:\bnew (?:\w*ThreadPoolExecutor|ExecutorCompletionService|FutureTask|TimerTask)\b|\bForkJoinPool[.(]|\bThread\.of[A-Z]|\.invokeAny\(|\.parallelStream\(|\)\.parallel\(\))`,
+      pattern: String.raw`${JAVA_CODE}(?:\bnew (?:\w*ThreadPoolExecutor|ExecutorCompletionService|FutureTask|TimerTask)\b|\bextends TimerTask\b|\bForkJoinPool[.(]|\bThread\.of[A-Z]|\.invokeAny\(|\.parallelStream\(|\)\.parallel\(\))`,
       message:
         'This would run outside of virtual time. Use a pool from Executors, a CompletableFuture or Dsim.async() instead.',
     },
     {
-      pattern: String.raw`${JAVA_CODE}\b(?:new (?:CyclicBarrier|Phaser|Exchanger|SynchronousQueue|DelayQueue)\b|LockSupport\.park)`,
+      pattern: String.raw`${JAVA_CODE}\b(?:new (?:CyclicBarrier|Phaser|Exchanger|SynchronousQueue|DelayQueue)\b|new (?:LinkedBlockingDeque|PriorityBlockingQueue)\b(?=[^]*\.take(?:First|Last)?\(\))|LockSupport\.park)`,
       message:
         'This would block outside of virtual time. Use a CountDownLatch, a LinkedBlockingQueue or Dsim.await() instead.',
     },

@@ -346,5 +346,23 @@ class Box:
     assert.equal(resultOf(await grade(counting, cases), 'forgets').state, 'passed');
   });
 
+  it('has seeded generators, everyday values in its store, and waits that always advance time', async () => {
+    const code = `import asyncio, datetime, decimal, random, time, uuid
+async def fails():
+    return {}["gone"]
+async def f(store):
+    for value in (uuid.uuid4(), decimal.Decimal("1.5"), datetime.datetime.now()):
+        store.set("value", value)
+        assert store.get("value", type(value)) == value
+    task = asyncio.create_task(fails())
+    await asyncio.sleep(1e-12)
+    assert time.monotonic() > 0
+    return random.Random().random()`;
+    const asked = request('', `only: (t) => t.expect.fail(String(t.learner.call('f', t.learner.store))),`);
+    const { outcome, cases } = await grader.grade({ ...asked, language: python, sources: [file('solution.py', code)] });
+    assert.deepEqual(outcome, { kind: 'completed' });
+    assert.match(cases[0].message, /^0\.\d+\s+This may be why: a background task ended with KeyError.*solution.py:3/);
+  });
+
   testSmallestExercise(python, grader);
 });

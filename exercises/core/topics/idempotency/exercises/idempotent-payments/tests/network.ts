@@ -39,6 +39,8 @@ export class CardNetwork {
   private readonly attempts = new Map<string, number>();
   /** What clients have asked for, as amount and card. */
   private readonly wanted = new Set<string>();
+  /** Cards that were charged twice under one key. */
+  private readonly forgotten = new Set<string>();
   private service: LearnerObject;
 
   constructor(t: Grading) {
@@ -81,11 +83,14 @@ export class CardNetwork {
       if (!UNDECIDED.includes(answer.status)) return answer;
       this.t.advance(50);
     }
-    return this.t.expect.fail('A client that keeps trying gets a final answer, 200 or 402.', {
-      expected: '200 or 402 after a few attempts',
-      actual: 'still 409 or 503 after 20 attempts',
-      at: 'Payments.pay',
-    });
+    return this.t.expect.fail(
+      'A client that keeps trying gets a final answer, 200 or 402. Neither a 503 nor a key’s being busy may outlast its attempt.',
+      {
+        expected: '200 or 402 after a few attempts',
+        actual: 'still 409 or 503 after 20 attempts',
+        at: 'Payments.pay',
+      },
+    );
   }
 
   /** The ids of what a card was charged. */
@@ -95,8 +100,12 @@ export class CardNetwork {
 
   expectCharges(card: string, times: number, when: string): void {
     const actual = this.chargesOf(card).length;
+    const why = this.forgotten.has(card)
+      ? 'the same key, but after the card network had forgotten it'
+      : 'a different key';
+    const cause = times > 0 && actual > times ? ` It was charged again with ${why}.` : '';
     if (actual !== times)
-      this.t.expect.fail(`The card is ${sayTimes(times)} ${when}.`, {
+      this.t.expect.fail(`The card is ${sayTimes(times)} ${when}.${cause}`, {
         expected: sayTimes(times),
         actual: sayTimes(actual),
         at: 'Payments.pay',
@@ -129,6 +138,7 @@ export class CardNetwork {
       if (fate === 'declined' && !isKnown) return t.after(ANSWER_AFTER, null);
       const id = isKnown ? earlier.id : `charge-${this.charges.length + 1}`;
       if (!isKnown) {
+        if (earlier) this.forgotten.add(card);
         this.charges.push({ id, card });
         this.remembered.set(key, { id, at: t.now });
         t.note(`The card network charges ${card}: ${id}.`);

@@ -70,7 +70,16 @@ abstract class EventSource {
       | null
       | undefined;
     const reported = (response?.batchItemFailures ?? []).map((failure) => failure.itemIdentifier ?? '');
-    return reported.every((identifier) => identifiers.includes(identifier)) ? reported : undefined;
+    const unknown = reported.find((identifier) => !identifiers.includes(identifier));
+    if (unknown === undefined) return reported;
+    return t.expect.fail(
+      'An itemIdentifier is a messageId or a sequenceNumber of this batch. Anything else makes the whole batch return.',
+      {
+        expected: `an identifier such as ${identifiers[0]}`,
+        actual: unknown,
+        at: handler,
+      },
+    );
   }
 }
 

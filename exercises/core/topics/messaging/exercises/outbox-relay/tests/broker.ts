@@ -43,6 +43,8 @@ export class Broker {
   private readonly failures = new Map<string, number | null>();
   /** What happened to the orders of each customer, in words. */
   private readonly stories = new Map<string, string[]>();
+  /** How many orders were placed before the last crash. */
+  private beforeCrash = 0;
   private lastEvent = 0;
 
   constructor(t: Grading, fateOf: (order: Order) => Fate = () => 'confirmed') {
@@ -69,6 +71,7 @@ export class Broker {
     for (const message of this.messages.values())
       if (message.answer && message.answer.at > this.t.now - WRITTEN_AFTER) message.answer = undefined;
     this.failures.clear();
+    this.beforeCrash = this.placed.length;
     this.t.crash();
     return this.open();
   }
@@ -135,9 +138,17 @@ export class Broker {
       if (found === undefined && call.state === 'returned')
         this.fail(order, `Once place() has returned, ${id} stays saved.`, 'OrderService.place');
       if (found === undefined && isKnown)
-        this.fail(order, `An order that isn't saved is never published. The broker has ${id}.`, 'OrderService.place');
+        this.fail(
+          order,
+          `An order that isn't saved is never published. The broker has ${id}, which went out before its sync had finished.`,
+          'OrderService.place',
+        );
       if (found !== undefined && !isKnown)
-        this.fail(order, `A saved order is published. The broker has never got ${id}.`, 'OrderService.start');
+        this.fail(
+          order,
+          `A saved order is published. The broker has never got ${id}. ${this.whyUnpublished(order)}`,
+          'OrderService.start',
+        );
       if (found !== undefined) this.t.expect.equal(found, order, 'find() returns the order as it was placed.');
     }
   }
@@ -145,6 +156,13 @@ export class Broker {
   /** Fails, with what happened to the customer's orders. */
   fail({ customer }: Order, rule: string, at: string): never {
     return this.t.expect.fail(rule, { actual: this.stories.get(customer)?.slice(-15).join('\n'), at });
+  }
+
+  private whyUnpublished(order: Order): string {
+    if (this.failures.has(order.id)) return 'An attempt got no answer, and the relay has stopped trying.';
+    if (this.placed.findIndex((each) => each.order === order) >= this.beforeCrash)
+      return 'The relay has never picked its message up.';
+    return 'The order has survived a crash, but its message wasn’t sent afterward. Save both with one sync, keep the message until the broker answers, and resume in start().';
   }
 
   private tell(customer: string, line: string): void {
@@ -187,6 +205,11 @@ export class Broker {
       );
     if (!known) {
       const placed = this.placed.find((each) => each.order.id === order.id)?.order;
+      this.t.expect.ok(
+        placed !== undefined || order.id === undefined,
+        `Done is done: ${order.id} was settled before a restart, and is published again.`,
+        { at: START },
+      );
       this.t.expect.equal(order, placed, 'A message has the order as it was placed.', { at: START });
       for (const [other, message] of this.messages)
         if (message.id === id)

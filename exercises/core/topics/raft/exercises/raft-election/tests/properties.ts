@@ -114,7 +114,7 @@ export function keepsLeader(t: Grading, from: number): Check {
     const latest = up.reduce((one, other) => (other.term > one.term ? other : one));
     if (leader && latest.term > leader.term) {
       t.expect.fail(
-        `Server ${leader.node} leads term ${leader.term} and nothing has failed, but server ${latest.node} has begun term ${latest.term}.`,
+        `Server ${leader.node} leads term ${leader.term} and nothing has failed, but server ${latest.node} has begun term ${latest.term}. Each heartbeat restarts a follower’s election timeout, a leader has none, and a term has only one leader.`,
         { at },
       );
     }

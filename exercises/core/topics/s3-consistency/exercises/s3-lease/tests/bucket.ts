@@ -30,6 +30,7 @@ const LATE = LEASE + 500;
 const NO_SUCH_KEY: Response = { error: 'NoSuchKey: the specified key does not exist.' };
 
 export class Bucket {
+  wasDeleted = false;
   /** How long a response takes. */
   latency: () => number = () => 20;
   /** What becomes of a request that no plan is about. */
@@ -47,6 +48,8 @@ export class Bucket {
   private readonly plans = new Map<string, { readonly requests: Fate[]; readonly writes: Fate[] }>();
   /** Workers who have written. Nobody else can hold the lock. */
   private readonly writers = new Set<string>();
+  /** The writes that S3 has carried out. */
+  private readonly writes: { readonly owner: string; readonly at: number; readonly isConditional: boolean }[] = [];
   /** When workers will hear of their requests. */
   private responses: number[] = [];
   /** Slow requests that haven't reached S3 yet, oldest first. */
@@ -69,6 +72,18 @@ export class Bucket {
 
   hasWritten(owner: string): boolean {
     return this.writers.has(owner);
+  }
+
+  /** How these workers have come to hold the lock together, as far as their writes tell. */
+  explainHolders(holders: readonly string[]): string {
+    const position = Math.min(...holders.map((holder) => this.writes.findLastIndex(({ owner }) => owner === holder)));
+    const [older, next] = [this.writes[position], this.writes[position + 1]];
+    if (!older || !next) return 'One of them relies on a write that S3 has never carried out.';
+    if (this.t.now - older.at >= this.duration)
+      return `The last lease that S3 stored for ${older.owner} is over, but its isHeld() still says yes. A lease counts from before its request, and only once S3 has confirmed it.`;
+    if (!next.isConditional)
+      return `${next.owner} has overwritten the lease of ${older.owner} with a write that has no condition.`;
+    return `${next.owner} has overwritten the object while ${older.owner} still relies on it. Check whose lease it is and when it ends before each write, and stop relying on one that you release.`;
   }
 
   /** Carries out the slow requests that have reached S3 by now. */
@@ -99,7 +114,7 @@ export class Bucket {
       if (fate === 'lost') return this.timeOut();
       if (fate === 'busy' || (this.refuses(isWrite) && !this.outage.fate))
         return this.fail('SlowDown: please reduce your request rate.');
-      const carryOut = (): Response => (isWrite ? this.write(command, input, fate) : this.get(input));
+      const carryOut = (): Response => (isWrite ? this.write(owner, command, input, fate) : this.get(input));
       if (fate === 'slow') return this.holdUp(`${owner}'s ${command}`, carryOut);
       const response = carryOut();
       if (fate === 'unanswered') return this.timeOut();
@@ -133,7 +148,7 @@ export class Bucket {
     return Body === undefined ? NO_SUCH_KEY : { value: { Body, ETag: etagOf(Body) } };
   }
 
-  private write(command: string, input: Input, fate: Fate): Response {
+  private write(owner: string, command: string, input: Input, fate: Fate): Response {
     const { Key, IfMatch, IfNoneMatch } = input;
     const before = this.objects.get(Key);
     const isConditional = IfMatch !== undefined || IfNoneMatch !== undefined;
@@ -142,6 +157,8 @@ export class Bucket {
     if (IfMatch !== undefined && before === undefined) return NO_SUCH_KEY;
     if (before !== undefined && (IfNoneMatch !== undefined || (IfMatch !== undefined && IfMatch !== etagOf(before))))
       return { error: 'PreconditionFailed: at least one of the preconditions did not hold.' };
+    this.writes.push({ owner, at: this.t.now, isConditional });
+    this.wasDeleted ||= command === 'DeleteObject';
     if (command === 'DeleteObject') this.objects.delete(Key);
     else this.objects.set(Key, input.Body ?? '');
     return { value: { ETag: etagOf(input.Body ?? '') } };

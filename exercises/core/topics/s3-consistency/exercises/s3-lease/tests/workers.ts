@@ -56,8 +56,9 @@ export class Workers {
     call.whenReturned((token) => {
       if (token === null) return;
       this.t.note(`At ${this.t.now} ms, ${nameOf(worker)} has the token ${token}.`);
+      const cause = this.bucket.wasDeleted ? ' Deleting the object has lost the last token.' : '';
       if (typeof token !== 'number' || token < before.token || (token === before.token && worker !== before.worker))
-        this.t.expect.fail('Each lease has a higher token than all before it.', {
+        this.t.expect.fail(`Each lease has a higher token than all before it.${cause}`, {
           expected: `a token above ${before.token}, which ${nameOf(before.worker)} had`,
           actual: `${token} for ${nameOf(worker)}`,
           at: 'S3Lease.acquire',
@@ -92,7 +93,7 @@ export class Workers {
     if (writers.length < 2) return;
     const holders = this.t.untold(() => writers.filter((worker) => this.isHeld(worker))).map(nameOf);
     if (holders.length > 1)
-      this.t.expect.fail('At no time do two workers believe that they hold the lock.', {
+      this.t.expect.fail(`Two workers believe that they hold the lock. ${this.bucket.explainHolders(holders)}`, {
         expected: 'one holder at most',
         actual: `${holders.join(' and ')} after ${this.t.now} ms`,
         at: 'S3Lease.isHeld',

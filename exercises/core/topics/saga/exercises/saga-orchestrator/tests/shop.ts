@@ -65,6 +65,8 @@ export class Shop {
   private readonly stories = new Map<string, string[]>();
   /** The command that was carried out under each key. */
   private readonly keys = new Map<string, string>();
+  /** The commands whose last call in this life got no answer. */
+  private readonly unanswered = new Set<string>();
   private lastEvent = 0;
   private readonly attempts = new Map<string, number>();
   private readonly outcomes = new Map<string, Outcome>();
@@ -78,6 +80,7 @@ export class Shop {
   open(): LearnerObject {
     this.lives += 1;
     this.calls = 0;
+    this.unanswered.clear();
     this.lostCall = undefined;
     return this.t.learner.create('Orchestrator', this.call(), this.t.learner.store);
   }
@@ -134,7 +137,10 @@ export class Shop {
       const hasEnded =
         outcome === 'completed' ? this.isCompleted(order) : this.isWhole(order) && !this.isCompleted(order);
       if (!hasEnded)
-        this.fail(order, `place() returns "${outcome}" once the order is ${ENDS[outcome]}, and not before.`);
+        this.fail(
+          order,
+          `place() returns "${outcome}" once the order is ${ENDS[outcome]}, and not before.${this.explainUnanswered(order)}`,
+        );
     });
     return call;
   }
@@ -155,7 +161,12 @@ export class Shop {
 
   /** Every step is done, or every step that was done is undone. */
   expectWhole(order: string): void {
-    if (!this.isWhole(order)) this.fail(order, 'An order ends completed or fully undone. This one is left half done.');
+    const cause =
+      this.lives > 1
+        ? ' An order has to be on the disk before its first call, so that recover() finds and finishes it.'
+        : '';
+    if (!this.isWhole(order))
+      this.fail(order, `An order ends completed or fully undone. This one is left half done.${cause}`);
   }
 
   /** Fails, with what happened to the order. */
@@ -165,6 +176,12 @@ export class Shop {
       actual: this.stories.get(order)?.join('\n'),
       at: `Orchestrator.${method}`,
     });
+  }
+
+  /** Names a call that the orchestrator has left behind without knowing its outcome. */
+  private explainUnanswered(order: string, except?: Action): string {
+    const open = ACTIONS.find((action) => action !== except && this.unanswered.has(`${action} ${order}`));
+    return open ? ` "${open}" got no answer, so it may or may not have happened. Ask again before you go on.` : '';
   }
 
   private isCompleted(order: string): boolean {
@@ -202,6 +219,8 @@ export class Shop {
       const attempt = (this.attempts.get(command) ?? 0) + 1;
       this.attempts.set(command, attempt);
       const fate = this.calls === this.lostCall ? 'lost' : this.fateOf(action, order, attempt);
+      if (fate === 'done' || fate === 'refused') this.unanswered.delete(command);
+      else this.unanswered.add(command);
       const known = this.keys.get(key);
       // A refusal has no effect, so nobody remembers it.
       if (fate === 'refused' && known === undefined) {
@@ -227,7 +246,7 @@ export class Shop {
     const after = [...before, action];
     this.effects.set(order, after);
     if (!WAYS.some((way) => after.every((each, place) => each === way[place])))
-      this.fail(order, brokenRule(before, action));
+      this.fail(order, brokenRule(before, action) + this.explainUnanswered(order, action));
   }
 }
 
@@ -242,6 +261,6 @@ function brokenRule(before: readonly Action[], action: Action): string {
   if (undone && before.includes('ship')) return `The parcel has left, so it is too late for "${action}".`;
   if (undone) return `Steps are undone in reverse order: "release" comes before "refund".`;
   if (before.some((each) => UNDOES[each]))
-    return `The order was being cancelled, and now "${action}" takes it forward.`;
+    return `The order was being cancelled, and now "${action}" takes it forward. Sync the decision to cancel before the first compensation, and let one call at a time work on an order.`;
   return `"${action}" comes after "${STEPS[STEPS.indexOf(action) - 1]}".`;
 }
