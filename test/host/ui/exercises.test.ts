@@ -56,7 +56,7 @@ describe('an exercise in a window', () => {
 
   it('shows the failures below the code, and makes room for the failing run', async () => {
     const results = workbench.page.locator('.part.panel').getByRole('tab', { name: 'Test Results', selected: true });
-    await openFile(workbench, 'index.ts');
+    await columns().nth(1).getByRole('tab', { name: 'index.ts' }).click();
     await workbench.command(title("Run the Exercise's Tests"));
     await results.waitFor();
     await workbench.page.getByRole('status', { name: '0 of 6 tests pass' }).waitFor();
