@@ -356,7 +356,7 @@ async def f(store):
         assert store.get("value", type(value)) == value
     task = asyncio.create_task(fails())
     await asyncio.sleep(1e-12)
-    assert time.monotonic() > 0
+    assert time.monotonic() > 0 and task.exception()
     return random.Random().random()`;
     const asked = request('', `only: (t) => t.expect.fail(String(t.learner.call('f', t.learner.store))),`);
     const { outcome, cases } = await grader.grade({ ...asked, language: python, sources: [file('solution.py', code)] });
