@@ -74,7 +74,7 @@ describe('the builder of programs', () => {
       'then /real -S -m dsim_driver ./solution.py',
       'then /real -S -X frozen_modules=off -m dsim_driver ./solution.py ',
       'javac --version',
-      `${javac}ArchiveClassesAtExit=../java/javac.jsa -sourcepath ~/java -d ../java ~/java/DsimDriver.java`,
+      `${javac}ArchiveClassesAtExit=../java/javac.jsa -sourcepath ~/java -d ../java ~/java/DsimDriver.java ~/java/DsimBlocking.java ~/java/DsimExecutor.java`,
       compiles,
       'then java -Xmx256m -cp ../java DsimDriver .',
       'then java -Xmx256m -cp ../java DsimDriver .',
@@ -159,9 +159,9 @@ describe('the builder of programs', () => {
     assert.equal(await complaint(text), 'unable: The build was stopped.');
   });
 
-  it('refuses threads, real time and real chance, but not in comments', async () => {
+  it('refuses what the simulation can’t control, but not in comments', async () => {
     for (const [language, lines] of [
-      [java, ['synchronized (a) {', 'new Thread(a)', 'Thread.sleep(1)', 'System.nanoTime()', 'Math.random()']],
+      [java, ['a.parallelStream()', 'new CyclicBarrier(2)']],
       [go, ['var a = 1', 'go a()', 'time.Sleep(1)', 'time.Now()']],
     ] as const)
       for (const [index, line] of lines.entries()) {
