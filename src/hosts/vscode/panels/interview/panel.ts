@@ -95,7 +95,8 @@ class InterviewContent implements PanelContent<InterviewContract> {
       return shown.id === this.interview.shown.id ? this.handIn({ kind: 'answer', answer }) : this.state();
     },
     draw: async ({ text, edit }) => drawn(text, edit, this.interview.scenario.question),
-    picture: ({ name }, signal) => servePicture(this.services.runService, this.interview.scenario.question, name, signal),
+    picture: ({ name }, signal) =>
+      servePicture(this.services.runService, this.interview.scenario.question, name, signal),
     readApi: async ({ text }) => readApi(text, conditionsOf(this.interview.scenario.question)?.requests ?? []),
     runDesign: ({ isWanted }) => {
       const { session, services } = this;
