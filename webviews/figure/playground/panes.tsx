@@ -3,6 +3,7 @@ import { Button } from '../../kit/button.tsx';
 import type { MenuItem } from '../../kit/menu.tsx';
 import { formatSpan } from '../../simulation/time.ts';
 import { MainPicture, ViewText } from '../../simulation/views/main-picture.tsx';
+import { shareScale } from '../../simulation/views/traffic/plot.ts';
 import type { PlayModel } from './model.ts';
 
 interface PanesProps {
@@ -13,6 +14,7 @@ interface PanesProps {
 
 export function Panes({ play, asText, actionsAt }: PanesProps) {
   const panes = play.frame.value?.panes ?? [];
+  const scaled = shareScale(panes.map(({ view }) => view));
   return (
     <div class="figure-panes">
       {panes.map(({ label, view, violations }, position) => (
@@ -23,7 +25,7 @@ export function Panes({ play, asText, actionsAt }: PanesProps) {
               <ViewText view={view} />
             </div>
           ) : (
-            <MainPicture view={view} time={play.time} actionsAt={actionsAt} />
+            <MainPicture view={scaled[position]!} time={play.time} actionsAt={actionsAt} />
           )}
           <div class="figure-violations" aria-live="polite">
             {violations.map((title) => (
