@@ -1,6 +1,9 @@
 /** Every scene of the course: what its text says, and below that what the panel shows at that moment. */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
-import type { Told } from '../../src/shared/contract/simulation.ts';
+import type { SceneView, Told } from '../../src/shared/contract/simulation.ts';
+import type { Scene } from '../../src/engine/scene/scene.ts';
+import { Playground } from '../../src/simulation/playground/playground.ts';
+import { describeView } from '../../webviews/simulation/views/text.ts';
 import { sceneView } from '../../src/simulation/scenario/moments.ts';
 import { sessionOf } from '../../src/simulation/scenario/session.ts';
 import { carryOut } from '../../src/simulation/scenario/trial.ts';
@@ -41,7 +44,8 @@ async function* playScene(topic: string, { id, title, description, cards }: List
   const session = restoreSession(saved);
   const subject = { definition: simulationOf(saved), values: saved.values, run: run.run };
   for (const sights of [sightsOfEvents, sightsOfNodes, sightsOfAdvice]) assertNoBrokenText(sights(subject));
-  const { goal, moments, claims } = sceneView(scene, run);
+  const story = sceneView(scene, run);
+  const { goal, moments, claims } = story;
   yield `\n\n## Scene ${id}: ${title}\n${description}`;
   if (goal !== null) yield `Goal: ${goal}`;
   const panel = new Panel(cards);
@@ -56,6 +60,24 @@ async function* playScene(topic: string, { id, title, description, cards }: List
   yield `\n### The end: ${momentOf(end)}`;
   yield* panel.show(end);
   for (const { text, held } of claims) yield `Claim ${held === null ? 'undecided' : held ? 'held' : 'BROKEN'}: ${text}`;
+  yield* solvePuzzle(scene, story);
+}
+
+/** The pictures after a puzzle's solution, without and with its fix. */
+async function* solvePuzzle(scene: Scene, story: SceneView): AsyncIterable<string> {
+  if (!scene.puzzle) return;
+  const { moves, solution } = scene.puzzle;
+  const { puzzle, frame } = await new Playground(scene, story).play({ choices: [...solution], withFix: true });
+  yield `\n### The solution: ${solution.map((move) => moves[move]!.label).join(' → ')}`;
+  yield `Moves: ${moves.map(({ label }) => label).join(' | ')}`;
+  for (const { label, view, violations } of frame.panes) {
+    yield `${label || 'The run'}:`;
+    yield* describeView(view).map((line) => `  ${line}`);
+    yield* violations.map((title) => `  VIOLATED ${title}`);
+  }
+  const { explanation, fix } = puzzle!;
+  yield explanation === null ? 'NOT WON' : `Won: ${explanation}`;
+  if (fix) yield `The fix ${fix.holds ? 'holds' : 'FAILS'}: ${fix.explanation}`;
 }
 
 function tell(told: Told): readonly string[] {

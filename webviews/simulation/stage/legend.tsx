@@ -47,6 +47,7 @@ export function Legend({ view, marks, drawing, showsLogs, isStill, nameOf }: Leg
           <span aria-hidden="true">✕</span> lost
         </span>
       )}
+      {view.nodes.some(({ status, timers }) => status === 'up' && timers.length > 0) ? <TimerSign /> : null}
       {view.unseenMessages > 0 ? <span>{describeUnseen(view.unseenMessages)}</span> : null}
       {showsLogs && view.logWords !== null && view.nodes.some(({ log }) => log.length > 0) ? (
         <LogSign words={view.logWords} />
@@ -61,6 +62,18 @@ function labelsOf({ messages, lost }: SimulationView): (readonly [type: string, 
   const labels = new Map(shown.map(({ type, label }) => [type, label]));
   const isClear = shown.every(({ type, label }) => labels.get(type) === label);
   return isClear && [...labels.values()].join().length <= LONGEST_LABELS ? [...labels] : undefined;
+}
+
+/** Explains the arcs around a node. */
+function TimerSign() {
+  return (
+    <span class="legend-item">
+      <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
+        <path class="legend-timer" d="M0 -6a6 6 0 1 1 -6 6" />
+      </svg>
+      timer
+    </span>
+  );
 }
 
 /** Explains the squares next to a node. */

@@ -89,6 +89,8 @@ const Chart = v.object({
   times: v.array(amount),
   end: amount,
   layers: v.array(Layer),
+  /** The value that the axis must reach. By default, it's the chart's own peak. */
+  peak: v.exactOptional(amount),
   limit: v.exactOptional(v.object({ value: amount, label: v.string() })),
   events: v.array(v.object({ at: amount, label: v.string() })),
 });

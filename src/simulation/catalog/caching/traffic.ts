@@ -24,7 +24,7 @@ export function trafficOfCaching(moment: Moment): TrafficView {
   const latest = seconds.at(-1);
   const { begun = 0, answered = 0 } = latest ?? {};
   const failed = latest ? failedIn(latest) : 0;
-  const pages = wire(['active', begun, 'reads'], ['success', answered, 'answered'], ['failure', failed, 'time out']);
+  const pages = wire(['active', begun, 'reads'], ['success', answered, 'answered'], ['failure', failed, 'timed out']);
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
@@ -90,7 +90,7 @@ function answersOf(moment: Moment, { state: { past } }: Database): Counted[] {
   const late = ages.filter((age) => age > TIMEOUT).length;
   return [
     ['success', ages.length - late, 'answered'],
-    ['failure', late, 'too late'],
+    ['failure', late, 'timed out'],
   ];
 }
 

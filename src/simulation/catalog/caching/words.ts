@@ -3,6 +3,7 @@ import type { Reference } from '../../../shared/contract/simulation.ts';
 import { FLUSH_INTERVAL } from '../../../engine/models/caching/cache.ts';
 import type { CachingMessage, CachingNote, Key, Version } from '../../../engine/models/caching/messages.ts';
 import { TIMEOUT } from '../../../engine/models/caching/settings.ts';
+import { CACHE } from '../../../engine/models/caching/system.ts';
 import { batchLabel, batchTimer, secondTimer } from '../kit/batches.ts';
 import type { Field } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
@@ -125,8 +126,8 @@ export const CACHING_WORDS = wordsFrom<CachingMessage, CachingNote>({
       label: ({ writes }) => label(writes, 'updated:', 'updated'),
       fields: ({ writes }) => keysIn(writes),
       answers: 'update',
-      arrives: ({ receiver }) => [
-        receiver === 'cache'
+      arrives: ({ receiver }, nameOf) => [
+        receiver === nameOf(CACHE)
           ? 'The database has the write. The cache takes the new version and confirms it.'
           : 'The cache may still have the old version, which must be invalidated before the write is confirmed.',
       ],

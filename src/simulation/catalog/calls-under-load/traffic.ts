@@ -58,7 +58,7 @@ function wireToService(moment: Moment, rates: Rates): Wire {
     ['active', rates.begun, 'new calls'],
     ['retry', rates.retries, 'retries'],
     ['success', rates.answered, 'answered'],
-    ['failure', rates.late, 'too late'],
+    ['failure', rates.late, 'timed out'],
     ['rejected', rates.blocked, 'fail fast'],
     ['rejected', rates.rejected, 'rejected'],
   );
@@ -84,7 +84,7 @@ function serviceOf(moment: Moment, clients: CallingClients | undefined): Station
     'slots',
     'Workers',
     ['waiting', asking, 'blocked'],
-    ['failure', wasted, 'on timed-out calls'],
+    ['failure', wasted, 'doing wasted work'],
     ['active', working.length - asking - wasted, 'busy'],
     ['idle', options.workers - working.length, 'idle'],
     ['absent', WORKERS - Math.max(options.workers, working.length), 'gone'],
@@ -97,7 +97,7 @@ function healthOf({ asking, state: { waiting, options, isShedding } }: QueueingS
   if (2 * asking > options.workers) return status('bad', 'out of workers');
   const wait = (waiting.length * options.serviceTime) / options.workers;
   if (wait > options.timeout && options.order === 'oldest-first') return status('bad', 'overloaded');
-  return status('warning', isShedding ? 'sheds load' : 'has a backlog');
+  return status('warning', isShedding ? 'shedding load' : 'has a backlog');
 }
 
 /** From this latency on, the dependency takes longer than the page itself. */
@@ -114,7 +114,7 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
       ? wire(['active', pages, 'calls'], ['rejected', pages, 'skipped'])
       : wire(
           ['active', lookups, 'calls'],
-          isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'time out'],
+          isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'timed out'],
         );
   return stationOf(moment, DEPENDENCY, {
     icon: 'service',
@@ -130,7 +130,7 @@ function chartOfCalls(moment: Moment, clients: CallingClients | undefined): Char
   const showsRetries = moment.simulator.nodes.length <= DEPENDENCY;
   const seconds = itemsOf(clients?.tally.state.past ?? null);
   return chartOf(seconds, {
-    title: 'Calls per second',
+    title: showsRetries ? 'Calls per second' : 'Results per second, without retries',
     layers: [
       ['success', 'answered', ({ answered }) => answered],
       withTotal(seconds, ['failure', 'failed', (second) => failedIn(second) - blockedIn(second)]),

@@ -47,7 +47,7 @@ export const transactionsSimulation = defineSimulation<TransactionMessage>({
     'Replicas: a leader stands for three copies in different zones. There is no failover when it is down.',
     'Placement: the first letter of a key decides who leads it, so that you can tell. DynamoDB hashes partition keys.',
     'Clocks: there is one coordinator, so timestamps are never out of order. With several, a transaction can also be rejected because its timestamp is too old.',
-    'Retries: the applications don’t retry. Amazon’s SDKs repeat a throttled request, but not a cancelled transaction.',
+    'Retries: the applications don’t retry. Amazon’s SDKs repeat a throttled request, but not a canceled transaction.',
     'Order: a batch is executed from its beginning, as far as the units last. DynamoDB promises no order.',
     'Also client tokens, deletes, condition checks on other items, and a partition’s throughput limit.',
   ],
@@ -77,6 +77,6 @@ export const transactionsSimulation = defineSimulation<TransactionMessage>({
       app1 does "transact put seat anna if nothing, put payment anna"
       app2 does "transact put seat ben if nothing, put payment ben"
     }
-    eventually "At least one of them is cancelled.": cancelled happens
+    eventually "At least one of them is canceled.": cancelled happens
   `,
 });

@@ -53,7 +53,7 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
       label: ({ call }) => nameOf(call),
       arrives: ({ message, sender }) => [
         message.call.mode === 'transaction'
-          ? `${sender} needs atomicity: all of it or nothing. Each item costs twice what it would cost by itself, even if the transaction is cancelled.`
+          ? `${sender} needs atomicity: all of it or nothing. Each item costs twice what it would cost by itself, even if the transaction is canceled.`
           : `The coordinator passes ${sender}’s request on to the leaders of the items.`,
         GUIDE,
       ],
@@ -71,7 +71,7 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
       label: ({ actions }) => actions.map(({ op, key }) => `${op} ${key}`).join(', '),
       arrives: ({ message: { isTransaction, round } }) => [
         isTransaction
-          ? `Round ${round} of 2. A read transaction reads everything twice, and is cancelled if anything has changed in between.`
+          ? `Round ${round} of 2. A read transaction reads everything twice, and is canceled if anything has changed in between.`
           : 'Single reads are never held up by a transaction: they get what the leader has written so far. Single writes are rejected while one is pending.',
         paper(isTransaction ? '3.4' : '4'),
       ],
@@ -146,7 +146,7 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
       happens: ({ name, result }, node) => [
         `${node}’s ${name}: ${result}`,
         result.startsWith('TransactionCanceled')
-          ? 'There is a reason for each item, in the order of the request. The SDK doesn’t retry a cancelled transaction.'
+          ? 'There is a reason for each item, in the order of the request. The SDK doesn’t retry a canceled transaction.'
           : result.includes('Unprocessed')
             ? 'A batch isn’t a transaction: the rest of it was executed. The application should send what is unprocessed again, with exponential backoff.'
             : 'The request is over.',
@@ -163,7 +163,7 @@ export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>(
       ],
     },
     cancelled: {
-      meaning: 'A write transaction is cancelled.',
+      meaning: 'A write transaction is canceled.',
       fields: [TASK, WHY],
       happens: ({ task, why }, node) => [
         `${node} cancels T${task}`,

@@ -1,8 +1,9 @@
 /** The traffic view of a table: its partitions against their limit, and the capacity of the whole table. */
-import type { Branch, Meter, TrafficView } from '../../../shared/contract/views/traffic.ts';
+import type { Branch, Meter, Station, TrafficView } from '../../../shared/contract/views/traffic.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { AdmissionControl } from '../../../engine/protocols/dynamodb/admission-control.ts';
 import { budgetOf, unitsOf, type Budget } from '../../../engine/protocols/dynamodb/capacity.ts';
+import { GlobalIndex } from '../../../engine/protocols/dynamodb/global-index.ts';
 import { BURST_SECONDS, PARTITION_CEILING } from '../../../engine/protocols/dynamodb/limits.ts';
 import type { DynamoMessage, DynamoNote, Reason } from '../../../engine/protocols/dynamodb/messages.ts';
 import type { Partition } from '../../../engine/protocols/dynamodb/partition.ts';
@@ -10,6 +11,7 @@ import { StorageNode } from '../../../engine/protocols/dynamodb/storage-node.ts'
 import type { Pattern } from '../../../engine/protocols/dynamodb/workload.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { formatDuration } from '../kit/format.ts';
 import { chartOf, eventsOf } from '../kit/views/traffic-chart.ts';
 import { branches, formatRate, meter, outcome, partition, stationOf, status, wire } from '../kit/views/traffic.ts';
 import { secondsOfClients } from './elements.ts';
@@ -74,6 +76,7 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
           branches(`partition limit${sent > 0 ? ` ${formatRate(limit)}` : ''}`, partitions.map(branchOf)),
         ],
       },
+      ...indexOf(moment, budget === 'write' ? served : 0),
     ],
     chart: chartOf(seconds, {
       title: `${capitalized(budget)}s per second`,
@@ -92,6 +95,22 @@ export function trafficOfDynamo(moment: Moment): TrafficView {
       }),
     }),
   };
+}
+
+/** The table's GSI, if it has one. It gets each write that the table has served. */
+function indexOf(moment: Moment, writes: number): Station[] {
+  return moment.simulator.nodes.flatMap(({ id, life }) => {
+    if (!(life instanceof GlobalIndex)) return [];
+    return stationOf(moment, id, {
+      name: 'GSI',
+      icon: 'database',
+      status: status(
+        life.lag < SECOND ? 'plain' : 'warning',
+        life.lag > 0 ? `${formatDuration(life.lag)} behind` : 'up to date',
+      ),
+      wire: wire(['active', writes, 'updates']),
+    });
+  });
 }
 
 /** The units of the current second aren't savings. */

@@ -89,14 +89,14 @@ function tableRow(moment: BankMoment, table: number, account: AccountName, isOne
 }
 
 function roleOf(table: number, live: number): LogLabel {
-  if (table === live) return logLabel('● answers reads', 'active');
+  if (table === live) return logLabel('● serves reads', 'active');
   return logLabel(table < live ? 'retired' : 'rebuilding');
 }
 
 function appliedBox(recorded: Recorded, times: number): Box {
   if (times === 0) return skippedBox(recorded);
   const amount = amountOf(recorded.event);
-  return times === 1 ? logLabel(amount, 'active', 'applied') : logLabel(`✗ ${amount}`, 'bad', `applied ${times} times`);
+  return times === 1 ? logLabel(amount, 'active', 'applied') : logLabel(amount, 'bad', `applied ${times} times`);
 }
 
 function judgeBalance(balance: number, ofApplied: number, ofAll: number): LogLabel {

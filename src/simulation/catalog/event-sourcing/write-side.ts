@@ -105,9 +105,9 @@ function storeRow(
     const original = stream.find(
       (each) => each.command?.client === command?.client && each.command?.serial === command?.serial,
     );
-    if (command && original !== recorded) return logLabel(`✗ ${box.text}`, 'bad', 'duplicate');
+    if (command && original !== recorded) return logLabel(box.text, 'bad', 'stored twice');
     const overdraws = event.type === 'withdrawn' && accountAt(stream, account, version).balance < 0;
-    return overdraws ? logLabel(`✗ ${box.text}`, 'bad', box.detail) : box;
+    return overdraws ? logLabel(box.text, 'bad', `${box.detail ?? ''} overdraws`.trim()) : box;
   });
   return nodeRow(moment, store, {
     isSource: true,

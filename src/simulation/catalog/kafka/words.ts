@@ -1,7 +1,7 @@
 /** The dictionary of a Kafka partition: one entry for each message, note, timer and role. */
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import { recordName } from '../../../engine/protocols/kafka/log.ts';
-import type { Election, KafkaMessage, KafkaNote } from '../../../engine/protocols/kafka/messages.ts';
+import { BROKERS, type Election, type KafkaMessage, type KafkaNote } from '../../../engine/protocols/kafka/messages.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
 import { number, text } from '../kit/vocabulary.ts';
 import { KAFKA_FIELDS, namesOf, roleOf } from './view.ts';
@@ -183,9 +183,9 @@ export const KAFKA_WORDS = wordsFrom<KafkaMessage, KafkaNote>({
     },
     retry: { meaning: 'The producer sends a record again.' },
   },
-  syncs: (node) => [
+  syncs: (node, id) => [
     `${node} stores the change`,
-    node.startsWith('b')
+    BROKERS.includes(id)
       ? 'It survives a crash of the process. A real broker only writes to the page cache, which a power failure erases. To try that, crash a broker and lose its disk.'
       : 'It survives a crash.',
   ],

@@ -45,7 +45,7 @@ export function orderOf(moment: KinesisMoment): LogView {
     headingOf: (column) => (timeline.numbers[column] === null ? '…' : ''),
     rows: [...shards.map((shard) => shardRow(moment, shard, reads, timeline)), resultsRow(moment, history)],
     arrows,
-    legend: 'Numbered by the second of arrival. Dashed: unread.',
+    legend: 'Numbers: arrival time in seconds. Dashed: unread.',
   });
 }
 

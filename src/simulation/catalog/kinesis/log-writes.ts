@@ -23,7 +23,7 @@ export function writesOf(moment: KinesisMoment): LogView {
     width: COLUMNS,
     headingOf: timeline.headingOf,
     rows: [...rows, ...throttledRow(moment, timeline)],
-    legend: `A full box is ${whole(WRITES.records)} records, a shard’s limit per second.${selection}`,
+    legend: `A shard’s box is full at its limit, ${whole(WRITES.records)} records/s. ✗ marks a second with throttling.${selection}`,
   });
 }
 

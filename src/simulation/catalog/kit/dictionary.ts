@@ -6,7 +6,7 @@
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import type { FieldWord, Vocabulary, Word } from '../../../engine/scene/vocabulary.ts';
 import type { Node } from '../../../engine/sim/node.ts';
-import type { Plain } from '../../../engine/sim/process.ts';
+import type { NodeId, Plain } from '../../../engine/sim/process.ts';
 import type { Envelope } from '../../../engine/sim/trace.ts';
 import type { Field, MessageDescription, NameOf, Narration, SimulationDefinition } from './definition.ts';
 import type { NodeField } from './fields.ts';
@@ -14,7 +14,7 @@ import type { NodeField } from './fields.ts';
 /** An explanation for learners: what happened, why, and where to read about it. */
 type Told = readonly [title: string, explanation: string, reference?: Reference];
 
-/** A message that arrives. Nodes are given by their names. */
+/** A message that arrives. Nodes are given by their names, which may be a scene's labels. */
 interface Arrival<Message> {
   readonly message: Message;
   readonly sender: string;
@@ -69,7 +69,7 @@ export interface Entries<Message extends { readonly type: string }, Note extends
   /** Background traffic and its timers. Timers and syncs without an explanation of their own are routine, too. */
   readonly routine?: { readonly messages?: readonly Message['type'][]; readonly timers?: readonly string[] };
   /** Left out if the general description is enough. */
-  syncs?(node: string): Told;
+  syncs?(node: string, id: NodeId): Told;
   commanded?(command: string, node: string, nameOf: NameOf): Told;
   readonly history?: Vocabulary<Message>['history'];
 }
@@ -128,7 +128,7 @@ export function wordsFrom<Message extends { readonly type: string }, Note extend
           return tell([title, ...messages[message.type]!.arrives({ message, sender, receiver }, nameOf)]);
         }
         case 'sync':
-          return tell(syncs?.(node));
+          return tell(syncs?.(node, id!));
         case 'command':
           return tell(commanded?.(String(payload), node, nameOf));
         default:

@@ -28,6 +28,11 @@ export function trafficOfLambda(moment: Moment): TrafficView {
   const { succeeded = 0, failed = 0, throttled = 0 } = first?.state.past?.latest ?? {};
   const rate = rateOf(nodes[APPLICATION]!);
   const isBlocked = database?.life instanceof Database && database.life.isBehind;
+  const chart = chartOfFunction(moment, first);
+  const isSteady = chart.events.every(({ at }) => at < chart.end - SECOND);
+  // Successes lag behind their requests, so they and the throttled requests wouldn't add up to the load.
+  const showsAdmission = isSteady && throttled > 0 && failed === 0 && !isBlocked;
+  const served = showsAdmission ? Math.max(0, rate - throttled) : succeeded;
   return {
     kind: 'traffic',
     crossing: 3 * SECOND,
@@ -35,21 +40,21 @@ export function trafficOfLambda(moment: Moment): TrafficView {
     stations: [
       stationOf(moment, APPLICATION, {
         icon: 'client',
-        status: outcome(succeeded, failed + throttled, isBlocked ? rate : 0),
+        status: outcome(served, failed + throttled, isBlocked ? rate : 0),
       }),
       stationOf(moment, lambda.id, {
         icon: 'function',
         wire: wire(
           ['active', rate, 'requests'],
-          ['success', succeeded, 'succeed'],
-          ['failure', failed, first?.state.isTimingOut ? 'time out' : 'fail'],
+          ['success', served, showsAdmission ? 'accepted' : 'succeeded'],
+          ['failure', failed, first?.state.isTimingOut ? 'timed out' : 'failed'],
           ['rejected', throttled, 'throttled'],
         ),
         ...(first && { status: healthOf(first), parts: [environmentsOf(moment, functions, isBlocked)] }),
       }),
       ...(database ? [databaseOf(moment, database, functions)] : []),
     ],
-    chart: chartOfFunction(moment, first),
+    chart,
   };
 }
 
@@ -60,7 +65,7 @@ function healthOf({ state }: LambdaFunction): Status {
   const { failed = 0, throttled = 0, coldStarts = 0 } = state.past?.latest ?? {};
   if (failed > 0 && state.isTimingOut) return status('bad', 'timing out');
   if (throttled === 0) return status('plain', '');
-  return status('warning', coldStarts >= 1 ? `throttles, adds ${whole(coldStarts)} environments/s` : 'throttles');
+  return status('warning', coldStarts >= 1 ? `throttling, adding ${whole(coldStarts)} environments/s` : 'throttling');
 }
 
 /** The account's quota, or only the reservation of a function that has the account to itself. */
@@ -70,7 +75,7 @@ function environmentsOf({ values, nameOf }: Moment, functions: readonly LambdaFu
   const { reserved, past } = first!.state;
   const running = concurrencyOf(first!);
   const busy: Counted = isBlocked
-    ? ['waiting', running, 'wait for a query']
+    ? ['waiting', running, 'blocked on the database']
     : ['active', running, others.length > 0 ? `for ${nameOf(APPLICATION)}` : 'busy'];
   const title = `Environments (quota ${whole(quota)})`;
   if (others.length === 0) {
@@ -118,7 +123,7 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
     status: life.isBehind ? backlog : status('plain', `up to ${formatRate(capacity)}`),
     wire: wire(
       ['active', queries, 'queries'],
-      isWasted ? ['failure', answers, 'too late'] : ['success', answers, 'answered'],
+      isWasted ? ['failure', answers, 'timed out'] : ['success', answers, 'answered'],
     ),
     parts: [pool('queue', 'Queue', [isWasted ? 'failure' : 'active', life.waiting, 'queries'])],
   });
@@ -128,7 +133,7 @@ function databaseOf(moment: Moment, { id, life }: Node<LambdaMessage>, functions
 function chartOfFunction(moment: Moment, first: LambdaFunction | undefined): Chart {
   const seconds = itemsOf(first?.state.past ?? null);
   return chartOf(seconds, {
-    title: `${moment.nameOf(APPLICATION)}: requests per second`,
+    title: `${moment.nameOf(APPLICATION)}: responses per second`,
     layers: [
       ['success', 'succeeded', ({ succeeded }) => succeeded],
       ['failure', 'failed', ({ failed }) => failed],

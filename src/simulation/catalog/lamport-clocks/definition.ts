@@ -117,7 +117,7 @@ export const lamportSimulation = defineSimulation<Stamped>({
   views: {
     sequence: (moment) =>
       sequenceOf<Stamped, StampedEvent>(moment, {
-        messages: ({ timestamp }) => `stamped ${timestamp}`,
+        messages: ({ timestamp }) => `timestamp ${timestamp}`,
         notes: (event) => `${VERBS[event.note]}: ${sumOf(event)}`,
         status: ({ life }) => (life instanceof LamportProcess ? `clock: ${life.clock}` : undefined),
       }),

@@ -115,9 +115,7 @@ function resultsRow(moment: Moment, database: Part): LogRow {
     if (note.note === 'recognized') return [{ ...logLabel(note.order, 'good', 'duplicate, ignored'), state: 'void' }];
     if (note.note !== 'handled') return [];
     return [
-      note.times > 1
-        ? logLabel(`✗ ${note.order}`, 'bad', `${handled} again`)
-        : logLabel(`✓ ${note.order}`, 'good', handled),
+      note.times > 1 ? logLabel(note.order, 'bad', `${handled} again`) : logLabel(`✓ ${note.order}`, 'good', handled),
     ];
   });
   return nodeRow(moment, database, { records: inOrder(boxes) });

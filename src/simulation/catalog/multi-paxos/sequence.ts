@@ -19,7 +19,7 @@ export function sequenceOfMultiPaxos(moment: PicturedMoment<MultiPaxosMessage>):
     },
     notes: {
       'took-over': () => ({ text: 'leads all slots', tone: 'active' }),
-      preempted: ({ by }) => ({ ...numbered('outbid by', by), tone: 'warning' }),
+      preempted: ({ by }) => ({ ...numbered('preempted by', by), tone: 'warning' }),
       chosen: () => ({ text: 'chosen', tone: 'good' }),
     },
     status: ({ life }) => (life instanceof MultiPaxosServer ? `${life.state.role}, ballot ${life.ballot}` : undefined),

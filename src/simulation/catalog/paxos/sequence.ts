@@ -29,7 +29,7 @@ export function sequenceOfPaxos(moment: PicturedMoment<PaxosMessage>): SequenceV
           : { text: `promise #${ballot}`, pattern: 'promise' },
       accept: ({ ballot, value }) => ({ text: `accept #${ballot} ${value}`, pattern: `accept ${value}` }),
       accepted: ({ ballot }) => ({ text: `accepted #${ballot}`, isMinor: true }),
-      refused: ({ promised }) => ({ text: `✗ outbid by #${promised}`, tone: 'bad', pattern: 'refused' }),
+      refused: ({ promised }) => ({ text: `✗ preempted by #${promised}`, tone: 'bad', pattern: 'refused' }),
       inquiry: () => 'what was accepted?',
     },
     notes: {

@@ -54,7 +54,7 @@ function describeServer(node: Node<RaftMessage>, { logOf, nameOf }: Moment): Ser
   const { role, votedFor } = node.life.state;
   const last = logOf(node.id).at(-1);
   const remark: Remark = last
-    ? { text: `${last.label} ${last.settled ? 'committed' : 'pending'}`, tone: last.settled ? 'good' : 'warning' }
+    ? { text: `${last.settled ? 'committed' : 'uncommitted'}: ${last.label}`, tone: last.settled ? 'good' : 'warning' }
     : { text: votedFor === null ? 'hasn’t voted' : `voted for ${nameOf(votedFor)}`, tone: 'plain' };
   const timer = node.timerNamed('election');
   // All bars have the same scale, so that the shortest one runs out first.
@@ -83,7 +83,7 @@ function electionsOf(notes: readonly Noted<RaftNote>[], { simulator, nameOf }: M
     return {
       event,
       node: candidate,
-      text: `${nameOf(candidate)} runs in term ${term}`,
+      text: `${nameOf(candidate)}: candidate, term ${term}`,
       result: win ? { text: `elected: ${tally}`, tone: 'good' } : withoutWin,
       damage: win && win !== winners[0] ? { text: 'second leader', tone: 'bad' } : null,
       answers,

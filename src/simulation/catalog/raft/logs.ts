@@ -6,6 +6,7 @@ import type { RaftMessage, RaftNote } from '../../../engine/protocols/raft/messa
 import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
+import { counted } from '../kit/format.ts';
 import { notesUntil, type Noted } from '../kit/notes.ts';
 import { replicatedLogs } from '../kit/views/log-replicas.ts';
 import { bracket, logLabel } from '../kit/views/log.ts';
@@ -54,12 +55,14 @@ export function raftLogs(moment: Moment): LogView {
   });
 }
 
-/** Marks a server's conflicting entries, or else those that its latest append replaced. */
+/** Marks a server's conflicting entries, or else those that took their place in its latest append. */
 function markersOf(conflicting: readonly LogEntryView[], notes: readonly RaftNote[]): LogMarker[] {
   const [first] = conflicting;
   if (first) return bracket(first.index - 1, conflicting.at(-1)!.index, 'differs from the leader’s log', 'bad');
   const last = notes.findLast((note) => note.note === 'appended');
-  return last ? bracket(last.first - 1, last.first - 1 + last.truncated, 'overwritten by the leader', 'warning') : [];
+  if (!last || last.truncated === 0) return [];
+  const text = `replaces ${counted(last.truncated, 'conflicting entry', 'conflicting entries')}`;
+  return bracket(last.first - 1, Math.min(last.last, last.first - 1 + last.truncated), text, 'warning');
 }
 
 function describeClient(

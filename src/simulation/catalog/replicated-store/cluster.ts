@@ -54,10 +54,12 @@ export function storeCluster(moment: Moment): ClusterView {
   });
 }
 
-function describeReplica({ life }: Node<StoreMessage>, rounds: readonly Round[], moment: Moment): ServerLook {
+function describeReplica({ id, life }: Node<StoreMessage>, rounds: readonly Round[], moment: Moment): ServerLook {
   if (!(life instanceof Replica)) return { role: 'replica', isLeader: false, holds: [], remarks: [], countdown: null };
   const hasCopy = !(life instanceof QuorumReplica) || life.isHome;
-  const role = hasCopy ? 'replica' : 'fallback';
+  const wasLeader = notesUntil<StoreNote>(moment).some(({ node, note }) => node === id && note.note === 'steps-down');
+  const follower = wasLeader ? 'former leader' : 'replica';
+  const role = hasCopy ? follower : 'fallback';
   return {
     role: life.isLeader ? 'leader' : role,
     isLeader: life.isLeader,
@@ -76,7 +78,7 @@ function holdingsOf(replica: Replica, rounds: readonly Round[], { label }: Momen
   if (replica instanceof SiblingsReplica)
     return stampedValuesOf(replica).map(({ key, value, stamp }) => {
       const isTimed = replica instanceof LastWriterWinsReplica;
-      const stamped: Remark = { text: isTimed ? `stamped ${stamp}` : stamp, tone: 'plain' };
+      const stamped: Remark = { text: isTimed ? `timestamp ${stamp}` : stamp, tone: 'plain' };
       return { text: sayEntry(key, value, label), remark: isTimed && isStale(key, value, rounds) ? stale : stamped };
     });
   return Array.from(replica.contents(), ([key, value]) => ({

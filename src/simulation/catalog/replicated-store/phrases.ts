@@ -46,14 +46,14 @@ export function describePeerMessage(message: StoreMessage, label: Label): Messag
     case 'replicate': {
       const last = message.writes.at(-1);
       if (!last) return { label: 'heartbeat', kind: 'routine' };
-      return { label: `copy ${sayEntry(last.key, last.value, label)}`, kind: 'request' };
+      return { label: `replicate ${sayEntry(last.key, last.value, label)}`, kind: 'request' };
     }
     case 'store':
     case 'stand-in':
       return { label: `store ${sayEntry(message.key, message.value, label)}`, kind: 'request' };
     case 'merge':
       if (message.isComparison) return undefined;
-      return { label: `copy ${Object.keys(message.states).map(label).join(', ')}`, kind: 'request' };
+      return { label: `replicate ${Object.keys(message.states).map(label).join(', ')}`, kind: 'request' };
     case 'query':
     case 'claim':
       return { label: `latest ${label(message.key)}?`, kind: 'request' };

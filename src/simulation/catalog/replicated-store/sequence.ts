@@ -44,7 +44,7 @@ function drawSequence(moment: Moment, describeOther: (message: StoreMessage) => 
       const round = roundOf(rounds, to, message.serial, event);
       const { command, outcome } = round;
       const text = command.op === 'read' ? sayValue(command.key, message.value, label) : 'OK';
-      if (outcome?.kind === 'failed' && outcome.at <= at) return { text: `${text}, too late`, tone: 'warning' };
+      if (outcome?.kind === 'failed' && outcome.at <= at) return { text: `${text}, after timeout`, tone: 'warning' };
       if (elements.operations[rounds.indexOf(round)]?.problem?.kind !== 'wrong') return text;
       return { text, tone: 'bad', remark: { text: `Stale read: ${nameOf(to)} misses an earlier write`, tone: 'bad' } };
     },
@@ -109,5 +109,5 @@ function knowledgeOf(id: NodeId, rounds: readonly Round[], { label }: Moment): W
   const { command, outcome } = last;
   if (!outcome) return { text: 'waiting…', tone: 'active' };
   if (outcome.kind === 'failed') return { text: 'outcome unknown', tone: 'warning' };
-  return command.op === 'read' ? `sees ${sayValue(command.key, outcome.value, label)}` : 'was told OK';
+  return command.op === 'read' ? `sees ${sayValue(command.key, outcome.value, label)}` : 'got OK';
 }

@@ -70,14 +70,15 @@ export function stampedValuesOf(replica: SiblingsReplica): { key: string; value:
       value,
       stamp:
         replica instanceof LastWriterWinsReplica
-          ? `at ${(version.counter / SECOND).toFixed(1)} s`
+          ? `${(version.counter / SECOND).toFixed(1)} s`
           : formatVector({ ...knew, [origin]: count }, replica.replicas),
     })),
   );
 }
 
 function timekeepingOf(replica: SiblingsReplica): Timekeeping {
-  const values = stampedValuesOf(replica).map(({ key, value, stamp }) => `${key} = ${value} ${stamp}`);
+  const at = replica instanceof LastWriterWinsReplica ? 'at ' : '';
+  const values = stampedValuesOf(replica).map(({ key, value, stamp }) => `${key} = ${value} ${at}${stamp}`);
   // Each key has a vector of its own. That of the first stands for the replica.
   const vector = formatVector(Object.values(replica.registers)[0]?.seen ?? {}, replica.replicas);
   return { logical: replica instanceof LastWriterWinsReplica ? null : vector, stamped: values.join(' · ') || 'empty' };

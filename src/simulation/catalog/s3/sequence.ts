@@ -79,7 +79,7 @@ function describeResponse({ status, value }: Response): Wording {
 function describeAnomaly({ kind, client, missed }: Anomaly, nameOf: NameOf): Phrase {
   const text =
     kind === 'stale-read'
-      ? `✗ Stale read: ${nameOf(client)} misses ${nameOf(missed.client)}’s finished write`
+      ? `✗ Stale read: ${nameOf(client)} doesn’t see ${nameOf(missed.client)}’s completed write`
       : `✗ Lost update: ${nameOf(client)} overwrote ${nameOf(missed.client)}’s write`;
   return { text, tone: 'bad' };
 }

@@ -93,6 +93,6 @@ export const sagaSimulation = defineSimulation<SagaMessage>({
     until 5s
     at 100ms { c1 does "buy unknown-address" }
     eventually "The item is released.": did happens at stock with action = "release"
-    finally "The order is cancelled.": orchestrator has cancelled = 1
+    finally "The order is canceled.": orchestrator has cancelled = 1
   `,
 });

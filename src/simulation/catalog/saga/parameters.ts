@@ -27,7 +27,7 @@ export const SAGA_PARAMETERS = [
   count('items', 'Items in stock', 'Every order takes one.', { initial: 3, range: [0, 50] }),
   choice(
     'whenOnHold',
-    'Last item on hold',
+    'Last item reserved',
     'What the stock service tells the next customer while the last item is reserved for an order that may still be canceled.',
     [
       ['refuse', 'Out of stock. If the other order is then canceled, the item stays unsold.'],

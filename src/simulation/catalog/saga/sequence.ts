@@ -24,7 +24,7 @@ type Notes = readonly Noted<SagaNote>[];
 
 const EFFECTS: Readonly<Record<Action, Caption>> = {
   charge: { text: 'charged', tone: 'good' },
-  reserve: { text: 'on hold', tone: 'good' },
+  reserve: { text: 'reserved', tone: 'good' },
   ship: { text: 'shipped', tone: 'good' },
   deduct: { text: 'sold', tone: 'good' },
   release: { text: '↩ released', tone: 'warning' },
@@ -97,7 +97,7 @@ function* mismatchesIn(notes: Notes): Generator<[EventId, string]> {
   }
 }
 
-/** Items that went back on sale after a customer had been refused because of them. */
+/** Items that went back in stock after a customer had been refused because of them. */
 function* lostSalesIn(notes: Notes, customers: ReadonlyMap<OrderId, string>): Generator<[EventId, string]> {
   let refused: OrderId | undefined;
   for (const { note, event } of notes) {
@@ -110,7 +110,7 @@ function* lostSalesIn(notes: Notes, customers: ReadonlyMap<OrderId, string>): Ge
 
 function statusOf({ id, disk }: Node<SagaMessage>, items: number): Wording {
   const ledger = readable<LedgerEntry>(disk.log);
-  if (id === STOCK) return `${countItems(ledger, items).free} on sale`;
+  if (id === STOCK) return `${countItems(ledger, items).free} in stock`;
   if (id === SHIPPING) return counted(countOf(ledger, 'ship'), 'parcel');
   if (id !== PAYMENT) return undefined;
   const charges = counted(countOf(ledger, 'charge'), 'charge');

@@ -48,7 +48,7 @@ export const SAGA_FIELDS = [
     .shownAs('free', orElse('?')),
   ofStock
     .number('on-hold', 'Items that are reserved for orders in progress.', (items) => items.onHold)
-    .shownAs('on hold', orElse('?')),
+    .shownAs('reserved', orElse('?')),
   ofStock
     .number('sold', 'Items that were shipped and taken off the books.', (items) => items.sold)
     .shownAs('sold', orElse('?')),

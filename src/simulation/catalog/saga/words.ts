@@ -102,13 +102,13 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
     ),
     reserve: command(
       'reserve',
-      'Tells stock to put an item on hold.',
+      'Tells stock to reserve an item.',
       'The second step. No other customer can buy the item, though this order may still be canceled.',
       ISOLATION,
     ),
     release: command(
       'release',
-      'Tells stock to put the item back on sale.',
+      'Tells stock to release the reserved item.',
       'The compensation of the reservation.',
       PAPER,
     ),
@@ -231,11 +231,11 @@ export const SAGA_WORDS = wordsFrom<SagaMessage, SagaNote>({
       ],
     },
     'kept-waiting': {
-      meaning: 'Stock does not answer yet, since the last items are on hold.',
+      meaning: 'Stock does not answer yet, since the last items are reserved.',
       fields: [ORDER],
       happens: ({ order }, node) => [
         `${node} keeps ${order} waiting`,
-        'The last items are on hold for orders that may still be canceled. The orchestrator will ask again.',
+        'The last items are reserved for orders that may still be canceled. The orchestrator will ask again.',
         ISOLATION,
       ],
     },

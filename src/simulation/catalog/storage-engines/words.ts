@@ -50,10 +50,8 @@ export const STORAGE_WORDS = wordsFrom<StorageMessage, StorageNote>({
       meaning: 'Rows to read.',
       label: ({ reads }) => label(reads, 'read', 'reads'),
       fields: ({ reads }) => keysIn(reads),
-      arrives: ({ receiver }) => [
-        receiver === 'lsm'
-          ? 'It checks its memtable first, and then its SSTables, from the newest to the oldest.'
-          : 'Each row has one place. If its page isn’t in the buffer pool, it is read from disk.',
+      arrives: () => [
+        'An LSM tree checks its memtable, and then its SSTables from newest to oldest. A B-tree has one page for each row, and reads it from disk unless it’s in the buffer pool.',
       ],
     },
     rows: {

@@ -53,7 +53,7 @@ export function windowsOf(moment: Moment): LogView {
     status: logLabel(checkpoint ? `checkpoint ${checkpoint.round}` : 'no checkpoint'),
     records: perWindow((start) => {
       const late = [...dropped].filter((click) => made.get(click) === start).length;
-      if (late > 0) return logLabel(`✗ ${late}`, 'bad', 'too late');
+      if (late > 0) return logLabel(`✗ ${late}`, 'bad', 'late, dropped');
       const open = operator?.windows.find((window) => window.start === start);
       return open && { ...logLabel(String(open.clicks.length), 'active', 'so far'), state: 'open' };
     }),

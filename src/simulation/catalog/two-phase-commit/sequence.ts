@@ -10,7 +10,7 @@ import { notesUntil, type Noted } from '../kit/notes.ts';
 import { sequenceOf, type Caption, type Wording } from '../kit/views/sequence.ts';
 import { twoPhaseParameters } from './parameters.ts';
 
-const PREPARED: Caption = { text: 'prepared', tone: 'warning', state: 'waiting' };
+const PREPARED: Caption = { text: 'prepared, holds locks', tone: 'warning', state: 'waiting' };
 const COMMITS: Caption = { text: '✓ commit', tone: 'good' };
 const ABORTS: Caption = { text: '✗ abort', tone: 'bad' };
 

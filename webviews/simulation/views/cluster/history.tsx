@@ -13,7 +13,9 @@ export function History({ view: { history, dividers } }: { readonly view: Cluste
   useLayoutEffect(() => fitRows(box.current!, history));
   return (
     <div class="cluster-history" ref={box}>
-      <div class="cluster-gap">some earlier steps are hidden</div>
+      <div class="cluster-heading">
+        ↓ History<span class="cluster-gap">, with some steps hidden</span>
+      </div>
       {history.map((row, position) => (
         <div key={position} class="cluster-row cluster-columns">
           <Dividers columns={row.dividers} />
@@ -33,8 +35,9 @@ function fitRows(box: HTMLElement, history: readonly HistoryRow[]): void {
   const gap = box.querySelector<HTMLElement>('.cluster-gap')!;
   const rows = [...box.querySelectorAll('.cluster-row')];
   const heights = rows.map((row) => row.getBoundingClientRect().height);
-  const spare = heights.reduce((left, height) => left - height, box.clientHeight);
-  const hidden = rowsToHide(history, heights, box.clientHeight - (spare < 0 ? gap.offsetHeight : 0));
+  const room = box.clientHeight - gap.parentElement!.offsetHeight;
+  const spare = heights.reduce((left, height) => left - height, room);
+  const hidden = rowsToHide(history, heights, room);
   gap.toggleAttribute('data-left-out', hidden.size === 0);
   rows.forEach((row, position) => row.toggleAttribute('data-left-out', hidden.has(position)));
   if (spare > 0) box.style.setProperty('--air', `${Math.min(MAX_AIR, Math.floor(spare / 2 / rows.length))}px`);

@@ -1,5 +1,5 @@
 /** The geometry of the cluster view: the way of a message, and which rows of the history fit. */
-import type { HistoryRow, Hop } from '../../../../src/shared/contract/views/cluster.ts';
+import type { HistoryRow, Hop, Wire } from '../../../../src/shared/contract/views/cluster.ts';
 
 /** Where a message ends, in column widths from the left. A lost one stops at the partition, or short of its receiver. */
 export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number[]): number {
@@ -7,6 +7,16 @@ export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number
   return sender < receiver
     ? (dividers.find((divider) => divider > sender && divider <= receiver) ?? receiver + 0.2)
     : (dividers.findLast((divider) => divider <= sender && divider > receiver) ?? receiver + 0.8);
+}
+
+/** On which side of its hub a wire has room for its label: -1 for left, 1 for right, and 0 for neither. */
+export function labelSideOf({ hub, hops }: Wire, dividers: readonly number[]): number {
+  const reaches = hops.map((hop) => {
+    if (hop.sender === hub) return endOf(hop, dividers) - hub - 0.5;
+    return hop.fate === 'lost' ? 0 : hop.sender - hub;
+  });
+  if (reaches.some((reach) => reach >= 1)) return 1;
+  return reaches.some((reach) => reach <= -1) ? -1 : 0;
 }
 
 /** How much of a span has passed, from 0 to 1. */

@@ -1,11 +1,13 @@
 /** The messages above the servers. Each bundle has a lane of its own, so that labels can't collide. */
 import type { ReadonlySignal } from '@preact/signals';
 import { MAX_WIRES, type ClusterView, type Hop } from '../../../../src/shared/contract/views/cluster.ts';
-import { endOf, progressOf } from './layout.ts';
+import { endOf, labelSideOf, progressOf } from './layout.ts';
 
 const LANE = 17;
 const HEIGHT = MAX_WIRES * LANE + 10;
 const BEND = 8;
+/** From the middle of a hub to a label beside it, which leaves the hub's arrows free. */
+const LABEL_OFFSET = 18;
 
 interface WiresProps {
   readonly view: ClusterView;
@@ -36,14 +38,23 @@ export function Wires({ view: { wires, servers, dividers }, width, time }: Wires
           ));
         })}
       </svg>
-      {wires.map(({ label, hub }, lane) => (
-        <div key={lane} class="cluster-lane" style={{ top: `${laneY(lane)}px` }}>
-          <i style={{ flexBasis: `${hub * pitch}px` }} />
-          <span style={{ minWidth: `${pitch}px` }}>
-            <span class="cluster-message">{label}</span>
-          </span>
-        </div>
-      ))}
+      {wires.map((wire, lane) => {
+        const side = labelSideOf(wire, dividers);
+        const columnsBefore = side < 0 ? servers.length - 1 - wire.hub : wire.hub;
+        const indent = columnsBefore * pitch + (side === 0 ? 0 : pitch / 2 + LABEL_OFFSET);
+        return (
+          <div
+            key={lane}
+            class="cluster-lane"
+            style={{ top: `${laneY(lane)}px`, flexDirection: side < 0 ? 'row-reverse' : 'row' }}
+          >
+            <i style={{ flexBasis: `${indent}px` }} />
+            <span style={{ minWidth: `${side === 0 ? pitch : 0}px` }}>
+              <span class="cluster-message">{wire.label}</span>
+            </span>
+          </div>
+        );
+      })}
     </div>
   );
 }

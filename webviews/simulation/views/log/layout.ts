@@ -46,7 +46,7 @@ export interface PlacedMarker {
   readonly width: number;
 }
 
-/** Lines of labels. Each is centered on its marker, inside the track, on the first line that has room for it. */
+/** Lines of markers. A label is centered on its marker, inside the track, on the first line that has room for it. */
 export function placeMarkers(
   markers: readonly LogMarker[],
   { column, track }: Pick<Widths, 'column' | 'track'>,
@@ -56,10 +56,17 @@ export function placeMarkers(
     const width = Math.min(track, marker.text.length * LETTER_WIDTH + LABEL_GAP);
     const middle = (column * (marker.from + marker.to)) / 2;
     const left = Math.max(0, Math.min(track - width, middle - width / 2));
-    const isApart = (other: PlacedMarker): boolean => other.left >= left + width || other.left + other.width <= left;
-    const line = lines.find((others) => others.every(isApart));
-    if (line) line.push({ marker, left, width });
-    else lines.push([{ marker, left, width }]);
+    const placed = { marker, left, width };
+    const line = lines.find((others) => others.every((other) => isBefore(other, placed) || isBefore(placed, other)));
+    if (line) line.push(placed);
+    else lines.push([placed]);
   }
   return lines;
+}
+
+/** Two brackets may meet, but a cursor would cover the end of one. */
+function isBefore(one: PlacedMarker, other: PlacedMarker): boolean {
+  const hasCursor = [one, other].some(({ marker }) => marker.from === marker.to);
+  const gap = other.marker.from - one.marker.to;
+  return one.left + one.width <= other.left && (hasCursor ? gap > 0 : gap >= 0);
 }

@@ -118,15 +118,15 @@ function drawRecord(record: LogRecord) {
 function Markers({ row: { markers }, line, widths }: RowProps) {
   return (
     <div class="log-markers" style={{ gridRow: line }}>
-      {markers.map(({ from, to, tone }, place) => (
-        <i
-          key={`sign ${place}`}
-          class={`${from === to ? 'log-cursor' : 'log-bracket'} log-${tone}`}
-          style={{ left: `${from * widths.column}px`, width: `${(to - from) * widths.column}px` }}
-        />
-      ))}
       {placeMarkers(markers, widths).map((labels, place) => (
         <div key={place} class="log-marker-line">
+          {labels.map(({ marker: { from, to, tone } }) => (
+            <i
+              key={`sign ${from}`}
+              class={`${from === to ? 'log-cursor' : 'log-bracket'} log-${tone}`}
+              style={{ left: `${from * widths.column}px`, width: `${(to - from) * widths.column}px` }}
+            />
+          ))}
           {labels.map(({ marker, left, width }) => (
             <span key={left} class={`log-${marker.tone}`} style={{ marginLeft: `${left}px`, width: `${width}px` }}>
               <small>{marker.text}</small>

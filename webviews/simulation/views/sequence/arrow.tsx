@@ -14,6 +14,9 @@ interface MessageArrowProps {
 const SHORTFALL = 12;
 /** How far from its sender's lifeline an overtaken message runs down. */
 const DETOUR = 14;
+/** The share of a lane's width in which an arrow dips, or comes back up. */
+const RAMP = 0.14;
+const HEAD = 7;
 
 export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
   const { from, to, fate, sentAt, arrivesAt, leftIn } = arrow;
@@ -25,22 +28,47 @@ export function MessageArrow({ arrow, row, layout, time }: MessageArrowProps) {
   const start = edgeOf(from, direction);
   const end = edgeOf(to, -direction) - direction * (fate === 'arrived' ? 1 : SHORTFALL);
   const departure = leftIn === undefined ? 0 : heightOfRow(leftIn, layout) - row.y;
-  const bend = direction * DETOUR;
-  const detour = departure < 0 ? `C${start + bend} ${departure} ${start + bend / 2} 0 ${start + 2 * bend} 0` : '';
+  const dip = row.dips[row.row.arrows.indexOf(arrow)]!;
+  const ramp = (direction * RAMP * layout.sheet.width) / layout.sheet.lanes;
+  const slope = (drop: number): string => `c${ramp / 2} 0 ${ramp / 2} ${drop} ${ramp} ${drop}`;
+  const underpass = dip > 0 ? `${slope(dip)}H${end - ramp - direction * HEAD}${slope(-dip)}` : '';
+  const detour = departure < 0 ? detourOf({ arrow, row, layout }, start, departure) : '';
   // Only messages in flight read the time, so the others aren't drawn again in each frame.
   const progress = fate === 'in-flight' ? (time.value - sentAt) / Math.max(1, arrivesAt - sentAt) : 0;
   return (
     <g class="seq-arrow" data-fate={fate}>
-      <path class="seq-shaft" d={`M${start} ${departure}${detour}H${end}`} />
+      <path class="seq-shaft" d={`M${start} ${departure}${detour}${underpass}H${end}`} />
       <circle cx={start} cy={departure} r={2.5} />
       {fate === 'lost' ? (
         <path class="seq-cross" d={`M${end - 4} -4l8 8m0 -8l-8 8`} />
       ) : (
-        <path class="seq-head" d={`M${end} 0l${-7 * direction} -3v6z`} />
+        <path class="seq-head" d={`M${end} 0l${-HEAD * direction} -3v6z`} />
       )}
-      {progress > 0 && <circle class="seq-packet" cx={start + Math.min(1, progress) * (end - start)} r={3.5} />}
+      {progress > 0 && (
+        <circle class="seq-packet" cx={start + Math.min(1, progress) * (end - start)} cy={dip} r={3.5} />
+      )}
     </g>
   );
+}
+
+/** The way of an overtaken message down to its row, around what its sender has done since. */
+function detourOf(
+  { arrow: { from, to }, row, layout }: Omit<MessageArrowProps, 'time'>,
+  start: number,
+  departure: number,
+): string {
+  const direction = Math.sign(to - from);
+  const bend = direction * DETOUR;
+  const landing = `${start + 2 * bend} 0`;
+  const passed = layout.rows.flatMap(({ y, marks }) => {
+    const mark = marks.get(from);
+    return mark && y > row.y + departure && y < row.y ? { ...mark, y: y - row.y } : [];
+  });
+  const last = passed.at(-1);
+  if (!last) return `C${start + bend} ${departure} ${start + bend / 2} 0 ${landing}`;
+  const x = last.x + (direction * Math.max(...passed.map(({ width }) => width)) + bend) / 2;
+  const bottom = last.y + last.height / 2;
+  return `Q${x} ${departure} ${x} ${departure + DETOUR}V${bottom}C${x} ${bottom / 2} ${start - bend} 0 ${landing}`;
 }
 
 /** The height of a row's line, or of the gap where the row would be. */

@@ -25,6 +25,8 @@ export interface RowLayout {
   /** By lane. */
   readonly marks: ReadonlyMap<number, Box>;
   readonly remark: Box | null;
+  /** For each arrow, how far it dips below the line. */
+  readonly dips: readonly number[];
   readonly above: number;
   readonly below: number;
 }
@@ -59,16 +61,27 @@ export function layOutRow(row: SequenceRow, sheet: Sheet): RowLayout {
   const marks = new Map(row.marks.map((mark) => [mark.lane, placeMark(mark, row, sheet)]));
   const boxes = [...marks.values()];
   const half = Math.max(row.arrows.length > 0 ? ARROW : 0, ...boxes.map(({ height }) => height / 2));
+  const dips = row.arrows.map((arrow) => dipOf(arrow, row, marks));
+  const depth = Math.max(half, ...dips);
   const labels = placeLabels(row, boxes, sheet);
   const remark = row.remark && boxOf(row.remark, sheet.width / 2, sheet.width - 2 * CLEARANCE, sheet);
   return {
     row,
     labels,
     marks,
-    remark: remark && { ...remark, y: half + 1 + remark.height / 2 },
+    remark: remark && { ...remark, y: depth + 1 + remark.height / 2 },
+    dips,
     above: Math.max(half, ...labels.map(({ y, height }) => height / 2 - y)),
-    below: half + (remark ? remark.height + 2 : 0),
+    below: depth + (remark ? remark.height + 2 : 0),
   };
+}
+
+/** An arrow passes under the marks and the ends of other arrows on its way, or a broadcast would look like a relay. */
+function dipOf({ from, to }: Arrow, { arrows }: SequenceRow, marks: RowLayout['marks']): number {
+  const busy = [...marks.keys(), ...arrows.flatMap((other) => [other.from, other.to])];
+  const passed = busy.filter((lane) => lane > Math.min(from, to) && lane < Math.max(from, to));
+  const halves = passed.map((lane) => (marks.has(lane) ? marks.get(lane)!.height / 2 : ARROW));
+  return passed.length === 0 ? 0 : Math.round(Math.max(...halves)) + ARROW;
 }
 
 /** A mark may reach into the neighboring lanes, unless they have marks of their own. */

@@ -1,7 +1,7 @@
 /** The chart of the traffic view: stacked results over time, with a flag at each event. */
 import type { Chart } from '../../../../src/shared/contract/views/traffic.ts';
 import { timeAxis, valueAxis } from '../../elements/axes.ts';
-import { placeFlags, stack } from './plot.ts';
+import { placeFlags, reachOf, stack } from './plot.ts';
 
 /** The room beside the plot, for the labels of its axes. */
 const MARGIN = { left: 48, right: 18 };
@@ -14,10 +14,9 @@ const toPercent = (share: number): string => `${(100 * share).toFixed(2)}%`;
 export function TrafficChart({ chart, width }: { readonly chart: Chart; readonly width: number }) {
   const { title, unit, times, end, layers, events } = chart;
   const edges = stack(layers);
-  const highest = Math.max(0, ...(edges.at(-1) ?? []));
-  // A distant limit would flatten the layers.
-  const limit = chart.limit && chart.limit.value <= 2 * highest ? chart.limit : undefined;
-  const top = 1.05 * Math.max(highest, limit?.value ?? 0) || 1;
+  const reach = reachOf(chart);
+  const limit = chart.limit && chart.limit.value <= reach ? chart.limit : undefined;
+  const top = 1.05 * reach || 1;
   const ticks = valueAxis(top, unit).ticks.filter(({ value }) => value < top);
   const latest = Math.max(1, end, events.at(-1)?.at ?? 0);
   const time = timeAxis(0, Math.ceil(latest / TIME_STEP) * TIME_STEP);

@@ -45,6 +45,14 @@ export function contactsOn(length: number): readonly [hinge: number, latch: numb
 /** The radius of the turn that rejected requests take. */
 export const TURN = (ACROSS.bounced - ACROSS.sent) / 2;
 
+/** Dots stay this far from a lane's end, which has the arrowhead. */
+const HEAD_ROOM = 12;
+
+/** Where a dot is on the wire when it has come a share of its way. */
+export function positionOn({ from, to }: Lane, share: number): number {
+  return from + (to - from - Math.sign(to - from) * HEAD_ROOM) * share;
+}
+
 export function lanesOf({ sent, returned, breaker }: Wire, length: number, fullRate: number): Lane[] {
   const reach = breaker && breaker.state !== 'closed' ? contactsOn(length)[0] : length;
   const full = Math.max(fullRate, totalOf(sent), totalOf(returned));
@@ -52,7 +60,7 @@ export function lanesOf({ sent, returned, breaker }: Wire, length: number, fullR
     kind,
     from,
     to,
-    dots: dotsOf(groups, Math.abs(to - from), full),
+    dots: dotsOf(groups, Math.abs(to - from) - HEAD_ROOM, full),
   });
   const rejected = returned.filter(({ mark }) => mark === 'rejected');
   const answered = returned.filter(({ mark }) => mark !== 'rejected');

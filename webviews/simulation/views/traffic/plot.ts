@@ -1,4 +1,5 @@
 /** The geometry of the traffic view's chart: stacked layers, and labels of events that don't cover each other. */
+import type { MainView } from '../../../../src/shared/contract/views/main-view.ts';
 import type { Chart } from '../../../../src/shared/contract/views/traffic.ts';
 
 /** For each layer, its upper edge at each time. */
@@ -6,6 +7,23 @@ export function stack(layers: Chart['layers']): number[][] {
   const edges: number[][] = [];
   for (const { values } of layers) edges.push(values.map((value, step) => value + (edges.at(-1)?.[step] ?? 0)));
   return edges;
+}
+
+function peakOf({ layers }: Chart): number {
+  return Math.max(0, ...(stack(layers).at(-1) ?? []));
+}
+
+/** The highest value on a chart's axis. A distant limit is left out, because it would flatten the layers. */
+export function reachOf(chart: Chart): number {
+  const peak = peakOf(chart);
+  const limit = chart.limit?.value ?? 0;
+  return chart.peak ?? (limit <= 2 * peak ? Math.max(peak, limit) : peak);
+}
+
+/** Gives views that stand side by side one scale, so that the heights in their charts can be compared. */
+export function shareScale(views: readonly MainView[]): MainView[] {
+  const peak = Math.max(...views.map((view) => (view.kind === 'traffic' ? reachOf(view.chart) : 0)));
+  return views.map((view) => (view.kind === 'traffic' ? { ...view, chart: { ...view.chart, peak } } : view));
 }
 
 export interface Flag {

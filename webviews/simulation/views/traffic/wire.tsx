@@ -2,7 +2,7 @@
 import type { ReadonlySignal } from '@preact/signals';
 import type { Breaker, TrafficView, Wire } from '../../../../src/shared/contract/views/traffic.ts';
 import { reducedMotion } from '../../../kit/motion.ts';
-import { ACROSS, contactsOn, lanesOf, TURN, type Lane, type Layout } from './layout.ts';
+import { ACROSS, contactsOn, lanesOf, positionOn, TURN, type Lane, type Layout } from './layout.ts';
 import { Amounts, Cell, Shape, StatusText } from './marks.tsx';
 
 interface Props {
@@ -58,9 +58,10 @@ function Dots({ lanes, view, layout, time }: Props & { readonly lanes: readonly 
   const crossings = isStill.value ? 0 : time.value / view.crossing;
   return (
     <g>
-      {lanes.flatMap(({ kind, from, to, dots }) =>
-        dots.map(({ mark, offset }) => {
-          const along = from + (to - from) * ((offset + crossings) % 1);
+      {lanes.flatMap((lane) =>
+        lane.dots.map(({ mark, offset }) => {
+          const { kind } = lane;
+          const along = positionOn(lane, (offset + crossings) % 1);
           const [x, y] = layout.isStacked ? [ACROSS[kind], along] : [along, ACROSS[kind]];
           return (
             <g key={`${kind} ${offset}`} class="traffic-dot" transform={`translate(${x} ${y})`}>
@@ -84,9 +85,10 @@ function Switch({ breaker, length }: { readonly breaker: Breaker; readonly lengt
   );
 }
 
-function BreakerCard({ breaker: { status, results, note } }: { readonly breaker: Breaker }) {
+function BreakerCard({ breaker: { state, status, results, note } }: { readonly breaker: Breaker }) {
   return (
     <div class="traffic-breaker">
+      <span class="muted">{state === 'half-open' ? 'Probes' : 'Last results'}</span>
       <div class="traffic-cells">
         {results.map((mark, place) => (
           <Cell key={place} mark={mark} isSlot />

@@ -53,7 +53,7 @@ export function withTotal<Sample>(
   [mark, name, valueOf]: LayerSketch<Sample>,
 ): LayerSketch<Sample> {
   const total = samples.reduce((sum, sample) => sum + valueOf(sample), 0);
-  return [mark, `${name} (${whole(total)} in all)`, valueOf];
+  return [mark, `${name} (${whole(total)} total)`, valueOf];
 }
 
 interface EventLabels<Note> {
