@@ -16,7 +16,7 @@ const SHOWN_PROBLEMS = 3;
 export const SIGNS = { wrong: '✗', weak: '≈', refused: '⊘', unknown: '?', lost: '✗' } as const;
 export const NAMES = {
   wrong: 'Wrong',
-  weak: 'Stale or merged',
+  weak: 'Weakly consistent',
   refused: 'Refused',
   unknown: 'Outcome unknown',
   lost: 'Lost',

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { endOf, progressOf, rowsToHide } from '../../../../webviews/simulation/views/cluster/layout.ts';
+import { endOf, labelSideOf, progressOf, rowsToHide } from '../../../../webviews/simulation/views/cluster/layout.ts';
 
 describe('the layout of the cluster view', () => {
   it('ends a lost message at the first partition on its way, or else short of its receiver', () => {
@@ -7,6 +7,16 @@ describe('the layout of the cluster view', () => {
     assert.equal(endOf({ sender: 0, receiver: 2, fate: 'lost' }, [1, 2]), 1);
     assert.equal(endOf({ sender: 2, receiver: 0, fate: 'lost' }, [1, 2]), 2);
     assert.equal(endOf({ sender: 1, receiver: 2, fate: 'lost' }, [1]), 2.2);
+  });
+
+  it('puts a label on a side where its wire is at least a column long', () => {
+    const hops = [
+      { sender: 1, receiver: 2, fate: 'lost' },
+      { sender: 1, receiver: 0, fate: 'arrived' },
+    ];
+    assert.equal(labelSideOf({ hub: 1, hops }, [2]), -1);
+    assert.equal(labelSideOf({ hub: 1, hops: [hops[0]] }, [2]), 0);
+    assert.equal(labelSideOf({ hub: 0, hops: [hops[1]] }, [2]), 1);
   });
 
   it('keeps a message between its ends, even if it takes no time', () => {

@@ -56,6 +56,14 @@ describe('the layout of a sequence diagram', () => {
       }
     });
 
+  it('leads a broadcast under its nearer receivers, and a single message straight', () => {
+    const { rows } = layoutOf([{ arrows: [arrow(0, 1), arrow(0, 2)] }, { arrows: [arrow(0, 2)] }], 500, 300);
+    assert.deepEqual(
+      rows.map(({ dips }) => dips),
+      [[0, 6], [0]],
+    );
+  });
+
   it('leaves out minor rows only if there is too little room', () => {
     const rows = [{}, { weight: 'minor' }, {}];
     assert.equal(textsOf(layoutOf(rows, 500, 300)), 'm0 m1 m2');

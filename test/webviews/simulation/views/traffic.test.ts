@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { chartOf } from '../../../../src/simulation/catalog/kit/views/traffic-chart.ts';
 import { branches, partition, pool, status, wire } from '../../../../src/simulation/catalog/kit/views/traffic.ts';
-import { contactsOn, lanesOf, layOut } from '../../../../webviews/simulation/views/traffic/layout.ts';
-import { placeFlags, stack } from '../../../../webviews/simulation/views/traffic/plot.ts';
+import { contactsOn, lanesOf, layOut, positionOn } from '../../../../webviews/simulation/views/traffic/layout.ts';
+import { placeFlags, reachOf, shareScale, stack } from '../../../../webviews/simulation/views/traffic/plot.ts';
 import { describeTraffic } from '../../../../webviews/simulation/views/traffic/text.ts';
 
-const dotsAt = (...rates) => lanesOf(wire(...rates), 130, 100)[0].dots;
+const dotsAt = (...rates) => lanesOf(wire(...rates), 142, 100)[0].dots;
 
 describe('the traffic view', () => {
   it('stacks its stations where they don’t fit side by side', () => {
@@ -21,6 +21,21 @@ describe('the traffic view', () => {
     const more = dotsAt(['active', 60, '']);
     assert.equal(more.length, 6);
     assert.deepEqual(more.slice(0, 3), dotsAt(['active', 30, '']));
+  });
+
+  it('stops dots short of the arrowheads', () => {
+    assert.deepEqual(
+      lanesOf(wire(), 100, 1).map((lane) => positionOn(lane, 1)),
+      [88, 12],
+    );
+  });
+
+  it('gives charts side by side the scale of the higher one', () => {
+    const views = [10, 70].map((value) => ({ kind: 'traffic', chart: { layers: [{ values: [value] }] } }));
+    assert.deepEqual(
+      shareScale(views).map(({ chart }) => reachOf(chart)),
+      [70, 70],
+    );
   });
 
   it('keeps a dot for a trickle beside a flood', () => {

@@ -40,6 +40,12 @@ describe('the log view', () => {
     assert.ok(lines.flat().every(({ left, width }) => left >= 0 && left + width <= 300));
   });
 
+  it('moves a cursor off the end of a bracket', () => {
+    const linesWith = (column: number) =>
+      placeMarkers([{ from: 0, to: 5, text: 'lag' }, cursor(column, 'token')], { column: 50, track: 500 }).length;
+    assert.deepEqual([5, 6].map(linesWith), [2, 1]);
+  });
+
   it('leaves out headings that would touch', () => {
     assert.deepEqual(thinHeadings(['99', '100', '101'], { column: 21 }), ['99', '100', '101']);
     assert.deepEqual(thinHeadings(['99', '100', '101'], { column: 20 }), ['99', '', '101']);

@@ -61,7 +61,7 @@ describe('the chart of a traffic view', () => {
     assert.deepEqual(chartOf(secondsOf([0, 0]), { title: '', layers: [FAILED] }).layers, []);
     const seconds = secondsOf([0, 2, 3]);
     assert.deepEqual(chartOf(seconds, { title: '', layers: [withTotal(seconds, FAILED)] }).layers, [
-      { mark: 'failure', name: 'failed (5 in all)', values: [0, 2, 3] },
+      { mark: 'failure', name: 'failed (5 total)', values: [0, 2, 3] },
     ]);
   });
 
