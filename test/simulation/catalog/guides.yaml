@@ -59,5 +59,5 @@ place-an-order:
   "Completed": { sees: "orchestrator ends order c1-1: completed" }
   "Crash the orchestrator": { sees: "orchestrator: 1 under way" }
   "Recognized": { sees: "shipping has seen ship c1-1 before" }
-  "Crash a service": { sees: "orchestrator: 1 under way; stock: 3 free · 0 on hold" }
+  "Crash a service": { sees: "orchestrator: 1 under way; stock: 3 free · 0 reserved" }
   "Make a step fail": { sees: "orchestrator starts to compensate c1-1: ship failed" }
