@@ -3,7 +3,8 @@ import { SOLID } from '../../course/interview/deep-dives/outcome.ts';
 import { numeralsIn } from '../../course/interview/evidence.ts';
 import { spokenNumber } from '../../course/pack/deep-dives/blanks.ts';
 import { isBuiltIn } from '../../course/pack/built-in.ts';
-import { divesOf, LEVELS, type Dive, type Probe } from '../../course/pack/deep-dives/dive.ts';
+import { divesOf, LEVELS, variantOf, type Dive, type Numbers, type Probe } from '../../course/pack/deep-dives/dive.ts';
+import { missedGoals } from '../../course/pack/deep-dives/goals.ts';
 import { deepDivePath } from '../../course/pack/deep-dives/load.ts';
 import { readText, type PackFiles } from '../../course/pack/files.ts';
 import type { Pack } from '../../course/pack/model.ts';
@@ -14,6 +15,8 @@ import type { Report } from './report.ts';
 const MOST_LUCK = 0.12;
 /** How many times as long as the shortest option the longest may be. */
 const MOST_SPREAD = 1.6;
+/** How many combinations of a dive's numbers are tried. */
+const MAX_VARIANTS = 200;
 
 export interface Giveaway {
   readonly list: 'approaches' | 'probes';
@@ -26,7 +29,7 @@ export interface Giveaway {
 export async function checkDeepDives(files: PackFiles, pack: Pack, report: Report): Promise<void> {
   const questions = pack.modules.flatMap(({ topics }) => topics.flatMap((topic) => topic.questions));
   const found = questions.flatMap((question) =>
-    divesOf(pack, question).flatMap((dive) => giveawaysIn(dive).map((giveaway) => ({ dive, question, ...giveaway }))),
+    divesOf(pack, question).flatMap((dive) => flawsIn(dive).map((giveaway) => ({ dive, question, ...giveaway }))),
   );
   const reported = new Set<string>();
   for (const { dive, question, list, id, message, remedy } of found) {
@@ -40,6 +43,29 @@ export async function checkDeepDives(files: PackFiles, pack: Pack, report: Repor
     const at = document.locate([list, written.findIndex((each) => each.id === id)]);
     report(file, at, `In "${question.questionId}", ${message}`, remedy);
   }
+}
+
+/** The giveaways with the written numbers, and what goes wrong with those that a retake can draw. */
+export function flawsIn(dive: Dive): Giveaway[] {
+  let combinations: Numbers[] = [{}];
+  for (const [name, values] of Object.entries(dive.vary))
+    combinations = combinations
+      .flatMap((numbers) => values.map((value) => ({ ...numbers, [name]: value })))
+      .slice(0, MAX_VARIANTS);
+  const varied = Object.keys(dive.vary).length > 0 ? combinations : [];
+  return [...giveawaysIn(dive), ...varied.flatMap((numbers) => flawsOfVariant(dive, numbers))];
+}
+
+function flawsOfVariant(dive: Dive, numbers: Numbers): Giveaway[] {
+  const values = Object.entries(numbers).map(([name, value]) => `${name} = ${value}`);
+  const remedy = `Change "vary", which allows ${values.join(', ')}.`;
+  const flaw = (id: string, message: string): Giveaway => ({ list: 'approaches', id, message, remedy });
+  const variant = variantOf(dive, numbers);
+  if (!variant) return [flaw(dive.approaches[0]!.id, 'a formula has no positive result.')];
+  return [
+    ...missedGoals(variant).map(({ approach, message }) => flaw(approach, message)),
+    ...giveawaysIn(variant).map((giveaway) => ({ ...giveaway, remedy })),
+  ];
 }
 
 export function giveawaysIn({ approaches }: Dive): Giveaway[] {

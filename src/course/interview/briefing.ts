@@ -36,7 +36,7 @@ export function conversationPrompt(steps: readonly WrittenQuestion[], level: Lev
             : 'With five minutes left, or nothing left to ask, say that "Finish" ends the interview.',
         ],
         'The deep dives that follow. Leave these questions for then, and end each reply with the mark of the one that the candidate seems weakest in':
-          situation.dives.map(({ id, opening }) => `[[${id}]] ${opening}`),
+          situation.dives.filter(({ isRetired }) => !isRetired).map(({ id, opening }) => `[[${id}]] ${opening}`),
         'Common mistakes': (scenario?.mistakes ?? []).map(({ answer, why }) => `${answer} ${why}`),
         'The changes': changes.map(({ prompt, rubric }) => `${prompt.trim()} You look for: ${rubric.join(' ')}`),
       }

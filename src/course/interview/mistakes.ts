@@ -32,5 +32,6 @@ export function mistakesIn(past: readonly PastInterview[]): Mistakes {
 export function countRevisited({ dives, flow }: Mistakes, question: Question): number {
   if (question.kind !== 'design') return 0;
   const hasFlow = flow !== undefined && question.conditions?.flow !== undefined;
-  return (question.deepDives ?? []).filter(({ dive }) => dives.includes(dive)).length + Number(hasFlow);
+  const asked = (question.deepDives ?? []).filter(({ retired }) => !retired);
+  return asked.filter(({ dive }) => dives.includes(dive)).length + Number(hasFlow);
 }

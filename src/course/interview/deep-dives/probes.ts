@@ -5,6 +5,7 @@ import { LEVELS, type Dive, type Probe } from '../../pack/deep-dives/dive.ts';
 import { readNumber } from '../../practice/read-number.ts';
 import type { Claims } from './claims.ts';
 import { againstEstimates, isWithin, lacks, withUnit } from './contradictions.ts';
+import { freshProbes } from './history.ts';
 import { approachOf, hinted, pointedOut, said, type DiveState } from './state.ts';
 
 /** People round when they calculate aloud. */
@@ -17,7 +18,7 @@ interface Attempt {
 }
 
 export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe | undefined {
-  const probes = approachOf(dive, state)?.probes ?? [];
+  const probes = freshProbes(approachOf(dive, state)?.probes ?? [], state.solved ?? []);
   const later = probes.slice(probes.findIndex(({ id }) => id === state.probe) + 1);
   return later.find((probe) => isWorthAsking(probe, dive, claims));
 }

@@ -13,6 +13,10 @@ export const DiveState = v.object({
   dive: v.string(),
   /** Decides the order of options. */
   seed: v.string(),
+  /** Those that were drawn for this round. Without any, the dive has its written numbers. */
+  numbers: v.optional(v.record(v.string(), v.number())),
+  /** The probes that the candidate solved in earlier interviews, the oldest first. */
+  solved: v.optional(v.array(v.string())),
   /** Of the claim that the dive examines, when it began. */
   support: Support,
   /** `drawing`: the approach needs a box that isn't drawn. */

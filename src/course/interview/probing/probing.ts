@@ -1,13 +1,14 @@
-/** The interviewer's subjects, one after another: the flow, and then the deep dives from the weakest claim on. */
+/** The interviewer's subjects, one after another: the flow, and then the deep dives from the defining problem on. */
 import * as v from 'valibot';
 import { DiveOutcome, type DiveLine, type DiveMove } from '../../../shared/contract/dives.ts';
 import type { FlowReport } from '../../../shared/contract/flow-report.ts';
 import type { FlowTask } from '../../../shared/contract/flow.ts';
 import type { ProbingMove, ProbingState } from '../../../shared/contract/probing.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import type { Dive } from '../../pack/deep-dives/dive.ts';
-import { nextDive, type Claims } from '../deep-dives/claims.ts';
+import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
+import { nextDive, supportFor, type Claims } from '../deep-dives/claims.ts';
 import { answerDive, startDive } from '../deep-dives/conversation.ts';
+import { drawNumbers, roundsOf, solvedProbes, type History } from '../deep-dives/history.ts';
 import { outcomeOf } from '../deep-dives/outcome.ts';
 import { answerAloud, readingPrompt, spokenStepOf, withReading } from '../deep-dives/spoken.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
@@ -31,15 +32,16 @@ export interface Agenda {
   readonly dives: readonly Dive[];
   /** How many dives fit into the time. */
   readonly most: number;
-  /** From earlier interviews. They come up first. */
+  /** From earlier interviews. They come up right after the defining problem. */
   readonly mistakes: Mistakes;
+  readonly history: History;
   /** The id of the dive that a language model wants next. */
   readonly wanted: string | undefined;
   /** Whether a language model reads the answers. */
   readonly isSpoken: boolean;
   /** Whether the interviewer has changed the scenario, whose own numbers the flow and the dives use. */
   readonly followsChange: boolean;
-  /** Decides the order of options. */
+  /** Decides the order of options, and the numbers of a dive that the learner has had before. */
   readonly seed: string;
   readonly claimsIn: (design: string) => Omit<Claims, 'flow'>;
 }
@@ -70,7 +72,7 @@ export function viewOfProbing(
     const step = isOver ? null : { kind: 'flow' as const, question: ask, options: [], canHint: false };
     return { id: `flow ${lines.length}`, title: ask, lines, step, design, report: revealedReport(flow) };
   }
-  const dive = agenda.dives.find(({ id }) => id === open?.dive);
+  const dive = diveOf(agenda, open);
   if (!dive || !open) return undefined;
   const step = (agenda.isSpoken ? spokenStepOf : stepOf)(dive, open) ?? null;
   return {
@@ -102,7 +104,7 @@ export function afterMove(agenda: Agenda, saved: SavedProbing, move: ProbingMove
 /** What a language model is asked about the last answer, and what its reply leads to. */
 export function readingOf(agenda: Agenda, saved: SavedProbing) {
   const { open } = saved;
-  const dive = agenda.dives.find(({ id }) => id === open?.dive);
+  const dive = diveOf(agenda, open);
   const prompt = dive && open && readingPrompt(dive, open, claimsOf(agenda, saved));
   if (!dive || !open || prompt === undefined) return undefined;
   return { prompt, after: (reply: string): SavedProbing => ({ ...saved, open: withReading(dive, open, reply) }) };
@@ -112,6 +114,11 @@ export function readingOf(agenda: Agenda, saved: SavedProbing) {
 export function ownWordsIn({ done }: SavedProbing): string {
   const answers = done.flatMap(({ state }) => [state.ownWords, ...(state.spoken ?? []).map(({ words }) => words)]);
   return [...new Set(answers)].join('\n').trim();
+}
+
+function diveOf({ dives }: Agenda, state: DiveState | undefined): Dive | undefined {
+  const dive = dives.find(({ id }) => id === state?.dive);
+  return dive && (variantOf(dive, state?.numbers, state?.approach) ?? dive);
 }
 
 function flowAfter(flow: FlowCheck, move: DiveMove, report: FlowReport | undefined): FlowCheck {
@@ -127,32 +134,42 @@ function rechecked(flow: FlowCheck, report: FlowReport | undefined): FlowCheck {
 
 function afterDiveMove(agenda: Agenda, saved: SavedProbing, move: DiveMove): SavedProbing {
   const { dives } = agenda;
-  const dive = dives.find(({ id }) => id === saved.open?.dive);
+  const dive = diveOf(agenda, saved.open);
   if (!dive || !saved.open) return saved;
   const context = { claims: claimsOf(agenda, saved), dives, earlier: saved.done.map(({ state }) => state) };
   return { ...saved, open: (agenda.isSpoken ? answerAloud : answerDive)(dive, saved.open, move, context) };
 }
 
-function closed({ dives }: Agenda, { open, ...saved }: SavedProbing): SavedProbing {
-  const dive = dives.find(({ id }) => id === open?.dive);
+function closed(agenda: Agenda, { open, ...saved }: SavedProbing): SavedProbing {
+  const dive = diveOf(agenda, open);
   const ended = dive && open ? [{ state: open, outcome: outcomeOf(dive, open) }] : [];
   return { ...saved, isAtFlow: false, done: [...saved.done, ...ended] };
 }
 
 /** @param remarks what the interviewer says before the open question */
 function withNextDive(agenda: Agenda, saved: SavedProbing, remarks: readonly string[] = []): SavedProbing {
-  const { dives, most, mistakes, wanted, seed } = agenda;
+  const { most, mistakes, history, wanted, seed } = agenda;
   const doneIds = saved.done.map(({ state }) => state.dive);
   if (doneIds.length >= most) return saved;
   const claims = claimsOf(agenda, saved);
+  const dives = agenda.dives.filter(({ id, isRetired }) => !isRetired && !doneIds.includes(id));
+  const fewestRounds = Math.min(...dives.map((dive) => roundsOf(dive, history).length));
   const again = dives.filter(({ id }) => mistakes.dives.includes(id));
-  const byPriority = [again, dives.filter(({ id }) => id === wanted), dives];
+  const byPriority = [
+    dives.filter(({ isDefining }) => isDefining),
+    again,
+    dives.filter(({ id }) => id === wanted),
+    dives.filter((dive) => supportFor(dive, claims) === 'refuted'),
+    dives.filter((dive) => roundsOf(dive, history).length === fewestRounds),
+  ];
   const [next] = byPriority.flatMap((some) => nextDive(some, claims, doneIds) ?? []);
   if (!next) return saved;
   const reminder = again.includes(next)
     ? ["The next subject gave you trouble last time, so let's come back to it."]
     : [];
-  const open = startDive(next, claims, seed);
+  const numbers = drawNumbers(next, history, seed);
+  const started = startDive(variantOf(next, numbers) ?? next, claims, seed);
+  const open = { ...started, numbers, solved: solvedProbes(next, history) };
   return { ...saved, open: { ...open, lines: [...saying([...remarks, ...reminder]), ...open.lines] } };
 }
 

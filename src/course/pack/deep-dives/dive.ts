@@ -8,6 +8,9 @@ import type { DeepDiveUse } from './schema.ts';
 /** How many follow-ups a dive asks. */
 export const LEVELS = 3;
 
+/** Values that replace the written ones, by the names of blanks. */
+export type Numbers = Readonly<Record<string, number>>;
+
 export interface Dive {
   readonly id: string;
   readonly title: string;
@@ -21,6 +24,14 @@ export interface Dive {
   readonly isAboutFlow: boolean;
   /** Its numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
+  /** Whether it's the problem that the scenario is about. */
+  readonly isDefining: boolean;
+  /** Whether only an interview that has already begun it still asks it. */
+  readonly isRetired: boolean;
+  /** The other values that its numbers can take, by the names of blanks. */
+  readonly vary: Readonly<Record<string, readonly number[]>>;
+  /** What it was filled in from. */
+  readonly source: { readonly template: DeepDiveTemplate; readonly use: Use; readonly estimates: Estimates };
 }
 
 export interface Approach {
@@ -75,13 +86,27 @@ export function divesOf({ deepDives = [] }: Pick<Pack, 'deepDives'>, question: Q
   if (!('turns' in question)) return [];
   return (question.deepDives ?? []).flatMap((use) => {
     const template = deepDives.find(({ diveId }) => diveId === use.dive);
-    try {
-      return template ? filledDive(template, use, question.estimates) : [];
-    } catch (error) {
-      if (error instanceof UserError) return [];
-      throw error;
-    }
+    return (template && unlessMistaken(() => filledDive(template, use, question.estimates))) ?? [];
   });
+}
+
+/**
+ * The dive as one interview has it. Undefined if a formula has no result with these numbers.
+ * @param accepted an approach that the interviewer has accepted, which stands even if the pack has since ruled it out
+ */
+export function variantOf({ source }: Dive, numbers: Numbers = {}, accepted?: string): Dive | undefined {
+  const { template, use, estimates } = source;
+  const unfit = Object.fromEntries(Object.entries(use.unfit).filter(([id]) => id !== accepted));
+  return unlessMistaken(() => filledDive(template, { ...use, with: { ...use.with, ...numbers }, unfit }, estimates));
+}
+
+function unlessMistaken(fillIn: () => Dive): Dive | undefined {
+  try {
+    return fillIn();
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
 }
 
 /** @throws UserError if a blank has no value, a formula has no result, or no approach fits */
@@ -117,6 +142,8 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
       .map(({ id, ask, unit }): SharedEstimate => ({ id, ask, unit, value, ...(formula && { probe: name }) }));
   });
 
+  const unset = Object.entries(template.vary ?? {}).filter(([name]) => !(name in use.with));
+
   return {
     id: template.diveId,
     title: template.title,
@@ -127,6 +154,10 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
     about: use.about,
     isAboutFlow: use.flow,
     estimates: shared,
+    isDefining: use.defining ?? false,
+    isRetired: use.retired ?? false,
+    vary: { ...Object.fromEntries(unset), ...use.vary },
+    source: { template, use, estimates },
   };
 }
 

@@ -107,6 +107,9 @@ function* unknownRivals({ approaches }: DeepDiveFile, files: ReadonlyMap<string,
 /** Finds names that aren't declared and formulas that can't be read, before any scenario fills them in. */
 function* flawsOfBlanks({ blanks, defaults, ...dive }: DeepDiveFile): Iterable<Flaw> {
   const declared = [...Object.keys(blanks), ...Object.keys(defaults)];
+  for (const name of Object.keys(dive.vary ?? {}))
+    if (typeof defaults[name] !== 'number')
+      yield [['vary', name], `"${name}" has no number in "defaults".`, 'Add its usual value there.'];
   for (const [at, text] of textsIn(dive, [])) {
     const known = at.at(-1) === 'because' ? [...declared, 'answer'] : declared;
     const valueOf = (name: string): number => {

@@ -13,6 +13,14 @@ function roles(description: string) {
 
 const filling = v.union([v.number(), text('A noun or phrase.', 150)]);
 
+function vary(description: string) {
+  return v.exactOptional(named(list(v.number(), 'Other values that keep the lesson true.', 2, 6), description));
+}
+
+function flag(description: string) {
+  return v.exactOptional(v.pipe(v.boolean(), v.description(description)));
+}
+
 const Approach = v.strictObject({
   id: slug('Names the approach; unique in the dive.'),
   name: text('Its usual name, such as "Fan-out on write".', 60),
@@ -28,7 +36,7 @@ const Approach = v.strictObject({
     ),
     {},
   ),
-  probes: v.optional(list(slug('The id of a probe.'), 'The follow-ups, in order. At most three are asked.', 0, 6), []),
+  probes: v.optional(list(slug('The id of a probe.'), 'The follow-ups, in order. A round asks three.', 0, 12), []),
 });
 
 const Probe = v.strictObject({
@@ -68,6 +76,7 @@ export const DeepDiveFile = v.pipe(
       {},
     ),
     defaults: v.optional(named(filling, 'Further blanks, with the values that they have unless a scenario says.'), {}),
+    vary: vary('Defaults that change when a learner meets the dive again, unless the scenario sets them.'),
     opening: text('The open question.', 600),
     hint: text('What the interviewer says to a candidate who has no approach.'),
     approaches: list(Approach, 'What candidates propose.', 2, 6),
@@ -83,8 +92,14 @@ export const DeepDiveUse = v.strictObject({
     v.regex(/^(core\/)?[a-z0-9]+(-[a-z0-9]+)*$/, 'Write the id of a dive, such as "backlogs" or "core/backpressure".'),
     v.description('The name of a file in deep-dives/, without ".yaml". A built-in dive has "core/" before it.'),
   ),
+  defining: flag("Whether it's the scenario's defining problem, which every mock asks first."),
+  retired: flag('Whether it stays only so that interviews in progress can finish it.'),
   opening: v.exactOptional(text("Replaces the dive's open question.", 600)),
   with: v.optional(named(filling, "The scenario's nouns and numbers, by the names of the dive's blanks."), {}),
+  vary: vary("The scenario's numbers that change when a learner meets the dive again."),
+  goals: v.exactOptional(
+    named(v.number(), 'The most that the answer to "approach/probe" may be, in its unit, if the approach is to fit.'),
+  ),
   about: v.optional(list(slug('The id of a responsibility.'), 'The responsibilities that it examines.', 0, 12), []),
   flow: v.optional(
     v.pipe(v.boolean(), v.description("Whether it examines the flow of the question's conditions.")),
@@ -101,7 +116,7 @@ export const DeepDiveUse = v.strictObject({
 });
 export type DeepDiveUse = v.InferOutput<typeof DeepDiveUse>;
 
-export const DeepDiveUses = list(DeepDiveUse, 'The two or three hard problems that decide it.', 1, 5);
+export const DeepDiveUses = list(DeepDiveUse, 'The hard problems that decide it.', 1, 6);
 
 export const DeepDiveUsesFile = v.pipe(
   v.strictObject({ deepDives: DeepDiveUses }),

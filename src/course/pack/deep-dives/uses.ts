@@ -7,6 +7,7 @@ import type { Loading, ValidFile } from '../loading.ts';
 import type { DeepDiveTemplate, Estimate } from '../model.ts';
 import { parseYaml } from '../yaml-document.ts';
 import { filledDive } from './dive.ts';
+import { missedGoals } from './goals.ts';
 import { deepDivePath } from './load.ts';
 import { DeepDiveUsesFile, type DeepDiveUse } from './schema.ts';
 
@@ -54,6 +55,12 @@ function checkNames(use: DeepDiveUse, template: DeepDiveTemplate, scenario: Scen
   const idsOf = (items: readonly { readonly id: string }[] = []) => items.map(({ id }) => id);
   const blanks = Object.keys({ ...template.blanks, ...template.defaults });
   for (const name of Object.keys(use.with)) check('blank', blanks, name, ['with', name]);
+  for (const name of Object.keys(use.vary ?? {})) check('blank', blanks, name, ['vary', name]);
+  const numbered = idsOf(template.probes.filter(({ number }) => number !== undefined));
+  const calculations = template.approaches.flatMap(({ id, probes }) =>
+    probes.filter((probe) => numbered.includes(probe)).map((probe) => `${id}/${probe}`),
+  );
+  for (const name of Object.keys(use.goals ?? {})) check('calculation', calculations, name, ['goals', name]);
   for (const id of Object.keys(use.unfit)) check('approach', idsOf(template.approaches), id, ['unfit', id]);
   for (const [place, id] of use.about.entries())
     check('responsibility', idsOf(scenario.conditions?.responsibilities), id, ['about', place]);
@@ -63,7 +70,8 @@ function checkNames(use: DeepDiveUse, template: DeepDiveTemplate, scenario: Scen
 
 function checkFilling(use: DeepDiveUse, template: DeepDiveTemplate, { estimates }: Scenario, report: Report): void {
   try {
-    filledDive(template, use, estimates);
+    for (const { goal, message } of missedGoals(filledDive(template, use, estimates)))
+      report(['goals', goal], message, 'Add the approach to "unfit", or correct the numbers.');
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     const missing = Object.entries(template.blanks).filter(([name]) => !(name in use.with));
