@@ -9,6 +9,9 @@ blanks:
 defaults:
   burstSeconds: 60
   waitSeconds: 2
+vary:
+  waitSeconds: [3, 5, 10]
+  burstSeconds: [45, 90, 120]
 opening: For {burstSeconds} seconds, {work} arrive at {arrivals} a second, and {bottleneck} can take {capacity} a second. What happens to the rest, and how do you protect {urgent}?
 hint: The extra work has to wait somewhere or be turned away. Which is it, and who decides?
 
@@ -18,25 +21,25 @@ approaches:
     says: I accept the {work} into a durable queue, and workers take them out at the pace that {bottleneck} can handle.
     when: Right for a burst that ends, and work that is still useful later. The cost is delay, and urgent work needs a queue of its own.
     topic: messaging
-    probes: [last-wait, draw-queue, stale-work, queue-signal]
+    probes: [last-wait, draw-queue, stale-work, queue-signal, queue-limit, stays-down, one-sender]
 
   - id: shed
     name: Load shedding
     says: I limit how much is in flight, and reject the excess right away, the least important first. Callers try again later.
     when: Right when a late answer is worthless. Latency stays low for what you admit, but the rejected callers come back.
-    probes: [retry-load, shed-signal, retry-policy]
+    probes: [retry-load, shed-signal, retry-policy, queue-limit, stays-down, one-sender]
 
   - id: isolate
     name: Bulkheads and priorities
     says: I give each class of work its own queue or pool with a share of the capacity, so that a flood in one can't block another.
     when: Right when some work matters more than the rest. It adds no capacity, so the flooded class still has to wait or be shed.
-    probes: [last-wait, shared-limit, idle-share]
+    probes: [last-wait, shared-limit, idle-share, queue-limit, stays-down, one-sender]
 
   - id: admission
     name: Admission control
     says: I make senders wait their turn before they may send anything, and let them in at the rate that {bottleneck} can take.
     when: Right when senders can wait, as in a waiting room or with a pull-based producer. The backlog stays outside your system, and you have to enforce the turns.
-    probes: [admit-rate, skip-line, admit-signal]
+    probes: [admit-rate, skip-line, admit-signal, queue-limit, stays-down, one-sender]
 
   - id: autoscale
     name: Autoscaling
@@ -60,9 +63,9 @@ probes:
 
   - id: stale-work
     ask: The burst is over, and the workers run at full speed. But nearly everything that they finish is so old that it's no longer wanted. What helps most right now?
-    right: Check each item's age, and skip those past their deadline.
+    right: Skip the items past their deadline, so that fresh ones get through.
     wrong:
-      - text: Add partitions to the queue, so that more consumers can run in parallel.
+      - text: Add partitions to the queue, and run more consumers in parallel on them.
         note: They all share {bottleneck}, which is already at its limit.
       - text: Raise the consumers' prefetch, so they never sit idle.
         note: They aren't idle. They're busy with the wrong items.
@@ -106,13 +109,13 @@ probes:
 
   - id: retry-policy
     ask: You reject a wave of callers at once, and tell them all to retry after {waitSeconds} seconds. What do you see next?
-    right: The same wave again, unless each adds a random delay.
+    right: The same wave of callers all over again.
     wrong:
       - text: A smooth load, provided that each doubles its delay every time.
         note: They all double it in step. When do they come back?
-      - text: A smooth load, because the load balancer spreads them out.
+      - text: A smooth load, spread out by the load balancer.
         note: It spreads them over servers, not over time.
-      - text: A smaller wave, since idempotency keys filter the retries.
+      - text: A smaller wave, with the repeats filtered by their keys.
         note: None of them was processed, so there's nothing to filter.
     hint: They were all rejected at the same moment.
     because: Backoff without jitter keeps callers synchronized. Jitter spreads them out, and a retry budget bounds the total.
@@ -164,9 +167,9 @@ probes:
 
   - id: admit-signal
     ask: You admit at a fixed rate. Then {bottleneck} slows to half its speed. What should the gate do?
-    right: Let a new sender in only when an earlier one has finished.
+    right: Admit one for each that finishes, so the rate follows.
     wrong:
-      - text: Keep the rate, and raise the timeouts so that no call fails.
+      - text: Keep the rate, and raise the timeouts to match.
         note: Twice as much goes in as comes out. Where does the difference go?
       - text: Keep the rate, and hedge slow calls to cut the tail latency.
         note: Hedging adds load to something that already has too much.
@@ -174,3 +177,35 @@ probes:
         note: The wait then moves inside, where it does more harm.
     hint: A fixed rate has no feedback. What could provide some?
     because: Limiting how many are inside makes the admission rate follow the real capacity. That's backpressure.
+
+  - id: queue-limit
+    ask: Suppose callers give up after {waitSeconds} seconds, and {bottleneck} takes {capacity} a second. Waiting may use a quarter of that time. How many may be in line?
+    number: capacity * waitSeconds / 4
+    hint: How many are served within the allowed wait?
+    because: At most {answer}. Size a queue by the wait that you can accept, not by the memory that you have.
+
+  - id: stays-down
+    ask: Suppose an overload got through. New traffic is back to normal, but calls still time out and are retried, and {bottleneck} stays saturated. What ends that?
+    right: Admitting much less for a while, so the backlog clears.
+    wrong:
+      - text: Waiting it out, since the original cause has gone away.
+        note: Each timeout still produces another call.
+      - text: Shortening the timeouts, so callers retry sooner.
+        note: Even more work is abandoned and repeated.
+      - text: Enlarging the queue until nothing is rejected.
+        note: Calls then wait longer, and still time out.
+    hint: What is causing the load now?
+    because: That's a metastable failure. Retries sustain the overload until you break the loop.
+
+  - id: one-sender
+    ask: Most of the flood comes from one sender, and all senders are equally important. How do you share the capacity?
+    right: Give each sender a line of its own and serve those lines in turn.
+    wrong:
+      - text: Drop the same percentage of everyone's traffic.
+        note: The quiet senders lose as large a share as the noisy one.
+      - text: Serve everything strictly in the order of its arrival.
+        note: Whoever sends the most gets the most.
+      - text: Put one token bucket in front of all of them.
+        note: The noisy sender takes most of the tokens.
+    hint: Who should feel the overload?
+    because: With fair queuing, small senders get all that they ask for, and the large one gets the rest.

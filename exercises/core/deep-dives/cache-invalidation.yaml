@@ -17,7 +17,7 @@ approaches:
 
   - id: delete
     name: Invalidation on write
-    says: The code that makes the change updates the database, and then deletes the cached copy. The next read loads it again.
+    says: The code that makes the change updates the database, and then deletes the cached copy. A TTL is the backstop.
     when: Right for a shared cache whose entries should usually be fresh at once. It's a dual write with a race, so it still needs a TTL as a backstop.
     probes: [stale-set, flow, lost-delete, miss-storm]
 
@@ -49,11 +49,11 @@ probes:
 
   - id: source-down
     ask: The source is unreachable for ten minutes. Can you keep answering, and still keep your staleness bound?
-    right: No. Once the copies expire, I have to give up one or the other.
+    right: No, since the copies expire long before the source is back.
     wrong:
       - text: Yes, by serving stale copies while I revalidate in the background.
         note: For ten minutes? How old are those copies by then?
-      - text: Yes, by opening a circuit breaker in front of the source.
+      - text: No, unless a circuit breaker opens in front of the source.
         note: The breaker fails fast. What do you answer with?
       - text: Yes, by refreshing each copy early, before it expires.
         note: An early refresh needs the source too.
@@ -62,19 +62,19 @@ probes:
 
   - id: lagging-source
     ask: To spare the primary, refreshes now read from a replica. The TTL is {staleSeconds} seconds. What's the bound on staleness now?
-    right: The TTL plus the replica's lag, which has no limit of its own.
+    right: The TTL plus the replica's lag, since the two add up.
     wrong:
-      - text: Still the TTL, because every copy is fetched again by then.
+      - text: Still the TTL, within which every copy is fetched again.
         note: It's fetched again. How old is what it gets?
       - text: The larger of the TTL and the lag, as the two run in parallel.
         note: The TTL starts when the already old value is fetched.
-      - text: Twice the TTL, since one refresh may miss the change.
+      - text: Twice the TTL, if one refresh misses the change.
         note: Why would the second refresh see it, if the replica is stuck?
     hint: The timer starts when the copy is fetched, not when it was true.
     because: Staleness adds up along the path. Take a replica out of service when it lags too far.
 
   - id: stale-set
-    ask: No server crashed and no message was lost, but the cache has had the old {value} for an hour. How did it get there?
+    ask: Suppose the TTL were a day. No server crashed and no message was lost, but the cache has had the old {value} for an hour. How did it get there?
     right: A reader loaded it before the write, and stored it after the delete.
     wrong:
       - text: A reader hit the cache between the database's commit and the delete.
@@ -90,7 +90,7 @@ probes:
     ask: The server commits the {change}, and crashes before the delete. What makes sure that the delete still happens?
     right: A separate process tails the commit log and sends deletes.
     wrong:
-      - text: The server deletes first and commits afterward, so a crash is harmless.
+      - text: The server deletes the copy first, and commits only afterward.
         note: A reader between the two steps puts the old value back.
       - text: The server retries the delete with backoff until it succeeds.
         note: That server is gone, and so are its retries.
@@ -107,11 +107,11 @@ probes:
 
   - id: silent-stream
     ask: A follower hasn't received anything for five minutes. How does it know whether its copies are current?
-    right: It can't, unless the stream sends its position even when it's idle.
+    right: It needs heartbeats, because an idle stream looks like a dead one.
     wrong:
-      - text: They are, because the TCP connection is still open.
+      - text: It checks that its TCP connection is still open.
         note: A connection can be half open, or the publisher behind it can be stuck.
-      - text: They are, because the stream guarantees at-least-once delivery.
+      - text: It can rely on the stream's at-least-once delivery.
         note: That says that a change will arrive, not when.
       - text: It checks the sequence numbers that it has received for any gaps in between.
         note: A gap shows only when a later message arrives.

@@ -17,8 +17,8 @@ approaches:
 
   - id: readers-first
     name: Readers first, then writers
-    says: I first get every reader to accept both formats. Only then do the writers start to produce the new one, behind a flag.
-    when: Right when you can reach all readers. There's only one field, but the first new value is a point of no return.
+    says: I first get readers to accept both formats, with a fallback for those I can't update. Then the writers switch, behind a flag.
+    when: Right when you can reach nearly all readers. There's only one field, but the first new value is a point of no return.
     probes: [find-readers, rollback-floor, stragglers]
 
   - id: translate
@@ -42,13 +42,13 @@ probes:
 
   - id: rollback-floor
     ask: Values that only fit the new format have been written for an hour. Then one service is rolled back for an unrelated bug, to a build that predates the new format. What happens?
-    right: It meets stored values that it can't handle, even if I turn the flag off.
+    right: It fails on the values that are already stored.
     wrong:
-      - text: Nothing, once I turn off the flag that produces the new values.
+      - text: It fails only until I turn off the flag for the new values.
         note: That stops more of them. What about the last hour's?
-      - text: Nothing, since the schema registry has checked backward compatibility.
+      - text: It works, if the schema registry checked backward compatibility.
         note: That means that new code reads old data. This is the other direction.
-      - text: Nothing, since a blue-green rollback restores the earlier state.
+      - text: It works, with the earlier state restored by the rollback.
         note: It restores the code. The data stays.
     hint: A rollback takes back code. What doesn't it take back?
     because: Once new values exist, builds that can't read them are off limits. Let the readers settle for a long time before the writers switch.
@@ -87,7 +87,7 @@ probes:
         note: That's another record's value. What does the client open with it?
       - text: It hashes the value down to the old size, so no state is needed.
         note: Hashes collide, and you can't get the value back from one.
-      - text: It sends the new value anyway, since a tolerant reader ignores what it doesn't know.
+      - text: It sends the new value anyway, and relies on the client to be a tolerant reader of it.
         note: That's true of unknown fields. This is a known field with a value that doesn't fit.
     hint: The client will send that value back to you.
     because: A translation has to be reversible, or fail loudly. An alias can be scoped to one user, so a small range is enough.

@@ -7,6 +7,8 @@ defaults:
   offlineEdits: 200
   otherEdits: 300
   editors: 5
+vary:
+  editors: [6, 8, 12]
 opening: Two devices change the same {document} at the same time, and neither has seen the other's {edit}. One of them may have been offline. What does the {document} look like afterward?
 hint: Saving the whole thing loses one side. Do you refuse the second {edit}, or combine the two?
 
@@ -15,20 +17,20 @@ approaches:
     name: Operations, ordered by the server
     says: Devices send operations, not the whole state. One place puts them in order, and adjusts each to those that came before it.
     when: The default when there's a server anyway. Intent is preserved, and there's one history. Each operation needs an ID, and a long time offline makes merging expensive.
-    probes: [rebase-work, lost-ack, optimistic-view]
+    probes: [rebase-work, lost-ack, optimistic-view, log-replay, local-durable, diverged]
 
   - id: versions
     name: Version checks
     says: Each save names the version that it's based on. If that's out of date, I refuse it, and the device merges or keeps both copies.
     when: Right when conflicts are rare, or the contents can't be merged automatically. Nothing is lost silently, but the device or the user has to resolve it.
     topic: isolation
-    probes: [version-retries, after-conflict, three-way]
+    probes: [version-retries, after-conflict, three-way, log-replay, local-durable, diverged]
 
   - id: crdt
     name: A CRDT
     says: I use a data type whose changes merge to the same result in any order, so each device applies them without coordination.
     when: Right for offline work, or writes in several regions. It costs metadata, and converging doesn't mean that the result obeys your rules.
-    probes: [tombstones, remove-add, crdt-rule]
+    probes: [tombstones, remove-add, crdt-rule, log-replay, local-durable, diverged]
 
   - id: last-write
     name: Last write wins
@@ -45,13 +47,13 @@ probes:
 
   - id: lost-ack
     ask: A device sends an operation, and the connection drops before the acknowledgment. What does it do after reconnecting?
-    right: It resends it with the same ID, which the server may already know.
+    right: It resends it with the same ID as the first time.
     wrong:
       - text: It resends it as a new operation, based on the latest version.
         note: If the first one arrived, it's now applied twice.
       - text: It drops it, and reloads the server's state as the source of truth.
         note: If the first one didn't arrive, the user's {edit} is lost.
-      - text: It resends it as is, since operations that commute are safe to repeat.
+      - text: It resends it without an ID, if its operations commute.
         note: Commuting is about order. Adding something twice still adds it twice.
     hint: The device can't know whether it arrived.
     because: A device ID and a counter let the server recognize a repeat, and acknowledge it without applying it.
@@ -96,8 +98,8 @@ probes:
         note: They say which was saved later, not what each one changed.
       - text: A Merkle tree over each of the two copies.
         note: That finds where they differ, which you already know.
-      - text: Nothing, so I take the union to be safe.
-        note: Then everything that's removed comes back.
+      - text: The sizes of the two copies' entry lists.
+        note: Yours is longer in both cases.
     hint: Two states don't tell you who changed what.
     because: That's a three-way merge. Keep the base version, or record the changes themselves.
 
@@ -112,7 +114,7 @@ probes:
     ask: Say it's an observed-remove set. One device removes an element, while another adds that same element again. What's the result after they sync?
     right: It's there, since the removal covers only the additions that it saw.
     wrong:
-      - text: It's gone, since a tombstone always takes precedence over an addition.
+      - text: It's gone. A tombstone takes precedence over a concurrent addition of it.
         note: That's a two-phase set, where nothing can ever be added again.
       - text: It depends on which of the two has the later timestamp.
         note: This type doesn't use clocks.
@@ -133,3 +135,35 @@ probes:
         note: They still converge. On what?
     hint: Each device has room for one more, and each adds one.
     because: A limit across replicas needs coordination, or a repair after the merge.
+
+  - id: log-replay
+    ask: Suppose you keep each {edit} of a {document}, {editors * 5000} so far, with a snapshot after every {editors * 50}. How many does a load replay on average?
+    number: editors * 25
+    hint: A load starts from the latest snapshot.
+    because: About {answer}. Keep older changes only for as long as an offline device may need them.
+
+  - id: local-durable
+    ask: A user makes a {edit} offline, and the app is killed. What has to be true for it to count exactly once?
+    right: It was on the device's disk, together with its ID.
+    wrong:
+      - text: It was on the device's disk, and gets its ID when sent.
+        note: A second send then has another ID.
+      - text: The app sends what's pending when it's closed.
+        note: It's offline, and gets no warning.
+      - text: The server keeps that device's session open.
+        note: The server has never seen the change.
+    hint: It may also have been sent just before.
+    because: Persist pending changes with their IDs, and remove each only after its acknowledgment.
+
+  - id: diverged
+    ask: A merge bug leaves two devices with different contents at the same version. How would you notice?
+    right: Compare a hash of the contents that each has at that version.
+    wrong:
+      - text: Compare the version vectors of the two devices.
+        note: They've seen the same changes.
+      - text: Look for gaps in the numbers of their changes.
+        note: None is missing.
+      - text: Alert on the rate of saves that the server refuses.
+        note: It refused nothing.
+    hint: Neither device sees an error.
+    because: Divergence is silent unless you check for it. On a mismatch, save the local copy and reload.

@@ -9,6 +9,9 @@ defaults:
   lockMs: 5
   contenders: 40
   stallSeconds: 12
+vary:
+  contenders: [20, 30, 60]
+  stallSeconds: [8, 15, 20]
 opening: Two {writes} for the same {record} arrive at the same instant, on different servers. How do you make sure that {rule}?
 hint: Both servers can read the same old value. Which single place decides who goes first?
 
@@ -17,27 +20,27 @@ approaches:
     name: Atomic conditional write
     says: I put the rule into the write itself, so the store checks and changes the record in one atomic operation.
     when: The default when the rule fits one record. It holds the lock for the shortest time, but can't cover a second store or an outside call.
-    probes: [unknown-outcome, flow, write-ceiling, lost-write]
+    probes: [unknown-outcome, flow, write-ceiling, lost-write, slow-check, plain-transaction, tell-others]
 
   - id: row-lock
     name: Pessimistic locking
     says: I lock the row with SELECT FOR UPDATE, check it, write it and commit. The second request waits for the first.
     when: Right when conflicts are common, or the decision spans several rows. A row takes one transaction at a time, and waiters hold connections.
     needs: [database]
-    probes: [lock-throughput, flow, lock-pool, deadlock]
+    probes: [lock-throughput, flow, lock-pool, deadlock, slow-check, plain-transaction, tell-others]
 
   - id: optimistic
     name: Optimistic concurrency control
     says: I read the record with its version, and write only if the version hasn't changed. The loser reads again and retries.
     when: Right when conflicts are rare, because no request waits. On a hot record, most attempts are wasted.
-    probes: [wasted-attempts, flow, fewer-conflicts, unknown-outcome]
+    probes: [wasted-attempts, flow, fewer-conflicts, unknown-outcome, slow-check, plain-transaction, tell-others]
 
   - id: single-writer
     name: Single writer per key
     says: I route all {writes} for one {record} to a single owner, which applies them one at a time and in order.
     when: Right for very hot records, because the owner decides in memory and commits in batches. You have to handle failover and fence the old owner.
     topic: leases-and-fencing
-    probes: [owner-backlog, flow, old-owner, when-to-confirm]
+    probes: [owner-backlog, flow, old-owner, when-to-confirm, slow-check, plain-transaction, tell-others]
 
   - id: expiring-lock
     name: A lock with a TTL in a cache
@@ -54,11 +57,11 @@ probes:
 
   - id: unknown-outcome
     ask: Your conditional write times out. You send it again, and this time the condition fails. What do you tell the user?
-    right: I can't tell yet. I look for my own request's ID in what was stored.
+    right: Nothing yet, since I first have to look for my request's ID in the record.
     wrong:
-      - text: That it failed, because the store has just said that another request got there first.
+      - text: That it failed, and that another request got to the record before theirs did.
         note: Are you sure that it was another request?
-      - text: That it succeeded, because my first attempt must have changed the record.
+      - text: That it succeeded on the first of my two attempts.
         note: Your first attempt may never have arrived.
       - text: Nothing yet. I read the current value, and reapply my change to it.
         note: If the first attempt went through, you've now applied it twice.
@@ -125,13 +128,13 @@ probes:
 
   - id: fewer-conflicts
     ask: Suppose one {record} gets {hotRate} {writes} a second, and most attempts now fail on the version. What do you change?
-    right: Drop the version, and make the business rule the condition of the update.
+    right: Make the business rule the condition, so that only real conflicts fail.
     wrong:
-      - text: Read the version from a replica, so that the primary only handles the writes.
+      - text: Read the version from a replica, and leave only the writes to the primary.
         note: A replica lags, so even more of the versions that you read are out of date.
       - text: Scale out the application tier, so that each retry runs sooner.
         note: More servers send more attempts at the same version, and still only one wins.
-      - text: Switch to serializable snapshot isolation, so that the database resolves the conflicts.
+      - text: Switch to serializable snapshot isolation, and let the database resolve it.
         note: It resolves them by aborting all but one, and you retry those just as before.
     hint: A version rejects every concurrent change. Which changes do you really have to reject?
     because: The store then evaluates the rule against the current value, so a request fails only if it really breaks the rule.
@@ -158,9 +161,9 @@ probes:
 
   - id: when-to-confirm
     ask: To go faster, the owner decides in memory and saves its decisions in batches. What's the earliest that it can tell a user that they succeeded?
-    right: When the store has acknowledged the batch with that request.
+    right: When the store has acknowledged the whole batch that contains that request.
     wrong:
-      - text: As soon as it has decided, because it's the only writer for that key.
+      - text: As soon as it has decided, being the only writer for that key.
         note: It crashes before the batch is saved. What does the next owner know?
       - text: When it has handed the batch to the store's client library.
         note: Sent isn't stored. The store may even reject the batch.
@@ -168,3 +171,36 @@ probes:
         note: A lease says who may write. It doesn't preserve what was decided.
     hint: What survives if the owner crashes right after it replies?
     because: That's group commit. Each request waits a few milliseconds, and one durable write covers many decisions.
+
+  - id: slow-check
+    ask: A teammate adds a remote check of {contenders * 2} ms to the part that runs one at a time for each {record}. That part took {lockMs} ms. How many {writes} a second can one {record} take now?
+    number: 1000 / (contenders * 2 + lockMs)
+    unit: /s
+    hint: Only one request is in that part at a time.
+    because: Only {answer}. Make remote calls before the critical section.
+
+  - id: plain-transaction
+    ask: A new code path reads the {record}, checks it in code and writes it, all in one transaction at read committed. Is that safe?
+    right: No, because two of them can read the same old value.
+    wrong:
+      - text: Yes, because the second write waits for the row's lock.
+        note: It waits, and then writes what it had decided before.
+      - text: Yes, the database aborts whichever commits second.
+        note: Not at this isolation level.
+      - text: No, one can read the other's uncommitted write.
+        note: Read committed does prevent that.
+    hint: Does a plain read lock anything?
+    because: A transaction is all or nothing, but at this level it doesn't keep others from changing what it has read.
+
+  - id: tell-others
+    ask: Another service has to hear of each change to the {record} that succeeds, and of no other. When do you publish?
+    right: Later, from a record saved with the change.
+    wrong:
+      - text: Just before the commit, once the check passes.
+        note: The commit can still fail.
+      - text: Right after the commit, from the same request.
+        note: The server can crash in between.
+      - text: In parallel with the commit, with retries.
+        note: Either can succeed without the other.
+    hint: You can lose the race, or crash after winning it.
+    because: An outbox or the commit log has exactly the changes that happened.

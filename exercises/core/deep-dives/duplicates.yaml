@@ -8,6 +8,9 @@ blanks:
 defaults:
   retryHours: 24
   idBytes: 50
+vary:
+  retryHours: [30, 36, 48]
+  idBytes: [32, 64]
 opening: The {sender} sends a {request}, gets no answer, and sends it again. The first one may or may not have gone through. How do you make sure that {effect}?
 hint: You have to recognize the second one. What identifies it, and where do you remember that?
 
@@ -16,13 +19,13 @@ approaches:
     name: An idempotency key, stored with the effect
     says: Each {request} has a unique key. I store the key and the effect in one atomic write, and a repeat gets the stored result.
     when: The default when one store holds the effect. It's exact, and costs a stored key for each {request} for as long as retries can arrive.
-    probes: [concurrent-retry, flow, key-storage, who-makes-key]
+    probes: [concurrent-retry, flow, key-storage, who-makes-key, short-memory, other-body, filter-ids]
 
   - id: natural
     name: A naturally idempotent write
     says: I store each {request} as a record under its own ID, so a repeat writes the same record. Totals are derived from those records.
     when: Right when the effect is a fact that you can store, not an increment. It needs no key table, but a late repeat must not undo a newer change.
-    probes: [who-makes-key, flow, late-repeat, key-storage]
+    probes: [who-makes-key, flow, late-repeat, key-storage, short-memory, other-body, filter-ids]
 
   - id: stream-state
     name: Deduplication in a stream processor
@@ -30,7 +33,7 @@ approaches:
     when: Right for high volumes when the sender doesn't need the result at once. The state is large, and the output has to be transactional or idempotent too.
     topic: stream-processing
     needs: [queue, pub/sub]
-    probes: [state-restore, flow, key-storage, partition-by]
+    probes: [state-restore, flow, key-storage, partition-by, short-memory, other-body, filter-ids]
 
   - id: seen-cache
     name: A set of seen IDs in a cache
@@ -85,9 +88,9 @@ probes:
 
   - id: late-repeat
     ask: A {request} is stored, and later canceled. Then a delayed copy of the original arrives. How do you keep it from coming back?
-    right: Keep the record with a canceled mark, and insert only if absent.
+    right: Keep the record with a canceled mark, so the insert is refused.
     wrong:
-      - text: Delete the record on cancellation, so the copy has nothing to overwrite.
+      - text: Delete the record on cancellation, and insert only if it's absent.
         note: The copy finds no record, and creates it again.
       - text: Use an upsert, which is idempotent however often it runs.
         note: It's idempotent as long as nothing happens in between. Here, it overwrites the cancellation.
@@ -98,13 +101,13 @@ probes:
 
   - id: state-restore
     ask: The consumer increments totals in an external database as it goes. It crashes, restores its last checkpoint, and reads on from there. What's in the database afterward?
-    right: Everything since the checkpoint has been applied twice.
+    right: Totals that are too high, because the replay is added again.
     wrong:
-      - text: The right result, because the restored IDs filter out the replay.
+      - text: The right totals, with the replay filtered out by the restored IDs.
         note: The IDs went back to the checkpoint too. Do they include what came after it?
-      - text: The right result, because checkpoints give exactly-once semantics.
+      - text: The right totals, if the checkpoints are in exactly-once mode.
         note: They do for the processor's own state. Was the database rolled back?
-      - text: Everything since the checkpoint is missing from it.
+      - text: Totals that are too low, by what came after the checkpoint.
         note: Those writes were made, and nothing took them back.
     hint: The state and the position went back in time. What didn't?
     because: "The sink has to take part: write absolute values under a fixed key, or commit the output together with the checkpoint."
@@ -121,3 +124,35 @@ probes:
         note: That protects against loss. Both copies are then stored safely.
     hint: A consumer can only recognize what it has seen itself.
     because: Partition by the ID, or by a field that both copies share. A random salt or a time of arrival in the key breaks deduplication.
+
+  - id: short-memory
+    ask: You get {rate} {request}s a second, and 2% are sent twice. One repeat in {retryHours * 10} comes after you've forgotten its ID. How many take effect twice each day?
+    number: rate * 86400 * 0.02 / (retryHours * 10)
+    hint: Start with the repeats of one day.
+    because: About {answer}. Refuse anything that's older than your memory of IDs.
+
+  - id: other-body
+    ask: Because of a bug, the {sender} reuses an ID for a different {request}. What should happen?
+    right: It's refused for its different contents.
+    wrong:
+      - text: It's treated as a success, like any other repeat.
+        note: The second one is lost without a trace.
+      - text: It replaces the first one, as the more recent version.
+        note: The first has already taken effect.
+      - text: It's given a fresh ID, and processed as a new one.
+        note: And so is each of its retries.
+    hint: Is this a retry?
+    because: Store a fingerprint of the contents with the ID, so that a bug can't pass as a repeat.
+
+  - id: filter-ids
+    ask: To save memory, a teammate wants to keep the seen IDs only in a Bloom filter. What would that do?
+    right: Now and then, a new one is mistaken for a repeat and dropped.
+    wrong:
+      - text: Now and then, a repeat is let through as a new one.
+        note: A filter never forgets what was added.
+      - text: The oldest IDs drop out as the filter fills up.
+        note: No bit is ever cleared.
+      - text: Lookups slow down as the filter fills up.
+        note: A lookup tests a fixed number of bits.
+    hint: Which of the filter's answers can be wrong?
+    because: A filter can prove that an ID is new. A hit still needs an exact check.

@@ -9,6 +9,9 @@ blanks:
   sources: How many sources one reader follows.
 defaults:
   writeRate: 100000
+  spareSeconds: 5
+vary:
+  spareSeconds: [2, 4, 8]
 opening: A new {item} has to reach every {reader} of its {source}. Most have few {reader}s, and the largest has {most}. When do you do that work, and where does the {item} go?
 hint: You can do the work when it's written, or when it's read. Which of the two happens more often?
 
@@ -17,19 +20,19 @@ approaches:
     name: Fan-out on write
     says: When a {item} is written, workers add its ID to a list for each {reader}. A read just fetches that one list.
     when: Right when reads far outnumber writes and audiences are bounded. One write costs as much as its audience is large, even for readers who never come.
-    probes: [last-reader, behind-big, worker-crash]
+    probes: [last-reader, behind-big, worker-crash, threshold, deleted-item, own-item]
 
   - id: on-read
     name: Fan-out on read
     says: I store each {item} once, under its {source}. A read fetches the latest from each {source} and merges them.
     when: Right when a reader follows few sources, or rarely reads. Writes are cheap, but each read is a scatter-gather that waits for its slowest part.
-    probes: [lookups, slowest-shard, next-page]
+    probes: [lookups, slowest-shard, next-page, threshold, deleted-item, own-item]
 
   - id: hybrid
     name: A hybrid
     says: I copy a {item} to each {reader}'s list if the {source} is small. The large ones are fetched and merged in on each read.
     when: The usual answer for skewed audiences. It bounds both costs, but you run two paths, and a source can move from one to the other.
-    probes: [hybrid-lookups, crossing, next-page]
+    probes: [hybrid-lookups, crossing, next-page, threshold, deleted-item, own-item]
 
   - id: in-request
     name: Fan-out inside the request
@@ -46,13 +49,13 @@ probes:
 
   - id: behind-big
     ask: Say all fan-out shares one queue, and the list store can't go any faster. While the largest job runs, every small {source}'s {item}s are late too. What fixes that?
-    right: Split the large job into batches, on a separate queue.
+    right: Give large jobs their own queue, so that small ones can pass.
     wrong:
-      - text: Partition the queue by {source}, so that each one is processed in order.
+      - text: Partition the queue by {source}, and process each partition in order.
         note: Everything that shares a partition with the large one still waits.
       - text: Autoscale the workers on the depth of the queue.
         note: More workers don't make the list store any faster.
-      - text: Raise the visibility timeout, so the large job isn't redelivered.
+      - text: Raise the visibility timeout for the large job.
         note: That avoids repeats. The others still wait behind it.
     hint: The small jobs are cheap. What are they waiting for?
     because: It's head-of-line blocking. Separate queues keep the common case fast, and batches let many workers share the large job.
@@ -112,13 +115,45 @@ probes:
 
   - id: crossing
     ask: A large {source} shrinks below the threshold, so you stop merging it in on reads, and start copying its new {item}s. What do its {reader}s notice?
-    right: Its recent {item}s vanish, as they were never copied.
+    right: Its recent {item}s vanish from their view.
     wrong:
       - text: Its recent {item}s show up twice, once from each path.
         note: That can happen in the other direction, when it becomes large.
-      - text: Nothing, since both paths are eventually consistent.
+      - text: Its recent {item}s move, as the two paths converge.
         note: What would ever put the earlier ones into the lists?
       - text: Its new {item}s are late, until the cache has warmed up.
         note: The new ones take the ordinary path. Think about the earlier ones.
     hint: Where are the {item}s that it wrote while it was large?
     because: Keep merging it for a while, or backfill. Use two thresholds, so that a {source} doesn't flap between the paths.
+
+  - id: threshold
+    ask: Workers do {writeRate} list writes a second, and 70% of that is taken. One {item} may use the rest for {spareSeconds} seconds. Up to how many {reader}s can you fan out on write?
+    number: writeRate * 0.3 * spareSeconds
+    hint: Only the spare capacity counts.
+    because: Up to {answer}. The threshold follows from your deadline and your headroom.
+
+  - id: deleted-item
+    ask: A {item} is deleted after its ID has reached many lists. How does it disappear quickly?
+    right: Reads drop IDs that no longer resolve.
+    wrong:
+      - text: Workers remove it from each list, in a second fan-out.
+        note: That takes as long as the first, and can overtake it.
+      - text: The affected lists are dropped and rebuilt.
+        note: That's a full rebuild for each reader.
+      - text: It drops out as newer ones push it down.
+        note: Until then, it's still shown.
+    hint: The lists hold only IDs.
+    because: The contents live in one place, so one write takes effect everywhere.
+
+  - id: own-item
+    ask: An author reloads right after writing, and their {item} isn't there yet. What's the cheapest fix?
+    right: Merge the author's own latest ones into what they read.
+    wrong:
+      - text: Confirm it only once every reader can see it.
+        note: The author then waits for the whole audience.
+      - text: Keep the author on the same application server.
+        note: The lists aren't on that server.
+      - text: Read all of the lists from their primaries.
+        note: The work is still in the queue.
+    hint: Only one reader knows that it exists.
+    because: Read-your-writes is needed only for the author.

@@ -8,6 +8,9 @@ defaults:
   servers: 200
   ttlSeconds: 2
   loadMs: 200
+vary:
+  servers: [120, 300]
+  loadMs: [100, 400]
 opening: One {key} is suddenly read {hotRate} times a second. Say the node that holds it can spare {nodeLimit} reads a second. What do you do?
 hint: One key lives in one place. Where else could copies of it be?
 
@@ -16,13 +19,13 @@ approaches:
     name: A cache in each caller
     says: Each calling server keeps hot values in its own memory for a few seconds, so most reads never leave the process.
     when: The default. The load follows the number of callers instead of the traffic. Each copy can be stale for its TTL, and they don't agree with each other.
-    probes: [refresh-rate, back-in-time, expiry-herd]
+    probes: [refresh-rate, back-in-time, expiry-herd, herd-size, missing-key, refresh-wait]
 
   - id: copies
     name: Copies on several nodes
     says: I store the hot value on several nodes, as replicas or under suffixed keys, and each read picks one of them at random.
     when: Right when callers can't cache, or there are too many of them. Each write has to reach every copy, and you have to know which keys are hot.
-    probes: [copies-needed, partial-update, find-hot]
+    probes: [copies-needed, partial-update, find-hot, herd-size, missing-key, refresh-wait]
 
   - id: edge
     name: A caching layer in front
@@ -30,7 +33,7 @@ approaches:
     when: Right for public responses that are the same for everyone. It also cuts latency, but you no longer see each read, and a purge takes time.
     topic: files-and-edge
     needs: [cdn, gateway, cache]
-    probes: [layered-age, cache-key, expiry-herd]
+    probes: [layered-age, cache-key, expiry-herd, herd-size, missing-key, refresh-wait]
 
   - id: more-shards
     name: More shards
@@ -48,11 +51,11 @@ probes:
 
   - id: back-in-time
     ask: Suppose the value changes. A user reloads three times, and sees the new value, then the old one, then the new one. Why?
-    right: The requests went to servers whose copies expire at different times.
+    right: The servers' copies expire at different times.
     wrong:
       - text: A stampede of refreshes overwrote the value in the store.
         note: Refreshes only read from the store.
-      - text: The servers' clocks have drifted, so their TTLs have different lengths.
+      - text: The servers' clocks have drifted, and their TTLs differ in length.
         note: It happens with perfect clocks too.
       - text: The LRU policy evicted the new value, and kept the old.
         note: A server has only one entry for the key.
@@ -61,11 +64,11 @@ probes:
 
   - id: expiry-herd
     ask: The copy in one cache expires. Loading it again takes {loadMs} ms, and in that time every read at that cache misses and goes to the source. What stops that?
-    right: One read does the load, and the others wait for it.
+    right: One shared load, so that the other reads just wait.
     wrong:
-      - text: Random jitter on the TTL, so that expirations are spread out.
+      - text: Random jitter on the TTL, to spread out the expirations.
         note: That spreads out different entries. This one entry still expires for all of its readers at once.
-      - text: A much longer TTL, so that the hit ratio goes up.
+      - text: A much longer TTL, for a higher hit ratio.
         note: The stampede is rarer then, and just as large.
       - text: An LFU eviction policy, so that a hot key is never dropped.
         note: It wasn't evicted. It expired.
@@ -81,11 +84,11 @@ probes:
 
   - id: partial-update
     ask: Say the copies are separate keys. A writer updates half of them, and crashes. What do readers see?
-    right: Old and new at random, until the old copies expire or are repaired.
+    right: Old and new at random, because each read asks one copy.
     wrong:
-      - text: The new value, because the updated copies outvote the others.
+      - text: The new value, once the updated copies outvote the others.
         note: A read asks one copy. There's no vote.
-      - text: The old value, because an incomplete write is rolled back.
+      - text: The old value, after the write is rolled back.
         note: These are separate writes on separate nodes. What would roll them back?
       - text: The new value soon, as the nodes gossip their changes to each other.
         note: To the nodes, these are unrelated keys.
@@ -106,11 +109,11 @@ probes:
     because: Even one request in a thousand shows a hot key. The callers then have to learn which keys have copies.
 
   - id: layered-age
-    ask: An edge keeps a response for 60 seconds, and gets it from a regional cache that keeps it for 120. Browsers keep it for another 60. Each layer starts its own timer when it fetches. At worst, how many seconds after a change does a user still see the old value?
+    ask: Suppose the lifetimes were left at their defaults. An edge keeps a response for 60 seconds, and gets it from a regional cache that keeps it for 120. Browsers keep it for another 60. Each layer starts its own timer when it fetches. At worst, how many seconds after a change does a user still see the old value?
     number: 60 + 120 + 60
     unit: s
     hint: Each layer can fetch just before the one behind it expires.
-    because: Independent TTLs add up, to {answer} seconds. Passing the age along, as HTTP's Age header does, keeps the total to one lifetime.
+    because: Independent TTLs add up, to {answer} seconds. Passing the age along, as HTTP's Age header does, keeps the total to one lifetime, which you set from your freshness goal.
 
   - id: cache-key
     ask: It's one {key}, and the response is public and cacheable. Still, the hit ratio is close to zero. What do you check first?
@@ -124,3 +127,35 @@ probes:
         note: One successful load would fill it.
     hint: When does a cache consider two requests the same?
     because: Anything in the key that differs between users makes each request unique. Keep only what changes the response.
+
+  - id: herd-size
+    ask: All copies of the {key} are dropped at once, at {hotRate} reads a second. A load takes {loadMs} ms, and nothing coalesces them. How many loads start before the first one ends?
+    number: hotRate * loadMs / 1000
+    hint: Every read in that time is a miss.
+    because: About {answer}, all for the same value. Replace a hot value instead of deleting it.
+
+  - id: missing-key
+    ask: The hot {key} is deleted, but the reads keep coming, and they now all reach the source. Why?
+    right: A lookup that finds nothing isn't cached.
+    wrong:
+      - text: The delete has moved the key to another node's range.
+        note: Its hash hasn't changed.
+      - text: The copies expire in step, for lack of any jitter.
+        note: That would give spikes, not a steady load.
+      - text: The eviction policy now treats the key as cold.
+        note: There's no entry to evict.
+    hint: What do you keep when the source says "not found"?
+    because: Cache the absence for a short time. That's negative caching.
+
+  - id: refresh-wait
+    ask: Only one read reloads an expired copy, but all others wait {loadMs} ms for it. How do you get rid of that wait?
+    right: Reload the value in the background shortly before the copy expires.
+    wrong:
+      - text: Let each of the waiting reads load the value for itself.
+        note: They wait just as long, and stampede the source.
+      - text: Shorten the TTL, which keeps the copy warmer.
+        note: They then wait more often.
+      - text: Take a distributed lock around the reload.
+        note: They wait for the lock instead.
+    hint: Does the old copy have to be gone first?
+    because: A hot value will certainly be read again, so refresh it ahead of time.

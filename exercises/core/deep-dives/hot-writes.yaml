@@ -8,6 +8,9 @@ defaults:
   keyLimit: 500
   servers: 40
   flushSeconds: 2
+vary:
+  servers: [24, 60, 120]
+  flushSeconds: [3, 4]
 opening: One {key} gets {hotRate} {writes} a second, and they all update the same number. Say a single record takes {keyLimit} updates a second. What do you do?
 hint: Either fewer writes reach that record, or it stops being one record.
 
@@ -17,20 +20,20 @@ approaches:
     says: I split the number into several records under different keys. Each write goes to one of them, and a read adds them up.
     when: Right when each write has to be durable at once. Reads cost more, and no single record knows the total, so a limit is harder to enforce.
     topic: dynamodb-partitions
-    probes: [how-many-parts, which-suffix, limit-across]
+    probes: [how-many-parts, which-suffix, limit-across, pile-up, spot-hot, cache-writes]
 
   - id: combine
     name: Pre-aggregation
     says: Each server or consumer adds up its {writes} in memory for a moment, and then writes one combined update for each {key}.
     when: The default for counts. The load follows the number of servers instead of the traffic. The total lags, and a crash loses the buffer unless a log backs it.
-    probes: [flush-rate, crash-buffer, flush-retry]
+    probes: [flush-rate, crash-buffer, flush-retry, pile-up, spot-hot, cache-writes]
 
   - id: append
     name: Append now, add up later
     says: I never update in place. Each write is a new row or log entry, and a background job rolls those up into the total.
     when: Right when you need the history anyway. Inserts don't wait for a lock, but the total lags, and the job must count each entry exactly once.
     topic: event-sourcing
-    probes: [sum-tail, sum-cursor, append-key]
+    probes: [sum-tail, sum-cursor, append-key, pile-up, spot-hot, cache-writes]
 
   - id: more-shards
     name: More shards
@@ -61,11 +64,11 @@ probes:
 
   - id: limit-across
     ask: Suppose the total must never pass a fixed limit. How do you enforce that across the parts?
-    right: Give each part a share of the limit, and check that in its write.
+    right: Give each part a share of the limit, so that its own write can check it.
     wrong:
       - text: Add up all parts with strongly consistent reads, and then write to one.
         note: Many writers see the same sum, and all go ahead.
-      - text: Use a CRDT counter, so that the parts converge on the right total.
+      - text: Use a CRDT counter, whose parts converge on the right total.
         note: They converge on a total that's over the limit.
       - text: Check a cached total, which is refreshed after every write.
         note: Concurrent writers all pass the same check.
@@ -126,13 +129,46 @@ probes:
 
   - id: append-key
     ask: The entries are partitioned by {key} and sorted by time. The lock waits are gone, but one node is still overloaded. What now?
-    right: Add a bucket, taken from the entry's ID, to the partition key.
+    right: Add a hashed bucket to the partition key.
     wrong:
-      - text: Partition by time instead, so that the load moves on every minute.
+      - text: Partition by the minute instead, and sort by the entry's ID.
         note: At any moment, all writes then go to the newest partition.
-      - text: Add virtual nodes, so that the ring is balanced more finely.
+      - text: Add virtual nodes, for a more finely balanced ring.
         note: One partition key still has one place on the ring.
       - text: Add read replicas, to take the pressure off that node.
         note: Every replica has to apply every write too.
     hint: Appending removed the contention for a row. Did it spread the writes?
     because: One partition key still means one node. Buckets spread it, and the job reads all of them.
+
+  - id: pile-up
+    ask: Before your fix, the record takes {keyLimit} updates a second. Say {keyLimit * 4} a second arrive for {servers} seconds, and all wait in line. How many seconds does the last one wait?
+    number: servers * 3
+    unit: s
+    hint: Work out the backlog at the end.
+    because: It waits {answer} seconds, and each waiter holds a connection that other keys need.
+
+  - id: spot-hot
+    ask: Writes are being throttled, while the cluster is at 10% of its capacity. What would confirm a hot key?
+    right: A count of the most frequent keys in a sample of the throttled writes.
+    wrong:
+      - text: A comparison of the bytes stored on each of the shards.
+        note: One busy counter takes no more space than a quiet one.
+      - text: A rise in the p99 latency of the whole table.
+        note: That has many causes.
+      - text: A rise in the number of distinct keys written.
+        note: That says nothing about the busiest.
+    hint: Averages hide skew.
+    because: A limit applies to one key or partition, so look at the most frequent keys.
+
+  - id: cache-writes
+    ask: A teammate would rather put a write-through cache in front of the record. What does that do for the {writes}?
+    right: It passes every one on to the record.
+    wrong:
+      - text: It absorbs most of them, given the high hit rate.
+        note: A hit saves a read.
+      - text: It merges those that arrive close together into one.
+        note: That's write-behind, which can lose them.
+      - text: It spreads them over the nodes of the cache.
+        note: It's still one key.
+    hint: When does a write-through cache answer?
+    because: Caches absorb reads. Writes have to be combined or spread.

@@ -9,6 +9,8 @@ blanks:
 defaults:
   outageMinutes: 30
   rebuildRate: 20000
+vary:
+  outageMinutes: [10, 15, 45]
 opening: A {record} is saved, and has to show in the {index} within {freshSeconds} seconds. How does it get there, even if the {index} was down at that moment?
 hint: There are two stores, and no transaction across them. What remembers that the second one still needs the change?
 
@@ -18,19 +20,19 @@ approaches:
     says: The write itself leaves a durable event, in a log or an outbox. A consumer applies those events to the {index}.
     when: The default. Nothing is lost, and writes don't depend on the index. You run a pipeline, and have to watch its lag and its order.
     topic: messaging
-    probes: [catch-up, flow, out-of-order, rebuild]
+    probes: [catch-up, flow, out-of-order, rebuild, bulk-lag, measure-lag, bad-record]
 
   - id: poll
     name: Polling for changed rows
     says: A job regularly asks the source for everything that has been modified since its last run, and updates the {index}.
     when: Right for modest rates, or a source without a change log. It needs no new infrastructure, but misses deletes and slow commits unless you plan for them.
-    probes: [missed-row, deleted-row, catch-up]
+    probes: [missed-row, deleted-row, catch-up, bulk-lag, measure-lag, bad-record]
 
   - id: rebuild-delta
     name: Periodic rebuilds with a small live layer
     says: I rebuild the whole {index} on a schedule. Recent changes go into a small second one, and each query merges the two.
     when: Right when the main index is expensive to update in place. Each rebuild heals any drift, but queries have to merge two sources.
-    probes: [rebuild-time, hide-deleted, drop-delta]
+    probes: [rebuild-time, hide-deleted, drop-delta, bulk-lag, measure-lag, bad-record]
 
   - id: dual-write
     name: Dual writes
@@ -71,7 +73,7 @@ probes:
     wrong:
       - text: Copy everything, then follow the log from its newest entry, and switch.
         note: What about rows that changed after you had copied them?
-      - text: Switch first, so that no new write is missed, and then copy the old data in.
+      - text: Switch first, follow the log from there, and then copy all the old data in.
         note: Queries see an almost empty index for the whole copy.
       - text: Replay the log from its oldest retained entry, and switch.
         note: The log covers a week. Where's everything older?
@@ -93,7 +95,7 @@ probes:
 
   - id: deleted-row
     ask: A {record} is deleted from the source. How does the job find out?
-    right: It doesn't, unless a delete leaves a marked row behind.
+    right: It can't, unless a delete leaves a marked row behind.
     wrong:
       - text: The delete updates the modification time, like any change.
         note: On which row?
@@ -112,11 +114,11 @@ probes:
 
   - id: hide-deleted
     ask: An entry has to be removed right now, but it's in the main {index}, which is immutable. What do you do?
-    right: Add a tombstone to the live layer, and filter results by it.
+    right: Add a tombstone to the live layer, so that queries filter it.
     wrong:
       - text: Remove it from the live layer, which takes precedence in the merge.
         note: Then the live layer says nothing about it, and the main one still returns it.
-      - text: Purge it from the result cache, so that it's no longer served.
+      - text: Purge it from the result cache on every server.
         note: The next query finds it again.
       - text: Start a rebuild at once, with a higher priority.
         note: It's still served until that rebuild ends.
@@ -135,3 +137,36 @@ probes:
         note: It may have an older version of those.
     hint: What does the new one contain?
     because: It reflects its snapshot, and nothing later. Everything since then has to stay.
+
+  - id: bulk-lag
+    ask: A bulk edit makes {rate * outageMinutes * 60} changes at once. You can apply {rate * 4} a second, in order. How many seconds does the next ordinary change wait?
+    number: outageMinutes * 15
+    unit: s
+    hint: The whole bulk edit is ahead of it.
+    because: It waits {answer} seconds. Give bulk work its own lane, so that it can't use up your {freshSeconds} seconds.
+
+  - id: measure-lag
+    ask: How do you know that changes really reach the {index} in time?
+    right: Keep changing and querying a test record.
+    wrong:
+      - text: Track the delay of each change as it's applied.
+        note: When nothing is applied, there's nothing to measure.
+      - text: Compare the number of records on the two sides.
+        note: An update doesn't change the count.
+      - text: Alert on the error rate of the writes that feed it.
+        note: A stuck job writes nothing.
+    hint: A stalled pipeline reports no errors.
+    because: A canary measures the whole path, even when nothing else is changing.
+
+  - id: bad-record
+    ask: The {index} rejects one malformed {record} every time, and everything behind it waits. What do you do?
+    right: Set it aside and alert, so that the rest can go on.
+    wrong:
+      - text: Keep retrying with backoff, so the order is preserved.
+        note: The rest then waits forever.
+      - text: Skip ahead to the newest change, and continue there.
+        note: That loses all the good changes in between.
+      - text: Restart the job from its last checkpoint.
+        note: It meets the same record again.
+    hint: Will another attempt ever succeed?
+    because: Retry what's transient, and park what isn't. After the fix, load that record's current state.

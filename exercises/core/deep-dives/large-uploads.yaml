@@ -10,6 +10,9 @@ blanks:
 defaults:
   linkMbit: 10
   partMb: 8
+vary:
+  linkMbit: [4, 20]
+  partMb: [6, 12]
 opening: A user uploads a {file} of {sizeMb} MB over a connection that drops every few minutes. How do the bytes get into storage, and when does the {file} count as saved?
 hint: Starting over each time may never finish. What's the unit that you retry, and who keeps track?
 
@@ -119,9 +122,9 @@ probes:
 
   - id: resume-offset
     ask: The connection drops. The client has written 300 MB to its socket. From where does it continue?
-    right: From the offset that the server reports as stored.
+    right: From the offset that the server has stored.
     wrong:
-      - text: From 300 MB, since TCP has delivered everything before that.
+      - text: From 300 MB, where the last successful write to the socket ended.
         note: Some of that was still in buffers when the connection dropped.
       - text: From the last byte that TCP acknowledged to the client.
         note: That reached a kernel, maybe a proxy's. Was it stored?

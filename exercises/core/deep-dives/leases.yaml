@@ -6,6 +6,8 @@ blanks:
 defaults:
   leaseSeconds: 30
   worker: worker
+vary:
+  leaseSeconds: [15, 20]
 opening: "A {worker} takes a {task} and goes silent. It may be dead, or just slow: a long {task} takes {longSeconds} seconds. How does the {task} get done, without two {worker}s spoiling each other's result?"
 hint: You can't tell dead from slow. How long does a {worker} own the {task}, and what if it comes back afterward?
 
@@ -14,21 +16,21 @@ approaches:
     name: A lease with heartbeats
     says: The {worker} gets a short lease, and keeps renewing it while it works. If the lease runs out, another {worker} takes the {task}.
     when: The default when durations vary. Recovery is quick, at the cost of renewal traffic. A paused {worker} can still come back, so results need fencing.
-    probes: [takeover-time, flow, zombie, stuck-alive]
+    probes: [takeover-time, flow, zombie, stuck-alive, checkpoints, when-done, claim-ahead]
 
   - id: timeout
     name: A fixed visibility timeout
     says: The {task} is hidden from the others for a fixed time. If the {worker} hasn't acknowledged it by then, it's handed out again.
     when: Right when all durations are short and similar. One number has to be both longer than the slowest run and short enough for recovery.
     topic: messaging
-    probes: [copies, flow, poison, zombie]
+    probes: [copies, flow, poison, zombie, checkpoints, when-done, claim-ahead]
 
   - id: coordinator
     name: A coordinator that assigns work
     says: A coordinator assigns the work and watches each {worker}'s health. When one drops out, its share goes to the others.
     when: Right when work benefits from staying on one {worker}, as with partitions or local state. The coordinator needs failover itself, and can be wrong about who's dead.
     topic: failure-detection
-    probes: [false-death, flow, takeover-time, coordinator-down]
+    probes: [false-death, flow, takeover-time, coordinator-down, checkpoints, when-done, claim-ahead]
 
   - id: lock-forever
     name: A lock without an expiry
@@ -55,16 +57,16 @@ probes:
     wrong:
       - text: The {worker} checks that it still owns the {task} just before it writes.
         note: It can pause again between the check and the write.
-      - text: The claim lives in a consensus store, so it has only one owner.
+      - text: The claim lives in a consensus store, which allows only one owner.
         note: It has one owner, but the first {worker} still believes that it's the one.
-      - text: The later timestamp wins, so the newer attempt prevails.
+      - text: The store keeps the result with the later timestamp.
         note: The one that woke up writes last.
     hint: The first {worker} doesn't know that any time has passed.
     because: That's a fencing token. Effects outside that store can still happen twice, so they have to be idempotent.
 
   - id: stuck-alive
     ask: A {task} hangs forever on a network call. The heartbeat runs on a thread of its own. What happens?
-    right: The lease is renewed forever, and no one takes over.
+    right: The lease keeps being renewed forever.
     wrong:
       - text: The lease runs out, and another {worker} takes over.
         note: What would stop the heartbeat thread?
@@ -96,7 +98,7 @@ probes:
 
   - id: false-death
     ask: The coordinator can't reach one {worker}, which is healthy and can still reach the store. The coordinator reassigns its share right away. Who works on that share now?
-    right: Possibly both, until the store fences the old one.
+    right: Both of them, until the old one is fenced.
     wrong:
       - text: Only the new one, as the coordinator has revoked the old assignment.
         note: How would the old one hear about that?
@@ -109,13 +111,46 @@ probes:
 
   - id: coordinator-down
     ask: The coordinator itself fails over, and the new one starts with no recent heartbeats. What should it do first?
-    right: Load the saved assignments, and give heartbeats time to arrive.
+    right: Keep the saved assignments, since heartbeats need time to arrive.
     wrong:
-      - text: Reassign every share, since no {worker} has a valid heartbeat.
+      - text: Reassign the share of every {worker} without a valid heartbeat.
         note: They're all healthy. You'd restart all of the work at once.
-      - text: Rebalance from scratch, so that it starts from a consistent state.
+      - text: Rebalance all shares from scratch, starting from a consistent state.
         note: That moves work that was running fine, and runs it twice.
       - text: Tell all {worker}s to stop, until it has rebuilt its view.
         note: Then each failover of the coordinator is a full outage.
     hint: Are the heartbeats missing because the {worker}s failed?
     because: The heartbeats are missing because the coordinator was away. Work should carry on without the control plane, and a grace period prevents a mass reassignment.
+
+  - id: checkpoints
+    ask: A deployment kills {leaseSeconds * 3} {worker}s, each at a random point in a {task} of {longSeconds} seconds. None has saved any progress. About how many seconds of work are lost?
+    number: leaseSeconds * 3 * longSeconds / 2
+    unit: s
+    hint: How far along is the average one?
+    because: About {answer} seconds. Let them finish or checkpoint before they stop.
+
+  - id: when-done
+    ask: A {worker} has to save its result, and report the {task} as done. In which order?
+    right: Save first, since a repeat is better than a loss.
+    wrong:
+      - text: Report first, so that no other one starts on it.
+        note: It crashes, and the work is done with no result.
+      - text: Both in parallel, to keep the window small.
+        note: The report can succeed alone.
+      - text: In either order, as long as it still owns the work.
+        note: Owning it doesn't prevent a crash.
+    hint: Try a crash between the two.
+    because: A crash then runs the work again, so saving has to be idempotent.
+
+  - id: claim-ahead
+    ask: To save round trips, a {worker} claims ten at once, and keeps only the current one's claim alive. What happens?
+    right: The waiting ones expire and are also run somewhere else.
+    wrong:
+      - text: The waiting ones are lost if it crashes.
+        note: They were never reported as done.
+      - text: The waiting ones stay hidden until it starts them.
+        note: What tells the store that it hasn't started?
+      - text: The current one expires ten times as fast.
+        note: Each claim has its own deadline.
+    hint: When does each claim's time begin?
+    because: Claim only what you can start, or renew everything that you hold.

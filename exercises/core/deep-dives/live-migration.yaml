@@ -6,6 +6,10 @@ blanks:
   rows: How many rows there are.
   copyRate: Rows a second that you can copy.
   writes: Changes a second.
+defaults:
+  checkPercent: 1
+vary:
+  checkPercent: [2, 5]
 opening: You have to get {rows} rows from {old} into {new}, while they change {writes} times a second. How do you get the two to agree, and then switch?
 hint: There are the rows that exist, and the changes that happen while you copy. What carries each of them?
 
@@ -14,20 +18,20 @@ approaches:
     name: A backfill and change data capture
     says: I copy a snapshot, and replay the database's change log from that point. When the copy has caught up, I switch over.
     when: The default between databases. No writer has to change, and the log gives the order. The switch needs a short pause, and the log has to outlast the copy.
-    probes: [log-retention, cutover, way-back]
+    probes: [log-retention, cutover, way-back, sample-check, copy-pace, copy-resume]
 
   - id: dual-write
     name: Dual writes and a backfill
     says: I first make every write go to both places, then backfill the older rows, compare the two, and move the reads over.
     when: Right when both writes fit in one transaction, as with a new column. Across two stores they can diverge, so you need versions and a repair job.
-    probes: [backfill-race, backfill-time, verify]
+    probes: [backfill-race, backfill-time, verify, sample-check, copy-pace, copy-resume]
 
   - id: in-slices
     name: Moving one slice at a time
     says: "I move one small slice at a time: block its writes, copy it, verify it, and record that it now lives in the new place."
     when: Right when the data divides cleanly and a short pause is acceptable. Each step is small, but every access has to go through the routing.
     topic: sharded-sql
-    probes: [slice-pause, stale-router, way-back]
+    probes: [slice-pause, stale-router, way-back, sample-check, copy-pace, copy-resume]
 
   - id: one-shot
     name: One big copy
@@ -74,7 +78,7 @@ probes:
     wrong:
       - text: The backfill reads from a consistent snapshot of the source.
         note: A snapshot makes its value even older.
-      - text: The backfill uses idempotent upserts, so it's safe to repeat.
+      - text: The backfill uses idempotent upserts that are safe to repeat.
         note: The upsert overwrites the user's change.
       - text: The backfill finishes before the dual writes are turned on.
         note: Then every change during the backfill is missed.
@@ -119,3 +123,35 @@ probes:
         note: The slice can move between that check and the write.
     hint: Who is sure to see that write?
     because: Ownership has to be checked together with the write. The refused server then reloads its routing.
+
+  - id: sample-check
+    ask: One row in a million was copied wrongly, out of {rows}. You compare a sample of {checkPercent * 10}%, and fix what you find. How many bad rows remain?
+    number: rows / 1000000 * (1 - checkPercent / 10)
+    hint: A sample finds only its share.
+    because: About {answer}. A sample shows that there's a bug, and only a full comparison finds its victims.
+
+  - id: copy-pace
+    ask: The copy slows down production at unpredictable times. How do you pace it?
+    right: By live latency and replica lag, since headroom varies.
+    wrong:
+      - text: At a fixed rate that passed a load test in staging.
+        note: Production's spare capacity isn't fixed.
+      - text: In much larger transactions, which need fewer commits.
+        note: Those hold locks longer, and replicate in bursts.
+      - text: By the CPU utilization of the workers that do the copying.
+        note: They aren't what suffers.
+    hint: What tells you how much room there is right now?
+    because: Small batches with feedback use the spare capacity, and back off when it's gone.
+
+  - id: copy-resume
+    ask: The copy crashes after two days. How does it find its place again?
+    right: It goes on after the last primary key that it saved as a checkpoint.
+    wrong:
+      - text: It skips as many rows as it has copied, with OFFSET.
+        note: Deletes shift the positions, and it reads all that it skips.
+      - text: It goes on after the highest key on the new side.
+        note: Live changes may have put the newest keys there.
+      - text: It reopens the database cursor that it was reading from.
+        note: That ended with its connection.
+    hint: Rows have come and gone meanwhile.
+    because: A key is a stable position, and an index finds it at once. The last batch has to be safe to repeat.

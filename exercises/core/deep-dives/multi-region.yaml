@@ -6,6 +6,8 @@ blanks:
   writes: Writes a second in the busiest region.
 defaults:
   lagSeconds: 3
+vary:
+  lagSeconds: [2, 5, 8]
 opening: A {record} is written in one region, and needed in another, {rttMs} ms away. Where do its writes go, and what happens when a region is cut off?
 hint: Either a write waits for another region, or that region can be behind. Which do you choose, and who may write?
 
@@ -63,9 +65,9 @@ probes:
 
   - id: failover-decision
     ask: The second region can't reach the primary. Should it promote itself?
-    right: Not by itself. The old primary has to be fenced off first.
+    right: Not until the old primary has been fenced off.
     wrong:
-      - text: Yes, after three missed heartbeats, to rule out a short glitch.
+      - text: Not until it has missed three heartbeats in a row from the primary.
         note: The link may be down while the primary still serves its own users.
       - text: Yes, provided that it has applied everything that it received.
         note: That says nothing about whether the primary is still taking writes.
@@ -83,7 +85,7 @@ probes:
 
   - id: home-down
     ask: A home region is unreachable for an hour. What happens to writes for its {record}s, in the design as you've described it?
-    right: They fail, while writes in other home regions continue.
+    right: They fail, since no other region may decide for them.
     wrong:
       - text: They move to the nearest healthy region, by anycast.
         note: The requests get there. Does that region have the right to decide?
@@ -98,7 +100,7 @@ probes:
     ask: You move a {record} to a new home. Some routers still have the old entry cached. What prevents writes in both places?
     right: The old home refuses writes before the new one starts.
     wrong:
-      - text: The directory is strongly consistent, so its entry changes atomically.
+      - text: The directory changes its entry in one strongly consistent write.
         note: The routers are using their cached copies.
       - text: The directory pushes an invalidation to all routers before it changes the entry.
         note: One router misses it, or has a request already on its way.
@@ -122,13 +124,13 @@ probes:
 
   - id: global-rule
     ask: Something about a {record} may happen only once worldwide, such as claiming a name or using up a code. How do you enforce that?
-    right: Send those writes to one region, or through consensus.
+    right: Send all of those writes to a single region.
     wrong:
       - text: Use a conditional write in whichever region gets the request.
         note: Each region checks its own copy, and both succeed.
-      - text: Use a CRDT, so that all regions converge on one winner.
+      - text: Use a CRDT that converges on one winner in all regions.
         note: They converge after both users have been told yes.
-      - text: Use vector clocks, so that concurrent claims are detected.
+      - text: Use vector clocks to detect the concurrent claims.
         note: You detect it afterward. It has already happened twice.
     hint: Can a region say yes without hearing from the others?
     because: Uniqueness needs coordination before the answer. Pay for it only on the operations that need it.
@@ -142,9 +144,9 @@ probes:
 
   - id: minority-read
     ask: One region is cut off from the other two. What can it still do for its users?
-    right: Serve reads that may be out of date, and accept no writes at all.
+    right: Serve stale reads, and accept no writes.
     wrong:
-      - text: Serve current reads, since it has every committed write.
+      - text: Serve current reads from its log, but accept no writes at all.
         note: The other two go on committing without it.
       - text: Elect a local leader, and merge its log back afterward.
         note: It can't get a majority, and logs aren't merged.
@@ -157,7 +159,7 @@ probes:
     ask: To save money, a teammate proposes two regions with two voting replicas each. What does that survive?
     right: The loss of one replica, but not of either region.
     wrong:
-      - text: The loss of either region, since half of the replicas remain.
+      - text: The loss of either region, but of no replica after that.
         note: Is two of four a majority?
       - text: The loss of the region that doesn't have the leader.
         note: The leader then has two votes of four.

@@ -8,6 +8,9 @@ defaults:
   stepMs: 4
   skewMs: 200
   partitions: 64
+vary:
+  stepMs: [5, 8, 10]
+  partitions: [16, 32]
 opening: Two {event}s for the same {scope} reach different servers at almost the same time. How does every {reader} end up with the same order, and know that it has missed nothing?
 hint: Something has to decide the order. What's the smallest scope in which you need one?
 
@@ -16,7 +19,7 @@ approaches:
     name: A sequence number from the store
     says: The store keeps a counter for each {scope}. Each {event} takes the next number when it's saved, and readers sort by that.
     when: The default. Numbers without gaps show a reader what's missing. Writes to one {scope} take turns, which limits its rate.
-    probes: [counter-rate, flow, burned-number, gap-seen]
+    probes: [counter-rate, flow, burned-number, gap-seen, one-sequence, sender-order, retry-number]
 
   - id: log
     name: A partitioned log
@@ -24,14 +27,14 @@ approaches:
     when: Right when several consumers need the same order and replay. A partition is shared, so one slow {scope} delays others, and repartitioning is delicate.
     topic: kafka
     needs: [queue, pub/sub]
-    probes: [blocked-partition, flow, more-partitions, parallel-consumer]
+    probes: [blocked-partition, flow, more-partitions, parallel-consumer, one-sequence, sender-order, retry-number]
 
   - id: owner
     name: A single sequencer
     says: One server owns each {scope} at a time. Everything goes through that owner, which numbers the {event}s in memory and saves them.
     when: "Right for high rates and low latency within one {scope}. Failover is the hard part: the new owner has to recover the position and fence the old one."
     topic: leases-and-fencing
-    probes: [owner-restart, flow, owner-rate, two-owners]
+    probes: [owner-restart, flow, owner-rate, two-owners, one-sequence, sender-order, retry-number]
 
   - id: timestamps
     name: Timestamps
@@ -58,7 +61,7 @@ probes:
     wrong:
       - text: Two different {event}s that both have the number 7.
         note: The increment is atomic, and this cache never fails.
-      - text: The same as before, because the increment is still atomic.
+      - text: The same numbers as before, only with less delay.
         note: The increment is. What about the increment and the save together?
       - text: A different final order than another reader sees.
         note: Both sort by the same numbers.
@@ -67,11 +70,11 @@ probes:
 
   - id: gap-seen
     ask: A {reader} has everything through number 41, and a push brings number 43. What does it do?
-    right: It holds 43 back, and asks the store for everything after 41.
+    right: It asks the store for everything after 41.
     wrong:
-      - text: It shows 43 and moves its cursor there, since 42 will be pushed too.
+      - text: It shows 43, moves its cursor there, and fills in 42 when it comes.
         note: If that push was lost, nothing will ever ask for 42.
-      - text: It waits for 42, because TCP delivers everything in order.
+      - text: It holds 43 back, and waits for TCP to deliver 42.
         note: Only within one connection. The push for 42 may never have been sent.
       - text: It compares vector clocks to see whether 43 depends on 42.
         note: You already have a total order. The problem is that a piece is missing.
@@ -87,11 +90,11 @@ probes:
 
   - id: more-partitions
     ask: You double the number of partitions while traffic is flowing. What happens to the order?
-    right: A {scope}'s newer {event}s can overtake its older ones.
+    right: It breaks for keys that change partitions.
     wrong:
-      - text: It holds, because the broker moves each key's history along.
+      - text: It holds once the broker has moved each key's history along.
         note: The broker leaves existing records where they are.
-      - text: It holds, because the same key always has the same hash.
+      - text: It can break, but only if the hash function changes too.
         note: The hash is the same. What about the hash modulo the partition count?
       - text: It holds, as long as the producers are idempotent.
         note: That orders one producer's retries within one partition.
@@ -113,13 +116,13 @@ probes:
 
   - id: owner-restart
     ask: The owner sends number 42 to the readers, and crashes before it's saved. A new owner takes over from the store. What goes wrong?
-    right: Number 42 can be assigned again, and then readers disagree.
+    right: Number 42 can be assigned again, so readers disagree.
     wrong:
       - text: The sequence has a permanent hole where number 42 should be.
         note: The new owner goes on from the last number in the store. Which is that?
-      - text: Nothing, since the sender's retry gets number 42 again.
+      - text: Delivery pauses until the sender's retry gets number 42.
         note: Only if that retry happens to come first.
-      - text: Nothing, since leader election transfers the old owner's state.
+      - text: Number 42 comes twice, from the transferred state.
         note: An election picks an owner. The old one's memory is gone.
     hint: What's the highest number that the new owner can find?
     because: A number may be shown only once it's durable. Save first, and then deliver.
@@ -143,3 +146,36 @@ probes:
         note: Readers have already seen two different histories by then.
     hint: Neither server can know that it's the wrong one. What do both talk to?
     because: A conditional insert on the {scope} and the number fences the loser, which then has to reload or step down.
+
+  - id: one-sequence
+    ask: A teammate wants one sequence across all {scope}s. A commit takes {stepMs} ms, covers up to 50 {event}s, and runs alone. With {partitions} shards, how many a second can the whole system take?
+    number: 50000 / stepMs
+    unit: /s
+    hint: Do the shards help with one sequence?
+    because: Only {answer}, with any number of shards. Order no more than you have to.
+
+  - id: sender-order
+    ask: One sender sends A and then B, without waiting. A is delayed, so everyone sees B first. How do you keep the sender's order?
+    right: The sender gives each its own counter.
+    wrong:
+      - text: The servers stamp each with its exact time of arrival.
+        note: B really did arrive first.
+      - text: The store commits both in serializable transactions.
+        note: B and then A is a serial order.
+      - text: Both get the same partition key in a log.
+        note: A log keeps the order in which they reach it.
+    hint: Who knows that A came first?
+    because: One agreed order isn't automatically each sender's order. Sending one at a time works too.
+
+  - id: retry-number
+    ask: A {event} is saved as number 41, but the sender gets no answer, and sends it again. What should readers end up with?
+    right: Just 41, with the retry recognized by its own ID.
+    wrong:
+      - text: Just 42, which replaces the unconfirmed number 41.
+        note: Readers have already seen 41.
+      - text: Just 41, with the retry recognized by its number.
+        note: The sender never learned that number.
+      - text: Both, with readers hiding equal contents.
+        note: A sender may mean the same thing twice.
+    hint: Does a sequence number identify a retry?
+    because: Ordering and deduplication are separate. The sender's ID ties the two attempts together.

@@ -7,28 +7,32 @@ blanks:
   moves: How many change their position each second.
 defaults:
   density: 2000
+  entryBytes: 100
+vary:
+  density: [1000, 3000, 5000]
+  entryBytes: [60, 150, 200]
 opening: There are {things} {thing}s, and a user wants those within {radiusKm} km. How do you find them without looking at all the others?
 hint: An ordinary index sorts by one dimension, and you have two. How do you keep neighbors together?
 
 approaches:
   - id: cells
     name: Fixed cells, such as geohashes
-    says: I divide the map into cells, as with geohash or H3, and index each {thing} by its cell. A search looks up cells.
+    says: I divide the map into cells, as with H3 or Redis geohashes, and index each {thing} by its cell. A search looks up cells.
     when: The default, especially for things that move, because an update is one key change. One cell size can't suit both a city and the countryside.
-    probes: [cell-candidates, cell-edge, cell-shards]
+    probes: [cell-candidates, cell-edge, cell-shards, index-size, degrees, cache-position]
 
   - id: tree
     name: A quadtree in memory
     says: I keep a tree in memory that splits an area into four whenever it has too many {thing}s. A search walks down the tree.
     when: Right for very uneven density and data that rarely moves. You have to build, replicate and update the structure yourself.
-    probes: [tree-leaves, tree-nearest, tree-updates]
+    probes: [tree-leaves, tree-nearest, tree-updates, index-size, degrees, cache-position]
 
   - id: spatial-index
     name: A database's spatial index
-    says: I use the spatial index of a database or a search engine, and ask it for a radius together with my other filters.
+    says: I use the spatial index of a disk-based database or search engine, and ask it for a radius together with my other filters.
     when: Right when the data changes slowly and queries combine place with other filters. It's the least code, but each move is an index write.
     needs: [database, cache]
-    probes: [radius-growth, index-unused, cell-shards]
+    probes: [radius-growth, index-unused, cell-shards, index-size, degrees, cache-position]
 
   - id: two-indexes
     name: An index on each coordinate
@@ -44,10 +48,10 @@ probes:
 
   - id: cell-edge
     ask: A teammate wants to save lookups, and searches only by the user's own geohash prefix. What happens?
-    right: A {thing} across the street can be missed, at any prefix length.
+    right: A {thing} across the street can be missed, since cells have edges.
     wrong:
-      - text: Nothing is missed, since nearby points always share a long prefix.
-        note: A shared prefix means near. Does near mean a shared prefix?
+      - text: Results are missed only at long prefixes, which neighbors don't share.
+        note: Large cells have edges too.
       - text: Nothing is missed, as long as the cell is wider than the radius.
         note: The user may be standing at the cell's edge.
       - text: Results are missed only near the poles, where cells are distorted.
@@ -57,9 +61,9 @@ probes:
 
   - id: cell-shards
     ask: You outgrow one node, and shard by equal areas of the map. One shard is overloaded while most are idle. A search should still touch only a few shards. What do you do?
-    right: Draw the shards' borders by load, and replicate the busiest areas.
+    right: Draw the shards' borders by load instead of area.
     wrong:
-      - text: Shard by a hash of the {thing}'s ID, so that the load is even.
+      - text: Shard by a hash of the {thing}'s ID instead of by area.
         note: The data is even then, but every search has to ask every shard.
       - text: Keep the areas, and place them with consistent hashing and virtual nodes.
         note: The busy area is still one unit, on one node.
@@ -69,7 +73,7 @@ probes:
     because: Small shards for cities and large ones for empty land keep searches local and the load even.
 
   - id: tree-leaves
-    ask: A leaf splits when it passes 100 {thing}s, so say that it holds 50 on average. Downtown has {density} per square km. About how many leaves does a search with a radius of {radiusKm} km cover there?
+    ask: A leaf splits when it passes 100 {thing}s, so say that it holds 50 on average. Downtown has {density} per square km. About how many leaves does a search with a radius of {radiusKm} km cover there? Go by area, and ignore that leaves stick out over the edge.
     number: 3.14 * radiusKm * radiusKm * density / 50
     hint: Start with the area of the circle.
     because: The circle holds about {3.14 * radiusKm * radiusKm * density}, in {answer} leaves. The tree bounds the size of a leaf, not of a result, so a dense area needs an early stop.
@@ -89,9 +93,9 @@ probes:
 
   - id: tree-updates
     ask: Suppose positions change {moves} times a second, and leaves at their limit keep splitting and merging, which blocks searches. What helps?
-    right: Set the merge threshold far below the size at which a leaf splits.
+    right: Merge only far below the split size, so that leaves settle.
     wrong:
-      - text: Lower the capacity of a leaf, so that each split is cheaper.
+      - text: Lower the capacity of a leaf, which makes each split cheaper.
         note: Smaller leaves mean more crossings and more splits.
       - text: Rebalance the tree with rotations after each update.
         note: A quadtree's shape follows the map. There's nothing to rotate.
@@ -110,7 +114,7 @@ probes:
     ask: The query computes each row's distance to the user, and keeps those below {radiusKm} km. The spatial index exists, but the plan is a full scan. Why?
     right: The index can search by a box, but not by a computed value.
     wrong:
-      - text: The statistics are stale, so the planner misjudges the rows.
+      - text: The planner misjudges the rows from its stale statistics.
         note: Even with perfect statistics, what would it look up in the index?
       - text: The index has become fragmented by the position updates.
         note: A fragmented index is slower, but still usable.
@@ -118,3 +122,36 @@ probes:
         note: That costs a lookup for each match, not a scan of everything.
     hint: What does a spatial index store about each entry?
     because: Use a predicate that the index understands, such as a bounding box or "within distance". Compute the exact distance only for those candidates.
+
+  - id: index-size
+    ask: An entry with an ID, a position and its overhead takes {entryBytes} bytes. How many MB do three copies of the index of {things} {thing}s take?
+    number: things * entryBytes * 3 / 1000000
+    unit: MB
+    hint: The details live elsewhere.
+    because: They take {answer} MB. It's the traffic that decides the number of servers, not the size.
+
+  - id: degrees
+    ask: A teammate computes distances straight from the differences in latitude and longitude. What happens in Oslo?
+    right: East-west distances come out about twice too long.
+    wrong:
+      - text: North-south distances come out about twice too long.
+        note: A degree of latitude is nearly the same everywhere.
+      - text: All distances are off by one factor, in the same order.
+        note: Do both directions shrink?
+      - text: The error is negligible within a few kilometers.
+        note: The ratio is the same at any scale.
+    hint: Meridians meet at the poles.
+    because: A degree of longitude shrinks with the cosine of the latitude. Use the great-circle distance.
+
+  - id: cache-position
+    ask: You cache searches by the user's coordinates, and almost never get a hit. What do you cache instead?
+    right: The candidates of each small area.
+    wrong:
+      - text: The same results, with a much longer lifetime.
+        note: The keys still don't repeat.
+      - text: The results under a hash of the coordinates.
+        note: Different coordinates have different hashes.
+      - text: The sorted results for the center of each city.
+        note: Those aren't near most users.
+    hint: No two users stand on the same spot.
+    because: Share the candidates, and compute the exact distances for each user.

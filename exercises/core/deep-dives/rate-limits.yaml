@@ -8,6 +8,9 @@ defaults:
   period: second
   floodRate: 5000
   requests: requests
+  batchTokens: 4
+vary:
+  batchTokens: [3, 6, 8]
 opening: Each {client} may have {limit} {requests} a {period}, and those can go through any of {servers} servers. How do the servers enforce one limit together?
 hint: Either the count lives in one place, or each server has a part of the allowance. What does each cost?
 
@@ -17,13 +20,20 @@ approaches:
     says: Every server checks a counter or token bucket for that {client} in a shared in-memory store, once for each request.
     when: The default. It's accurate and simple, but adds a round trip to each request, and you have to decide what happens when the store is down.
     needs: [cache, database]
-    probes: [flood-load, flow, counter-race, store-down]
+    probes: [flood-load, flow, counter-race, store-down, held-tokens]
 
   - id: local-sync
     name: Local counts, synchronized in batches
     says: Each server decides from its own memory, and settles up with a shared store in the background, several times a second.
     when: Right when latency matters more than precision. The store is off the request path, and a burst can overshoot until the next sync.
     probes: [overshoot, flow, lease-tokens, store-down]
+
+  - id: batches
+    name: Tokens reserved in batches
+    says: Each server takes a few tokens at a time from a shared bucket, and spends them from its own memory before it asks again.
+    when: Right for high limits and heavy traffic. The long-run rate is exact, but tokens that servers hold make bursts less so.
+    needs: [cache, database]
+    probes: [held-tokens, flow, counter-race, store-down, flood-load]
 
   - id: owner
     name: One owner for each key
@@ -70,7 +80,7 @@ probes:
     wrong:
       - text: Retry with exponential backoff until the store answers again.
         note: Every request waits for that, so the limiter has become the outage.
-      - text: Fail closed, so that no {client} can ever exceed its limit.
+      - text: Time out quickly, and reject every request until the store is back again.
         note: Then no one is served at all.
       - text: Fail open, once the standard 30-second timeout has passed.
         note: Each request hangs for 30 seconds first, and then nothing is limited.
@@ -85,11 +95,11 @@ probes:
 
   - id: lease-tokens
     ask: You need a hard upper bound, and still no round trip for most requests. What do you change?
-    right: Servers reserve batches of tokens before they spend them.
+    right: Servers reserve tokens in batches, so none is spent twice.
     wrong:
       - text: Servers gossip their counts to each other, instead of using the store.
         note: They still learn about each other's spending afterward.
-      - text: Servers keep the count in a CRDT, so that no increment is ever lost.
+      - text: Servers keep the count in a CRDT that merges all increments.
         note: The count converges after the requests have been admitted.
       - text: Servers use a local sliding-window log, which is exact.
         note: It's exact about one server's traffic.
@@ -108,7 +118,7 @@ probes:
     wrong:
       - text: Nearly all {client}s start over with a fresh allowance.
         note: That's what hashing modulo the number of servers would do.
-      - text: Nothing, since the ring hands each count to its new owner.
+      - text: All {client}s keep their counts, which move with the ring.
         note: The ring moves the routing. The counts are in the old owner's memory.
       - text: A small share of {client}s are blocked until their counts are rebuilt.
         note: The new owner has no count for them. What does it assume?
@@ -117,13 +127,19 @@ probes:
 
   - id: owner-hot
     ask: The traffic for one {client} is more than its owner can even reject. Others on that server suffer. What helps?
-    right: Have the layer in front drop that {client}'s traffic for a while.
+    right: Block that {client} in the layer in front, so it never arrives.
     wrong:
-      - text: Add virtual nodes, so that the load is spread more evenly.
+      - text: Add virtual nodes to the ring, and spread the load more evenly over it.
         note: One key still has one owner.
-      - text: Lower that {client}'s limit, so that the owner does less work.
+      - text: Lower that {client}'s limit on its owner for a while.
         note: The owner is already rejecting nearly all of it.
       - text: Scale out the fleet, so that each server owns fewer keys.
         note: This server is overloaded by a single key.
     hint: The flood has to stop before it's concentrated on one server.
     because: A rejection costs something too. The owner tells the routers to block the key for a short time, which spreads that cost over all of them.
+
+  - id: held-tokens
+    ask: Say servers reserve tokens in batches. Each of the {servers} may hold {batchTokens} unspent tokens of one {client}, while the shared bucket refills. By how many {requests} can a burst exceed the bucket?
+    number: servers * batchTokens
+    hint: Reserved tokens are no longer in the bucket.
+    because: By {answer}. Keep batches small, and route each {client} to a few servers.

@@ -10,6 +10,9 @@ blanks:
 defaults:
   perServer: 50000
   handshakes: 2000
+  idleSeconds: 30
+vary:
+  idleSeconds: [20, 40, 50]
 opening: You have {clients} {client}s online, and a new {update} has to reach the right ones within {deadlineSeconds} s. How does it get from the server that accepted it to them?
 hint: Either the {client} asks, or you keep a connection open. If it's open, how do you find the server that holds it?
 
@@ -18,25 +21,25 @@ approaches:
     name: Persistent connections with pub/sub
     says: Each {client} keeps a WebSocket or an event stream open. Its server subscribes to the channels that it needs, and I publish there.
     when: The default, especially when many receivers want the same {update}. Plain pub/sub keeps nothing, so receivers have to catch up from a store.
-    probes: [reconnect, gap, slow-client]
+    probes: [reconnect, gap, slow-client, idle-traffic, last-lost, new-servers]
 
   - id: registry
     name: Persistent connections with a registry
     says: Each {client} keeps a connection open. A registry or a hash ring says which server holds it, and I send straight to that server.
     when: Right when each {update} has few receivers. No server gets traffic that it doesn't need, but routes go stale whenever a connection moves.
-    probes: [stale-route, reconnect, half-open]
+    probes: [stale-route, reconnect, half-open, idle-traffic, last-lost, new-servers]
 
   - id: long-poll
     name: Long polling
     says: Each {client} sends a request that the server holds until there's something new. Then it answers, and the {client} asks again.
     when: Right when updates are rare, or proxies get in the way of streams. It holds as many connections as WebSockets do, and pays a request for each delivery.
-    probes: [between-polls, held-requests, reconnect-cause]
+    probes: [between-polls, held-requests, reconnect-cause, idle-traffic, last-lost, new-servers]
 
   - id: poll
     name: Polling
     says: Each {client} asks for what's new on a short timer. The servers keep no connection state, and a cache absorbs most of the requests.
     when: Right when receivers are few or share one cacheable answer, and some delay is fine. It heals by itself, but the load follows the receivers, not the changes.
-    probes: [poll-staleness, poll-cost, poll-herd]
+    probes: [poll-staleness, poll-cost, poll-herd, idle-traffic, last-lost, new-servers]
 
 probes:
   - id: reconnect
@@ -48,11 +51,11 @@ probes:
 
   - id: gap
     ask: A {client} is offline for five seconds, and misses a {update}. When it reconnects, in which order does it do things so that it misses nothing?
-    right: Subscribe, then fetch what it missed, and drop any repeats.
+    right: Subscribe, then fetch what it missed, so that the two overlap.
     wrong:
-      - text: Fetch what it missed, then subscribe, so that nothing comes twice.
+      - text: Fetch what it missed, then subscribe, and drop any repeats.
         note: Something is published between the fetch and the subscription. Who delivers it?
-      - text: Just subscribe, since the channel redelivers what wasn't acknowledged.
+      - text: Subscribe, and let the channel redeliver what wasn't acknowledged.
         note: A plain pub/sub channel delivers to whoever is listening, and keeps nothing.
       - text: Resume the TLS session, so that TCP retransmits the rest.
         note: It's a new TCP connection. The old one's buffers are gone.
@@ -61,11 +64,11 @@ probes:
 
   - id: slow-client
     ask: One {client} has a terrible connection, and reads more slowly than you send. What does its server do?
-    right: Cap its buffer, and disconnect it when that fills up.
+    right: Disconnect it at a buffer limit, since it can catch up later.
     wrong:
       - text: Apply backpressure to the channel until that {client} has caught up.
         note: Now everybody on that channel is as slow as the slowest.
-      - text: Nothing, because TCP flow control handles a slow receiver.
+      - text: Keep writing, and leave it to TCP's flow control.
         note: TCP stops taking your data. Where does it pile up then?
       - text: Keep buffering, so that at-least-once delivery still holds.
         note: For how long, and in whose memory?
@@ -76,9 +79,9 @@ probes:
     ask: A {client} moves from server A to server B, and B registers it. Then A notices the dead connection and cleans up. Now the {client} is connected but gets nothing. What's the fix?
     right: A removes the route only if it still names A's own connection.
     wrong:
-      - text: The registry becomes linearizable, so that A can't act on a stale read.
+      - text: The registry becomes linearizable for all reads and writes of routes.
         note: A's delete really does come after B's write. A linearizable store applies it faithfully.
-      - text: Routes get a shorter TTL, so that stale ones go away sooner.
+      - text: Routes get a shorter TTL, and expire unless they're in use.
         note: The route isn't stale. It's gone.
       - text: A and B take a distributed lock before they change the route.
         note: They take turns, and A's turn still comes second.
@@ -89,7 +92,7 @@ probes:
     ask: A {client} loses its network without closing the connection. Your server writes a {update} to the socket, and the write succeeds. What do you know?
     right: Only that it's in my own machine's send buffer.
     wrong:
-      - text: That it has arrived, because TCP delivery is reliable.
+      - text: That TCP will deliver it, sooner or later.
         note: The write returned before any packet was acknowledged.
       - text: That the other side's kernel has it, but maybe not the app.
         note: The write doesn't wait for the other side at all.
@@ -100,11 +103,11 @@ probes:
 
   - id: between-polls
     ask: A {update} is published after one request has been answered, and before the next one arrives. How does the {client} get it?
-    right: The next request says what it saw last, and I answer from a store.
+    right: The next request says what it saw last, so I can look up the rest.
     wrong:
-      - text: With HTTP keep-alive, the connection stays open, so there is no gap.
+      - text: HTTP keep-alive holds the connection open between the requests.
         note: The connection is open, but there's no request to answer.
-      - text: Sticky sessions bring it back to the same server, so nothing has to be stored.
+      - text: Sticky sessions bring the next request back to the very same server.
         note: That server had no request to answer either. What did it keep?
       - text: The next request carries its local time, and I send whatever is newer.
         note: Its clock isn't yours, and what it missed is older than that request.
@@ -163,3 +166,36 @@ probes:
         note: The spikes are then further apart, and just as high.
     hint: Why do they all ask at the same moment?
     because: The outage synchronized their timers. Jitter spreads them over the interval again.
+
+  - id: idle-traffic
+    ask: Each of {clients} {client}s checks in every {idleSeconds} seconds, which takes 700 bytes. How many GB an hour is that, with nothing to deliver?
+    number: clients / idleSeconds * 700 * 3600 / 1000000000
+    unit: GB
+    hint: Start with the check-ins in one second.
+    because: It's {answer} GB. Idle receivers have a cost, and noticing dead ones sooner raises it.
+
+  - id: last-lost
+    ask: Updates are numbered. One is lost on its way to a {client}, and no other follows for an hour. How can it find out sooner?
+    right: By regularly comparing its latest number with that of the server.
+    wrong:
+      - text: By watching for a gap in the numbers that it receives.
+        note: It has everything up to the lost one.
+      - text: By turning on TCP keepalive for its connection.
+        note: The connection is fine.
+      - text: By checking a checksum on each of the updates.
+        note: This one never arrived.
+    hint: A gap shows only when something comes after it.
+    because: Put the latest number into each heartbeat or poll.
+
+  - id: new-servers
+    ask: Suppose your servers are overloaded by long-lived connections. You add more, and those stay nearly idle. What do you do?
+    right: Close the old connections gradually.
+    wrong:
+      - text: Switch the balancer to least connections, and wait.
+        note: That affects only new connections, and few are coming.
+      - text: Restart the old servers together, to even things out.
+        note: Everyone reconnects in the same second.
+      - text: Lower the TTL of the service's DNS record.
+        note: An open connection looks nothing up.
+    hint: When does a load balancer make its choice?
+    because: A balancer places only new connections. Limit their lifetime, with jitter.

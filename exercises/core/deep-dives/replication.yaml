@@ -7,6 +7,9 @@ blanks:
 defaults:
   lagMs: 200
   repairMb: 100
+vary:
+  repairMb: [50, 200]
+  lagMs: [100, 400]
 opening: You confirm a {item}, and an instant later the machine that took it is gone for good. Where else is it, and what did you wait for before you confirmed?
 hint: Copies help only if they exist before you confirm. How many, where, and who takes over?
 
@@ -15,21 +18,21 @@ approaches:
     name: A leader with synchronous followers
     says: Each partition has a leader and followers in other zones. I confirm once a majority has it, and a follower can take over.
     when: The default. One order of writes makes consistent reads and conditional writes simple. A partition pauses during an election.
-    probes: [who-leads, repair-time, slow-follower]
+    probes: [who-leads, repair-time, slow-follower, one-spare, silent-damage, bad-delete]
 
   - id: quorum
     name: Leaderless quorums
     says: There's no leader. A write goes to all replicas and waits for a quorum, and a read asks enough of them to overlap it.
     when: Right when writes must go on without any failover pause. Replicas diverge and need repair, and overlap alone doesn't give linearizability.
     topic: quorums
-    probes: [read-quorum, failed-write, deleted-returns]
+    probes: [read-quorum, failed-write, deleted-returns, one-spare, silent-damage, bad-delete]
 
   - id: erasure
     name: Erasure coding
     says: I cut the data into fragments, add parity fragments, and spread them over zones. I confirm once enough are stored.
     when: Right for large, immutable data, at about half the space of three copies. Repairs and small reads touch many disks.
     topic: s3-scale
-    probes: [repair-traffic, fragment-placement, small-items]
+    probes: [repair-traffic, fragment-placement, small-items, one-spare, silent-damage, bad-delete]
 
   - id: async
     name: Asynchronous replication
@@ -39,9 +42,9 @@ approaches:
 probes:
   - id: who-leads
     ask: There are three replicas, and you confirm when two have a write. The leader dies. Which follower may take over?
-    right: The one with the most up-to-date log, or either if they're tied.
+    right: The one whose log is the most up to date.
     wrong:
-      - text: Either, since every confirmed write is on a majority of replicas.
+      - text: Either one, as soon as it has been given a higher term number.
         note: That majority may have been the leader and the other follower.
       - text: The one that first notices the missing heartbeats.
         note: It may be the one that's behind.
@@ -59,12 +62,12 @@ probes:
 
   - id: slow-follower
     ask: One follower is down, and the other one becomes slow. A teammate wants the leader to confirm alone until they recover. What do you say?
-    right: That keeps us available, but losing the leader then loses confirmed writes.
+    right: That's a risk to every write that we confirm.
     wrong:
       - text: That's safe, provided that the leader flushes each write to disk.
         note: That disk is in the one machine that you might lose.
-      - text: That's safe, because the followers catch up from the leader's log later on.
-        note: Only if the leader lives that long.
+      - text: That's risky only for reads, until the followers catch up.
+        note: And if the leader dies before they do?
       - text: That's safe, as long as the leader still holds its lease.
         note: A lease prevents a second leader. It doesn't copy anything.
     hint: What did you promise about a confirmed write?
@@ -79,11 +82,11 @@ probes:
 
   - id: failed-write
     ask: A write reaches one of three replicas, and the client gets an error. What do later quorum reads return?
-    right: Either value, and the new one may spread and win for good.
+    right: Either value, because it depends on which replicas answer.
     wrong:
-      - text: The old value, because a write without a quorum is rolled back.
+      - text: The old value, once the failed write has been rolled back.
         note: What would roll it back?
-      - text: The old value, because two replicas outvote the third.
+      - text: The old value, with two replicas outvoting the third.
         note: A read takes the newest version that it sees. It doesn't count votes.
       - text: The new value, because read and write quorums always overlap.
         note: They overlap for writes that reached a quorum.
@@ -111,12 +114,12 @@ probes:
     because: Each lost fragment needs six others, so {answer} TB. You save space, and pay in repair traffic.
 
   - id: fragment-placement
-    ask: Those 9 fragments are spread evenly over three zones. One zone burns down, and then one more disk fails. What's the state of the data that had a fragment on that disk?
-    right: It's lost, unless the repair got to it first.
+    ask: Say 6 data and 3 parity fragments are spread evenly over three zones. One zone burns down, and then one more disk fails. What's the state of the data that had a fragment on that disk?
+    right: It's lost with the fragment on that disk.
     wrong:
-      - text: It's readable, since two of three zones are still a majority.
+      - text: It's readable from the majority of the zones that remains.
         note: Decoding needs a number of fragments, not a majority of zones.
-      - text: It's readable, provided that the disk held only parity.
+      - text: It's lost, unless that disk held only parity.
         note: Any six will do, of either kind. How many are left?
       - text: It's readable but slow, as it has to be decoded.
         note: Decoded from how many fragments?
@@ -125,9 +128,9 @@ probes:
 
   - id: small-items
     ask: Many {item}s are only a few KB. What does coding each one by itself cost you?
-    right: Several disk operations for each tiny read or write.
+    right: Disk operations, since each tiny read needs several.
     wrong:
-      - text: Durability, since short fragments have weaker parity.
+      - text: Durability, with weaker parity on short fragments.
         note: The code tolerates the same losses at any size.
       - text: Mostly CPU time, for the finite-field arithmetic.
         note: That's proportional to the bytes, and there are few.
@@ -135,3 +138,36 @@ probes:
         note: Nothing here is updated in place.
     hint: A disk is limited in operations as well as in bytes.
     because: Replicate small items first, pack them into large blocks, and code those.
+
+  - id: one-spare
+    ask: Suppose you rebuild {nodeTb} TB onto a single spare that writes {repairMb} MB/s, and half of that goes to live traffic. For how many hours is the redundancy reduced?
+    number: nodeTb * 1000000 / (repairMb / 2) / 3600
+    unit: hours
+    hint: The spare is the bottleneck.
+    because: For {answer} hours. Durability depends on the speed of repair as much as on the number of copies.
+
+  - id: silent-damage
+    ask: A disk silently corrupts data that is rarely read. What finds that while you can still repair it?
+    right: A job that keeps rereading it against checksums.
+    wrong:
+      - text: A checksum that's verified on each client's read.
+        note: By the time of that read, the other copies may be gone too.
+      - text: A regular comparison of the version numbers.
+        note: The version is intact.
+      - text: A heartbeat that includes the disk's health status.
+        note: The disk believes that it's fine.
+    hint: The disk reports no error.
+    because: That's scrubbing. Without it, you have less redundancy than you think.
+
+  - id: bad-delete
+    ask: A bug deletes good data through the normal API, and you notice an hour later. What gets it back?
+    right: A restore from an earlier version.
+    wrong:
+      - text: A failover to the asynchronous copy in another region.
+        note: That's only seconds behind.
+      - text: A repair from the machines in the other zones.
+        note: They applied the delete as well.
+      - text: A read from all machines instead of a quorum.
+        note: They all agree that it's gone.
+    hint: To the replicas, it was a valid write.
+    because: Replication protects against lost machines. Mistakes take backups, versions or delayed deletion.

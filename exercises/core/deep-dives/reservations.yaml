@@ -9,6 +9,10 @@ blanks:
 defaults:
   confirmSeconds: 120
   sweepSeconds: 45
+  hoarded: 3
+vary:
+  sweepSeconds: [20, 30, 50]
+  hoarded: [2, 5, 8]
 opening: Two {holder}s want the same {item} at the same instant. One gets it for {holdSeconds} seconds, while you wait for the {step}, which may never come. How do you hold the {item}, and how does it become free again?
 hint: A hold is state with an owner and a deadline. Where does it live, and who checks it?
 
@@ -17,13 +21,13 @@ approaches:
     name: A conditional write with an expiry time
     says: One conditional write stores the holder and a deadline, and succeeds only if the {item} is free or its hold has run out.
     when: The default. Correctness doesn't depend on any background job, but every reader has to treat an expired hold as free.
-    probes: [late-confirm, flow, idle-holds, whose-clock]
+    probes: [late-confirm, flow, idle-holds, whose-clock, hoarding, own-hold, stale-view]
 
   - id: sweeper
     name: A status and a sweeper
     says: An atomic write or a unique constraint marks the {item} as held, and a background job or timer releases old holds.
     when: Right when a release has to trigger something, such as raising a count or telling the next in line. A late job keeps things blocked for longer.
-    probes: [sweeper-delay, flow, sweeper-race, late-confirm]
+    probes: [sweeper-delay, flow, sweeper-race, late-confirm, hoarding, own-hold, stale-view]
 
   - id: cache-hold
     name: A hold in a cache, with a final check
@@ -31,7 +35,7 @@ approaches:
     when: Right when most attempts lose and you want them off the database. The cache can forget a hold, so a {holder} is sometimes refused at the last step.
     topic: leases-and-fencing
     needs: [cache]
-    probes: [cache-failover, flow, idle-holds, release-other]
+    probes: [cache-failover, flow, idle-holds, release-other, hoarding, own-hold, stale-view]
 
   - id: open-transaction
     name: A transaction that stays open
@@ -62,7 +66,7 @@ probes:
       - text: The final write runs at the serializable isolation level, so it conflicts with Ben's.
         note: Ben's transaction has already committed. The two don't overlap, so nothing conflicts.
     hint: What does the record look like after Ben's write, and how does his hold differ from Ana's?
-    because: The confirmation has to compare the holder, not just the status. Ana's {step} then has to be undone or refused.
+    because: The confirmation has to compare the holder, not just the status. Ana's {step} then has to be refused, so secure the hold before anything that you can't undo.
 
   - id: idle-holds
     ask: You grant {holdRate} holds a second. Say four in five are confirmed after {confirmSeconds} seconds, and the rest are abandoned. In the steady state, how many holds are open at once?
@@ -72,13 +76,13 @@ probes:
 
   - id: whose-clock
     ask: One application server's clock is a minute fast, and it passes its own time into the condition. What's the worst that happens?
-    right: It takes over holds early, and those {holder}s are refused at the end.
+    right: It takes over holds early, so those {holder}s are refused at the end.
     wrong:
-      - text: It confirms one {item} for two {holder}s, since both holds look valid.
+      - text: It confirms one {item} for two {holder}s, whose holds both look valid.
         note: The record names one holder at a time, and the final write checks that name.
-      - text: Nothing, because the conditional write is linearizable whatever the clocks say.
-        note: The write is atomic, but its condition contains that server's idea of the time.
-      - text: Its writes are rejected, because their timestamps lie in the future.
+      - text: Its writes wait for a minute, until the store's clock has caught up with them.
+        note: The store doesn't wait for a time. It just evaluates the condition.
+      - text: Its writes are rejected for their timestamps in the future.
         note: To the store, that time is just a value in a condition.
     hint: Which part of the condition uses the time, and which part uses the holder?
     because: Skew costs fairness here, but not safety. Use the store's clock where you can, so that there's only one.
@@ -105,11 +109,11 @@ probes:
 
   - id: cache-failover
     ask: The cache fails over and loses its last second of writes, including Ana's hold. Ben now holds the same {item}, and both try to confirm. What happens?
-    right: The first to confirm gets it, and the other is refused.
+    right: The first to confirm gets it, because the database decides.
     wrong:
-      - text: Both get it, because each of them had a valid hold when they started.
+      - text: Both get it, and one of the two has to be undone by hand later.
         note: You said that the database has the last word. What does its condition do?
-      - text: Ana gets it, because her hold has the earlier timestamp.
+      - text: Ana gets it, with the earlier of the two holds.
         note: Her hold is gone, and the database never saw it.
       - text: Ben gets it, because the promoted replica is now the source of truth.
         note: The cache was never the source of truth in your design.
@@ -128,3 +132,35 @@ probes:
         note: That moves the moment of expiry. She can still cancel just after it.
     hint: The delete has to know whose hold it removes, at the moment when it runs.
     because: A plain delete removes whoever's hold is there. A script or a conditional delete makes the comparison atomic.
+
+  - id: hoarding
+    ask: A script takes {hoarded} holds a second, and never completes one. Each lasts {holdSeconds} seconds. How many does it keep blocked?
+    number: hoarded * holdSeconds
+    hint: Multiply the rate by the duration.
+    because: It blocks {answer}, at a rate that no rate limiter notices. Limit the open holds of each account.
+
+  - id: own-hold
+    ask: Ana's hold succeeds, but the response is lost. The retry finds the {item} held. What should it do?
+    right: Succeed only when the hold carries the ID of her own request.
+    wrong:
+      - text: Report it as taken, and offer her another one.
+        note: She then blocks two.
+      - text: Release the hold, and take it again for her.
+        note: It might be Ben's.
+      - text: Succeed, if the hold is only a few seconds old.
+        note: Ben's could be just as new.
+    hint: Who holds it?
+    because: A retry has to recognize its own first attempt, and keep the original deadline.
+
+  - id: stale-view
+    ask: A cached view shows a {item} as free, a second after it was taken. What does that cost you?
+    right: One attempt that the write refuses.
+    wrong:
+      - text: A double booking, unless the cache is write-through.
+        note: Does the view grant the hold?
+      - text: The first hold, which the second one replaces.
+        note: The second write's condition fails.
+      - text: A deadlock between the two requests.
+        note: Neither waits for the other.
+    hint: Which step decides?
+    because: Reads may be stale as long as taking the hold is atomic.

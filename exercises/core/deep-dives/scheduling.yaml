@@ -10,6 +10,9 @@ defaults:
   batch: 100
   claimMs: 50
   pollSeconds: 2
+vary:
+  claimMs: [40, 80, 100]
+  batch: [50, 200]
 opening: Each {task} has to start within {lateSeconds} seconds of its time, even if servers die, and {burst} can be due at the same instant. How do you find the ones that are due?
 hint: The schedule has to survive a crash, and you can't scan all of it. What is it sorted by, and who looks?
 
@@ -18,7 +21,7 @@ approaches:
     name: Polling an index on the due time
     says: I store each {task} with an index on its due time. Several pollers keep claiming a batch of the due ones, and hand them to workers.
     when: The default. It's durable, and a change is just an update. Polling adds delay, and all the load lands on the front of one index until you shard it.
-    probes: [pollers, flow, same-rows, missed-window]
+    probes: [pollers, flow, same-rows, missed-window, spread-burst, time-partition, run-identity]
 
   - id: delay-queue
     name: Delayed messages
@@ -26,13 +29,13 @@ approaches:
     when: Right for short delays that rarely change. You write no poller, but the timer is a second copy of the schedule, which can be missing or out of date.
     topic: messaging
     needs: [queue, pub/sub]
-    probes: [rescheduled, flow, consumers, lost-timer]
+    probes: [rescheduled, flow, consumers, lost-timer, spread-burst, time-partition, run-identity]
 
   - id: memory-timers
     name: Timers in memory, by shard
     says: Each scheduler owns some shards. It loads the next few minutes from the store into timers in memory, and fires them from there.
     when: Right for precise starts and large bursts, because the reads happen ahead of time. You have to manage shard ownership, and changes to what's already loaded.
-    probes: [takeover, flow, new-in-window, missed-window]
+    probes: [takeover, flow, quick-takeover, new-in-window, missed-window, spread-burst, time-partition, run-identity]
 
   - id: key-expiry
     name: Expiry events of a cache
@@ -54,13 +57,13 @@ probes:
 
   - id: same-rows
     ask: You add pollers, and it gets no faster. They all select the oldest due rows FOR UPDATE. What do you change?
-    right: Have each poller skip rows that are already locked.
+    right: Have each poller skip the rows that are locked.
     wrong:
-      - text: Move the query to read replicas, so that it scales horizontally.
+      - text: Move the query to read replicas, one for each poller.
         note: A replica can't lock or claim anything, and all pollers would see the same rows.
       - text: Add a covering index on the status and the due time, to speed up the scan.
         note: They find the same rows faster, and then wait for each other.
-      - text: Elect a leader among the pollers, so that they no longer conflict.
+      - text: Elect a leader among the pollers, and let it claim.
         note: Then you have one poller again.
     hint: Which rows does the second poller want while the first holds its locks?
     because: They were queuing for the same rows. SKIP LOCKED or separate shards gives each poller different work.
@@ -86,7 +89,7 @@ probes:
         note: The old one may already be on its way to a worker.
       - text: The new timer has the same deduplication ID, so it replaces the old.
         note: Deduplication drops the newer message, and keeps the old one.
-      - text: I use a FIFO queue, so that the change is processed first.
+      - text: I send the timer and the change through a FIFO queue.
         note: The change was sent second.
     hint: Which of the two is the source of truth, the timer or the record?
     because: Treat a timer as a reminder to look. The record decides, in a conditional write, so an old timer does nothing.
@@ -121,7 +124,7 @@ probes:
     ask: A scheduler has just loaded the next five minutes, and loads again in four. Now a new {task} is saved that's due in 20 seconds. What happens, unless you do something about it?
     right: It's late, because no timer exists until a later load finds it.
     wrong:
-      - text: It's on time, because the timing wheel inserts it in constant time.
+      - text: It's on time, from the next tick of the scheduler's timing wheel.
         note: The wheel is in the scheduler's memory. Who told the scheduler?
       - text: It's on time, provided that the store is strongly consistent.
         note: Consistency helps a read. No read is happening.
@@ -129,3 +132,49 @@ probes:
         note: Nothing runs from the store directly.
     hint: When does the scheduler next look at the store?
     because: Loaded timers are a cache. Tell the owner about writes that fall into its window, and keep a short poll as a safety net.
+
+  - id: quick-takeover
+    ask: A failover has to stay well within {lateSeconds} seconds, so you shorten the lease. What else do you need?
+    right: A warm standby, and a conditional claim of each run.
+    wrong:
+      - text: A warm standby, and closely synchronized server clocks.
+        note: A paused owner still wakes up and fires.
+      - text: A longer window of timers in the owner's memory.
+        note: The successor then loads even more.
+      - text: A handover of the timers in a shutdown hook.
+        note: A crash runs no hook.
+    hint: Loading takes time too, and short leases expire by mistake.
+    because: The standby removes the load time, and the claim makes a false takeover harmless.
+
+  - id: spread-burst
+    ask: Suppose nine in ten of the {burst} may start at any time within {claimMs * 3} seconds. The rest have {lateSeconds}. How many starts a second do you need at the peak?
+    number: burst * 0.9 / (claimMs * 3) + burst * 0.1 / lateSeconds
+    unit: /s
+    hint: Spread each group evenly over its time, and add the rates.
+    because: About {answer}, down from {burst / lateSeconds}. Jitter is the cheapest capacity.
+
+  - id: time-partition
+    ask: You partition the schedule by the minute in which things are due. What happens in a burst?
+    right: A single partition takes the whole load.
+    wrong:
+      - text: It spreads out evenly, once the minute has been hashed.
+        note: One value has one hash.
+      - text: Each lookup has to scan all of the partitions.
+        note: It knows exactly which minute to read.
+      - text: The overflow moves to the next minute's partition.
+        note: A key doesn't change with the load.
+    hint: Where are the ones that are due now?
+    because: Add a hashed shard number to the key, and read all shards of that minute.
+
+  - id: run-identity
+    ask: Two schedulers both start the same {task}. By what do you recognize the second start?
+    right: Its ID and the time for which it was originally scheduled.
+    wrong:
+      - text: Its ID and the time at which it actually started.
+        note: The two start at different moments.
+      - text: Its ID and the name of the scheduler.
+        note: Those names differ.
+      - text: A UUID that's created when it starts.
+        note: Each start creates its own.
+    hint: What do both schedulers agree on?
+    because: That pair is the same for a duplicate, and differs for a later occurrence.

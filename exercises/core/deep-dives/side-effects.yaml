@@ -10,6 +10,9 @@ defaults:
   outageMinutes: 10
   workers: 40
   inFlight: 25
+vary:
+  outageMinutes: [15, 25, 40]
+  inFlight: [10, 50]
 opening: You call the {provider} for a {action}, and the call times out. Or your own server crashes in the middle of it. How do you avoid both a second {action} and a lost one?
 hint: A timeout doesn't tell you what happened. What did you write down before the call, and what can the other side recognize?
 
@@ -18,20 +21,20 @@ approaches:
     name: Retries with an idempotency key
     says: I record the {action} as pending, and retry with the same idempotency key until the {provider} gives a definite answer.
     when: The default if the other side honors keys. The outcome may stay unknown for a while, and the other side remembers keys for a limited time.
-    probes: [which-key, flow, catch-up, key-expired]
+    probes: [which-key, flow, catch-up, key-expired, unknown-count, definite-failure, outage-attempts]
 
   - id: reconcile
     name: Reconciliation
     says: I record the {action} as pending, and don't resend it blindly. A job asks the {provider} what happened, or a callback tells me.
     when: Right when the other side can be queried by your reference, and as a safety net behind retries. It's slower, and "not found" isn't final.
-    probes: [not-found, flow, catch-up, late-answer]
+    probes: [not-found, flow, catch-up, late-answer, unknown-count, definite-failure, outage-attempts]
 
   - id: at-least-once
     name: At least once
     says: I make the call first and mark it as done afterward. After a crash I call again, and accept a rare duplicate over a loss.
     when: Right when the other side has no keys and a duplicate is only a nuisance. Every crash or timeout can repeat the calls in flight.
     topic: messaging
-    probes: [crash-duplicates, flow, shrink-window, workflow-engine]
+    probes: [crash-duplicates, flow, shrink-window, workflow-engine, unknown-count, definite-failure, outage-attempts]
 
   - id: mark-first
     name: Marking it as done first
@@ -53,9 +56,9 @@ probes:
 
   - id: which-key
     ask: A worker crashes during the call, and another worker picks up the same {action}. Which key does it send?
-    right: The ID of the pending record that the first worker used.
+    right: The ID of the existing pending record.
     wrong:
-      - text: A fresh UUID, so that the two attempts can never collide.
+      - text: A fresh UUID that it saves before its own call.
         note: To the other side, a new key is a new request.
       - text: The record's ID plus the attempt number, for a full audit trail.
         note: The attempt number has changed, so the key has too.
@@ -73,22 +76,22 @@ probes:
 
   - id: key-expired
     ask: Say the {provider} remembers keys for a day. A pending {action} sits in a dead-letter queue for three days, and an operator wants to replay it. What do you do?
-    right: Find out whether it happened, before sending anything.
+    right: Look it up there first, since the key no longer protects it.
     wrong:
       - text: Replay it with the original key, which makes it idempotent.
         note: The other side has forgotten that key.
-      - text: Replay it with a new key, since the old one has expired.
+      - text: Replay it with a new key in place of the expired one.
         note: And if the first call went through?
-      - text: Mark it as failed, since a success would have been recorded.
+      - text: Mark it as failed, and tell its owner to start over again.
         note: The answer may be exactly what got lost.
     hint: What does the other side do with a key that it no longer knows?
     because: After the retention period, a retry is a new request. Bound your retries by that period, and reconcile anything older.
 
   - id: not-found
     ask: Two seconds after the timeout, you ask the {provider}, and it has no record of the {action}. What do you know?
-    right: Nothing final. The first call may still be on its way.
+    right: That it hasn't happened yet and still might.
     wrong:
-      - text: That it failed, so I can safely send a new one.
+      - text: That it failed, and that a new one is safe to send.
         note: Your timeout ended your wait. Did it end the request?
       - text: That it failed, provided that the lookup is strongly consistent.
         note: A consistent read shows what has happened so far, not what's still waiting in a queue.
@@ -141,3 +144,35 @@ probes:
         note: It doesn't know whether there's anything to compensate.
     hint: What does the engine's history say about that step?
     because: A workflow engine makes sure that steps aren't forgotten. With retries, each step runs at least once, and still has to be idempotent.
+
+  - id: unknown-count
+    ask: For {outageMinutes} minutes, 5% of your {rate} calls a second time out. Four in five of those did go through. If you sent them all again as new calls, how many duplicates would that make?
+    number: rate * outageMinutes * 60 * 0.04
+    hint: Only those that went through are doubled.
+    because: It makes {answer}. A timeout often loses only the answer.
+
+  - id: definite-failure
+    ask: After which of these do you know that the {action} didn't happen?
+    right: The connection was refused on the only attempt that you made.
+    wrong:
+      - text: Their gateway answered with a 504 after a long wait.
+        note: The server behind it may have finished.
+      - text: The connection was reset before any response.
+        note: The request may have been read by then.
+      - text: Their server answered with a 500 at once.
+        note: It can fail after its commit.
+    hint: Could the request have reached their code?
+    because: Only a request that was never sent, or a definite refusal, is a known failure.
+
+  - id: outage-attempts
+    ask: The {provider} is down for an hour. Each {action} gets five attempts within a minute, and is then set aside. What do you change?
+    right: Open a circuit breaker, so that work waits untried.
+    wrong:
+      - text: Add jitter, so that the five attempts are spread out.
+        note: All five still fall within the outage.
+      - text: Add workers to keep the backlog from growing.
+        note: They use up the attempts faster.
+      - text: Hedge each call with a second one in parallel.
+        note: Both go to the same dead service.
+    hint: Is anything wrong with the individual calls?
+    because: When the dependency is down, pause as a whole, and let a few trial calls find out when it's back.

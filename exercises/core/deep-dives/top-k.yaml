@@ -10,6 +10,9 @@ blanks:
 defaults:
   buckets: 24
   shards: 16
+vary:
+  buckets: [48, 96, 288]
+  shards: [8, 32]
 opening: You need the top {k} {item}s of {window}, out of {items} different ones. How do you count the {event}s, and keep that list current?
 hint: Counting when someone asks is too slow. What do you keep up to date, and how does an old {event} leave the count?
 
@@ -19,27 +22,27 @@ approaches:
     says: A stream job keeps an exact count for each {item} in time buckets, and regularly writes out the finished list.
     when: The default when the counts fit in memory across a few machines. It's exact and fresh, but the state grows with items times buckets.
     topic: stream-processing
-    probes: [bucket-memory, merge-lists, heap-decay]
+    probes: [bucket-memory, merge-lists, heap-decay, merge-size, event-time, older-list]
 
   - id: sketch
     name: A count-min sketch with a heap
     says: I count in a fixed-size probabilistic sketch, and keep a small heap of the {item}s with the highest estimates.
     when: Right when there are too many different items to count, and close ranks needn't be right. Memory is fixed, and small counts drown in the error.
-    probes: [sketch-error, sketch-direction, sketch-window]
+    probes: [sketch-error, sketch-direction, sketch-window, merge-size, event-time, older-list]
 
   - id: batch
     name: Periodic batch jobs
     says: I store the raw {event}s. A scheduled job or an analytics query adds them up, and publishes the finished list.
     when: Right when the list may be old. It's simple, exact and easy to rerun, but freshness is limited by the interval plus the run time.
     topic: stream-processing
-    probes: [batch-age, batch-incremental, batch-publish]
+    probes: [batch-age, batch-incremental, batch-publish, merge-size, event-time, older-list]
 
   - id: sorted-set
     name: A sorted set
     says: Each {event} increments its {item}'s score in a sorted set in an in-memory store. A read takes the top of the set.
     when: Right for moderate rates and all-time or fixed-period rankings. One set lives on one node, and a sliding window takes extra work.
     needs: [cache, database]
-    probes: [set-window, bucket-memory, merge-lists]
+    probes: [set-window, bucket-memory, merge-lists, merge-size, event-time, older-list]
 
   - id: on-demand
     name: Counting on each request
@@ -56,7 +59,7 @@ probes:
 
   - id: merge-lists
     ask: You spread the counting over {shards} shards. Each reports its own top {k}, and you merge those. When is the result exact?
-    right: When each {item} is counted on exactly one shard.
+    right: When all {event}s of any one {item} are counted on the same shard.
     wrong:
       - text: When the {event}s are spread evenly, in round-robin order.
         note: An item can just miss every shard's list, and still have a top total.
@@ -88,12 +91,12 @@ probes:
 
   - id: sketch-direction
     ask: Someone disputes a rank. What can you say about a count-min sketch's number for one {item}?
-    right: It may be too high, but it's never too low.
+    right: It may be too high, since collisions only add.
     wrong:
       - text: It may be too low, but it's never too high.
         note: Can a collision ever take something away from a counter?
-      - text: It's unbiased, so the errors cancel out over time.
-        note: Collisions only ever add.
+      - text: It may be off either way, and is right on average.
+        note: What would ever make it too low?
       - text: It's within a fixed percentage of the true count.
         note: The error depends on the total of all counts, not on this one.
     hint: What does a collision do to a counter?
@@ -101,13 +104,13 @@ probes:
 
   - id: sketch-window
     ask: How do you get old {event}s out of the sketch, as the window slides?
-    right: Keep one sketch for each time bucket, and add up the live ones.
+    right: Keep a sketch for each time bucket, since sketches add up.
     wrong:
-      - text: Put a TTL on each counter, so that it expires with the window.
+      - text: Put a TTL as long as the window on each counter.
         note: One counter mixes old and new {event}s of many items.
       - text: Clear the counters of each {item} that drops out of the heap.
         note: Other items share those counters.
-      - text: Rotate the hash functions, so that old entries fade out.
+      - text: Rotate the hash functions, one row for each time bucket.
         note: Then you can't find any of the earlier counts, and they still inflate the new ones.
     hint: Two sketches of the same shape can be added, cell by cell.
     because: Sketches merge, so a window is a sum of buckets. You also need each bucket's candidates, since a sketch can't list its keys.
@@ -134,11 +137,11 @@ probes:
 
   - id: batch-publish
     ask: The job crashes while it's writing its results. How do you keep readers from seeing half of them?
-    right: Write a complete new version, and then switch a pointer to it.
+    right: Write a new version and switch a pointer to it.
     wrong:
       - text: Make the writes idempotent upserts, and run the job again.
         note: That repairs it later. What do readers see until then?
-      - text: Clear the old results first, so that old and new can never be mixed up.
+      - text: Clear the old results first, and then write the new ones in order.
         note: Readers then see an empty or partial list.
       - text: Hold a distributed lock for as long as the job is writing.
         note: The job crashes, the lock expires, and half is written.
@@ -157,3 +160,36 @@ probes:
         note: Then the list drops to nothing, and starts over.
     hint: A score doesn't remember when it was earned.
     because: A sliding window needs counts by time. The bucket size decides how exact the old edge is.
+
+  - id: merge-size
+    ask: Each of {shards} shards reports its top {k} for 20,000 lists, every ten seconds. How many entries a second does the merge receive?
+    number: shards * k * 2000
+    unit: /s
+    hint: Count one round of reports first.
+    because: It receives {answer}. Split only the lists that are too large for one shard.
+
+  - id: event-time
+    ask: Counting stops for an hour, and then catches up. What keeps that hour from showing as one spike?
+    right: Counting each {event} by the time when it happened.
+    wrong:
+      - text: Counting each {event} by the worker's synchronized clock.
+        note: That says when it was processed.
+      - text: Deduplicating each {event} by its ID first.
+        note: None of them is a duplicate.
+      - text: Adding workers to get through the backlog faster.
+        note: The spike gets sharper.
+    hint: There are two clocks to choose from.
+    because: With event time, a delay or a replay gives the same result.
+
+  - id: older-list
+    ask: A slow worker publishes its list after a newer one is already out. How do you keep the list from going back in time?
+    right: Write it only if it covers a later time, so the old one fails.
+    wrong:
+      - text: Write the whole list in one atomic step, so it's never mixed.
+        note: It atomically replaces the newer one.
+      - text: Let the write that reaches the store last be the winner.
+        note: That's the old list.
+      - text: Have each of the workers take a lock while it's publishing.
+        note: The slow one gets the lock second.
+    hint: What does the store have to compare?
+    because: A conditional write on the list's own time makes late and repeated writes harmless.

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { inProject } from '../../../scripts/lib/project.ts';
-import { checkDeepDives, giveawaysIn } from '../../../src/authoring/check/deep-dives.ts';
+import { checkDeepDives, flawsIn, giveawaysIn } from '../../../src/authoring/check/deep-dives.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { choice, DIVE, sampleDive } from '../../course/pack/deep-dives/sample.ts';
@@ -29,6 +29,14 @@ describe('the check for deep dives that guessing passes', () => {
     assert.match(messagesWith(fair('a'), fair('b'), fair('backlog')), /picking at random passes/);
     const printed = { id: 'backlog', ask: 'Of {rate}?', number: 'rate', hint: 'All.', because: 'So.' };
     assert.match(messagesWith(fair('a'), fair('b'), printed), /contains its answer/);
+  });
+
+  it('tries the numbers that a retake can draw', () => {
+    const flawsWith = (use: object) => flawsIn(sampleDive(use)).map(({ message }) => message).join('\n');
+    const varied = { vary: { rate: [50, 200] }, goals: { 'buffer/backlog': 6000 } };
+    assert.match(flawsWith(varied), /comes to 12,000, but the goal is at most 6,000/);
+    assert.doesNotMatch(flawsWith({ ...varied, unfit: { buffer: 'Too slow.' } }), /the goal/);
+    assert.match(flawsWith({ vary: { rate: [0, 50] } }), /no positive result/);
   });
 
   it('finds nothing in the built-in course', async () => {

@@ -8,6 +8,8 @@ import { divesOf, type Dive, type Probe } from '../../../../src/course/pack/deep
 import { corePack } from '../../pack/loaded.ts';
 import type { DiveMove, DiveOutcome, DiveStep } from '../../../../src/shared/contract/dives.ts';
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
+import { repeatsInTenth } from './mocks.ts';
+import { choicesIn, successByRule } from './tells.ts';
 
 type Options = DiveStep['options'];
 type Candidate = (step: DiveStep, probe: Probe | undefined, seed: string) => DiveMove;
@@ -59,9 +61,27 @@ describe("the built-in course's deep dives", () => {
     assert.ok(scenarios.length > 0);
   });
 
-  it('are two or three for each scenario', () => {
-    const others = scenarios.filter(({ dives }) => dives.length < 2 || dives.length > 3).map(({ id }) => id);
-    assert.deepEqual(others, [], 'These scenarios need two or three dives in their deep-dives.yaml.');
+  it('fill a mock of each scenario, which has time for its defining ones', () => {
+    for (const { id, dives } of scenarios) {
+      const asked = dives.filter(({ isRetired }) => !isRetired);
+      assert.ok(asked.length >= 2, `${id} needs at least two dives.`);
+      assert.ok([1, 2].includes(asked.filter(({ isDefining }) => isDefining).length), `${id} needs one or two defining dives.`);
+    }
+  });
+
+  it('all have numbers that change in a retake', () => {
+    for (const { id, dives } of scenarios)
+      for (const dive of dives.filter(({ isRetired }) => !isRetired)) assert.notDeepEqual(dive.vary, {}, `${id}: ${dive.id}`);
+  });
+
+  it('repeat less than a tenth of their probes in the tenth mock', () => {
+    const shares = SEEDS.map((seed) => repeatsInTenth(scenarios.map(({ dives }) => dives), seed));
+    assert.ok(shares.reduce((sum, share) => sum + share) / shares.length < 0.1, shares.join(', '));
+  });
+
+  it("don't give the right option away by its wording", () => {
+    const choices = choicesIn(scenarios.flatMap(({ dives }) => dives).filter(({ isRetired }) => !isRetired));
+    assert.deepEqual(successByRule([...choices.values()]).filter(({ share }) => share >= 0.32), []);
   });
 
   it('rate right answers as strong, on every approach that fits', () => {

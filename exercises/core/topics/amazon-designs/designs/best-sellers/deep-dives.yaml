@@ -1,5 +1,6 @@
 deepDives:
   - dive: top-k
+    defining: true
     about: [count-windows, serve-lists]
     opening: Each category needs its top {k} products of the last 24 hours, and {items} different products sell in a day. How do you count the sales, and keep the lists at most a minute old?
     with:
@@ -10,7 +11,10 @@ deepDives:
       events: 300000000
       k: 100
     unfit:
+      batch: A run over {events} sales takes many minutes, and a sale has to show within one.
       sketch: Sellers compare the ranks with their own numbers, so the counts have to be exact. In a small category, the sketch's error is larger than the counts themselves.
+    goals:
+      batch/batch-age: 1
 
   - dive: duplicates
     about: [count-once]

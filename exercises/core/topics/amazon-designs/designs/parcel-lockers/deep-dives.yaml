@@ -1,4 +1,8 @@
 deepDives:
+  - dive: offline-pickup
+    defining: true
+    about: [open-offline]
+
   - dive: reservations
     about: [never-overbook]
     flow: true

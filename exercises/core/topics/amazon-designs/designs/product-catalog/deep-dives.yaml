@@ -1,4 +1,8 @@
 deepDives:
+  - dive: catalog-reads
+    defining: true
+    about: [absorb-views, keep-products]
+
   - dive: index-freshness
     about: [propagate]
     flow: true
@@ -10,6 +14,7 @@ deepDives:
       freshSeconds: 300
 
   - dive: cache-invalidation
+    retired: true
     with:
       value: product
       change: price change
@@ -17,6 +22,7 @@ deepDives:
       copies: 1000000
 
   - dive: hot-reads
+    retired: true
     about: [absorb-views]
     with:
       key: product

@@ -1,11 +1,14 @@
 deepDives:
   - dive: concurrent-edits
+    defining: true
     about: [concurrent-changes]
     with:
       document: cart
       edit: change
       offlineEdits: 12
       otherEdits: 15
+    vary:
+      offlineEdits: [6, 8, 20]
 
   - dive: duplicates
     about: [add-once]
@@ -16,6 +19,8 @@ deepDives:
       sender: app
       effect: the item is added only once
       rate: 2000
+    unfit:
+      stream-state: The change shows only when the consumer's output is committed, and the shopper needs the new cart within 100 ms.
 
   - dive: replication
     about: [keep-carts]

@@ -1,13 +1,7 @@
 deepDives:
-  - dive: contention
+  - dive: multi-item-orders
+    defining: true
     about: [reserve]
-    flow: true
-    opening: Two orders want the last unit in a warehouse at the same instant, on different servers. How do you make sure that only one gets it?
-    with:
-      record: stock row
-      writes: reservations
-      rule: no unit is promised twice
-      hotRate: 400
 
   - dive: side-effects
     about: [hand-over]
@@ -28,3 +22,14 @@ deepDives:
       sender: app
       effect: there's only one order
       rate: 300
+
+  - dive: contention
+    retired: true
+    about: [reserve]
+    flow: true
+    opening: Two orders want the last unit in a warehouse at the same instant, on different servers. How do you make sure that only one gets it?
+    with:
+      record: stock row
+      writes: reservations
+      rule: no unit is promised twice
+      hotRate: 400

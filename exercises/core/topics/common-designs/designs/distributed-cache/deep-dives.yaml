@@ -1,4 +1,8 @@
 deepDives:
+  - dive: key-placement
+    defining: true
+    about: [place-keys]
+
   - dive: hot-reads
     about: [hot-key]
     opening: One {key} is suddenly read {hotRate} times a second. Say its value is 100 kB, so its node's 10 Gbps link has room for only {nodeLimit} of those reads a second. What do you do?
@@ -17,3 +21,8 @@ deepDives:
       change: database update
       staleSeconds: 60
       copies: 600000
+    vary:
+      copies: [300000, 450000]
+
+  - dive: eviction
+    about: [evict]

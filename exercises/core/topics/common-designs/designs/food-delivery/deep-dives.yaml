@@ -1,4 +1,11 @@
 deepDives:
+  - dive: order-workflow
+    defining: true
+    about: [advance]
+
+  - dive: dispatch
+    about: [dispatch]
+
   - dive: side-effects
     about: [charge-once]
     flow: true
@@ -6,6 +13,8 @@ deepDives:
       provider: payment provider
       action: card authorization
       rate: 500
+    unfit:
+      at-least-once: Here, a duplicate is a second hold on a customer's card, and no customer may be charged twice.
 
   - dive: proximity
     about: [locate]
@@ -17,3 +26,5 @@ deepDives:
       density: 100
     estimates:
       moves: locations
+    unfit:
+      spatial-index: The database would log, replicate and reindex {moves} positions a second, each of which is obsolete five seconds later.

@@ -1,12 +1,7 @@
 deepDives:
-  - dive: contention
-    about: [last-room]
-    flow: true
-    with:
-      record: room type
-      writes: bookings
-      rule: no night is oversold
-      hotRate: 2000
+  - dive: room-inventory
+    defining: true
+    about: [last-room, release-holds]
 
   - dive: side-effects
     about: [charge-once]
@@ -25,3 +20,13 @@ deepDives:
       rate: 1000
       records: 500000000
       freshSeconds: 60
+
+  - dive: contention
+    retired: true
+    about: [last-room]
+    flow: true
+    with:
+      record: room type
+      writes: bookings
+      rule: no night is oversold
+      hotRate: 2000

@@ -1,4 +1,8 @@
 deepDives:
+  - dive: exact-rank
+    defining: true
+    about: [rank]
+
   - dive: duplicates
     about: [count-once]
     flow: true
@@ -17,6 +21,8 @@ deepDives:
       records: 50000000
       freshSeconds: 5
       rebuildRate: 100000
+    unfit:
+      rebuild-delta: A player whose score has changed is then in both rankings, so merging the two counts them twice. Ranks have to be exact.
 
   - dive: hot-reads
     opening: The season is ending, and the top 100 is read {hotRate} times a second. Say its node can spare {nodeLimit} of those reads a second. What do you do?

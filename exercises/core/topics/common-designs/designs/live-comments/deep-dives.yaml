@@ -1,4 +1,8 @@
 deepDives:
+  - dive: comment-fan-out
+    defining: true
+    about: [fan-out, sample]
+
   - dive: real-time
     about: [reach-viewers, fan-out]
     with:
@@ -8,6 +12,7 @@ deepDives:
       deadlineSeconds: 2
       handshakes: 20000
     unfit:
+      poll: Batching takes one of your two seconds. The cache's age and the polling interval have to share the other, which takes over 4 million requests a second.
       registry: The largest stream has a million viewers. That's a million lookups and sends for each comment, although they all sit on the same few dozen servers.
 
   - dive: hot-reads
@@ -19,6 +24,7 @@ deepDives:
       servers: 80
 
   - dive: hot-writes
+    retired: true
     about: [keep-comments]
     opening: The largest stream gets {hotRate} comments a second. Say each one also raises the stream's comment count, and one record takes {keyLimit} updates a second. What do you do?
     with:

@@ -1,16 +1,7 @@
 deepDives:
-  - dive: backpressure
+  - dive: gpu-scheduling
+    defining: true
     about: [admit]
-    opening: For ten minutes, {arrivals} messages a second arrive, and your GPUs can start {capacity} answers a second. New servers won't be ready before it's over. What happens to the rest, and how do you protect paying users?
-    with:
-      work: messages
-      bottleneck: the GPU fleet
-      arrivals: 800
-      capacity: 500
-      burstSeconds: 600
-      urgent: paying users' messages
-    unfit:
-      autoscale: A GPU server takes ten minutes to start, so the burst is over by then. Until that time, retries only add load.
 
   - dive: rate-limits
     about: [limit-users]
@@ -22,6 +13,8 @@ deepDives:
       period: minute
       requests: messages
       floodRate: 500
+    unfit:
+      local-sync: Between two syncs, each server admits the whole allowance. One user can start {limit * servers} answers, and fill three GPU servers.
 
   - dive: real-time
     about: [stream]
@@ -31,3 +24,20 @@ deepDives:
       client: browser
       clients: 300000
       deadlineSeconds: 2
+    unfit:
+      poll: Each browser needs its own answer, several times a second, so no cache can absorb those requests.
+
+  - dive: backpressure
+    retired: true
+    about: [admit]
+    opening: For ten minutes, {arrivals} messages a second arrive, and your GPUs can start {capacity} answers a second. New servers won't be ready before it's over. What happens to the rest, and how do you protect paying users?
+    with:
+      work: messages
+      bottleneck: the GPU fleet
+      arrivals: 800
+      capacity: 500
+      burstSeconds: 600
+      urgent: paying users' messages
+    unfit:
+      buffer: The wait grows to six minutes, and paying users wait with everyone else. They should see words within two seconds.
+      autoscale: A GPU server takes ten minutes to start, so the burst is over by then. Until that time, retries only add load.

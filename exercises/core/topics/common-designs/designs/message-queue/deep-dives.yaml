@@ -1,4 +1,8 @@
 deepDives:
+  - dive: queue-storage
+    defining: true
+    about: [redeliver, spread-queue]
+
   - dive: replication
     about: [replicate]
     with:
@@ -9,6 +13,7 @@ deepDives:
       erasure: A message has 2 kB, has to be confirmed within 50 ms, and is usually deleted seconds later. Coding each one multiplies the disk operations, to save space that you hardly use.
 
   - dive: leases
+    retired: true
     about: [redeliver]
     with:
       task: message

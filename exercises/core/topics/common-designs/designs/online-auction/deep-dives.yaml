@@ -1,5 +1,6 @@
 deepDives:
   - dive: contention
+    defining: true
     about: [decide-bids]
     flow: true
     with:

@@ -8,7 +8,7 @@ prompt: |
   - Between contests, there are 10 submissions a second. A new machine takes five minutes to start
   - Judging a submission takes one core for 2 s on average, and users expect a verdict within ten seconds
   - Submitted code may be malicious
-  - No accepted submission is lost, and the leaderboard is at most five seconds behind the verdicts
+  - No acknowledged submission is lost, and the leaderboard is at most five seconds behind the verdicts
 essential: [2, 3, 5]
 areas: { estimation: [1], architecture: [2, 3], scaling: [4, 7], failures: [5], api-and-data: [6], trade-offs: [8] }
 rubric:
@@ -119,7 +119,7 @@ interview:
     - { id: languages, question: Which languages do we support?, words: [language, compile, python, java], answer: "We support ten languages, some of them compiled." }
     - { id: ranking, about: [ordering], question: How are contestants ranked?, words: [rank, score, tie, penalty], answer: "Contestants are ranked by problems solved, and then by the time of submission." }
     - { id: leaderboard, about: [consistency], question: Can the leaderboard lag?, words: [leaderboard], answer: "The leaderboard may be five seconds behind the verdicts. The final standings must be exact." }
-    - { id: durability, about: [durability], question: Can we lose a submission?, answer: "An accepted submission must never be lost." }
+    - { id: durability, about: [durability], question: Can we lose a submission?, answer: "An acknowledged submission must never be lost." }
     - { id: duplicates, about: [duplicates], question: Can a submission be sent twice?, answer: "Browsers retry, and a retry must not count as a second submission." }
     - { id: size, about: [size, storage], question: How large are submissions and tests?, words: [test cases, how many problems], answer: "A submission has up to 64 kB. There are 4,000 problems, with 10 MB of tests each." }
     - { id: availability, about: [availability, failure], question: How available does it have to be?, answer: "Submitting has to work throughout a contest. Late verdicts are better than rejected submissions." }

@@ -1,4 +1,8 @@
 deepDives:
+  - dive: inverted-index
+    defining: true
+    about: [match-words]
+
   - dive: index-freshness
     about: [feed-index]
     with:

@@ -1,4 +1,8 @@
 deepDives:
+  - dive: order-matching
+    defining: true
+    about: [match]
+
   - dive: ordering
     about: [sequence]
     with:

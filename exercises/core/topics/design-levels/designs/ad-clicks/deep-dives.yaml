@@ -1,5 +1,17 @@
 deepDives:
+  - dive: click-counting
+    defining: true
+    about: [count-once, late-clicks, keep-raw]
+
+  - dive: hot-writes
+    about: [aggregate]
+    with:
+      key: ad
+      writes: clicks
+      hotRate: 7000
+
   - dive: duplicates
+    retired: true
     about: [count-once]
     flow: true
     with:
@@ -11,10 +23,3 @@ deepDives:
     estimates:
       rate: average
       key-storage: ids
-
-  - dive: hot-writes
-    about: [aggregate]
-    with:
-      key: ad
-      writes: clicks
-      hotRate: 7000

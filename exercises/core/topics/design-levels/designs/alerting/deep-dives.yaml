@@ -1,12 +1,10 @@
 deepDives:
-  - dive: leases
-    about: [check-twice, evaluate]
-    opening: "An evaluator takes a batch of rules and goes silent. It may be dead, or just slow: in an outage, a batch can take {longSeconds} seconds. How do those rules still get checked, without two evaluators corrupting each other's alert state?"
-    with:
-      task: rule batch
-      worker: evaluator
-      longSeconds: 40
-      leaseSeconds: 10
+  - dive: reliable-paging
+    defining: true
+    about: [check-twice, watch-itself]
+
+  - dive: alert-storm
+    about: [group]
 
   - dive: side-effects
     about: [ring]
@@ -15,8 +13,21 @@ deepDives:
       provider: phone provider
       action: page
       rate: 4
+    unfit:
+      reconcile: While you wait to learn what happened, no phone may be ringing. You have two minutes, and a second call costs far less than a missed one.
+
+  - dive: leases
+    retired: true
+    about: [check-twice, evaluate]
+    opening: "An evaluator takes a batch of rules and goes silent. It may be dead, or just slow: in an outage, a batch can take {longSeconds} seconds. How do those rules still get checked, without two evaluators corrupting each other's alert state?"
+    with:
+      task: rule batch
+      worker: evaluator
+      longSeconds: 40
+      leaseSeconds: 10
 
   - dive: backpressure
+    retired: true
     about: [group]
     opening: The network fails, and 20,000 rules fire within a minute. Say the phone provider takes {capacity} calls a second. What happens to all of those alerts, and how does an unrelated, critical page still get through?
     with:

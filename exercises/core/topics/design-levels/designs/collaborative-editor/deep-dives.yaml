@@ -1,5 +1,6 @@
 deepDives:
   - dive: concurrent-edits
+    defining: true
     about: [merge, offline]
     with:
       document: document
@@ -8,6 +9,8 @@ deepDives:
       otherEdits: 3000
     unfit:
       versions: Two people each type five letters a second, so nearly every save is out of date. They'd be resolving conflicts instead of writing.
+    vary:
+      offlineEdits: [500, 1500, 4000]
 
   - dive: ordering
     about: [one-place, keep-changes]
@@ -24,3 +27,5 @@ deepDives:
       clients: 3000000
       deadlineSeconds: 0.5
       handshakes: 20000
+    unfit:
+      poll: To see edits within half a second, browsers would send over 6 million requests a second, and hardly any two want the same document.

@@ -1,14 +1,7 @@
 deepDives:
-  - dive: cache-invalidation
-    about: [evaluate-locally, distribute]
-    opening: Each of {copies} servers answers from its own copy of the rules. An engineer turns a flag off, and after {staleSeconds} seconds no server may use the old rule. How do you make sure of that?
-    with:
-      value: rule set
-      change: flag change
-      staleSeconds: 10
-      copies: 5000
-    unfit:
-      delete: The copies are in the memory of 5,000 servers. If you delete one, that server's next request depends on your service, and no product may be down when you are.
+  - dive: flag-evaluation
+    defining: true
+    about: [evaluate-locally]
 
   - dive: real-time
     about: [distribute]
@@ -20,3 +13,15 @@ deepDives:
       deadlineSeconds: 10
       perServer: 2000
       handshakes: 50
+
+  - dive: cache-invalidation
+    retired: true
+    about: [evaluate-locally, distribute]
+    opening: Each of {copies} servers answers from its own copy of the rules. An engineer turns a flag off, and after {staleSeconds} seconds no server may use the old rule. How do you make sure of that?
+    with:
+      value: rule set
+      change: flag change
+      staleSeconds: 10
+      copies: 5000
+    unfit:
+      delete: The copies are in the memory of 5,000 servers. If you delete one, that server's next request depends on your service, and no product may be down when you are.

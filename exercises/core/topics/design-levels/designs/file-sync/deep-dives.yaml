@@ -1,14 +1,7 @@
 deepDives:
-  - dive: large-uploads
+  - dive: delta-sync
+    defining: true
     about: [send-changes, keep-contents]
-    with:
-      file: file
-      sizeMb: 2000
-      uploads: 1200
-      averageMb: 4
-      partMb: 4
-    estimates:
-      uploads: saves
 
   - dive: concurrent-edits
     about: [keep-versions]
@@ -30,3 +23,15 @@ deepDives:
       deadlineSeconds: 10
       perServer: 100000
       handshakes: 20000
+
+  - dive: large-uploads
+    retired: true
+    about: [send-changes, keep-contents]
+    with:
+      file: file
+      sizeMb: 2000
+      uploads: 1200
+      averageMb: 4
+      partMb: 4
+    estimates:
+      uploads: saves

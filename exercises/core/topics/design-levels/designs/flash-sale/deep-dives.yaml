@@ -1,15 +1,7 @@
 deepDives:
-  - dive: hot-writes
+  - dive: flash-stock
+    defining: true
     about: [spread-stock]
-    opening: Each second, {hotRate} buyers try to reserve a console, and the stock is one number. A row can change {keyLimit} times a second. What do you do?
-    with:
-      key: product
-      writes: reservations
-      hotRate: 8300
-    estimates:
-      hotRate: attempts
-    unfit:
-      append: The total lags behind the entries, so you confirm reservations without knowing whether a console is left. A buyer pays for one that doesn't exist.
 
   - dive: reservations
     about: [never-oversell, release]
@@ -21,6 +13,8 @@ deepDives:
       step: payment
       holdSeconds: 300
       holdRate: 100
+    unfit:
+      cache-hold: The cache can forget a hold while its buyer pays. The final check then tells a customer who has paid that the console is sold out.
 
   - dive: backpressure
     opening: In the first minute, {arrivals} orders a second arrive. Say your database can take {capacity} a second. What happens to the rest, and how do you keep the rest of the shop selling?
@@ -30,3 +24,17 @@ deepDives:
       arrivals: 8300
       capacity: 2000
       urgent: orders for other products
+
+  - dive: hot-writes
+    retired: true
+    about: [spread-stock]
+    opening: Each second, {hotRate} buyers try to reserve a console, and the stock is one number. A row can change {keyLimit} times a second. What do you do?
+    with:
+      key: product
+      writes: reservations
+      hotRate: 8300
+    estimates:
+      hotRate: attempts
+    unfit:
+      combine: Between two flushes, servers confirm reservations without seeing each other's, so you oversell.
+      append: The total lags behind the entries, so you confirm reservations without knowing whether a console is left. A buyer pays for one that doesn't exist.

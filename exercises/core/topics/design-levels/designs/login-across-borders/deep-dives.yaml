@@ -1,5 +1,19 @@
 deepDives:
+  - dive: data-residency
+    defining: true
+    about: [keep-at-home, find-home]
+
+  - dive: contention
+    about: [count-once]
+    opening: An attacker sends many guesses for one account's code at the same instant, to different servers. How do you make sure that {rule}?
+    with:
+      record: account
+      writes: code checks
+      rule: no more than ten wrong codes are ever checked
+      hotRate: 500
+
   - dive: multi-region
+    retired: true
     about: [keep-at-home, find-home]
     opening: A customer from India logs in while in the US, {rttMs} ms away from their data. Where are the password and the code checked, and what happens when a region is cut off?
     with:
@@ -10,12 +24,3 @@ deepDives:
       one-primary: That copies every customer's data to the other regions, and it may only be stored in their home region.
       multi-leader: That stores customers' data abroad. And with each region counting for itself, a code works three times and an attacker gets 30 guesses.
       consensus: A majority of regions would store each customer's data, and it may only be stored in their home region.
-
-  - dive: contention
-    about: [count-once]
-    opening: An attacker sends many guesses for one account's code at the same instant, to different servers. How do you make sure that {rule}?
-    with:
-      record: account
-      writes: code checks
-      rule: no more than ten wrong codes are ever checked
-      hotRate: 500

@@ -1,5 +1,6 @@
 deepDives:
   - dive: proximity
+    defining: true
     about: [find-nearby, keep-positions]
     opening: There are {things} drivers on the road, and each reports a position every four seconds. How do you find those within {radiusKm} km of a rider?
     with:
@@ -10,6 +11,10 @@ deepDives:
       density: 100
     estimates:
       moves: positions
+    unfit:
+      spatial-index: The database would log, replicate and reindex {moves} positions a second, each of which is obsolete four seconds later.
+    vary:
+      density: [60, 150, 200]
 
   - dive: reservations
     about: [one-rider]

@@ -1,5 +1,6 @@
 deepDives:
   - dive: side-effects
+    defining: true
     about: [charge-once, settle]
     flow: true
     with:
@@ -9,16 +10,9 @@ deepDives:
     unfit:
       at-least-once: Here, a duplicate is a second charge on a customer's card, and nobody may pay twice.
 
-  - dive: backpressure
+  - dive: slow-dependency
+    defining: true
     about: [isolate]
-    opening: The provider slows to 20 seconds a call for ten minutes. Even with all 2,000 of your request slots, that's {capacity} payments a second, and {arrivals} arrive. What happens to the rest, and how do you keep the shop up?
-    with:
-      work: payments
-      bottleneck: the provider
-      arrivals: 300
-      capacity: 100
-      burstSeconds: 600
-      urgent: product pages
 
   - dive: duplicates
     about: [charge-once, keep-orders]
@@ -29,3 +23,15 @@ deepDives:
       sender: browser
       effect: there's only one order
       rate: 100
+
+  - dive: backpressure
+    retired: true
+    about: [isolate]
+    opening: The provider slows to 20 seconds a call for ten minutes. Even with all 2,000 of your request slots, that's {capacity} payments a second, and {arrivals} arrive. What happens to the rest, and how do you keep the shop up?
+    with:
+      work: payments
+      bottleneck: the provider
+      arrivals: 300
+      capacity: 100
+      burstSeconds: 600
+      urgent: product pages

@@ -1,4 +1,8 @@
 deepDives:
+  - dive: prefix-index
+    defining: true
+    about: [precomputed]
+
   - dive: top-k
     about: [precomputed, collect]
     opening: Each prefix needs its ten most frequent searches of the last month, out of {items} candidates. How do you count the searches, and keep those lists current?
@@ -10,8 +14,15 @@ deepDives:
       events: 6000000000
       k: 10
       buckets: 30
+    goals:
+      batch/batch-age: 60
+    unfit:
+      sketch: One small heap finds the most frequent searches overall. You need ten for every prefix, and most of those counts are smaller than the sketch's error.
+    vary:
+      items: [30000000, 50000000]
 
   - dive: index-freshness
+    retired: true
     about: [refresh]
     opening: A new topic takes off, and has to be among the suggestions within an hour. How do its counts get into the prefix index, even if an index server was down at that moment?
     with:
@@ -22,6 +33,7 @@ deepDives:
       freshSeconds: 3600
 
   - dive: hot-reads
+    retired: true
     about: [precomputed]
     opening: Every search starts with one letter. Say the most common one is asked for {hotRate} times a second, and the server that holds it can spare {nodeLimit}. What do you do?
     with:

@@ -1,4 +1,11 @@
 deepDives:
+  - dive: transcoding
+    defining: true
+    about: [split, convert]
+
+  - dive: video-delivery
+    about: [serve-nearby]
+
   - dive: large-uploads
     about: [keep-videos]
     with:
@@ -9,6 +16,7 @@ deepDives:
       linkMbit: 5
 
   - dive: leases
+    retired: true
     about: [hand-over, convert]
     with:
       task: transcoding job
@@ -16,6 +24,7 @@ deepDives:
       leaseSeconds: 60
 
   - dive: hot-reads
+    retired: true
     about: [serve-nearby]
     opening: A video goes viral, and its first segment is requested {hotRate} times a second. Say the storage node that holds it can spare {nodeLimit} reads a second. What do you do?
     with:

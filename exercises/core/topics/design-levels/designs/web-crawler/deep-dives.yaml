@@ -1,5 +1,21 @@
 deepDives:
+  - dive: crawl-frontier
+    defining: true
+    about: [politeness, frontier]
+
+  - dive: seen-urls
+    about: [remember-urls]
+
+  - dive: leases
+    about: [frontier, fetch]
+    opening: A fetcher goes silent halfway through a batch of URLs, which can take {longSeconds} seconds. It may be dead, or just slow. Who crawls those URLs now, and what if it comes back?
+    with:
+      task: URL batch
+      worker: fetcher
+      longSeconds: 300
+
   - dive: rate-limits
+    retired: true
     about: [politeness]
     opening: No site may get more than one request a second, and say {servers} fetchers all find links to the same sites. How do they keep to that limit together?
     with:
@@ -10,10 +26,3 @@ deepDives:
       floodRate: 500
     unfit:
       local-sync: The limit is one request. Every fetcher believes that it's still available, so the site gets 20 at once.
-
-  - dive: leases
-    about: [frontier, fetch]
-    with:
-      task: URL batch
-      worker: fetcher
-      longSeconds: 300

@@ -1,5 +1,6 @@
 deepDives:
   - dive: ordering
+    defining: true
     about: [order]
     with:
       event: message
@@ -7,6 +8,7 @@ deepDives:
       reader: device
 
   - dive: real-time
+    defining: true
     about: [hold-connections, find-recipient]
     with:
       update: message

@@ -1,5 +1,6 @@
 deepDives:
   - dive: scheduling
+    defining: true
     about: [find-due, share-peak]
     with:
       task: job

@@ -1,5 +1,6 @@
 deepDives:
   - dive: replication
+    defining: true
     about: [replicate, handle-loss]
     with:
       item: write
@@ -7,6 +8,9 @@ deepDives:
       nodeTb: 2
     unfit:
       erasure: Values are only 1 KB, and they get overwritten. Each read would touch several servers, and the load already needs almost as many servers as three full copies do.
+
+  - dive: key-placement
+    about: [partition]
 
   - dive: hot-reads
     about: [partition]

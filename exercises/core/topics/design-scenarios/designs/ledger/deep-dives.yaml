@@ -1,5 +1,6 @@
 deepDives:
   - dive: contention
+    defining: true
     about: [no-overdraft]
     flow: true
     opening: Two transfers from the same account arrive at the same instant, on different servers. The balance covers only one of them. How do you make sure that {rule}?
@@ -20,6 +21,8 @@ deepDives:
       rate: 230
     estimates:
       rate: average
+    unfit:
+      stream-state: The transfer takes effect only when the consumer's output is committed, and customers have to see their new balance immediately.
 
   - dive: hot-writes
     opening: Every transfer pays a fee into the company's own account, {hotRate} times a second at the peak. Say one row takes {keyLimit} updates a second. What do you do?
@@ -30,3 +33,5 @@ deepDives:
       keyLimit: 200
     estimates:
       hotRate: peak
+    unfit:
+      combine: A transfer then commits while its fee is only in a server's memory. After a crash, the books don't balance.

@@ -1,5 +1,6 @@
 deepDives:
   - dive: fan-out
+    defining: true
     about: [precompute, celebrities]
     with:
       item: post
@@ -12,6 +13,11 @@ deepDives:
     estimates:
       reads: feeds
       lookups: on-read
+    unfit:
+      on-read: At the peak, that's 3.6 million lookups a second, and each feed waits for the slowest of its {sources}. It has to open within 500 ms.
+      on-write: One post to {most} followers takes at least {most / writeRate} seconds, and it has to be in their feeds within ten.
+    goals:
+      on-write/last-reader: 10
 
   - dive: hot-reads
     about: [celebrities]
@@ -20,6 +26,8 @@ deepDives:
       key: post
       hotRate: 20000
       nodeLimit: 5000
+    unfit:
+      edge: The post is read while your servers assemble each user's own feed. No two of those responses are the same, so a cache in front can't share them.
 
   - dive: index-freshness
     about: [keep-posts]
@@ -30,3 +38,5 @@ deepDives:
       rate: 120
       records: 300000000
       freshSeconds: 10
+    unfit:
+      rebuild-delta: You'd rebuild 50 million feeds over and over, and the live layer would still need each post delivered to it within ten seconds.

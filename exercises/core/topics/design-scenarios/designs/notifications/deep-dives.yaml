@@ -1,14 +1,7 @@
 deepDives:
-  - dive: backpressure
+  - dive: urgent-notifications
+    defining: true
     about: [urgent-first, buffer]
-    opening: Marketing hands you 5 million emails within {burstSeconds} seconds, and the provider takes {capacity} a second. What happens to the rest, and how does a sign-in code still arrive within ten seconds?
-    with:
-      work: campaign emails
-      bottleneck: the provider
-      arrivals: 50000
-      capacity: 2000
-      burstSeconds: 100
-      urgent: sign-in codes
 
   - dive: side-effects
     about: [send-once]
@@ -18,3 +11,15 @@ deepDives:
       provider: provider
       action: notification
       rate: 350
+
+  - dive: backpressure
+    retired: true
+    about: [urgent-first, buffer]
+    opening: Marketing hands you 5 million emails within {burstSeconds} seconds, and the provider takes {capacity} a second. What happens to the rest, and how does a sign-in code still arrive within ten seconds?
+    with:
+      work: campaign emails
+      bottleneck: the provider
+      arrivals: 50000
+      capacity: 2000
+      burstSeconds: 100
+      urgent: sign-in codes

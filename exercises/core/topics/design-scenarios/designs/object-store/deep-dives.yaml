@@ -1,5 +1,6 @@
 deepDives:
   - dive: replication
+    defining: true
     about: [survive-fire, repair]
     opening: You confirm an upload. That same day, a data center burns down and another disk fails. Where is the file, and what did you wait for before you confirmed?
     with:

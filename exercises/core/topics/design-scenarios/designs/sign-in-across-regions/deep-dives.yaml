@@ -1,12 +1,7 @@
 deepDives:
-  - dive: cache-invalidation
+  - dive: token-revocation
+    defining: true
     about: [revoke, check-locally]
-    opening: Servers check a token or a cached session without asking anyone. Then a user clicks "Sign me out everywhere", which has to work within {staleSeconds} seconds. How do you make sure of that?
-    with:
-      value: session
-      change: sign-out
-      staleSeconds: 60
-      copies: 15000000
 
   - dive: multi-region
     about: [keep-sessions]
@@ -16,3 +11,13 @@ deepDives:
       writes: 2000
     unfit:
       home-region: If a session lives only in its home region, losing that region signs its users out, and nobody may be signed out.
+
+  - dive: cache-invalidation
+    retired: true
+    about: [revoke, check-locally]
+    opening: Servers check a token or a cached session without asking anyone. Then a user clicks "Sign me out everywhere", which has to work within {staleSeconds} seconds. How do you make sure of that?
+    with:
+      value: session
+      change: sign-out
+      staleSeconds: 60
+      copies: 15000000

@@ -1,5 +1,6 @@
 deepDives:
   - dive: reservations
+    defining: true
     about: [one-buyer, release-holds]
     flow: true
     with:
@@ -30,3 +31,7 @@ deepDives:
       capacity: 1000
       burstSeconds: 20
       urgent: payments
+    unfit:
+      buffer: The last attempt waits three minutes for a seat that's long gone, and a hold has to be decided within two seconds.
+    goals:
+      buffer/last-wait: 2

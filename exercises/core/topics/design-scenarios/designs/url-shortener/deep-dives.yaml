@@ -1,4 +1,8 @@
 deepDives:
+  - dive: short-codes
+    defining: true
+    about: [unique-codes]
+
   - dive: multi-region
     about: [serve-nearby, unique-codes]
     opening: A link is created in the US, and opened in Europe a second later, {rttMs} ms away. Where do writes go, and what happens when a region is cut off?
@@ -8,6 +12,8 @@ deepDives:
       writes: 40
     estimates:
       writes: writes
+    unfit:
+      home-region: Forwarding a redirect across the ocean takes {rttMs} ms, and it has to take less than 50 on both continents.
 
   - dive: hot-reads
     about: [serve-nearby]

@@ -1,5 +1,6 @@
 deepDives:
   - dive: live-migration
+    defining: true
     about: [follow-changes, backfill, verify]
     with:
       old: the old database
@@ -9,6 +10,11 @@ deepDives:
       writes: 1000
     estimates:
       copyRate: pace
+    unfit:
+      dual-write: These are separate databases. A crash between the two writes, or two updates in different orders, makes them diverge again after any comparison.
+
+  - dive: shard-key
+    about: [both-views]
 
   - dive: index-freshness
     about: [both-views]

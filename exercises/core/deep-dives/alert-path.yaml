@@ -1,0 +1,67 @@
+title: Alerts despite a slow store
+topic: stream-processing
+defaults:
+  slowMinutes: 5
+vary:
+  slowMinutes: [10, 15]
+opening: During an incident, everyone opens dashboards, and for {slowMinutes} minutes the store takes only 200,000 of your 500,000 samples a second. What happens to the rest, and how do alerts still fire within a minute?
+hint: A buffer saves the samples. Where do the alert rules read from?
+
+approaches:
+  - id: stream
+    name: Rules on the stream
+    says: Samples go into a durable log. The store and the rule workers each read it at their own pace, so alerts don't need the store.
+    when: The default. You run a second query engine, and long lookbacks still need the store.
+    probes: [lag, groups, restart, drain]
+
+  - id: own-store
+    name: A small store for alerts
+    says: Samples go into a durable log, which also feeds a second, small store of the last hour. Only alert rules may query that one.
+    when: Right when you want one query language. You ingest the samples twice.
+    probes: [lag, groups, restart, drain]
+
+  - id: buffer
+    name: A buffer alone
+    says: Samples wait in a durable log until the store can take them, so none is lost. Alert rules query a read replica of the store.
+    unfit: The replica is as far behind as the store, which ends up {slowMinutes * 0.6} minutes late. So are your alerts.
+
+probes:
+  - id: lag
+    ask: The store ingests in order, at 40% of the arrival rate. After {slowMinutes} minutes, how many seconds old is its newest sample?
+    number: slowMinutes * 36
+    unit: s
+    hint: How much of that time has it worked through?
+    because: It's {answer} seconds old. Dashboards should show that, or a flat line looks like calm.
+
+  - id: groups
+    ask: How do the store's writers and the alert path read the same Kafka topic?
+    right: In two consumer groups, so each has its own offsets.
+    wrong:
+      - text: In one consumer group, so both stay at the same offset.
+        note: A group divides the partitions among its members.
+      - text: From separate partitions, with half for each of them.
+        note: Each would miss half the series.
+      - text: In a chain, with the writers passing samples on.
+        note: Then alerts wait for the store again.
+    hint: Both need every sample.
+    because: Groups are independent, so one can lag while the other stays current.
+
+  - id: restart
+    ask: A server on the alert path restarts with empty memory. Its rules look back five minutes. Where does it start reading?
+    right: A little more than five minutes back.
+    wrong:
+      - text: At the last offset that it committed.
+        note: Its windows would be empty.
+      - text: At the newest entry in each partition.
+        note: It then needs five minutes to fill a window.
+      - text: At the oldest entry that the log still has.
+        note: Alerts wait while it reads hours of data.
+    hint: What did it hold in memory?
+    because: Replaying the window rebuilds the state quickly.
+
+  - id: drain
+    ask: The store fell behind by 300,000 samples a second for {slowMinutes} minutes. Now it takes 600,000, while 500,000 arrive. How many minutes until it's current?
+    number: slowMinutes * 3
+    unit: minutes
+    hint: Only the spare capacity drains the backlog.
+    because: It takes {answer} minutes, so recovery lasts longer than the incident.

@@ -1,0 +1,99 @@
+title: A million viewers of one stream
+topic: real-time-delivery
+defaults:
+  perServer: 50000
+  bytes: 200
+vary:
+  perServer: [20000, 40000]
+  bytes: [150, 300]
+opening: One stream has a million viewers and 2,000 comments a second. How does a comment get to their screens within two seconds, and which comments do?
+hint: Multiply those two numbers. How many comments can a person read, and how many servers hold the viewers?
+
+approaches:
+  - id: sample-first
+    name: Sampling before the fan-out
+    says: I pick about ten comments a second, and publish them on the stream's channel. Connection servers push them to their viewers.
+    when: The default. All viewers share one conversation. The sampler adds delay, and needs failover.
+    probes: [bandwidth, own-comment, placement, broker, catch-up, storage]
+
+  - id: sample-late
+    name: Sampling on each connection server
+    says: Connection servers subscribe to all of a stream's comments. Each one picks about ten a second, and pushes those to its viewers.
+    when: Right when you want no extra component. Each server gets everything, and viewers see different comments.
+    probes: [broker, placement, own-comment, bandwidth, catch-up, storage]
+
+  - id: everything
+    name: Sending everything
+    says: I push every comment to every viewer over WebSockets, through pub/sub, and the app shows as many as fit on the screen.
+    unfit: That's two billion deliveries a second, or {bytes * 0.016} Tbit/s, and the apps discard 199 of every 200.
+
+  - id: inboxes
+    name: An inbox for each viewer
+    says: Workers copy each comment's ID into a list for each viewer, as in a news feed, and the apps fetch their lists every second.
+    unfit: That's two billion writes a second, to build a million identical lists.
+
+probes:
+  - id: bandwidth
+    ask: A server holds {perServer} viewers, and sends each ten comments a second, of {bytes} bytes. How many Mbit/s is that?
+    number: perServer * bytes * 80 / 1000000
+    hint: Mind bits and bytes.
+    because: It's {answer} Mbit/s even after sampling. Serialize each batch once, and write it to all sockets.
+
+  - id: broker
+    ask: A million viewers sit on servers that hold {perServer} each. If all 2,000 comments a second go on the channel, how many messages a second does the broker send?
+    number: 1000000 / perServer * 2000
+    unit: /s
+    hint: Who subscribes, viewers or servers?
+    because: It sends {answer}, all for one channel. Sampling first cuts that 200-fold.
+
+  - id: own-comment
+    ask: Only one comment in 200 is shown, so authors think that theirs were lost. What do you do?
+    right: Have each app show its own user's comment without the server.
+    wrong:
+      - text: Queue the others, and show them when there's room.
+        note: That queue grows by 1,990 a second.
+      - text: Have the app resend it until it's been shown.
+        note: That multiplies the comments by 200.
+      - text: Read the sampled comments from the primary.
+        note: It isn't lag that hides them.
+    hint: Who needs to see it?
+    because: A local echo costs no fan-out. The comment is still stored for the replay.
+
+  - id: placement
+    ask: Viewers connect to random servers, so each server subscribes to thousands of streams. How do you cut that down?
+    right: Route by stream, and spill over when a server is full.
+    wrong:
+      - text: Hash each stream to exactly one connection server.
+        note: Which server takes the million?
+      - text: Hash by viewer, so each one returns to the same server.
+        note: That's as random as before, as far as streams go.
+      - text: Route to the server with the fewest connections.
+        note: That ignores what they're watching.
+    hint: Most streams are tiny, and one is huge.
+    because: Keeping a stream's viewers together means fewer subscriptions. Large streams still need many servers.
+
+  - id: catch-up
+    ask: A server dies, and its {perServer} viewers of the largest stream reconnect ten seconds later. What do they load?
+    right: The latest 50 from a shared cached copy.
+    wrong:
+      - text: All stored comments after their own last ID.
+        note: That's 20,000 comments for each of them.
+      - text: What the pub/sub channel has kept for their server.
+        note: A plain channel keeps nothing.
+      - text: The latest 50, in a consistent database read.
+        note: All those reads hit one partition.
+    hint: Were they seeing every comment before?
+    because: Live comments lose their value in seconds. One cached answer keeps the herd off the database.
+
+  - id: storage
+    ask: All 2,000 comments a second are stored, and a partition takes 1,000 writes. The replay reads them by time. What's the partition key?
+    right: The stream and one of a few hashed suffixes.
+    wrong:
+      - text: The stream and the minute of the comment.
+        note: All current writes go to the current minute.
+      - text: The stream alone, with the time as the sort key.
+        note: That's one partition for all of them.
+      - text: The comment's own randomly generated ID.
+        note: How does the replay find one minute of one stream?
+    hint: Writes in the same second have to spread out.
+    because: A few suffixes spread the writes, and the replay merges as many sorted ranges.

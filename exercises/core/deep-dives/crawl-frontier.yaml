@@ -1,0 +1,94 @@
+title: The frontier and politeness
+topic: messaging
+defaults:
+  pages: 400
+  sitePages: 20000000
+vary:
+  pages: [600, 1000]
+  sitePages: [5000000, 12000000]
+opening: Say you fetch about {pages} pages a second, but no site may get more than one request a second, and most links on a page lead to the same site. How does a fetcher choose its next URL?
+hint: One queue has long runs of one host. How could you group the URLs instead?
+
+approaches:
+  - id: owner
+    name: One owner for each host
+    says: I assign each host to one fetcher. It keeps a queue for each host, and a heap of the times when they may be asked again.
+    when: The default. The limit is a local decision. Fetchers have state, and a host must never have two owners.
+    probes: [largest, cut-off, trap, hosts, priority, robots]
+
+  - id: shared
+    name: Shared queues with a lock for each host
+    says: The queues, one for each host, are in a shared store. Any fetcher can lease a host that's due, and fetch its next URL.
+    when: Right when you want stateless fetchers. Every fetch depends on the store.
+    probes: [hosts, cut-off, trap, largest, priority, robots]
+
+  - id: fifo
+    name: One queue, and a pause in each fetcher
+    says: All fetchers take URLs from one queue, breadth first. Each one waits a second before it asks the same host again.
+    unfit: Twenty fetchers each keep to the limit, and the site gets twenty requests a second.
+
+probes:
+  - id: largest
+    ask: One site has {sitePages} pages. A fetch takes half a second, and you then wait a second. You have 20 fetchers. How many days does that site take?
+    number: sitePages * 1.5 / 86400
+    unit: days
+    hint: How many fetchers may work on it at once?
+    because: It takes {answer} days with any number of fetchers, so you have to choose its most valuable pages.
+
+  - id: hosts
+    ask: A fetch takes 2 seconds, and you then leave that host alone for one more. How many hosts need to have URLs waiting for you to reach {pages} pages a second?
+    number: pages * 3
+    hint: How many pages a second does one host yield?
+    because: You need {answer}. A crawler's throughput comes from the breadth of its frontier.
+
+  - id: cut-off
+    ask: A fetcher can't reach the store that leases hosts to it, but it can still reach the web. What should it do?
+    right: Stop fetching before its leases run out.
+    wrong:
+      - text: Fall back to a local limit of one request a second per host.
+        note: The host's next owner sends one a second too.
+      - text: Keep going, and send a fencing token with each request.
+        note: Websites don't check your tokens.
+      - text: Keep going at half the rate until the store is back.
+        note: Add the next owner's full rate to that.
+    hint: Who is hurt by a pause, and who by a second fetcher?
+    because: No user waits for a crawler, and the limit is a promise to others. So this limiter fails closed.
+
+  - id: trap
+    ask: A site's calendar links to the next month forever, and each page is a little different. What keeps it from filling the frontier?
+    right: A budget for the number of pages and link depth of each site.
+    wrong:
+      - text: The set of the URLs that you've already seen.
+        note: Each month has a new URL.
+      - text: A checksum of the contents of each fetched page.
+        note: Each page differs.
+      - text: Normalizing the order of query parameters.
+        note: The month's value still differs.
+    hint: Every one of those URLs is really new.
+    because: That's a crawler trap. Deduplication can't bound it, so a budget has to.
+
+  - id: priority
+    ask: Important pages should be fetched first. How does that fit with politeness?
+    right: Take the best URL among the hosts that are due.
+    wrong:
+      - text: Take the best URL overall, and wait for its host.
+        note: The best thousand may be on one host, while all others sit idle.
+      - text: Give important URLs their own fleet of fetchers.
+        note: Then two fleets ask the same host.
+      - text: Let idle hosts save up requests for a burst.
+        note: A burst breaks the limit.
+    hint: One of the two is a constraint, and the other a preference.
+    because: Politeness decides which hosts are eligible, and priority chooses among them.
+
+  - id: robots
+    ask: URLs can wait in the frontier for weeks. When do you apply a site's robots.txt?
+    right: Right before the fetch, from a recent cached copy.
+    wrong:
+      - text: When the link is found, before it joins the queue.
+        note: The site may have disallowed it since.
+      - text: Right before the fetch, downloading it every time.
+        note: That uses half of the site's allowance.
+      - text: After the fetch, before the page is indexed.
+        note: You've then made the forbidden request.
+    hint: The rules can change, and fetching them is a request too.
+    because: Cache the rules for each host for up to a day, and check each URL as it leaves the queue.

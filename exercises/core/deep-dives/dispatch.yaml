@@ -1,0 +1,81 @@
+title: Assigning couriers
+topic: search-and-location
+defaults:
+  prepMinutes: 15
+  rate: 500
+vary:
+  prepMinutes: [18, 24]
+  rate: [300, 800]
+opening: An order will be ready in {prepMinutes} minutes, and couriers move all the time. How do you find one, and make sure that the order gets exactly one?
+hint: Finding candidates can use stale data. Can the assignment?
+
+approaches:
+  - id: offer
+    name: One offer at a time
+    says: I find nearby couriers in an in-memory grid, and reserve the best one and the order with a conditional write that expires.
+    when: The default. It's simple and quick, but a greedy choice can take the courier that another order needed.
+    probes: [late-tap, lead-time, stale-grid, idle, nearest]
+
+  - id: batch
+    name: Matching in batches
+    says: Every few seconds, I match a city's orders to nearby couriers together, and reserve each pair with a conditional write.
+    when: Right in dense areas, where it cuts total travel. It adds a short wait, and depends on predictions.
+    probes: [idle, late-tap, stale-grid, lead-time, nearest]
+
+  - id: index-flag
+    name: Trusting the location index
+    says: I take the nearest courier that the location index shows as free, assign the order, and then mark them as busy there.
+    unfit: Two dispatchers both see that courier as free, and both assign an order.
+
+probes:
+  - id: late-tap
+    ask: Ana's offer expires, and you offer the order to Ben. Then Ana's acceptance arrives. What does its write have to check?
+    right: That the order still carries her offer's ID.
+    wrong:
+      - text: That the order is still in the offered state.
+        note: It is, but to Ben.
+      - text: That she tapped in time, by her phone's clock.
+        note: Ben may be accepting right now all the same.
+      - text: That she has no other delivery yet.
+        note: She's free, and so is Ben.
+    hint: The order is on offer in both cases.
+    because: The offer's ID is a fencing token, so a late tap changes nothing.
+
+  - id: lead-time
+    ask: The food takes {prepMinutes} minutes, and the drive to the restaurant 7. It takes four offers of 30 seconds to find a courier. How many minutes after the cooking starts do you begin?
+    number: prepMinutes - 9
+    unit: minutes
+    hint: Work backward from the pickup.
+    because: After {answer} minutes. Any earlier, the courier waits, and any later, the food does.
+
+  - id: stale-grid
+    ask: The server with a city's courier locations crashes. Phones report every five seconds. How do you recover?
+    right: Start empty and wait for new reports.
+    wrong:
+      - text: Replay the day's reports from a durable log.
+        note: All but the last five seconds are obsolete.
+      - text: Cancel the city's open offers, and assign again.
+        note: The offers are in the database, and still valid.
+      - text: Restore last minute's snapshot before serving.
+        note: Fresher data arrives before it has loaded.
+    hint: How long is a location worth anything?
+    because: Locations are ephemeral, so keep them in memory. Only assignments need to be durable.
+
+  - id: idle
+    ask: Suppose you assign at once, at {rate} orders a second. The food takes {prepMinutes} minutes, and the drive to the restaurant 7. How many couriers are standing around at any time?
+    number: rate * (prepMinutes - 7) * 60
+    hint: Multiply the rate by the wait.
+    because: It's {answer}, so when you dispatch matters as much as whom.
+
+  - id: nearest
+    ask: The nearest courier is often across a river. Routing calls are expensive. What do you do?
+    right: Shortlist by distance, and rank those by travel time.
+    wrong:
+      - text: Use smaller cells, so that distances are more precise.
+        note: The straight line still crosses the river.
+      - text: Search only within the restaurant's own cell.
+        note: Cells don't follow rivers, and you'd miss close neighbors.
+      - text: Compute travel times whenever a courier reports.
+        note: That's 300,000 reports a second, times each restaurant.
+    hint: Use the cheap measure to limit the costly one.
+    because: The grid finds candidates, and the road network decides among a few.

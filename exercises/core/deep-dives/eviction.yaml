@@ -1,0 +1,82 @@
+title: Eviction and expiry
+topic: caching
+defaults:
+  gets: 450000
+  overhead: 60
+vary:
+  gets: [300000, 600000]
+  overhead: [80, 120]
+opening: A node's memory is full, and another entry arrives. What do you drop, and how do you find it without slowing down the gets?
+hint: You want to keep what will be read again. What predicts that, and what does tracking it cost?
+
+approaches:
+  - id: lru
+    name: Least recently used
+    says: I keep a hash map and a doubly linked list. Each get moves its entry to the front, and I evict from the back.
+    when: The default. Every operation takes constant time, but each read changes the list, and a scan flushes it.
+    probes: [misses, list-lock, scan, small-entries, expired]
+
+  - id: sampled
+    name: Sampling by recency or frequency
+    says: Each entry records how recently or how often it's used. I sample a few entries at random, and evict the coldest.
+    when: Right when memory and lock contention matter. It sometimes evicts a useful entry.
+    probes: [misses, expired, scan, small-entries]
+
+  - id: ttl-only
+    name: Expiry alone
+    says: Every entry has a TTL, and a timer removes it when that runs out. New entries get the space that this frees up.
+    unfit: More is written than fits. Once memory is full, you refuse new entries while unread ones wait out their TTL.
+
+probes:
+  - id: misses
+    ask: The cluster serves {gets} gets a second. A worse policy lowers the hit rate from 96% to 90%. How many more reads a second reach the databases?
+    number: gets * 0.06
+    unit: /s
+    hint: The databases see the misses.
+    because: They get {answer} more, for two and a half times their earlier load.
+
+  - id: list-lock
+    ask: On 32 cores, gets are hardly faster than on two. They all wait for the list's lock. What do you change?
+    right: Split the keys into segments, each with a list.
+    wrong:
+      - text: Use a read-write lock, so gets run in parallel.
+        note: Each get moves an entry in the list.
+      - text: Replace the list with a heap by time of access.
+        note: Each get then changes one shared heap.
+      - text: Switch to a concurrent hash map for the keys.
+        note: They're waiting for the list.
+    hint: In an LRU cache, is a get only a read?
+    because: Independent segments give up the exact global order, which you don't need.
+
+  - id: scan
+    ask: A nightly job reads millions of keys once each, and pushes out the popular ones. What protects those?
+    right: Keep new entries in a probation segment until their second hit.
+    wrong:
+      - text: Give the popular entries a much longer time to live.
+        note: They're evicted, not expired.
+      - text: Coalesce concurrent misses for the same key.
+        note: The job reads each key once.
+      - text: Evict in the order of insertion instead.
+        note: The job's keys are the newest by that order too.
+    hint: What sets the job's keys apart?
+    because: A segmented LRU or a frequency-based admission filter lets one-time keys evict only each other.
+
+  - id: small-entries
+    ask: One team stores 200 million entries of 40 bytes. Pointers and metadata add {overhead} bytes to each. How many GB do they take?
+    number: 0.2 * (40 + overhead)
+    unit: GB
+    hint: Count the bookkeeping too.
+    because: They take {answer} GB for 8 GB of data. Charge quotas by real memory.
+
+  - id: expired
+    ask: You check the TTL only when an entry is read. What does that cost you?
+    right: Dead entries hold memory while live ones are evicted.
+    wrong:
+      - text: The first read after the deadline gets the old value.
+        note: That read checks the TTL first.
+      - text: Entries that are read all the time never expire at all.
+        note: A read doesn't move the deadline.
+      - text: Each get has to search a queue of timers.
+        note: It compares one number in the entry.
+    hint: What happens to an entry that is never read again?
+    because: Lazy expiry is correct but wasteful. Add a background sweep that samples entries.

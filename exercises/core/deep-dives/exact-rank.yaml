@@ -1,0 +1,100 @@
+title: Ranking millions of players
+topic: counting-at-scale
+defaults:
+  players: 50000000
+  shards: 4
+vary:
+  players: [80000000, 120000000]
+  shards: [6, 8]
+opening: A player somewhere in the middle of the table asks for their exact rank, and the players around them. Scores change 2,000 times a second. How do you answer within 100 ms?
+hint: A rank is the number of players with a higher score. What can count those without visiting them?
+
+approaches:
+  - id: sorted-set
+    name: A sorted set
+    says: I keep the scores in a Redis sorted set, fed from the database. It finds a member's position, and the range around it.
+    when: The default. Updates and ranks take logarithmic time. It's one key on one node, and a second store to keep in sync.
+    probes: [memory, cluster, ties, scatter, replayed, spans]
+
+  - id: counts
+    name: Counts by score
+    says: I keep the number of players for each score in a tree of partial sums, and get the neighbors from an index on the score.
+    when: Right when scores are bounded integers. It's tiny, but you build it yourself.
+    probes: [scatter, ties, spans, memory]
+
+  - id: count-query
+    name: Counting in the database
+    says: I put a B-tree index on the score, and count the rows above the player's. Read replicas take the load of those queries.
+    unfit: A B-tree doesn't know how many entries precede one. The median player's query reads {players / 2} of them.
+
+  - id: batch
+    name: Precomputed ranks
+    says: A job sorts all players every few minutes, and stores each one's rank in their row, so that a read is a single lookup.
+    unfit: A result has to show within five seconds, and one result can change millions of ranks.
+
+probes:
+  - id: memory
+    ask: Say an in-memory ranking takes 100 bytes for each of {players} players. You keep this season and the last one. How many GB does a node need, if half its memory stays free?
+    number: players * 400 / 1000000000
+    unit: GB
+    hint: Start with one season's size.
+    because: It needs {answer} GB. That fits on one node, so add replicas for reads before you think of shards.
+
+  - id: cluster
+    ask: You move the leaderboard to a Redis Cluster with ten primaries. What happens to its capacity for writes?
+    right: It stays the same, because the set is a single key.
+    wrong:
+      - text: It grows tenfold, because members are hashed to slots.
+        note: Is it the members that are hashed?
+      - text: It grows unevenly, with each node taking a score range.
+        note: The cluster knows nothing about scores.
+      - text: It drops, with each write waiting for a majority.
+        note: The primaries don't vote on writes.
+    hint: What's the unit that a cluster distributes?
+    because: A key lives on one primary. To go further, you have to split the set yourself.
+
+  - id: ties
+    ask: Tied players share a rank, as in 1, 2, 2, 4. How do you compute one player's?
+    right: Count the players with a strictly higher score, and add one.
+    wrong:
+      - text: Count the distinct scores above theirs, and add one.
+        note: That gives the fourth player rank 3.
+      - text: Take their position in the sorted order, from one.
+        note: The two tied players have different positions.
+      - text: Count the players with the same or a higher score.
+        note: That gives both tied players rank 3.
+    hint: Try each rule on the example.
+    because: A position in the sorted order breaks ties arbitrarily. A count of strictly better players doesn't.
+
+  - id: scatter
+    ask: Suppose you split the ranking over {shards} shards by player ID. Players ask for 9,000 exact ranks a second. How many count queries a second do the shards get in total?
+    number: 9000 * shards
+    unit: /s
+    hint: Where are the players with a higher score?
+    because: Every lookup asks every shard, which makes {answer}. Sharding by player adds memory, but no read capacity.
+
+  - id: replayed
+    ask: Updates reach the set at least once, and sometimes out of order. Scores only rise. What does the worker write?
+    right: The player's total, if it beats the stored one.
+    wrong:
+      - text: The match's points, as an atomic increment.
+        note: A repeat adds them again.
+      - text: The player's total, replacing the stored one.
+        note: An older total can arrive last.
+      - text: The match's points, under a lock on the player.
+        note: A repeat gets the lock too.
+    hint: Which operation ignores both repeats and order?
+    because: Taking the maximum is idempotent and commutative. ZADD with GT does it in one step.
+
+  - id: spans
+    ask: What lets a tree or a skip list find a rank in logarithmic time, while scores keep changing?
+    right: Each link counts what it covers.
+    wrong:
+      - text: Each entry stores its own current rank.
+        note: How many would one update have to change?
+      - text: A hash map leads straight to each player's entry.
+        note: That finds the entry, not how many come before it.
+      - text: The leaves are chained together in order.
+        note: You'd still walk along millions of them.
+    hint: An ordinary index finds the entry quickly too. What does it lack?
+    because: You add up those counts on the way down, and an update changes only the counts on its path.

@@ -1,0 +1,94 @@
+title: Evaluating flags
+topic: aws-resilience
+defaults:
+  flags: 3000
+  pollSeconds: 5
+vary:
+  flags: [5000, 8000]
+  pollSeconds: [2, 4]
+opening: Products check flags 20 million times a second. Where is a flag evaluated, so that a change arrives within ten seconds, and your outage takes no product down?
+hint: All the rules together are a few megabytes. Who could hold them?
+
+approaches:
+  - id: poll
+    name: Local evaluation, with polling
+    says: An SDK evaluates the rules in the product's own process. It polls for a new snapshot, and keeps the last good one.
+    when: The default. Each download heals any missed change. Changes take seconds, and you maintain an SDK for each language.
+    probes: [cold-start, download, rollout, propagation, bad-snapshot, salt]
+
+  - id: stream
+    name: Local evaluation, with streaming
+    says: An SDK evaluates the rules in memory. I stream changes to it, and it reloads everything after a dropped connection.
+    when: Right when changes have to arrive within a second. You hold a connection to each server.
+    probes: [cold-start, download, rollout, propagation, bad-snapshot, salt]
+
+  - id: remote
+    name: A flag service with a cache
+    says: Products ask my replicated service for a customer's flags in one batched call, and cache the answer for a few seconds.
+    unfit: Most customers aren't in that cache, so nearly every request waits for you. When you're down, every product loses its flags.
+
+probes:
+  - id: cold-start
+    ask: Your service is down, and a product starts new servers. Which rules do they use?
+    right: The last snapshot, from storage that works without me.
+    wrong:
+      - text: The defaults in the code, which are the safest values.
+        note: Those may be a year old, and differ from the running servers.
+      - text: None. They fail their readiness check until I'm back.
+        note: Then your outage keeps the product from scaling.
+      - text: All flags off, until the first download has succeeded.
+        note: That turns off features that launched long ago.
+    hint: Running servers have a copy. Where could a new one get it?
+    because: That's static stability. The defaults in the code are only the last resort.
+
+  - id: download
+    ask: All 5,000 servers load the full set of {flags} rules, at 500 bytes each, within {pollSeconds} seconds. How many Gbit/s is that?
+    number: 5000 * flags * 4000 / pollSeconds / 1000000000
+    hint: Mind bits and bytes.
+    because: It's {answer} Gbit/s, so serve snapshots from a CDN, and only when they've changed.
+
+  - id: rollout
+    ask: A flag goes from 5% to 20% of customers. How do all servers agree on who's in, and keep the first 5%?
+    right: Hash the flag and the customer, and compare with the share.
+    wrong:
+      - text: Hash the rule's version and the customer into a hundred buckets.
+        note: The change makes a new version, which reshuffles them.
+      - text: Draw at random once, and remember it in the server's memory.
+        note: The next request goes to another server.
+      - text: Seed each server's random generator with the same value.
+        note: They see customers in different orders.
+    hint: A customer needs a fixed place between 0 and 100.
+    because: The bucket never changes, and only the threshold moves. No server has to store anything.
+
+  - id: propagation
+    ask: Say a server is polling, every {pollSeconds} seconds. Publishing takes a second, the CDN keeps a file for two, and the download takes one. At worst, after how many seconds does a kill switch work?
+    number: pollSeconds + 4
+    unit: s
+    hint: Each stage can just miss the one before.
+    because: It takes {answer} seconds, so one failed poll takes much of your margin.
+
+  - id: bad-snapshot
+    ask: You publish a snapshot that one SDK version can't parse. What should that SDK do?
+    right: Keep its old rules, and report the version that it's on.
+    wrong:
+      - text: Exit, so that the server restarts from a clean state.
+        note: All of them restart, and load the same file.
+      - text: Clear its rules, and fall back to the defaults in the code.
+        note: Thousands of flags flip at once.
+      - text: Use the rules up to the error, and drop the rest.
+        note: That's a combination that no team has tested.
+    hint: This reaches every server within seconds.
+    because: Validate before swapping, and watch which versions are in use. Configuration needs the same care as code.
+
+  - id: salt
+    ask: Rollouts hash only the customer's ID. What goes wrong?
+    right: The same customers get every risky change first.
+    wrong:
+      - text: A customer's result differs from server to server.
+        note: The hash is the same everywhere.
+      - text: Customers drop out when the share is raised.
+        note: Their bucket is still below the threshold.
+      - text: Old customers are picked more often than new ones.
+        note: A good hash hides the order of the IDs.
+    hint: Compare two flags at 5%.
+    because: A salt for each flag makes rollouts independent of each other.

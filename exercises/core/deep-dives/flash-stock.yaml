@@ -1,0 +1,117 @@
+title: Selling from one hot counter
+topic: counting-at-scale
+defaults:
+  rowLimit: 500
+  lagMs: 200
+vary:
+  rowLimit: [250, 400]
+  lagMs: [50, 400]
+opening: Each second, 8,300 buyers try to reserve a console, and the stock is one number. Say a database row takes {rowLimit} updates a second. How do you keep up, and never sell more than you have?
+hint: You can split the number, move it somewhere faster, or let fewer buyers reach it. Where is the check atomic?
+
+approaches:
+  - id: buckets
+    name: Stock in several rows
+    says: I split the stock over many rows. Each request picks one, and decrements it on the condition that it's above zero.
+    when: The default when units are interchangeable. There's one source of truth, but the last units take extra tries.
+    probes: [rows, empty-bucket, retry, tries, sold-out]
+
+  - id: redis
+    name: An atomic counter in Redis
+    says: A Redis script checks and decrements the stock atomically. Winners are confirmed once the database has given them a unit.
+    when: The most common design. Losers never reach the database. A failover can forget decrements, so the database has the last word.
+    probes: [forgotten, leaked, retry, sell-out, sold-out]
+
+  - id: waiting-room
+    name: A waiting room
+    says: Buyers wait in line, and I admit them at a rate that the row can take. Each one then runs a conditional decrement.
+    when: Right when fairness matters and buyers accept a wait. It's another system to run.
+    probes: [sell-out, retry, sold-out, rows]
+
+  - id: combine
+    name: Pre-aggregation
+    says: Each server confirms reservations against its cached count, adds them up in memory, and flushes the sum every two seconds.
+    unfit: Between two flushes, the servers confirm 16,600 reservations without seeing each other's. Near the end, that oversells.
+
+  - id: optimistic
+    name: Optimistic locking
+    says: Each request reads the stock with its version, and writes it back if the version is unchanged. Losers retry with backoff.
+    unfit: The row still takes {rowLimit} updates a second, and now nearly every attempt conflicts and comes back.
+
+probes:
+  - id: rows
+    ask: Suppose all 8,300 attempts a second reach the database, and a row takes {rowLimit}. Over how many rows do you split the stock to keep each at half its limit?
+    number: 8300 / rowLimit * 2
+    hint: Start with what one row may get.
+    because: About {answer}. The limit is the row's lock, so they can all be in one database.
+
+  - id: empty-bucket
+    ask: Near the end, a buyer's decrement matches no row, because that bucket is empty. What now?
+    right: Try others, and remember the empty one briefly.
+    wrong:
+      - text: Tell the buyer that the consoles are sold out.
+        note: Other buckets still have some.
+      - text: Let it go negative if the sum is still positive.
+        note: Many buyers see the same positive sum.
+      - text: Lock all buckets, and spread the rest evenly again.
+        note: Thousands of requests a second would queue for those locks.
+    hint: What does one empty bucket say about the rest?
+    because: Buckets run out at different times, and expired holds refill them.
+
+  - id: forgotten
+    ask: Redis grants 8,300 reservations a second, and its replica is {lagMs} ms behind. It fails over, which takes 10 seconds. How many consoles does it hand out a second time?
+    number: 8.3 * lagMs
+    hint: Which decrements does the replica lack?
+    because: About {answer}. That's why a buyer hears yes only after the database has assigned a unit.
+
+  - id: leaked
+    ask: A server decrements the counter, and crashes before it writes the reservation. How does that console get back on sale?
+    right: The script also records a hold that a job checks against the database.
+    wrong:
+      - text: The server increments the counter in its error handler.
+        note: A crash runs no handler.
+      - text: Redis rolls the script back when the connection is closed.
+        note: The script has finished, and Redis has no rollback.
+      - text: The counter has a TTL, which undoes the decrement.
+        note: Expiry deletes the whole counter.
+    hint: What knows that the decrement happened?
+    because: Record who took each unit in the same atomic step, and reconcile old holds with the database.
+
+  - id: retry
+    ask: A buyer's reservation succeeds, but the response is lost, and their app retries. What keeps them from taking two consoles?
+    right: A unique key on the buyer in that write.
+    wrong:
+      - text: The condition that the stock has to be above zero.
+        note: It's above zero both times.
+      - text: A lookup of their reservations on a replica beforehand.
+        note: The replica may not have the first one yet.
+      - text: A rate limit of one request a second for each buyer.
+        note: The retry comes after a few seconds.
+    hint: The retry is a valid request too.
+    because: The buyer's claim and the decrement have to be one atomic step. A retry then gets the first reservation.
+
+  - id: sell-out
+    ask: Suppose the database confirms {rowLimit * 0.8} reservations a second. There are 50,000 consoles and 500,000 buyers. After how many seconds is the last console reserved?
+    number: 50000 / (rowLimit * 0.8)
+    unit: s
+    hint: Only winners need a write.
+    because: It takes {answer} seconds. Tell those far back in line early that they're unlikely to get one.
+
+  - id: tries
+    ask: Only 2 of {rowLimit / 10} buckets still have stock. A request keeps picking at random, and remembers nothing. How many tries does it take on average?
+    number: rowLimit / 20
+    hint: What's the chance of one try?
+    because: It takes {answer}, so the load multiplies just as the stock runs out.
+
+  - id: sold-out
+    ask: All consoles are reserved, and 450,000 people keep trying. One holder in five won't pay. How do you answer the crowd?
+    right: From a flag that's cached briefly, since stock can return.
+    wrong:
+      - text: From a flag that's set for good when the stock hits zero.
+        note: Who buys the 10,000 that come back?
+      - text: With a locking read of the stock, since it has to be exact.
+        note: The whole crowd then queues for that lock.
+      - text: With a fifth more reservations, to cover the dropouts.
+        note: And if more of them pay than you expect?
+    hint: Which stale answer is harmless, and for how long?
+    because: A stale no oversells nothing. It has to expire, or a waitlist has to get the released units.

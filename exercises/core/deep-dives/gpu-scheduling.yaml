@@ -1,0 +1,93 @@
+title: Sharing scarce GPUs
+topic: serving-language-models
+defaults:
+  tokens: 400
+  rate: 500
+vary:
+  tokens: [600, 800]
+  rate: [320, 640]
+opening: A GPU server streams 64 answers at once, and a new one takes ten minutes to start. Demand jumps past your fleet. How do requests get a slot, so that paying users still see words within two seconds?
+hint: You can't add capacity in time. Who waits, for how long, and who is turned away?
+
+approaches:
+  - id: priority
+    name: Admission by priority
+    says: A scheduler fills free batch slots from a short queue for each tier, paying users first. What can't start soon is rejected.
+    when: The default. No GPU idles while there's work. Free users get a rejection or a smaller model in a spike.
+    probes: [fleet, batching, quota, queue-bound, routing, prefill]
+
+  - id: pools
+    name: Reserved capacity for each tier
+    says: I reserve enough servers for the paying users' peak. Free users share the rest, and are rejected when those slots are full.
+    when: Right when you want simple, hard isolation. Reserved GPUs sit idle outside the peak.
+    probes: [fleet, quota, batching, queue-bound, routing, prefill]
+
+  - id: queue
+    name: One durable queue
+    says: All messages go into one durable queue. GPU servers pull from it as slots free up, and I autoscale on the queue's depth.
+    unfit: At 60% over capacity, the wait grows to six minutes before new servers arrive. Paying users wait with everyone else.
+
+probes:
+  - id: fleet
+    ask: Say {rate} messages arrive each second. An answer has {tokens} tokens, at 50 a second, and a server runs 64 at once. How many servers are fully busy?
+    number: rate * tokens / 50 / 64
+    hint: How long does an answer hold its slot?
+    because: By Little's law, {rate * tokens / 50} answers are running, on {answer} servers.
+
+  - id: batching
+    ask: A server starts 64 answers together, and takes the next 64 when all are done. Most slots are idle. What do you change?
+    right: Give each slot to a new request as soon as its answer has ended.
+    wrong:
+      - text: Wait longer, so that each batch starts out full.
+        note: They do start full.
+      - text: Group the requests by the length of their prompts.
+        note: That doesn't tell you the length of their answers.
+      - text: Double the number of answers in each batch.
+        note: Even more slots then wait for the longest one.
+    hint: Answers differ greatly in length.
+    because: That's continuous batching. The batch is formed anew for each token.
+
+  - id: quota
+    ask: One user stays below your limit on requests, and still takes a large share of the GPUs. How do you limit them?
+    right: Reserve tokens up front, and refund the unused ones.
+    wrong:
+      - text: Deduct the tokens once each answer has finished.
+        note: They start many long answers before any is counted.
+      - text: Count their requests in an exact sliding window instead.
+        note: One request can cost a hundred times another.
+      - text: Limit the bytes in each message that they send.
+        note: A short message can ask for a long answer.
+    hint: You learn a request's cost only at its end.
+    because: Tokens measure the work, and reserving them covers answers that are still running.
+
+  - id: queue-bound
+    ask: A full pool frees {rate} slots a second. The first words are due in 2 seconds, and processing the prompt takes 1.5. How many requests may wait in its queue?
+    number: rate / 2
+    hint: How long may the last one wait?
+    because: Only {answer}. Any request behind those is already too late, so reject it at once.
+
+  - id: routing
+    ask: A conversation's next message arrives. Why prefer the server that handled the last one?
+    right: It may have the history's KV cache, so it starts sooner.
+    wrong:
+      - text: It has the only copy of the conversation's earlier turns.
+        note: Those are in your database.
+      - text: It has adapted the model's weights to this conversation.
+        note: Serving doesn't change the weights.
+      - text: It generates each of the later tokens much faster.
+        note: Those cost the same anywhere.
+    hint: What does a server compute before the first token?
+    because: Prefix caching skips most of the prefill. It's only a preference, since any server can redo that work.
+
+  - id: prefill
+    ask: Whenever a very long prompt joins a server, the other answers there stall. What helps?
+    right: Process the prompt in pieces between their tokens.
+    wrong:
+      - text: Lower the limit on the length of each answer.
+        note: The stall comes before its answer begins.
+      - text: Stream the tokens over WebSockets instead of SSE.
+        note: No tokens are being produced.
+      - text: Compress the prompt on its way to the GPU server.
+        note: It has just as many tokens afterward.
+    hint: The prompt and the answers compete for one GPU.
+    because: That's chunked prefill. Separate servers for prefill solve it too.

@@ -1,0 +1,95 @@
+title: Sharding an inverted index
+topic: search-and-location
+defaults:
+  shards: 1000
+  words: 20
+vary:
+  shards: [600, 1500]
+  words: [15, 30]
+opening: Five years make 180 billion posts. A user searches for two words, and wants the newest or the most liked matches. What does the index look like, and how do you split it over machines?
+hint: Each word has a list of posts. You can split by word, by post or by time. Which shards does a search then need?
+
+approaches:
+  - id: by-time
+    name: By time, then by document
+    says: I keep an inverted index for each week, sharded by post, and one of popular posts. A search widens until its page is full.
+    when: The default when most searches want recent or popular posts. A rare word still reaches every shard.
+    probes: [intersect, fan-out, likes, postings, rare-word, stragglers]
+
+  - id: by-document
+    name: By document
+    says: I hash the posts over shards that each have their own inverted index. A search asks all of them, and merges their best results.
+    when: Right for even load and simple routing. Every search pays for every shard, so it takes many replicas and hedging.
+    probes: [fan-out, stragglers, likes, postings, intersect]
+
+  - id: by-term
+    name: By term
+    says: I hash the words over the shards, so each word's whole list is in one place. A search fetches its words' lists, and intersects them.
+    unfit: A common word's list has billions of entries, which can't cross the network in 500 ms. A trending word also overloads its shard.
+
+probes:
+  - id: intersect
+    ask: One word is in a thousand of a shard's posts, and the other in ten million. How do you find the posts with both?
+    right: Walk the short list, and skip ahead in the long one.
+    wrong:
+      - text: Walk both lists in step, one entry after another.
+        note: That reads ten million entries for at most a thousand matches.
+      - text: Take the newest hundred of each, and intersect those.
+        note: Those hardly overlap, so you miss most matches.
+      - text: Put the long list in a hash set, and probe that.
+        note: Building the set reads all of it.
+    hint: Both lists are sorted by post ID.
+    because: With skip pointers, the work follows the rarer word.
+
+  - id: fan-out
+    ask: You have {shards} shards and 4,000 searches a second. Say a cache or the newest shards answer nine in ten, and the rest ask every shard. How many shard queries a second do those cause?
+    number: 400 * shards
+    unit: /s
+    hint: Each wide search is one query on each shard.
+    because: They cause {answer}. The few wide searches size the cluster.
+
+  - id: likes
+    ask: There are 20,000 likes a second, and results can be sorted by them. How do the counts get into the index?
+    right: In batches that run every few minutes.
+    wrong:
+      - text: As a partial update of that one field for each like.
+        note: The engine still reindexes the whole document.
+      - text: They don't. I look up the count of each match.
+        note: A common word has millions of matches.
+      - text: They don't. I sort the newest thousand matches.
+        note: The most liked post may be years old.
+    hint: What does an update cost in an index of immutable segments?
+    because: Each update reindexes the post. Write counts rarely, and rerank the top results by their exact counts.
+
+  - id: postings
+    ask: Each of 180 billion posts has {words} distinct words, and a compressed entry takes 2 bytes. How many TB are the lists, with three copies?
+    number: 0.18 * words * 6
+    unit: TB
+    hint: There's one entry for each word of each post.
+    because: They take {answer} TB, so only the recent part belongs in memory.
+
+  - id: rare-word
+    ask: Sorted by recency, which search touches the most shards?
+    right: A misspelled word that hardly any post has.
+    wrong:
+      - text: A common word that's in most of the posts.
+        note: The newest index fills the page.
+      - text: A hashtag that has been trending since noon.
+        note: Its matches are all in this week.
+      - text: Two common words that often go together.
+        note: This week has plenty of those.
+    hint: When can a search stop?
+    because: A search stops when its page is full, so rare words decide the tail latency.
+
+  - id: stragglers
+    ask: A wide search usually waits for some shard that happens to pause. What cuts that wait?
+    right: Asking a second replica whenever a shard's answer is late.
+    wrong:
+      - text: Splitting the index into more, smaller shards.
+        note: More shards make a pause more likely.
+      - text: Moving the slowest shard to a larger machine.
+        note: Next time, another one pauses.
+      - text: Retrying the whole search after a timeout.
+        note: The retry has the same odds.
+    hint: It's a different shard each time.
+    because: Hedged requests cost a few percent more load. Return partial results at the deadline.

@@ -1,0 +1,108 @@
+title: Partitioning and rebalancing
+topic: partitioning
+defaults:
+  nodes: 40
+  reads: 450000
+vary:
+  nodes: [24, 60]
+  reads: [300000, 600000]
+opening: Say your keys are spread over {nodes} nodes, and nodes join and fail every week. How does a client find a key's node, and what moves when the cluster changes?
+hint: Think about how many keys change their node when you add one.
+
+approaches:
+  - id: ring
+    name: Consistent hashing
+    says: I hash keys and nodes onto a ring, with many virtual nodes for each machine. A key belongs to the next node clockwise.
+    when: The default without a central controller. Few keys move, but you can't choose which.
+    probes: [moved, virtual-nodes, old-map, neighbor, flapping, zones]
+
+  - id: slots
+    name: Fixed partitions and a map
+    says: I hash keys into thousands of fixed partitions. A controller assigns those to nodes, and clients cache the map.
+    when: Right when you want to control what moves, and when. You have to run the controller.
+    probes: [moved, old-map, controller, neighbor, flapping, zones]
+
+  - id: modulo
+    name: The hash modulo the node count
+    says: Clients take a good hash of the key modulo the number of live nodes, which spreads the keys evenly and needs no map.
+    unfit: One more node changes the result for {100 * nodes / (nodes + 1)}% of the keys. Nearly every read then goes to a node that doesn't have its key.
+
+probes:
+  - id: moved
+    ask: The {nodes} nodes serve {reads} reads a second, spread evenly. You add {nodes / 2} nodes at once. How many reads a second are for keys that have changed their node?
+    number: reads / 3
+    unit: /s
+    hint: What share of the larger cluster is new?
+    because: A third of the keys move, with {answer} reads a second. Add nodes gradually, or copy the data before you move the traffic.
+
+  - id: virtual-nodes
+    ask: What do virtual nodes give you that one point for each machine doesn't?
+    right: A failed machine's load spreads over many others.
+    wrong:
+      - text: A hot key's reads spread over several machines.
+        note: One key still hashes to one point.
+      - text: Far fewer keys move when a new machine is added.
+        note: It takes its fair share on average, either way.
+      - text: Each key survives the failure of its own machine.
+        note: That takes replicas. A virtual node copies nothing.
+    hint: Who inherits a range on the ring?
+    because: Many small ranges even out the shares, and have many different successors.
+
+  - id: old-map
+    ask: A key has moved, but one client missed the news and writes to the old node. What keeps that write from going unnoticed?
+    right: The old node refuses keys that it doesn't own.
+    wrong:
+      - text: The membership is stored in a linearizable service, such as etcd.
+        note: This client is using its cached copy.
+      - text: Clients reload the membership every few seconds.
+        note: And the writes within those seconds?
+      - text: The move copies the key before it changes the owner.
+        note: This write comes after the copy.
+    hint: Who is sure to see that write?
+    because: A client's map is only a hint. Nodes have to check that they own a key.
+
+  - id: controller
+    ask: The controller is down for ten minutes, and all nodes are healthy. What should clients notice?
+    right: Nothing, since they route by their cached maps.
+    wrong:
+      - text: Writes fail, while reads go on from the replicas.
+        note: What would a write need from the controller?
+      - text: New keys fail, since they have no partition yet.
+        note: A hash gives each key its partition.
+      - text: Slower requests, which now go to every node.
+        note: Has any partition moved?
+    hint: Is the controller on the request path?
+    because: The data plane keeps working without the control plane. Only moves and repairs wait.
+
+  - id: neighbor
+    ask: The {nodes} nodes share {reads} reads a second, in three equal zones. One zone fails, and its load spreads evenly. How many more reads a second does each survivor get?
+    number: reads / nodes / 2
+    unit: /s
+    hint: Two survivors share each lost node's load.
+    because: Each gets {answer} more, which is half again its load. So nodes can't normally run above two-thirds of their capacity.
+
+  - id: flapping
+    ask: A node drops out for a minute, and others take over its keys. Then it rejoins with its data intact. What's the risk?
+    right: It serves old values for keys that were written in that minute.
+    wrong:
+      - text: Most keys in the cluster change their node again.
+        note: Only its own share moves back.
+      - text: It gets a burst of misses for all of its keys.
+        note: It still has its data.
+      - text: Its keys now hash to different positions.
+        note: A key's hash never changes.
+    hint: Where did that minute's writes go?
+    because: A returning node has to catch up or start empty before it serves reads.
+
+  - id: zones
+    ask: You keep three copies of each key, on three machines picked by hash. One of your three zones fails. What happens?
+    right: A few percent of the keys lose all their copies.
+    wrong:
+      - text: Each of the keys loses exactly one of its copies.
+        note: What made the three machines be in different zones?
+      - text: A third of the keys lose all their copies.
+        note: All three picks would have to land in that zone.
+      - text: Some keys lose two copies, but none loses three.
+        note: What rules out the third?
+    hint: Does the hash know about zones?
+    because: About one key in 27 has all three copies in that zone. Placement has to take failure domains into account.

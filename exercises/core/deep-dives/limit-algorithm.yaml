@@ -1,0 +1,78 @@
+title: The limiting algorithm
+topic: overload
+defaults:
+  burst: 60
+vary:
+  burst: [30, 80]
+opening: A customer may send 100 requests a second, and their traffic comes in bursts. What do you store for each customer, and how do you decide on a request?
+hint: Think about what happens around the boundary between two seconds.
+
+approaches:
+  - id: bucket
+    name: A token bucket
+    says: I store a number of tokens and a time. Each request adds the tokens earned since then, up to a cap, and takes one.
+    when: The default. It's two numbers, and the burst is set apart from the rate.
+    probes: [most, clock, rejected, estimate, idle]
+
+  - id: sliding
+    name: A sliding window
+    says: I count the requests of the last second, from a log of their times or from two weighted counters, and compare that with the limit.
+    when: Right when the limit should hold for any window. A log is exact and large, and two counters are approximate.
+    probes: [estimate, rejected, clock, most, idle]
+
+  - id: leaky
+    name: A queue that leaks
+    says: I put each customer's requests into a queue, and release one every 10 ms, so that the API sees a perfectly even rate.
+    unfit: The last of a burst of {burst} waits about {burst * 10} ms, and your budget is 5.
+
+probes:
+  - id: most
+    ask: A token bucket holds {burst} tokens, and refills at 100 a second. After an idle minute, how many requests can pass within half a second?
+    number: burst + 50
+    hint: The bucket can't hold more than its cap.
+    because: The saved tokens and the refill make {answer}. The cap bounds the burst, and the refill bounds the average.
+
+  - id: estimate
+    ask: A sliding window counter had {burst * 1.2} requests in the last whole second, and has 10 in this one, which is three-quarters over. What's its estimate?
+    number: burst * 0.3 + 10
+    hint: How much of the last second is still in the window?
+    because: A quarter of the old count plus the new one makes {answer}. That assumes evenly spread requests.
+
+  - id: clock
+    ask: Each server passes its own time to the shared store, and some customers get far more than their limit. What's the fix?
+    right: Use the store's own clock instead.
+    wrong:
+      - text: Use each server's monotonic clock instead.
+        note: Those can't be compared between machines.
+      - text: Use the time in the client's request header.
+        note: Then the customer decides how much time has passed.
+      - text: Use microseconds instead of milliseconds.
+        note: The clocks disagree just as much.
+    hint: Time seems to jump back and forth.
+    because: With skewed clocks, the same interval is credited again and again.
+
+  - id: rejected
+    ask: A customer steadily sends 120 requests a second, and almost none get through. What's the bug?
+    right: Rejected requests are counted too.
+    wrong:
+      - text: The check and the update aren't one atomic step.
+        note: That lets too many through.
+      - text: The customer's key expires too early.
+        note: That gives them a fresh allowance.
+      - text: The count is read from a lagging replica.
+        note: An old count doesn't block them for good.
+    hint: You'd expect 100 to pass.
+    because: Charge only what you admit, and answer the rest with a 429 and a time to retry.
+
+  - id: idle
+    ask: Millions of customers are idle. When can you drop one's state without changing any decision?
+    right: Once their whole allowance has come back.
+    wrong:
+      - text: One second after the key was first created.
+        note: A busy customer then gets a free reset.
+      - text: As soon as their allowance is used up.
+        note: Their next request finds a full one.
+      - text: When their last connection has closed.
+        note: They reconnect, and start afresh.
+    hint: What do you assume when the key is missing?
+    because: A missing key means a full allowance, so a short TTL that each request renews is enough.

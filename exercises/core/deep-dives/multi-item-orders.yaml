@@ -1,0 +1,112 @@
+title: Reserving across warehouses
+topic: saga
+defaults:
+  rate: 1000
+  stallSeconds: 60
+vary:
+  rate: [600, 1500]
+  stallSeconds: [90, 120]
+opening: An order has three products, whose stock is on different shards, and other orders want the same last units. How do you reserve all three or none, and never promise a unit twice?
+hint: Each shard can decide for its own rows. What remembers the whole order if your server dies halfway?
+
+approaches:
+  - id: saga
+    name: A saga of conditional updates
+    says: I save the order as pending, and reserve each item with a conditional update. If one fails or the order stalls, a job releases the rest.
+    when: The default. Locks are short, but a failing order briefly holds units that others could have bought.
+    probes: [last-unit, stranded, overtaken, hot-row, cleanup-race, recount]
+
+  - id: transaction
+    name: A distributed transaction
+    says: I use a database with transactions across shards, and commit the three conditional updates and the order all together.
+    when: Right when the store offers it and rows aren't hot. Locks are held across several round trips.
+    probes: [last-unit, hot-row, recount, in-doubt]
+
+  - id: handler
+    name: Undoing in an error handler
+    says: I decrement each item's stock in turn, and save the order at the end. If a step fails, my error handler adds the others back.
+    unfit: A crash skips the handler, and nothing records what you took. Those units stay reserved forever.
+
+  - id: cached
+    name: Confirming from the cache
+    says: I check all three in the availability cache, confirm the order, and publish an event from which each shard lowers its stock.
+    unfit: Two orders both see the last unit, and both customers get a confirmation.
+
+probes:
+  - id: last-unit
+    ask: Two orders run the same conditional update on the last unit, in PostgreSQL at read committed. What happens to the second?
+    right: It waits, checks the new value, and changes no row.
+    wrong:
+      - text: It succeeds too, since its snapshot still has the unit.
+        note: That happens with a separate SELECT before the write.
+      - text: It's aborted with a serialization error to retry.
+        note: That takes a stricter isolation level.
+      - text: It deadlocks with the first, and one is aborted.
+        note: There's only one lock.
+    hint: What does an update do when its row is locked?
+    because: The condition is evaluated again after the wait. Look at the row count, and try another warehouse.
+
+  - id: stranded
+    ask: Of {rate} orders a second, 5% stall after reserving two units. They're released after {stallSeconds} seconds. How many units are held for nothing at any time?
+    number: rate * 0.1 * stallSeconds
+    hint: Multiply the rate of stranded units by their wait.
+    because: About {answer}. A saga has no isolation, so other customers see those as sold.
+
+  - id: overtaken
+    ask: A reservation times out, so you send a release. The release arrives first. What should the shard do with it?
+    right: Store it, so that the late reservation is refused.
+    wrong:
+      - text: Ignore it, and report that there's nothing to undo.
+        note: Then the reservation arrives, and stays forever.
+      - text: Add the unit back now, so the two cancel out.
+        note: And if the reservation never arrives?
+      - text: Fail it until the reservation has shown up.
+        note: The reservation may have been lost, and you'd retry forever.
+    hint: The reservation is still on its way.
+    because: A compensation has to leave a tombstone under the reservation's ID.
+
+  - id: hot-row
+    ask: Suppose a transaction across shards holds a stock row's lock for {stallSeconds / 3} ms. A product is in five warehouses. At most how many orders a second can it take?
+    number: 5000 / (stallSeconds / 3)
+    unit: /s
+    hint: Each warehouse's row takes one at a time.
+    because: About {answer}. A local update of 2 ms would allow 2,500.
+
+  - id: cleanup-race
+    ask: The job decides that an order has stalled, just as its slow server is about to confirm it. What does the job do first?
+    right: Cancel the order with a write that requires it to be still pending.
+    wrong:
+      - text: Release the stock, and then mark the order as canceled.
+        note: The server confirms between the two.
+      - text: Check whether that server still sends heartbeats.
+        note: A silent server can wake up.
+      - text: Read the order once more from the primary.
+        note: It can be confirmed right after that read.
+    hint: Which write decides the order's fate?
+    because: Canceling and confirming race for one row. Release the stock only after winning.
+
+  - id: recount
+    ask: A warehouse reports ten units on the shelf. You've reserved three that it hasn't heard of yet. How do you store the report?
+    right: As the units on hand, apart from the reserved ones.
+    wrong:
+      - text: As the available units, since the shelf is the truth.
+        note: You'd sell those three again.
+      - text: As the available units, if its timestamp is newer.
+        note: It's newer, and still doesn't know of the three.
+      - text: Not at all while any reservation is open.
+        note: A popular product always has one.
+    hint: Two parties each know one number.
+    because: Available stock is on hand minus reserved, and each number has one writer.
+
+  - id: in-doubt
+    ask: A shard has prepared, and loses contact with the coordinator. What can it do with the stock row?
+    right: Keep it locked, since either outcome is possible.
+    wrong:
+      - text: Abort after a timeout, and free it for other orders.
+        note: The others may have committed.
+      - text: Commit after a timeout, since it has voted yes.
+        note: Another shard may have voted no.
+      - text: Follow the votes of a majority of the shards.
+        note: A single no aborts the transaction.
+    hint: What did it promise by preparing?
+    because: A prepared participant has to wait. Replicating the coordinator keeps that wait short.

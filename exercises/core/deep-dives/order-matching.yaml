@@ -1,0 +1,99 @@
+title: The matching engine
+topic: event-sourcing
+defaults:
+  shares: 300
+  snapshotMinutes: 10
+vary:
+  shares: [400, 600]
+  snapshotMinutes: [20, 30]
+opening: One symbol gets 5,000 orders a second, and they have to match by price and then by time. What does the matching, and how do you get exactly the same trades after a crash?
+hint: Locks are too slow at this rate. What if only one thread ever touched a symbol's order book?
+
+approaches:
+  - id: standby
+    name: A deterministic engine with a hot standby
+    says: Orders go into a replicated log. One thread per symbol matches them in an in-memory book, and a standby applies the same log.
+    when: The default. It needs no locks, and failover is quick. The engine has to be strictly deterministic, and a symbol gets one core.
+    probes: [book, sweep, determinism, replay, resent-trades, hot-symbol]
+
+  - id: replay
+    name: A deterministic engine with snapshots
+    says: I log each order durably, and then match it in memory on one thread. After a crash, I load a snapshot and replay the log.
+    when: Right when a short halt is acceptable. Nothing is lost, but trading stops during the replay.
+    probes: [book, replay, determinism, sweep, resent-trades, hot-symbol]
+
+  - id: database
+    name: A transaction for each order
+    says: The book is a table indexed by price and time. Each order locks its symbol, takes the best rows, and commits the trades.
+    unfit: A commit holds that lock for about 2 ms. That's 500 orders a second, and this symbol gets 5,000.
+
+  - id: save-later
+    name: Matching first, saving later
+    says: One thread per symbol matches in memory and answers right away. A background writer then streams the trades to a database.
+    unfit: A crash forgets orders and trades that you've acknowledged, and brokers have already acted on them.
+
+probes:
+  - id: book
+    ask: Most orders are canceled before they trade. Which structure makes both matching and canceling fast?
+    right: Sorted price levels with linked lists, and a map by order ID.
+    wrong:
+      - text: A plain binary heap for each side, ordered by price and time.
+        note: How does a cancel find its order in the heap?
+      - text: A hash map from price to a queue, and a second map by order ID.
+        note: The best level empties. How do you find the next one?
+      - text: One array for each side, kept sorted by binary insertion.
+        note: What does removing from the middle cost?
+    hint: A match needs the oldest order at the best price. A cancel names one order.
+    because: The best level's head is the next to trade, and the map lets a cancel unlink its order in constant time.
+
+  - id: sweep
+    ask: "Three sell orders rest in the book, oldest first: Ana's {shares} shares at $10.02, Ben's {shares} at $10.02, and Cy's {shares / 2} at $10.01. A buy order for {shares * 1.75} arrives, with a limit of $10.02. How many shares does Ben sell?"
+    number: shares / 4
+    hint: Price goes first, and time breaks ties.
+    because: Cy has the best price, and Ana came before Ben, which leaves him {answer}. Each trade happens at the resting order's price.
+
+  - id: determinism
+    ask: An auditor replays the log through the same build, and gets different trades. Which of these could cause that?
+    right: The engine reads the system clock to expire resting orders.
+    wrong:
+      - text: The gateways' clocks disagreed on that day.
+        note: The log has already fixed the order.
+      - text: The replay reads the log in much larger batches.
+        note: It still applies the entries one by one.
+      - text: Two orders in the log have the same timestamp.
+        note: They still have different sequence numbers.
+    hint: What does the engine read that isn't in the log?
+    because: Time has to be an input in the log, like the orders. So does anything random.
+
+  - id: replay
+    ask: An engine gets 5,000 orders a second, and takes a snapshot every {snapshotMinutes} minutes. A fresh replica replays 200,000 a second. At worst, how many seconds does its replay take?
+    number: snapshotMinutes * 60 * 5000 / 200000
+    unit: s
+    hint: The worst moment is just before the next snapshot.
+    because: It takes {answer} seconds. Without a hot standby, the market is halted for that long.
+
+  - id: resent-trades
+    ask: The engine dies, and its successor doesn't know which trades were already published. What does it do?
+    right: Resend them under their original sequence numbers.
+    wrong:
+      - text: Publish only the trades of orders that arrive after the takeover.
+        note: What about trades that were matched but never sent?
+      - text: Resend them under fresh IDs that can't collide with the old engine's.
+        note: A broker then books each of them twice.
+      - text: Cancel the doubtful trades, and match those orders again.
+        note: Brokers have already acted on some of them.
+    hint: Both engines compute identical outputs.
+    because: Determinism gives each trade the same number on every replica, so at-least-once delivery is safe.
+
+  - id: hot-symbol
+    ask: One symbol's thread is close to its limit. How do you get headroom without changing who trades with whom?
+    right: Move parsing, risk checks and I/O to other threads.
+    wrong:
+      - text: Split its book over two threads by broker ID.
+        note: A buyer then misses a better price in the other half.
+      - text: Run the bids on one thread and the asks on another.
+        note: Each order reads one side and may join the other.
+      - text: Let a pool of threads work on one lock-free book.
+        note: Then thread timing decides who trades first.
+    hint: Which part of the work really has to be serial?
+    because: Only the book needs one order of events. Everything before and after it can run in a pipeline.

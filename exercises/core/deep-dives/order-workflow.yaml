@@ -1,0 +1,96 @@
+title: An order across three parties
+topic: saga
+defaults:
+  rate: 500
+vary:
+  rate: [300, 800]
+opening: An order needs a card authorization, a restaurant that may never answer, and a courier. It takes 40 minutes, and your servers restart meanwhile. What moves it forward, and what undoes it?
+hint: Silence produces no event. Where are the order's state and its deadline kept?
+
+approaches:
+  - id: orchestrated
+    name: An orchestrated saga
+    says: A stored state machine drives each order. Every state has a deadline and a compensation, and each transition is conditional.
+    when: The default. One place shows why an order is stuck. The apps have to show intermediate states.
+    probes: [race, open-orders, late-authorization, timeouts, next-step, capture]
+
+  - id: choreographed
+    name: Choreography
+    says: Each service reacts to the previous one's event from an outbox, keeps its own durable timers, and undoes its step on a failure.
+    when: Right for a few steps owned by separate teams. No single place knows the whole order.
+    probes: [next-step, open-orders, race, timeouts, late-authorization, capture]
+
+  - id: inline
+    name: One long request
+    says: The order service calls each party in turn with a timeout, and its error handler undoes the earlier steps if one of them fails.
+    unfit: A restart runs no error handler. The hold stays on the card, and nothing ever moves that order again.
+
+  - id: two-phase
+    name: Two-phase commit
+    says: A coordinator asks the payment, the restaurant and the dispatch to prepare, and commits all three in one distributed transaction.
+    unfit: The provider doesn't join your transactions, and you'd hold locks for minutes while people decide.
+
+probes:
+  - id: race
+    ask: The restaurant accepts just as the three-minute timer fires. How do you avoid cooking a canceled order?
+    right: Both update only a waiting order, and the tablet awaits the result.
+    wrong:
+      - text: The timer reads the order's state right before it cancels the order.
+        note: The acceptance can land between the read and the write.
+      - text: The tablet hides its button a few seconds before the deadline.
+        note: A tap can be delayed on the network for longer.
+      - text: The earlier timestamp wins, and the other change is reverted.
+        note: By then the card is released, or the food is cooking.
+    hint: Two writers want the same transition.
+    because: Exactly one conditional update succeeds. The kitchen starts only when it hears that it won.
+
+  - id: open-orders
+    ask: You take {rate} orders a second, and each lasts 40 minutes. How many are in progress at once?
+    number: rate * 2400
+    hint: Use Little's law, and mind the units.
+    because: There are {answer}. They have to be rows with an indexed deadline, not waiting threads.
+
+  - id: late-authorization
+    ask: An order is canceled while its authorization is still in flight. The void finds nothing, and then the authorization succeeds. What cleans up?
+    right: The worker that gets the result rechecks the order.
+    wrong:
+      - text: The idempotency key makes the provider reject it.
+        note: The provider sees that authorization for the first time.
+      - text: The queue redelivers the void until it takes effect.
+        note: The void was answered and acknowledged.
+      - text: The order's transaction rolls the authorization back.
+        note: The provider isn't part of that transaction.
+    hint: A compensation can overtake its step.
+    because: Whoever records the outcome has to see the cancellation, and void the authorization then.
+
+  - id: timeouts
+    ask: Of {rate} orders a second, 4% get no answer from the restaurant. Your timers stop for 15 minutes. How many overdue orders pile up?
+    number: rate * 0.04 * 900
+    hint: Only the unanswered ones depend on a timer.
+    because: There are {answer}, without a single error. Alert on the oldest overdue order.
+
+  - id: next-step
+    ask: A server commits "accepted", and crashes before it tells dispatch. What gets the order a courier?
+    right: An event that was saved in the same commit as the state.
+    wrong:
+      - text: The broker's at-least-once delivery of events.
+        note: The broker never got this one.
+      - text: The producer's retries with backoff.
+        note: They died with the server.
+      - text: A redrive of the dead-letter queue.
+        note: No message has failed.
+    hint: What's left after the crash?
+    because: With an outbox, the state change and the promise of the next step are atomic.
+
+  - id: capture
+    ask: Why authorize the card first and capture later, instead of charging once?
+    right: A refused order is then cheap to undo.
+    wrong:
+      - text: A capture is safe to retry without any reference.
+        note: The provider still has to recognize a repeat.
+      - text: The two calls make the order and the payment atomic.
+        note: You can still crash between your write and either call.
+      - text: An authorization can't have an unknown outcome.
+        note: It can time out like any call.
+    hint: Which step is cheap to undo?
+    because: Put steps that are easy to compensate first, and the hard ones after the last likely failure.

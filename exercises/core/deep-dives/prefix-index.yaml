@@ -1,0 +1,107 @@
+title: The prefix index
+topic: search-and-location
+defaults:
+  queries: 20000000
+  buildMinutes: 10
+vary:
+  queries: [30000000, 50000000]
+  buildMinutes: [6, 14]
+opening: A user types "s", and millions of stored queries start with it. How do you return the ten most frequent within 100 ms, on every keystroke?
+hint: Finding the matches is easy, and ranking them is slow. When could you do the ranking instead?
+
+approaches:
+  - id: trie
+    name: A trie with the top ten at each node
+    says: I build a trie offline, with the ten best completions stored at each node. Servers hold it in memory, and walk down the prefix.
+    when: The default. A lookup depends only on the prefix's length. Updates in place are expensive, so you rebuild it and swap it in.
+    probes: [trie-memory, build-lists, spread, freshness, remove-term, late-reply]
+
+  - id: table
+    name: A table from prefix to top ten
+    says: A job computes the ten best completions of every prefix, and loads them into a key-value store. A request is a single lookup.
+    when: Right when you'd rather not run your own index. It takes far more memory, and a refresh rewrites keys under live traffic.
+    probes: [table-memory, build-lists, remove-term, freshness, late-reply]
+
+  - id: like
+    name: A range scan
+    says: I keep the queries and their counts in a table with a B-tree index, and run a prefix match that's sorted by count and limited to ten.
+    unfit: The index finds the range, but each keystroke still ranks millions of rows. Short prefixes are the most common requests.
+
+  - id: walk
+    name: A plain trie
+    says: I keep a trie in memory with a count at each leaf. A request walks down the prefix, and collects the best leaves below in a heap.
+    unfit: The subtree under "s" has millions of leaves, and you visit all of them on each keystroke.
+
+probes:
+  - id: trie-memory
+    ask: Say there are {queries} queries, and the compressed trie has two nodes for each. A node takes 40 bytes, plus ten IDs of 4 bytes. How many GB does a server need while it swaps in a new trie?
+    number: queries * 2 * 80 * 2 / 1000000000
+    unit: GB
+    hint: The old trie keeps serving while the new one loads.
+    because: Two tries take {answer} GB, which fits on one ordinary server.
+
+  - id: table-memory
+    ask: Say each of {queries} queries adds 12 prefixes that no earlier one had. An entry takes 150 bytes on average. How many GB do the table and one replica take?
+    number: queries * 12 * 150 * 2 / 1000000000
+    unit: GB
+    hint: There's an entry for each prefix, not for each query.
+    because: It's {answer} GB, mostly for long prefixes with a single completion. Cap the prefix length to shrink it.
+
+  - id: build-lists
+    ask: The job has the exact top ten for "sa", "sb" and every other extension of "s". What does it need to get the exact top ten for "s"?
+    right: Those lists and the query "s", since a winner also wins in its own branch.
+    wrong:
+      - text: A scan of all queries under "s", since truncated lists can't be merged exactly.
+        note: That's true if one count is split over several lists. Is it here?
+      - text: The first entry of each of those lists, ranked by their counts.
+        note: The two best queries may both start with "sp".
+      - text: Longer lists for the branches, with about a hundred entries each.
+        note: Could a branch's eleventh query ever make it?
+    hint: Each query belongs to exactly one branch.
+    because: A query that is eleventh in its branch has ten better ones above it. So the lists merge bottom-up, in one pass.
+
+  - id: spread
+    ask: The trie fits in one server's memory, but the traffic needs nine servers. How do you divide the work?
+    right: Copy the whole trie to all nine, and balance requests freely.
+    wrong:
+      - text: Give each server about three first letters of the alphabet.
+        note: Compare the traffic for "s" and "x". And what does a crash take away?
+      - text: Shard by a hash of the full query, and merge the nine answers.
+        note: Then each server still gets every request.
+      - text: Keep the top levels on one server, and the subtrees on the rest.
+        note: Every request starts at the top.
+    hint: Are you short of memory, or of throughput?
+    because: Replicas add read capacity without any routing. Shard only when the data outgrows a server.
+
+  - id: freshness
+    ask: Search logs land after 5 minutes. A build starts every {buildMinutes * 2} minutes and takes {buildMinutes}. The rollout and the caches add 8 more. At worst, after how many minutes does a search affect the suggestions?
+    number: 13 + buildMinutes * 3
+    unit: minutes
+    hint: Take a search that just misses a build.
+    because: The delays add up to {answer} minutes. For breaking news, merge in a small index of trending queries.
+
+  - id: remove-term
+    ask: A defamatory suggestion has to disappear within a minute, and the next build is half an hour away. What do you do?
+    right: Filter every response by a blocklist.
+    wrong:
+      - text: Set its count to zero in the aggregated search logs.
+        note: When do the servers next see those counts?
+      - text: Delete the entry for the full query, and purge the caches.
+        note: Its shorter prefixes have their own lists.
+      - text: Roll back to the previous snapshot on all servers.
+        note: That one was built from nearly the same month of searches.
+    hint: The query is in the list of each of its prefixes.
+    because: A filter at serving time works at once and survives rebuilds. Purge the caches too, and store a few spare completions to fill the gap.
+
+  - id: late-reply
+    ask: A user types "car", sees the right suggestions, and then sees them replaced by those for "ca". What's the fix?
+    right: Have the client drop any reply that is for older input.
+    wrong:
+      - text: Debounce the keystrokes by about 50 ms.
+        note: That sends fewer requests. Two can still overlap.
+      - text: Route each user to the same index server.
+        note: One server also answers requests concurrently.
+      - text: Send the requests over one HTTP/2 connection.
+        note: Its streams finish in any order.
+    hint: Two requests were in flight together.
+    because: Responses can overtake each other. The client has to match each one to the current text.

@@ -1,0 +1,99 @@
+title: Inside a queue
+topic: messaging
+defaults:
+  rate: 7000
+  workSeconds: 5
+vary:
+  rate: [4000, 12000]
+  workSeconds: [8, 20]
+opening: Many consumers take messages from one queue, finish in any order, and sometimes crash. How do you store the messages, and track which ones to deliver again?
+hint: A received message is neither available nor gone. What do you record for it, and does that have to be durable?
+
+approaches:
+  - id: memory-leases
+    name: A replicated log, with leases in memory
+    says: Sends and deletes go into replicated, partitioned logs. Each leader hides received messages with a timeout that it keeps in memory.
+    when: The default. A receive needs no write, but a failover redelivers everything in flight.
+    probes: [in-flight, failover, hot-queue, backlog, segment, long-work]
+
+  - id: stored-leases
+    name: Durable leases
+    says: Each message is a replicated record with a time when it's next visible. A receive atomically moves that time, and a delete removes it.
+    when: Right when duplicates are costly, or you build on a database. Each message takes a third write.
+    probes: [in-flight, long-work, hot-queue, backlog, segment]
+
+  - id: pop
+    name: Removing on receive
+    says: Messages are in a replicated list. A receive atomically removes the first one and returns it, so no two consumers get the same.
+    unfit: The consumer crashes, and its message is gone. You promised at-least-once delivery.
+
+  - id: offset
+    name: One offset for each partition
+    says: Messages are in replicated logs. For each partition, I store the highest offset that was deleted, and resume there after a crash.
+    unfit: Message 8 is deleted while the consumer of message 7 crashes. One offset can't record that gap, so 7 is lost.
+
+probes:
+  - id: in-flight
+    ask: A queue delivers {rate} messages a second. Consumers take {workSeconds} seconds, and the visibility timeout is 60. How many messages are hidden at a time?
+    number: rate * workSeconds
+    hint: A delete ends the lease early.
+    because: By Little's law, {answer}. That's how many are delivered twice if you lose the leases.
+
+  - id: failover
+    ask: A partition's leader dies with its leases. What does the new leader do?
+    right: It offers all undeleted messages, since repeats are allowed.
+    wrong:
+      - text: It starts after the newest message that has been deleted.
+        note: Older ones may be unfinished.
+      - text: It waits until each consumer has reported what it's holding.
+        note: A crashed consumer never reports.
+      - text: It moves the messages in flight to the dead-letter queue.
+        note: It doesn't know which they are, and they haven't failed.
+    hint: Which mistake does at-least-once permit?
+    because: Sends have to be durable. State whose loss only causes a duplicate doesn't.
+
+  - id: hot-queue
+    ask: One queue outgrows its partitions. What does it take to add another?
+    right: Publishing a new map of its partitions.
+    wrong:
+      - text: Rehashing the stored messages over all the partitions.
+        note: Does any consumer look up a message by its key?
+      - text: Pausing the sends until the old ones have drained.
+        note: That protects an order that you never promised.
+      - text: Copying an existing partition's log to it first.
+        note: Those messages would be delivered from both.
+    hint: What did you promise about order?
+    because: Without ordering, no key is tied to a partition. New sends use the new one, and receives look at all.
+
+  - id: backlog
+    ask: A queue gets {rate} messages a second, of 2 kB, and its consumers are down for a day. How many TB is that, with three replicas?
+    number: rate * 2000 * 86400 * 3 / 1000000000000
+    unit: TB
+    hint: A day has 86,400 seconds.
+    because: It's {answer} TB. Disks are sized for backlogs, since a healthy queue is almost empty.
+
+  - id: segment
+    ask: Messages are stored in append-only files of 1 GB. A few undeleted ones keep each old file alive. How do you free the space?
+    right: Append those few again, and drop the file.
+    wrong:
+      - text: Write tombstones for the deleted messages.
+        note: That takes more space.
+      - text: Drop each file once 99% of it has been deleted.
+        note: The rest are confirmed messages.
+      - text: Shorten the queue's visibility timeout.
+        note: They come back sooner, and stay in the file.
+    hint: Nearly all of the file is garbage.
+    because: That's compaction. It's cheap when little survives.
+
+  - id: long-work
+    ask: A consumer needs 90 seconds for some messages, and the timeout is 60. Crashes should still be noticed quickly. What do you offer?
+    right: A call that extends the lease of one message.
+    wrong:
+      - text: A timeout of an hour for that whole queue.
+        note: A crash then hides a message for an hour.
+      - text: A way to delete the message before the work.
+        note: A crash then loses it.
+      - text: Deduplication of the sends by a message ID.
+        note: It was sent only once.
+    hint: Only the consumer knows that it's still working.
+    because: Heartbeats let the timeout be short and the work long.

@@ -1,0 +1,95 @@
+title: Booking several nights
+topic: isolation
+defaults:
+  lockMs: 5
+  days: 500
+vary:
+  lockMs: [4, 10]
+  days: [365, 730]
+opening: Two guests want the last room of a type, for stays that overlap on one night. Each needs ten minutes to pay. How do you store availability, so that no night is oversold?
+hint: A stay needs all of its nights or none. Which row do the two bookings both have to change?
+
+approaches:
+  - id: conditional
+    name: A conditional update of each night
+    says: I keep a count for each room type and night. One transaction raises each night's count if there's room, and saves a hold that expires.
+    when: The default. Bookings conflict only when they share a night. A job has to release expired holds.
+    probes: [partial, rows, expiry, throughput, lock-order, release-twice]
+
+  - id: locking
+    name: Locking or versioning the nights
+    says: I read the stay's nightly rows with a lock or a version, check them in my code, and commit them with a hold that expires.
+    when: Right when the rules are too complex for one condition. Popular nights see more waits or retries.
+    probes: [lock-order, throughput, expiry, rows, release-twice]
+
+  - id: count
+    name: Counting overlapping bookings
+    says: In one transaction with snapshot isolation, I count the bookings that overlap the stay, and insert mine if a room is left.
+    unfit: Both count the same bookings, and each inserts a different row, so nothing conflicts. That's write skew.
+
+probes:
+  - id: partial
+    ask: One UPDATE covers a stay's three nights, where there's room. It reports two changed rows. What now?
+    right: I roll back, because one of the nights is full.
+    wrong:
+      - text: Nothing, because the database aborts it by itself.
+        note: To the database, that statement succeeded.
+      - text: I commit, and retry the third night separately.
+        note: The guest then holds a stay with a hole in it.
+      - text: I run it again, as the third row was locked.
+        note: An update waits for a lock. It doesn't skip the row.
+    hint: Is a row that doesn't match an error?
+    because: The database sees a successful statement. You have to compare the row count with the nights.
+
+  - id: rows
+    ask: There are 200,000 hotels with five room types of 20 rooms each, bookable for {days} days. At 100 bytes a row, how many GB is the inventory?
+    number: days / 10
+    unit: GB
+    hint: Guests book a type, not a particular room.
+    because: It's {answer} GB, which fits one database. If you shard, do it by hotel, so that a booking stays local.
+
+  - id: expiry
+    ask: A guest presses Pay in the last second of the hold, and the charge takes five seconds. How do you keep them from paying for a released room?
+    right: Move the hold to "paying" first, if it's still held.
+    wrong:
+      - text: Check the deadline right before calling the provider.
+        note: It passes during the call.
+      - text: Run the expiry job ten seconds behind the deadline.
+        note: The next charge takes twenty.
+      - text: Confirm the booking whenever a charge succeeds.
+        note: Another guest may have the room by then.
+    hint: The payment and the expiry race for one state.
+    because: Only one of the two conditional updates wins. The paying state needs a deadline of its own, with reconciliation.
+
+  - id: throughput
+    ask: Every stay at a festival hotel includes Saturday night. A booking holds its locks for {lockMs} ms. How many seconds do 3,000 simultaneous attempts on one room type take?
+    number: 3 * lockMs
+    unit: s
+    hint: They all need the same row.
+    because: They take turns, for {answer} seconds. Once it's sold out, refuse them before they lock anything.
+
+  - id: lock-order
+    ask: Overlapping stays sometimes deadlock. What prevents that?
+    right: Taking the nights in date order in every transaction.
+    wrong:
+      - text: Locking only the first night of each stay.
+        note: Stays can overlap without sharing their first night.
+      - text: Running the bookings at the serializable level.
+        note: They still take the same row locks.
+      - text: Committing each of the nights by itself.
+        note: A crash then leaves part of a stay.
+    hint: Each holds a night that the other wants.
+    because: With one global order, no cycle can form.
+
+  - id: release-twice
+    ask: The expiry job lowers the nights' counts, and crashes before it marks the hold as expired. What happens after its restart?
+    right: It lowers them again, so the hotel can be oversold.
+    wrong:
+      - text: It skips that hold, so the room stays blocked for good.
+        note: The hold still looks overdue.
+      - text: It repeats an idempotent step, and all is well.
+        note: Is a decrement idempotent?
+      - text: It fails on the check that counts aren't negative.
+        note: Other bookings keep them above zero.
+    hint: What does the next run see?
+    because: Change the hold's state and the counts in one transaction, conditional on that state.

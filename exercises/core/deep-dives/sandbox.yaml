@@ -1,0 +1,112 @@
+title: Running untrusted code
+topic: lambda-execution
+defaults:
+  rate: 200
+  startSeconds: 1
+vary:
+  rate: [300, 450]
+  startSeconds: [1.5, 2]
+opening: A submission may try to read the expected answers, attack your network or take the machine down. Where does it run, and what keeps it in?
+hint: "List what a process can reach: files, the network, CPU, memory and the kernel. What limits each one?"
+
+approaches:
+  - id: micro-vm
+    name: A microVM for each submission
+    says: Each submission gets a fresh microVM or a user-space kernel, with no network and with limits on CPU, memory and processes.
+    when: The default for hostile code. It doesn't talk to the host's kernel directly. You maintain images and a warm pool.
+    probes: [answers, cores, sleeper, output, compiler, fork-bomb]
+
+  - id: container
+    name: A locked-down container
+    says: Each submission gets a fresh container without root or a network, with a seccomp filter and cgroup limits, on isolated hosts.
+    when: The usual answer, and quick to start. One kernel exploit escapes it, so the hosts must hold little of value.
+    probes: [kernel, cores, answers, output, sleeper, fork-bomb, compiler]
+
+  - id: subprocess
+    name: A subprocess with a timeout
+    says: The worker starts each submission as a child process in a temporary directory, and kills it when the time limit has passed.
+    unfit: Until then, it can read the worker's files and credentials, open connections, and fork until the machine dies.
+
+  - id: scan
+    name: Scanning the source
+    says: I scan the source for dangerous imports and system calls, reject what matches, and run the rest in a pool of warm interpreters.
+    unfit: Code can build any call at run time. It can then change the interpreter that judges the next user.
+
+probes:
+  - id: answers
+    ask: A submission can read everything inside its sandbox. How do you keep it from copying the expected answers?
+    right: Pass in only the inputs, and compare on the host.
+    wrong:
+      - text: Mount the test directory as a read-only volume.
+        note: Reading is all that it wants to do.
+      - text: Encrypt them, and let the harness inside decrypt them.
+        note: Then the key is inside too.
+      - text: Compile them into the harness that calls the code.
+        note: The submission shares that process's memory.
+    hint: Does the sandbox need the answers at all?
+    because: What never enters the sandbox can't be stolen from it. The host also measures the time and decides the verdict.
+
+  - id: cores
+    ask: Say {rate} submissions arrive each second. Each takes a core for 2 s, and creating and destroying its sandbox takes that core for another {startSeconds} s. How many cores do you need at 60% utilization?
+    number: rate * (2 + startSeconds) / 0.6
+    hint: By Little's law, busy cores are the rate times the duration.
+    because: You need {answer}. A warm pool hides the startup from users, but you still pay for it.
+
+  - id: sleeper
+    ask: You limit CPU time to two seconds, and cap the memory. Still, some submissions occupy a runner for hours. Why?
+    right: They sleep or wait for more input.
+    wrong:
+      - text: They spin in a loop that makes no system calls.
+        note: The kernel counts that time too.
+      - text: They recurse without end, and fill the stack.
+        note: That crashes within moments.
+      - text: They keep the garbage collector running.
+        note: The collector's work counts against the limit.
+    hint: What does the limit count?
+    because: Judge by CPU time, which is fairer under load, and enforce a wall-clock deadline too.
+
+  - id: kernel
+    ask: Your containers are configured perfectly. Which attack would still reach the host, but not from a microVM?
+    right: Exploiting a kernel bug in one of the allowed system calls.
+    wrong:
+      - text: Overflowing a buffer in the language runtime.
+        note: That gives control of a process that the attacker already controls.
+      - text: Allocating memory until the host runs out.
+        note: The cgroup's limit stops that.
+      - text: Sending signals to the host's process IDs.
+        note: Its PID namespace doesn't show them.
+    hint: What do all containers on a host share?
+    because: Containers share the host's kernel. In a microVM, that exploit wins only the guest.
+
+  - id: output
+    ask: A host runs {rate / 10} sandboxes. Each prints 150 MB a second for its 2 s, and your runner collects the output in its own memory. How many GB is that?
+    number: rate / 10 * 0.3
+    unit: GB
+    hint: The sandbox's memory limit doesn't cover the runner.
+    because: It's {answer} GB outside any limit. Cap the output, and stop the run when it's exceeded.
+
+  - id: compiler
+    ask: A teammate wants to compile on the host, and sandbox only the binary. What do you say?
+    right: It's unsafe, because source code can include the host's files.
+    wrong:
+      - text: It's safe, because none of the user's code runs until later.
+        note: The compiler still follows the source's directives.
+      - text: It's safe with a time limit and a memory limit on the compiler.
+        note: That stops a template bomb. What can it still read?
+      - text: It's unsafe unless the binary is linked statically.
+        note: The harm is done before linking.
+    hint: What can a source file make a compiler do?
+    because: A compiler reads files and evaluates code on the author's behalf. It belongs in the sandbox too.
+
+  - id: fork-bomb
+    ask: A submission forks in an endless loop. Which control stops the processes from multiplying?
+    right: A cap on the tasks in its control group.
+    wrong:
+      - text: A CPU time limit for each of its processes.
+        note: Each child starts with a fresh allowance.
+      - text: A timer that kills the parent process.
+        note: Its children go on forking.
+      - text: A low scheduling priority for its user.
+        note: They multiply more slowly, and still fill the process table.
+    hint: Each child is small and short-lived.
+    because: Limit the group as a whole, and destroy the whole sandbox afterward.

@@ -1,0 +1,81 @@
+title: Choosing the shard key
+topic: sharded-sql
+defaults:
+  lists: 3000
+  buckets: 1024
+vary:
+  lists: [2000, 5000]
+  buckets: [2048, 4096]
+opening: Buyers list their orders, sellers list theirs, and services look orders up by number. How do you divide the orders over 16 shards?
+hint: One key can serve only one of those directly. Which one, and what do the others do?
+
+approaches:
+  - id: buyer-index
+    name: By buyer, with an index for sellers
+    says: I shard by buyer, and keep a second table of summaries that's sharded by seller and fed from the change stream.
+    when: The default. Both lists read one shard, and the sellers' copy lags a little.
+    probes: [by-number, growth, seller-write, scatter, unique]
+
+  - id: buyer-scatter
+    name: By buyer, with scatter-gather
+    says: I shard by buyer. A seller's list asks all of the shards in parallel, and merges their newest orders into a page.
+    when: Right while sellers' lists are rare. Each waits for the slowest shard.
+    probes: [scatter, by-number, unique, growth]
+
+  - id: date
+    name: By date
+    says: I give each shard a range of order numbers, so that lookups are simple and old shards never have to be split.
+    unfit: All new orders, and most reads, go to the newest shard. Both kinds of list still ask all 16.
+
+probes:
+  - id: by-number
+    ask: A service has only the number of an order from last year. How does it find the shard with one lookup?
+    right: In a table from old numbers to their buyers.
+    wrong:
+      - text: From the hash of the number, modulo 16.
+        note: The order was placed by its buyer's hash.
+      - text: From the bits of the number that name a shard.
+        note: Last year's numbers have no such bits.
+      - text: From the range of numbers on each shard.
+        note: Every shard has numbers from the whole range.
+    hint: The number was issued before there were shards.
+    because: Old numbers need a directory. New ones can carry their bucket.
+
+  - id: growth
+    ask: Buyers hash into {buckets} buckets, spread evenly over 16 shards. You grow to 20. At least how many buckets move?
+    number: buckets / 5
+    hint: Only the new shards need to receive any.
+    because: About {answer}, a fifth. With the hash modulo the shard count, four-fifths would.
+
+  - id: seller-write
+    ask: A seller marks an order as shipped. Where does that write go?
+    right: To the shard of that order's buyer.
+    wrong:
+      - text: To the seller's shard, which streams it to the other.
+        note: Meanwhile, the other side accepts a cancellation.
+      - text: To both shards, in two parallel requests.
+        note: One of them can fail.
+      - text: To either one, with the later write winning.
+        note: A confirmed change is silently dropped.
+    hint: The buyer may be canceling at the same time.
+    because: Each order has one place that decides. The sellers' table only follows it.
+
+  - id: scatter
+    ask: Suppose {lists} sellers' lists a second each ask all 16 shards for their newest 20 orders. At most how many rows a second are fetched and thrown away?
+    number: lists * 300
+    unit: /s
+    hint: A page shows only one shard's worth.
+    because: Up to {answer}. Each shard also sees every list, so more shards don't help.
+
+  - id: unique
+    ask: The old table has a unique index on the payment's reference. You create it on every shard. What does it guarantee now?
+    right: Uniqueness among the buyers who share the same shard.
+    wrong:
+      - text: Uniqueness overall, as it did before the move.
+        note: Do the shards ask each other?
+      - text: Uniqueness overall, after a short lag.
+        note: Nothing replicates between shards.
+      - text: Uniqueness overall, if it's serializable.
+        note: That level applies within one database.
+    hint: What can one shard's index see?
+    because: A global constraint needs the shard key in it, or a table that's sharded by that value.

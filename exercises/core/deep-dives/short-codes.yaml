@@ -1,0 +1,137 @@
+title: Generating short codes
+topic: data-modeling
+defaults:
+  links: 12000000000
+  block: 10000
+vary:
+  links: [7000000000, 35000000000]
+  block: [50000, 200000]
+opening: Many servers create links at once, and you'll have billions of them. How does each link get a short code that no other link has?
+hint: Either codes can't collide by construction, or something detects a collision. Which do you choose?
+
+approaches:
+  - id: random
+    name: A random code and a conditional insert
+    says: I draw seven random base62 characters, and insert the link only if that code is free. On a collision, I draw again.
+    when: The default. It needs no counter, and codes reveal nothing. One place has to decide whether a code is free.
+    probes: [collisions, two-regions, claim, guessing, alias, birthday]
+
+  - id: counter
+    name: A counter in base62
+    says: Each server reserves a range of numbers from a durable counter, and encodes the next one in base62 for each new link.
+    when: Right for the shortest codes, with no retries. They can be enumerated unless you encrypt the number.
+    probes: [wasted, enumerate, counter-failover, guessing, alias]
+
+  - id: pool
+    name: A key generation service
+    says: A service generates unique random codes in advance. Servers claim them in batches, and use one for each new link.
+    when: Right when creation must never retry. It's one more service, and a claim has to be durable before its codes are used.
+    probes: [wasted, counter-failover, alias, guessing, birthday]
+
+  - id: hash-check
+    name: A hash, with a check for collisions
+    says: I take seven characters of the URL's hash, and insert if absent. If another URL has that code, I add a salt and try again.
+    when: Right when equal URLs should share a link. It collides as often as random codes do.
+    probes: [collisions, claim, two-regions, guessing, alias, birthday]
+
+  - id: hash
+    name: A truncated hash
+    says: I hash the URL with SHA-256, and store the link under the first seven characters, so servers need no check or coordination.
+    unfit: Seven characters keep about 42 bits. With billions of links, millions collide, and each one redirects another user's link.
+
+probes:
+  - id: collisions
+    ask: Seven characters give 3.5 trillion codes, and {links} are taken. Of the next million new links, how many collide on their first try?
+    number: links / 3500000
+    hint: What share of the codes is taken?
+    because: About {answer} retry once. That's cheap to handle, and far too many to ignore.
+
+  - id: wasted
+    ask: Each of 40 servers takes {block} codes at a time, and forgets the rest when it restarts, once a day. About how many codes are wasted in a year?
+    number: 40 * block / 2 * 365
+    hint: On average, how much of a batch is left?
+    because: About {answer}, out of 3.5 trillion. Gaps are harmless, so never try to reuse them.
+
+  - id: two-regions
+    ask: Both regions now create links, and replicate asynchronously. How do the codes stay unique?
+    right: Give each region its own set of first characters for its codes.
+    wrong:
+      - text: Use a conditional insert in each region's replica.
+        note: Both inserts succeed before either is replicated.
+      - text: Let the earlier link win when the regions sync.
+        note: The other user has already shared that code.
+      - text: Look the code up in the other region first.
+        note: Both look, both find nothing, and both insert.
+    hint: A region can check only its own copy.
+    because: With disjoint code spaces, a local check is enough, even during a partition.
+
+  - id: claim
+    ask: An insert times out. You send it again, and the store says that the code is taken. What do you do?
+    right: Read the row, since it may be my own first attempt.
+    wrong:
+      - text: Return the code, since a collision is so unlikely.
+        note: When it does happen, your user gets a stranger's link.
+      - text: Write it once more, this time without the condition.
+        note: That may redirect another user's link.
+      - text: Delete the row, and start over with a new code.
+        note: Whose row did you delete?
+    hint: Who could have taken it?
+    because: If the row is yours, return it. Otherwise, try another code.
+
+  - id: enumerate
+    ask: A scraper walks through your links by counting up. How do you stop that, with codes that stay short and can't collide?
+    right: Encrypt the number with a secret key and a cipher of the same width.
+    wrong:
+      - text: Hash the number, and keep the first seven characters.
+        note: A truncated hash can collide.
+      - text: Shuffle the base62 alphabet, and keep it secret.
+        note: Consecutive codes still differ only at the end.
+      - text: Switch from the counter to Snowflake IDs.
+        note: Those take up to 11 characters, and follow the clock.
+    hint: You need a one-to-one mapping that outsiders can't compute.
+    because: A keyed permutation keeps the numbers distinct and hides their order. The key can never change for that code space.
+
+  - id: counter-failover
+    ask: The store that hands out batches fails over to an asynchronous replica. What's the danger?
+    right: Two servers get the same batch.
+    wrong:
+      - text: One batch can be skipped and never used.
+        note: A replica is behind, not ahead. And a gap does no harm.
+      - text: Redirects fail until the replica is promoted.
+        note: A redirect doesn't ask that store.
+      - text: Servers lose the batches that they hold.
+        note: Those are in the servers' own memory.
+    hint: What if the replica missed the last claim?
+    because: Replicate claims synchronously, and keep a unique constraint on the code as a backstop.
+
+  - id: guessing
+    ask: Say {links} links are scattered over 3.5 trillion codes. A scanner tries 100 codes a second. How many real links does it find in an hour?
+    number: links / 3500000000000 * 360000
+    hint: Each try succeeds with the share of codes that are taken.
+    because: It finds about {answer}. Short codes aren't secrets, so give private links longer ones.
+
+  - id: alias
+    ask: Users may now choose their own codes. How do you keep those from clashing with generated ones?
+    right: Insert both kinds under one unique key, and handle the refusal.
+    wrong:
+      - text: Check that a chosen code is free, and trust the generated ones.
+        note: The generator may reach that code next year.
+      - text: Keep chosen codes in a second table that redirects read first.
+        note: A chosen code can then hide an existing link.
+      - text: Test each chosen code against a Bloom filter on the local server.
+        note: Two servers can both find it free.
+    hint: Either kind can come first.
+    because: One atomic insert decides. The generator moves on to another code, and a user is asked to choose again.
+
+  - id: birthday
+    ask: With 3.5 trillion possible codes, drawn at random, when do you expect the first duplicate?
+    right: After a few million codes.
+    wrong:
+      - text: After a few billion codes.
+        note: By then, one draw in a thousand collides.
+      - text: After about a trillion codes.
+        note: By then, more than a quarter of all draws collide.
+      - text: After about 50,000 codes.
+        note: That's only about a billion pairs.
+    hint: Count pairs of codes.
+    because: By the birthday bound, it takes about the square root of the space. That's your first day.

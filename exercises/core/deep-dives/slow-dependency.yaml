@@ -1,0 +1,94 @@
+title: A slow payment provider
+topic: circuit-breaker
+defaults:
+  slowSeconds: 20
+  cap: 400
+vary:
+  slowSeconds: [10, 25]
+  cap: [500, 800]
+opening: The provider slows from 0.4 to {slowSeconds} seconds a call. You get 300 payments a second, and the whole site shares 2,000 request slots. How do you keep the store up?
+hint: Work out how many slots the waiting payments take. Do they have to wait in those?
+
+approaches:
+  - id: queue
+    name: Charging in the background
+    says: I save the order as pending, and answer at once. Workers call the provider from a durable queue, with their own limit.
+    when: The default. You keep taking orders, but customers see a pending state, and some learn of a decline later.
+    probes: [slots, pending, timed-out, turned-away, half-open, slow-success]
+
+  - id: breaker
+    name: A bulkhead and a circuit breaker
+    says: I cap the slots that payments may use, set a timeout, and open a circuit breaker that fails fast while the provider is unwell.
+    when: Right when customers need the result at once. Browsing survives, but you turn most orders away until the provider recovers.
+    probes: [turned-away, slow-success, half-open, slots, timed-out]
+
+  - id: retry
+    name: Timeouts and retries
+    says: I call the provider within the request, with a 30-second timeout, and make up to three attempts with backoff and jitter.
+    unfit: Payments then want {300 * slowSeconds} slots, and you have 2,000. Customers who only browse get errors.
+
+probes:
+  - id: slots
+    ask: How many calls have to be open at once to keep up with 300 payments a second, at {slowSeconds} seconds each?
+    number: 300 * slowSeconds
+    hint: Use Little's law.
+    because: It takes {answer}, up from 120. That's cheap with non-blocking I/O, if the provider allows it.
+
+  - id: turned-away
+    ask: You allow {cap} calls at once, and each takes {slowSeconds} seconds. What percentage of the 300 payments a second can you complete?
+    number: cap / slowSeconds / 3
+    unit: "%"
+    hint: Throughput is concurrency divided by latency.
+    because: Only {answer}%. A limit protects the site, and the other payments have to wait or fail.
+
+  - id: pending
+    ask: An order is saved, and its charge is still in the queue. What may happen already?
+    right: Reserving the goods, since that can be undone.
+    wrong:
+      - text: Shipping the goods, since the queue is durable.
+        note: The queue guarantees an attempt, not a payment.
+      - text: Sending the customer a receipt for the payment.
+        note: No money has moved yet.
+      - text: Offering a second card, to speed things up.
+        note: The first charge is still going to run.
+    hint: The card may still be declined.
+    because: Do only what you can compensate until the provider has said yes.
+
+  - id: slow-success
+    ask: A breaker opens at 50% errors, and the timeout is 30 seconds. Every call now succeeds after {slowSeconds} seconds. What does the breaker do?
+    right: It stays closed for all of the calls.
+    wrong:
+      - text: It opens once half of the slots are occupied.
+        note: It doesn't watch the slots.
+      - text: It goes half-open, and lets a few calls through.
+        note: That state only follows the open one.
+      - text: It opens after the first 30 seconds of this.
+        note: The timeout applies to each call, and none reaches it.
+    hint: What does it count?
+    because: Count slow calls as failures, and limit concurrency as well.
+
+  - id: half-open
+    ask: You've stopped calling the provider during its outage. How do you start again?
+    right: Send a few real calls and ramp up for as long as they succeed.
+    wrong:
+      - text: Resume in full when its health endpoint answers.
+        note: That doesn't show that it can charge cards under load.
+      - text: Resume in full after a fixed cooldown of one minute.
+        note: What if it's still down?
+      - text: Wait until the measured error rate has dropped.
+        note: You aren't making any calls to measure.
+    hint: A recovering service is easy to knock over.
+    because: That's a breaker's half-open state. Trial calls test the path that matters, at little risk.
+
+  - id: timed-out
+    ask: A charge times out, and you have a second provider. Can you send this payment there?
+    right: Only once the first has definitely refused or canceled it.
+    wrong:
+      - text: Yes, if it has the same idempotency key as the first call.
+        note: The providers don't share their keys.
+      - text: Only once the breaker for the first provider has opened.
+        note: That says nothing about this charge.
+      - text: Yes, after I've closed the connection to the first provider.
+        note: The provider may finish the charge anyway.
+    hint: What does a timeout say about the charge?
+    because: Fail over new payments. One with an unknown outcome stays with its provider until it's resolved.

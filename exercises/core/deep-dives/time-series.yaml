@@ -1,0 +1,95 @@
+title: Storing time series
+topic: what-users-suffer
+defaults:
+  customers: 1000
+  days: 15
+vary:
+  customers: [400, 2500]
+  days: [10, 30]
+opening: Half a million samples arrive each second, and a dashboard asks for one metric across thousands of servers, over an hour or a year. How do you store them?
+hint: Samples of one series look alike, and are read together. Does a year's chart need all of them?
+
+approaches:
+  - id: tsdb
+    name: A time-series database
+    says: I shard by series, and append samples to compressed chunks, with an index on the labels. Older data is rolled up.
+    when: The default. A sample takes a byte or two, but each series costs memory, so you have to limit cardinality.
+    probes: [cardinality, percentiles, rollup, disk, limit, shard-key]
+
+  - id: columns
+    name: A column store
+    says: I insert batches into a column store, partitioned by day and sorted by metric and time, with rollup tables for long ranges.
+    when: Right for many labels and ad hoc queries. It needs large batches, and more work for each dashboard query.
+    probes: [disk, percentiles, rollup, cardinality, shard-key]
+
+  - id: rows
+    name: A row for each sample
+    says: I insert each sample as a row in a relational database, with an index on each label, and aggregate on read replicas.
+    unfit: That's 43 billion rows a day through one primary, each with several index writes. A year's chart reads billions of them.
+
+probes:
+  - id: cardinality
+    ask: A metric has 5 series on each of 10,000 servers. A team adds a customer label, and each of those series sees {customers} customers. At 2 kB for each active series, how many GB is that?
+    number: customers / 10
+    unit: GB
+    hint: Each combination of label values is a series.
+    because: It's {answer} GB for one metric. Labels multiply, so IDs belong in logs and traces.
+
+  - id: percentiles
+    ask: A dashboard needs the p99 latency of the whole fleet. What does each server report?
+    right: Counts by latency bucket, since those add up.
+    wrong:
+      - text: Its p99 and its traffic, for a weighted average.
+        note: No average of percentiles is the percentile of the whole.
+      - text: Its p99, so that I can take the p99 of those.
+        note: That describes the worst servers, not the worst requests.
+      - text: Its mean and its standard deviation.
+        note: Latency isn't normally distributed.
+    hint: What can be merged without losing the answer?
+    because: Sum the histograms, and take the percentile last. Percentiles themselves can't be combined.
+
+  - id: rollup
+    ask: You roll a gauge up to five minutes. Charts should still show spikes and correct averages. What do you keep?
+    right: The sum, the count and both extremes.
+    wrong:
+      - text: The average and the last of the samples.
+        note: A ten-second spike disappears.
+      - text: The median and the p99 of the samples.
+        note: How do you get an hour's average from those?
+      - text: Every thirtieth sample, unchanged.
+        note: The spike is usually among the other 29.
+    hint: Rollups get merged again, over time and over servers.
+    because: All four can be merged, and the average follows from the first two.
+
+  - id: disk
+    ask: You keep 500,000 samples a second for {days} days, compressed to 2 bytes each, in three copies. How many TB is that?
+    number: 0.2592 * days
+    unit: TB
+    hint: A day has 86,400 seconds.
+    because: Only {answer} TB. The number of series is a bigger risk than the number of samples.
+
+  - id: limit
+    ask: One team's new label is exhausting the store's memory. Which limit protects the others?
+    right: A cap on the number of each team's active series.
+    wrong:
+      - text: A cap on the labels of each metric.
+        note: One label can have a million values.
+      - text: A cap on each team's days of retention.
+        note: That frees disk space.
+      - text: A cap on each team's metric names.
+        note: This is a single metric.
+    hint: What does the memory grow with?
+    because: Refuse new series above the quota, and keep accepting samples for the existing ones.
+
+  - id: shard-key
+    ask: How do you spread the incoming samples evenly, and keep them compressible?
+    right: By a hash of the metric and its labels.
+    wrong:
+      - text: By a hash of the metric's name alone.
+        note: Some metrics have thousands of times as many series as others.
+      - text: By the hour in which they were measured.
+        note: All current writes go to one shard.
+      - text: By sending each to the next shard in turn.
+        note: Every shard then holds scraps of every series.
+    hint: Compression works on consecutive samples of one series.
+    because: Each series stays together, and millions of them spread evenly. Queries gather from all shards.

@@ -1,0 +1,96 @@
+title: The transcoding pipeline
+topic: files-and-edge
+defaults:
+  minutes: 10
+vary:
+  minutes: [30, 60]
+opening: Transcoding a {minutes}-minute video takes {minutes * 2} CPU-minutes, and it has to be playable five minutes after the upload. What happens in between?
+hint: One core is too slow. Along which lines can you split the work?
+
+approaches:
+  - id: chunks
+    name: Chunks in parallel
+    says: I split the video into short chunks, and queue a task for each. Workers transcode them in parallel, and I then write the manifest.
+    when: The default. The time hardly depends on the video's length, and a crash repeats little. You need an orchestrator.
+    probes: [workers, cut, complete, fleet, straggler, first]
+
+  - id: renditions
+    name: Renditions in parallel
+    says: I queue a task for each rendition, on machines with many cores, and publish when the lowest is done. I split only long videos.
+    when: Right when most videos are short. There's less to orchestrate, but a crash repeats more, and high quality comes later.
+    probes: [workers, cut, complete, fleet, straggler]
+
+  - id: one-worker
+    name: One job for each video
+    says: The upload puts a job on a queue. A worker takes it, and produces all renditions on one core. The fleet scales with the queue.
+    unfit: That job takes {minutes * 2} minutes, however many other workers you have.
+
+  - id: on-demand
+    name: Transcoding for each viewer
+    says: I store only the original. When a viewer presses play, a server transcodes it on the fly, at the bitrate that suits their connection.
+    unfit: There are 500 views for each upload, so you repeat the work hundreds of times, and a CDN can't share the result.
+
+probes:
+  - id: workers
+    ask: The video needs {minutes * 2} CPU-minutes. Queueing, splitting, publishing and a reserve for retries leave you 40 seconds to transcode it. How many cores have to work on it at once?
+    number: minutes * 3
+    hint: Convert the work to CPU-seconds.
+    because: It takes {answer}. A longer video needs more cores, but no more time.
+
+  - id: cut
+    ask: Where do you cut the source?
+    right: At keyframes, so each piece decodes by itself.
+    wrong:
+      - text: At equal byte offsets, so the tasks are balanced.
+        note: That lands in the middle of a frame.
+      - text: At the boundaries of the upload's parts.
+        note: Those know nothing about the video.
+      - text: At every 300th frame, whatever its type.
+        note: That frame may refer to one in the previous piece.
+    hint: Most frames are stored as differences from others.
+    because: A chunk has to start with a frame that depends on no earlier one.
+
+  - id: complete
+    ask: Tasks are delivered at least once. How do you know that a rendition is complete?
+    right: Every one of its chunks has a row that is marked as done.
+    wrong:
+      - text: An atomic counter has reached the number of chunks.
+        note: One chunk counts twice, while another is still running.
+      - text: The queue has no more visible tasks for it.
+        note: Running tasks are invisible, and may fail.
+      - text: The task for the last chunk has finished.
+        note: They finish in any order.
+    hint: A task can finish twice.
+    because: Marking a row is idempotent. Write the output first, and the mark afterward.
+
+  - id: fleet
+    ask: Say 200,000 videos a day each take {minutes * 2} CPU-minutes. How many cores does a peak of twice the average keep busy?
+    number: 200000 * minutes * 4 / 1440
+    hint: A core has 1,440 minutes a day.
+    because: About {answer}. Short tasks that can be retried suit spot instances.
+
+  - id: straggler
+    ask: All chunks are done but one, whose worker is slow and still sends heartbeats. What do you do?
+    right: Run a second copy, and take the first result.
+    wrong:
+      - text: Wait for its lease to expire, and then retry.
+        note: The heartbeats keep renewing it.
+      - text: Add workers to the pool that serves the queue.
+        note: That task isn't in the queue.
+      - text: Raise the priority of that task's message.
+        note: It has already been delivered.
+    hint: Tasks are safe to repeat.
+    because: That's speculative execution. A parallel job is as slow as its slowest task.
+
+  - id: first
+    ask: Uploads spike, and the fleet can do only half the work. How do videos still become playable in time?
+    right: Do one low rendition of every video first.
+    wrong:
+      - text: Cut the videos into much smaller chunks.
+        note: The total work stays the same.
+      - text: Finish each video fully, in order of arrival.
+        note: The line keeps growing.
+      - text: Do the costliest rendition of each first.
+        note: That delays the moment when anything can play.
+    hint: What's the least that a player needs?
+    because: Publish with a cheap rendition, and add the others to the manifest later.

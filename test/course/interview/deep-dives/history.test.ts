@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import * as v from 'valibot';
+import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
+import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
+import { afterMove, SavedProbing, startProbing, viewOfProbing } from '../../../../src/course/interview/probing/probing.ts';
+import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
+import { agendaWith, historyAfter, playMock, probesIn } from './mocks.ts';
+
+const [buffer, ...others] = DIVE.approaches;
+const LONGER = {
+  vary: { rate: [200, 300] },
+  approaches: [{ ...buffer, probes: ['backlog', 'a', 'b', 'c', 'd', 'e'] }, ...others],
+  probes: [...DIVE.probes, choice('c'), choice('d'), choice('e')],
+};
+const dive = sampleDive({ dive: 'x' }, LONGER);
+const after = (history, dives = [dive]) => historyAfter(playMock(agendaWith(dives, { history, most: 1 })));
+
+describe('a deep dive that the learner has had before', () => {
+  const first = after([]);
+  const second = after(first);
+
+  it('has other numbers each time', () => {
+    const [written, ...drawn] = [first, second, after(second)].map(([{ answers }]) => answers[0].question);
+    assert.deepEqual([written, ...drawn.toSorted()], ['100 emails?', '200 emails?', '300 emails?']);
+  });
+
+  it('keeps a number that the scenario sets', () =>
+    assert.deepEqual(sampleDive({ with: { jobs: 'emails', rate: 5 } }, LONGER).vary, {}));
+
+  it('asks new probes, but always a calculation', () => assert.deepEqual(probesIn(second), ['x/backlog', 'x/c', 'x/d']));
+
+  it('comes back to a probe that took a hint', () => {
+    const answers = first[0].answers.map((answer) => (answer.probe === 'b' ? { ...answer, result: 'hinted' } : answer));
+    assert.deepEqual(probesIn(after([{ dive: 'x', answers }])), ['x/backlog', 'x/b', 'x/c']);
+  });
+
+  it('gives way to a new dive, unless it defines the scenario', () => {
+    const other = sampleDive({ dive: 'y' });
+    assert.equal(after(first, [dive, other])[0].dive, 'y');
+    assert.equal(after(first, [other, sampleDive({ dive: 'x', defining: true })])[0].dive, 'x');
+  });
+
+  it('is stored with what was drawn', () => {
+    const started = startProbing(agendaWith([dive], { history: first }), '');
+    assert.deepEqual(v.parse(SavedProbing, started), started);
+  });
+});
+
+describe('a deep dive that was stored before its pack changed', () => {
+  const changed = sampleDive({ dive: 'x', retired: true, unfit: { buffer: 'Too slow.' } }, LONGER);
+  const agenda = agendaWith([changed], { history: after([]) });
+
+  it('goes on with its approach and its numbers', () => {
+    const open = { ...startDive(dive, NO_CLAIMS, ''), phase: 'probe', approach: 'buffer', probe: 'backlog' };
+    const next = afterMove(agenda, { design: '', isAtFlow: false, done: [], open }, { kind: 'number', text: '6000' });
+    assert.equal(next.open.answers[0].result, 'unaided');
+    assert.equal(viewOfProbing(agenda, next).step.question, 'a?');
+  });
+
+  it("isn't begun again once it's retired", () => assert.equal(startProbing(agenda, '').open, undefined));
+});
