@@ -167,7 +167,7 @@ probes:
 
   - id: admit-signal
     ask: You admit at a fixed rate. Then {bottleneck} slows to half its speed. What should the gate do?
-    right: Admit one for each that finishes, so the rate follows.
+    right: Admit a new sender only when another has finished.
     wrong:
       - text: Keep the rate, and raise the timeouts to match.
         note: Twice as much goes in as comes out. Where does the difference go?

@@ -49,7 +49,7 @@ probes:
 
   - id: source-down
     ask: The source is unreachable for ten minutes. Can you keep answering, and still keep your staleness bound?
-    right: No, since the copies expire long before the source is back.
+    right: No. Once the copies expire, I have to give up one of the two.
     wrong:
       - text: Yes, by serving stale copies while I revalidate in the background.
         note: For ten minutes? How old are those copies by then?
@@ -62,7 +62,7 @@ probes:
 
   - id: lagging-source
     ask: To spare the primary, refreshes now read from a replica. The TTL is {staleSeconds} seconds. What's the bound on staleness now?
-    right: The TTL plus the replica's lag, since the two add up.
+    right: The TTL plus however far the replica is lagging behind.
     wrong:
       - text: Still the TTL, within which every copy is fetched again.
         note: It's fetched again. How old is what it gets?
@@ -107,7 +107,7 @@ probes:
 
   - id: silent-stream
     ask: A follower hasn't received anything for five minutes. How does it know whether its copies are current?
-    right: It needs heartbeats, because an idle stream looks like a dead one.
+    right: It relies on heartbeats that carry the stream's position.
     wrong:
       - text: It checks that its TCP connection is still open.
         note: A connection can be half open, or the publisher behind it can be stuck.

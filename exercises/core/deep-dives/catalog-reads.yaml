@@ -37,7 +37,7 @@ probes:
 
   - id: old-price
     ask: A reader misses, and loads the old price. The stream writes the new one to the cache, and then the reader writes its own. What prevents that?
-    right: The cache refuses any version that is older than the one that it holds.
+    right: The cache refuses a version below the one that it has.
     wrong:
       - text: The reader loads with a strongly consistent read.
         note: The price was current when it was read.

@@ -33,7 +33,7 @@ approaches:
 probes:
   - id: hash
     ask: Why isn't a plain SHA-256 of the address good enough for the directory?
-    right: Addresses can be guessed, so a thief can test a list.
+    right: A thief can hash a list of likely addresses and compare.
     wrong:
       - text: With 60 million addresses, some hashes will collide.
         note: Not with 256 bits.

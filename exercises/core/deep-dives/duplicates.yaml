@@ -88,7 +88,7 @@ probes:
 
   - id: late-repeat
     ask: A {request} is stored, and later canceled. Then a delayed copy of the original arrives. How do you keep it from coming back?
-    right: Keep the record with a canceled mark, so the insert is refused.
+    right: Keep the record with a canceled mark, and insert if absent.
     wrong:
       - text: Delete the record on cancellation, and insert only if it's absent.
         note: The copy finds no record, and creates it again.
@@ -101,7 +101,7 @@ probes:
 
   - id: state-restore
     ask: The consumer increments totals in an external database as it goes. It crashes, restores its last checkpoint, and reads on from there. What's in the database afterward?
-    right: Totals that are too high, because the replay is added again.
+    right: Totals that are too high, by everything that was replayed.
     wrong:
       - text: The right totals, with the replay filtered out by the restored IDs.
         note: The IDs went back to the checkpoint too. Do they include what came after it?

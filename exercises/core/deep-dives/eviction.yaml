@@ -50,7 +50,7 @@ probes:
 
   - id: scan
     ask: A nightly job reads millions of keys once each, and pushes out the popular ones. What protects those?
-    right: Keep new entries in a probation segment until their second hit.
+    right: Keep new entries on probation until a second hit.
     wrong:
       - text: Give the popular entries a much longer time to live.
         note: They're evicted, not expired.

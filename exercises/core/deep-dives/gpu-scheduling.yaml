@@ -68,7 +68,7 @@ probes:
 
   - id: routing
     ask: A conversation's next message arrives. Why prefer the server that handled the last one?
-    right: It may have the history's KV cache, so it starts sooner.
+    right: It may still have the KV cache of the earlier turns.
     wrong:
       - text: It has the only copy of the conversation's earlier turns.
         note: Those are in your database.

@@ -84,7 +84,7 @@ probes:
 
   - id: partial-update
     ask: Say the copies are separate keys. A writer updates half of them, and crashes. What do readers see?
-    right: Old and new at random, because each read asks one copy.
+    right: Old and new at random, until the old copies expire.
     wrong:
       - text: The new value, once the updated copies outvote the others.
         note: A read asks one copy. There's no vote.

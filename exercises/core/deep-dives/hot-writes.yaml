@@ -64,7 +64,7 @@ probes:
 
   - id: limit-across
     ask: Suppose the total must never pass a fixed limit. How do you enforce that across the parts?
-    right: Give each part a share of the limit, so that its own write can check it.
+    right: Give each part a share of the limit, and check that in its write.
     wrong:
       - text: Add up all parts with strongly consistent reads, and then write to one.
         note: Many writers see the same sum, and all go ahead.
@@ -129,7 +129,7 @@ probes:
 
   - id: append-key
     ask: The entries are partitioned by {key} and sorted by time. The lock waits are gone, but one node is still overloaded. What now?
-    right: Add a hashed bucket to the partition key.
+    right: Add a hash bucket of the entry to the partition key.
     wrong:
       - text: Partition by the minute instead, and sort by the entry's ID.
         note: At any moment, all writes then go to the newest partition.

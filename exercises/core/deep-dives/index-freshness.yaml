@@ -114,7 +114,7 @@ probes:
 
   - id: hide-deleted
     ask: An entry has to be removed right now, but it's in the main {index}, which is immutable. What do you do?
-    right: Add a tombstone to the live layer, so that queries filter it.
+    right: Add a tombstone to the live layer, and filter by it.
     wrong:
       - text: Remove it from the live layer, which takes precedence in the merge.
         note: Then the live layer says nothing about it, and the main one still returns it.

@@ -135,7 +135,7 @@ probes:
 
   - id: other-server
     ask: You deploy, and the upload's server is replaced halfway through. What lets the upload continue?
-    right: The bytes so far and the offset are in shared storage.
+    right: The received bytes and the offset are in shared storage.
     wrong:
       - text: Sticky sessions route the client by its upload's ID.
         note: To a server that no longer exists.

@@ -98,7 +98,7 @@ probes:
 
   - id: false-death
     ask: The coordinator can't reach one {worker}, which is healthy and can still reach the store. The coordinator reassigns its share right away. Who works on that share now?
-    right: Both of them, until the old one is fenced.
+    right: Both of them, until the store fences the old one.
     wrong:
       - text: Only the new one, as the coordinator has revoked the old assignment.
         note: How would the old one hear about that?
@@ -111,7 +111,7 @@ probes:
 
   - id: coordinator-down
     ask: The coordinator itself fails over, and the new one starts with no recent heartbeats. What should it do first?
-    right: Keep the saved assignments, since heartbeats need time to arrive.
+    right: Load the saved assignments, and give heartbeats time to arrive.
     wrong:
       - text: Reassign the share of every {worker} without a valid heartbeat.
         note: They're all healthy. You'd restart all of the work at once.

@@ -40,7 +40,7 @@ probes:
 
   - id: clock
     ask: Each server passes its own time to the shared store, and some customers get far more than their limit. What's the fix?
-    right: Use the store's own clock instead.
+    right: Take the time from the shared store itself.
     wrong:
       - text: Use each server's monotonic clock instead.
         note: Those can't be compared between machines.

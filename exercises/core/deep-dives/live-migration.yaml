@@ -132,7 +132,7 @@ probes:
 
   - id: copy-pace
     ask: The copy slows down production at unpredictable times. How do you pace it?
-    right: By live latency and replica lag, since headroom varies.
+    right: By feedback from production's latency and replica lag.
     wrong:
       - text: At a fixed rate that passed a load test in staging.
         note: Production's spare capacity isn't fixed.

@@ -144,7 +144,7 @@ probes:
 
   - id: minority-read
     ask: One region is cut off from the other two. What can it still do for its users?
-    right: Serve stale reads, and accept no writes.
+    right: Serve reads that may be stale, and accept no writes.
     wrong:
       - text: Serve current reads from its log, but accept no writes at all.
         note: The other two go on committing without it.

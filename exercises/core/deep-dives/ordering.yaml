@@ -90,7 +90,7 @@ probes:
 
   - id: more-partitions
     ask: You double the number of partitions while traffic is flowing. What happens to the order?
-    right: It breaks for keys that change partitions.
+    right: It breaks for the keys that move to another partition.
     wrong:
       - text: It holds once the broker has moved each key's history along.
         note: The broker leaves existing records where they are.
@@ -116,7 +116,7 @@ probes:
 
   - id: owner-restart
     ask: The owner sends number 42 to the readers, and crashes before it's saved. A new owner takes over from the store. What goes wrong?
-    right: Number 42 can be assigned again, so readers disagree.
+    right: Different readers can end up with a different number 42.
     wrong:
       - text: The sequence has a permanent hole where number 42 should be.
         note: The new owner goes on from the last number in the store. Which is that?

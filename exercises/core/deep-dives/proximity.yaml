@@ -61,7 +61,7 @@ probes:
 
   - id: cell-shards
     ask: You outgrow one node, and shard by equal areas of the map. One shard is overloaded while most are idle. A search should still touch only a few shards. What do you do?
-    right: Draw the shards' borders by load instead of area.
+    right: Draw the shards' borders by their load instead of their area.
     wrong:
       - text: Shard by a hash of the {thing}'s ID instead of by area.
         note: The data is even then, but every search has to ask every shard.
@@ -93,7 +93,7 @@ probes:
 
   - id: tree-updates
     ask: Suppose positions change {moves} times a second, and leaves at their limit keep splitting and merging, which blocks searches. What helps?
-    right: Merge only far below the split size, so that leaves settle.
+    right: Set the threshold for merging far below the split size.
     wrong:
       - text: Lower the capacity of a leaf, which makes each split cheaper.
         note: Smaller leaves mean more crossings and more splits.

@@ -41,7 +41,7 @@ probes:
 
   - id: failover
     ask: A partition's leader dies with its leases. What does the new leader do?
-    right: It offers all undeleted messages, since repeats are allowed.
+    right: It offers every message that hasn't been deleted once more.
     wrong:
       - text: It starts after the newest message that has been deleted.
         note: Older ones may be unfinished.

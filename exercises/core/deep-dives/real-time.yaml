@@ -103,7 +103,7 @@ probes:
 
   - id: between-polls
     ask: A {update} is published after one request has been answered, and before the next one arrives. How does the {client} get it?
-    right: The next request says what it saw last, so I can look up the rest.
+    right: The next request says what it saw last, and I answer from a store.
     wrong:
       - text: HTTP keep-alive holds the connection open between the requests.
         note: The connection is open, but there's no request to answer.

@@ -62,7 +62,7 @@ probes:
 
   - id: slow-follower
     ask: One follower is down, and the other one becomes slow. A teammate wants the leader to confirm alone until they recover. What do you say?
-    right: That's a risk to every write that we confirm.
+    right: That puts every write that we confirm meanwhile at risk of loss.
     wrong:
       - text: That's safe, provided that the leader flushes each write to disk.
         note: That disk is in the one machine that you might lose.
@@ -128,7 +128,7 @@ probes:
 
   - id: small-items
     ask: Many {item}s are only a few KB. What does coding each one by itself cost you?
-    right: Disk operations, since each tiny read needs several.
+    right: Several disk operations for each tiny read or write.
     wrong:
       - text: Durability, with weaker parity on short fragments.
         note: The code tolerates the same losses at any size.

@@ -76,7 +76,7 @@ probes:
 
   - id: whose-clock
     ask: One application server's clock is a minute fast, and it passes its own time into the condition. What's the worst that happens?
-    right: It takes over holds early, so those {holder}s are refused at the end.
+    right: It takes over holds early, and those {holder}s are refused at the end.
     wrong:
       - text: It confirms one {item} for two {holder}s, whose holds both look valid.
         note: The record names one holder at a time, and the final write checks that name.

@@ -122,7 +122,7 @@ probes:
 
   - id: new-in-window
     ask: A scheduler has just loaded the next five minutes, and loads again in four. Now a new {task} is saved that's due in 20 seconds. What happens, unless you do something about it?
-    right: It's late, because no timer exists until a later load finds it.
+    right: It's late, and waits until the next load finds it in the store.
     wrong:
       - text: It's on time, from the next tick of the scheduler's timing wheel.
         note: The wheel is in the scheduler's memory. Who told the scheduler?

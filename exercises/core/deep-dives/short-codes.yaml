@@ -80,7 +80,7 @@ probes:
 
   - id: enumerate
     ask: A scraper walks through your links by counting up. How do you stop that, with codes that stay short and can't collide?
-    right: Encrypt the number with a secret key and a cipher of the same width.
+    right: Encrypt the number with a keyed cipher of the same width.
     wrong:
       - text: Hash the number, and keep the first seven characters.
         note: A truncated hash can collide.

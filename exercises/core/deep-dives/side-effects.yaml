@@ -56,7 +56,7 @@ probes:
 
   - id: which-key
     ask: A worker crashes during the call, and another worker picks up the same {action}. Which key does it send?
-    right: The ID of the existing pending record.
+    right: The ID of the pending record from before.
     wrong:
       - text: A fresh UUID that it saves before its own call.
         note: To the other side, a new key is a new request.
@@ -76,7 +76,7 @@ probes:
 
   - id: key-expired
     ask: Say the {provider} remembers keys for a day. A pending {action} sits in a dead-letter queue for three days, and an operator wants to replay it. What do you do?
-    right: Look it up there first, since the key no longer protects it.
+    right: Look up what happened to it before sending anything new.
     wrong:
       - text: Replay it with the original key, which makes it idempotent.
         note: The other side has forgotten that key.

@@ -59,7 +59,7 @@ probes:
 
   - id: merge-lists
     ask: You spread the counting over {shards} shards. Each reports its own top {k}, and you merge those. When is the result exact?
-    right: When all {event}s of any one {item} are counted on the same shard.
+    right: When each {item} is counted on exactly one shard.
     wrong:
       - text: When the {event}s are spread evenly, in round-robin order.
         note: An item can just miss every shard's list, and still have a top total.
