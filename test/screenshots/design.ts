@@ -1,4 +1,5 @@
 /** The steps of the front pages' pictures: draw a design, watch it break, and get a verdict. */
+import { divesIn } from '../../src/course/interview/stages/timetable.ts';
 import { LEVELS, type Dive } from '../../src/course/pack/deep-dives/dive.ts';
 import { coreDives } from '../course/interview/interviewee.ts';
 import { writeFile } from 'node:fs/promises';
@@ -125,7 +126,7 @@ async function answerDives(frame: Awaited<ReturnType<typeof drawn>>, dives: read
     await frame.locator('.probing-reply').getByRole('textbox').fill(text);
     await press('Answer');
   };
-  for (let left = dives.length; left > 0; left--) {
+  for (let left = divesIn(); left > 0; left--) {
     await frame.locator('.probing-reply textarea').waitFor();
     const title = await frame.locator('.probing h2').innerText();
     const { says, probes } = dives.find((dive) => dive.title === title)!.approaches.find(({ unfit }) => !unfit)!;

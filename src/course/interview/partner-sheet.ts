@@ -41,7 +41,9 @@ export function partnerSheet(question: WrittenQuestion, dives: readonly Dive[]):
     'The whole problem, for you only': interview ? markdown(prompt) : '',
     'Facts to give when asked': table(['If they ask', 'Say'], facts),
     'Estimates to ask for': table(['Ask for', 'Expect'], estimateRows(question)),
-    ...Object.fromEntries(dives.filter(({ isRetired }) => !isRetired).map((dive) => [`Deep dive: ${dive.title}`, diveOf(dive)])),
+    ...Object.fromEntries(
+      dives.filter(({ isRetired }) => !isRetired).map((dive) => [`Deep dive: ${dive.title}`, diveOf(dive)]),
+    ),
     'Change a constraint': changes.join(''),
     'Common mistakes': table(
       ['If they say', 'What goes wrong'],

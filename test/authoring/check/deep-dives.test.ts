@@ -32,7 +32,10 @@ describe('the check for deep dives that guessing passes', () => {
   });
 
   it('tries the numbers that a retake can draw', () => {
-    const flawsWith = (use: object) => flawsIn(sampleDive(use)).map(({ message }) => message).join('\n');
+    const flawsWith = (use: object) =>
+      flawsIn(sampleDive(use))
+        .map(({ message }) => message)
+        .join('\n');
     const varied = { vary: { rate: [50, 200] }, goals: { 'buffer/backlog': 6000 } };
     assert.match(flawsWith(varied), /comes to 12,000, but the goal is at most 6,000/);
     assert.doesNotMatch(flawsWith({ ...varied, unfit: { buffer: 'Too slow.' } }), /the goal/);

@@ -65,23 +65,35 @@ describe("the built-in course's deep dives", () => {
     for (const { id, dives } of scenarios) {
       const asked = dives.filter(({ isRetired }) => !isRetired);
       assert.ok(asked.length >= 2, `${id} needs at least two dives.`);
-      assert.ok([1, 2].includes(asked.filter(({ isDefining }) => isDefining).length), `${id} needs one or two defining dives.`);
+      assert.ok(
+        [1, 2].includes(asked.filter(({ isDefining }) => isDefining).length),
+        `${id} needs one or two defining dives.`,
+      );
     }
   });
 
   it('all have numbers that change in a retake', () => {
     for (const { id, dives } of scenarios)
-      for (const dive of dives.filter(({ isRetired }) => !isRetired)) assert.notDeepEqual(dive.vary, {}, `${id}: ${dive.id}`);
+      for (const dive of dives.filter(({ isRetired }) => !isRetired))
+        assert.notDeepEqual(dive.vary, {}, `${id}: ${dive.id}`);
   });
 
   it('repeat less than a tenth of their probes in the tenth mock', () => {
-    const shares = SEEDS.map((seed) => repeatsInTenth(scenarios.map(({ dives }) => dives), seed));
+    const shares = SEEDS.map((seed) =>
+      repeatsInTenth(
+        scenarios.map(({ dives }) => dives),
+        seed,
+      ),
+    );
     assert.ok(shares.reduce((sum, share) => sum + share) / shares.length < 0.1, shares.join(', '));
   });
 
   it("don't give the right option away by its wording", () => {
     const choices = choicesIn(scenarios.flatMap(({ dives }) => dives).filter(({ isRetired }) => !isRetired));
-    assert.deepEqual(successByRule([...choices.values()]).filter(({ share }) => share >= 0.32), []);
+    assert.deepEqual(
+      successByRule([...choices.values()]).filter(({ share }) => share >= 0.32),
+      [],
+    );
   });
 
   it('rate right answers as strong, on every approach that fits', () => {

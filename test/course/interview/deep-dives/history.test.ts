@@ -2,7 +2,12 @@ import assert from 'node:assert/strict';
 import * as v from 'valibot';
 import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
-import { afterMove, SavedProbing, startProbing, viewOfProbing } from '../../../../src/course/interview/probing/probing.ts';
+import {
+  afterMove,
+  SavedProbing,
+  startProbing,
+  viewOfProbing,
+} from '../../../../src/course/interview/probing/probing.ts';
 import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, historyAfter, playMock, probesIn } from './mocks.ts';
 
@@ -27,7 +32,8 @@ describe('a deep dive that the learner has had before', () => {
   it('keeps a number that the scenario sets', () =>
     assert.deepEqual(sampleDive({ with: { jobs: 'emails', rate: 5 } }, LONGER).vary, {}));
 
-  it('asks new probes, but always a calculation', () => assert.deepEqual(probesIn(second), ['x/backlog', 'x/c', 'x/d']));
+  it('asks new probes, but always a calculation', () =>
+    assert.deepEqual(probesIn(second), ['x/backlog', 'x/c', 'x/d']));
 
   it('comes back to a probe that took a hint', () => {
     const answers = first[0].answers.map((answer) => (answer.probe === 'b' ? { ...answer, result: 'hinted' } : answer));

@@ -1,7 +1,13 @@
 /** Plays the deep dives of whole mocks, and measures what repeats. */
 import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { historyOf, type History } from '../../../../src/course/interview/deep-dives/history.ts';
-import { afterMove, startProbing, viewOfProbing, type Agenda, type SavedProbing } from '../../../../src/course/interview/probing/probing.ts';
+import {
+  afterMove,
+  startProbing,
+  viewOfProbing,
+  type Agenda,
+  type SavedProbing,
+} from '../../../../src/course/interview/probing/probing.ts';
 import { divesIn } from '../../../../src/course/interview/stages/timetable.ts';
 import { variantOf, type Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
@@ -9,7 +15,16 @@ import { expertMove } from '../interviewee.ts';
 
 export function agendaWith(dives: readonly Dive[], changes: Partial<Agenda> = {}): Agenda {
   const unused = { task: undefined, wanted: undefined, isSpoken: false, followsChange: false };
-  return { ...unused, dives, most: divesIn(), mistakes: { dives: [] }, history: [], seed: '', claimsIn: () => NO_CLAIMS, ...changes };
+  return {
+    ...unused,
+    dives,
+    most: divesIn(),
+    mistakes: { dives: [] },
+    history: [],
+    seed: '',
+    claimsIn: () => NO_CLAIMS,
+    ...changes,
+  };
 }
 
 /** Answers everything right, always on the first approach that fits. */
@@ -17,7 +32,10 @@ export function playMock(agenda: Agenda): SavedProbing {
   let probing = startProbing(agenda, '');
   for (let view = viewOfProbing(agenda, probing); view; view = viewOfProbing(agenda, probing)) {
     const { dive, numbers } = probing.open!;
-    const asked = variantOf(agenda.dives.find(({ id }) => id === dive)!, numbers)!;
+    const asked = variantOf(
+      agenda.dives.find(({ id }) => id === dive)!,
+      numbers,
+    )!;
     probing = afterMove(agenda, probing, expertMove(view, [asked]));
   }
   return probing;

@@ -7,7 +7,10 @@ type Score = (text: string, options: Options) => number;
 
 const has = (pattern: RegExp) => (text: string) => Number(pattern.test(text));
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z']+/g) ?? [];
-const hasLengthRank = (rank: number): Score => (text, options) => Number(text.length === options.map(({ length }) => length).toSorted((one, other) => other - one)[rank]);
+const hasLengthRank =
+  (rank: number): Score =>
+  (text, options) =>
+    Number(text.length === options.map(({ length }) => length).toSorted((one, other) => other - one)[rank]);
 const givesReason = has(/\b(because|since|so)\b/i);
 
 const TRAITS: Readonly<Record<string, Score>> = {
@@ -30,7 +33,11 @@ export function choicesIn(dives: readonly Dive[]): Map<string, Options> {
   const choices = new Map<string, Options>();
   for (const { id, approaches } of dives)
     for (const probe of approaches.flatMap(({ probes }) => probes))
-      if (probe.kind === 'choice') choices.set(`${id} ${probe.id}`, probe.options.map(({ text }) => text));
+      if (probe.kind === 'choice')
+        choices.set(
+          `${id} ${probe.id}`,
+          probe.options.map(({ text }) => text),
+        );
   return choices;
 }
 
