@@ -8,7 +8,7 @@ import { sampleDive } from '../../pack/deep-dives/sample.ts';
 import { expertMove } from '../interviewee.ts';
 
 const dives = ['a', 'b', 'c'].map((dive) => sampleDive({ dive }));
-const AGENDA = { dives, most: 2, mistakes: { dives: [] }, history: [], seed: '', claimsIn: () => NO_CLAIMS };
+const AGENDA = { dives, most: 2, mistakes: { dives: [] }, seed: '', claimsIn: () => NO_CLAIMS };
 const stuck = ({ step }) => ({ kind: step ? 'pass' : 'next' });
 
 function play(changes = {}, moveAt = expertMove) {
