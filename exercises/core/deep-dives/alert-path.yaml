@@ -11,7 +11,7 @@ approaches:
   - id: stream
     name: Rules on the stream
     says: Samples go into a durable log. The store and the rule workers each read it at their own pace, so alerts don't need the store.
-    when: The default. You run a second query engine, and long lookbacks still need the store.
+    when: The default. You run a second query engine, and rules over long periods still need the store.
     probes: [lag, groups, restart, drain]
 
   - id: own-store

@@ -88,7 +88,7 @@ probes:
     ask: A model does well offline and badly in production. It was trained on last month's clicks, joined with today's features. What's the fix?
     right: Train on the features as they were served.
     wrong:
-      - text: Train on a full year of clicks, so that it overfits less.
+      - text: Train on a full year of clicks, so that it learns more.
         note: Those are joined with today's features too.
       - text: Refresh the online features more often than you do now.
         note: They can never include a click that's yet to come.

@@ -14,13 +14,13 @@ approaches:
     name: A time-series database
     says: I shard by series, and append samples to compressed chunks, with an index on the labels. Older data is rolled up.
     when: The default. A sample takes a byte or two, but each series costs memory, so you have to limit cardinality.
-    probes: [cardinality, percentiles, rollup, disk, limit, shard-key]
+    probes: [cardinality, percentiles, roll-up, disk, limit, shard-key]
 
   - id: columns
     name: A column store
-    says: I insert batches into a column store, partitioned by day and sorted by metric and time, with rollup tables for long ranges.
+    says: I insert batches into a column store, partitioned by day and sorted by metric and time, with summary tables for long ranges.
     when: Right for many labels and ad hoc queries. It needs large batches, and more work for each dashboard query.
-    probes: [disk, percentiles, rollup, cardinality, shard-key]
+    probes: [disk, percentiles, roll-up, cardinality, shard-key]
 
   - id: rows
     name: A row for each sample
@@ -48,7 +48,7 @@ probes:
     hint: What can be merged without losing the answer?
     because: Sum the histograms, and take the percentile last. Percentiles themselves can't be combined.
 
-  - id: rollup
+  - id: roll-up
     ask: You roll a gauge up to five minutes. Charts should still show spikes and correct averages. What do you keep?
     right: The sum, the count and both extremes.
     wrong:

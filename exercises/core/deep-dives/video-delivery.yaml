@@ -12,7 +12,7 @@ hint: Think about where the bytes come from, and who can tell that the connectio
 approaches:
   - id: adaptive
     name: Adaptive bitrate over a CDN
-    says: I store short segments at several bitrates behind a CDN. The player reads a manifest, and picks a bitrate for each segment.
+    says: I store short segments at several qualities behind a CDN. The player reads a manifest, and picks a bitrate for each segment.
     when: The default, as HLS or DASH. Everything is a static file. You store every rendition.
     probes: [origin, switching, shield, startup, replace]
 

@@ -1,6 +1,7 @@
 /** What went wrong in earlier interviews, and hasn't gone right since. The next mock comes back to it. */
 import * as v from 'valibot';
 import type { Question } from '../pack/model.ts';
+import { historyOf, type History } from './deep-dives/history.ts';
 import type { PastInterview } from './past.ts';
 
 export interface Mistakes {
@@ -8,6 +9,8 @@ export interface Mistakes {
   readonly dives: readonly string[];
   /** What the latest flow did, if it was unsafe at first. */
   readonly flow?: string | undefined;
+  /** The answers behind them, which tell the probes that need review from those that are solved. */
+  readonly history?: History;
 }
 
 const mistake = v.optional(v.string());
@@ -25,6 +28,7 @@ export function mistakesIn(past: readonly PastInterview[]): Mistakes {
   return {
     dives: [...latest.keys()].filter((id) => latest.get(id) !== undefined),
     flow: probed.findLast(({ flow }) => flow)?.flow?.mistake,
+    history: historyOf(past),
   };
 }
 

@@ -8,7 +8,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { variantOf, type Dive } from '../../pack/deep-dives/dive.ts';
 import { nextDive, supportFor, type Claims } from '../deep-dives/claims.ts';
 import { answerDive, startDive } from '../deep-dives/conversation.ts';
-import { drawNumbers, roundsOf, solvedProbes, type History } from '../deep-dives/history.ts';
+import { drawNumbers, roundsOf, solvedProbes } from '../deep-dives/history.ts';
 import { outcomeOf } from '../deep-dives/outcome.ts';
 import { answerAloud, readingPrompt, spokenStepOf, withReading } from '../deep-dives/spoken.ts';
 import { DiveState, stepOf } from '../deep-dives/state.ts';
@@ -34,7 +34,6 @@ export interface Agenda {
   readonly most: number;
   /** From earlier interviews. They come up right after the defining problem. */
   readonly mistakes: Mistakes;
-  readonly history: History;
   /** The id of the dive that a language model wants next. */
   readonly wanted: string | undefined;
   /** Whether a language model reads the answers. */
@@ -148,7 +147,8 @@ function closed(agenda: Agenda, { open, ...saved }: SavedProbing): SavedProbing 
 
 /** @param remarks what the interviewer says before the open question */
 function withNextDive(agenda: Agenda, saved: SavedProbing, remarks: readonly string[] = []): SavedProbing {
-  const { most, mistakes, history, wanted, seed } = agenda;
+  const { most, mistakes, wanted, seed } = agenda;
+  const { history = [] } = mistakes;
   const doneIds = saved.done.map(({ state }) => state.dive);
   if (doneIds.length >= most) return saved;
   const claims = claimsOf(agenda, saved);

@@ -8,6 +8,7 @@ import {
   startProbing,
   viewOfProbing,
 } from '../../../../src/course/interview/probing/probing.ts';
+import { mistakesIn } from '../../../../src/course/interview/mistakes.ts';
 import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
 import { agendaWith, historyAfter, playMock, probesIn } from './mocks.ts';
 
@@ -47,7 +48,9 @@ describe('a deep dive that the learner has had before', () => {
   });
 
   it('is stored with what was drawn', () => {
-    const started = startProbing(agendaWith([dive], { history: first }), '');
+    const past = [{ panel: { probing: playMock(agendaWith([dive])) } }];
+    const started = startProbing(agendaWith([dive], { mistakes: mistakesIn(past) }), '');
+    assert.deepEqual(started.open.solved, ['backlog', 'a', 'b']);
     assert.deepEqual(v.parse(SavedProbing, started), started);
   });
 });

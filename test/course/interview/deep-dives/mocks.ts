@@ -13,14 +13,16 @@ import { variantOf, type Dive } from '../../../../src/course/pack/deep-dives/div
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
 import { expertMove } from '../interviewee.ts';
 
-export function agendaWith(dives: readonly Dive[], changes: Partial<Agenda> = {}): Agenda {
+export function agendaWith(
+  dives: readonly Dive[],
+  { history = [], ...changes }: Partial<Agenda> & { history?: History } = {},
+): Agenda {
   const unused = { task: undefined, wanted: undefined, isSpoken: false, followsChange: false };
   return {
     ...unused,
     dives,
     most: divesIn(),
-    mistakes: { dives: [] },
-    history: [],
+    mistakes: { dives: [], history },
     seed: '',
     claimsIn: () => NO_CLAIMS,
     ...changes,

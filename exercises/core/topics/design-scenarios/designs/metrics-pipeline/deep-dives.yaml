@@ -14,6 +14,8 @@ deepDives:
       worker: evaluator
       longSeconds: 20
       leaseSeconds: 5
+    vary:
+      longSeconds: [15, 18]
 
   - dive: backpressure
     retired: true
