@@ -79,7 +79,7 @@ export interface SharedEstimate {
 
 type WrittenProbe = DeepDiveTemplate['probes'][number];
 type Estimates = readonly Pick<SharedEstimate, 'id' | 'ask' | 'unit'>[];
-type Use = Omit<DeepDiveUse, 'about'> & { readonly about: readonly string[] };
+type Use = Omit<DeepDiveUse, 'about' | 'vary'> & { readonly about: readonly string[]; readonly vary?: Dive['vary'] };
 
 /** In the scenario's order. Leaves out those with a mistake, which the loader has reported. */
 export function divesOf({ deepDives = [] }: Pick<Pack, 'deepDives'>, question: Question): Dive[] {
