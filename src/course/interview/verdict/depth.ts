@@ -1,5 +1,5 @@
 /** What held up when the interviewer pushed back: how it limits the verdict, and its evidence for the scorecard. */
-import type { DiveOutcome } from '../../../shared/contract/dives.ts';
+import type { DiveAnswer, DiveOutcome } from '../../../shared/contract/dives.ts';
 import type { Level } from '../../../shared/contract/questions.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { LEVELS } from '../../pack/deep-dives/dive.ts';
@@ -71,10 +71,15 @@ function ofFlow(flow: FlowCheck): Evidence {
   return { ...common, text, outcome: help === 'none' ? 'met' : 'partly' };
 }
 
+/** Whether the first attempt was wrong. One that followed a hint may have been right. */
+function wasWrong({ result, said }: DiveAnswer): boolean {
+  return said.length > (result === 'missed' ? 0 : 1);
+}
+
 function ofDive({ title, topic, rating, independence, answers, hints, mistake }: DiveOutcome): Evidence {
   const unaided = answers.filter(({ result }) => result === 'unaided').length;
   const help = hints.length === 0 ? '' : `, and had ${hints.length === 1 ? 'a hint' : `${hints.length} hints`}`;
-  const last = answers.findLast(({ result }) => result === 'unaided');
+  const last = rating === 'weak' ? answers.findLast(wasWrong) : answers.findLast(({ result }) => result === 'unaided');
   const quote = last ? ` Asked “${last.question}” you answered “${last.quote ?? last.said[0]}”` : '';
   return {
     area: 'trade-offs',

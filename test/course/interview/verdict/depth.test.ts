@@ -128,6 +128,17 @@ describe('the evidence of a deep dive', () => {
         `Hot keys: ${words}. You answered 0 of 0 follow-up questions unaided${help}.`,
       ));
 
+  for (const [result, said, ending] of [
+    ['missed', ['Wrong'], '“Wrong”'],
+    ['hinted', ['Wrong', 'Right'], '“Wrong”'],
+    ['hinted', ['Right'], 'unaided.'],
+    ['missed', [], 'unaided.'],
+  ])
+    it(`quotes no right answer of a weak dive: ${result} after ${said.length} attempts`, () => {
+      const answers = [{ result, said }, { result: 'unaided', said: ['Right'] }];
+      assert.ok(textOf({ rating: 'weak', answers }).endsWith(ending));
+    });
+
   it("counts the unaided answers and quotes the last, in the candidate's own words if there are any", () => {
     const answers = ['unaided', 'unaided', 'hinted'].map((result, n) => ({
       result,
