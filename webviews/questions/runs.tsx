@@ -107,7 +107,7 @@ function Results({ tryout, onOpen }: { readonly tryout: TryoutView; readonly onO
       {bad.length > 0 && <ul>{bad}</ul>}
       {fine.length > 0 && (
         <details open={bad.length === 0}>
-          <summary>What held, and what users noticed</summary>
+          <summary>Where no goal was missed, and what users noticed</summary>
           <ul>{fine}</ul>
         </details>
       )}
@@ -117,8 +117,8 @@ function Results({ tryout, onOpen }: { readonly tryout: TryoutView; readonly onO
 
 function Mark({ isFine }: { readonly isFine: boolean }) {
   return (
-    <span class={isFine ? 'run-fine' : 'run-bad'} role="img" aria-label={isFine ? 'Held:' : 'Failed:'}>
-      {isFine ? '✓' : '✗'}
+    <span class={isFine ? 'muted' : 'run-bad'} role="img" aria-label={isFine ? 'No goal missed:' : 'Failed:'}>
+      {isFine ? '–' : '✗'}
     </span>
   );
 }

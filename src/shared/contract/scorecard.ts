@@ -15,7 +15,8 @@ export type ReviewArea = v.InferOutput<typeof ReviewArea>;
 
 export const Observation = v.object({
   text: v.string(),
-  outcome: v.picklist(['met', 'partly', 'missed']),
+  /** `unchecked` rests on unread text or on an assumption, and counts neither way. */
+  outcome: v.picklist(['met', 'partly', 'missed', 'unchecked']),
   /** Who says so: our code, a language model, or the candidate. */
   source: v.picklist(['checked', 'model', 'self']),
 });

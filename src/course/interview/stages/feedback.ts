@@ -104,7 +104,7 @@ function ofApi(stages: Stages): Evidence[] {
   );
   return served.length === 0
     ? []
-    : [{ ...common, text: `Your API has ${listed(served)}.`, outcome: 'met', earnsNothing: true }];
+    : [{ ...common, text: `You named ${listed(served)}. We didn't check the API itself.`, outcome: 'unchecked' }];
 }
 
 function ofDataModel(stages: Stages): Evidence[] {
@@ -123,8 +123,8 @@ function ofDataModel(stages: Stages): Evidence[] {
       : [
           {
             ...common,
-            text: `You key ${listed(keyed)}.`,
-            outcome: hot ? 'partly' : 'met',
+            text: `We read your keys as ${listed(keyed)}, and didn't check the rest.`,
+            outcome: hot ? 'partly' : 'unchecked',
             earnsNothing: true,
           } as const,
         ]),
@@ -141,8 +141,9 @@ function ofDrawing(stages: Stages): Evidence[] {
   if (!result.judgment) return [{ ...common, text: result.why, outcome: 'partly' }];
   const { outcome, reason, findings, questions } = result.judgment;
   const open = questions.flatMap(({ text, answer }) => (answer ? [] : text));
-  if (outcome === 'sound' || findings.filter(counts).length + open.length === 0)
-    return [{ ...common, text: reason, outcome: outcome === 'sound' ? 'met' : 'partly' }];
+  if (outcome === 'sound') return [{ ...common, text: "Each responsibility has a box. We didn't check how it does its job.", outcome: 'unchecked' }];
+  if (findings.filter(counts).length + open.length === 0)
+    return [{ ...common, text: reason, outcome: 'partly' }];
   return [
     ...findings
       .filter(counts)

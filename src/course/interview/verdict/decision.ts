@@ -56,7 +56,7 @@ export function scoreOf(points: readonly Pick<ScoredPoint, 'verdict'>[]): number
 }
 
 function offerFor({ hasConditions, estimates, probed, isGuided }: Performance): Limit {
-  const design = hasConditions ? 'does the job at the required load' : 'meets its goals';
+  const design = hasConditions ? 'passes our checks if its boxes do what you said' : 'meets its goals';
   const numbers = estimates.some(({ right }) => right) ? ', and your estimates add up' : '';
   const reason = `Your final design ${design}${numbers}.${probed ? ` ${depthInWords(probed)}` : ''}`;
   if (!isGuided) return { grade: 'hire', reason };

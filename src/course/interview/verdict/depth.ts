@@ -13,7 +13,7 @@ const HELP: Readonly<Record<FlowCheck['help'], string>> = {
 };
 
 const INDEPENDENCE: Readonly<Record<DiveOutcome['independence'], string>> = {
-  unprompted: 'your design already handled it',
+  unprompted: 'you needed no help',
   asked: 'you solved it when asked',
   hinted: 'you solved it with help',
   unsolved: 'it stayed unsolved',

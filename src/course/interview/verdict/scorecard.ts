@@ -46,13 +46,14 @@ function toldOf(followUp: FollowUp, left: readonly Problem[]): string {
 
 function rated(area: ReviewArea, all: readonly Evidence[]): RatedArea {
   const evidence = all.filter((each) => each.area === area);
-  const faults = evidence.filter(
+  const counting = evidence.filter(({ outcome }) => outcome !== 'unchecked');
+  const faults = counting.filter(
     ({ outcome, practice, earnsNothing }) => outcome !== 'met' || (earnsNothing && practice),
   );
   const mistake = faults.find(({ isDecisive }) => isDecisive) ?? faults.find(({ practice }) => practice) ?? faults[0];
   return {
     area,
-    rating: ratingOf(evidence),
+    rating: ratingOf(counting),
     evidence: evidence.map(({ text, outcome, source }) => ({ text, outcome, source })),
     practice: mistake?.practice ?? mistake?.text ?? '',
     ...(mistake && { exercise: mistake.exercise ?? { kind: 'stage', area } }),
@@ -69,7 +70,7 @@ function ratingOf(evidence: readonly Evidence[]): RatedArea['rating'] {
 }
 
 function shareOf(evidence: readonly Evidence[]): number {
-  return evidence.reduce((sum, { outcome }) => sum + { met: 1, partly: 0.5, missed: 0 }[outcome], 0) / evidence.length;
+  return evidence.reduce((sum, { outcome }) => sum + { met: 1, partly: 0.5, missed: 0, unchecked: 0 }[outcome], 0) / evidence.length;
 }
 
 function* ofDesign({ design: { problems, strengths, followUps }, lessons }: Performance): Iterable<Evidence> {
@@ -84,7 +85,7 @@ function* ofDesign({ design: { problems, strengths, followUps }, lessons }: Perf
     const text = isUnderChange ? `After the change: ${statement}` : statement;
     yield { ...about(problem), text, outcome: 'missed', isDecisive: !isUnderChange };
   }
-  for (const { area, text } of strengths) yield { area, text, outcome: 'met', source };
+  for (const { area, text } of strengths) yield { area, text, outcome: 'unchecked', source };
   for (const followUp of followUps) {
     const { id, problem, question, shownBy, isHinted, defense } = followUp;
     const foresight = foresightOf(followUp);

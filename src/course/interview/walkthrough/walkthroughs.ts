@@ -142,14 +142,14 @@ function resultOf(
   const problems = [...findings.filter(counts).map(problemOf), ...(run?.missed ? [run.missed] : [])];
   const { load, failures } = now.conditions;
   const passed = {
-    architecture: `You walked ${listed(operations.map(({ name }) => `“${name}”`))} through the design, and it has no gap.`,
+    architecture: `You walked ${listed(operations.map(({ name }) => `“${name}”`))} through the design. We took your word for what each box does.`,
     scaling: run?.impact
-      ? `It carried ${rateOf(load)} in the run. ${run.text}`
-      : `Nothing keeps it from carrying ${rateOf(load)}.`,
+      ? `It carried ${rateOf(load)} in a run that assumed the best wherever your drawing is silent. ${run.text}`
+      : `It never ran at ${rateOf(load)}.`,
     failures:
       failures.length === 0
         ? ''
-        : `We found no flaw in what it does when ${listed(
+        : `We didn't grade what users see when ${listed(
             failures.map(({ when }) => when),
             'or',
           )}.`,

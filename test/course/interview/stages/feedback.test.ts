@@ -41,20 +41,20 @@ describe('the feedback on a stage', () => {
     ['finds wrong arithmetic beside it', 'estimates', { numbers: ['100'], text: '200 * 30 = 60' }, /\nmissed: .*6,000/],
     ['misses an empty API', 'api', {}, /^missed: You wrote no API\.$/],
     [
-      'credits only endpoints that the API still has',
+      'lists only endpoints that the API still has',
       'api',
       { text: 'POST /orders', endpoints: ENDPOINTS },
-      /^met: Your API has POST \/orders for “order”\.$/,
+      /^unchecked: You named POST \/orders for “order”\. We didn't check the API itself\.$/,
     ],
     ["says nothing about an API that it can't match", 'api', { text: 'POST /other' }, /^$/],
     ['misses an empty data model', 'data-model', {}, /^missed: You wrote no data model\.$/],
     [
-      'credits the tables that have a key',
+      'lists the tables that have a key',
       'data-model',
       { text: 'orders(id PK, total)\nlogs(line, level)' },
-      /^met: You key orders by id\.$/,
+      /^unchecked: We read your keys as orders by id, and didn't check the rest\.$/,
     ],
-    ['credits a sound drawing', 'design', drawn(KEYED), /^met: .*$/],
+    ['gives a complete drawing no tick', 'design', drawn(KEYED), /^unchecked: .*$/],
     [
       'half credits an open one, with its question',
       'design',
@@ -86,7 +86,7 @@ describe('the feedback on a stage', () => {
     const work = { text: 'orders(day PK, total)' };
     assert.match(
       feedbackOn('data-model', work, hot),
-      /^partly: You key orders by day\.\nmissed: In our solution's design/,
+      /^partly: We read your keys as orders by day, and didn't check the rest\.\nmissed: In our solution's design/,
     );
     assert.equal(observedIn(stagesWith({ 'data-model': work, design: {} }, hot)).at(-1).outcome, 'partly');
   });

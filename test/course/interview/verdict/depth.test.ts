@@ -117,7 +117,7 @@ describe('the evidence of a deep dive', () => {
     ));
 
   for (const [independence, hints, words, help] of [
-    ['unprompted', [], 'your design already handled it', ''],
+    ['unprompted', [], 'you needed no help', ''],
     ['asked', [], 'you solved it when asked', ''],
     ['hinted', ['A.'], 'you solved it with help', ', and had a hint'],
     ['unsolved', ['A.', 'B.'], 'it stayed unsolved', ', and had 2 hints'],
