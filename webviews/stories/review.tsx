@@ -2,6 +2,7 @@
 import type { ReviewView } from '../../src/shared/contract/experience.ts';
 import { ModelFeedback } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
+import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';
 import { Exits, Tick, Transcript } from './parts.tsx';
 import type { StoriesPanel } from './stories.tsx';
 
@@ -15,6 +16,7 @@ export function Review({ panel, view }: { readonly panel: StoriesPanel; readonly
         This is a structured self-review without a language model. The checks only match English words, so there is no
         score, and the rest is for you to judge.
       </p>
+      <p class="actions"><CopyForAssistant panel={panel} what="the questions and your answers" /></p>
       {view.answers.map(({ question, principle, length, said, probes, points, isInBank }, place) => (
         <section key={question}>
           <h2>{question}</h2>
@@ -25,7 +27,7 @@ export function Review({ panel, view }: { readonly panel: StoriesPanel; readonly
           <ul class="plain">
             {probes.map(({ title, outcome, finding }) => (
               <li key={title}>
-                {title} <span class={outcome === 'told' ? 'tag met' : 'tag unmet'}>{OUTCOMES[outcome]}</span>{' '}
+                {title} <span class={outcome === 'told' ? 'tag' : 'tag unmet'}>{OUTCOMES[outcome]}</span>{' '}
                 <span class="muted">{outcome === 'when-asked' ? 'Move your answer into the story.' : finding}</span>
               </li>
             ))}

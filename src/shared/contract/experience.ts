@@ -33,6 +33,8 @@ function answerMethods<State extends v.GenericSchema>(state: State) {
     editBeside: { params: v.object({ field: text }), result: nothing },
     /** All that `review` would send. */
     preview: { params: nothing, result: text },
+    /** Puts the same text on the clipboard. */
+    copy: { params: nothing, result: nothing },
     /** Refused unless `seen` is exactly what is sent. */
     review: { params: v.object({ model: text, seen: text }), result: state },
     stop: { params: nothing, result: state },

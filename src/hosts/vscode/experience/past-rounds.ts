@@ -17,7 +17,7 @@ export function pastRounds({ l10n }: VsCode, written: Readonly<Record<string, st
     const { at, asked } = round;
     const title = l10n.t('Behavioral round');
     const answered = asked.filter((_, question) => isFullyAnswered(round, question)).length;
-    const result = l10n.t('{0} of {1} stories complete, self-assessed', answered, asked.length);
+    const result = l10n.t('{0} of {1} stories rehearsed', answered, asked.length);
     return { at, title, result, command: commandOf('behavioralRound', title, { past: at }) };
   });
 }

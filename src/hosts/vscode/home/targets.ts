@@ -97,7 +97,8 @@ export function readinessLines(
       label: l10n.t('Behavioral round'),
       detail: l10n.t('{0} of {1} stories rehearsed', stories.done, stories.of),
       command: commandOf('behavioralRound', ''),
-      isMet: stories.done === stories.of,
+      // No code can tell whether a story is a good one.
+      isMet: false,
     },
   ].filter((line) => line !== undefined);
 }
