@@ -25,6 +25,8 @@ const typed = v.pipe(v.string(), v.maxLength(20_000));
 
 export const DiveMove = v.variant('kind', [
   v.object({ kind: v.literal('say'), text: typed }),
+  /** Answers an open question without typing. */
+  v.object({ kind: v.literal('aloud') }),
   v.object({ kind: v.literal('pick'), id: typed }),
   v.object({ kind: v.literal('number'), text: typed }),
   /** The candidate has changed the drawing or the flow. */
@@ -67,7 +69,7 @@ export const DiveOutcome = v.object({
   rating: v.picklist(['strong', 'solid', 'weak']),
   /** How many follow-ups the candidate answered, with or without a hint: 0 to 3. */
   depth: v.number(),
-  /** `unprompted` if the design already handled it, and that held up all the way down. */
+  /** `unprompted` if the design claimed it, and that held up all the way down. */
   independence: v.picklist(['unprompted', 'asked', 'hinted', 'unsolved']),
   /** Nothing has checked these. */
   ownWords: v.string(),

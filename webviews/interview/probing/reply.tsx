@@ -16,9 +16,13 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
   const isNarrowed = !showsAll.value && (isReading === true || reading !== undefined);
   const offered = isNarrowed ? options.filter(({ id }) => id === reading?.option) : options;
   const isTyped = kind === 'open' || kind === 'number';
+  const isEmpty = text.value.trim() === '';
+  const isAloud = kind === 'open' && isEmpty;
+  const submit = isTyped ? 'Answer' : 'Hand it in';
   const send = (event: Event): void => {
     event.preventDefault();
-    if (isTyped && text.value.trim() === '') return;
+    if (isAloud) return move({ kind: 'aloud' });
+    if (isTyped && isEmpty) return;
     move(isTyped ? { kind: kind === 'open' ? 'say' : 'number', text: text.value } : { kind: 'check' });
   };
   const field = {
@@ -31,7 +35,7 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
       {isTyped && (
         <label class="written">
           <span class="written-label">{unit ? `Your answer (${unit})` : 'Your answer'}</span>
-          {kind === 'open' ? <textarea rows={4} {...field} /> : <input type="text" {...field} />}
+          {kind === 'open' ? <textarea rows={4} placeholder="Say it aloud, or type it" {...field} /> : <input type="text" {...field} />}
         </label>
       )}
       <p role="status">
@@ -51,9 +55,9 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
           <Button
             type="submit"
             title={isTyped ? 'Ctrl+Enter' : undefined}
-            disabled={isTyped && text.value.trim() === ''}
+            disabled={kind === 'number' && isEmpty}
           >
-            {isTyped ? 'Answer' : 'Hand it in'}
+            {isAloud ? 'I said it aloud' : submit}
           </Button>
         )}
         {isNarrowed && (

@@ -50,6 +50,11 @@ describe('a deep dive', () => {
       assert.equal(stepOf(dive, state), undefined);
     });
 
+  it('takes an answer that was said aloud, without a hint', () => {
+    const { phase, hints, ownWords } = play([{ kind: 'aloud' }]);
+    assert.deepEqual([phase, hints, ownWords], ['approach', [], '']);
+  });
+
   it('is unprompted if the design made the claim, and it held up', () => {
     const state = play([...BUFFER, ...ALL_RIGHT], { responsibilities: new Map([['keep', 'claimed']]) });
     assert.equal(summary(state), 'strong 3 unprompted');
