@@ -22,6 +22,12 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
     question.value = '';
     if (!(await panel.attempt('ask', { question: typed }))) question.value ||= typed;
   };
+  const field = useRef<HTMLInputElement>(null);
+  const pick = (offered: string): void => {
+    // Its button is about to disappear.
+    field.current!.focus();
+    void panel.attempt('ask', { question: offered });
+  };
   return (
     <div>
       <div
@@ -31,10 +37,10 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
         aria-label="Your questions"
         tabIndex={asked.length > 0 ? 0 : undefined}
       >
-        <Exchanges exchanges={asked} />
+        <Exchanges exchanges={asked} onPick={pick} />
       </div>
       <form class="clarifying-form" onSubmit={(event) => void ask(event)}>
-        <input
+        <input ref={field}
           type="text"
           maxLength={500}
           aria-label="A clarifying question"
@@ -50,14 +56,22 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
   );
 }
 
-export function Exchanges({ exchanges }: { readonly exchanges: readonly Exchange[] }) {
+interface ExchangesProps {
+  readonly exchanges: readonly Exchange[];
+  /** Missing if no more questions can be asked. */
+  readonly onPick?: (question: string) => void;
+}
+
+export function Exchanges({ exchanges, onPick }: ExchangesProps) {
+  const isUnasked = (offered: string): boolean => exchanges.every(({ question }) => question !== offered);
   if (exchanges.length === 0) return null;
   return (
     <dl class="exchanges">
-      {exchanges.map(({ question, answer }, place) => (
+      {exchanges.map(({ question, answer, offered = [] }, place) => (
         <div key={place}>
           <dt>{question}</dt>
           <dd>{answer}</dd>
+{onPick && offered.filter(isUnasked).map((each) => <dd key={each} class="exchange-offer"><Button appearance="secondary" onClick={() => onPick(each)}>{each}</Button></dd>)}
         </div>
       ))}
     </dl>

@@ -5,7 +5,7 @@ import { Exchange, Format, STAGE_TITLES, StageWork, type Pace, type Stage } from
 import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
 import type { Fact } from '../../pack/model.ts';
 import type { WrittenQuestion } from '../material.ts';
-import { factsFor, questionsIn, replyWithoutFact } from './clarify.ts';
+import { closestQuestions, factsFor, questionsIn } from './clarify.ts';
 import { partitioningOf } from './data-model.ts';
 import { withEndpoints } from './endpoints.ts';
 import { CHANGE_MS, timetableOf, turnsIn } from './timetable.ts';
@@ -87,7 +87,9 @@ export class Stages {
     const asked = questionsIn(typed).map((question) => {
       const sheet = this.question.interview?.facts ?? [];
       const facts = factsFor(question, sheet);
-      const answer = facts.map((fact) => fact.answer).join(' ') || replyWithoutFact(question, sheet);
+      const offered = facts.length === 0 ? closestQuestions(question, sheet) : [];
+      if (offered.length > 0) return { question, answer: 'Pick what you mean, or state an assumption.', offered, facts: [] };
+      const answer = facts.map((fact) => fact.answer).join(' ') || 'Your call: state an assumption.';
       return { question, answer, facts: facts.map(({ id }) => id) };
     });
     return { ...this.saved, asked: [...this.asked, ...asked] };

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { factsFor, questionsIn, replyWithoutFact } from '../../../../src/course/interview/stages/clarify.ts';
+import { closestQuestions, factsFor, questionsIn } from '../../../../src/course/interview/stages/clarify.ts';
 
 const fact = (id, question, answer, about = [], words = []) => ({ id, question, answer, about, words });
 const FACTS = [
@@ -37,11 +37,11 @@ describe('a clarifying question', () => {
       fact('age', 'How old is a photo?', 'A year.', [], ['photo']),
     ];
     assert.deepEqual(factsFor('And photos?', tied), []);
-    assert.match(replyWithoutFact('And photos?', tied), /"How large is a photo\?" or "How old is a photo\?"/);
+    assert.deepEqual(closestQuestions('And photos?', tied), ['How large is a photo?', 'How old is a photo?']);
   });
 
   it('is offered nothing if no fact comes close', () =>
-    assert.equal(replyWithoutFact('Which programming language?', FACTS), 'Your call: state an assumption.'));
+    assert.deepEqual(closestQuestions('Which programming language?', FACTS), []));
 
   it('is split from the next one, but not from its alternative', () =>
     assert.deepEqual(questionsIn('How many users? Mobile? Or web?\n??'), ['How many users?', 'Mobile? Or web?']));
