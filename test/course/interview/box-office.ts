@@ -29,10 +29,13 @@ const SCENARIO = `questions:
 export const DESIGN = 'flowchart LR\n  users --> api[Booking service x4] --> db[(PostgreSQL)]';
 export const TEXT = 'Sell each seat once, with a conditional update.';
 
-export async function boxOffice(): Promise<Context> {
-  const { modules } = packOf(await load({ ...SAMPLE, 'topics/order/questions.yaml': SCENARIO }));
+export const boxOffice = (): Promise<Context> => contextFor(SCENARIO, 'seats');
+
+/** @param id under which the interview keeps the answer */
+export async function contextFor(yaml: string, questionId: string, id = questionId): Promise<Context> {
+  const { modules } = packOf(await load({ ...SAMPLE, 'topics/order/questions.yaml': yaml }));
   const topic = modules.flatMap(({ topics }) => topics).find(({ topicId }) => topicId === 'order');
-  const questions = [{ id: 'seats', topic, question: topic.questions[0] }];
+  const questions = [{ id, topic, question: topic.questions.find((each) => each.questionId === questionId) }];
   const set = { title: 'Mock', questions, since: 0, endsAt: null, dives: [], drills: [], mistakes: { dives: [] } };
   return { set, now: 0, level: 'senior', hasModel: false, outcomes: new Map() };
 }

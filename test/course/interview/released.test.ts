@@ -1,0 +1,16 @@
+/** Interviews exactly as released versions stored them. */
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { inProject } from '../../../scripts/lib/project.ts';
+import { migrate } from '../../../src/course/interview/migrate.ts';
+import { contextFor, open } from './box-office.ts';
+
+const read = (name: string): string => readFileSync(inProject(`test/fixtures/interview/released/${name}`), 'utf8');
+
+describe('a released interview with one confirmed step of its walkthrough', () => {
+  for (const [format, stored] of Object.entries(JSON.parse(read('in-walkthrough.json'))))
+    it(`goes on at the second step: ${format}`, async () => {
+      const context = await contextFor(read('questions.yaml'), 'ticket-office', Object.keys(stored.answers)[0]);
+      assert.equal(open(context, migrate(stored, context)).view().walkthrough.step.position, 2);
+    });
+});
