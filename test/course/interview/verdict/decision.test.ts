@@ -151,7 +151,7 @@ describe('the verdict of an interview', () => {
   const dive = (rating: string) => ({ dives: [{ title: 'Hot keys', rating, answers: [], hints: [] }] });
   const flow = (report?: object, help = 'none') => probed({ flow: { help, report } });
   for (const [reason, interview] of [
-    ['does the job at the required load', {}],
+    ['passes our checks if its boxes do what you said', {}],
     ['take a mock for an offer', { isGuided: true }],
     ['You drew no design', { gap: 'no drawing' }],
     ['You skipped the walkthrough', { gap: 'no walkthrough' }],
@@ -213,7 +213,7 @@ describe('the reasons for a verdict', () => {
   const A_DIVE = { ...NO_DIVES, dives: [{ rating: 'solid', answers: [], hints: [] }] };
   const read = pointsWith(20, 0, 'model');
   const defended = predicted('errors', 'errors', { problem: problem('db'), defense: 'It is cheaper.' });
-  const OFFER = /^Your final design does the job at the required load, and your estimates add up\.$/;
+  const OFFER = /^Your final design passes our checks if its boxes do what you said, and your estimates add up\.$/;
 
   for (const [name, interview, grade, ...patterns] of [
     ['an offer', {}, 'hire', OFFER],

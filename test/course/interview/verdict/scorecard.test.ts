@@ -147,10 +147,15 @@ describe('the scorecard', () => {
     ]);
   });
 
-  it('counts strengths, and the points that somebody has judged', () => {
+  it('rates nothing by what it took on trust', () => {
+    const { rating, practice } = failuresIn({ strengths: [{ area: 'failures', text: 'Assumed' }] });
+    assert.deepEqual([rating, practice], [null, '']);
+  });
+
+  it('lists what it took on trust, and the points that somebody has judged', () => {
     const points = ['partly', null].map((verdict) => ({ area: 'scaling', text: 'Shards', verdict, source: 'model' }));
     assert.deepEqual(evidenceIn({ points, strengths: [{ area: 'scaling', text: 'Sized' }] }), [
-      'scaling, met: Sized',
+      'scaling, unchecked: Sized',
       'scaling, partly: Shards',
     ]);
   });

@@ -4,7 +4,7 @@ import { inProject } from '../../../../scripts/lib/project.ts';
 import { commandId } from '../../../../src/hosts/vscode/commands.ts';
 import { SYNCED_KEYS } from '../../../../src/course/progress/progress-store.ts';
 import { DRAWING, PROJECT, STORY } from '../../../course/experience/invented.ts';
-import { expectText } from '../../../harness/expected.ts';
+import { expectText, linesOf } from '../../../harness/expected.ts';
 import { Editor } from '../../../transcripts/kit/editor.ts';
 import { withAnswerEditors } from '../answer-editors.ts';
 import { createMemento, fakeModel } from '../fake.ts';
@@ -134,6 +134,12 @@ describe("a candidate's own work", function () {
       await run('behavioralRound');
       await answerBoth();
       assert.match((await ask('begin', { withDesign: false })).question, /root cause/);
+    });
+
+    it('is copied for an assistant', async () => {
+      await run('behavioralRound');
+      await answerBoth();
+      assert.match((await linesOf(editor.asks('copy', null))).join('\n'), /copied:[^]*> I wrote the parser\./);
     });
 
     it('opens again from the past interviews', async () => {
