@@ -51,6 +51,7 @@ export function answerDive(dive: Dive, state: DiveState, move: DiveMove, context
   const probe = probeOf(dive, state);
   if (move.kind === 'hint') return hinted(state, probe?.hint ?? dive.hint);
   if (probe) return answerProbe(dive, probe, state, move, context.claims);
+  if (move.kind === 'aloud') return said({ ...state, phase: 'approach' }, 'interviewer', WHICH_APPROACH);
   if (state.phase === 'open') return afterOwnWords(dive, state, move.kind === 'say' ? move.text.trim() : '');
   if (state.phase === 'drawing') return afterRedrawing(dive, state, move, context.claims);
   const picked = dive.approaches.find(({ id }) => move.kind === 'pick' && id === move.id);
@@ -59,6 +60,7 @@ export function answerDive(dive: Dive, state: DiveState, move: DiveMove, context
 
 function fits(move: DiveMove, step: DiveStep): boolean {
   if (move.kind === 'pass') return true;
+  if (move.kind === 'aloud') return step.kind === 'open';
   if (move.kind === 'hint') return step.canHint;
   if (move.kind === 'pick') return step.options.some(({ id }) => id === move.id);
   return move.kind === ANSWERED_BY[step.kind];

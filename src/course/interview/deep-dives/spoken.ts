@@ -39,6 +39,8 @@ export function answerAloud(dive: Dive, state: DiveState, move: DiveMove, contex
     const heard = { ...state, spoken: [...(state.spoken ?? []), { probe: state.probe, words }] };
     return state.phase === 'open' ? answerDive(dive, heard, move, context) : said(heard, 'candidate', words);
   }
+  if (move.kind === 'aloud' && stepOf(dive, state)?.kind === 'choice')
+    return { ...state, spoken: [...(state.spoken ?? []), { probe: state.probe, words }] };
   const next = answerDive(dive, state, move, context);
   const reading = currentAnswer(state)?.reading;
   const isConfirmed = move.kind === 'pick' && move.id === reading?.option;

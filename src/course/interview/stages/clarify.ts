@@ -1,5 +1,4 @@
 /** Finds the fact that answers a clarifying question, without a language model. */
-import { listed } from '../../../shared/util/text.ts';
 import { positionsOf } from '../../../shared/util/words.ts';
 import type { Fact } from '../../pack/model.ts';
 import { rootsIn } from '../../pack/search-words.ts';
@@ -47,14 +46,12 @@ export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
   return best.score >= LEAST_LEAD * next.score ? [best.fact] : [];
 }
 
-/** What the interviewer says when `factsFor` finds nothing: the closest questions, if any come close. */
-export function replyWithoutFact(question: string, facts: readonly Fact[]): string {
-  const closest = ranked(question, facts)
+/** What the interviewer offers when `factsFor` finds nothing. Empty unless some come close. */
+export function closestQuestions(question: string, facts: readonly Fact[]): string[] {
+  return ranked(question, facts)
     .filter(({ score }) => score >= OFFERED.score)
     .slice(0, OFFERED.count)
-    .map(({ fact }) => `"${fact.question}"`);
-  if (closest.length === 0) return 'Your call: state an assumption.';
-  return `If you mean ${listed(closest, 'or')}, ask me that. Otherwise, state an assumption.`;
+    .map(({ fact }) => fact.question);
 }
 
 function ranked(question: string, facts: readonly Fact[]): { fact: Fact; score: number }[] {
