@@ -145,7 +145,7 @@ function resultOf(
     architecture: `You walked ${listed(operations.map(({ name }) => `“${name}”`))} through the design. We took your word for what each box does.`,
     scaling: run?.impact
       ? `It carried ${rateOf(load)} in a run that assumed the best wherever your drawing is silent. ${run.text}`
-      : `It never ran at ${rateOf(load)}.`,
+      : `The walkthrough had no load test at ${rateOf(load)}.`,
     failures:
       failures.length === 0
         ? ''
