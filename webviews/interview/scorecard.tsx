@@ -11,7 +11,12 @@ const AREAS: Readonly<Record<ReviewArea, string>> = {
   'trade-offs': 'Trade-offs',
 };
 const RATINGS = { strong: 'Strong', mixed: 'Mixed', weak: 'Weak' } as const;
-const OUTCOMES = { met: ['✓', 'Met:'], partly: ['◐', 'Partly met:'], missed: ['✗', 'Missed:'], unchecked: ['–', 'Not checked:'] } as const;
+const OUTCOMES = {
+  met: ['✓', 'Met:'],
+  partly: ['◐', 'Partly met:'],
+  missed: ['✗', 'Missed:'],
+  unchecked: ['–', 'Not checked:'],
+} as const;
 const SOURCES = { checked: '', model: 'language model', self: 'self-assessed' } as const;
 
 export interface Practicing {

@@ -8,7 +8,10 @@ interface CopyProps {
 }
 
 /** Gets the learner a review in editors that lend no language model to extensions. */
-export function CopyForAssistant({ panel, what = 'the questions, the rubric, your answers and our findings' }: CopyProps) {
+export function CopyForAssistant({
+  panel,
+  what = 'the questions, the rubric, your answers and our findings',
+}: CopyProps) {
   const isCopied = useSignal(false);
   return (
     <>

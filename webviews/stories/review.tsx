@@ -16,7 +16,9 @@ export function Review({ panel, view }: { readonly panel: StoriesPanel; readonly
         This is a structured self-review without a language model. The checks only match English words, so there is no
         score, and the rest is for you to judge.
       </p>
-      <p class="actions"><CopyForAssistant panel={panel} what="the questions and your answers" /></p>
+      <p class="actions">
+        <CopyForAssistant panel={panel} what="the questions and your answers" />
+      </p>
       {view.answers.map(({ question, principle, length, said, probes, points, isInBank }, place) => (
         <section key={question}>
           <h2>{question}</h2>

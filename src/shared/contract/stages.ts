@@ -42,9 +42,11 @@ export const StageWork = v.object({
 export type StageWork = v.InferOutput<typeof StageWork>;
 
 export const Exchange = v.object({
-question: text, answer: text,
-/** The closest questions, if the interviewer is unsure which one was meant. */
-offered: v.optional(v.array(text)) });
+  question: text,
+  answer: text,
+  /** The closest questions, if the interviewer is unsure which one was meant. */
+  offered: v.optional(v.array(text)),
+});
 export type Exchange = v.InferOutput<typeof Exchange>;
 
 /** The endpoints in a text, and for each operation the one that seems to serve it. */

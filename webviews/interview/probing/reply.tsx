@@ -35,7 +35,11 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
       {isTyped && (
         <label class="written">
           <span class="written-label">{unit ? `Your answer (${unit})` : 'Your answer'}</span>
-          {kind === 'open' ? <textarea rows={4} placeholder="Say it aloud, or type it" {...field} /> : <input type="text" {...field} />}
+          {kind === 'open' ? (
+            <textarea rows={4} placeholder="Say it aloud, or type it" {...field} />
+          ) : (
+            <input type="text" {...field} />
+          )}
         </label>
       )}
       <p role="status">
@@ -52,11 +56,7 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
       ))}
       <div class="probing-actions">
         {options.length === 0 && (
-          <Button
-            type="submit"
-            title={isTyped ? 'Ctrl+Enter' : undefined}
-            disabled={kind === 'number' && isEmpty}
-          >
+          <Button type="submit" title={isTyped ? 'Ctrl+Enter' : undefined} disabled={kind === 'number' && isEmpty}>
             {isAloud ? 'I said it aloud' : submit}
           </Button>
         )}

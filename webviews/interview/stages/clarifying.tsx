@@ -40,7 +40,8 @@ export function Clarifying({ panel, asked, question }: ClarifyingProps) {
         <Exchanges exchanges={asked} onPick={pick} />
       </div>
       <form class="clarifying-form" onSubmit={(event) => void ask(event)}>
-        <input ref={field}
+        <input
+          ref={field}
           type="text"
           maxLength={500}
           aria-label="A clarifying question"
@@ -71,7 +72,14 @@ export function Exchanges({ exchanges, onPick }: ExchangesProps) {
         <div key={place}>
           <dt>{question}</dt>
           <dd>{answer}</dd>
-{onPick && offered.filter(isUnasked).map((each) => <dd key={each} class="exchange-offer"><Button appearance="secondary" onClick={() => onPick(each)}>{each}</Button></dd>)}
+          {onPick &&
+            offered.filter(isUnasked).map((each) => (
+              <dd key={each} class="exchange-offer">
+                <Button appearance="secondary" onClick={() => onPick(each)}>
+                  {each}
+                </Button>
+              </dd>
+            ))}
         </div>
       ))}
     </dl>

@@ -141,9 +141,11 @@ function ofDrawing(stages: Stages): Evidence[] {
   if (!result.judgment) return [{ ...common, text: result.why, outcome: 'partly' }];
   const { outcome, reason, findings, questions } = result.judgment;
   const open = questions.flatMap(({ text, answer }) => (answer ? [] : text));
-  if (outcome === 'sound') return [{ ...common, text: "Each responsibility has a box. We didn't check how it does its job.", outcome: 'unchecked' }];
-  if (findings.filter(counts).length + open.length === 0)
-    return [{ ...common, text: reason, outcome: 'partly' }];
+  if (outcome === 'sound')
+    return [
+      { ...common, text: "Each responsibility has a box. We didn't check how it does its job.", outcome: 'unchecked' },
+    ];
+  if (findings.filter(counts).length + open.length === 0) return [{ ...common, text: reason, outcome: 'partly' }];
   return [
     ...findings
       .filter(counts)

@@ -88,7 +88,8 @@ export class Stages {
       const sheet = this.question.interview?.facts ?? [];
       const facts = factsFor(question, sheet);
       const offered = facts.length === 0 ? closestQuestions(question, sheet) : [];
-      if (offered.length > 0) return { question, answer: 'Pick what you mean, or state an assumption.', offered, facts: [] };
+      if (offered.length > 0)
+        return { question, answer: 'Pick what you mean, or state an assumption.', offered, facts: [] };
       const answer = facts.map((fact) => fact.answer).join(' ') || 'Your call: state an assumption.';
       return { question, answer, facts: facts.map(({ id }) => id) };
     });

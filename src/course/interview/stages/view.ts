@@ -13,7 +13,11 @@ export function viewOfStages(stages: Stages, unread: Stage | undefined): StagesS
     pace,
     since,
     opening: question.interview?.opening ?? '',
-    asked: stages.asked.map(({ question: asked, answer, offered }) => ({ question: asked, answer, ...(offered && { offered }) })),
+    asked: stages.asked.map(({ question: asked, answer, offered }) => ({
+      question: asked,
+      answer,
+      ...(offered && { offered }),
+    })),
     notes: stages.ended.flatMap(({ stage, text }) => (text === '' ? [] : { stage, text })),
     ...(unread && { feedback: feedbackOnStage(unread, stages) }),
     unasked: (showsFacts ? stages.unasked : []).map(({ question: asked, answer, essential }) => ({

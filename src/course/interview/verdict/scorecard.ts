@@ -70,7 +70,10 @@ function ratingOf(evidence: readonly Evidence[]): RatedArea['rating'] {
 }
 
 function shareOf(evidence: readonly Evidence[]): number {
-  return evidence.reduce((sum, { outcome }) => sum + { met: 1, partly: 0.5, missed: 0, unchecked: 0 }[outcome], 0) / evidence.length;
+  return (
+    evidence.reduce((sum, { outcome }) => sum + { met: 1, partly: 0.5, missed: 0, unchecked: 0 }[outcome], 0) /
+    evidence.length
+  );
 }
 
 function* ofDesign({ design: { problems, strengths, followUps }, lessons }: Performance): Iterable<Evidence> {

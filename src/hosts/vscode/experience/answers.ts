@@ -55,9 +55,9 @@ export class Answers implements Disposable {
       editBeside: ({ field }: { field: string }) => this.editBeside(this.field(field)),
       preview: async () => feedbackPrompt(this.shown().exchanges),
       copy: async () => {
- await this.services.vscode.env.clipboard.writeText(feedbackPrompt(this.shown().exchanges));
- return null;
- },
+        await this.services.vscode.env.clipboard.writeText(feedbackPrompt(this.shown().exchanges));
+        return null;
+      },
       review: ({ model, seen }: { model: string; seen: string }) => {
         this.review(model, seen);
         return state();

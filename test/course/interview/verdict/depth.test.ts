@@ -135,7 +135,10 @@ describe('the evidence of a deep dive', () => {
     ['missed', [], 'unaided.'],
   ])
     it(`quotes no right answer of a weak dive: ${result} after ${said.length} attempts`, () => {
-      const answers = [{ result, said }, { result: 'unaided', said: ['Right'] }];
+      const answers = [
+        { result, said },
+        { result: 'unaided', said: ['Right'] },
+      ];
       assert.ok(textOf({ rating: 'weak', answers }).endsWith(ending));
     });
 
