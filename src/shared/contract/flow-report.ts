@@ -1,6 +1,7 @@
 /** The result of checking a flow, in words. */
 import * as v from 'valibot';
-import { DAMAGE_KINDS } from './flow.ts';
+import { groupBy } from '../util/group-by.ts';
+import { DAMAGE_KINDS, FLOW_FAULTS } from './flow.ts';
 
 const text = v.string();
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
@@ -17,8 +18,8 @@ const StoryRow = v.object({
   who: text,
   /** The number of the client's request. Null if it happens to a box. */
   request: v.nullable(index),
-  /** The step that it takes, if it takes one. */
-  spot: v.nullable(Spot),
+  /** The line of the drawing that has its step, if it takes one. */
+  line: v.exactOptional(index),
   label: text,
   result: text,
   isFault: v.boolean(),
@@ -43,23 +44,63 @@ export const FLOW_VERDICTS = ['missing', 'invalid', 'unsafe', 'undecided', 'even
 
 export type FlowVerdict = (typeof FLOW_VERDICTS)[number];
 
+/** How the flow fares under one kind of fault. */
+const FaultResult = v.object({
+  fault: v.picklist(FLOW_FAULTS),
+  result: v.picklist(['passes', 'fails', 'undecided', 'never applied']),
+  /** The damage, if it fails. */
+  summary: text,
+});
+export type FaultResult = v.InferOutput<typeof FaultResult>;
+
 export const FlowReport = v.object({
   verdict: v.picklist(FLOW_VERDICTS),
   /** The damage, or what the search covered. */
   summary: text,
   details: v.pipe(v.array(text), v.readonly()),
   problems: v.pipe(v.array(FlowProblem), v.readonly()),
+  /** What couldn't be read in the drawing, and so had no effect on the search. */
+  warnings: v.exactOptional(v.array(FlowProblem)),
+  faults: v.exactOptional(v.array(FaultResult)),
   failure: v.nullable(
     v.object({
       /** What an interviewer asks before showing it. */
       probe: text,
-      /** Null if a refund has undone it. */
+      /** Null if a refund has undone it, or if an invariant is broken. */
       damage: v.nullable(v.picklist(DAMAGE_KINDS)),
       story: Story,
+      /** The run as SQL for two terminals. */
+      terminals: v.exactOptional(text),
     }),
   ),
 });
 export type FlowReport = v.InferOutput<typeof FlowReport>;
+
+/** A run that a person schedules by hand. */
+export const FlowPlay = v.object({
+  story: Story,
+  /** What is committed, one sentence for each table. */
+  stored: v.array(text),
+  /** What can happen next. */
+  moves: v.array(v.object({ who: text, label: text, isFault: v.boolean() })),
+  /** Once the run has broken the flow. */
+  broken: v.nullable(FlowReport),
+});
+export type FlowPlay = v.InferOutput<typeof FlowPlay>;
+
+const MARKS = { passes: '✓', fails: '✗', undecided: '?' } as const;
+
+/** The results by kind of fault, where they say more than the verdict. Faults with the same result share a line. */
+export function tellFaultResults({ faults = [], failure }: FlowReport): readonly string[] {
+  const lines = [...groupBy(faults, ({ result, summary }) => result + summary).values()].flatMap((alike) => {
+    const { result, summary } = alike[0]!;
+    const names = alike.map(({ fault }) => fault).join(', ');
+    if (result === 'never applied') return `Never applied: ${names}.`;
+    return failure && alike.length < faults.length ? `${MARKS[result]} ${names}${summary && `: ${summary}`}` : [];
+  });
+  const needsTwo = failure && faults.length > 1 && faults.every(({ result }) => result === 'passes' || result === 'never applied');
+  return needsTwo ? [...lines, 'It takes two kinds of fault together to break it.'] : lines;
+}
 
 /** A flow is only "eventually right" where its intended effect allows that. */
 export const passes = ({ verdict }: Pick<FlowReport, 'verdict'>): boolean =>

@@ -59,6 +59,10 @@ export interface IntendedEffect {
   readonly records: readonly FlowRecord[];
   readonly calls: readonly FlowCall[];
   readonly event?: string;
+  /** Tables, operations and invariants. They judge a flow of statements, and the rules above one of shorthand steps. */
+  readonly given?: string;
+  /** The name of the request. */
+  readonly operation?: string;
   readonly faults: readonly FlowFault[];
   readonly requests: 1 | 2;
   /** Whether it's enough if a reconciler, an expiry or a refund puts things right later. */
@@ -112,6 +116,7 @@ export const STEP_OPTIONS = [
   'with fencing token',
   'with TTL',
   'via replica',
+  'consistently',
   'unconditionally',
   'over rows',
   'snapshot',
@@ -159,8 +164,6 @@ export type DamageKind = (typeof DAMAGE_KINDS)[number];
 export interface FlowTask extends IntendedEffect {
   /** What the interviewer says. */
   readonly ask: string;
-  /** The name of the request. */
-  readonly operation?: string;
   /** The ids of the responsibilities that the flow decides, so that no label does. */
   readonly replaces: readonly string[];
 }

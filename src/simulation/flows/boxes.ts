@@ -10,10 +10,26 @@ import { VOCABULARY } from './vocabulary.ts';
 export class Boxes {
   readonly all: readonly Box[];
   private readonly design: Design;
+  private readonly drawn: DesignReading['boxes'];
 
   constructor(reading: DesignReading) {
     this.design = withLockServices(reading);
     this.all = this.design.boxes;
+    this.drawn = reading.boxes;
+  }
+
+  /** Whether the drawing has a box with this id that takes no part in a run. */
+  isLeftOut(id: string): boolean {
+    return !this.get(id) && this.drawn.some((box) => box.id === id);
+  }
+
+  /** The service that handles an operation: one that is named after it, or else the likeliest entry. */
+  serviceFor(operation: string | undefined): string | undefined {
+    const entries = this.entries();
+    const words = operation?.toLowerCase().match(/\w{3,}/g) ?? [];
+    const named = entries.find(({ id, label }) => words.some((word) => `${id} ${label}`.toLowerCase().includes(word)));
+    const writer = entries.find(({ id }) => this.design.arrows.some(({ from, to }) => from === id && can(this.get(to)!.kind, 'change stream')));
+    return (named ?? writer ?? entries[0] ?? this.all.find(({ kind }) => can(kind, 'run')))?.id;
   }
 
   get(id: string | undefined): Box | undefined {

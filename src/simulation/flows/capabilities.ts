@@ -1,5 +1,4 @@
 /** What each kind of box can do in a flow. The sources are in docs/flows.md. */
-import type { BoxTraits } from '../../engine/check/flows/program.ts';
 import type { Box } from '../../engine/designs/design.ts';
 import { KINDS, settingsOf, type Kind } from '../../engine/designs/kinds.ts';
 import { affirms, clausesOf } from '../designs/model/mentions.ts';
@@ -67,17 +66,33 @@ function isSynchronousByDefault(box: Box): boolean {
   );
 }
 
+export const isLabeled = ({ label, subtitle = '' }: Box, pattern: RegExp): boolean => pattern.test(`${label} ${subtitle}`);
+
+/** A queue with this label confirms a message that only one server has. */
+const UNREPLICATED_QUEUE = /acks ?[=:]? ?[01]\b|redis|sidekiq|bullmq/i;
+
+export interface BoxTraits {
+  /** Whether a restart keeps its data. For a queue, whether it keeps a message until the ack. */
+  readonly isDurable: boolean;
+  /** Whether a failover can lose its last writes. */
+  readonly losesWrites: boolean;
+  /** Whether its transactions are serializable without being asked, as those are that run as a single request. */
+  readonly isAlwaysSerializable: boolean;
+  /** Whether it evaluates all conditions of a transaction together, so that their order doesn't matter. */
+  readonly checksConditionsTogether: boolean;
+}
+
 export function traitsOf(box: Box): BoxTraits {
   const { behavior } = KINDS[box.kind];
   const { replicas, durable } = settingsOf(box);
   const synchronous = box.settings.synchronous ?? isSynchronousByDefault(box);
   const isInMemory = behavior === 'cache' || box.kind === 'in-memory-store';
-  const isAsynchronous = behavior === 'queue' ? box.settings.synchronous === false : replicas > 0 && !synchronous;
+  const isAsynchronous = behavior === 'queue' ? !(box.settings.synchronous ?? !isLabeled(box, UNREPLICATED_QUEUE)) : replicas > 0 && !synchronous;
   return {
     isDurable: behavior === 'queue' ? durable : !isInMemory || synchronous,
     // Without a replica, a store restarts from its disk, and one in memory has none.
     losesWrites: isInMemory ? !synchronous : isAsynchronous,
-    isAlwaysSerializable: box.kind !== 'database' || isDatabaseNamed(box, ['Spanner', 'Cockroach']),
+    isAlwaysSerializable: !hasInteractiveTransactions(box.kind) || isDatabaseNamed(box, ['Spanner', 'Cockroach']),
     checksConditionsTogether: box.kind === 'key-value-store',
   };
 }

@@ -11,10 +11,11 @@ export const NO_EFFECT: IntendedEffect = {
   eventually: true,
 };
 
-export const isStated = ({ records, calls, event }: IntendedEffect): boolean =>
+/** Whether it has rules for records, side effects or an event. */
+export const hasRules = ({ records, calls, event }: IntendedEffect): boolean =>
   records.length + calls.length > 0 || event !== undefined;
 
-const STATEMENT = /^(?:(record|effect) ([^:]+)|(event|faults?|requests|eventually) ?):(.*)$/i;
+const STATEMENT = /^(?:(record|effect) ([^:]+)|(event|faults?|requests|given|eventually(?= ?: *\w*$)) ?):(.*)$/i;
 
 export const isEffectLine = (line: string): boolean => STATEMENT.test(line);
 
@@ -22,6 +23,7 @@ const FAULT_SYNONYMS: Readonly<Record<string, readonly FlowFault[]>> = {
   none: [],
   all: FLOW_FAULTS,
   crash: ['crash with retry', 'crash without retry'],
+  retry: ['crash with retry', 'timeout'],
   'crash retry': ['crash with retry'],
   'crash no retry': ['crash without retry'],
 };
@@ -71,6 +73,8 @@ export function withEffectLine(effect: IntendedEffect, line: string): IntendedEf
     }
     case 'event':
       return { ...effect, event: rest.trim() || 'event' };
+    case 'given':
+      return { ...effect, given: `${effect.given ?? ''}${rest.replace(/^ /, '')}\n` };
     case 'requests':
       return { ...effect, requests: oneOf(['1', '2'], items[0]) === '1' ? 1 : 2 };
     case 'eventually':
@@ -102,7 +106,7 @@ export const boundOf = ({ atLeastOnce, atMostOnce }: FlowCall): string =>
   atLeastOnce ? 'at least' : atMostOnce ? 'at most' : 'exactly';
 
 /** Reading them gives the same effect. */
-export function effectLines({ records, calls, event, faults, requests, eventually }: IntendedEffect): string[] {
+export function effectLines({ records, calls, event, faults, requests, eventually, given }: IntendedEffect): string[] {
   const line = (head: string, ...items: readonly (string | false | undefined)[]): string =>
     `${head}: ${items.filter(Boolean).join(', ')}`;
   return [
@@ -112,6 +116,7 @@ export function effectLines({ records, calls, event, faults, requests, eventuall
     }),
     ...calls.map((call) => line(`effect ${call.name}`, `${boundOf(call)} once`, call.withoutKeys && 'without keys')),
     ...(event === undefined ? [] : [`event: ${event}`]),
+    ...(given?.split('\n').filter(Boolean).map((text) => `given: ${text}`) ?? []),
     faultsLine(faults),
     ...(requests === 1 ? ['requests: 1'] : []),
     ...(eventually ? [] : ['eventually: no']),

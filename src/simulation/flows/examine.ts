@@ -1,19 +1,18 @@
 /** The way in: from a drawing with a flow to a report on it. */
-import type { DamageKind, Flow, IntendedEffect, Step } from '../../shared/contract/flow.ts';
-import { canEndIn, checkFlow, type FlowLimits, type FlowResult } from '../../engine/check/flows/check.ts';
-import { compileFlow, MOST_CELLS, type Program } from '../../engine/check/flows/program.ts';
+import type { FaultResult, FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
+import { DAMAGE_KINDS, type DamageKind, type FlowFault, type IntendedEffect } from '../../shared/contract/flow.ts';
+import { checkFlow, FLOW_LIMITS, search, type Counterexample, type FlowLimits, type FlowResult } from '../../engine/check/flows/check.ts';
+import { NotModeled } from '../../engine/check/flows/functions.ts';
 import { flowBlocksIn, type FlowBlock } from '../designs/reading/flow-blocks.ts';
 import { readDesign } from '../designs/reading/read-design.ts';
 import type { Reading } from '../designs/reading/reading.ts';
 import { Boxes } from './boxes.ts';
-import { traitsOf } from './capabilities.ts';
-import { isStated } from './effect-text.ts';
-import { explanationsOf } from './explanations.ts';
-import { readFlow, type WrittenFlow } from './flow-text.ts';
-import type { FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
+import { explanationsOf, tellFlaw } from './explanations.ts';
+import type { Flaw } from './judges.ts';
+import { prepare, type Runnable } from './runnable.ts';
 import { probeOf, storyOf } from './story.ts';
-import { problemsOf } from './validation.ts';
-import { tellBounds, tellDamage, tellFaults, tellRepairs, tellStates } from './wording.ts';
+import { terminalsOf } from './terminals.ts';
+import { tellBounds, tellFaults, tellRepairs, tellStates } from './wording.ts';
 
 export interface ExaminedFlow {
   /** Where it begins in the drawing, from 0. */
@@ -21,22 +20,20 @@ export interface ExaminedFlow {
   readonly report: FlowReport;
 }
 
-/** A flow that can be searched. */
-interface Runnable {
-  readonly program: Program;
-  readonly flow: Flow;
-  readonly boxes: Boxes;
-}
-
 const NOTHING = { details: [], problems: [], failure: null };
 
 const MISSING: FlowReport = { ...NOTHING, verdict: 'missing', summary: 'The flow has no steps yet.' };
+
+const NO_GOAL = 'The flow doesn\'t say what it has to achieve. Add a line such as "finally: count(booking) <= 1" or "record seat: one holder".';
+
+/** Once a flow has failed, each kind of fault gets a search of its own, of at most this many states. */
+const MAX_STATES_PER_FAULT = 10_000;
 
 export function examineFlows(text: string, limits?: FlowLimits): readonly ExaminedFlow[] {
   const blocks = flowBlocksIn(text);
   if (blocks.length === 0) return [];
   const reading = readDesign(text);
-  return blocks.map((block) => ({ line: block.firstLine, report: examined(runnableOf(block, reading), limits) }));
+  return blocks.map((block) => ({ line: block.firstLine, report: examine(block, reading, undefined, limits) }));
 }
 
 /**
@@ -45,110 +42,126 @@ export function examineFlows(text: string, limits?: FlowLimits): readonly Examin
  */
 export function examineTask(text: string, effect?: IntendedEffect, reading?: Reading, limits?: FlowLimits): FlowReport {
   const [block] = flowBlocksIn(text);
-  if (!block) return MISSING;
-  return examined(runnableOf(block, reading ?? readDesign(text), effect), limits);
+  return block ? examine(block, reading ?? readDesign(text), effect, limits) : MISSING;
 }
 
-/** Whether some run of the drawing's first flow ends with this kind of damage. */
+/** The variants of the drawing's first flow. Empty if it can't be searched. */
+export function runnablesIn(text: string, effect?: IntendedEffect): readonly Runnable[] {
+  const [[block], reading] = [flowBlocksIn(text), readDesign(text)];
+  const prepared = block && reading.isDesign ? prepare(block, new Boxes(reading), effect) : undefined;
+  return prepared?.kind === 'ready' ? prepared.variants : [];
+}
+
+/** Whether some run of the drawing's first flow ends with this kind of damage, and no repair that is allowed undoes it. */
 export function canCause(text: string, effect: IntendedEffect, damage: DamageKind): boolean {
-  const [block] = flowBlocksIn(text);
-  const runnable = block && runnableOf(block, readDesign(text), effect);
-  return runnable !== undefined && 'program' in runnable && canEndIn(runnable.program, damage);
+  return runnablesIn(text, effect).some(({ program, judge }) => {
+    let states = 0;
+    for (const moment of search(program, FLOW_LIMITS.faults)) {
+      if (states++ === FLOW_LIMITS.states) break;
+      const finding = judge.findingAt(moment);
+      if (finding?.damage?.kind === damage && !(finding.repair && judge.allowsRepairs)) return true;
+    }
+    return false;
+  });
 }
 
 /** What keeps the drawing's flows from being searched. A flow that states no effect may get one from a question. */
 export function flowProblemsIn(text: string, reading: Reading): readonly FlowProblem[] {
   if (!reading.isDesign) return [];
-  const boxes = new Boxes(reading);
   return flowBlocksIn(text).flatMap((block) => {
-    const written = readFlow(block, boxes);
-    return written.problems.length > 0 || !isStated(written.effect)
-      ? written.problems
-      : locatedProblems(written, boxes);
+    const prepared = prepare(block, new Boxes(reading));
+    return prepared.kind === 'invalid' ? prepared.problems : [];
   });
 }
 
-function examined(runnable: Runnable | FlowReport, limits?: FlowLimits): FlowReport {
-  return 'verdict' in runnable ? runnable : reportOn(checkFlow(runnable.program, limits), runnable);
+const invalid = (problems: readonly FlowProblem[]): FlowReport => ({ ...NOTHING, verdict: 'invalid', summary: problems[0]!.message, problems });
+
+const beyondModel = (reason: string): FlowReport => ({
+  ...NOTHING,
+  verdict: 'undecided',
+  summary: `Undecided: ${reason}, which the checker doesn't model.`,
+});
+
+function examine(block: FlowBlock, reading: Reading, asked: IntendedEffect | undefined, limits = FLOW_LIMITS): FlowReport {
+  if (!reading.isDesign) return invalid([{ message: reading.why, line: block.firstLine }]);
+  const prepared = prepare(block, new Boxes(reading), asked);
+  if (prepared.kind === 'invalid') return invalid(prepared.problems);
+  if (prepared.kind !== 'ready') return prepared.kind === 'no steps' ? MISSING : invalid([{ message: NO_GOAL, line: block.firstLine }]);
+  const warnings = reading.problems.map(({ message, line }) => ({ message, line }));
+  try {
+    const { runnable, result } = worstOf(prepared.variants, limits);
+    const report = reportOn(result, runnable);
+    const faults = report.verdict === 'undecided' ? [] : runnable.effect.faults.map(resultsByFault(prepared.variants, result, limits));
+    return { ...report, faults, ...(warnings.length > 0 && { warnings }) };
+  } catch (error) {
+    if (error instanceof NotModeled) return beyondModel(error.message);
+    throw error;
+  }
 }
 
-/** The flow, or the report that says why there is nothing to search. */
-function runnableOf(block: FlowBlock, reading: Reading, given?: IntendedEffect): Runnable | FlowReport {
-  const invalid = (problems: readonly FlowProblem[]): FlowReport => ({
-    ...NOTHING,
-    verdict: 'invalid',
-    summary: problems[0]!.message,
-    problems,
-  });
-  const asWhole = (message: string): FlowReport => invalid([{ message, line: block.firstLine }]);
-
-  if (!reading.isDesign) return asWhole(reading.why);
-  const boxes = new Boxes(reading);
-  const written = readFlow(block, boxes, given);
-  if (written.problems.length > 0) return invalid(written.problems);
-  if (given && written.flow.every(({ steps }) => steps.length === 0)) return MISSING;
-  if (!isStated(written.effect))
-    return asWhole('The flow doesn\'t say what it has to achieve. Add a line such as "record seat: one holder".');
-  const problems = locatedProblems(written, boxes);
-  if (problems.length > 0) return invalid(problems);
-
-  const flow = written.flow.map((handler) => ({
-    ...handler,
-    steps: handler.steps.map((step) => resolved(step, boxes)),
-  }));
-  const program = compileFlow(flow, written.effect, new Map(boxes.all.map((box) => [box.id, traitsOf(box)])));
-  if (program.cells.length > MOST_CELLS)
-    return asWhole(
-      `The flow touches more than ${MOST_CELLS} stored values. Leave out those that don't decide the result.`,
-    );
-  return { program, flow, boxes };
+function worstOf(variants: readonly Runnable[], limits: FlowLimits): { runnable: Runnable; result: FlowResult<Flaw> } {
+  const passed = [];
+  for (const runnable of variants) {
+    const result = checkFlow(runnable.program, runnable.judge, limits);
+    if (result.verdict === 'unsafe' || result.verdict === 'undecided') return { runnable, result };
+    passed.push({ runnable, result });
+  }
+  return passed.find(({ result }) => result.verdict !== 'safe') ?? passed[0]!;
 }
 
-function locatedProblems({ flow, effect, lines }: WrittenFlow, boxes: Boxes): readonly FlowProblem[] {
-  return problemsOf(flow, effect, boxes).map(({ message, spot }) => {
-    const { heading, steps } = lines[spot.handler]!;
-    return { message, line: spot.step === undefined ? heading : steps[spot.step]! };
-  });
+/** A fault is tried together with races, unless a race alone breaks the flow. */
+function resultsByFault(variants: readonly Runnable[], overall: FlowResult<Flaw>, limits: FlowLimits): (fault: FlowFault) => FaultResult {
+  const told = (fault: FlowFault, result: FlowResult<Flaw>, runnable: Runnable): FaultResult => {
+    if (result.verdict === 'unsafe') return { fault, result: 'fails', summary: tellFlaw(result.counterexample.damage, runnable) };
+    return { fault, result: result.verdict === 'undecided' ? 'undecided' : result.applied.has(fault) ? 'passes' : 'never applied', summary: '' };
+  };
+  return (fault) => {
+    if (overall.verdict !== 'unsafe') return told(fault, overall, variants[0]!);
+    const isTried = (each: FlowFault): boolean => each === fault || (each === 'race' && !overall.counterexample.needsRace);
+    const narrowed = variants.map((each) => ({ ...each, program: { ...each.program, faults: each.program.faults.filter(isTried) } }));
+    const { result, runnable } = worstOf(narrowed, { ...limits, states: Math.min(limits.states, MAX_STATES_PER_FAULT) });
+    return told(fault, result, runnable);
+  };
 }
 
-/** A step with what its box implies: a replica's read may be stale, and a document store reads from a snapshot. */
-function resolved(step: Step, boxes: Boxes): Step {
-  const box = boxes.get(step.box);
-  const primary = box && boxes.primaryOf(box.id);
-  if (primary) return { ...step, box: primary.id, options: [...new Set([...step.options, 'via replica' as const])] };
-  const hasDefaultIsolation = step.action === 'begin' && step.options.length === 0;
-  return hasDefaultIsolation && box?.kind === 'document-store' ? { ...step, options: ['snapshot'] } : step;
+export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: Runnable): FlowReport {
+  const { damage, events } = counterexample;
+  const terminals = terminalsOf(events, runnable);
+  return {
+    verdict: 'unsafe',
+    summary: tellFlaw(damage, runnable),
+    details: explanationsOf(counterexample, runnable),
+    problems: [],
+    failure: {
+      probe: probeOf(counterexample, runnable),
+      damage: DAMAGE_KINDS.find((kind) => kind === damage?.kind) ?? null,
+      story: storyOf(events, runnable),
+      ...(terminals && { terminals }),
+    },
+  };
 }
 
-function reportOn(result: FlowResult, { program: { effect }, flow, boxes }: Runnable): FlowReport {
-  const covered = `Searched ${tellStates(result.states)}, with these faults: ${tellFaults(effect)}.`;
+function reportOn(result: FlowResult<Flaw>, runnable: Runnable): FlowReport {
+  const { effect, program, notModeled, origins } = runnable;
   const { verdict } = result;
+  if (verdict === 'unsafe') return reportOnFailure(result.counterexample, runnable);
+  if (notModeled[0]) return beyondModel(notModeled[0]);
+  const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
+  const requests = Math.max(...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
+  const bounds = { requests, faults: effect.faults };
+  const covered = [
+    `Searched ${tellStates(result.states)}, with these faults: ${tellFaults({ faults: effect.faults.filter((each) => result.applied.has(each)) })}.`,
+    ...(effect.given !== undefined && origins.size > 0 ? ["Shorthand steps cover one operation. Write statements to check it against the question's invariants."] : []),
+  ];
   switch (verdict) {
     case 'safe':
-      return { ...NOTHING, verdict, summary: `Safe for ${tellBounds(effect)}.`, details: [covered] };
-    case 'eventually right': {
-      const summary = `Eventually right for ${tellBounds(effect)}.`;
-      return { ...NOTHING, verdict, summary, details: [tellRepairs(result.repairs), covered] };
-    }
+      return { ...NOTHING, verdict, summary: `Safe for ${tellBounds(bounds)}.`, details: covered };
+    case 'eventually right':
+      return { ...NOTHING, verdict, summary: `Eventually right for ${tellBounds(bounds)}.`, details: [tellRepairs(result.repairs), ...covered] };
     case 'undecided': {
-      const partly = result.faults > 0 ? [`It found no failure for ${tellBounds(effect, result.faults - 1)}.`] : [];
+      const partly = result.faults > 0 ? [`It found no failure for ${tellBounds(bounds, result.faults - 1)}.`] : [];
       const summary = `Undecided: the search stopped at its limit of ${tellStates(result.states)}.`;
       return { ...NOTHING, verdict, summary, details: [...partly, "Leave out steps that don't decide the result."] };
-    }
-    case 'unsafe': {
-      const { counterexample } = result;
-      const { damage } = counterexample;
-      return {
-        verdict,
-        summary: tellDamage(damage, boxes),
-        details: explanationsOf(counterexample, flow, boxes),
-        problems: [],
-        failure: {
-          probe: probeOf(counterexample, flow, boxes),
-          damage: damage?.kind ?? null,
-          story: storyOf(counterexample, flow, effect, boxes),
-        },
-      };
     }
   }
 }

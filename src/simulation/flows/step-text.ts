@@ -1,5 +1,4 @@
 /** One step or one handler's heading, from text and back to text. */
-import type { HeadingRow } from '../../shared/contract/flow-editor.ts';
 import {
   ACTIONS,
   STEP_OPTIONS,
@@ -98,7 +97,7 @@ export function formatStep({ action, subject, box, options }: Step, nameOf = (id
 
 export type Heading = Omit<Handler, 'steps'>;
 
-export function formatHeading({ trigger, source, service, isSingleWriter }: Omit<HeadingRow, 'kind'>): string {
+export function formatHeading({ trigger, source, service, isSingleWriter }: Heading): string {
   const words = [trigger, source && `of ${source}`, service && `on ${service}`].filter(Boolean).join(' ');
   return `${words}${isSingleWriter ? ', single writer' : ''}:`;
 }

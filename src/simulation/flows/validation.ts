@@ -1,16 +1,22 @@
 /** Finds the steps that can't be taken: the box lacks the feature, no arrow leads there, or the order makes no sense. */
 import type { Action, Flow, Handler, IntendedEffect, Step } from '../../shared/contract/flow.ts';
 import { listed } from '../../shared/util/text.ts';
-import { PUBLISHING, recalls } from '../../engine/check/flows/program.ts';
-import { isOutside, openTransaction } from '../../engine/check/flows/transactions.ts';
 import { KINDS } from '../../engine/designs/kinds.ts';
 import type { Boxes } from './boxes.ts';
 import { can, CAPABILITIES, hasInteractiveTransactions, traitsOf, type Capability } from './capabilities.ts';
 import type { Spot } from '../../shared/contract/flow-report.ts';
+import { accumulates } from './rules/values.ts';
+import { isOutside, openTransaction } from './shorthand/transactions.ts';
+import { isUnordered } from './stores.ts';
 import { subjectsFor, VOCABULARY } from './vocabulary.ts';
 
 export const MOST_STEPS = 24;
 export const MOST_HANDLERS = 5;
+
+const PUBLISHING: ReadonlySet<Action> = new Set(['publish', 'outbox', 'stream changes'] as const);
+
+/** These use the value that the attempt last read or wrote. */
+const RECALLING: ReadonlySet<Action> = new Set(['check', 'write if unchanged', 'copy', 'copy if newer', 'announce'] as const);
 
 interface Context {
   readonly flow: Flow;
@@ -67,6 +73,9 @@ function inability(boxes: Boxes, id: string | undefined, capability: Capability)
   const able = boxes.all.filter(({ kind }) => can(kind, capability)).map((each) => boxes.label(each.id));
   const remedy = able.length > 0 ? `Use ${choices(able)}.` : 'Draw one that can.';
   if (!id) return `No box can ${CAPABILITIES[capability]}. ${remedy}`;
+  if (!box && boxes.isLeftOut(id)) return `"${id}" is drawn, but isn't read as a store or a service. Say what it is, as in "%% ${id}: key-value store".`;
+  const [first = '', ...rest] = id.split(' ');
+  if (!box && boxes.named(first)) return `Can't read "${rest.join(' ')}" after "${first}". Remove it, or write statements, which can have conditions.`;
   if (!box) return `No box called "${id}" takes requests or stores data in this design. ${remedy}`;
   const isOwnMemory = can(box.kind, 'run') && capability !== 'publish';
   const why = isOwnMemory ? ': each of its servers has its own memory, and loses it in a crash' : '';
@@ -126,7 +135,7 @@ function consumerProblem({
   const unable = inability(boxes, source, 'publish');
   if (unable) return unable;
   if (!boxes.reaches(source, service)) return noArrow(boxes, source, service);
-  if (isSingleWriter && !traitsOf(boxes.get(source)!).isDurable)
+  if (isSingleWriter && (!traitsOf(boxes.get(source)!).isDurable || isUnordered(boxes.get(source)!)))
     return `${boxes.label(source)} doesn't assign keys to consumers. Use a partitioned log or a FIFO queue.`;
   const isFed = stepsOf(flow).some(({ action, box }) => PUBLISHING.has(action) && box === source);
   return isFed ? undefined : `Nothing publishes to ${boxes.label(source)}. Add a step that does.`;
@@ -247,6 +256,8 @@ function transactionProblem({ boxes, handler, step, before, begin }: StepContext
   if (action === 'read for update' && begin?.box !== box)
     return `A row lock lasts only as long as its transaction. Add "begin" in ${boxes.label(box)} before this step.`;
   const store = boxes.get(begin?.box);
+  if (store?.kind === 'key-value-store' && action === 'read' && box === store.id)
+    return `A write transaction in ${boxes.label(box)} can't return a value to compute with. Read before "begin", and use "write if unchanged".`;
   if (begin && store && isOutside(step, begin) && !hasInteractiveTransactions(store.kind))
     return `${boxes.label(store.id)} runs a transaction as a single request, which can't include a step on ${boxes.label(box)}. Move this step out of it.`;
   return undefined;
@@ -280,7 +291,8 @@ function numberProblem({ effect, handler, step, before }: StepContext): string |
 
 function memoryProblem({ flow, effect, handler, step, before }: StepContext): string | undefined {
   const rule = effect.records.find(({ name }) => name === step.subject)?.rule;
-  if (!rule || !recalls(step, rule)) return undefined;
+  const addsToIt = step.action === 'write' && rule && accumulates(rule) && !step.options.includes('with new ID');
+  if (!rule || !(addsToIt || RECALLING.has(step.action))) return undefined;
   const isRead = (each: Step): boolean => each.subject === step.subject && each.action.startsWith('read');
   const isSeen = (each: Step): boolean =>
     isRead(each) || (each.subject === step.subject && VOCABULARY[each.action].group === 'Records' && !!each.box);

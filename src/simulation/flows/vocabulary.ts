@@ -40,7 +40,7 @@ export const VOCABULARY: Readonly<Record<Action, Entry>> = {
   read: {
     ...onRecord('read', 'from'),
     meaning: 'Remembers the latest committed value and its version.',
-    options: ['via replica', 'over rows', 'with fencing token'],
+    options: ['via replica', 'consistently', 'over rows', 'with fencing token'],
     synonyms: ['get', 'select'],
   },
   'read for update': {
@@ -113,11 +113,11 @@ export const VOCABULARY: Readonly<Record<Action, Entry>> = {
     group: 'Locks and transactions',
     needs: 'transaction',
     preposition: 'in',
-    meaning: 'Starts a transaction on one box. A SQL database uses read committed, and a document store a snapshot.',
+    meaning: 'Starts a transaction on one box. PostgreSQL uses read committed, and MySQL and a document store a snapshot.',
     options: ['snapshot', 'serializable'],
   },
   commit: { group: 'Locks and transactions', meaning: "Applies all of the transaction's writes at once." },
-  'look up ID': { ...onId('write'), meaning: 'If the request ID has a result, replies with it and stops.' },
+  'look up ID': { ...onId('write'), meaning: 'If the request ID has a result, replies with it and stops.', options: ['consistently'] },
   'save ID': { ...onId('write'), meaning: 'Stores the request ID if it is new, and goes on either way.' },
   'claim ID': {
     ...onId('compare-and-set'),
@@ -170,12 +170,13 @@ export const OPTION_MEANINGS: Readonly<Record<StepOption, string>> = {
   'with new ID': 'Each attempt writes a new row.',
   'with fencing token': 'The store rejects a token that is older than one it has seen.',
   'with TTL': 'The cached copy expires. So does a pending claim, which a retry then takes over.',
-  'via replica': 'The read may be one write behind.',
+  'via replica': 'The read may miss the latest writes.',
+  consistently: 'Asks for a strongly consistent read, where the default is an eventually consistent one.',
   unconditionally: 'Skips the condition.',
   'over rows': "The read counts or sums rows, and can't lock those that don't exist yet.",
   snapshot:
     'The transaction reads the box as it was at the start, and starts over if it changes a row that has changed since.',
-  serializable: "The transaction's reads lock their rows.",
+  serializable: 'The store aborts a transaction that fits no serial order, and it starts over.',
   'or retry': 'After a conflict, the attempt reads again, up to three times.',
   'or refuse': "Refuses the request instead of waiting for a lock, or when a call's response is lost.",
 };

@@ -2,12 +2,13 @@
 import type { FlowRecord, IntendedEffect, Rule } from '../../shared/contract/flow.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { listed } from '../../shared/util/text.ts';
-import { FLOW_LIMITS, type Repair } from '../../engine/check/flows/check.ts';
-import type { Damage, Part } from '../../engine/check/flows/oracle.ts';
-import { countOf, isHeld, MISSING, REQUESTS, type Request, type Value } from '../../engine/check/flows/values.ts';
+import { FLOW_LIMITS } from '../../engine/check/flows/check.ts';
+import type { Repair } from '../../engine/check/flows/program.ts';
+import type { Damage, Part } from './rules/oracle.ts';
+import { countOf, isHeld, MISSING, REQUESTS, type Request, type Value } from './rules/values.ts';
 import type { Boxes } from './boxes.ts';
 
-export const CLIENTS = ['Ana', 'Ben'] as const;
+export const CLIENTS = ['Ana', 'Ben', 'Cy', 'Dee', 'Eli', 'Fay'] as const;
 
 const clientOf = (request: Request): string => CLIENTS[request]!;
 
@@ -15,10 +16,10 @@ export const amountOf = (request: Request): number => 10 * (request + 1);
 
 const nounOf = ({ name, example }: FlowRecord): string => example ?? `the ${name}`;
 
-const COUNTS = ['no', 'one', 'two', 'three'];
-const timesOf = (count: number): string => (count === 2 ? 'twice' : `${COUNTS[count] ?? count} times`);
+const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
+const timesOf = (count: number): string => (count === 2 ? 'twice' : `${count === 3 ? 'three' : count} times`);
 
-export function tellValue(rule: Rule, value: Value): string {
+export function tellValue(rule: Rule, value: Value, units = 1): string {
   if (value === MISSING) return 'nothing';
   const total = REQUESTS.reduce((sum, request) => sum + countOf(value, request), 0);
   const last = REQUESTS.findLast((request) => countOf(value, request) > 0);
@@ -26,7 +27,7 @@ export function tellValue(rule: Rule, value: Value): string {
     case 'one holder':
       return last === undefined ? 'free' : `${isHeld(value, last) ? 'on hold for' : 'taken by'} ${clientOf(last)}`;
     case 'limited stock':
-      return total > 1 ? `${total - 1} over the limit` : `${1 - total} left`;
+      return total > units ? `${total - units} over the limit` : `${units - total} left`;
     case 'highest wins':
       return last === undefined ? '0' : `${clientOf(last)}'s ${amountOf(last)}`;
     case 'counter':
@@ -38,7 +39,7 @@ export function tellValue(rule: Rule, value: Value): string {
   }
 }
 
-export function tellDamage(damage: Damage | undefined, boxes: Boxes): string {
+export function tellDamage(damage: Damage | undefined, boxes: Boxes, clients: readonly string[] = CLIENTS): string {
   if (!damage) return 'A client is charged for a request that fails, and then refunded.';
   switch (damage.kind) {
     case 'conflict': {
@@ -72,12 +73,13 @@ export function tellDamage(damage: Damage | undefined, boxes: Boxes): string {
       return `The copy of ${nounOf(source.record)} stays stale: ${kept}, but ${stale}.`;
     }
     case 'stuck':
-      return `${clientOf(damage.request)}${STUCK[damage.why]}`;
+      return `${clients[damage.request]}${STUCK[damage.why]}`;
   }
 }
 
 const STUCK = {
   deadlock: "'s request waits forever, because nothing finishes the work that it waits for.",
+  'lock order': "'s transaction is aborted in a deadlock, because two transactions lock the same rows in opposite orders.",
   'no answer': ' never gets an answer, because no step replies.',
   'needless refusal': "'s request is refused although nothing stands in its way.",
 } as const;
@@ -128,13 +130,13 @@ export function tellRepairs(repairs: readonly Repair[]): string {
 }
 
 /** "two concurrent requests and up to two faults" */
-export function tellBounds({ requests, faults }: IntendedEffect, mostFaults = FLOW_LIMITS.faults): string {
+export function tellBounds({ requests, faults }: Pick<IntendedEffect, 'faults'> & { readonly requests: number }, mostFaults = FLOW_LIMITS.faults): string {
   const who =
-    requests === 1 ? 'one request' : faults.includes('race') ? 'two concurrent requests' : 'two requests in a row';
+    requests === 1 ? 'one request' : faults.includes('race') ? `${COUNTS[requests]} concurrent requests` : `${COUNTS[requests]} requests in a row`;
   if (mostFaults === 0 || faults.every((fault) => fault === 'race')) return `${who} without faults`;
   return `${who} and up to ${COUNTS[mostFaults]} ${mostFaults === 1 ? 'fault' : 'faults'}`;
 }
 
-export const tellFaults = ({ faults }: IntendedEffect): string => faults.join(', ') || 'none';
+export const tellFaults = ({ faults }: Pick<IntendedEffect, 'faults'>): string => faults.join(', ') || 'none';
 
 export const tellStates = (states: number): string => `${formatNumber(states)} states`;

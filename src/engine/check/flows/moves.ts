@@ -1,10 +1,12 @@
-/** Everything that can happen next in a world: steps, deliveries, repairs and faults. */
+/** Everything that can happen next in a world: steps, deliveries, lag, repairs and faults. */
 import type { FlowFault } from '../../../shared/contract/flow.ts';
-import { advance, crash, isAwaited, isBystander, start, type Scene } from './attempts.ts';
-import type { Mishap } from './steps.ts';
-import { bit, failOver, store } from './storage.ts';
-import { ID, includes, isHeld, MISSING, versionOf, without, withVersion, type Request } from './values.ts';
-import { addDeliveries, hasDueMessages, ownAttempt, type Attempt } from './world.ts';
+import { advance } from './advance.ts';
+import { crash, nextStepOf, start, unlock } from './attempts.ts';
+import { Evaluator } from './evaluate.ts';
+import type { Scene } from './events.ts';
+import type { Mishap, Repair } from './program.ts';
+import { backlogOf, failOver, rowsBehind } from './replication.ts';
+import { addDeliveries, hasDueMessages, isAwaited, ownAttempt, UNSENT, WAITING, type Attempt } from './world.ts';
 
 export interface Move {
   /** Counts toward the limit of faults in a run. */
@@ -15,13 +17,20 @@ export interface Move {
   readonly make: (scene: Scene) => boolean | void;
 }
 
+type Offer = (move: Move) => void;
+
+const MISHAP_FAULTS: Readonly<Partial<Record<Mishap, FlowFault>>> = {
+  decline: 'decline',
+  'no response': 'timeout',
+  'claim expired': 'lock expiry',
+};
+
 /** @param faults those that this search injects */
 export function ordinaryMoves(scene: Scene, faults: ReadonlySet<FlowFault>): readonly Move[] {
   const moves: Move[] = [];
   const offer: Offer = (move) => void (move.fault || moves.push(move));
   offerWork(scene, faults, offer);
   offerRequests(scene, faults.has('race'), offer);
-  offerCloser(scene, faults.has('race'), offer);
   return moves;
 }
 
@@ -29,8 +38,9 @@ export function faultMoves(scene: Scene, faults: ReadonlySet<FlowFault>): readon
   const moves: Move[] = [];
   const offer: Offer = (move) => void (move.fault && faults.has(move.fault) && moves.push(move));
   offerWork(scene, faults, offer);
-  offerFaults(scene, offer);
-  if (scene.program.usesOffsets) offerRepublishing(scene, offer);
+  offerAttemptFaults(scene, offer);
+  if (faults.has('failover')) offerFailovers(scene, offer);
+  if (scene.program.facts.has('offset')) offerRepublishing(scene, offer);
   return moves;
 }
 
@@ -38,207 +48,207 @@ export function faultMoves(scene: Scene, faults: ReadonlySet<FlowFault>): readon
 function offerWork(scene: Scene, faults: ReadonlySet<FlowFault>, offer: Offer): void {
   offerSteps(scene, faults.size > 0, offer);
   offerDeliveries(scene, faults.has('race'), offer);
-  offerReconcilers(scene, offer);
-  offerHoldExpiries(scene, offer);
+  offerSweeps(scene, offer);
 }
 
-type Offer = (move: Move) => void;
-
 function offerSteps({ program, world }: Scene, mayLag: boolean, offer: Offer): void {
-  for (const [position, { routine, next, request }] of world.attempts.entries()) {
-    const step = (mishap?: Mishap, fault?: FlowFault): void =>
+  for (const [position, attempt] of world.attempts.entries()) {
+    const take = (scene: Scene, mishap?: Mishap): boolean => {
+      scene.mishap = mishap;
+      return advance(scene, ownAttempt(scene.world, position), mishap && MISHAP_FAULTS[mishap]);
+    };
+    offer({ isProgress: true, make: take });
+    const { mishaps, staleIn: box } = nextStepOf(program, attempt);
+    for (const mishap of mishaps) offer({ fault: MISHAP_FAULTS[mishap], make: (scene) => take(scene, mishap) });
+    if (box === undefined || !mayLag) continue;
+    for (let writes = 1; writes <= backlogOf(world, box).length; writes++)
       offer({
-        fault,
-        isProgress: !fault,
-        make: (scene) => advance(scene, ownAttempt(scene.world, position), mishap, fault),
+        make: (scene) => {
+          scene.replica = rowsBehind(world, box, writes);
+          scene.events?.push({ kind: 'lag', box, writes });
+          return take(scene);
+        },
       });
-    step();
-    const instruction = program.routines[routine]!.instructions[next];
-    if (instruction?.has['via replica'] && mayLag) step('stale read');
-    if (instruction?.action === 'claim ID' && instruction.has['with TTL']) step('claim expired', 'lock expiry');
-    if (instruction?.action !== 'call') continue;
-    const [made, key] = [instruction.cells[request]!, instruction.keys[request]!];
-    if (!includes(world.cells[made]!, request) && !world.cells[key]) step('decline', 'decline');
-    if (instruction.has['or refuse']) step('no response', 'timeout');
   }
 }
 
 function offerDeliveries({ program, world }: Scene, races: boolean, offer: Offer): void {
-  for (const [position, { consumer, queue, request, memory, due }] of world.log.entries()) {
+  for (const [position, { consumer, queue, due }] of world.log.entries()) {
     if (consumer < 0) continue;
-    const { isSingleWriter } = program.routines[consumer]!.handler;
-    const { isDurable } = program.traits.get(queue)!;
-    const deliver = (fault?: FlowFault): void =>
-      offer({
-        fault,
-        isProgress: !fault,
-        make: (scene) => {
-          if (due > 0) addDeliveries(scene.world, position, -1);
-          const delivery = {
-            memory,
-            message: isDurable ? position : -1,
-            isOwner: isSingleWriter,
-            number: program.usesOffsets ? position + 1 : 0,
-          };
-          const attempt = Object.assign(start(scene, consumer, request, fault), delivery);
-          // A crash before the first step matters only if it loses the message.
-          return !isDurable || advance(scene, attempt);
-        },
-      });
-    const isBusy = world.attempts.some((each) => each.routine === consumer && (each.isOwner || !isSingleWriter));
-    const isNext = position === world.log.findIndex((each) => each.queue === queue && each.due > 0);
-    if (due > 0 && ((isNext && !isBusy) || (races && !isSingleWriter))) deliver();
-    else if (!isSingleWriter) deliver('redelivery');
-    else if (due === 0 && !isBusy) offer({ fault: 'redelivery', make: (scene) => rewind(scene, queue, position) });
+    const { isSingleWriter } = program.operations[consumer]!;
+    const { isDurable } = program.stores.get(program.queues.get(queue)!)!;
+    const offerDelivery = (fault?: FlowFault): void =>
+      offer({ fault, isProgress: !fault, make: (scene) => deliver(scene, position, isDurable, fault) });
+    const isBusy = world.attempts.some((each) => each.operation === consumer && (each.isOwner || !isSingleWriter));
+    const isNext = position === world.log.findIndex((each) => each.consumer === consumer && each.due > 0);
+    if (due > 0 && ((isNext && !isBusy) || (races && !isSingleWriter))) offerDelivery();
+    else if (isDurable && !isSingleWriter) offerDelivery('redelivery');
+    else if (isDurable && due === 0 && !isBusy) offer({ fault: 'redelivery', make: (scene) => rewind(scene, position) });
   }
+}
+
+function deliver(scene: Scene, position: number, isDurable: boolean, fault: FlowFault | undefined): boolean {
+  const { program, world } = scene;
+  const { consumer, request, payload, due } = world.log[position]!;
+  if (due > 0) addDeliveries(world, position, -1);
+  const attempt = start(scene, consumer, request, fault);
+  attempt.variables = program.slots.row(payload)!.slice();
+  attempt.message = isDurable ? position : -1;
+  attempt.isOwner = program.operations[consumer]!.isSingleWriter;
+  attempt.offset = program.facts.has('offset') ? position + 1 : 0;
+  // A pause before the first step matters only if a crash loses the message, or if that step can go several ways.
+  const { mishaps, staleIn } = nextStepOf(program, attempt);
+  const canVary = staleIn !== undefined || mishaps.some((each) => !MISHAP_FAULTS[each] || program.faults.includes(MISHAP_FAULTS[each]));
+  return !isDurable || canVary || advance(scene, attempt);
 }
 
 /** A single writer gets its messages in order, also when it gets them again. */
-function rewind({ world, events }: Scene, queue: string, from: number): void {
-  world.log = world.log.map((each, position) =>
-    each.queue === queue && position >= from ? { ...each, due: 1 } : each,
-  );
-  events?.push({ kind: 'rewind', box: queue, fault: 'redelivery' });
+function rewind({ program, world, events }: Scene, from: number): void {
+  const { consumer, queue } = world.log[from]!;
+  world.log = world.log.map((each, position) => (each.consumer === consumer && position >= from ? { ...each, due: 1 } : each));
+  events?.push({ kind: 'rewind', box: program.queues.get(queue)!, fault: 'redelivery' });
 }
 
-function offerRequests({ program, world }: Scene, races: boolean, offer: Offer): void {
-  if (!races && world.attempts.some(({ routine }) => routine === 0)) return;
-  // Unless their amounts differ, requests are interchangeable, and it's enough to let the first one start first.
-  const areAlike = program.effect.records.every(({ rule }) => rule !== 'highest wins');
-  for (const [request, answer] of world.answers.entries()) {
-    if (answer !== 'unsent' || (areAlike && world.answers[request - 1] === 'unsent')) continue;
+/** The requests of this run that haven't started yet. */
+export function unsent({ program: { requests }, world: { answers } }: Scene): readonly number[] {
+  if (!answers.includes(UNSENT)) return [];
+  const group = requests.find((_, request) => answers[request] !== UNSENT)?.group;
+  const belongs = (request: number): boolean => group === undefined || requests[request]!.group === group;
+  return [...answers.keys()].filter((request) => answers[request] === UNSENT && belongs(request));
+}
+
+function offerRequests(scene: Scene, races: boolean, offer: Offer): void {
+  const { program, world } = scene;
+  const isClient = ({ operation }: { operation: number }): boolean => program.operations[operation]!.trigger.kind === 'request';
+  const open = unsent(scene);
+  for (const request of open) {
+    const { operation, isLikePrevious } = program.requests[request]!;
+    const { trigger, isSingleWriter } = program.operations[operation]!;
+    if (isLikePrevious && open.includes(request - 1)) continue;
+    if (trigger.kind === 'job') {
+      const isOver = world.attempts.length === 0 && !hasDueMessages(world) && !open.some((each) => isClient(program.requests[each]!));
+      const isDue = { 'in a race': races, 'at a deadline': races || isOver, last: isOver }[trigger.runs];
+      if (!isDue || (isSingleWriter && world.attempts.some(({ isOwner }) => isOwner))) continue;
+    } else if (!races && world.attempts.some(isClient)) continue;
     offer({
-      make: (scene) => {
-        scene.world.answers = scene.world.answers.with(request, 'waiting');
-        start(scene, 0, request);
+      make: (next) => {
+        next.world.answers = world.answers.with(request, WAITING);
+        const attempt = start(next, operation, request);
+        // A job of a single writer runs between two of its requests.
+        return trigger.kind !== 'job' || !isSingleWriter || finish(next, attempt);
       },
     });
   }
-  const reader = program.routines.findIndex(({ handler }) => handler.trigger === 'reader');
-  if (reader < 0 || world.hasReader || !races) return;
-  offer({
-    make: (scene) => {
-      scene.world.hasReader = true;
-      start(scene, reader, 0);
-    },
-  });
 }
 
-/** Without a race, the deadline comes after everything else. A single writer closes between two requests. */
-function offerCloser({ program, world }: Scene, races: boolean, offer: Offer): void {
-  const closer = program.routines.findIndex(({ handler }) => handler.trigger === 'closer');
-  if (closer < 0 || world.hasCloser) return;
-  const isOver = world.attempts.length === 0 && !world.answers.includes('unsent') && !hasDueMessages(world);
-  const { isSingleWriter } = program.routines[closer]!.handler;
-  if (!(races || isOver) || (isSingleWriter && world.attempts.some(({ isOwner }) => isOwner))) return;
-  offer({
-    make: (scene) => {
-      scene.world.hasCloser = true;
-      const attempt = start(scene, closer, 0);
-      if (isSingleWriter) while (scene.world.attempts.includes(attempt)) if (!advance(scene, attempt)) return false;
-      return true;
-    },
-  });
+function finish(scene: Scene, attempt: Attempt): boolean {
+  while (scene.world.attempts.includes(attempt)) if (!advance(scene, attempt)) return false;
+  return true;
 }
 
 /** A relay can publish an event twice. Only a consumer that goes by offsets can tell that from a second delivery. */
 function offerRepublishing({ program, world }: Scene, offer: Offer): void {
-  const isRelayed = (queue: string): boolean =>
-    program.routines.some(({ instructions }) =>
-      instructions.some(({ action, box }) => box === queue && action !== 'publish'),
-    );
-  for (const message of world.log.filter(({ queue }) => isRelayed(queue)))
+  for (const message of world.log.filter(({ isRelayed }) => isRelayed))
     offer({
       fault: 'redelivery',
       make: (scene) => {
         scene.world.log = [...world.log, { ...message, due: 1 }];
-        scene.events?.push({ kind: 'republish', box: message.queue, fault: 'redelivery' });
+        scene.events?.push({ kind: 'republish', box: program.queues.get(message.queue)!, fault: 'redelivery' });
       },
     });
 }
 
-/** The requests that a reconciler would find, each with the position of that reconciler. */
-export function unreconciled({ program, world }: Scene): readonly { routine: number; request: Request }[] {
-  const found = [];
-  for (const [routine, { pendingIds }] of program.routines.entries())
-    for (const [request, cell] of pendingIds.entries())
-      if (world.cells[cell] === ID.pending) found.push({ routine, request });
-  return found;
+interface Sweep {
+  readonly operation: number;
+  readonly request: number;
+  readonly isTimer: boolean;
+  readonly repair: Repair | undefined;
 }
 
-/** A reconciler waits long enough for a healthy attempt to finish, so it overtakes one only under a timeout. */
-function offerReconcilers(scene: Scene, offer: Offer): void {
-  for (const { routine, request } of unreconciled(scene)) {
-    const isLookedAfter = (each: Attempt): boolean =>
-      each.request === request && (each.routine === routine || (each.next > 0 && !isWaitingForResult(scene, each)));
-    const fault = scene.world.attempts.some(isLookedAfter) ? 'timeout' : undefined;
-    offer({ fault, isProgress: !fault, make: (next) => void start(next, routine, request, fault) });
+/** The sweeps and timers whose conditions hold. */
+export function dueSweeps(scene: Scene): readonly Sweep[] {
+  const { operations, requests } = scene.program;
+  const due: Sweep[] = [];
+  for (const [operation, { trigger }] of operations.entries()) {
+    if (trigger.kind !== 'sweep' && trigger.kind !== 'timer') continue;
+    for (const [request, sent] of requests.entries())
+      if (operations[sent.operation]!.trigger.kind === 'request' && new Evaluator(scene, request).holds(trigger.when))
+        due.push({ operation, request, isTimer: trigger.kind === 'timer', repair: trigger.repair });
+  }
+  return due;
+}
+
+export function isWaitingForResult(scene: Scene, attempt: Attempt): boolean {
+  const { awaitsResult } = nextStepOf(scene.program, attempt);
+  return awaitsResult !== undefined && new Evaluator(scene, attempt.request).holds(awaitsResult);
+}
+
+/** Both wait long enough for healthy work to finish, so they overtake it only as a fault. */
+function offerSweeps(scene: Scene, offer: Offer): void {
+  const { attempts, log } = scene.world;
+  const due = dueSweeps(scene);
+  for (const { operation, request, isTimer, repair } of due) {
+    const own = attempts.filter((each) => each.request === request);
+    if (isTimer) {
+      const isWorkedOn =
+        own.length > 0 ||
+        due.some((each) => each.request === request && !each.isTimer) ||
+        log.some((each) => each.request === request && each.consumer >= 0 && each.due > 0);
+      const fault = isWorkedOn || !repair ? 'lock expiry' : undefined;
+      offer({ fault, make: (next) => advance(next, start(next, operation, request), fault) });
+    } else {
+      const isBusy = (each: Attempt): boolean => each.operation === operation || (each.next > 0 && !isWaitingForResult(scene, each));
+      const fault = own.some(isBusy) ? 'timeout' : undefined;
+      offer({ fault, isProgress: !fault, make: (next) => void start(next, operation, request, fault) });
+    }
   }
 }
 
-export function isWaitingForResult({ program, world }: Scene, { routine, next, request }: Attempt): boolean {
-  const instruction = program.routines[routine]!.instructions[next];
-  return instruction?.action === 'claim ID' && world.cells[instruction.cells[request]!] === ID.pending;
+function offerAttemptFaults({ program, world }: Scene, offer: Offer): void {
+  for (const [position, attempt] of world.attempts.entries()) {
+    const { kind } = program.operations[attempt.operation]!.trigger;
+    const withAttempt = (fault: FlowFault, make: (scene: Scene, own: Attempt, fault: FlowFault) => void): void =>
+      offer({ fault, make: (next) => make(next, ownAttempt(next.world, position), fault) });
+    // Before its first step, only a consumer has something to lose.
+    if (kind !== 'job' && (attempt.next > 0 || kind === 'message')) {
+      withAttempt('crash with retry', crash);
+      withAttempt('crash without retry', crash);
+    }
+    if (isAwaited(program, world, attempt)) withAttempt('timeout', timeOut);
+    if (attempt.isOwner) withAttempt('lock expiry', replaceOwner);
+    for (const { box, name } of attempt.locks.filter(({ lasts }) => lasts === 'lease'))
+      withAttempt('lock expiry', (next, actor, fault) => {
+        unlock(next.world, actor, name);
+        next.events?.push({ kind: 'lock expires', actor, box, fault });
+      });
+  }
 }
 
-/** An abandoned hold expires by itself. One that is still being worked on expires only under a fault. */
-function offerHoldExpiries({ program, world }: Scene, offer: Offer): void {
-  for (const cell of program.holds) {
-    const value = world.cells[cell]!;
-    if (value === MISSING || world.attempts.some(({ rowLocks }) => rowLocks & bit(cell))) continue;
-    for (const request of world.answers.keys()) {
-      if (!isHeld(value, request)) continue;
-      const isWorkedOn =
-        world.attempts.some((each) => each.request === request) ||
-        unreconciled({ program, world }).some((each) => each.request === request) ||
-        world.log.some((each) => each.request === request && each.consumer >= 0 && each.due > 0);
-      const fault = isWorkedOn ? 'lock expiry' : undefined;
-      const expired = withVersion(without(value, request), program.usesVersions ? versionOf(value) + 1 : 0);
+function offerFailovers({ program, world }: Scene, offer: Offer): void {
+  for (const [box, { losesWrites }] of program.stores) {
+    if (!losesWrites || world.attempts.some(({ transactions }) => transactions.some((each) => each.box === box))) continue;
+    const offerLoss = (writes: number, lose: (scene: Scene) => void): void =>
       offer({
-        fault,
+        fault: 'failover',
         make: (scene) => {
-          store(program, scene.world, cell, expired);
-          scene.events?.push({ kind: 'hold expires', request, cell: program.cells[cell]!, fault });
+          scene.events?.push({ kind: 'failover', box, writes, fault: 'failover' });
+          lose(scene);
         },
       });
-    }
-  }
-}
-
-function offerFaults(scene: Scene, offer: Offer): void {
-  const { program, world } = scene;
-  for (const [position, attempt] of world.attempts.entries()) {
-    const { trigger } = program.routines[attempt.routine]!.handler;
-    const withAttempt = (fault: FlowFault, make: (scene: Scene, own: Attempt) => void): void =>
-      offer({ fault, make: (next) => make(next, ownAttempt(next.world, position)) });
-    // Before its first step, only a consumer has something to lose.
-    if (!isBystander(trigger) && (attempt.next > 0 || trigger === 'consumer')) {
-      for (const fault of ['crash with retry', 'crash without retry'] as const)
-        withAttempt(fault, (next, own) => crash(next, own, fault));
-    }
-    if (isAwaited(scene, attempt)) withAttempt('timeout', timeOut);
-    if (attempt.isOwner) withAttempt('lock expiry', replaceOwner);
-    for (let cell = 0; attempt.locks >> cell !== 0; cell++)
-      if (attempt.locks & bit(cell)) withAttempt('lock expiry', (next, own) => expireLock(next, own, cell));
-  }
-  for (const box of program.lagging) {
-    const isInUse = ({ routine, transaction }: Attempt): boolean =>
-      program.routines[routine]!.instructions[transaction]?.box === box;
-    if (!program.traits.get(box)!.losesWrites || world.attempts.some(isInUse)) continue;
-    offer({
-      fault: 'failover',
-      make: (next) => {
-        next.events?.push({ kind: 'failover', box, fault: 'failover' });
-        return failOver(program, next.world, box);
-      },
-    });
+    for (let writes = 1; writes <= backlogOf(world, box).length; writes++)
+      offerLoss(writes, (scene) => failOver(scene.world, box, writes));
+    const last = world.log.at(-1);
+    if (!last || program.queues.get(last.queue) !== box) continue;
+    const kept = 1 + world.log.findLastIndex((each) => each.queue !== last.queue || each.request !== last.request || each.due === 0);
+    if (kept < world.log.length && world.attempts.every(({ message }) => message < kept))
+      offerLoss(1, (scene) => void (scene.world.log = world.log.slice(0, kept)));
   }
 }
 
 function timeOut(scene: Scene, attempt: Attempt): void {
   attempt.isAbandoned = true;
-  scene.events?.push({ kind: 'timeout', request: attempt.request, fault: 'timeout' });
-  start(scene, attempt.routine, attempt.request);
+  scene.events?.push({ kind: 'timeout', actor: attempt, fault: 'timeout' });
+  start(scene, attempt.operation, attempt.request);
 }
 
 /** The new owner of a partition starts at the message that the paused one hasn't acknowledged. */
@@ -247,9 +257,4 @@ function replaceOwner({ world, events }: Scene, attempt: Attempt): void {
   attempt.message = -1;
   attempt.isOwner = false;
   events?.push({ kind: 'owner replaced', actor: attempt, fault: 'lock expiry' });
-}
-
-function expireLock({ program, events }: Scene, attempt: Attempt, cell: number): void {
-  attempt.locks &= ~bit(cell);
-  events?.push({ kind: 'lock expires', request: attempt.request, cell: program.cells[cell]!, fault: 'lock expiry' });
 }

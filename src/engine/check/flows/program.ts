@@ -1,220 +1,222 @@
-/** Turns a flow's names into positions, once, and adds the steps that go without saying. */
-import type { Action, Flow, Handler, IntendedEffect, Rule, Step, StepOption } from '../../../shared/contract/flow.ts';
-import { placesOf, type Places } from './places.ts';
-import { inOrderOfEffect, isSnapshotRead, isSnapshotWrite } from './transactions.ts';
-import { accumulates, REQUESTS } from './values.ts';
+/** What the search runs: tables of rows, and operations whose instructions read and change them. */
+import type { FlowFault } from '../../../shared/contract/flow.ts';
+import type { FunctionName, Value } from './functions.ts';
+import type { Row, Slots } from './slots.ts';
+
+/** What a running attempt can ask about itself, and an invariant about the run. */
+export type Fact = 'uuid' | 'retried' | 'awaited' | 'overtaken' | 'offset' | 'deadlocks';
+
+export type Aggregate = 'count' | 'count distinct' | 'sum' | 'min' | 'max' | 'array_agg';
+
+/** A `scope` is the depth of the query whose current row is meant. */
+export type Expression =
+  | { readonly kind: 'value'; readonly value: Value }
+  | { readonly kind: 'variable'; readonly index: number }
+  | { readonly kind: 'argument'; readonly name: string }
+  | { readonly kind: 'column'; readonly scope: number; readonly index: number }
+  | { readonly kind: 'apply'; readonly name: FunctionName; readonly operands: readonly Expression[] }
+  | { readonly kind: 'aggregate'; readonly name: Aggregate; readonly scope: number; readonly operand: Expression }
+  | { readonly kind: 'query' | 'exists'; readonly query: Query }
+  /** Holds for each row of a table, or for a row of nulls if it has none. */
+  | { readonly kind: 'every'; readonly table: Table; readonly scope: number; readonly operand: Expression }
+  | { readonly kind: 'fact'; readonly name: Fact }
+  | { readonly kind: 'mishap'; readonly name: Mishap }
+  | { readonly kind: 'serial'; readonly table: Table }
+  /** How many requests of an operation got a status in this range. */
+  | { readonly kind: 'answers'; readonly operation: string | undefined; readonly from: number; readonly to: number }
+  | { readonly kind: 'published'; readonly queue: string };
+
+export interface Table {
+  readonly index: number;
+  readonly name: string;
+  readonly box: string;
+  readonly columns: string[];
+  readonly defaults: Expression[];
+  /** The columns of the primary key, if it has one. */
+  key: readonly number[];
+  readonly uniques: { readonly columns: readonly number[]; readonly where?: Expression | undefined }[];
+  /** The first column of each index. */
+  readonly indexed: number[];
+  readonly checks: Expression[];
+  /** At the start. */
+  rows: Row[];
+  /** Whether some read of it may be stale. */
+  isReadStale?: boolean;
+  /** For change data capture, the variable in which a message carries each column. */
+  feed?: readonly number[];
+}
+
+export interface Query {
+  readonly table: Table;
+  readonly scope: number;
+  readonly where: Expression | undefined;
+  /** The primary key, if the condition fixes it. */
+  readonly key: readonly Expression[] | undefined;
+  readonly usesIndex: boolean;
+  readonly outputs: readonly Expression[];
+  readonly isAggregate: boolean;
+  readonly order?: { readonly by: Expression; readonly isDescending: boolean } | undefined;
+  readonly limit?: number | undefined;
+  readonly lock?: 'shared' | 'exclusive' | undefined;
+  readonly ifLocked?: 'skip' | 'fail' | undefined;
+}
+
+/** An isolation level, by what the store does. The isolation simulation's levels have this shape. */
+export interface Level {
+  readonly reads: 'latest' | 'snapshot';
+  readonly refusesChangedRows: boolean;
+  readonly locks: 'nothing' | 'rows' | 'ranges';
+  readonly locksGaps?: boolean;
+  readonly watchesReads: boolean;
+}
 
 /** What the search has to know about a box. */
-export interface BoxTraits {
+export interface Store {
   /** Whether a restart keeps its data. For a queue, whether it keeps a message until the ack. */
   readonly isDurable: boolean;
-  /** Whether a failover can lose its last write. */
   readonly losesWrites: boolean;
-  /** Whether its transactions are serializable without being asked, as those are that run as a single request. */
-  readonly isAlwaysSerializable: boolean;
-  /** Whether it evaluates all conditions of a transaction together, so that their order doesn't matter. */
-  readonly checksConditionsTogether?: boolean;
+  /** Of a statement outside a transaction. */
+  readonly level: Level;
+  /** Whether a write looks for its rows among the latest ones, as in InnoDB, and not in a snapshot. */
+  readonly scansLatest: boolean;
 }
 
-export type Traits = ReadonlyMap<string, BoxTraits>;
+/** A way in which a step can go other than the usual one. */
+export type Mishap =
+  | 'decline'
+  | 'no response'
+  | 'claim expired'
+  /** The statement starts, and maybe locks its first or its last row, but doesn't finish yet. */
+  | 'slow'
+  | 'first row'
+  | 'last row'
+  /** It waits behind a lock that is only requested, or that covers a neighboring key. */
+  | 'queued'
+  /** Serializable snapshot isolation aborts more transactions than it has to. */
+  | 'cautious abort';
 
-export type CellKind = 'record' | 'id' | 'lock' | 'call' | 'call key' | 'workflow' | 'sequence' | 'offset';
-
-/** One stored value. */
-export interface Cell {
-  readonly kind: CellKind;
-  readonly subject: string;
-  readonly box: string;
+/** A position among an operation's instructions. */
+export interface Label {
+  at: number;
 }
 
-export interface Instruction {
-  readonly step: Step;
-  /** Its position in the handler as written, or -1 if we added it. */
-  readonly index: number;
-  readonly action: Action | 'refuse';
-  readonly box: string;
-  /** The cell that it acts on, for each request. */
-  readonly cells: readonly number[];
-  /** For a call, the cell in which the provider remembers each request's key. */
-  readonly keys: readonly number[];
-  /** Its record's position in the intended effect and in an attempt's memory, or -1. */
-  readonly record: number;
-  readonly rule: Rule;
-  readonly has: Readonly<Partial<Record<StepOption, true>>>;
-  /** Whether it reads what its transaction saw when it began. */
-  readonly isSnapshotRead?: boolean;
-  /** Whether its transaction starts over if the row has changed since it was read. */
-  readonly isSnapshotWrite?: boolean;
+/** The start of a statement as it was written. */
+export interface Step {
+  readonly kind: 'step';
+  readonly text: string;
+  /** In the drawing. Missing if the flow's author didn't write it. */
+  readonly line: number | undefined;
+  box: string | undefined;
+  /** Whether others can act before it. */
+  pauses: boolean;
+  /** Whether the next step follows at once, since nobody can see this one. */
+  leads?: boolean;
+  readonly mishaps: Mishap[];
+  /** The box whose lagging replica it may read. */
+  staleIn?: string;
+  /** Without it, an error ends the attempt. */
+  onError?: Label | undefined;
+  /** Where a durable operation goes on after a crash before this step. */
+  resumesAt?: Label | undefined;
+  /** Holds while it waits for the result of another attempt at its request. */
+  awaitsResult?: Expression;
+  /** Whether it starts afresh after waiting for a row, as a shorthand of several statements does. */
+  isCompound?: boolean;
 }
 
-export interface Routine {
-  readonly handler: Handler;
+export type Assignment = readonly [column: number, value: Expression];
+
+/** `into` has the variables for the outputs of the first row. */
+export type Statement = { readonly query: Query; readonly into: readonly number[] } & (
+  | { readonly kind: 'select' | 'delete' }
+  | { readonly kind: 'update'; readonly set: readonly Assignment[] }
+  | {
+      readonly kind: 'insert';
+      readonly values: readonly Expression[];
+      /** The rejected row is in scope 1. Without assignments, nothing happens. */
+      readonly onConflict?: Conflict | undefined;
+    }
+);
+
+export interface Conflict {
+  readonly columns?: readonly number[] | undefined;
+  readonly set: readonly Assignment[];
+  readonly where?: Expression | undefined;
+}
+
+export type Instruction =
+  | Step
+  | Statement
+  | { readonly kind: 'assign'; readonly index: number; readonly value: Expression }
+  | { readonly kind: 'jump'; readonly to: Label; readonly unless?: Expression }
+  /** Values for the step's row in a counterexample. */
+  | { readonly kind: 'note'; readonly values: readonly Expression[] }
+  | { readonly kind: 'begin'; readonly box: string; readonly level: Level }
+  | { readonly kind: 'commit' | 'rollback' | 'ack' | 'wait' | 'restart' | 'stop' }
+  | {
+      readonly kind: 'lock';
+      readonly box: string;
+      readonly name: Expression;
+      readonly lasts: 'lease' | 'session' | 'transaction';
+    }
+  | { readonly kind: 'unlock'; readonly box: string; readonly name: Expression }
+  | { readonly kind: 'publish'; readonly queue: string; readonly isDeduplicated: boolean; readonly isRelayed: boolean }
+  | { readonly kind: 'spawn'; readonly operation: number }
+  | { readonly kind: 'answer'; readonly status: Expression }
+  | { readonly kind: 'fail'; readonly error: Failure };
+
+export type Failure = 'duplicate' | 'constraint' | 'serialization' | 'deadlock' | 'locked' | 'aborted' | 'declined' | 'timeout';
+
+/** The variables that every statement sets: how many rows it found or changed, and its error. */
+export const ROWS = 0;
+export const ERROR = 1;
+
+export type Repair = 'reconciler' | 'hold expiry' | 'cache expiry' | 'refund';
+
+export type Trigger =
+  | { readonly kind: 'request' | 'spawn' }
+  | { readonly kind: 'message'; readonly queue: string }
+  /** Runs once, has no client, and doesn't crash. */
+  | { readonly kind: 'job'; readonly runs: 'in a race' | 'at a deadline' | 'last' }
+  /** These start for each request for which the condition holds. A timer takes a single move. */
+  | { readonly kind: 'sweep' | 'timer'; readonly when: Expression; readonly repair?: Repair };
+
+export interface Operation {
+  readonly name: string;
+  readonly service: string;
+  /** The box whose messages or rows start it. */
+  readonly source?: string | undefined;
+  readonly trigger: Trigger;
+  readonly isSingleWriter: boolean;
   readonly instructions: readonly Instruction[];
-  /** Where the normal path ends. The instructions from there on run after a refusal. */
-  readonly end: number;
-  /** What it tells the client, also when it recognizes a duplicate. */
-  readonly reply: 'accepted' | 'pending' | undefined;
-  /** For a reconciler, the cell in which it looks for each request. */
-  readonly pendingIds: readonly number[];
+  /** For each instruction, the variables that may still be read. No others are part of a state. */
+  readonly live: readonly (readonly number[])[];
+}
+
+export interface Request {
+  readonly operation: number;
+  readonly client: string;
+  readonly arguments: ReadonlyMap<string, Value>;
+  /** Whether it's interchangeable with the request before it, so that one order of starting is enough. */
+  readonly isLikePrevious: boolean;
+  /** A run has the requests of one group. */
+  readonly group: number;
 }
 
 export interface Program {
-  readonly effect: IntendedEffect;
-  readonly traits: Traits;
-  readonly routines: readonly Routine[];
-  readonly cells: readonly Cell[];
-  readonly queues: readonly string[];
-  /** For each record. */
-  readonly places: readonly Places[];
-  /** The cells that a step can put a hold on. */
-  readonly holds: readonly number[];
-  /** The boxes in which an ID stays pending until a step marks it done. */
-  readonly tracking: ReadonlySet<string>;
-  /** The boxes whose replica can be seen to lag. Tracking it elsewhere would only multiply the states. */
-  readonly lagging: ReadonlySet<string>;
-  /** For the same reason, versions, tokens and remembered values are kept only if a step looks at them. */
-  readonly usesVersions: boolean;
-  readonly usesTokens: boolean;
-  readonly usesOffsets: boolean;
-  /** Whether a step gives up when another attempt is in its way. Only then are a request's attempts counted. */
-  readonly failsOnContention: boolean;
-  readonly remembered: readonly boolean[];
-}
-
-/** Row locks and advisory locks are bits of a 32-bit integer. */
-export const MOST_CELLS = 31;
-
-export const PUBLISHING: ReadonlySet<string> = new Set<Action>(['publish', 'outbox', 'stream changes']);
-
-const CELL_KINDS: Readonly<Partial<Record<Action, CellKind>>> = {
-  lock: 'lock',
-  unlock: 'lock',
-  'look up ID': 'id',
-  'save ID': 'id',
-  'claim ID': 'id',
-  'mark done': 'id',
-  'delete ID': 'id',
-  call: 'call',
-  verify: 'call',
-  refund: 'call',
-  'start workflow': 'workflow',
-  number: 'sequence',
-  'claim offset': 'offset',
-};
-
-export function compileFlow(flow: Flow, effect: IntendedEffect, traits: Traits): Program {
-  const cells = new Cells();
-  const routines = flow.map((handler) => routineOf(handler, effect, traits, cells));
-  const written = flow.flatMap(({ steps }) => steps);
-  const instructions = routines.flatMap((routine) => routine.instructions);
-  const failsOver = (box: string): boolean => effect.faults.includes('failover') && traits.get(box)!.losesWrites;
-  return {
-    effect,
-    traits,
-    routines,
-    cells: cells.all,
-    queues: [...new Set(written.flatMap(({ action, box }) => (PUBLISHING.has(action) ? box! : [])))],
-    places: effect.records.map((_, record) =>
-      placesOf(
-        instructions.filter((each) => each.record === record),
-        traits,
-      ),
-    ),
-    holds: [...new Set(instructions.flatMap((each) => (each.action === 'hold' ? each.cells : [])))],
-    tracking: new Set(written.flatMap(({ action, box }) => (action === 'mark done' ? box! : []))),
-    lagging: new Set(
-      instructions.flatMap(({ box, has }) => (box && (has['via replica'] || failsOver(box)) ? box : [])),
-    ),
-    usesVersions: instructions.some(
-      (each) => each.isSnapshotWrite || each.action === 'write if unchanged' || each.action === 'copy if newer',
-    ),
-    usesTokens: instructions.some(({ has }) => has['with fencing token']),
-    usesOffsets: written.some(({ action }) => action === 'claim offset'),
-    failsOnContention: instructions.some(failsOnContention),
-    remembered: effect.records.map((_, record) =>
-      instructions.some((each) => each.record === record && (each.isSnapshotWrite || recalls(each.step, each.rule))),
-    ),
-  };
-}
-
-function failsOnContention({ action, has }: Instruction): boolean {
-  if (action === 'lock') return has['or refuse'] === true;
-  return action === 'write if unchanged' ? !has['or retry'] : has['with fencing token'] === true;
-}
-
-/** Whether it uses the value that the attempt last read or wrote. */
-export function recalls({ action, options }: Step, rule: Rule): boolean {
-  if (action === 'write') return accumulates(rule) && !options.includes('with new ID');
-  return ['check', 'write if unchanged', 'copy', 'copy if newer', 'announce'].includes(action);
-}
-
-function routineOf(handler: Handler, effect: IntendedEffect, traits: Traits, cells: Cells): Routine {
-  const ordered = inOrderOfEffect(handler.steps, (box) => traits.get(box)!.checksConditionsTogether === true);
-  const written = ordered.map(([index, step]): Instruction => ({
-    ...instructionOf(step, index, effect, cells),
-    isSnapshotRead: isSnapshotRead(step, handler.steps.slice(0, index)),
-    isSnapshotWrite: isSnapshotWrite(step, handler.steps.slice(0, index)),
-  }));
-  const split = written.findIndex(({ action }) => action === 'otherwise');
-  const normal = split < 0 ? written : written.slice(0, split);
-  const onRefusal = split < 0 ? [] : written.slice(split + 1);
-  const add = (part: Instruction[], action: Action, box: string | undefined): void => {
-    const isWritten = part.some((each) => each.action === action || (each.action === 'delete ID' && each.box === box));
-    if (!isWritten) part.push(instructionOf({ action, box, options: [] }, -1, effect, cells));
-  };
-  // A workflow acknowledges its last step too, and a crash can come before that.
-  if (handler.trigger === 'consumer' || handler.trigger === 'workflow') add(normal, 'ack', undefined);
-  if (handler.trigger === 'reconciler') add(normal, 'mark done', handler.source);
-  // A refusal is a result too, so it's stored where a success would be.
-  const marking = normal.find(({ action }) => action === 'mark done');
-  if (marking) add(onRefusal, 'mark done', marking.box);
-  // The refusal is a step of its own, because a crash can come between the compensation and the answer.
-  if (onRefusal.length > 0) onRefusal.push({ ...onRefusal[0]!, action: 'refuse', index: -1, has: {} });
-  const replies = (action: Action): boolean => normal.some((each) => each.action === action);
-  return {
-    handler,
-    instructions: [...normal, ...onRefusal],
-    end: normal.length,
-    reply: replies('reply') ? 'accepted' : replies('reply pending') ? 'pending' : undefined,
-    pendingIds:
-      handler.trigger === 'reconciler' ? cells.of({ kind: 'id', subject: '', box: handler.source! }, false) : [],
-  };
-}
-
-function instructionOf(step: Step, index: number, { records }: IntendedEffect, cells: Cells): Instruction {
-  const { action, subject = '', box = '' } = step;
-  const record = CELL_KINDS[action] === 'call' ? -1 : records.findIndex(({ name }) => name === subject);
-  // A lock without a name guards only its own request, as the lease on a job does.
-  const rule = records[record]?.rule ?? (subject ? 'last write wins' : 'one per request');
-  const kind = CELL_KINDS[action] ?? (record >= 0 && box ? 'record' : undefined);
-  const isOfRow = kind === 'record' || kind === 'lock';
-  const isShared = isOfRow
-    ? rule !== 'one per request' || (kind === 'lock' && !!records[record]?.ordered)
-    : kind === 'sequence' || kind === 'offset';
-  return {
-    step,
-    index,
-    action,
-    box,
-    cells: kind ? cells.of({ kind, subject, box }, isShared) : [],
-    keys: kind === 'call' ? cells.of({ kind: 'call key', subject, box }, false) : [],
-    record,
-    rule,
-    has: Object.fromEntries(step.options.map((option) => [option, true])),
-  };
-}
-
-class Cells {
-  readonly all: Cell[] = [];
-  private readonly positions = new Map<string, readonly number[]>();
-
-  /** The cell's position for each request. */
-  of(cell: Cell, isShared: boolean): readonly number[] {
-    const key = JSON.stringify([cell.kind, cell.subject, cell.box]);
-    const first = this.all.length;
-    const positions = this.positions.get(key) ?? REQUESTS.map((request) => (isShared ? first : first + request));
-    for (const position of positions) this.all[position] = cell;
-    this.positions.set(key, positions);
-    return positions;
-  }
+  readonly tables: readonly Table[];
+  readonly slots: Slots;
+  readonly stores: ReadonlyMap<string, Store>;
+  /** The box of each queue. */
+  readonly queues: ReadonlyMap<string, string>;
+  readonly operations: readonly Operation[];
+  readonly requests: readonly Request[];
+  readonly variables: readonly string[];
+  readonly faults: readonly FlowFault[];
+  /** Those that some expression asks for. Tracking others would only multiply the states. */
+  readonly facts: ReadonlySet<Fact | 'published'>;
+  /** Whether a client that is still waiting takes its answer from a later operation. */
+  readonly defersAnswers: boolean;
+  /** Bits to remember about a commit, for a rule about the order in which rows appear. */
+  readonly watch?: ((before: readonly number[], after: readonly number[]) => number) | undefined;
 }

@@ -1,48 +1,99 @@
-/** Which transaction a step is part of, as the flow is written. */
-import type { Step } from '../../../shared/contract/flow.ts';
+/** How a transaction begins and ends, and what its commit means for the snapshots of others. */
+import type { Scene } from './events.ts';
+import { publish } from './messages.ts';
+import type { Level } from './program.ts';
+import { recordCommit } from './replication.ts';
+import { ABSENT } from './slots.ts';
+import { wholeTable, withVersions, type Attempt, type Footprint, type Transaction, type Version } from './world.ts';
 
-/** The step that began the transaction that is still open after these steps. */
-export function openTransaction(steps: readonly Step[]): Step | undefined {
-  const last = steps.findLast(({ action }) => action === 'begin' || action === 'commit' || action === 'otherwise');
-  return last?.action === 'begin' ? last : undefined;
-}
+const NONE: readonly never[] = [];
 
-/** An event in an outbox or a change stream names a queue, but is stored with the transaction. */
-export const isOutside = ({ action, box }: Step, begin: Step): boolean =>
-  box !== undefined && box !== begin.box && action !== 'outbox' && action !== 'stream changes';
-
-/** Under snapshot isolation, a read sees the box as it was when the transaction began, unless it locks a row. */
-export function isSnapshotRead(step: Step, before: readonly Step[]): boolean {
-  const locksNothing = step.action === 'read' || step.options.includes('over rows');
-  return locksNothing && snapshotAround(step, before) !== undefined;
-}
-
-/** Under snapshot isolation, a transaction that has read a row can change it only if no other has. A new row is exempt. */
-export function isSnapshotWrite(step: Step, before: readonly Step[]): boolean {
-  const begin = snapshotAround(step, before);
-  if (!begin) return false;
-  const changesRow = ['write', 'update'].includes(step.action) && !step.options.includes('with new ID');
-  const readsIt = ({ action, subject, box }: Step): boolean =>
-    action.startsWith('read') && subject === step.subject && box === step.box;
-  return changesRow && before.slice(before.lastIndexOf(begin)).some(readsIt);
-}
-
-function snapshotAround(step: Step, before: readonly Step[]): Step | undefined {
-  const begin = openTransaction(before);
-  return begin?.options.includes('snapshot') && !isOutside(step, begin) ? begin : undefined;
-}
-
-/**
- * The steps with their positions. A store that checks a transaction's conditions together reports a duplicate ID even
- * if another condition fails as well, so there the claim takes effect first.
- */
-export function inOrderOfEffect(
-  steps: readonly Step[],
-  checksTogether: (box: string) => boolean,
-): readonly (readonly [position: number, step: Step])[] {
-  const rankOf = ([position, { action }]: readonly [number, Step]): number => {
-    const begin = action === 'claim ID' ? openTransaction(steps.slice(0, position)) : undefined;
-    return begin && checksTogether(begin.box!) ? steps.indexOf(begin) : position;
+export function begin(attempt: Attempt, box: string, level: Level, isImplicit: boolean): Transaction {
+  const transaction: Transaction = {
+    box,
+    level,
+    isImplicit,
+    isAborted: false,
+    writes: NONE,
+    locks: NONE,
+    wants: undefined,
+    snapshot: undefined,
+    reads: NONE,
+    concurrent: NONE,
   };
-  return [...steps.entries()].toSorted((one, other) => rankOf(one) - rankOf(other));
+  attempt.transactions = [...attempt.transactions, transaction];
+  return transaction;
+}
+
+/** Without a commit before it, this is a rollback. */
+export function close(attempt: Attempt, transaction: Transaction): void {
+  attempt.transactions = attempt.transactions.length === 1 ? NONE : attempt.transactions.filter((each) => each !== transaction);
+  if (!transaction.isImplicit) attempt.locks = attempt.locks.filter(({ lasts }) => lasts !== 'transaction');
+}
+
+/** @returns false if serializable isolation rolls it back instead */
+export function commit(scene: Scene, attempt: Attempt, transaction: Transaction): boolean {
+  const { program, world } = scene;
+  const { box, writes, level } = transaction;
+  close(attempt, transaction);
+  if (writes.length === 0 && !level.watchesReads) return true;
+  if (closesChain(scene, transaction, 'rows') || abortsCautiously(scene, transaction)) return false;
+  const before = world.rows;
+  const replaced = writes.map(({ slot, isReplaced }) => ({ slot, row: before[slot] ?? ABSENT, isReplaced }));
+  world.rows = withVersions(before, writes);
+  world.marks |= program.watch?.(before, world.rows) ?? 0;
+  recordCommit(scene, box, replaced);
+  const footprint = level.watchesReads ? footprintOf(scene, transaction) : undefined;
+  const isAffected = (other: Transaction): boolean => other.box === box && other.snapshot !== undefined;
+  const informed = (other: Transaction): Transaction => (isAffected(other) ? afterCommit(other, replaced, footprint) : other);
+  world.attempts = world.attempts.map((other) =>
+    other.transactions.some(isAffected) ? { ...other, transactions: other.transactions.map(informed) } : other,
+  );
+  for (const write of writes) streamChange(scene, attempt, write);
+  return true;
+}
+
+function afterCommit(other: Transaction, replaced: readonly Version[], footprint: Footprint | undefined): Transaction {
+  const kept = other.snapshot!;
+  return {
+    ...other,
+    snapshot: [...kept, ...replaced.filter(({ slot }) => kept.every((each) => each.slot !== slot))],
+    concurrent: footprint && other.level.watchesReads ? [...other.concurrent, footprint] : other.concurrent,
+  };
+}
+
+function streamChange(scene: Scene, attempt: Attempt, write: Version): void {
+  const { tables, slots } = scene.program;
+  const { feed, name } = tables[slots.tableOf(write.slot)]!;
+  const row = slots.row(write.row);
+  if (!feed || !row) return;
+  const variables = attempt.variables.map((value, index) => (feed.includes(index) ? row[feed.indexOf(index)]! : value));
+  publish(scene, { queue: name, isDeduplicated: false, isRelayed: true }, attempt.request, variables);
+}
+
+type Granularity = 'rows' | 'tables';
+
+function overlaps({ program: { slots } }: Scene, reads: readonly number[], writes: readonly number[], by: Granularity): boolean {
+  const widened = (range: number): number => (range < 0 ? range : wholeTable(slots.tableOf(range)));
+  const ranges = by === 'tables' ? reads.map(widened) : reads;
+  return writes.some((slot) => ranges.includes(slot) || ranges.includes(widened(slot)));
+}
+
+function footprintOf(scene: Scene, { reads, writes, concurrent }: Transaction): Footprint {
+  const hasMissed = concurrent.some((other) => overlaps(scene, reads, other.writes, 'rows'));
+  return { reads, writes: writes.map(({ slot }) => slot), hasMissed };
+}
+
+/** Whether it completes a chain of two missed writes, the rule of `protocols/isolation/missed-writes.ts`. */
+function closesChain(scene: Scene, { reads, writes, concurrent }: Transaction, by: Granularity): boolean {
+  return concurrent.some((missed, position) => {
+    if (!overlaps(scene, reads, missed.writes, by)) return false;
+    const written = writes.map(({ slot }) => slot);
+    return missed.hasMissed || concurrent.slice(position).some((other) => overlaps(scene, other.reads, written, by));
+  });
+}
+
+/** PostgreSQL may track a read by its page or its table, and may abort before the commit. */
+export function abortsCautiously(scene: Scene, transaction: Transaction): boolean {
+  return closesChain(scene, transaction, 'tables') && scene.strikes('cautious abort');
 }

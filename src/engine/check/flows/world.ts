@@ -1,37 +1,83 @@
 /** The state of a search: what is stored, who is at which step, and what each client was told. */
 import type { IntegerList } from '../search/tables.ts';
-import type { Program } from './program.ts';
-import { INITIAL, MISSING, REQUESTS, type Request, type Value } from './values.ts';
+import type { Value } from './functions.ts';
+import type { Level, Program } from './program.ts';
+import { ABSENT } from './slots.ts';
 
-const ANSWERS = ['unsent', 'waiting', 'pending', 'accepted', 'refused', 'gone'] as const;
+/** An answer is an HTTP status, or one of these. A client that is gone got no answer, and won't ask again. */
+export const UNSENT = 0;
+export const WAITING = 1;
+export const GONE = 2;
+export const PENDING = 202;
 
-/** "pending" is a promise to do it later. A client that is "gone" got no answer, and won't ask again. */
-export type Answer = (typeof ANSWERS)[number];
+export const isSuccess = (answer: number): boolean => answer >= 200 && answer < 400;
 
-/** One run of a handler for one request. */
+export interface Version {
+  readonly slot: number;
+  readonly row: number;
+  /** Whether the row was inserted or deleted, so that the slot's earlier row has no successor. */
+  readonly isReplaced: boolean;
+}
+
+export const MODES = ['shared', 'exclusive', 'gap', 'insert'] as const;
+
+/** A range is a slot, or all of a table. */
+export const wholeTable = (table: number): number => -1 - table;
+
+export interface RowLock {
+  readonly range: number;
+  readonly mode: (typeof MODES)[number];
+}
+
+export interface LockRequest extends RowLock {
+  /** Whether it also waits for requests and for neighboring gaps. */
+  readonly isQueued: boolean;
+}
+
+/** What a serializable transaction read and wrote. */
+export interface Footprint {
+  readonly reads: readonly number[];
+  readonly writes: readonly number[];
+  /** Whether it overlooked a write that was committed before its own commit. */
+  readonly hasMissed: boolean;
+}
+
+export interface Transaction {
+  readonly box: string;
+  readonly level: Level;
+  /** Whether it lasts for one statement. */
+  readonly isImplicit: boolean;
+  isAborted: boolean;
+  writes: readonly Version[];
+  locks: readonly RowLock[];
+  wants: LockRequest | undefined;
+  /** The earlier versions of what others have changed since its snapshot, once it has one. */
+  snapshot: readonly Version[] | undefined;
+  reads: readonly number[];
+  concurrent: readonly Footprint[];
+}
+
+/** A lock on a name. */
+export interface NamedLock {
+  readonly box: string;
+  readonly name: number;
+  readonly lasts: 'lease' | 'session' | 'transaction';
+}
+
+/** One run of an operation for one request. */
 export interface Attempt {
   /** Only tells attempts apart in a counterexample, so it's no part of the state. */
   readonly id: number;
-  readonly routine: number;
-  readonly request: Request;
+  readonly operation: number;
+  readonly request: number;
   /** The position of the next instruction. */
   next: number;
-  /** For each record, the value that it last read or wrote. */
-  memory: readonly Value[];
-  /** The position of the instruction that began its open transaction, or -1. */
-  transaction: number;
-  /** One bit for each cell whose row lock it has, and one for each advisory lock. */
-  rowLocks: number;
-  locks: number;
-  /** One bit for each instruction that put an event into the open transaction. */
-  outbox: number;
-  token: number;
-  /** The sequence number that it took, or its message's offset. From 1. */
-  number: number;
-  conflicts: number;
+  variables: Value[];
+  transactions: readonly Transaction[];
+  locks: readonly NamedLock[];
   /** The position in the log of the message that it hasn't acknowledged yet, or -1. */
   message: number;
-  hasConfirmed: boolean;
+  offset: number;
   /** Whether it's the single writer of its key. */
   isOwner: boolean;
   /** Whether its client has timed out, and ignores its answer. */
@@ -39,101 +85,95 @@ export interface Attempt {
 }
 
 export interface Message {
-  /** The routine that consumes it, or -1. */
+  /** The operation that consumes it, or -1. */
   readonly consumer: number;
   readonly queue: string;
-  readonly request: Request;
-  readonly memory: readonly Value[];
+  readonly request: number;
+  /** The number of the row of variables that it carries. */
+  readonly payload: number;
+  readonly isRelayed: boolean;
   /** The deliveries that are still due. */
   readonly due: number;
 }
 
+/** A commit that a replica may not have yet. */
+export interface Unreplicated {
+  readonly box: string;
+  readonly before: readonly Version[];
+  /** The name of the lock that it granted, or -1. */
+  readonly lock: number;
+}
+
 /** Arrays are shared between worlds, so a move replaces them. Only the attempt that moves is copied and changed. */
 export interface World {
-  cells: readonly Value[];
-  /** Each cell before the last write to its box. */
-  replicas: readonly Value[];
-  /** What an open transaction has written to each cell, or `NO_DRAFT`. */
-  drafts: readonly Value[];
-  /** The highest fencing token that each cell has seen. */
-  fences: readonly number[];
+  /** The number of the committed row in each slot. */
+  rows: readonly number[];
+  unreplicated: readonly Unreplicated[];
   attempts: readonly Attempt[];
   /** Every message that was published, in order. */
   log: readonly Message[];
-  answers: readonly Answer[];
-  /** One bit for each request that a provider has declined. */
-  declined: number;
-  hasRefunded: boolean;
-  hasReader: boolean;
-  hasCloser: boolean;
-  /** The result that the closer has announced, or `MISSING`. */
-  announced: Value;
-  /** One bit for each request whose row appeared behind a reader's cursor. */
-  skipped: number;
-  /** One bit for each routine and request that has had an attempt, and one for each that has had several. */
-  attempted: number;
-  retried: number;
-  /** Numbers the attempts, and is no part of the state either. */
+  answers: readonly number[];
+  /** One entry for each ID that was generated: its request, or its table as a range. Sorted. */
+  generated: readonly number[];
+  /** One entry for each of the first two attempts of an operation at a request. Sorted. */
+  attempted: readonly number[];
+  hadDeadlock: boolean;
+  /** The request that failed because rows were locked in opposite orders, or -1. */
+  victim: number;
+  /** What the program's `watch` has noticed. */
+  marks: number;
+  /** Numbers the attempts, and is no part of the state. */
   started: number;
 }
 
-export const NO_DRAFT: Value = -2;
-
-export function firstWorld({ cells, effect }: Program): World {
-  const initial = cells.map(() => INITIAL);
+export function firstWorld({ tables, slots, requests }: Program): World {
+  const rows: number[] = [];
+  for (const table of tables)
+    for (const [position, row] of table.rows.entries()) {
+      const key = table.key.length > 0 ? table.key.map((column) => row[column]!) : [-1, position];
+      rows[slots.at(table.index, key)] = slots.numberOfRow(row);
+    }
   return {
-    cells: initial,
-    replicas: initial,
-    drafts: cells.map(() => NO_DRAFT),
-    fences: cells.map(() => 0),
+    rows,
+    unreplicated: [],
     attempts: [],
     log: [],
-    answers: Array.from({ length: effect.requests }, () => 'unsent'),
-    declined: 0,
-    hasRefunded: false,
-    hasReader: false,
-    hasCloser: false,
-    announced: MISSING,
-    skipped: 0,
-    attempted: 0,
-    retried: 0,
+    answers: requests.map(() => UNSENT),
+    generated: [],
+    attempted: [],
+    hadDeadlock: false,
+    victim: -1,
+    marks: 0,
     started: 0,
   };
 }
 
-export function addAttempt(program: Program, world: World, routine: number, request: Request): Attempt {
-  const attempt: Attempt = {
-    id: world.started++,
-    routine,
-    request,
-    next: 0,
-    memory: program.remembered.map(() => INITIAL),
-    transaction: -1,
-    rowLocks: 0,
-    locks: 0,
-    outbox: 0,
-    token: 0,
-    number: 0,
-    conflicts: 0,
-    message: -1,
-    hasConfirmed: false,
-    isOwner: false,
-    isAbandoned: false,
-  };
-  world.attempts = [...world.attempts, attempt];
-  world.retried |= world.attempted & bitOf(attempt);
-  world.attempted |= bitOf(attempt);
-  return attempt;
+export function withVersions(rows: readonly number[], versions: readonly Version[]): readonly number[] {
+  const changed = rows.slice();
+  for (const { slot, row } of versions) changed[slot] = row;
+  return changed;
 }
 
-const bitOf = ({ routine, request }: Attempt): number => 1 << (routine * REQUESTS.length + request);
+export const withEntry = (sorted: readonly number[], entry: number): readonly number[] =>
+  [...sorted, entry].toSorted((one, other) => one - other);
 
-/** Whether its handler has had another attempt at the same request. */
-export const isRetried = ({ retried }: World, attempt: Attempt): boolean => (retried & bitOf(attempt)) !== 0;
+export const taskOf = ({ operation, request }: Attempt): number => (operation << 4) | request;
+
+/** Whether its operation has had another attempt at the same request. */
+export const isRetried = ({ attempted }: World, attempt: Attempt): boolean =>
+  attempted.indexOf(taskOf(attempt)) !== attempted.lastIndexOf(taskOf(attempt));
+
+/** Whether a client is waiting for this attempt's answer. */
+export function isAwaited({ operations }: Program, { answers }: World, attempt: Attempt): boolean {
+  const isRequest = operations[attempt.operation]!.trigger.kind === 'request';
+  return isRequest && !attempt.isAbandoned && answers[attempt.request] === WAITING;
+}
 
 /** A copy of an attempt that takes its place in this world, and may be changed. */
 export function ownAttempt(world: World, position: number): Attempt {
   const attempt = { ...world.attempts[position]! };
+  attempt.variables = attempt.variables.slice();
+  if (attempt.transactions.length > 0) attempt.transactions = attempt.transactions.map((each) => ({ ...each }));
   world.attempts = world.attempts.with(position, attempt);
   return attempt;
 }
@@ -145,51 +185,71 @@ export function addDeliveries(world: World, position: number, count: number): vo
 
 export const hasDueMessages = ({ log }: World): boolean => log.some(({ consumer, due }) => consumer >= 0 && due > 0);
 
-/** Most of a search's time goes here, so small fields share an integer and nothing is allocated that needn't be. */
+/** Most of a search's time goes here, so small fields share an integer. */
 export function encode(program: Program, world: World, into: IntegerList): void {
-  const { attempts, answers, log } = world;
-  pushAll(world.cells, into);
-  if (program.lagging.size > 0) pushAll(world.replicas, into);
-  if (program.usesTokens) pushAll(world.fences, into);
-  if (program.failsOnContention) into.push((world.retried << 16) | world.attempted);
-  let summary =
-    (world.declined << 5) | (world.skipped << 3) | flagsOf(world.hasRefunded, world.hasReader, world.hasCloser);
-  for (const answer of answers) summary = (summary << 3) | ANSWERS.indexOf(answer);
-  into.push((summary << 8) | attempts.length);
-  into.push(world.announced);
+  const { rows, attempts, unreplicated, log } = world;
+  let used = rows.length;
+  while (used > 0 && !rows[used - 1]) used--;
+  into.push((used << 16) | (unreplicated.length << 8) | attempts.length);
+  for (let slot = 0; slot < used; slot++) into.push(rows[slot] ?? ABSENT);
+  into.push((world.marks << 8) | ((world.victim + 1) << 1) | Number(world.hadDeadlock));
+  for (const answer of world.answers) into.push(answer);
+  pushAll(world.generated, into);
+  pushAll(world.attempted, into);
+  for (const { before, lock } of unreplicated) {
+    into.push(lock);
+    pushVersions(before, into);
+  }
   // The order in which attempts started mustn't make two states of one.
-  for (const attempt of isRanked(attempts) ? attempts : attempts.toSorted(byRank)) encodeAttempt(attempt, world, into);
-  for (const { queue, request, due, memory } of log) {
-    into.push((program.queues.indexOf(queue) << 16) | (request << 8) | due);
-    pushAll(memory, into);
+  for (const attempt of isRanked(attempts) ? attempts : attempts.toSorted(byRank)) encodeAttempt(program, attempt, into);
+  for (const { queue, consumer, request, due, payload } of log) {
+    into.push((program.slots.numberOfValue(queue) << 16) | ((consumer + 1) << 12) | (request << 8) | due);
+    into.push(payload);
   }
 }
 
-function encodeAttempt(attempt: Attempt, { drafts }: World, into: IntegerList): void {
-  const { transaction, rowLocks, locks, outbox, token, number, conflicts, message } = attempt;
+function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: IntegerList): void {
+  const { message, offset, locks, transactions, variables } = attempt;
   into.push(rankOf(attempt));
-  into.push(((transaction + 1) << 16) | ((message + 1) << 8) | conflicts);
-  into.push((token << 16) | number);
-  into.push(locks);
-  into.push(outbox);
-  into.push(rowLocks);
-  // Only a locked row has a draft.
-  for (let cell = 0; rowLocks >> cell !== 0; cell++) if ((rowLocks >> cell) & 1) into.push(drafts[cell]!);
-  pushAll(attempt.memory, into);
+  into.push(((message + 1) << 24) | (offset << 16) | (locks.length << 8) | transactions.length);
+  for (const index of operations[attempt.operation]!.live[attempt.next]!) into.push(slots.numberOfValue(variables[index]!));
+  for (const { name } of locks) into.push(name);
+  for (const transaction of transactions) encodeTransaction(transaction, into);
 }
+
+function encodeTransaction(transaction: Transaction, into: IntegerList): void {
+  const { locks, wants, snapshot, concurrent } = transaction;
+  const waiting = wants ? 1 + Number(wants.isQueued) : 0;
+  const flags = (waiting << 2) | (snapshot ? 2 : 0) | Number(transaction.isAborted);
+  into.push((locks.length << 16) | (concurrent.length << 8) | flags);
+  for (const { range, mode } of wants ? [...locks, wants] : locks) into.push(range * MODES.length + MODES.indexOf(mode));
+  pushVersions(transaction.writes, into);
+  if (snapshot) pushVersions(snapshot, into);
+  pushAll(transaction.reads, into);
+  for (const { reads, writes, hasMissed } of concurrent) {
+    pushAll(reads, into);
+    pushAll(writes, into);
+    into.push(Number(hasMissed));
+  }
+}
+
+const rankOf = (attempt: Attempt): number =>
+  (taskOf(attempt) << 16) | (attempt.next << 2) | (attempt.isOwner ? 2 : 0) | Number(attempt.isAbandoned);
 
 const byRank = (one: Attempt, other: Attempt): number => rankOf(one) - rankOf(other);
 
 const isRanked = (attempts: readonly Attempt[]): boolean =>
   attempts.every((attempt, position) => position === 0 || byRank(attempts[position - 1]!, attempt) <= 0);
 
-function rankOf({ routine, request, next, hasConfirmed, isOwner, isAbandoned }: Attempt): number {
-  return (routine << 24) | (request << 16) | (next << 8) | flagsOf(hasConfirmed, isOwner, isAbandoned);
+function pushAll(values: readonly number[], into: IntegerList): void {
+  into.push(values.length);
+  for (const value of values) into.push(value);
 }
 
-const flagsOf = (first: boolean, second: boolean, third: boolean): number =>
-  (first ? 1 : 0) | (second ? 2 : 0) | (third ? 4 : 0);
-
-function pushAll(values: readonly number[], into: IntegerList): void {
-  for (const value of values) into.push(value);
+function pushVersions(versions: readonly Version[], into: IntegerList): void {
+  into.push(versions.length);
+  for (const { slot, row, isReplaced } of versions) {
+    into.push(2 * slot + Number(isReplaced));
+    into.push(row);
+  }
 }

@@ -2,22 +2,37 @@
  * Judges a world in which everything has settled: it must equal the result of applying the accepted requests once each,
  * in some order that the records' rules allow. A request without an answer may count or not, but all or nothing.
  */
-import type { FlowCall, FlowRecord } from '../../../shared/contract/flow.ts';
-import type { Place } from './places.ts';
-import type { Program } from './program.ts';
-import { bit } from './storage.ts';
-import {
-  allows,
-  applied,
-  contentOf,
-  countOf,
-  INITIAL,
-  MISSING,
-  withCount,
-  type Request,
-  type Value,
-} from './values.ts';
-import type { Answer, World } from './world.ts';
+import type { FlowCall, FlowRecord, IntendedEffect } from '../../../shared/contract/flow.ts';
+import { allows, applied, countOf, INITIAL, MISSING, REQUESTS, withCount, type Request, type Value } from './values.ts';
+
+/** "pending" is a promise to do it later. A client that is "gone" got no answer, and won't ask again. */
+export type Answer = 'unsent' | 'waiting' | 'pending' | 'accepted' | 'refused' | 'gone';
+
+/** What one box has of a record, a side effect or an event. */
+export interface Kept {
+  readonly box: string | undefined;
+  readonly value: Value;
+  readonly expires?: boolean;
+}
+
+/** What the boxes have, in the order of the effect's records and calls. */
+export interface Holdings {
+  readonly records: readonly { readonly sources: readonly Kept[]; readonly copies: readonly Kept[] }[];
+  readonly calls: readonly Kept[];
+  /** The result that the closer has announced, or `MISSING`. */
+  readonly announced: Value;
+  readonly hasRefunded: boolean;
+}
+
+/** How a run has ended. */
+export interface Outcome extends Holdings {
+  readonly effect: IntendedEffect;
+  readonly units: number;
+  readonly answers: readonly Answer[];
+  readonly events: readonly Kept[];
+  /** One bit for each request whose row appeared behind a reader's cursor. */
+  readonly skipped: number;
+}
 
 /** Something that a request has to bring about, and where the flow does that, if anywhere. */
 export type Part = { readonly box: string | undefined } & (
@@ -48,7 +63,7 @@ export type Damage =
       readonly source: Part & { readonly kind: 'record' };
       readonly copy: Part & { readonly kind: 'record' };
     }
-  | { readonly kind: 'stuck'; readonly request: Request; readonly why: 'deadlock' | 'no answer' | 'needless refusal' };
+  | { readonly kind: 'stuck'; readonly request: Request; readonly why: 'deadlock' | 'lock order' | 'no answer' | 'needless refusal' };
 
 /** How often a part includes each request. */
 interface Observation {
@@ -66,20 +81,20 @@ interface Mismatch {
 const isPromised = (answer: Answer | undefined): boolean => answer === 'accepted' || answer === 'pending';
 
 /** @param hadFault whether the run had one, which excuses the loss of a call that is made at most once */
-export function damageIn(program: Program, world: World, hadFault: boolean): Damage | undefined {
-  const observations = observationsIn(program, world);
-  const orders = ordersFor(world.answers);
-  const allowed = orders.filter((order) => !ruleAgainst(program, order));
-  if (allowed.length === 0) return { kind: 'conflict', record: ruleAgainst(program, orders[0]!)! };
+export function damageIn(outcome: Outcome, hadFault: boolean): Damage | undefined {
+  const observations = observationsIn(outcome);
+  const orders = ordersFor(outcome.answers);
+  const allowed = orders.filter((order) => !ruleAgainst(outcome, order));
+  if (allowed.length === 0) return { kind: 'conflict', record: ruleAgainst(outcome, orders[0]!)! };
   const [closest] = allowed
-    .map((order) => mismatchesOf(observations, order, world.answers).filter((each) => !isTolerated(each, hadFault)))
+    .map((order) => mismatchesOf(observations, order, outcome.answers).filter((each) => !isTolerated(each, hadFault)))
     .toSorted((one, other) => one.length - other.length);
   const mismatch = closest!.find(({ actual }) => actual > 1) ?? closest![0];
-  return mismatch && damageOf(mismatch, observations, world.answers[mismatch.request]!);
+  return mismatch && damageOf(mismatch, observations, outcome.answers[mismatch.request]!);
 }
 
-export function skippedRowIn({ effect }: Program, { answers, skipped }: World): Damage | undefined {
-  const request = answers.findIndex((answer, each) => isPromised(answer) && skipped & bit(each));
+export function skippedRowIn({ effect, answers, skipped }: Outcome): Damage | undefined {
+  const request = answers.findIndex((answer, each) => isPromised(answer) && skipped & (1 << each));
   const record = effect.records.find(({ ordered }) => ordered);
   return record && request >= 0
     ? { kind: 'lost', request, missing: { kind: 'delivery', record, box: undefined } }
@@ -87,10 +102,10 @@ export function skippedRowIn({ effect }: Program, { answers, skipped }: World): 
 }
 
 /** @param expiring whether to look at the copies that have a TTL, or at the others */
-export function staleCopyIn(program: Program, world: World, expiring: boolean): Damage | undefined {
-  for (const [position, record] of program.effect.records.entries()) {
-    const { sources, copies } = program.places[position]!;
-    const partAt = (place: Place | undefined): Part & { kind: 'record' } => recordAt(record, place, world);
+export function staleCopyIn(outcome: Outcome, expiring: boolean): Damage | undefined {
+  for (const [position, record] of outcome.effect.records.entries()) {
+    const { sources, copies } = outcome.records[position]!;
+    const partAt = (place: Kept | undefined): Part & { kind: 'record' } => recordAt(record, place);
     const source = partAt(sources[0]);
     const absent = record.copied && copies.length === 0 && !expiring ? [undefined] : [];
     const copy = [...copies.filter(({ expires }) => expires === expiring), ...absent]
@@ -102,12 +117,13 @@ export function staleCopyIn(program: Program, world: World, expiring: boolean): 
 }
 
 /** Without a fault, every client gets an answer. One at a time, each gets the answer that the rules call for. */
-export function wrongAnswerIn(program: Program, { answers }: World, isSequential: boolean): Damage | undefined {
+export function wrongAnswerIn(outcome: Outcome, isSequential: boolean): Damage | undefined {
+  const { answers } = outcome;
   const waiting = answers.indexOf('waiting');
   if (waiting >= 0) return { kind: 'stuck', request: waiting, why: 'no answer' };
   const accepted = [...answers.keys()].filter((request) => isPromised(answers[request]));
   const needless = answers.findIndex(
-    (answer, request) => answer === 'refused' && !ruleAgainst(program, [...accepted, request]),
+    (answer, request) => answer === 'refused' && !ruleAgainst(outcome, [...accepted, request]),
   );
   return isSequential && needless >= 0 ? { kind: 'stuck', request: needless, why: 'needless refusal' } : undefined;
 }
@@ -120,61 +136,38 @@ function ordersFor(answers: readonly Answer[]): readonly (readonly Request[])[] 
   );
 }
 
-function ruleAgainst({ effect }: Program, order: readonly Request[]): FlowRecord | undefined {
+function ruleAgainst({ effect, units }: Outcome, order: readonly Request[]): FlowRecord | undefined {
   return effect.records.find(({ rule }) => {
     let value = INITIAL;
     for (const request of order) {
-      if (!allows(rule, value, request)) return true;
+      if (!allows(rule, value, request, units)) return true;
       value = applied(rule, value, request);
     }
     return false;
   });
 }
 
-function observationsIn(program: Program, world: World): readonly Observation[] {
-  const records = program.effect.records.flatMap((record, position) => {
-    const { sources } = program.places[position]!;
+function observationsIn({ effect, records, calls, events, announced }: Outcome): readonly Observation[] {
+  const stored = effect.records.flatMap((record, position) => {
+    const { sources } = records[position]!;
     const places = sources.length > 0 || record.optional ? sources : [undefined];
-    return places.map((place) => recordAt(record, place, world)).map((part) => ({ part, value: part.value }));
+    return places.map((place) => recordAt(record, place)).map((part) => ({ part, value: part.value }));
   });
-  const calls = program.effect.calls.map((call): Observation => {
-    const isMade = ({ kind, subject }: Program['cells'][number]): boolean => kind === 'call' && subject === call.name;
-    const made = world.cells.filter((_, cell) => isMade(program.cells[cell]!));
-    const timesFor = (request: Request): number => made.reduce((sum, value) => sum + countOf(value, request), 0);
-    return {
-      part: { kind: 'call', call, box: program.cells.find(isMade)?.box },
-      value: counted(world, (request) => Math.min(timesFor(request), call.atLeastOnce ? 1 : Infinity)),
-    };
+  const made = effect.calls.map((call, position): Observation => {
+    const { box, value } = calls[position]!;
+    const once = REQUESTS.reduce((all, request) => withCount(all, request, Math.min(1, countOf(value, request))), INITIAL);
+    return { part: { kind: 'call', call, box }, value: call.atLeastOnce ? once : value };
   });
-  return [...records, ...calls, ...eventsIn(program, world), ...resultsIn(program, world)];
+  const { event: name } = effect;
+  const published = name === undefined ? [] : events.map(({ box, value }): Observation => ({ part: { kind: 'event', name, box }, value }));
+  const results = effect.records
+    .filter(({ closes }) => closes && announced !== MISSING)
+    .map((record): Observation => ({ part: { kind: 'result', record, value: announced, box: undefined }, value: announced }));
+  return [...stored, ...made, ...published, ...results.slice(0, 1)];
 }
 
-function resultsIn({ effect }: Program, { announced: value }: World): readonly Observation[] {
-  const record = effect.records.find(({ closes }) => closes);
-  return record && value !== MISSING ? [{ part: { kind: 'result', record, value, box: undefined }, value }] : [];
-}
-
-/** A queue that the flow itself consumes is only a means, unless there is no other. */
-function eventsIn({ effect, queues, routines }: Program, world: World): readonly Observation[] {
-  if (effect.event === undefined) return [];
-  const name = effect.event;
-  const outgoing = queues.filter((queue) => routines.every(({ handler }) => handler.source !== queue));
-  const judged = outgoing.length > 0 ? outgoing : [queues.at(-1)];
-  return judged.map((box) => ({
-    part: { kind: 'event', name, box },
-    value: counted(world, (request) =>
-      Number(world.log.some((each) => each.queue === box && each.request === request)),
-    ),
-  }));
-}
-
-const counted = ({ answers }: World, times: (request: Request) => number): Value =>
-  answers.reduce((value, _, request) => withCount(value, request, times(request)), INITIAL);
-
-function recordAt(record: FlowRecord, place: Place | undefined, world: World): Part & { kind: 'record' } {
-  const stored = (place?.cells ?? []).map((cell) => world.cells[cell]!);
-  const value = stored.includes(MISSING) ? MISSING : stored.reduce((all, each) => all | contentOf(each), INITIAL);
-  return { kind: 'record', record, box: place?.box, value };
+function recordAt(record: FlowRecord, place: Kept | undefined): Part & { kind: 'record' } {
+  return { kind: 'record', record, box: place?.box, value: place?.value ?? INITIAL };
 }
 
 function mismatchesOf(

@@ -1,17 +1,11 @@
 /** Which of the boxes that a flow writes a record to count in the end. */
-import type { Instruction, Traits } from './program.ts';
-
-export interface Place {
-  readonly box: string;
-  /** For each request. */
-  readonly cells: readonly number[];
-}
+import type { Step } from '../../../shared/contract/flow.ts';
 
 export interface Places {
   /** The boxes that keep the record. All of them have to be right. */
-  readonly sources: readonly Place[];
+  readonly sources: readonly string[];
   /** Caches and indexes, which have to agree with the first source. */
-  readonly copies: readonly (Place & { readonly expires: boolean })[];
+  readonly copies: readonly string[];
 }
 
 const CONDITIONAL: ReadonlySet<string> = new Set(['update', 'hold', 'confirm', 'write if unchanged']);
@@ -20,25 +14,18 @@ const COPYING: ReadonlySet<string> = new Set(['copy', 'copy if newer', 'invalida
 /**
  * A volatile box that is changed conditionally before the durable one is a filter, as a counter in Redis is that turns
  * the crowd away. It can only cause needless refusals, so it isn't judged.
- * @param instructions those on one record, in the order of the flow
+ * @param steps those on one record, in the order of the flow
  */
-export function placesOf(instructions: readonly Instruction[], traits: Traits): Places {
-  const changes = instructions.filter(
+export function placesOf(steps: readonly Step[], isDurable: (box: string) => boolean): Places {
+  const changes = steps.filter(
     ({ action }) => action === 'write' || CONDITIONAL.has(action) || COPYING.has(action),
   );
   const firsts = changes.filter(({ box }, position) => changes.findIndex((each) => each.box === box) === position);
   const stores = firsts.filter(({ action }) => !COPYING.has(action));
-  const durable = stores.filter(({ box }) => traits.get(box)!.isDurable);
+  const durable = stores.filter(({ box }) => isDurable(box!));
   const sources = durable.length > 0 ? durable : stores;
-  const isFilter = (first: Instruction): boolean =>
+  const isFilter = (first: Step): boolean =>
     CONDITIONAL.has(first.action) && firsts.indexOf(first) < firsts.indexOf(sources[0]!);
   const copies = firsts.filter((first) => !sources.includes(first) && !isFilter(first));
-  return {
-    sources: sources.map(({ box, cells }) => ({ box, cells })),
-    copies: copies.map(({ box, cells }) => ({
-      box,
-      cells,
-      expires: changes.some((each) => each.box === box && each.has['with TTL']),
-    })),
-  };
+  return { sources: sources.map(({ box }) => box!), copies: copies.map(({ box }) => box!) };
 }

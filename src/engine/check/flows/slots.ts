@@ -1,0 +1,69 @@
+/** Numbers keys, rows and values as a search meets them, so that a state is a short list of integers. */
+import { compare, type Value } from './functions.ts';
+
+export type Row = readonly Value[];
+
+/** The number of the row in a slot that has none. */
+export const ABSENT = 0;
+
+interface Trie {
+  number?: number;
+  readonly next: Map<Value, Trie>;
+}
+
+function nodeAt(root: Trie, path: Row): Trie {
+  let node = root;
+  for (const value of path) {
+    let child = node.next.get(value);
+    if (!child) node.next.set(value, (child = { next: new Map() }));
+    node = child;
+  }
+  return node;
+}
+
+/** A slot is the place of one key in one table, whether or not a row is there. */
+export class Slots {
+  private readonly places: { readonly table: number; readonly key: Row }[] = [];
+  private readonly keys: Trie[] = [];
+  private readonly sorted: (readonly number[])[] = [];
+  private readonly rows: (Row | undefined)[] = [undefined];
+  private readonly rowNumbers: Trie = { next: new Map() };
+  private readonly valueNumbers = new Map<Value, number>();
+
+  at(table: number, key: Row): number {
+    const node = nodeAt((this.keys[table] ??= { next: new Map() }), key.map(String));
+    if (node.number === undefined) {
+      node.number = this.places.push({ table, key }) - 1;
+      this.sorted[table] = [...this.of(table), node.number].toSorted((one, other) => this.compare(one, other));
+    }
+    return node.number;
+  }
+
+  /** A table's slots, in the order of their keys. */
+  of(table: number): readonly number[] {
+    return this.sorted[table] ?? [];
+  }
+
+  tableOf(slot: number): number {
+    return this.places[slot]!.table;
+  }
+
+  compare(one: number, other: number): number {
+    const { key } = this.places[other]!;
+    return this.places[one]!.key.reduce<number>((order, value, at) => order || compare(value, key[at]!), 0);
+  }
+
+  row(number: number | undefined): Row | undefined {
+    return this.rows[number ?? ABSENT];
+  }
+
+  numberOfRow(row: Row | undefined): number {
+    return row ? (nodeAt(this.rowNumbers, row).number ??= this.rows.push(row) - 1) : ABSENT;
+  }
+
+  numberOfValue(value: Value): number {
+    let number = this.valueNumbers.get(value);
+    if (number === undefined) this.valueNumbers.set(value, (number = this.valueNumbers.size));
+    return number;
+  }
+}

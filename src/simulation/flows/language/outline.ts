@@ -1,0 +1,106 @@
+/** Groups lines into statements, and statements into blocks: by indentation, by braces, or up to an "end". */
+
+export interface SourceLine {
+  /** With its indentation. */
+  readonly text: string;
+  /** In the drawing. Missing for what a question supplies. */
+  readonly line: number | undefined;
+}
+
+export interface Sentence extends SourceLine {
+  readonly children: Sentence[];
+}
+
+/** The text with what is in quotation marks blanked out, so that a search finds only its own words. */
+export const unquoted = (text: string): string => text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));
+
+/** Also blanks out what is in parentheses. */
+export function masked(text: string): string {
+  let depth = 0;
+  return unquoted(text).replace(/./g, (character) => {
+    if (character === ')') depth--;
+    const shown = depth > 0 ? '~' : character;
+    if (character === '(') depth++;
+    return shown;
+  });
+}
+
+/** The text before and after the first match outside quotation marks and parentheses. */
+export function splitAt(text: string, pattern: RegExp): readonly [before: string, after: string | undefined] {
+  const match = pattern.exec(masked(text));
+  return match ? [text.slice(0, match.index).trim(), text.slice(match.index + match[0].length).trim()] : [text, undefined];
+}
+
+export const indentOf = ({ text }: SourceLine): number => text.search(/\S/);
+
+const CLAUSE = /^(?:(?:where|from|values|and|or|returning|order by|limit|for (?:update|share)|on conflict (?:do|\(.*\))|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
+
+function continues(before: string, line: string): boolean {
+  const bare = unquoted(before);
+  if (bare.split('(').length > bare.split(')').length || /(?:,|\b(?:and|or|where|set))$/i.test(bare)) return true;
+  if (/^set\b/i.test(line)) return /\bupdate(?: \w+)?$/i.test(bare);
+  return /^select\b/i.test(line) ? /insert into \w+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
+}
+
+/** Without remarks and numbering, and with a statement that spans lines on one. */
+export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
+  const statements: SourceLine[] = [];
+  for (const { text: written, line } of lines) {
+    const plain = written.replace(/[“”]/g, '"').replace(/[‘’]/g, "'").replaceAll('\t', '  ').replace(/^( *)(?:\d+[.)]|[-*•]) /, '$1');
+    const text = plain.slice(0, /(?:^|\s)(?:#|--(?!>)|\/\/)/.exec(unquoted(plain))?.index).replace(/[\s;]+$/, '').replace(/(?<=\S)\s+/g, ' ');
+    const last = statements.at(-1);
+    if (text === '') continue;
+    if (last && continues(last.text, text.trim())) statements.splice(-1, 1, { ...last, text: `${last.text} ${text.trim()}` });
+    else statements.push({ text, line });
+  }
+  return statements;
+}
+
+const VERBS = 'return|rollback|roll back|commit|abort|retry|goto|stop|skip|exit|raise|throw|wait|note|fail|ack|nack|call|refund|publish|enqueue|select|insert|update|delete|begin|unlock|release|redis|del|set|incr|decr|incrby|decrby|expire|reply|respond';
+
+/** A verb isn't one where a condition goes on, as in "if update failed". */
+const VERB = `(?:${VERBS})\\b(?! ?(?:[=<>!:]|fail|succe|is\\b|time[ds]|decl|affected|matched))`;
+const CONSEQUENCE = new RegExp(`:(?: |$)| then\\b:?| ?(?:→|[-=]+>)| ?\\{(?= |$)|(?<!\\b(?:if|unless|not|redis|on|for)|[=!]),? (?=${VERB})`, 'i');
+const SEPARATOR = new RegExp(`;|→|-+>|(?:,| and| then) (?=(?:return|rollback|retry|stop|ack|commit)\\b)|,? (?=(?:else|otherwise)\\b:? ${VERB})`, 'i');
+const POSTFIX = /^((?:return|retry|rollback)\b[^;]*?) ((?:if|unless) .+)$/i;
+
+/** The statements that have a block. */
+export const OPENER = /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:dynamo\w*[ .])?transact\w*|on (?:error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
+
+const ALTERNATIVE = /^(?:else|elif|elsif|otherwise|catch|except)\b/i;
+const END = /^(?:\}|end(?: ?(?:if|try))?|fi)$/i;
+
+/** What follows a condition on its line belongs to it. */
+function sentencesOf(written: string, line: number | undefined): Sentence[] {
+  const text = written.replace(POSTFIX, '$2: $1');
+  if (text === '') return [];
+  if (!OPENER.test(text)) {
+    const [first, rest = ''] = splitAt(text, SEPARATOR);
+    return [...(first ? [{ text: first, line, children: [] }] : []), ...sentencesOf(rest, line)];
+  }
+  const [head, rest = ''] = splitAt(text, CONSEQUENCE);
+  const inner = sentencesOf(rest.replace(/ (?:\}|end ?if)$/i, ''), line);
+  const alternative = inner.findIndex((each) => ALTERNATIVE.test(each.text));
+  const after = alternative < 0 ? [] : inner.splice(alternative);
+  return [{ text: head, line, children: inner }, ...after];
+}
+
+export function outlineOf(lines: readonly SourceLine[]): readonly Sentence[] {
+  const top: Sentence[] = [];
+  const open: { readonly block: Sentence; readonly indent: number; readonly isFlat: boolean }[] = [];
+  for (const [position, source] of lines.entries()) {
+    const [text, indent] = [source.text.trim().replace(/^\} ?(?=\w)/, ''), indentOf(source)];
+    const depth = open.length;
+    while (open.length > 0 && !open.at(-1)!.isFlat && indent <= open.at(-1)!.indent) open.pop();
+    if (open.length === depth && open.at(-1)?.isFlat && (END.test(text) || ALTERNATIVE.test(text))) open.pop();
+    if (END.test(text)) continue;
+    const sentences = sentencesOf(text, source.line);
+    (open.at(-1)?.block.children ?? top).push(...sentences);
+    const [block, next] = [sentences.at(-1), lines[position + 1]];
+    if (!block || !next || !OPENER.test(block.text)) continue;
+    const isFlat = indentOf(next) <= indent;
+    const isEnded = block.children.length === 0 && lines.slice(position).some((each) => END.test(each.text.trim()));
+    if (!isFlat || isEnded) open.push({ block, indent, isFlat });
+  }
+  return top;
+}

@@ -1,0 +1,112 @@
+/** From a flow's block of comments to something that can be searched, whether it has statements or shorthand steps. */
+import type { FlowProblem } from '../../shared/contract/flow-report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { Judge } from '../../engine/check/flows/check.ts';
+import type { Program } from '../../engine/check/flows/program.ts';
+import type { FlowBlock } from '../designs/reading/flow-blocks.ts';
+import type { Boxes } from './boxes.ts';
+import { hasRules, isEffectLine } from './effect-text.ts';
+import { readEffect, readFlow, type WrittenFlow } from './flow-text.ts';
+import { invariantJudge, ruleJudge, type Flaw } from './judges.ts';
+import { compileStatements, type Compilation } from './language/compile.ts';
+import type { SourceLine } from './language/outline.ts';
+import { sectionsOf } from './language/sections.ts';
+import { needsShorthand, possibleHoldings, tablesFor } from './rules/tables.ts';
+import { compileShorthand, type Shorthand } from './shorthand/compile.ts';
+import { holdingsIn, watchCursors } from './shorthand/observe.ts';
+import { problemsOf } from './validation.ts';
+
+export interface Runnable {
+  readonly program: Program;
+  readonly judge: Judge<Flaw>;
+  readonly effect: IntendedEffect;
+  readonly boxes: Boxes;
+  /** What is left of a limited stock. */
+  readonly units: number;
+  /** Empty for a flow of statements. */
+  readonly origins: Shorthand['origins'];
+  /** What keeps a search without a failure from meaning "safe". */
+  readonly notModeled: readonly string[];
+}
+
+export type Preparation =
+  /** All of the variants have to pass. */
+  | { readonly kind: 'ready'; readonly variants: readonly Runnable[] }
+  | { readonly kind: 'invalid'; readonly problems: readonly FlowProblem[] }
+  | { readonly kind: 'no steps' | 'no goal' };
+
+/** No shorthand step looks like this. */
+const STATEMENT =
+  /^(?:return|if|finally|always|sometimes|table|create|alter|rollback|redis|incr|decr|delete from)\b|^update \w+ set\b|\b(?:where|values|\w+Item)\b|\w ?= ?\S/i;
+
+export const codeOf = ({ lines }: FlowBlock): readonly SourceLine[] =>
+  lines.filter(({ text }) => !isEffectLine(text)).map(({ text, line, indent = 0 }) => ({ text: ' '.repeat(indent) + text, line }));
+
+export function hasStatements(block: FlowBlock, effect: IntendedEffect, boxes: Boxes): boolean {
+  const code = codeOf(block).map(({ text }) => text.trim()).filter((text) => !text.startsWith('#'));
+  if (effect.given !== undefined && !hasRules(effect)) return true;
+  const written = readFlow(block, boxes, effect);
+  const isShorthand = hasRules(effect) && written.problems.length === 0 && locatedProblems(written, boxes).length === 0;
+  return !isShorthand && code.some((text) => STATEMENT.test(text));
+}
+
+/** What a question or the flow's own rules supply to a flow of statements. */
+export const givenOf = (effect: IntendedEffect, units = 1): string => effect.given ?? (hasRules(effect) ? tablesFor(effect, units) : '');
+
+export function compileBlock(block: FlowBlock, boxes: Boxes, effect: IntendedEffect, units = 1): Compilation {
+  const service = boxes.serviceFor(effect.operation) ?? '';
+  return compileStatements({ lines: codeOf(block), given: givenOf(effect, units), effect, service, firstLine: block.firstLine }, boxes);
+}
+
+/** @param asked a question's effect, which replaces any that the block states */
+export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect): Preparation {
+  const { effect, problems } = readEffect(block, asked);
+  if (problems.length > 0) return { kind: 'invalid', problems };
+  const { preamble, operations } = sectionsOf(codeOf(block));
+  const isEmpty = preamble.length === 0 && operations.every(({ body }) => body.length === 0);
+  if (isEmpty && (asked || effect.given !== undefined)) return { kind: 'no steps' };
+  // With one unit, only one request gets past the stock, so the steps after it would never race.
+  const hasMoreThanStock = effect.records.length > 1 && effect.records.some(({ rule }) => rule === 'limited stock');
+  const stocks = hasMoreThanStock && effect.requests > 1 ? [1, 2] : [1];
+  if (hasStatements(block, effect, boxes)) return prepareStatements(block, boxes, effect, effect.given === undefined ? stocks : [1]);
+
+  const written = readFlow(block, boxes, effect);
+  if (written.problems.length === 0 && !hasRules(effect)) return { kind: 'no goal' };
+  const faults = written.problems.length > 0 ? written.problems : locatedProblems(written, boxes);
+  if (faults.length > 0) return { kind: 'invalid', problems: faults };
+  const variants = stocks.map((units): Runnable => {
+    const shorthand = compileShorthand(written, boxes, units);
+    const judge = ruleJudge(effect, units, ({ world }) => [holdingsIn(shorthand, world)]);
+    return { program: { ...shorthand.program, watch: watchCursors(shorthand) }, judge, effect, boxes, units, origins: shorthand.origins, notModeled: [] };
+  });
+  return { kind: 'ready', variants };
+}
+
+function prepareStatements(block: FlowBlock, boxes: Boxes, effect: IntendedEffect, stocks: readonly number[]): Preparation {
+  const usesRules = effect.given === undefined && hasRules(effect);
+  if (usesRules && needsShorthand(effect)) {
+    const message = 'A goal with a deadline or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
+    return { kind: 'invalid', problems: [{ message, line: block.firstLine }] };
+  }
+  const variants: Runnable[] = [];
+  for (const units of stocks) {
+    const { program, assembly, invariants, problems } = compileBlock(block, boxes, effect, units);
+    if (!program) return { kind: 'invalid', problems };
+    if (program.requests.length === 0) return { kind: 'no steps' };
+    if (!usesRules && invariants.length === 0) return { kind: 'no goal' };
+    const rules = usesRules ? ruleJudge(effect, units, (scene) => possibleHoldings(assembly, effect, scene)) : undefined;
+    if (usesRules && effect.records.some(({ copied }) => copied)) assembly.notModeled.add('a rule about a copy is checked in full only for shorthand steps');
+    const judge = invariantJudge(program, invariants, effect, rules);
+    variants.push({ program, judge, effect, boxes, units, origins: new Map(), notModeled: [...assembly.notModeled] });
+  }
+  return { kind: 'ready', variants };
+}
+
+/** Each message once for a line, however many steps it has. */
+function locatedProblems({ flow, effect, lines }: WrittenFlow, boxes: Boxes): readonly FlowProblem[] {
+  const problems = problemsOf(flow, effect, boxes).map(({ message, spot }) => {
+    const { heading, steps } = lines[spot.handler]!;
+    return { message, line: spot.step === undefined ? heading : steps[spot.step]! };
+  });
+  return [...new Map(problems.map((problem) => [`${problem.line} ${problem.message}`, problem])).values()];
+}
