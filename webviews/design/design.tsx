@@ -33,7 +33,7 @@ export function DesignView({ model }: { readonly model: Model }) {
 
 /** Nothing until the flow has a goal and a step. */
 function resultOf({ flow, flowReport }: DesignState): FlowReport | 'searching' | null {
-  const isBegun = flow && flow.effect.length > 0 && flow.rows.length > 1;
+  const isBegun = flow && flow.code !== '';
   return isBegun ? (flowReport ?? 'searching') : null;
 }
 

@@ -6,7 +6,7 @@ import * as v from 'valibot';
 import { Brief } from './walkthrough.ts';
 import { DrawingView, Edit } from './design.ts';
 import { figureMethods } from './figure-methods.ts';
-import { FlowReport } from './flow-report.ts';
+import { FlowPlay, FlowReport } from './flow-report.ts';
 import { continueMethod, NextStep } from './next-step.ts';
 import type { PanelContract } from './protocol.ts';
 import { Grade, Scorecard } from './scorecard.ts';
@@ -14,8 +14,12 @@ import { PictureName, SolutionPicture } from './solution-picture.ts';
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
-/** The drawing with the learner's steps, and the option that they predicted for the given flow. */
-const attempt = { design: v.string(), predicted: v.exactOptional(index) };
+/** The drawing with the learner's steps, and for the given flow, the option that they predicted or their schedule. */
+const attempt = {
+  design: v.string(),
+  predicted: v.exactOptional(index),
+  schedule: v.exactOptional(v.pipe(v.array(index), v.maxLength(200))),
+};
 
 /** The learner's answer: the chosen options, the order, or the text. */
 export const Answer = v.variant('kind', [
@@ -333,8 +337,11 @@ export const questionsContract = {
   state: QuestionsState,
   methods: {
     ...answeringMethods(QuestionsState),
-    /** Searches a drill's flow, without ending the question. */
-    checkFlow: { params: v.object(attempt), result: v.object({ report: FlowReport, comesTrue: v.boolean() }) },
+    /** Searches a drill's flow, or plays a schedule on the given one, without ending the question. */
+    checkFlow: {
+      params: v.object(attempt),
+      result: v.union([v.object({ report: FlowReport, comesTrue: v.boolean() }), v.object({ play: FlowPlay })]),
+    },
     retry: { params: v.null(), result: QuestionsState },
     /** Rates how hard the answer was. */
     rate: { params: v.object({ ease: Ease }), result: QuestionsState },

@@ -3,6 +3,8 @@
 export interface FlowLine {
   /** Without the `%%`. */
   readonly text: string;
+  /** The spaces between the `%%` and the text. */
+  readonly indent?: number;
   /** From 0. */
   readonly line: number;
 }
@@ -30,7 +32,8 @@ export function flowBlocksIn(text: string): readonly FlowBlock[] {
     else if (open && CLOSING.test(comment ?? '')) {
       blocks.push({ ...open, end: start + written.trimEnd().length });
       open = undefined;
-    } else if (comment) open?.lines.push({ text: comment, line });
+    } else if (comment)
+      open?.lines.push({ text: comment, line, indent: trimmed.replace(/^%+/, '').search(/\S/) });
     else if (comment === undefined && trimmed !== '') open = undefined;
     start += written.length + 1;
   }
@@ -51,6 +54,6 @@ export function withFlowLines(text: string, lines: readonly string[]): string {
 
 /** The drawing with a pack's steps, one on each line, as its flow. */
 export function withSteps(text: string, steps: string): string {
-  const lines = steps.split('\n').flatMap((line) => line.trim() || []);
+  const lines = steps.split('\n').flatMap((line) => line.trimEnd() || []);
   return withFlowLines(text, lines);
 }
