@@ -1,33 +1,47 @@
-/** A flow's goal, its steps, and the means to add more. */
+/** A flow's goal, what it can count on, and its statements. */
 import type { FlowView } from '../../src/shared/contract/flow-editor.ts';
-import type { Spot } from '../../src/shared/contract/flow-report.ts';
 import { FLOW_FAULTS } from '../../src/shared/contract/flow.ts';
-import { LiveRegion } from '../kit/live-region.tsx';
+import { CodeField } from './code-field.tsx';
 import type { FlowEditor } from './editor.ts';
-import { Palette } from './palette.tsx';
-import { Steps } from './steps.tsx';
 
 interface BuilderProps {
   readonly flow: FlowView;
   readonly editor: FlowEditor;
-  /** The step that the counterexample is at. */
-  readonly playing: Spot | null;
+  /** The drawing's line that the counterexample is at. */
+  readonly playing: number | undefined;
 }
 
 export function Builder({ flow, editor, playing }: BuilderProps) {
-  const hasGoal = flow.effect.length > 0;
+  const isBegun = flow.effect.length > 0 || flow.given !== '' || flow.code !== '';
+  const { meaning, statements = [] } = editor.current ?? {};
   return (
-    <>
-      <div class="flow-scroll">
-        {hasGoal ? <Effect flow={flow} editor={editor} /> : <Goals flow={flow} editor={editor} />}
-        {hasGoal && <Steps flow={flow} editor={editor} playing={playing} />}
-        <p class="flow-problem" role="alert">
-          {editor.failure}
-        </p>
-        <LiveRegion text={editor.announcement} />
+    <div class="flow-scroll">
+      {isBegun ? <Effect flow={flow} editor={editor} /> : <Goals flow={flow} editor={editor} />}
+      {flow.given && (
+        <details class="flow-listing" open>
+          <summary class="muted">Given. Each request has a :user and a :request_id.</summary>
+          <pre class="mono">{flow.given}</pre>
+        </details>
+      )}
+      <CodeField flow={flow} editor={editor} playing={playing} />
+      <div id="flow-problems">
+        {editor.lines.map(({ view }, position) => view?.problem && (
+          <p key={position} class="flow-problem">
+            Line {position + 1}: {view.problem}
+          </p>
+        ))}
       </div>
-      {hasGoal && editor.canEdit && <Palette palette={flow.palette} add={editor.add} />}
-    </>
+      {meaning && <p class="muted">{meaning}</p>}
+      {statements.length > 0 && (
+        <details class="flow-listing">
+          <summary class="muted">What this shorthand stands for</summary>
+          <pre class="mono">{statements.join('\n')}</pre>
+        </details>
+      )}
+      <p class="flow-problem" role="alert">
+        {editor.failure}
+      </p>
+    </div>
   );
 }
 
@@ -42,7 +56,7 @@ function Goals({ flow, editor }: Parts) {
           {goal}
         </button>
       ))}
-      <p class="muted">Then list the steps that your service takes. We run them in every order, with faults.</p>
+      <p class="muted">Or write your own tables, operations and invariants. We run them in every order, with faults.</p>
     </div>
   );
 }

@@ -6,9 +6,10 @@ interface SequenceProps {
   readonly story: Story;
   /** The row that is playing. Later ones are hidden. */
   readonly at: number | null;
+  readonly label?: string;
 }
 
-export function Sequence({ story: { lanes, boxes, rows }, at }: SequenceProps) {
+export function Sequence({ story: { lanes, boxes, rows }, at, label = 'Counterexample' }: SequenceProps) {
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => list.current!.children[at ?? -1]?.scrollIntoView({ block: 'nearest' }), [at]);
   return (
@@ -17,7 +18,7 @@ export function Sequence({ story: { lanes, boxes, rows }, at }: SequenceProps) {
       style={{ '--lanes': lanes.length }}
       tabIndex={0}
       role="group"
-      aria-label="Counterexample"
+      aria-label={label}
     >
       <div class="flow-lanes" aria-hidden="true">
         {lanes.map((lane, position) => (
@@ -66,20 +67,20 @@ function Message({ row: { from, to, who, label, result, isFault }, lanes, isClie
   return (
     <div
       class="flow-message"
-      style={{ '--first': first, '--span': span }}
+      style={{ '--first': first, '--span': span, '--room': side === 'left' ? lanes.length - first - 0.5 : first + span + 0.5 }}
       data-direction={direction}
       data-side={side}
       data-fault={isFault || undefined}
     >
       <span class="visually-hidden">{from === to ? `At ${lanes[from]}: ` : `${lanes[from]} to ${lanes[to]}: `}</span>
-      <span class="flow-label">
+      <span class="flow-label" title={label}>
         {isFault && (
           <span role="img" aria-label="Fault:">
             ↯{' '}
           </span>
         )}
         {named && !befallsBox && <b>{who}: </b>}
-        {label}
+        <span>{label}</span>
         {named && befallsBox && <b> ({who})</b>}
         {result && <i> → {result}</i>}
       </span>

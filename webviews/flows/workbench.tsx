@@ -6,7 +6,7 @@ import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
 import type { FlowReport, StoryRow } from '../../src/shared/contract/flow-report.ts';
 import { Whiteboard, type Highlight } from '../drawing/whiteboard.tsx';
 import { Builder } from './builder.tsx';
-import { boxesOf, useFlowEditor } from './editor.ts';
+import { useFlowEditor } from './editor.ts';
 import { FlowResult } from './result.tsx';
 
 interface WorkbenchProps {
@@ -27,25 +27,32 @@ export function FlowWorkbench({ drawing, apply, report, below, children }: Workb
   const moment = useSignal<StoryRow | null>(null);
   const story = typeof report === 'object' ? report?.failure?.story : undefined;
   const played = story && moment.value;
-  const lit = played ? [story.boxes[played.from], story.boxes[played.to]] : boxesOf(editor.rows, editor.selected);
+  const lit = played ? [story.boxes[played.from], story.boxes[played.to]] : (editor.current?.boxes ?? []);
   const highlight = useMemo((): Highlight | undefined => {
     const boxes = [...new Set(lit)].filter((box) => typeof box === 'string');
     return boxes.length > 0 ? { boxes } : undefined;
   }, [lit.join('\n')]);
   const result = below ?? (report && <FlowResult report={report} onMoment={(row) => (moment.value = row)} />);
+  // A button that hands the flow in has to get what was typed last.
+  const saveFirst = (event: MouseEvent): void => {
+    const { target } = event;
+    if (!editor.isUnsaved.peek() || !(target instanceof HTMLElement)) return;
+    event.stopPropagation();
+    void editor.save().then(() => setTimeout(() => target.click()));
+  };
   return (
     <div class="flow-workbench">
       <div class={story || below ? 'flow-scene flow-scene-split' : 'flow-scene'}>
-        <Whiteboard drawing={drawing} highlight={highlight} onPick={editor.pickBox} />
+        <Whiteboard drawing={drawing} highlight={highlight} />
         {result}
       </div>
       <section class="flow-side" aria-label="Flow">
         {drawing.flow ? (
-          <Builder flow={drawing.flow} editor={editor} playing={played?.spot ?? null} />
+          <Builder flow={drawing.flow} editor={editor} playing={played?.line} />
         ) : (
           <p class="flow-scroll muted">A flow runs on your boxes. Draw the users, a service and a store first.</p>
         )}
-        {children && <div class="flow-actions">{children}</div>}
+        {children && <div class="flow-actions" onClickCapture={saveFirst}>{children}</div>}
       </section>
     </div>
   );

@@ -1,9 +1,10 @@
-/** A flow drill: predict how the given flow breaks, if there is one, then change the steps until they pass. */
+/** A flow drill: break the given flow by hand or predict how it breaks, then change the steps until they pass. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
-import { passes, type FlowReport } from '../../src/shared/contract/flow-report.ts';
+import { passes, type FlowPlay, type FlowReport } from '../../src/shared/contract/flow-report.ts';
 import type { QuestionsContract, QuestionView } from '../../src/shared/contract/questions.ts';
+import { Scheduler } from '../flows/scheduler.tsx';
 import { FlowWorkbench } from '../flows/workbench.tsx';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { Button } from '../kit/button.tsx';
@@ -23,7 +24,9 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
   const { answer } = panel.state.value;
   const start = question.design ?? '';
   const [isPredicted] = draft.marks.value;
-  const isPredicting = !answer && question.options.length > 0 && isPredicted === undefined;
+  const isScheduled = question.options.length === 0 && /^\s*%% end flow/m.test(start);
+  const isPredicting = !answer && (isScheduled || question.options.length > 0) && isPredicted === undefined;
+  const play = useSignal<FlowPlay | null>(null);
   const text = answer?.kind === 'flow' ? answer.design : isPredicting ? start : draft.design.value;
   const drawing = useSignal<DrawingView | null>(null);
   const checked = useSignal<{ readonly text: string; readonly report: FlowReport | 'searching' } | null>(null);
@@ -31,7 +34,8 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
   const check = async (design: string, predicted?: number) => {
     checked.value = { text: design, report: 'searching' };
     const params = { design, ...(predicted !== undefined && { predicted }) };
-    const result = await panel.attempt('checkFlow', params, { timeout: LONGEST_RUN_MS });
+    const reply = await panel.attempt('checkFlow', params, { timeout: LONGEST_RUN_MS });
+    const result = reply && 'report' in reply ? reply : null;
     checked.value = result && { text: design, report: result.report };
     return result;
   };
@@ -52,7 +56,20 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
     [draft.design.value, draft.marks.value] = [start, [result.comesTrue]];
     moves.heading.current?.focus({ preventScroll: true });
   };
+  const playOut = async (schedule: readonly number[]): Promise<void> => {
+    const reply = await panel.attempt('checkFlow', { design: start, schedule: [...schedule] });
+    if (!reply || !('play' in reply)) return;
+    [play.value, draft.chosen.value] = [reply.play, schedule];
+    if (!reply.play.broken) return;
+    checked.value = { text: start, report: reply.play.broken };
+    [draft.design.value, draft.marks.value] = [start, [true]];
+    moves.heading.current?.focus({ preventScroll: true });
+  };
+  useEffect(() => {
+    if (isScheduled && isPredicting) void playOut(draft.chosen.peek());
+  }, [isPredicting, start]);
   const handIn = (): Promise<void> => {
+    if (isScheduled) return moves.submit({ kind: 'flow', design: text, schedule: [...draft.chosen.value] });
     const [predicted] = draft.chosen.value;
     return moves.submit({ kind: 'flow', design: text, ...(predicted !== undefined && { predicted }) });
   };
@@ -61,6 +78,9 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
     if (result && passes(result.report)) await handIn();
   };
 
+  const scheduler = isPredicting && play.value && (
+    <Scheduler play={play.value} schedule={draft.chosen.value} onChange={(schedule) => void playOut(schedule)} onGiveUp={() => void predict([])} />
+  );
   const prediction = isPredicting && (
     <div class="drill-prediction">
       <h3>How can this flow break?</h3>
@@ -81,7 +101,7 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
   return (
     <>
       <p class="drill-predicted" role="status">
-        {typeof isPredicted === 'boolean' && tellPrediction(isPredicted)}
+        {typeof isPredicted === 'boolean' && (isScheduled ? tellSchedule : tellPrediction)(isPredicted)}
       </p>
       <div class={isOutdated ? 'drill drill-outdated' : 'drill'}>
         {drawing.value && (
@@ -89,7 +109,7 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
             drawing={drawing.value}
             apply={isEditing ? apply : undefined}
             report={report}
-            below={prediction || undefined}
+            below={(isScheduled ? scheduler : prediction) || undefined}
           >
             {isEditing && (
               <>
@@ -104,6 +124,10 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
       </div>
     </>
   );
+}
+
+function tellSchedule(isFound: boolean): string {
+  return isFound ? '✓ You broke it. Now fix the code.' : 'Here is an order that breaks it. Now fix the code.';
 }
 
 function tellPrediction(isRight: boolean): string {

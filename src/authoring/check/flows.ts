@@ -2,7 +2,7 @@
 import { passes } from '../../shared/contract/flow-report.ts';
 import { withMistakeFlow } from '../../course/pack/design-questions.ts';
 import type { Drill } from '../../course/pack/drills.ts';
-import { comesTrue, predictionsFor, startOf } from '../../course/practice/drills.ts';
+import { comesTrue, isScheduled, predictionsFor, startOf } from '../../course/practice/drills.ts';
 import { withSteps } from '../../simulation/designs/reading/flow-blocks.ts';
 import { examineTask } from '../../simulation/flows/examine.ts';
 import type { QuestionSource } from './question-sources.ts';
@@ -40,7 +40,7 @@ function checkDrill(drill: Drill, placeOf: QuestionSource['placeOf'], report: Re
   const { verdict, summary } = examineTask(startOf(drill), drill.effect);
   if (verdict !== 'unsafe')
     complain('broken', `The flow should be unsafe, but is ${verdict}. ${summary}`, 'Add the fault that breaks it.');
-  else if (![...predictionsFor(drill).keys()].some((option) => comesTrue(drill, option)))
+  else if (!isScheduled(drill) && ![...predictionsFor(drill).keys()].some((option) => comesTrue(drill, option)))
     complain(
       'broken',
       `No prediction fits this damage. ${summary}`,

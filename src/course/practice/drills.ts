@@ -1,10 +1,13 @@
-/** Flow drills: build a safe flow, or predict how a given one breaks and then fix it. */
-import { passes } from '../../shared/contract/flow-report.ts';
+/** Flow drills: build a safe flow, or break a given one, by hand or by a prediction, and then fix it. */
+import { passes, type FlowPlay } from '../../shared/contract/flow-report.ts';
 import { DAMAGE_KINDS, type DamageKind, type IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Answer, Feedback } from '../../shared/contract/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { flowBlocksIn, withFlowLines, withSteps } from '../../simulation/designs/reading/flow-blocks.ts';
 import { canCause, examineTask } from '../../simulation/flows/examine.ts';
+import { dedented } from '../../simulation/flows/language/outline.ts';
+import { codeOf } from '../../simulation/flows/runnable.ts';
+import { playSchedule } from '../../simulation/flows/schedule.ts';
 import type { Drill } from '../pack/drills.ts';
 
 interface Prediction {
@@ -17,12 +20,19 @@ export const startOf = ({ drawing, broken = '' }: Drill): string => withSteps(dr
 
 /** The drill's own boxes with the learner's steps, so that no other change to the drawing counts. */
 export function attemptAt({ drawing }: Drill, design: string): string {
-  return withFlowLines(drawing, flowBlocksIn(design)[0]?.lines.map(({ text }) => text) ?? []);
+  const [block] = flowBlocksIn(design);
+  return withFlowLines(drawing, block ? dedented(codeOf(block)) : []);
 }
+
+/** Whether the learner breaks the given flow by hand, instead of predicting how it breaks. */
+export const isScheduled = ({ effect, broken }: Drill): boolean => broken !== undefined && effect.given !== undefined;
+
+/** The run of the given flow after the learner's moves. */
+export const playDrill = (drill: Drill, schedule: readonly number[]): FlowPlay => playSchedule(startOf(drill), drill.effect, schedule);
 
 /** What might go wrong, judging by the intended effect alone. Empty if there is no flow to predict. */
 export function predictionsFor({ effect, broken }: Drill): readonly Prediction[] {
-  if (broken === undefined) return [];
+  if (broken === undefined || effect.given !== undefined) return [];
   const texts = textsFor(effect);
   return DAMAGE_KINDS.flatMap((damage) => (texts[damage] ? { damage, text: texts[damage] } : []));
 }
@@ -53,6 +63,9 @@ export function comesTrue(drill: Drill, prediction: number | undefined): boolean
 export function judgeDrill(drill: Drill, answer: Answer): Pick<Feedback, 'correct' | 'missing'> {
   if (answer.kind !== 'flow') throw new UserError('Build a flow first.');
   if (!passes(examineTask(attemptAt(drill, answer.design), drill.effect))) return { correct: false };
+  // An answer that was stored with a prediction has no schedule.
+  if (isScheduled(drill) && answer.predicted === undefined)
+    return playDrill(drill, answer.schedule ?? []).broken ? { correct: true } : { correct: false, missing: "your flow is safe, but you didn't find the bad order" };
   if (drill.broken === undefined || comesTrue(drill, answer.predicted)) return { correct: true };
   return { correct: false, missing: 'your flow is safe, but your prediction was wrong' };
 }

@@ -1,6 +1,6 @@
 /** Reports on flows as text, and as an exit code. */
 import type { ExaminedFlow } from '../../simulation/flows/examine.ts';
-import type { FlowReport, FlowVerdict, Story } from '../../shared/contract/flow-report.ts';
+import { tellFaultResults, type FlowReport, type FlowVerdict, type Story } from '../../shared/contract/flow-report.ts';
 import type { CommandContext } from './command-context.ts';
 
 export interface FlowInFile extends ExaminedFlow {
@@ -29,9 +29,10 @@ export function printFlows(flows: readonly FlowInFile[], output: Pick<CommandCon
   }
 }
 
-export function tellFlow({ summary, details, failure }: FlowReport): string {
+export function tellFlow(report: FlowReport): string {
+  const { summary, details, failure } = report;
   const lines = failure ? [`Unsafe. ${failure.probe}`, '', ...tellStory(failure.story), '', summary] : [summary];
-  return [...lines, ...details].join('\n');
+  return [...lines, ...details, ...tellFaultResults(report)].join('\n');
 }
 
 function tellStory({ lanes, rows }: Story): readonly string[] {

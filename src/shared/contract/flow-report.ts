@@ -62,6 +62,8 @@ export const FlowReport = v.object({
   /** What couldn't be read in the drawing, and so had no effect on the search. */
   warnings: v.exactOptional(v.array(FlowProblem)),
   faults: v.exactOptional(v.array(FaultResult)),
+  /** For a flow that passes, one request from start to finish without a fault. */
+  example: v.exactOptional(Story),
   failure: v.nullable(
     v.object({
       /** What an interviewer asks before showing it. */

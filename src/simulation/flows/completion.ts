@@ -5,6 +5,8 @@ import { readDesign } from '../designs/reading/read-design.ts';
 import { Boxes } from './boxes.ts';
 import { FLAG_NAMES, isEffectLine, isFaultsLine } from './effect-text.ts';
 import { readFlow, SEPARATOR } from './flow-text.ts';
+import { compileBlock, hasStatements } from './runnable.ts';
+import { wordsFor } from './snippets.ts';
 import { formatHeading, likelyHeading, type Names } from './step-text.ts';
 import { OPTION_MEANINGS, subjectsFor, TRIGGER_MEANINGS, VOCABULARY } from './vocabulary.ts';
 
@@ -29,6 +31,8 @@ export function completionsAt(text: string, line: number, column: number): reado
   if (!reading.isDesign) return [];
   const boxes = new Boxes(reading);
   const names = { boxes, effect: readFlow(block, boxes).effect };
+  if (hasStatements(block, names.effect, boxes))
+    return matching(wordsFor(compileBlock(block, boxes, names.effect).assembly).map(plain), /:?\w*$/.exec(typed)![0]);
   const part = typed.split(SEPARATOR).at(-1)!.split(/:\s+/).at(-1)!;
   const action = ACTIONS.findLast((each) => part.toLowerCase().startsWith(`${each.toLowerCase()} `));
   const rest = action ? continuationsOf(action, part.slice(action.length + 1), names) : [];

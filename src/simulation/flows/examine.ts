@@ -1,7 +1,7 @@
 /** The way in: from a drawing with a flow to a report on it. */
 import type { FaultResult, FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
 import { DAMAGE_KINDS, type DamageKind, type FlowFault, type IntendedEffect } from '../../shared/contract/flow.ts';
-import { checkFlow, FLOW_LIMITS, search, type Counterexample, type FlowLimits, type FlowResult } from '../../engine/check/flows/check.ts';
+import { checkFlow, FLOW_LIMITS, plainRun, search, type Counterexample, type FlowLimits, type FlowResult } from '../../engine/check/flows/check.ts';
 import { NotModeled } from '../../engine/check/flows/functions.ts';
 import { flowBlocksIn, type FlowBlock } from '../designs/reading/flow-blocks.ts';
 import { readDesign } from '../designs/reading/read-design.ts';
@@ -153,11 +153,12 @@ function reportOn(result: FlowResult<Flaw>, runnable: Runnable): FlowReport {
     `Searched ${tellStates(result.states)}, with these faults: ${tellFaults({ faults: effect.faults.filter((each) => result.applied.has(each)) })}.`,
     ...(effect.given !== undefined && origins.size > 0 ? ["Shorthand steps cover one operation. Write statements to check it against the question's invariants."] : []),
   ];
+  const example = storyOf(plainRun(program), runnable);
   switch (verdict) {
     case 'safe':
-      return { ...NOTHING, verdict, summary: `Safe for ${tellBounds(bounds)}.`, details: covered };
+      return { ...NOTHING, verdict, summary: `Safe for ${tellBounds(bounds)}.`, details: covered, example };
     case 'eventually right':
-      return { ...NOTHING, verdict, summary: `Eventually right for ${tellBounds(bounds)}.`, details: [tellRepairs(result.repairs), ...covered] };
+      return { ...NOTHING, verdict, summary: `Eventually right for ${tellBounds(bounds)}.`, details: [tellRepairs(result.repairs), ...covered], example };
     case 'undecided': {
       const partly = result.faults > 0 ? [`It found no failure for ${tellBounds(bounds, result.faults - 1)}.`] : [];
       const summary = `Undecided: the search stopped at its limit of ${tellStates(result.states)}.`;

@@ -1,69 +1,59 @@
-/** A drawing's first flow as a list to edit: each row with what it could be instead, and what can be added. */
-import type { Choice, FlowRow, FlowView, RowView } from '../../shared/contract/flow-editor.ts';
-import type { Spot } from '../../shared/contract/flow-report.ts';
-import { ACTIONS, TRIGGERS, type Action, type IntendedEffect } from '../../shared/contract/flow.ts';
-import { groupBy } from '../../shared/util/group-by.ts';
+/** A drawing's first flow as a text to edit, with what each line does and what can be added. */
+import type { FlowView, LineView } from '../../shared/contract/flow-editor.ts';
+import { ACTIONS, type IntendedEffect } from '../../shared/contract/flow.ts';
 import { flowBlocksIn } from '../designs/reading/flow-blocks.ts';
 import type { DesignReading } from '../designs/reading/reading.ts';
 import { Boxes } from './boxes.ts';
-import { isStated } from './effect-text.ts';
-import { readFlow, type WrittenRow } from './flow-text.ts';
+import { hasRules } from './effect-text.ts';
+import { readEffect } from './flow-text.ts';
 import { GOALS, tellEffect } from './goals.ts';
-import { problemsOf } from './validation.ts';
-import { OPTION_MEANINGS, subjectsFor, TRIGGER_MEANINGS, VOCABULARY } from './vocabulary.ts';
+import { linesOf } from './language/compile.ts';
+import { dedented } from './language/outline.ts';
+import { sectionsOf } from './language/sections.ts';
+import { needsShorthand } from './rules/tables.ts';
+import { codeOf, compileBlock, givenOf, prepare, type Preparation } from './runnable.ts';
+import { shorthandSnippetsFor, snippetsFor, wordsFor } from './snippets.ts';
+import { VOCABULARY } from './vocabulary.ts';
 
 const NO_BLOCK = { firstLine: 0, start: 0, end: 0, lines: [] };
 
-/** @param given a question's effect */
-export function viewOfFlow(text: string, reading: DesignReading, given?: IntendedEffect): FlowView {
+/** @param asked a question's effect */
+export function viewOfFlow(text: string, reading: DesignReading, asked?: IntendedEffect): FlowView {
   const boxes = new Boxes(reading);
-  const { flow, effect, rows } = readFlow(flowBlocksIn(text)[0] ?? NO_BLOCK, boxes, given);
-  const problems = problemsOf(flow, effect, boxes);
-  const problemAt = (spot: Spot | null): string | undefined =>
-    problems.find((each) => each.spot.handler === spot?.handler && each.spot.step === spot.step)?.message;
+  const block = flowBlocksIn(text)[0] ?? NO_BLOCK;
+  const { effect } = readEffect(block, asked);
+  const prepared = prepare(block, boxes, asked);
+  const { assembly } = compileBlock(block, boxes, effect);
+  const isShorthand = (effect.given === undefined && needsShorthand(effect)) || (prepared.kind === 'ready' && prepared.variants[0]!.origins.size > 0);
+  const given = givenOf(effect);
+  const open = sectionsOf(linesOf(given)).operations.filter(({ body }) => body.length === 0);
+  const service = boxes.serviceFor(effect.operation);
+  const place = service && open.length === 1 ? ` on ${service}` : '';
   return {
-    effect: isStated(effect) ? [...tellEffect(effect)] : [],
+    effect: hasRules(effect) && (isShorthand || effect.given === undefined) ? [...tellEffect(effect)] : [],
+    given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),
     faults: effect.faults,
-    goals: given ? [] : Object.keys(GOALS),
-    rows: rows.map((row) => viewOfRow({ ...row, problem: row.problem ?? problemAt(row.spot) }, effect)),
-    boxes: boxes.all.map(({ id }) => ({ id, label: boxes.label(id) })),
-    palette: paletteFor(effect),
+    goals: asked ? [] : Object.keys(GOALS),
+    code: dedented(codeOf(block)).join('\n'),
+    starter: open.map((each) => `${/^consumer of \w+|^\w+/.exec(each.text)?.[0]}${place}:\n  `).join('\n'),
+    lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
+    words: isShorthand ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)] : wordsFor(assembly),
+    snippets: isShorthand ? shorthandSnippetsFor(effect, boxes) : snippetsFor(assembly, effect),
   };
 }
 
-function viewOfRow({ row, spot, problem }: WrittenRow, effect: IntendedEffect): RowView {
-  const plain = { row, spot, problem: problem ?? null, meaning: '', subjects: [], preposition: null, options: [] };
-  if (row.kind !== 'step') return row.kind === 'heading' ? { ...plain, meaning: TRIGGER_MEANINGS[row.trigger] } : plain;
-  const { meaning, preposition = null, options = [] } = VOCABULARY[row.action];
+function viewOfLine(line: number, prepared: Preparation): LineView {
+  const problem = prepared.kind === 'invalid' ? prepared.problems.find((each) => each.line === line) : undefined;
+  const runnable = prepared.kind === 'ready' ? prepared.variants[0] : undefined;
+  const steps = (runnable?.program.operations ?? []).flatMap(({ service, instructions }) =>
+    instructions.flatMap((step) => (step.kind === 'step' && step.line === line ? { service, step } : [])),
+  );
+  const origins = steps.flatMap(({ step }) => runnable!.origins.get(step) ?? []);
   return {
-    ...plain,
-    meaning,
-    subjects: [...subjectsFor(row.action, effect)],
-    preposition,
-    // One that doesn't fit is listed too, so that it can be taken away.
-    options: [...new Set([...options, ...row.options])].map((option) => ({ option, meaning: OPTION_MEANINGS[option] })),
+    line,
+    problem: problem?.message ?? null,
+    boxes: [...new Set(steps.flatMap(({ service, step }) => [service, step.box ?? service]))],
+    meaning: origins.length === 1 ? VOCABULARY[origins[0]!.step.action].meaning : '',
+    statements: origins.flatMap(({ statements }) => statements),
   };
-}
-
-/** Without the steps that have nothing to act on. */
-function paletteFor(effect: IntendedEffect): FlowView['palette'] {
-  const applies = (action: Action): boolean =>
-    [undefined, 'lock'].includes(VOCABULARY[action].subject) || subjectsFor(action, effect).length > 0;
-  const step = (action: Action): Choice => ({
-    label: action,
-    meaning: VOCABULARY[action].meaning,
-    row: { kind: 'step', action, options: [] },
-  });
-  const groups = groupBy(ACTIONS.filter(applies), (action) => VOCABULARY[action].group);
-  const handlers = TRIGGERS.filter(
-    (trigger) => trigger !== 'request' && (trigger !== 'closer' || applies('close')),
-  ).map((trigger) => ({
-    label: trigger,
-    meaning: TRIGGER_MEANINGS[trigger],
-    row: { kind: 'heading', trigger, isSingleWriter: false } satisfies FlowRow,
-  }));
-  return [
-    ...[...groups].map(([group, actions]) => ({ group, choices: actions.map(step) })),
-    { group: 'Handlers', choices: handlers },
-  ];
 }

@@ -85,7 +85,7 @@ export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect):
 function prepareStatements(block: FlowBlock, boxes: Boxes, effect: IntendedEffect, stocks: readonly number[]): Preparation {
   const usesRules = effect.given === undefined && hasRules(effect);
   if (usesRules && needsShorthand(effect)) {
-    const message = 'A goal with a deadline or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
+    const message = 'A goal with a deadline, a copy or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
     return { kind: 'invalid', problems: [{ message, line: block.firstLine }] };
   }
   const variants: Runnable[] = [];
@@ -95,7 +95,6 @@ function prepareStatements(block: FlowBlock, boxes: Boxes, effect: IntendedEffec
     if (program.requests.length === 0) return { kind: 'no steps' };
     if (!usesRules && invariants.length === 0) return { kind: 'no goal' };
     const rules = usesRules ? ruleJudge(effect, units, (scene) => possibleHoldings(assembly, effect, scene)) : undefined;
-    if (usesRules && effect.records.some(({ copied }) => copied)) assembly.notModeled.add('a rule about a copy is checked in full only for shorthand steps');
     const judge = invariantJudge(program, invariants, effect, rules);
     variants.push({ program, judge, effect, boxes, units, origins: new Map(), notModeled: [...assembly.notModeled] });
   }

@@ -112,6 +112,21 @@ export function* search(program: Program, maxFaults: number, applied = new Set<F
   }
 }
 
+const MAX_PLAIN_MOVES = 100;
+
+/** The first request and all that follows from it, with nothing in its way. */
+export function plainRun(program: Program): readonly FlowEvent[] {
+  const events: FlowEvent[] = [];
+  let world = firstWorld(program);
+  for (let count = 0; count < MAX_PLAIN_MOVES; count++) {
+    const before = world;
+    const move = ordinaryMoves(new Scene(program, before), new Set()).find((each) => (count === 0 || each.isProgress) && after(program, before, each));
+    if (!move) break;
+    world = after(program, before, move, events)!;
+  }
+  return events;
+}
+
 /** The world after a move, or undefined if the move has to wait. */
 export function after(program: Program, before: World, move: Move, events?: FlowEvent[]): World | undefined {
   const world = { ...before };

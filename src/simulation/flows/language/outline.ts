@@ -104,3 +104,9 @@ export function outlineOf(lines: readonly SourceLine[]): readonly Sentence[] {
   }
   return top;
 }
+
+/** The lines without the indentation that all of them share. */
+export function dedented(lines: readonly SourceLine[]): string[] {
+  const shared = Math.min(...lines.map(indentOf));
+  return lines.map(({ text }) => text.slice(shared));
+}

@@ -6,7 +6,7 @@ import type { Value as Stored } from '../../../engine/check/flows/functions.ts';
 import type { Row } from '../../../engine/check/flows/slots.ts';
 import type { Assembly } from '../language/assembly.ts';
 import { amountOf } from '../wording.ts';
-import type { Holdings, Kept } from './oracle.ts';
+import type { Holdings } from './oracle.ts';
 import { accumulates, INITIAL, MISSING, REQUESTS, withCount, type Value } from './values.ts';
 
 /** The first column after the key is the one that is judged. */
@@ -22,7 +22,7 @@ const COLUMNS: Readonly<Record<Rule, string>> = {
 const identifierOf = (name: string): string => name.toLowerCase().replace(/\W+/g, '_');
 
 /** Whether only shorthand steps can meet a rule of the effect. */
-export const needsShorthand = ({ records }: IntendedEffect): boolean => records.some(({ closes, ordered }) => closes || ordered);
+export const needsShorthand = ({ records }: IntendedEffect): boolean => records.some(({ closes, ordered, copied }) => closes || ordered || copied);
 
 /** @param units what is left of a limited stock */
 export function tablesFor({ records, requests }: IntendedEffect, units = 1): string {
@@ -44,17 +44,13 @@ export function possibleHoldings(assembly: Assembly, { records, calls }: Intende
       const own = by.map((name) => requests[request]?.arguments.get(name));
       return withCount(value, request, rows.filter((row) => row.some((field) => own.includes(field))).length);
     }, INITIAL);
-  const readingsOf = ({ name, rule, copied }: FlowRecord): Holdings['records'] => {
+  const readingsOf = ({ name, rule }: FlowRecord): Holdings['records'] => {
     const rows = rowsOf(identifierOf(name));
     const { box } = assembly.table(identifierOf(name));
     const valuesOf = (field: Stored = null): readonly Value[] =>
       accumulates(rule) ? sharesOf(Number(field), requests.length) : [counted([[field]], ['user', 'request_id', 'amount'])];
-    const copies = assembly.tables.filter((table) => copied && table.name.startsWith('_keys')).map((table): Kept => {
-      const row = rowsOf(table.name).find(([key]) => key === identifierOf(name));
-      return { box: table.box, value: row ? valuesOf(row[1])[0]! : MISSING, expires: Boolean(row?.[2]) };
-    });
     const values = rule === 'one per request' ? [counted(rows, ['user', 'request_id'])] : valuesOf(rows[0]?.[1]);
-    return values.map((value) => ({ sources: isWritten(assembly, identifierOf(name)) ? [{ box, value }] : [], copies }));
+    return values.map((value) => ({ sources: isWritten(assembly, identifierOf(name)) ? [{ box, value }] : [], copies: [] }));
   };
   const made = calls.map(({ name }) => {
     const rows = rowsOf('_calls').filter(([call, , , state]) => call === identifierOf(name) && state === 'made');

@@ -1,0 +1,84 @@
+/** What the editor offers to type: a few snippets that fit the boxes, and the words for completion. */
+import type { FlowView } from '../../shared/contract/flow-editor.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { Boxes } from './boxes.ts';
+import type { Assembly } from './language/assembly.ts';
+import { isInMemory } from './stores.ts';
+
+type Snippets = FlowView['snippets'];
+
+const KEYWORDS = [
+  'select, from, where, update, insert into, values, delete from, returning, for update, order by, null',
+  'on conflict do nothing, begin, commit, rollback, serializable, repeatable read, read committed',
+  'return, retry, rows, duplicate, declined, failed, else, call, idempotency key, publish to, consumer of',
+  'table, alter table, primary key, unique, default, finally:, always:, sometimes:, only if, succeeded, :user, :request_id',
+  'redis, atomic:, GetItem, PutItem, UpdateItem, DeleteItem, TransactWriteItems:, attribute_not_exists, consistent',
+].flatMap((words) => words.split(', '));
+
+const EXAMPLE = `table seat (id primary key, holder)
+insert into seat values (1, null)
+
+book x2:
+  select holder from seat where id = 1
+  if holder is not null return 409
+  update seat set holder = :user where id = 1
+  return 201
+
+finally: succeeded(book) <= 1`;
+
+const declaredIn = ({ tables }: Assembly): Assembly['tables'] => tables.filter(({ name }) => !name.startsWith('_'));
+
+export function wordsFor(assembly: Assembly): string[] {
+  const names = declaredIn(assembly).flatMap(({ name, columns }) => [name, ...columns]);
+  return [...new Set([...KEYWORDS, ...names, ...assembly.boxes.all.map(({ id }) => id)])];
+}
+
+function offered(snippets: Readonly<Record<string, string | false | undefined>>): Snippets {
+  return Object.entries(snippets).flatMap(([label, code]) => (code ? { label, code } : []));
+}
+
+/** An ellipsis marks what the learner has to fill in. */
+export function snippetsFor(assembly: Assembly, { calls, given }: IntendedEffect): Snippets {
+  const { boxes } = assembly;
+  const [table] = declaredIn(assembly);
+  if (!table && calls.length === 0 && given === undefined) return offered({ 'an example': EXAMPLE });
+  const { name, columns: [key, column = key] = [] } = table ?? {};
+  const hasItems = boxes.get(table?.box)?.kind === 'key-value-store';
+  const hasRows = table && !hasItems;
+  const provider = boxes.all.find(({ kind }) => kind === 'outside-service');
+  const [queue] = boxes.fitting('publish');
+  return offered({
+    select: hasRows && `select ${column} from ${name} where ${key} = 1`,
+    update: hasRows && `update ${name} set ${column} = … where ${key} = 1`,
+    insert: hasRows && `insert into ${name} (${column}) values (…)`,
+    transaction: boxes.get(table?.box)?.kind === 'database' && 'begin\n…\ncommit',
+    GetItem: hasItems && `GetItem ${name} {${key}: 1}`,
+    PutItem: hasItems && `PutItem ${name} {${key}: …} if attribute_not_exists(${key})`,
+    UpdateItem: hasItems && `UpdateItem ${name} {${key}: 1} set ${column} = …`,
+    TransactWriteItems: hasItems && 'TransactWriteItems:\n  …\nif failed return 409',
+    'new table': table && 'table … (id primary key)',
+    Redis: boxes.all.some(isInMemory) && 'ok = redis set … :request_id nx ex 30',
+    call: provider && `call ${provider.id} ${calls[0]?.name ?? '…'}`,
+    publish: queue && `publish to ${queue.id}`,
+    if: 'if rows = 0 return 409',
+  });
+}
+
+export function shorthandSnippetsFor({ records, calls }: IntendedEffect, boxes: Boxes): Snippets {
+  const [record, closing, ordered, copied] = [records[0], records.find((each) => each.closes), records.find((each) => each.ordered), records.find((each) => each.copied)];
+  const [queue] = boxes.fitting('publish');
+  return offered({
+    'read and check': record && `read ${record.name}\ncheck ${record.name}`,
+    write: record && `write ${record.name}`,
+    update: record && record.rule !== 'one per request' && `update ${record.name}`,
+    transaction: 'begin\n…\ncommit',
+    'claim ID': 'claim ID',
+    number: ordered && `number ${ordered.name}`,
+    copy: copied && `copy ${copied.name}`,
+    call: calls[0] && `call ${calls[0].name}`,
+    publish: queue && `publish to ${queue.id}`,
+    consumer: queue && `consumer of ${queue.id}:`,
+    closer: closing && `closer:\n…\nannounce ${closing.name}`,
+    reply: 'reply',
+  });
+}

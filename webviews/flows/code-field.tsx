@@ -1,0 +1,132 @@
+/** The text field for a flow, with line numbers, completion and snippets. */
+import { useSignal } from '@preact/signals';
+import { useRef } from 'preact/hooks';
+import { MAX_FLOW_LENGTH, type FlowView } from '../../src/shared/contract/flow-editor.ts';
+import type { FlowEditor } from './editor.ts';
+
+interface CodeFieldProps {
+  readonly flow: FlowView;
+  readonly editor: FlowEditor;
+  /** The drawing's line that the counterexample is at. */
+  readonly playing: number | undefined;
+}
+
+const MAX_COMPLETIONS = 5;
+
+export function CodeField({ flow, editor, playing }: CodeFieldProps) {
+  const field = useRef<HTMLTextAreaElement>(null);
+  /** The word that is being typed, and which of its completions is chosen. */
+  const begun = useSignal('');
+  const chosen = useSignal(0);
+  const prefix = begun.value.toLowerCase();
+  const fits = (word: string): boolean => word.toLowerCase().startsWith(prefix) && word.length > prefix.length;
+  const completions = prefix.length < 2 ? [] : flow.words.filter(fits).slice(0, MAX_COMPLETIONS);
+
+  const linesBeforeCaret = (): string[] => field.current!.value.slice(0, field.current!.selectionStart).split('\n');
+  const followCaret = (): void => void (editor.caretLine.value = linesBeforeCaret().length - 1);
+  const lineBreak = (): string => {
+    const line = linesBeforeCaret().at(-1)!;
+    return `\n${/^ */.exec(line)![0]}${line.endsWith(':') ? '  ' : ''}`;
+  };
+  const insert = (text: string): void => {
+    field.current!.focus();
+    // Unlike setting the value, this keeps the field's undo history.
+    document.execCommand('insertText', false, text);
+    begun.value = '';
+  };
+  const complete = (word: string): void => {
+    field.current!.selectionStart -= prefix.length;
+    insert(word);
+  };
+  const addSnippet = (code: string): void => {
+    const area = field.current!;
+    if (area.value.slice(area.selectionStart, area.selectionEnd) !== '…' || linesBeforeCaret().at(-1)!.trim() !== '') {
+      const end = editor.caretLine.value < 0 ? area.value.length : `${area.value}\n`.indexOf('\n', area.selectionEnd);
+      area.setSelectionRange(end, end);
+    }
+    const start = area.selectionStart;
+    const text = `${linesBeforeCaret().at(-1)!.trim() === '' ? '' : '\n'}${code}`.replaceAll('\n', lineBreak());
+    insert(text);
+    const gap = text.indexOf('…');
+    if (gap >= 0) area.setSelectionRange(start + gap, start + gap + 1);
+  };
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const { key } = event;
+    const { length } = completions;
+    if (!editor.canEdit || event.isComposing || event.ctrlKey || event.metaKey || event.shiftKey) return;
+    if (key === 'Enter') insert(lineBreak());
+    else if (length > 0 && key === 'Tab') complete(completions[chosen.value]!);
+    else if (length > 1 && key === 'ArrowDown') chosen.value = (chosen.value + 1) % length;
+    else return void (begun.value = '');
+    event.preventDefault();
+    event.stopPropagation();
+  };
+
+  return (
+    <>
+      <div class="flow-code mono">
+        <ol aria-hidden="true">
+          {editor.lines.map(({ text, view }, position) => (
+            <li key={position} data-playing={(view && view.line === playing) || undefined} data-problem={(!editor.isUnsaved.value && view?.problem) || undefined}>
+              <span>{text || ' '}</span>
+              {position === editor.caretLine.value && completions.length > 0 && (
+                <div class="flow-completions">
+                  {completions.map((word, place) => (
+                    <span
+                      key={word}
+                      data-chosen={place === chosen.value || undefined}
+                      onMouseDown={(event) => {
+                        event.preventDefault();
+                        complete(word);
+                      }}
+                    >
+                      {word}
+                    </span>
+                  ))}
+                  <kbd>Tab</kbd>
+                </div>
+              )}
+            </li>
+          ))}
+        </ol>
+        <textarea
+          ref={field}
+          aria-label="Statements"
+          aria-describedby="flow-problems"
+          placeholder="SQL, Redis commands, call, publish, if and return"
+          spellcheck={false}
+          maxLength={MAX_FLOW_LENGTH}
+          readOnly={!editor.canEdit}
+          value={editor.text}
+          onInput={({ currentTarget }) => {
+            editor.type(currentTarget.value);
+            followCaret();
+            [begun.value, chosen.value] = [/:?\w*$/.exec(linesBeforeCaret().at(-1)!)![0], 0];
+          }}
+          onKeyDown={onKeyDown}
+          onKeyUp={followCaret}
+          onClick={() => {
+            begun.value = '';
+            followCaret();
+          }}
+          onBlur={() => {
+            begun.value = '';
+            void editor.save();
+          }}
+        />
+      </div>
+      <span class="visually-hidden" aria-live="polite">
+        {completions.length > 0 && `Tab completes ${completions[chosen.value]}`}
+      </span>
+      {editor.canEdit && (
+        <div class="flow-options" role="group" aria-label="Snippets">
+          {flow.snippets.map(({ label, code }) => (
+            <button key={label} type="button" class="flow-chip" title={code} onClick={() => addSnippet(code)}>
+              {label}
+            </button>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
