@@ -1,4 +1,4 @@
-/** The steps of the picture of a flow: build the last seat's with the mouse, and watch it fail. */
+/** The steps of the picture of a flow: type the last seat's, and watch it fail. */
 import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { Frame } from 'playwright-core';
@@ -9,6 +9,14 @@ import { closeSideBar } from './side-bar.ts';
 const BOOKING =
   'flowchart LR\n  fans[Users] --> api[Booking service x4] --> db[(Postgres)]\n  api --> redis[(Redis)]\n';
 
+const LOCKED = `book:
+  lock seat in redis
+  select holder from seat
+  if holder is not null return 409
+  update seat set holder = :user
+  unlock seat in redis
+  return 201`;
+
 export async function showDoubleSale(workbench: Workbench): Promise<Frame> {
   await writeFile(path.join(workbench.workspace!, 'tickets.mmd'), BOOKING);
   await closeSideBar(workbench);
@@ -16,9 +24,8 @@ export async function showDoubleSale(workbench: Workbench): Promise<Frame> {
   await workbench.page.getByText('Run This Design').click();
   const frame = await drawn(workbench, 'Design: tickets.mmd');
   await frame.getByRole('tab', { name: 'Flow' }).click();
-  for (const name of ['One buyer per seat', 'lock', 'read', 'check', 'write', 'unlock', 'reply'])
-    await frame.getByRole('button', { name, exact: true }).click();
-  await frame.locator('.flow-line', { hasText: 'reply' }).waitFor();
-  await frame.getByText('Ana and Ben both hold seat 14C.').waitFor();
+  await frame.getByRole('button', { name: 'One buyer per seat', exact: true }).click();
+  await frame.getByRole('textbox', { name: 'Statements' }).fill(LOCKED);
+  await frame.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();
   return frame;
 }

@@ -15,18 +15,18 @@ const withoutThreads = {
 describe('a flow drill in the question panel', () => {
   const open = panelOpener();
 
-  async function show() {
+  async function show(drill = LAST_SEAT) {
     const given = { answer: null };
     const state = async () => ({
       ...visited.state,
-      questions: [questionView(LAST_SEAT, 'new', { id: 'me', written: '' })],
+      questions: [questionView(drill, 'new', { id: 'me', written: '' })],
       current: 0,
       answer: given.answer,
-      feedback: given.answer && feedbackOn(LAST_SEAT, given.answer),
+      feedback: given.answer && feedbackOn(drill, given.answer),
     });
     const methods = {
-      draw: async ({ text, edit }) => drawn(text, edit, LAST_SEAT),
-      checkFlow: (attempt) => checkedDrill(withoutThreads, LAST_SEAT, attempt),
+      draw: async ({ text, edit }) => drawn(text, edit, drill),
+      checkFlow: (attempt) => checkedDrill(withoutThreads, drill, attempt),
       answer: (answer) => {
         given.answer = answer;
         return state();
@@ -44,7 +44,7 @@ describe('a flow drill in the question panel', () => {
   it('asks for a prediction, shows the counterexample, and ends when the fix passes', async () => {
     const { page, button, sees, given, predict, ...panel } = await show();
     await sees('How can this flow break?');
-    assert.equal(await page.getByLabel('Add a step').count(), 0, 'the flow is fixed only after the prediction');
+    assert.equal(await page.getByLabel('Statements').isEditable(), false, 'the flow is fixed only after the prediction');
     await predict('Two requests succeed');
     await sees('Your prediction is right');
     await sees('Ana and Ben both hold seat 14C.');
@@ -52,11 +52,31 @@ describe('a flow drill in the question panel', () => {
     await button('Check the flow').click();
     await sees('Ana and Ben both hold seat 14C.');
     assert.equal(given.answer, null, "a flow that fails doesn't end the drill");
-    for (const step of ['read', 'check', 'write']) await button(new RegExp(`^Remove "${step}`)).click();
-    await button('update').click();
-    await page.locator('.flow-line', { hasText: 'update seat' }).waitFor();
+    await page.getByLabel('Statements').fill('update seat\nreply');
     await button('Check the flow').click();
     await sees('Safe for two concurrent requests');
+    await page.locator('.outcome-right').waitFor();
+  });
+
+  it('lets the learner schedule the bad order, take a move back, and then fix the statements', async () => {
+    const given = 'table seat (id primary key, holder)\ninsert into seat values (1, null)\nbook x2:\nfinally: succeeded(book) <= 1';
+    const broken = 'book:\n  select holder from seat\n  if holder is not null return 409\n  update seat set holder = :user';
+    const { page, button, sees, ...panel } = await show({ ...LAST_SEAT, effect: { ...LAST_SEAT.effect, given }, broken });
+    const play = async (...moves) => {
+      for (const move of moves) {
+        await button(new RegExp(`^${move}`)).click();
+        await button(new RegExp(`^${move}`)).waitFor({ state: 'detached' });
+      }
+    };
+    await play('Ana: start', 'Ana: select', 'Ana: update');
+    await sees('holder = Ana');
+    await button('Undo').click();
+    await sees('holder = null');
+    await panel.audit();
+    await play('Ben: start', 'Ben: select', 'Ana: update', 'Ben: update', 'Ana: return', 'Ben: return');
+    await sees('You broke it.');
+    await page.getByLabel('Statements').fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
+    await button('Check the flow').click();
     await page.locator('.outcome-right').waitFor();
   });
 

@@ -62,13 +62,16 @@ export function compileBlock(block: FlowBlock, boxes: Boxes, effect: IntendedEff
 export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect): Preparation {
   const { effect, problems } = readEffect(block, asked);
   if (problems.length > 0) return { kind: 'invalid', problems };
-  const { preamble, operations } = sectionsOf(codeOf(block));
+  const { preamble, operations, declarations, invariants } = sectionsOf(codeOf(block));
   const isEmpty = preamble.length === 0 && operations.every(({ body }) => body.length === 0);
   if (isEmpty && (asked || effect.given !== undefined)) return { kind: 'no steps' };
   // With one unit, only one request gets past the stock, so the steps after it would never race.
   const hasMoreThanStock = effect.records.length > 1 && effect.records.some(({ rule }) => rule === 'limited stock');
   const stocks = hasMoreThanStock && effect.requests > 1 ? [1, 2] : [1];
-  if (hasStatements(block, effect, boxes)) return prepareStatements(block, boxes, effect, effect.given === undefined ? stocks : [1]);
+  const isStatements = hasStatements(block, effect, boxes);
+  // Its tables may come from a question.
+  if (isStatements && givenOf(effect) === '' && declarations.length + invariants.length === 0) return { kind: 'no goal' };
+  if (isStatements) return prepareStatements(block, boxes, effect, effect.given === undefined ? stocks : [1]);
 
   const written = readFlow(block, boxes, effect);
   if (written.problems.length === 0 && !hasRules(effect)) return { kind: 'no goal' };

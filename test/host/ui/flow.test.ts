@@ -13,20 +13,15 @@ describe("the last seat's flow, in the window", () => {
   });
   after(() => workbench.close());
 
-  it('is built with the mouse, sells the seat twice, passes once it is fixed, and is saved with the drawing', async () => {
+  it('is typed, sells the seat twice, passes once it is fixed, and is saved with the drawing', async () => {
     const design = await showDoubleSale(workbench);
     await design.getByText('Your lock expires while the service is paused.').waitFor();
-    for (const step of ['unlock', 'write', 'check', 'read', 'lock']) {
-      const remove = design.getByRole('button', { name: new RegExp(`^Remove "${step} `) });
-      await remove.click();
-      await remove.waitFor({ state: 'detached' });
-    }
-    await design.getByRole('button', { name: 'update', exact: true }).click();
+    await design.getByRole('textbox', { name: 'Statements' }).fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
     await design.getByText('Safe for two concurrent requests and up to two faults.').waitFor();
 
     await openFile(workbench, 'tickets.mmd');
     await workbench.command('File: Save');
     const saved = () => readFile(path.join(workbench.workspace!, 'tickets.mmd'), 'utf8');
-    await until(async () => /on api:\s+%% +update.*\s+%% +reply/.test(await saved()), 'the file has the steps');
+    await until(async () => /%% +update.*\s+%% +if rows = 0/.test(await saved()), 'the file has the steps');
   });
 });

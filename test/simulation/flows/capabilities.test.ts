@@ -10,8 +10,8 @@ describe('the stores that keep a seat from being sold twice', () => {
     ['a compare-and-set', 'read in db → check → write if unchanged in db', STORES],
     ['a conditional update', 'update in db', ['Postgres', 'MongoDB', 'DynamoDB', 'Cassandra', 'Redis']],
     [
-      'a lock',
-      'lock in db → read in db → check → write in db',
+      'a lock and a consistent read',
+      'lock in db → read in db consistently → check → write in db',
       ['Postgres', 'MongoDB', 'DynamoDB', 'Cassandra', 'Redis'],
     ],
     [

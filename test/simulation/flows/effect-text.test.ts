@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { effectLines, isEffectLine, isFaultsLine, isStated } from '../../../src/simulation/flows/effect-text.ts';
+import { effectLines, isEffectLine, isFaultsLine, hasRules } from '../../../src/simulation/flows/effect-text.ts';
 import { FLOW_FAULTS } from '../../../src/shared/contract/flow.ts';
 import { effectOf } from './drawn.ts';
 
@@ -7,7 +7,7 @@ describe('an intended effect', () => {
   it('is stated by a record, a call or an event alone', () => {
     const lines = ['record a: counter', 'effect a: exactly once', 'event:', 'faults: race'];
     assert.deepEqual(
-      lines.map((line) => isStated(effectOf(line))),
+      lines.map((line) => hasRules(effectOf(line))),
       [true, true, true, false],
     );
   });

@@ -299,16 +299,13 @@ describe('flows: the report', () => {
     assert.deepEqual(flowProblemsIn(text, readDesign(text)), []);
   });
 
-  it('allows 31 stored values, and no more', () => {
+  it('has no limit on stored values', () => {
     // An order takes a value for each request, and a named lock takes one.
     const orders = [...'abcdefghijklmno'];
     const effect = orders.map((name) => `record ${name}: one per request`);
     const reportWith = (locks) =>
       check([...effect, ONE], 'none', [...orders.map((name) => `write ${name}`), locks, 'reply'].join(' → '));
-    assert.equal(reportWith('lock x').verdict, 'safe');
-    const { verdict, summary } = reportWith('lock x → lock y');
-    assert.equal(verdict, 'invalid');
-    assert.match(summary, /more than 31 stored values/);
+    assert.equal(reportWith('lock x → lock y').verdict, 'safe');
   });
 
   it("finds a kind of damage under a question's effect, and none in a flow that can't be searched", () => {
@@ -344,7 +341,7 @@ describe('flows: the report', () => {
   it('reads numbered steps, capitals and Windows line breaks as it reads clean ones', () => {
     const untidy = '1. Read the Seat from Postgres.\n2) check\n- write  seat to DB,\nReply';
     const [{ report }] = examineFlows(drawingWith(SEAT, 'Race', untidy).replaceAll('\n', '\r\n'));
-    assert.deepEqual(report, check(SEAT, 'race', 'read → check → write → reply'));
+    assert.deepEqual(report, check(SEAT, 'race', 'read\ncheck\nwrite\nreply'));
   });
 
   it('takes a comment that only begins with "flow" for a comment', () => {

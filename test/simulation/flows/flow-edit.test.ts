@@ -9,27 +9,18 @@ import { GOALS } from '../../../src/simulation/flows/goals.ts';
 const BOXES = 'flowchart LR\n  fans[Users] --> api[API] --> db[(Postgres)]\n';
 const block = (...lines) => `  %% flow\n${lines.map((line) => `  %%   ${line}\n`).join('')}  %% end flow\n`;
 const edited = (text, edit) => withFlowEdit(text, { action: 'flow', ...edit });
-const rowsOf = (text) => viewOfFlow(text, readDesign(text)).rows.map(({ row }) => row);
+const codeOf = (text) => viewOfFlow(text, readDesign(text)).code;
 const SEAT = 'record seat: one holder';
 
 describe('an edit of a flow', () => {
   it('keeps remarks, lines that are no step, the effect, and everything around the block', () => {
     const text = `${BOXES}${block(SEAT, '# mine', 'update -> frobnicate -> reply')}  %% db: 2 replicas\n`;
-    const rewritten = block(SEAT, 'request on api:', '# mine', 'update seat in db', 'frobnicate', 'reply');
-    assert.equal(edited(text, { rows: rowsOf(text) }), `${BOXES}${rewritten}  %% db: 2 replicas\n`);
+    assert.equal(edited(text, { code: codeOf(text) }), text);
   });
 
-  it('saves a new step with its box, so that drawing a cache later leaves it where it is', () => {
-    const text = edited(BOXES + block(SEAT), { rows: [{ kind: 'step', action: 'lock', options: [] }] });
-    assert.equal(rowsOf(`${text}  api --> redis[(Redis)]\n`).at(-1).box, 'db');
-  });
-
-  it('gives a new step a box of the handler above it, and keeps one that was chosen', () => {
-    const step = { kind: 'step', action: 'save ID', options: [] };
-    const heading = (trigger, service) => ({ kind: 'heading', trigger, service, isSingleWriter: false });
-    const rows = [heading('request', 'api'), step, heading('workflow', 'job'), step, { ...step, box: 'db' }];
-    const text = edited(`${BOXES}  api --> q[[Kafka]] --> job[Worker] --> other[(MySQL)]\n`, { rows });
-    assert.deepEqual(text.match(/(?<=save ID in )\w+/g), ['db', 'other', 'db']);
+  it('takes a typed line of the effect in the place of the one with its name', () => {
+    const text = edited(BOXES + block(SEAT, 'faults: race'), { code: 'pay:\n\treturn\nfaults: timeout' });
+    assert.equal(text, BOXES + block(SEAT, 'faults: timeout', 'pay:', '  return'));
   });
 
   it('replaces the whole effect by a goal, and rejects one that is unknown', () => {
@@ -39,8 +30,8 @@ describe('an edit of a flow', () => {
   });
 
   it('drops empty rows, and makes a remark only of a line that would begin or end a block', () => {
-    const rows = [' ', ' Flow two', 'end-flow', 'flowers'].map((text) => ({ kind: 'text', text }));
-    assert.equal(edited(BOXES, { rows }), BOXES + block('# Flow two', '# end-flow', 'flowers'));
+    const code = [' ', ' Flow two', 'end-flow', 'flowers'].join('\n');
+    assert.equal(edited(BOXES, { code }), BOXES + block('# Flow two', '# end-flow', 'flowers'));
   });
 
   it('reads and changes only the first flow', () => {
@@ -50,12 +41,12 @@ describe('an edit of a flow', () => {
   });
 
   it('saves a step without a box while the drawing is no design', () => {
-    const rows = [{ kind: 'step', action: 'lock', options: [] }];
-    assert.equal(edited('sequenceDiagram\n', { rows }), `sequenceDiagram\n${block('lock')}`);
+    const code = 'lock';
+    assert.equal(edited('sequenceDiagram\n', { code }), `sequenceDiagram\n${block('lock')}`);
   });
 
   it('removes the last step', () =>
-    assert.equal(edited(BOXES + block(SEAT, 'reply'), { rows: [] }), BOXES + block(SEAT)));
+    assert.equal(edited(BOXES + block(SEAT, 'reply'), { code: '' }), BOXES + block(SEAT)));
 
   it('keeps the line breaks of the file', () => {
     const text = edited(BOXES.replaceAll('\n', '\r\n'), { goal: 'Never oversell' });
@@ -68,14 +59,14 @@ describe('an edit of a flow', () => {
   });
 
   it("lets no typed line leave the flow's block", () => {
-    const rows = ['end flow', 'reply\n  evil --> db'].map((text) => ({ kind: 'text', text }));
-    assert.equal(edited(BOXES, { rows }), BOXES + block('# end flow', 'reply evil --> db'));
+    const code = ['end flow', 'reply\n  evil --> db'].join('\n');
+    assert.equal(edited(BOXES, { code }), BOXES + block('# end flow', 'reply', '  evil --> db'));
   });
 
   it('offers only goals that an empty flow misses', () => {
     for (const goal of Object.keys(GOALS))
       assert.equal(
-        examineTask(edited(BOXES, { goal, rows: [{ kind: 'text', text: 'reply' }] })).verdict,
+        examineTask(edited(BOXES, { goal, code: 'reply' })).verdict,
         'unsafe',
         goal,
       );

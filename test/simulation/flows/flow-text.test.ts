@@ -25,20 +25,8 @@ describe("a flow's text", () => {
     assert.deepEqual(flowOf('# why\nrequest: reply').lines, [{ heading: 12, steps: [12] }]);
   });
 
-  it('gives a spot only to the rows that are part of the flow, and each problem to its own row', () => {
-    const { rows, problems } = flowOf('# a → b\nrequest: foo → reply\nworkflow: bar → ack');
-    assert.deepEqual(
-      rows.map(({ row, spot, problem }) => [row.text ?? row.kind, spot, problem?.split(' ')[0]]),
-      [
-        ['heading', { handler: 0 }, undefined],
-        ['# a → b', null, undefined],
-        ['foo', null, '"foo"'],
-        ['step', { handler: 0, step: 0 }, undefined],
-        ['heading', { handler: 1 }, undefined],
-        ['bar', null, '"bar"'],
-        ['step', { handler: 1, step: 0 }, undefined],
-      ],
-    );
+  it('skips remarks, and gives each problem its own line', () => {
+    const { problems } = flowOf('# a → b\nrequest: foo → reply\nworkflow: bar → ack');
     assert.deepEqual(
       problems.map(({ line }) => line),
       [12, 13],

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { INITIAL, MISSING, withCount, withHold } from '../../../src/engine/check/flows/values.ts';
+import { INITIAL, MISSING, withCount, withHold } from '../../../src/simulation/flows/rules/values.ts';
 import { tellBounds, tellDamage, tellRepairs, tellValue } from '../../../src/simulation/flows/wording.ts';
 import { SHOP } from './drawn.ts';
 

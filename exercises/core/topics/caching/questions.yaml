@@ -160,14 +160,26 @@ questions:
         - { name: price, rule: last write wins, copied: true }
       faults: [race]
       eventually: false
+      given: |
+        table product (id primary key, price, version)
+        insert into product values (1, 5, 0)
+        edit(price = 10 | 20):
+        finally: product.price != 5 else "The new price is never stored."
+        finally: get(price) is null or get(price) = product.price else "The cache keeps a stale price."
     broken: |
-      write price to db
-      copy price to cache
-      reply
+      edit:
+        update product set price = :price where id = 1
+        redis set price :price
+        return 200
     steps: |
-      write price to db
-      copy if newer price to cache
-      reply
+      edit:
+        update product set price = :price, version = version + 1 where id = 1 returning version
+        atomic:
+          cached = redis get version
+          if version > cached:
+            redis set version :version
+            redis set price :price
+        return 200
     solution: |
       The two writes can reach the database in one order and the cache in the other. The cache then keeps the older price until the next change.
 
@@ -188,21 +200,75 @@ questions:
         - { name: price, rule: last write wins, copied: true }
       faults: [race]
       requests: 1
+      given: |
+        table product (id primary key, price, version)
+        insert into product values (1, 5, 0)
+        edit:
+        view:
+        finally: product.price != 5 else "The new price is never stored."
+        finally: get(price) is null or get(price) = product.price else "The cache keeps a stale price."
+        sometimes: get(price) = 10 else "The new price never gets into the cache."
     broken: |
-      write price to db
-      invalidate price in cache
-      reply
-      reader on api:
-      read price from db
-      copy price to cache
+      edit:
+        update product set price = 10 where id = 1
+        redis del price
+      view:
+        select price from product where id = 1
+        redis set price :price
     steps: |
-      write price to db
-      invalidate price in cache
-      reply
-      reader on api:
-      read price from db
-      copy price to cache with TTL
+      edit:
+        update product set price = 10 where id = 1
+        redis del price
+      view:
+        select price from product where id = 1
+        redis set price :price ex 60
     solution: |
       The reader loads the old price and stalls. The writer changes the price and invalidates an entry that isn't there yet. Then the reader caches the old price. This is a **stale set**.
 
       A TTL doesn't prevent the race, but it bounds how long the stale value lives. To prevent it, have both the writer and the reader copy with a version check.
+
+  - id: dust-early-invalidation
+    kind: flow
+    difficulty: intermediate
+    title: Dust clears its cache too early
+    prompt: |
+      Dust invalidated cached memberships inside the transaction that changed them. In this simplified version, a user loses a role while another request loads it.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[API service] --> db[(Postgres)]
+        api --> cache[(Redis cache)]
+    effect:
+      faults: [race]
+      given: |
+        table membership (id primary key, role)
+        insert into membership values (1, 'admin')
+        revoke:
+        load:
+        finally: membership.role = 'none' else "The role isn't revoked."
+        finally: get(role) != 'admin' else "The cache keeps the revoked role."
+        sometimes: get(role) = 'none' else "Nothing fills the cache."
+    broken: |
+      revoke:
+        begin
+        update membership set role = 'none' where id = 1
+        redis del role
+        commit
+      load:
+        select role from membership where id = 1
+        redis set role :role
+    steps: |
+      revoke:
+        begin
+        update membership set role = 'none' where id = 1
+        commit
+        redis del role
+      load:
+        begin
+        select role from membership where id = 1 for share
+        redis set role :role
+        commit
+    solution: |
+      Between the invalidation and the commit, a reader still sees the old role, and caches it again. Dust moved the invalidation **after the commit**.
+
+      That narrows the window, but a slow reader can still store what it read earlier. A shared lock while it fills the cache closes the window, and a TTL bounds the damage.
+    references: ["https://github.com/dust-tt/dust/pull/22171"]

@@ -236,13 +236,22 @@ questions:
         - { name: price, rule: last write wins, copied: true }
       faults: [crash without retry, redelivery]
       eventually: false
+      given: |
+        table product (id primary key, price, version)
+        insert into product values (1, 5, 0)
+        table document (id primary key, price, version) in index
+        insert into document values (1, 5, 0)
+        edit(price = 10 | 20):
+        # CDC delivers each changed row, as message.price and message.version.
+        consumer of product:
+        finally: edit succeeded only if product.price != 5 else "The new price is never stored."
+        finally: document.price = product.price else "The index keeps a stale price."
     steps: |
-      write price to db
-      stream changes to events
-      reply
-      consumer of events on indexer:
-      copy if newer price to index
-      ack
+      edit:
+        update product set price = :price, version = version + 1 where id = 1
+        return 200
+      consumer of product:
+        update document set price = message.price, version = message.version where id = 1 and version < message.version
     solution: |
       **Change data capture** publishes every committed write, so a crash can't separate the write from its event.
 

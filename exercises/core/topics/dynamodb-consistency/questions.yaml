@@ -151,13 +151,22 @@ questions:
         - { name: stock, rule: limited stock, example: the last console }
         - { name: order, rule: one per request }
       faults: [race, crash with retry, crash without retry]
+      given: |
+        table stock (id primary key, units)
+        insert into stock values (1, 1)
+        table orders (id primary key)
+        buy x2:
+        finally: stock.units >= 0 and stock.units + count(orders) = 1 else "The stock and the orders don't add up to one console."
+        finally: succeeded(buy) <= count(orders) and failed(buy) + count(orders) <= 2 else "The orders don't match what the buyers were told."
     steps: |
-      begin in table
-      claim ID in table
-      update stock in table
-      write order to table
-      commit
-      reply
+      buy:
+        TransactWriteItems:
+          PutItem orders {id: :request_id} if attribute_not_exists(id)
+          UpdateItem stock {id: 1} set units = units - 1 if units > 0
+        if failed:
+          GetItem orders {id: :request_id} consistent
+          if not found return 409
+        return 201
     solution: |
       A condition expression protects one item. With two separate writes, a crash leaves a unit that is gone without an order.
 

@@ -166,14 +166,22 @@ questions:
         - { name: charge }
       faults: [timeout, crash with retry]
       requests: 1
+      given: |
+        table seen (id primary key)
+        pay x1:
+        finally: calls(charge) <= 1 else "Ana's charge goes through twice."
+        finally: calls(charge) = 1 and pay succeeded else "Ana's payment never completes."
     broken: |
-      look up ID in db
-      call charge at provider
-      save ID in db
-      reply
+      pay:
+        select id from seen where id = :request_id
+        if found return 200
+        call Stripe charge
+        insert into seen values (:request_id) on conflict do nothing
+        return 200
     steps: |
-      call charge at provider with key
-      reply
+      pay:
+        call Stripe charge, idempotency key :request_id
+        return 200
     solution: |
       The retry looks up the ID before the first attempt has saved it, so both attempts charge the card. Saving the ID first only trades that for a lost charge after a crash, because no transaction covers both your database and the provider.
 
@@ -192,12 +200,21 @@ questions:
       records:
         - { name: balance, rule: counter }
       faults: [race, crash with retry, timeout]
+      given: |
+        table wallet (id primary key, balance)
+        insert into wallet values (1, 0)
+        top_up x2:
+        finally: wallet.balance = 10 * succeeded(top_up) else "The balance doesn't include each top-up exactly once."
+        sometimes: succeeded(top_up) = 2 else "The second top-up always fails."
     steps: |
-      begin in db
-      claim ID in db
-      update balance in db
-      commit
-      reply
+      table seen (id primary key)
+      top_up:
+        begin
+        insert into seen values (:request_id) on conflict do nothing
+        if rows = 0 return 200
+        update wallet set balance = balance + 10 where id = 1
+        commit
+        return 200
     solution: |
       An increment is atomic, but it isn't idempotent. Insert the request ID under a unique constraint **in the same transaction** as the increment.
 
@@ -216,13 +233,55 @@ questions:
       records:
         - { name: seat, rule: one holder, example: seat 14C }
       faults: [race, crash with retry]
+      given: |
+        table seat (id primary key, holder)
+        insert into seat values (1, null)
+        book x2:
+        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 14C."
+        finally: count(seat where holder is not null) = succeeded(book) else "The seat's row doesn't match what the buyers were told."
     broken: |
-      update seat in db
-      reply
+      book:
+        update seat set holder = :request_id where id = 1 and holder is null
+        if rows = 0 return 409
+        return 201
     steps: |
-      update seat in db with key
-      reply
+      book:
+        update seat set holder = :request_id where id = 1 and (holder is null or holder = :request_id)
+        if rows = 0 return 409
+        return 201
     solution: |
       The first attempt takes the seat, and its reply is lost. The retry sees a taken seat and tells its own buyer that the seat is gone.
 
       Store the request ID with the seat, and let the condition accept it: `WHERE holder IS NULL OR holder = :request_id`. Idempotency covers **the answer** as well as the state.
+
+  - id: akash-double-charge
+    kind: flow
+    difficulty: beginner
+    title: Akash Console charges twice
+    prompt: |
+      In Akash Console, a customer who retried a slow top-up could be charged twice. In this simplified version, the app sends the same `:request_id` with each try.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Billing service] --> db[(Postgres)]
+        api --> provider[Stripe]
+    effect:
+      faults: [timeout]
+      given: |
+        table payment (id primary key)
+        top_up x1:
+        finally: calls(charge) <= 1 else "One purchase makes two charges."
+        finally: calls(charge) = 1 and count(payment) = 1 and top_up succeeded else "The purchase doesn't end with one payment and a success."
+    broken: |
+      top_up:
+        id = uuid()
+        insert into payment values (:id)
+        call Stripe charge, idempotency key :id
+        return 200
+    steps: |
+      top_up:
+        insert into payment values (:request_id) on conflict do nothing
+        call Stripe charge, idempotency key :request_id
+        return 200
+    solution: |
+      Each attempt makes up a key of its own, so the provider sees two purchases. An **idempotency key** has to come from the client, and stay the same in every retry.
+    references: ["https://github.com/akash-network/console/pull/3449"]

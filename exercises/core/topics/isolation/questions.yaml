@@ -174,20 +174,28 @@ questions:
       records:
         - { name: seat, rule: one holder, example: seat 14C }
       faults: [race]
+      given: |
+        table seat (id primary key, holder)
+        insert into seat values (1, null)
+        book x2:
+        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 14C."
+        finally: count(seat where holder is not null) = succeeded(book) else "The seat's row doesn't match what the buyers were told."
     broken: |
-      begin in db
-      read seat from db
-      check seat
-      write seat to db
-      commit
-      reply
+      book:
+        begin
+        select holder from seat where id = 1
+        if holder is not null return 409
+        update seat set holder = :user where id = 1
+        commit
+        return 201
     steps: |
-      begin in db
-      read for update seat from db
-      check seat
-      write seat to db
-      commit
-      reply
+      book:
+        begin
+        select holder from seat where id = 1 for update
+        if holder is not null return 409
+        update seat set holder = :user where id = 1
+        commit
+        return 201
     solution: |
       At read committed, a plain read takes no lock. Both transactions see a free seat, and the second write only waits for the first commit before it overwrites the row. A transaction makes writes atomic, but it doesn't protect a **check-then-act**.
 
@@ -206,20 +214,28 @@ questions:
       records:
         - { name: balance, rule: limited stock, example: the last $80 }
       faults: [race]
+      given: |
+        table entry (amount)
+        insert into entry values (80)
+        withdraw x2:
+        finally: sum(entry.amount) >= 0 else "Ana and Ben both get the last $80."
+        finally: sum(entry.amount) = 80 - 80 * succeeded(withdraw) else "The ledger doesn't match the withdrawals."
     broken: |
-      begin in db snapshot
-      read balance from db over rows
-      check balance
-      write balance to db with new ID
-      commit
-      reply
+      withdraw:
+        begin repeatable read
+        select sum(amount) as balance from entry
+        if balance < 80 return 409
+        insert into entry values (-80)
+        commit
+        return 200
     steps: |
-      begin in db serializable
-      read balance from db over rows
-      check balance
-      write balance to db with new ID
-      commit
-      reply
+      withdraw:
+        begin serializable
+        select sum(amount) as balance from entry
+        if balance < 80 return 409
+        insert into entry values (-80)
+        commit
+        return 200
     solution: |
       Snapshot isolation aborts a transaction only if another one changed the same row. These two insert different rows, so both commit. This is **write skew**. `FOR UPDATE` on the entries doesn't help, because the row that matters doesn't exist yet.
 
@@ -239,21 +255,162 @@ questions:
       records:
         - { name: bid, rule: highest wins, example: the top bid, closes: true }
       faults: [race]
+      given: |
+        table auction (id primary key, amount, status)
+        insert into auction values (1, 10, 'open')
+        table result (amount)
+        bid:
+          update auction set amount = 20 where id = 1 and amount < 20 and status = 'open'
+          if rows = 0 return 409
+        close on job:
+        finally: result.amount = 10 + 10 * succeeded(bid) else "The announced result isn't the highest accepted bid."
     broken: |
-      update bid in db
-      reply
-      closer on job:
-      read bid from db
-      close bid in db
-      announce bid
+      close:
+        select amount from auction where id = 1
+        update auction set status = 'closed' where id = 1
+        insert into result values (:amount)
     steps: |
-      update bid in db
-      reply
-      closer on job:
-      close bid in db
-      read bid from db
-      announce bid
+      close:
+        update auction set status = 'closed' where id = 1
+        select amount from auction where id = 1
+        insert into result values (:amount)
     solution: |
       The job reads the top bid, a higher bid is accepted, and then the job closes the auction and announces what it read. The bids are safe against each other, but **the close is a second writer**.
 
       Close first and read afterward, or do both in one statement. Once the row says closed, no conditional update matches, so the value is final.
+
+  - id: saleor-oversells
+    kind: flow
+    difficulty: beginner
+    title: Saleor sells the last unit twice
+    prompt: |
+      In 2016, a bug report showed that two checkouts at once could allocate more than Saleor had in stock. This is a simplified checkout.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Shop service] --> db[(Postgres)]
+    effect:
+      faults: [race]
+      given: |
+        table stock (id primary key, quantity)
+        insert into stock values (1, 1)
+        table allocation (buyer)
+        checkout x2:
+        finally: count(allocation) <= 1 else "The last unit is allocated twice."
+        finally: count(allocation) = succeeded(checkout) else "The allocations don't match the checkouts."
+    broken: |
+      checkout:
+        begin
+        select quantity from stock where id = 1
+        select count(*) as allocated from allocation
+        if allocated >= quantity return 409
+        insert into allocation values (:user)
+        commit
+        return 201
+    steps: |
+      checkout:
+        begin
+        select quantity from stock where id = 1 for update
+        select count(*) as allocated from allocation
+        if allocated >= quantity return 409
+        insert into allocation values (:user)
+        commit
+        return 201
+    solution: |
+      Both checkouts count the allocations before either has added one. Lock the stock's row before counting. The second checkout then waits, and at read committed, its count includes the first one's row.
+    references: ["https://github.com/saleor/saleor/issues/543", "https://github.com/saleor/saleor/pull/6897"]
+
+  - id: calcom-double-booking
+    kind: flow
+    difficulty: intermediate
+    title: Cal.com books a slot twice
+    prompt: |
+      Cal.com's users reported two bookings for one slot. This simplified version even locks the bookings that it finds in the slot.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Booking service] --> db[(Postgres)]
+    effect:
+      faults: [race]
+      given: |
+        table booking (host, slot, guest)
+        book x2:
+        finally: count(booking) <= 1 else "The host has two bookings in one slot."
+        finally: count(booking) = succeeded(book) else "The bookings don't match what the guests were told."
+    broken: |
+      book:
+        begin
+        select guest from booking where host = 1 and slot = 9 for update
+        if found return 409
+        insert into booking values (1, 9, :user)
+        commit
+        return 201
+    steps: |
+      alter table booking add unique (host, slot)
+      book:
+        insert into booking values (1, 9, :user)
+        if duplicate return 409
+        return 201
+    solution: |
+      A free slot has no row, so `FOR UPDATE` locks nothing in Postgres. The other request's row is a **phantom**. A unique constraint makes the second insert wait for the first, and then fail.
+    references: ["https://github.com/calcom/cal.diy/issues/13397"]
+
+  - id: saleor-bulk-deadlock
+    kind: flow
+    difficulty: advanced
+    title: Saleor's bulk updates deadlock
+    prompt: |
+      Saleor's bulk updates ran into deadlocks. Here, two requests each change the same two rows in a single statement.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Shop service] --> db[(Postgres)]
+    effect:
+      faults: [race]
+      given: |
+        table line (id primary key, quantity)
+        insert into line values (1, 0), (2, 0)
+        add x2:
+        finally: succeeded(add) = 2 and line.quantity = 2 else "An update is missing."
+        always: min(line.quantity) = max(line.quantity) else "A reader can see half of an update."
+    broken: |
+      add:
+        update line set quantity = quantity + 1
+        return 200
+    steps: |
+      add:
+        begin
+        select id from line order by id for update
+        update line set quantity = quantity + 1
+        commit
+        return 200
+    solution: |
+      A statement locks its rows one at a time, in whatever order the query plan finds them. Each request can get one row and wait for the other, and then Postgres aborts one of them. Take the locks first, **in a fixed order**.
+    references: ["https://github.com/saleor/saleor/pull/10696"]
+
+  - id: lago-lost-credit
+    kind: flow
+    difficulty: beginner
+    title: Lago loses a wallet credit
+    prompt: |
+      In Lago, two jobs could change one wallet at the same time. In this simplified version, each credit reads the balance and stores a higher one.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Billing service] --> db[(Postgres)]
+    effect:
+      faults: [race]
+      given: |
+        table wallet (id primary key, balance)
+        insert into wallet values (1, 0)
+        credit(amount = 10 | 20):
+        finally: wallet.balance = 30 else "A paid credit is missing from the balance."
+    broken: |
+      credit:
+        select balance from wallet where id = 1
+        update wallet set balance = :balance + :amount where id = 1
+    steps: |
+      alter table wallet add version default 0
+      credit:
+        select balance, version from wallet where id = 1
+        update wallet set balance = :balance + :amount, version = version + 1 where id = 1 and version = :version
+        if rows = 0 retry
+    solution: |
+      Both jobs start from the same balance, and the second write erases the first. That is a **lost update**. With **optimistic locking**, a job writes only if the version is unchanged, and otherwise reads again. `balance = balance + :amount` works too.
+    references: ["https://github.com/getlago/lago-api/pull/2664"]

@@ -341,18 +341,30 @@ questions:
       records:
         - { name: total, rule: counter }
       faults: [race, lock expiry]
+      given: |
+        table meter (id primary key, total)
+        insert into meter values (1, 0)
+        add x2:
+        finally: meter.total = succeeded(add) else "An accepted update is missing from the total."
+        sometimes: meter.total = 2 else "The second request always fails."
     broken: |
-      lock total in redis
-      read total from db
-      write total to db
-      unlock total in redis
-      reply
+      add:
+        lock meter in redis
+        select total from meter where id = 1
+        update meter set total = :total + 1 where id = 1
+        unlock meter in redis
+        return 200
     steps: |
-      lock total in redis
-      read total from db with fencing token
-      write total to db with fencing token
-      unlock total in redis
-      reply
+      alter table meter add fence default 0
+      add:
+        lock meter in redis
+        token = redis incr tokens
+        update meter set fence = :token where id = 1 and fence < :token returning total
+        if rows = 0 return 409
+        update meter set total = :total + 1 where id = 1 and fence = :token
+        if rows = 0 return 409
+        unlock meter in redis
+        return 200
     solution: |
       The first holder reads the total and pauses. Its lock expires, a second holder updates the total, and the first one wakes up and overwrites that update.
 
@@ -381,3 +393,81 @@ questions:
       Use **optimistic concurrency control**: read the value with its version, and write only if the version is unchanged. After a conflict, read and check again.
 
       The store decides at the moment of the write, so a pause does no harm. A lock can still reduce conflicts on a hot key, but correctness doesn't depend on it.
+
+  - id: dynamodb-dns-race
+    kind: flow
+    difficulty: advanced
+    title: DynamoDB's DNS race of October 2025
+    prompt: |
+      In October 2025, DynamoDB's endpoint in us-east-1 lost all of its IP addresses. Several DNS Enactors each check that their plan is newer than the active one, apply it, and delete old plans. Here, two tables stand in for Route 53.
+    drawing: |
+      flowchart LR
+        users[Planner clients] --> api[Enactor service] --> db[(Records database)]
+    effect:
+      faults: [race]
+      given: |
+        table plan (id primary key)
+        insert into plan values (1), (2), (3)
+        table endpoint (id primary key, active)
+        insert into endpoint values (1, 1)
+        enact(plan = 2 | 3):
+        always: exists(plan where id = endpoint.active) else "The active plan is deleted, so the endpoint has no addresses."
+        finally: endpoint.active = 3 and count(plan) = 1 else "The newest plan isn't the only one left."
+    broken: |
+      enact:
+        select active from endpoint where id = 1
+        if active >= :plan return 409
+        update endpoint set active = :plan where id = 1
+        delete from plan where id < :plan
+    steps: |
+      enact:
+        update endpoint set active = :plan where id = 1 and active < :plan
+        if rows = 0 return 409
+        delete from plan where id < :plan
+    solution: |
+      The slow Enactor passes its check, and stalls. The fast one applies a newer plan. The slow one then overwrites it with the old plan, which the fast one's cleanup deletes.
+
+      Compare and apply in one step, so that the plan's number acts as a **fencing token**. This fix is ours, and may differ from the one that AWS made.
+    references: ["https://failure-modes.dev/library/fm-020"]
+
+  - id: medusa-one-sided-lock
+    kind: flow
+    difficulty: intermediate
+    title: Medusa locks only one side
+    prompt: |
+      In Medusa, reserving an item took a lock, but canceling a reservation didn't. Both change the item's reserved total, as in this simplified version.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Inventory service] --> db[(Postgres)]
+        api --> redis[(Redis)]
+    effect:
+      faults: [race]
+      given: |
+        table item (id primary key, reserved)
+        insert into item values (1, 1)
+        table reservation (id primary key)
+        insert into reservation values ('old')
+        reserve:
+          lock item in redis
+          select reserved from item where id = 1
+          insert into reservation values ('new')
+          update item set reserved = :reserved + 1 where id = 1
+          unlock item in redis
+        cancel:
+        finally: item.reserved = count(reservation) else "The reserved total doesn't match the reservations."
+        finally: reservation.id = 'new' else "The old reservation isn't canceled."
+    broken: |
+      cancel:
+        select reserved from item where id = 1
+        delete from reservation where id = 'old'
+        update item set reserved = :reserved - 1 where id = 1
+    steps: |
+      cancel:
+        lock item in redis
+        select reserved from item where id = 1
+        delete from reservation where id = 'old'
+        update item set reserved = :reserved - 1 where id = 1
+        unlock item in redis
+    solution: |
+      A lock excludes only those who ask for it. Even an atomic decrement wouldn't help, because `reserve` overwrites it with the total that it read earlier. **Every writer has to take the same lock.**
+    references: ["https://github.com/medusajs/medusa/pull/15397"]

@@ -168,12 +168,21 @@ questions:
       event: order placed
       faults: [crash with retry, crash without retry]
       requests: 1
+      given: |
+        table orders (id primary key)
+        place x1:
+        finally: place succeeded only if count(orders) = 1 else "An accepted order isn't stored exactly once."
+        finally: count(orders) > 0 iff published(events) > 0 else "An order is stored without its event, or announced without being stored."
     steps: |
-      begin in db
-      write order to db
-      outbox to events
-      commit
-      reply
+      table outbox (id primary key)
+      place:
+        begin
+        insert into orders values (:request_id) on conflict do nothing
+        insert into outbox values (:request_id) on conflict do nothing
+        commit
+        return 201
+      consumer of outbox:
+        publish to events
     solution: |
       Writing to the database and publishing to the broker is a **dual write**: whichever comes first, a crash can prevent the other.
 
@@ -193,18 +202,22 @@ questions:
         - { name: invoice, rule: one per request }
       faults: [crash without retry, redelivery]
       requests: 1
+      given: |
+        table invoice (id primary key)
+        send x1:
+          publish to queue
+          return 202
+        consumer of queue:
+        finally: send succeeded only if count(invoice) > 0 else "The invoice is lost."
+        finally: count(invoice) <= 1 else "The invoice is stored twice."
     broken: |
-      publish to queue
-      reply
-      consumer of queue on worker:
-      ack
-      write invoice to db
+      consumer of queue:
+        ack
+        insert into invoice values (:request_id) on conflict do nothing
     steps: |
-      publish to queue
-      reply
-      consumer of queue on worker:
-      write invoice to db
-      ack
+      consumer of queue:
+        insert into invoice values (:request_id) on conflict do nothing
+        ack
     solution: |
       After the ack, the queue forgets the message, so a crash before the write loses the invoice. That is **at-most-once** delivery.
 
@@ -225,14 +238,87 @@ questions:
         - { name: text, atMostOnce: true, withoutKeys: true }
       faults: [crash without retry, redelivery]
       requests: 1
+      given: |
+        table sent (id primary key)
+        send x1:
+          publish to queue
+          return 202
+        consumer of queue:
+        finally: calls(text) <= 1 else "The text goes out twice."
+        sometimes: calls(text) = 1 else "The text never goes out."
     steps: |
-      publish to queue
-      reply
-      consumer of queue on worker:
-      claim ID in db
-      call text at provider
-      ack
+      consumer of queue:
+        PutItem sent {id: :request_id} if attribute_not_exists(id)
+        if failed return
+        call Twilio text
     solution: |
       Claim the ID with a conditional write **before** the call, and never give it back. Only one delivery wins the claim, so at most one text goes out. A crash between the claim and the call loses that text.
 
       Without the provider's help, you have to choose between at most once and at least once. A password reset would call first and accept the duplicate.
+
+  - id: forem-job-before-commit
+    kind: flow
+    difficulty: beginner
+    title: Forem's job outruns the commit
+    prompt: |
+      Forem queued background jobs from inside a transaction. In this simplified version, the job looks up a new comment and sends a notification.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Rails app] --> db[(Postgres)]
+        api --> queue[[Job queue]] --> worker[Worker] --> db & mail[Email provider]
+    effect:
+      faults: [race]
+      given: |
+        table comment (id primary key)
+        post x1:
+        consumer of queue:
+          select id from comment where id = 1
+          if not found return
+          call mail notify
+        finally: count(comment) = 1 and calls(notify) = 1 else "The comment doesn't get its notification."
+    broken: |
+      post:
+        begin
+        insert into comment values (1)
+        publish to queue
+        commit
+        return 201
+    steps: |
+      post:
+        begin
+        insert into comment values (1)
+        commit
+        publish to queue
+        return 201
+    solution: |
+      The queue isn't part of the transaction, so a quick worker looks for a row that isn't committed yet. Queue the job **after the commit**. A crash between the two can still lose it, which takes an outbox to prevent.
+    references: ["https://github.com/forem/forem/pull/5341"]
+
+  - id: sidekiq-lost-job
+    kind: flow
+    difficulty: beginner
+    title: A Sidekiq job dies with its worker
+    prompt: |
+      Sidekiq's basic fetch removes a job from its list in Redis, and then runs it. Removing it amounts to an `ack`. A worker can be killed at any time.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Rails app] --> queue[[Sidekiq queue]] --> worker[Worker] --> mail[Email provider]
+    effect:
+      faults: [crash without retry]
+      given: |
+        send x1:
+          publish to queue
+          return 202
+        consumer of queue:
+        finally: send succeeded only if calls(receipt) >= 1 else "A queued job never runs."
+    broken: |
+      consumer of queue:
+        ack
+        call mail receipt
+    steps: |
+      consumer of queue:
+        call mail receipt
+        ack
+    solution: |
+      Once the job has left the list, it exists only in the worker's memory. A reliable fetch moves it to a list of work in progress, and removes it when it's done. The job then runs **at least once**, so it has to tolerate a repeat.
+    references: ["https://github.com/sidekiq/sidekiq/issues/1831"]

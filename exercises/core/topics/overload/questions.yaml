@@ -118,9 +118,17 @@ questions:
       records:
         - { name: quota, rule: limited stock, example: the last slot, mayOvercount: true }
       faults: [race, crash with retry, crash without retry, lock expiry]
+      given: |
+        # The limit is 100.
+        redis set used 99
+        admit x2:
+        finally: succeeded(admit) <= 1 else "Ana and Ben both get the last slot."
+        finally: get(used) >= 99 + succeeded(admit) else "An admitted request isn't counted."
     steps: |
-      update quota in redis
-      reply
+      admit:
+        used = redis incr used
+        if used > 100 return 429
+        return 200
     solution: |
       Redis runs one command at a time, but a `GET` followed by an `INCR` is two commands, and every server can see the same last slot between them.
 

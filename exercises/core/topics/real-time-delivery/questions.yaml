@@ -118,12 +118,22 @@ questions:
       records:
         - { name: message, rule: one per request, ordered: true }
       faults: [race, crash with retry, lock expiry]
+      given: |
+        table conversation (id primary key, last)
+        insert into conversation values (1, 0)
+        table messages (id primary key, number)
+        send x2:
+        always: count(distinct messages.number) = coalesce(max(messages.number), 0) else "A message appears before one with a lower number, which a device then skips."
+        finally: count(messages) = succeeded(send) and count(distinct messages.number) = count(messages) else "A message isn't stored exactly once, under a number of its own."
+        sometimes: count(messages) = 2 else "The second message always fails."
     steps: |
-      begin in db
-      number message in db
-      write message to db with key
-      commit
-      reply
+      send:
+        begin
+        update conversation set last = last + 1 where id = 1 returning last
+        insert into messages values (:request_id, :last)
+        if duplicate: rollback; return 200
+        commit
+        return 200
     solution: |
       If taking a number and storing the message are separate steps, message 8 can appear before message 7. A device that fetches in between moves its cursor to 8 and never asks for 7. Redis `INCR` and a database sequence both have this gap.
 

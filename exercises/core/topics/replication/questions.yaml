@@ -134,12 +134,23 @@ questions:
       records:
         - { name: bid, rule: highest wins, example: the top bid }
       faults: [race, failover]
+      given: |
+        table auction (id primary key, top)
+        insert into auction values (1, 0)
+        bid(amount = 10 | 20):
+        finally: greatest(auction.top, get(top)) = 20 else "The highest bid is lost."
     broken: |
-      update bid in redis
-      reply
+      bid:
+        atomic:
+          top = redis get top
+          if top >= :amount return 409
+          redis set top :amount
+        return 200
     steps: |
-      update bid in db
-      reply
+      bid:
+        update auction set top = :amount where id = 1 and top < :amount
+        if rows = 0 return 409
+        return 200
     solution: |
       Redis answers before its replica has the write. If the primary fails in that moment, the promoted replica has never seen a bid that was accepted. **Atomic doesn't mean durable.**
 

@@ -133,12 +133,22 @@ questions:
         - { name: charge }
       faults: [race, crash with retry, decline]
       eventually: false
+      given: |
+        table seat (id primary key, holder)
+        insert into seat values (1, null)
+        book x2:
+        finally: succeeded(book) <= 1 else "Ana and Ben both hold seat 14C."
+        finally: count(seat where holder is not null) = succeeded(book) else "The seat's row doesn't match what the buyers were told."
+        finally: calls(charge) = succeeded(book) else "The charges don't match the bookings."
     steps: |
-      update seat in db with key
-      call charge at provider with key
-      reply
-      otherwise
-      release seat in db
+      book:
+        update seat set holder = :user where id = 1 and (holder is null or holder = :user)
+        if rows = 0 return 409
+        call Stripe charge, idempotency key :request_id
+        if declined:
+          update seat set holder = null where id = 1 and holder = :user
+          return 402
+        return 201
     solution: |
       Take the seat first, because that step is easy to undo. The charge is the **pivot**: once it succeeds, the booking only goes forward.
 
@@ -197,16 +207,58 @@ questions:
         - { name: charge }
       faults: [crash without retry]
       requests: 1
+      given: |
+        table orders (id primary key)
+        pay x1:
+        reconcile on job, afterward:
+        finally: charged = count(orders) and charged <= 1 else "The charges don't match the orders."
+        finally: pay succeeded only if charged else "An accepted payment is never charged."
     steps: |
-      save ID in db
-      call charge at provider with key
-      write order to db
-      mark done in db
-      reply
-      reconciler of db on job:
-      call charge at provider with key
-      write order to db
+      table intent (id primary key, status)
+      pay:
+        insert into intent values (:request_id, 'pending')
+        call Stripe charge, idempotency key :request_id
+        insert into orders values (:request_id)
+        update intent set status = 'done' where id = :request_id
+        return 201
+      reconcile:
+        select id from intent where status = 'pending' limit 1
+        if not found return
+        call Stripe charge, idempotency key :id
+        insert into orders values (:id) on conflict do nothing
     solution: |
       An idempotency key makes a retry safe, but something still has to retry. **Record the intent** before the call, and mark it done afterward.
 
       A **reconciler** finds the intents that are still pending and repeats the same idempotent steps. The flow is eventually right: until the reconciler has run, a customer can have a charge and no order.
+
+  - id: woocommerce-cancels-paid-order
+    kind: flow
+    difficulty: advanced
+    title: WooCommerce cancels a paid order
+    prompt: |
+      Shops that use WooCommerce's Stripe gateway saw paid orders canceled as unpaid. In this simplified version, the checkout races with Stripe's webhook, and a sweep runs later. You can change only the sweep.
+    drawing: |
+      flowchart LR
+        users[Users] --> api[Shop service] --> db[(MySQL)]
+    effect:
+      faults: [race]
+      given: |
+        table orders (id primary key, status, paid)
+        insert into orders values (1, 'pending', false), (2, 'pending', false)
+        checkout:
+          select status from orders where id = 1
+          update orders set status = :status where id = 1
+        webhook:
+          update orders set status = 'processing', paid = true where id = 1
+        sweep, afterward:
+        finally: orders[1].status != 'canceled' else "A paid order is canceled."
+        finally: orders[2].status = 'canceled' else "The unpaid order stays open."
+    broken: |
+      sweep:
+        update orders set status = 'canceled' where status = 'pending'
+    steps: |
+      sweep:
+        update orders set status = 'canceled' where status = 'pending' and not paid
+    solution: |
+      The checkout saves the status that it loaded before the webhook came, and the sweep believes it. Let the sweep go by the payment, which nothing overwrites. The **stale write** remains, and a conditional update in the checkout would remove it.
+    references: ["https://github.com/woocommerce/woocommerce-gateway-stripe/issues/5485"]

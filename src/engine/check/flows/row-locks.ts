@@ -17,7 +17,8 @@ export function blockersOf(scene: Scene, own: Transaction, wanted: LockRequest):
   const table = slots.tableOf(wanted.range);
   const conflicts = ({ range, mode }: RowLock): boolean => {
     if (mode !== 'gap') return range === wanted.range && (mode !== 'shared' || wanted.mode !== 'shared');
-    if (wanted.mode !== 'insert') return false;
+    // A key without a row may still have a deleted one that isn't purged yet, which is locked like any other.
+    if (wanted.mode !== 'insert') return wanted.isQueued && !scene.world.rows[wanted.range] && [wanted.range, wholeTable(table)].includes(range);
     if (range < 0) return range === wholeTable(table);
     return range === wanted.range || (wanted.isQueued && slots.tableOf(range) === table);
   };

@@ -113,7 +113,10 @@ export class Execution extends Evaluator {
       if (this.interruption || (locked.length === query.limit && !query.order)) break;
       const isMatch = matching.some((each) => each.slot === slot);
       const draft = this.draftAt(slot);
-      if (!this.latest(slot) && !draft && !this.isBlocked(slot, mode)) continue;
+      if (!this.latest(slot) && !draft && !this.isBlocked(slot, mode)) {
+        if (query.key && keepsAll && this.queues(slot, mode)) this.wait({ range: slot, mode, isQueued: true }, query.ifLocked);
+        continue;
+      }
       if (!query.key && query.usesIndex && !isMatch && !this.matches(query, draft)) continue;
       if (!keepsAll && this.passesOver(query, slot, isMatch)) continue;
       const { locks } = this.transaction;
@@ -220,16 +223,21 @@ export class Execution extends Evaluator {
     if (this.interruption) return false;
     if (this.has(range, mode)) return true;
     const isBlocked = this.isBlocked(range, mode);
+    const waits = isBlocked || this.queues(range, mode);
+    if (waits) this.wait({ range, mode, isQueued: !isBlocked }, ifLocked);
+    else this.hold(range, mode === 'insert' ? 'exclusive' : mode);
+    return !waits;
+  }
+
+  /** Whether it waits in this run for something that InnoDB may or may not wait for. */
+  private queues(range: number, mode: RowLock['mode']): boolean {
     const wasQueued = this.awaited?.range === range && this.awaited.isQueued;
-    const mayQueue = !isBlocked && this.scansLatest && this.isBlocked(range, mode, true);
-    const isQueued = mayQueue && (wasQueued || this.scene.strikes('queued'));
-    if (!isBlocked && !isQueued) {
-      this.hold(range, mode === 'insert' ? 'exclusive' : mode);
-      return true;
-    }
+    return this.scansLatest && this.isBlocked(range, mode, true) && (wasQueued || this.scene.strikes('queued'));
+  }
+
+  private wait(wanted: LockRequest, ifLocked: Query['ifLocked']): void {
     if (ifLocked === 'fail') this.interruption = 'locked';
-    if (!ifLocked) [this.interruption, this.transaction.wants] = ['waits', { range, mode, isQueued }];
-    return false;
+    if (!ifLocked) [this.interruption, this.transaction.wants] = ['waits', wanted];
   }
 
   private isBlocked(range: number, mode: RowLock['mode'], isQueued = false): boolean {

@@ -4,6 +4,7 @@ import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Value } from '../../../engine/check/flows/functions.ts';
+import { within } from '../../../engine/check/flows/liveness.ts';
 import type { Program, Trigger } from '../../../engine/check/flows/program.ts';
 import type { Boxes } from '../boxes.ts';
 import { can } from '../capabilities.ts';
@@ -75,6 +76,7 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   const invariants: Invariant[] = [];
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
+    checkClients(assembly, guard);
     for (const { text, line } of [...given.invariants, ...own.invariants])
       guard(line, () => invariants.push(readInvariant(assembly, source.service, text, line === undefined)));
   }
@@ -180,6 +182,25 @@ function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft
       throw new UserError(`No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`, 'Draw one, or name another service in the heading, as in "pay on api:".');
     });
   return chosen;
+}
+
+/** A statement that looks for a client whom no row names would do nothing, and so pass. */
+function checkClients({ operations, requests }: Assembly, guard: Guard): void {
+  const instructions = operations.flatMap((operation) => operation.instructions);
+  const clients = requests.map((request) => request.arguments.get('user'));
+  for (const [position, statement] of instructions.entries()) {
+    if (!('query' in statement)) continue;
+    const { table, where } = statement.query;
+    for (const [left, right] of within(where).map((each) => (each.kind === 'apply' ? each.operands : []))) {
+      if (left?.kind !== 'column' || left.scope > 0 || right?.kind !== 'argument' || right.name !== 'user') continue;
+      const writes = instructions.filter((each) => 'query' in each && each.query.table === table);
+      const isWritten = writes.some((each) => each.kind === 'insert' || (each.kind === 'update' && each.set.some(([column]) => column === left.index)));
+      if (isWritten || table.rows.some((row) => clients.includes(row[left.index]))) continue;
+      guard(instructions.slice(0, position).findLast((each) => each.kind === 'step')?.line, () => {
+        throw new UserError(`No row of ${table.name} has a client such as '${clients[0]}' as its ${table.columns[left.index]}.`, 'Name the clients in the heading, as in "pay(user = 1 | 2):".');
+      });
+    }
+  }
 }
 
 /** A consumer that never runs would break nothing. */

@@ -4,7 +4,7 @@ import type { Table } from '../../../engine/check/flows/program.ts';
 import type { Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
 
-export const ITEM_CALL = /^(?:call )?(?:\w+[ .])??(?:(get|put|update|delete)[_-]?item|(put|condition_?check)) (?:from |into |in )?(\w+),? ?(.*)$/i;
+export const ITEM_CALL = /^(?:call )?(?:\w+[ .])??(?:(get|put|update|delete)[_-]?item|(put|condition_?check|(?<=(?:dynamo|dynamodb|ddb)[ .])(?:get|update|delete))) (?:from |into |in )?(\w+),? ?(.*)$/i;
 
 const CONDITION = /(?:^|,? )(?:only if|if|(?:with )?condition(?:[_ ]?expression)?)\b ?[:=]?/i;
 const CONSISTENT = /,? ?\(?(?:with )?(?:strongly )?consistent(?:[_ ]?read)?(?: ?[=:]? ?(true|false))?\)?/i;
@@ -36,10 +36,13 @@ export function readItemCall({ assembly }: Emitter, text: string): ItemCall {
   const table = assembly.table(name.toLowerCase());
   if (assembly.boxes.get(table.box)!.kind === 'database')
     throw new UserError(`${name} is in ${assembly.boxes.label(table.box)}, which takes SQL.`, 'End its declaration with "in" and the id of your DynamoDB box.');
-  const [unconditional, condition] = splitAt(operands.replace(CONSISTENT, ''), CONDITION);
+  const [unconditional, stated] = splitAt(operands.replace(CONSISTENT, ''), CONDITION);
   const [before, change = ''] = splitAt(unconditional, /(?:^| )(?=(?:set|add) )/i);
   const [set, where] = splitAt(change.replace(/^add (\w+) /i, 'set $1 = coalesce($1, 0) + '), / where /i);
-  const fields = fieldsOf(where ?? before);
+  // In "where id = 1 and stock > 0", what follows the key is the condition.
+  const terms = where?.split(/ and /i) ?? [];
+  const condition = [...terms.slice(table.key.length), ...(stated ? [stated] : [])].join(' and ') || undefined;
+  const fields = fieldsOf(where === undefined ? before : terms.slice(0, table.key.length).join(', '));
   const keys = fields.filter(([field]) => table.key.includes(table.columns.indexOf(field)));
   if (keys.length === 0 || keys.length < table.key.length || (verb !== 'put' && keys.length < fields.length))
     throw new UserError('This call needs the primary key of one item.', `Write it like this: UpdateItem ${name} {id: 1} set stock = stock - 1 if stock > 0`);

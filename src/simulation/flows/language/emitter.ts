@@ -134,7 +134,8 @@ export class Emitter implements Names {
     throw new UserError(`"${name}" has no value here.`, remedy);
   }
 
-  special({ tokens }: Parser): Expression | undefined {
+  special({ tokens, isSql }: Parser): Expression | undefined {
+    if (!isSql && this.known.has('count') && tokens.take('count ( * )')) return this.lookUp('count');
     if (tokens.take('_error')) return LAST_ERROR;
     if (tokens.take('row_count ( )')) return ROW_COUNT;
     if (!this.isExpanding) return undefined;

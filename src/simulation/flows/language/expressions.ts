@@ -121,7 +121,7 @@ export class Parser {
     const scope = this.scopes.length - 1;
     const { table } = this.scopes[scope]!;
     const where = tokens.take('where') && this.expression();
-    const order = tokens.take('order by') && { by: this.sum(), isDescending: tokens.take('asc', 'desc') === 'desc' };
+    const order = tokens.take('order by') && { by: this.expression(), isDescending: tokens.take('asc', 'desc') === 'desc' };
     const limit = tokens.take('limit') && (tokens.peek()?.kind === 'number' ? Number(tokens.next().value) : tokens.fail());
     const lock = tokens.take('for update', 'for no key update') ? 'exclusive' : tokens.take('for share', 'lock in share mode') && 'shared';
     const ifLocked = tokens.take('skip locked') ? 'skip' : tokens.take('nowait') && 'fail';

@@ -110,7 +110,9 @@ class Results implements Names {
 
   private aggregate(name: string, operand: string, parser: Parser): Expression {
     const [subject, condition] = splitAt(operand, / where /i);
-    const [, distinct = '', owner = '', column = '*'] = /^(distinct )?(\w+)(?:\.(\w+))?$/.exec(subject.toLowerCase()) ?? [];
+    const holders = this.assembly.findTable(subject) ? [] : this.assembly.tables.filter(({ columns }) => columns.includes(subject));
+    const qualified = holders.length === 1 ? `${holders[0]!.name}.${subject}` : subject.replace(/^(\w+) from (\w+)$/i, '$2.$1');
+    const [, distinct = '', owner = '', column = '*'] = /^(distinct )?(\w+)(?:\.(\w+))?$/.exec(qualified.toLowerCase()) ?? [];
     if (name !== 'calls' && this.assembly.findTable(owner)) {
       const total = `select ${name === 'exists' ? 'count' : name}(${distinct}${column}) from ${owner}${condition ? ` where ${condition}` : ''}`;
       return name === 'sum' ? apply('coalesce', this.parse(total, parser), constant(0)) : this.parse(total, parser);

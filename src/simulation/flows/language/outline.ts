@@ -61,7 +61,7 @@ const VERBS = 'return|rollback|roll back|commit|abort|retry|goto|stop|skip|exit|
 /** A verb isn't one where a condition goes on, as in "if update failed". */
 const VERB = `(?:${VERBS})\\b(?! ?(?:[=<>!:]|fail|succe|is\\b|time[ds]|decl|affected|matched))`;
 const CONSEQUENCE = new RegExp(`:(?: |$)| then\\b:?| ?(?:→|[-=]+>)| ?\\{(?= |$)|(?<!\\b(?:if|unless|not|redis|on|for)|[=!]),? (?=${VERB})`, 'i');
-const SEPARATOR = new RegExp(`;|→|-+>|(?:,| and| then) (?=(?:return|rollback|retry|stop|ack|commit)\\b)|,? (?=(?:else|otherwise)\\b:? ${VERB})`, 'i');
+const SEPARATOR = new RegExp(`;|→|-+>|(?:,| and| then) (?=(?:return|rollback|retry|stop|ack|commit)\\b)|,? (?=(?:else|otherwise)\\b:? ${VERB})|,? (?=on (?:conflict|duplicate|error):? (?:return|rollback))`, 'i');
 const POSTFIX = /^((?:return|retry|rollback)\b[^;]*?) ((?:if|unless) .+)$/i;
 
 /** The statements that have a block. */

@@ -72,6 +72,9 @@ function statementsFor({ name, table, key, value, ttl, condition, written }: Par
   const row = `${table} where _key = ${key}`;
   const upsert = (first: string, changes: string): string => `insert into ${table} values (${key}, ${first}, ${ttl}) on conflict do ${changes}`;
   const operand = `_operand = ${value || 1}`;
+  // The usual script for releasing a lock.
+  const [, expected] = /^(?:(?:only )?if|ifeq) (?:(?:value|owner|it) )?(?:==? |is |equals )?(.+)$/i.exec(value) ?? [];
+  if (expected && name.startsWith('del')) return [`_operand = ${expected}`, `_reply = delete from ${row} and _value = _operand`];
   const takesValue = /^(?:set|incr|decr|sadd|srem|sismember)/.test(name);
   if (value !== '' && !takesValue)
     throw new UserError(`Can't read "${value}".`, `Write "${name} ${written}". To check and change a key in one step, indent both under "atomic:".`);

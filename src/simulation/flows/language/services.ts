@@ -75,7 +75,7 @@ export function queueOf({ boxes, queues }: Assembly, text: string, service?: str
 export function compilePublish(out: Emitter, text: string): void {
   const { assembly } = out;
   const [before, key] = withoutKey(text.replace(/^(?:\w+[ .])??(?:publish|enqueue|emit|produce)/i, ''));
-  const FIELDS = /[({](.*)[)}]|(?:,| with) (.*?)(?= to \w+$|$)/i;
+  const FIELDS = /[({](.*)[)}]|(?:,| with|(?= \w+ ?=)) (.*?)(?= to \w+$|$)/i;
   const [, enclosed, trailing] = FIELDS.exec(before) ?? [];
   const queue = queueOf(assembly, before.replace(FIELDS, ' '), out.service);
   const box = assembly.boxes.get(assembly.queues.get(queue))!;

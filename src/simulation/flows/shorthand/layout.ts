@@ -48,10 +48,11 @@ export class Layout {
     return this.table([step.subject, 'in', step.box], step.box!, RECORD_FIELDS, rows);
   }
 
-  /** The table for rows with new IDs, if a step writes any. */
+  /** The table for rows with new IDs, beside the record's own, if a step writes any. */
   entriesOf(step: Pick<Step, 'subject' | 'box'>): string | undefined {
     const appends = this.like(step, 'write').some(({ options }) => options.includes('with new ID'));
     if (!appends || this.recordOf(step)!.ordered) return undefined;
+    this.rowsOf(step);
     return this.assembly.ensureTable(this.nameOf([step.subject, 'entries in', step.box]), step.box!, ['request']).name;
   }
 

@@ -93,11 +93,31 @@ conditions:
       operations: [book]
       words: [idempotency key]
   flow:
-    ask: Two guests book the last room for the same night, and one of them retries. Walk me through the steps that reserve it.
+    ask: Two guests book the last room for the same night, and one of them retries. A third pays just as their hold expires. Walk me through booking and paying.
     operation: book
     replaces: [last-room]
     records: [{ name: inventory, rule: limited stock }]
     faults: [race, crash with retry, timeout, failover]
+    given: |
+      table inventory (id primary key, taken, allotment)
+      insert into inventory values (1, 1, 2)
+      table booking (id primary key, status)
+      insert into booking values ('b1', 'held')
+      # Two guests want the last room.
+      book x2, separately:
+      # The guest with booking b1 pays as its hold ends.
+      pay:
+      expire:
+        begin
+        update booking set status = 'expired' where id = 'b1' and status = 'held'
+        if rows = 1: update inventory set taken = taken - 1 where id = 1
+        commit
+      finally: count(booking where status != 'expired') <= 2 else "Ana and Ben both get the last room."
+      finally: inventory.taken = count(booking where status != 'expired') else "The inventory doesn't match the bookings."
+      finally: count(booking) = 1 + succeeded(book) else "The bookings don't match what the guests were told."
+      finally: charged <= 1 else "The guest is charged twice."
+      finally: charged only if booking['b1'].status = 'confirmed' else "The guest is charged for a booking that isn't confirmed."
+      finally: charged = succeeded(pay) else "The charge doesn't match what the guest was told."
 mistakes:
   - answer: Check the availability and then book, inside one transaction.
     why: At read committed, a plain read locks nothing. Both guests see one room left, and both commit.
@@ -118,6 +138,24 @@ mistakes:
         request on booking:
         update inventory in db
         reply
+  - answer: Check that the hold is still valid, charge the card, and then confirm.
+    why: The sweeper can expire the hold while the provider is charging the card. The guest has then paid for a room that is back on sale.
+    flow:
+      steps: |
+        book on booking:
+          begin
+          insert into booking values (:request_id, 'held') on conflict do nothing
+          if rows = 0 return 201
+          update inventory set taken = taken + 1 where id = 1 and taken < allotment
+          if rows = 0 return 409
+          commit
+          return 201
+        pay on worker:
+          select status from booking where id = 'b1'
+          if status != 'held' return 409
+          call provider charge, idempotency key 'b1'
+          update booking set status = 'confirmed' where id = 'b1' and status = 'held'
+          return 200
   - answer: Assign a specific room at booking time.
     why: The inventory becomes fragmented. With one room free on Friday and another on Saturday, you turn down a weekend stay that would have fit.
 followUps:
