@@ -14,8 +14,14 @@ const read = (file) => readFileSync(path.join(TOPICS, file), 'utf8');
 
 function slowest(kind, flows, goal): Row {
   const timeOf = ({ text, effect }) => 1_000 * secondsOf(() => examineTask(text, { ...NO_EFFECT, ...effect }));
-  const [worst] = flows.map((flow) => ({ ...flow, time: timeOf(flow) })).toSorted((one, other) => other.time - one.time);
-  return costRow(`Check of the slowest ${kind}'s flow (${worst.id}), beside the goal`, Array.from({ length: RUNS }, () => timeOf(worst)), goal);
+  const [worst] = flows
+    .map((flow) => ({ ...flow, time: timeOf(flow) }))
+    .toSorted((one, other) => other.time - one.time);
+  return costRow(
+    `Check of the slowest ${kind}'s flow (${worst.id}), beside the goal`,
+    Array.from({ length: RUNS }, () => timeOf(worst)),
+    goal,
+  );
 }
 
 export default async function bench(): Promise<Row[]> {
@@ -25,6 +31,8 @@ export default async function bench(): Promise<Row[]> {
   });
   const drills = globSync('*/questions.yaml', { cwd: TOPICS })
     .flatMap((file) => parse(read(file)).questions)
-    .flatMap(({ kind, id, drawing, steps, effect }) => (kind === 'flow' ? { id, text: withSteps(drawing, steps), effect } : []));
+    .flatMap(({ kind, id, drawing, steps, effect }) =>
+      kind === 'flow' ? { id, text: withSteps(drawing, steps), effect } : [],
+    );
   return [slowest('scenario', scenarios, 1_000), slowest('drill', drills, 100)];
 }

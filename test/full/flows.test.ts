@@ -12,7 +12,10 @@ const RECORDED = 30;
 /** The orders in which two sessions can take so many turns each. */
 function interleavings(first, second) {
   if (first === 0 || second === 0) return [Array.from({ length: first + second }, () => Number(first === 0))];
-  return [...interleavings(first - 1, second).map((rest) => [0, ...rest]), ...interleavings(first, second - 1).map((rest) => [1, ...rest])];
+  return [
+    ...interleavings(first - 1, second).map((rest) => [0, ...rest]),
+    ...interleavings(first, second - 1).map((rest) => [1, ...rest]),
+  ];
 }
 
 /** A turn of a session that waits for a lock is taken as soon as the wait ends. */
@@ -64,7 +67,10 @@ describe('flows against real servers', function () {
         }
         if (process.env['DSM_RECORD']) {
           const sample = pairs.toSorted((one, other) => other.outcomes.length - one.outcomes.length).slice(0, RECORDED);
-          writeFileSync(new URL(`../engine/check/flows/${name.toLowerCase()}.jsonl`, import.meta.url), sample.map((pair) => `${JSON.stringify(pair)}\n`).join(''));
+          writeFileSync(
+            new URL(`../engine/check/flows/${name.toLowerCase()}.jsonl`, import.meta.url),
+            sample.map((pair) => `${JSON.stringify(pair)}\n`).join(''),
+          );
         }
         const compared = pairs.map((pair) => ({ ...pair, allowed: [...modelOutcomes(name, pair)] }));
         const missing = compared.filter(({ outcomes, allowed }) => outcomes.some((each) => !allowed.includes(each)));

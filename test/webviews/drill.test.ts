@@ -44,7 +44,11 @@ describe('a flow drill in the question panel', () => {
   it('asks for a prediction, shows the counterexample, and ends when the fix passes', async () => {
     const { page, button, sees, given, predict, ...panel } = await show();
     await sees('How can this flow break?');
-    assert.equal(await page.getByLabel('Statements').isEditable(), false, 'the flow is fixed only after the prediction');
+    assert.equal(
+      await page.getByLabel('Statements').isEditable(),
+      false,
+      'the flow is fixed only after the prediction',
+    );
     await predict('Two requests succeed');
     await sees('Your prediction is right');
     await sees('Ana and Ben both hold seat 14C.');
@@ -59,9 +63,15 @@ describe('a flow drill in the question panel', () => {
   });
 
   it('lets the learner schedule the bad order, take a move back, and then fix the statements', async () => {
-    const given = 'table seat (id primary key, holder)\ninsert into seat values (1, null)\nbook x2:\nfinally: succeeded(book) <= 1';
-    const broken = 'book:\n  select holder from seat\n  if holder is not null return 409\n  update seat set holder = :user';
-    const { page, button, sees, ...panel } = await show({ ...LAST_SEAT, effect: { ...LAST_SEAT.effect, given }, broken });
+    const given =
+      'table seat (id primary key, holder)\ninsert into seat values (1, null)\nbook x2:\nfinally: succeeded(book) <= 1';
+    const broken =
+      'book:\n  select holder from seat\n  if holder is not null return 409\n  update seat set holder = :user';
+    const { page, button, sees, ...panel } = await show({
+      ...LAST_SEAT,
+      effect: { ...LAST_SEAT.effect, given },
+      broken,
+    });
     const play = async (...moves) => {
       for (const move of moves) {
         await button(new RegExp(`^${move}`)).click();
@@ -75,7 +85,9 @@ describe('a flow drill in the question panel', () => {
     await panel.audit();
     await play('Ben: start', 'Ben: select', 'Ana: update', 'Ben: update', 'Ana: return', 'Ben: return');
     await sees('You broke it.');
-    await page.getByLabel('Statements').fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
+    await page
+      .getByLabel('Statements')
+      .fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
     await button('Check the flow').click();
     await page.locator('.outcome-right').waitFor();
   });

@@ -20,22 +20,29 @@ export function Builder({ flow, editor, playing }: BuilderProps) {
       {flow.given && (
         <details class="flow-listing" open>
           <summary class="muted">Given. Each request has a :user and a :request_id.</summary>
-          <pre class="mono">{flow.given}</pre>
+          <pre class="mono" tabIndex={0}>
+            {flow.given}
+          </pre>
         </details>
       )}
       <CodeField flow={flow} editor={editor} playing={playing} />
       <div id="flow-problems">
-        {editor.lines.map(({ view }, position) => view?.problem && (
-          <p key={position} class="flow-problem">
-            Line {position + 1}: {view.problem}
-          </p>
-        ))}
+        {editor.lines.map(
+          ({ view }, position) =>
+            view?.problem && (
+              <p key={position} class="flow-problem">
+                Line {position + 1}: {view.problem}
+              </p>
+            ),
+        )}
       </div>
       {meaning && <p class="muted">{meaning}</p>}
       {statements.length > 0 && (
         <details class="flow-listing">
           <summary class="muted">What this shorthand stands for</summary>
-          <pre class="mono">{statements.join('\n')}</pre>
+          <pre class="mono" tabIndex={0}>
+            {statements.join('\n')}
+          </pre>
         </details>
       )}
       <p class="flow-problem" role="alert">

@@ -67,7 +67,11 @@ export function CodeField({ flow, editor, playing }: CodeFieldProps) {
       <div class="flow-code mono">
         <ol aria-hidden="true">
           {editor.lines.map(({ text, view }, position) => (
-            <li key={position} data-playing={(view && view.line === playing) || undefined} data-problem={(!editor.isUnsaved.value && view?.problem) || undefined}>
+            <li
+              key={position}
+              data-playing={(view && view.line === playing) || undefined}
+              data-problem={(!editor.isUnsaved.value && view?.problem) || undefined}
+            >
               <span>{text || ' '}</span>
               {position === editor.caretLine.value && completions.length > 0 && (
                 <div class="flow-completions">

@@ -1,7 +1,13 @@
 /** What the search found: a counterexample, or exactly what a pass covers. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { passes, tellFaultResults, type FlowReport, type Story, type StoryRow } from '../../src/shared/contract/flow-report.ts';
+import {
+  passes,
+  tellFaultResults,
+  type FlowReport,
+  type Story,
+  type StoryRow,
+} from '../../src/shared/contract/flow-report.ts';
 import { PauseIcon, PlayIcon, StepBackIcon, StepForwardIcon } from '../kit/icons.tsx';
 import { Sequence } from './sequence.tsx';
 
@@ -33,16 +39,22 @@ export function FlowResult({ report, onMoment }: ResultProps) {
         </p>
         {details.length > 0 && <p class="muted">{details.join(' ')}</p>}
         {tellFaultResults(report).map((line) => (
-          <p key={line} class="muted">{line.replace(`: ${summary}`, '')}</p>
+          <p key={line} class="muted">
+            {line.replace(`: ${summary}`, '')}
+          </p>
         ))}
         {report.warnings?.map(({ message, line }) => (
-          <p key={line}>Ignored in line {line + 1} of the drawing: {message}</p>
+          <p key={line}>
+            Ignored in line {line + 1} of the drawing: {message}
+          </p>
         ))}
       </div>
       {failure?.terminals && (
         <details class="flow-listing flow-terminals">
           <summary>Reproduce it in two terminals</summary>
-          <pre class="mono" tabIndex={0}>{failure.terminals}</pre>
+          <pre class="mono" tabIndex={0}>
+            {failure.terminals}
+          </pre>
         </details>
       )}
       {failure && <Counterexample key={JSON.stringify(failure.story)} {...failure} onMoment={onMoment} />}

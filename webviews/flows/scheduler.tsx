@@ -15,17 +15,28 @@ export function Scheduler({ play, schedule, onChange, onGiveUp }: SchedulerProps
   const section = useRef<HTMLElement>(null);
   // The button that had the focus may be gone after its move.
   useLayoutEffect(() => {
-    if (schedule.length > 0 && document.activeElement === document.body) section.current!.querySelector('button')?.focus();
+    if (schedule.length > 0 && document.activeElement === document.body)
+      section.current!.querySelector('button')?.focus();
   }, [play]);
   return (
     <section ref={section} class="flow-result flow-scheduler" aria-label="Scheduler">
       <div class="flow-verdict" role="status">
-        <strong>{moves.length > 0 ? 'You are the scheduler. Pick what happens next, and break the flow.' : 'This order does no harm. Try another one.'}</strong>
+        <strong>
+          {moves.length > 0
+            ? 'You are the scheduler. Pick what happens next, and break the flow.'
+            : 'This order does no harm. Try another one.'}
+        </strong>
         <p class="muted">{stored.join(' ')}</p>
       </div>
       <div class="flow-moves" role="group" aria-label="Moves">
         {moves.map(({ who, label, isFault }, position) => (
-          <button key={position} type="button" class="flow-chip" data-fault={isFault || undefined} onClick={() => onChange([...schedule, position])}>
+          <button
+            key={position}
+            type="button"
+            class="flow-chip"
+            data-fault={isFault || undefined}
+            onClick={() => onChange([...schedule, position])}
+          >
             <span>
               {isFault && '↯ '}
               <b>{who}:</b> {label}

@@ -13,13 +13,7 @@ export function Sequence({ story: { lanes, boxes, rows }, at, label = 'Counterex
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => list.current!.children[at ?? -1]?.scrollIntoView({ block: 'nearest' }), [at]);
   return (
-    <div
-      class="flow-sequence"
-      style={{ '--lanes': lanes.length }}
-      tabIndex={0}
-      role="group"
-      aria-label={label}
-    >
+    <div class="flow-sequence" style={{ '--lanes': lanes.length }} tabIndex={0} role="group" aria-label={label}>
       <div class="flow-lanes" aria-hidden="true">
         {lanes.map((lane, position) => (
           <span
@@ -67,7 +61,11 @@ function Message({ row: { from, to, who, label, result, isFault }, lanes, isClie
   return (
     <div
       class="flow-message"
-      style={{ '--first': first, '--span': span, '--room': side === 'left' ? lanes.length - first - 0.5 : first + span + 0.5 }}
+      style={{
+        '--first': first,
+        '--span': span,
+        '--room': side === 'left' ? lanes.length - first - 0.5 : first + span + 0.5,
+      }}
       data-direction={direction}
       data-side={side}
       data-fault={isFault || undefined}

@@ -52,7 +52,11 @@ export function FlowWorkbench({ drawing, apply, report, below, children }: Workb
         ) : (
           <p class="flow-scroll muted">A flow runs on your boxes. Draw the users, a service and a store first.</p>
         )}
-        {children && <div class="flow-actions" onClickCapture={saveFirst}>{children}</div>}
+        {children && (
+          <div class="flow-actions" onClickCapture={saveFirst}>
+            {children}
+          </div>
+        )}
       </section>
     </div>
   );

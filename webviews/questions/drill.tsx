@@ -79,7 +79,12 @@ export function Drill({ panel, question, draft, moves }: DrillProps) {
   };
 
   const scheduler = isPredicting && play.value && (
-    <Scheduler play={play.value} schedule={draft.chosen.value} onChange={(schedule) => void playOut(schedule)} onGiveUp={() => void predict([])} />
+    <Scheduler
+      play={play.value}
+      schedule={draft.chosen.value}
+      onChange={(schedule) => void playOut(schedule)}
+      onGiveUp={() => void predict([])}
+    />
   );
   const prediction = isPredicting && (
     <div class="drill-prediction">

@@ -28,7 +28,8 @@ export function attemptAt({ drawing }: Drill, design: string): string {
 export const isScheduled = ({ effect, broken }: Drill): boolean => broken !== undefined && effect.given !== undefined;
 
 /** The run of the given flow after the learner's moves. */
-export const playDrill = (drill: Drill, schedule: readonly number[]): FlowPlay => playSchedule(startOf(drill), drill.effect, schedule);
+export const playDrill = (drill: Drill, schedule: readonly number[]): FlowPlay =>
+  playSchedule(startOf(drill), drill.effect, schedule);
 
 /** What might go wrong, judging by the intended effect alone. Empty if there is no flow to predict. */
 export function predictionsFor({ effect, broken }: Drill): readonly Prediction[] {
@@ -65,7 +66,9 @@ export function judgeDrill(drill: Drill, answer: Answer): Pick<Feedback, 'correc
   if (!passes(examineTask(attemptAt(drill, answer.design), drill.effect))) return { correct: false };
   // An answer that was stored with a prediction has no schedule.
   if (isScheduled(drill) && answer.predicted === undefined)
-    return playDrill(drill, answer.schedule ?? []).broken ? { correct: true } : { correct: false, missing: "your flow is safe, but you didn't find the bad order" };
+    return playDrill(drill, answer.schedule ?? []).broken
+      ? { correct: true }
+      : { correct: false, missing: "your flow is safe, but you didn't find the bad order" };
   if (drill.broken === undefined || comesTrue(drill, answer.predicted)) return { correct: true };
   return { correct: false, missing: 'your flow is safe, but your prediction was wrong' };
 }

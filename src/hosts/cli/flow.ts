@@ -18,7 +18,11 @@ const USAGE = `usage: dsim flow FILE [options]
 
 exit code: 0 every flow is safe or eventually right, 1 one is unsafe, 2 bad input, 3 one is undecided`;
 
-const OPTIONS = { sql: { type: 'boolean' }, steps: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } } as const;
+const OPTIONS = {
+  sql: { type: 'boolean' },
+  steps: { type: 'boolean' },
+  help: { type: 'boolean', short: 'h' },
+} as const;
 
 export function runFlow(args: readonly string[], context: CommandContext): number {
   const { values, positionals } = parsed(args, OPTIONS, USAGE);
@@ -34,8 +38,11 @@ export function runFlow(args: readonly string[], context: CommandContext): numbe
   if (flows.length === 0)
     throw new UsageError(`${argument} has no flow. Write its steps as comments between "%% flow" and "%% end flow".`);
   printFlows(flows, context);
-  for (const { report } of flows) if (values.sql && report.failure?.terminals) context.print(`\n${report.failure.terminals}`);
-  const warnings = flows.flatMap(({ file, offset, report }) => (report.warnings ?? []).map(({ line, message }) => `${file}:${offset + line + 1}: ${message}`));
+  for (const { report } of flows)
+    if (values.sql && report.failure?.terminals) context.print(`\n${report.failure.terminals}`);
+  const warnings = flows.flatMap(({ file, offset, report }) =>
+    (report.warnings ?? []).map(({ line, message }) => `${file}:${offset + line + 1}: ${message}`),
+  );
   for (const warning of new Set(warnings)) context.complain(warning);
   // A setting that couldn't be read may be the one that makes the flow unsafe.
   return exitCodeOf(flows) || (warnings.length > 0 ? 2 : 0);

@@ -100,7 +100,8 @@ export function tellFaultResults({ faults = [], failure }: FlowReport): readonly
     if (result === 'never applied') return `Never applied: ${names}.`;
     return failure && alike.length < faults.length ? `${MARKS[result]} ${names}${summary && `: ${summary}`}` : [];
   });
-  const needsTwo = failure && faults.length > 1 && faults.every(({ result }) => result === 'passes' || result === 'never applied');
+  const needsTwo =
+    failure && faults.length > 1 && faults.every(({ result }) => result === 'passes' || result === 'never applied');
   return needsTwo ? [...lines, 'It takes two kinds of fault together to break it.'] : lines;
 }
 

@@ -28,7 +28,9 @@ export class Boxes {
     const entries = this.entries();
     const words = operation?.toLowerCase().match(/\w{3,}/g) ?? [];
     const named = entries.find(({ id, label }) => words.some((word) => `${id} ${label}`.toLowerCase().includes(word)));
-    const writer = entries.find(({ id }) => this.design.arrows.some(({ from, to }) => from === id && can(this.get(to)!.kind, 'change stream')));
+    const writer = entries.find(({ id }) =>
+      this.design.arrows.some(({ from, to }) => from === id && can(this.get(to)!.kind, 'change stream')),
+    );
     return (named ?? writer ?? entries[0] ?? this.all.find(({ kind }) => can(kind, 'run')))?.id;
   }
 

@@ -66,7 +66,8 @@ function isSynchronousByDefault(box: Box): boolean {
   );
 }
 
-export const isLabeled = ({ label, subtitle = '' }: Box, pattern: RegExp): boolean => pattern.test(`${label} ${subtitle}`);
+export const isLabeled = ({ label, subtitle = '' }: Box, pattern: RegExp): boolean =>
+  pattern.test(`${label} ${subtitle}`);
 
 /** A queue with this label confirms a message that only one server has. */
 const UNREPLICATED_QUEUE = /acks ?[=:]? ?[01]\b|redis|sidekiq|bullmq/i;
@@ -87,7 +88,10 @@ export function traitsOf(box: Box): BoxTraits {
   const { replicas, durable } = settingsOf(box);
   const synchronous = box.settings.synchronous ?? isSynchronousByDefault(box);
   const isInMemory = behavior === 'cache' || box.kind === 'in-memory-store';
-  const isAsynchronous = behavior === 'queue' ? !(box.settings.synchronous ?? !isLabeled(box, UNREPLICATED_QUEUE)) : replicas > 0 && !synchronous;
+  const isAsynchronous =
+    behavior === 'queue'
+      ? !(box.settings.synchronous ?? !isLabeled(box, UNREPLICATED_QUEUE))
+      : replicas > 0 && !synchronous;
   return {
     isDurable: behavior === 'queue' ? durable : !isInMemory || synchronous,
     // Without a replica, a store restarts from its disk, and one in memory has none.

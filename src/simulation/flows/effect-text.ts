@@ -119,7 +119,10 @@ export function effectLines({ records, calls, event, faults, requests, eventuall
     }),
     ...calls.map((call) => line(`effect ${call.name}`, `${boundOf(call)} once`, call.withoutKeys && 'without keys')),
     ...(event === undefined ? [] : [`event: ${event}`]),
-    ...(given?.split('\n').filter(Boolean).map((text) => `given: ${text}`) ?? []),
+    ...(given
+      ?.split('\n')
+      .filter(Boolean)
+      .map((text) => `given: ${text}`) ?? []),
     faultsLine(faults),
     ...(requests === 1 ? ['requests: 1'] : []),
     ...(eventually ? [] : ['eventually: no']),

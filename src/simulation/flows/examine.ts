@@ -1,7 +1,15 @@
 /** The way in: from a drawing with a flow to a report on it. */
 import type { FaultResult, FlowProblem, FlowReport } from '../../shared/contract/flow-report.ts';
 import { DAMAGE_KINDS, type DamageKind, type FlowFault, type IntendedEffect } from '../../shared/contract/flow.ts';
-import { checkFlow, FLOW_LIMITS, plainRun, search, type Counterexample, type FlowLimits, type FlowResult } from '../../engine/check/flows/check.ts';
+import {
+  checkFlow,
+  FLOW_LIMITS,
+  plainRun,
+  search,
+  type Counterexample,
+  type FlowLimits,
+  type FlowResult,
+} from '../../engine/check/flows/check.ts';
 import { NotModeled } from '../../engine/check/flows/functions.ts';
 import { flowBlocksIn, type FlowBlock } from '../designs/reading/flow-blocks.ts';
 import { readDesign } from '../designs/reading/read-design.ts';
@@ -24,7 +32,8 @@ const NOTHING = { details: [], problems: [], failure: null };
 
 const MISSING: FlowReport = { ...NOTHING, verdict: 'missing', summary: 'The flow has no steps yet.' };
 
-const NO_GOAL = 'The flow doesn\'t say what it has to achieve. Add a line such as "finally: count(booking) <= 1" or "record seat: one holder".';
+const NO_GOAL =
+  'The flow doesn\'t say what it has to achieve. Add a line such as "finally: count(booking) <= 1" or "record seat: one holder".';
 
 /** Once a flow has failed, each kind of fault gets a search of its own, of at most this many states. */
 const MAX_STATES_PER_FAULT = 10_000;
@@ -74,7 +83,12 @@ export function flowProblemsIn(text: string, reading: Reading): readonly FlowPro
   });
 }
 
-const invalid = (problems: readonly FlowProblem[]): FlowReport => ({ ...NOTHING, verdict: 'invalid', summary: problems[0]!.message, problems });
+const invalid = (problems: readonly FlowProblem[]): FlowReport => ({
+  ...NOTHING,
+  verdict: 'invalid',
+  summary: problems[0]!.message,
+  problems,
+});
 
 const beyondModel = (reason: string): FlowReport => ({
   ...NOTHING,
@@ -82,16 +96,25 @@ const beyondModel = (reason: string): FlowReport => ({
   summary: `Undecided: ${reason}, which the checker doesn't model.`,
 });
 
-function examine(block: FlowBlock, reading: Reading, asked: IntendedEffect | undefined, limits = FLOW_LIMITS): FlowReport {
+function examine(
+  block: FlowBlock,
+  reading: Reading,
+  asked: IntendedEffect | undefined,
+  limits = FLOW_LIMITS,
+): FlowReport {
   if (!reading.isDesign) return invalid([{ message: reading.why, line: block.firstLine }]);
   const prepared = prepare(block, new Boxes(reading), asked);
   if (prepared.kind === 'invalid') return invalid(prepared.problems);
-  if (prepared.kind !== 'ready') return prepared.kind === 'no steps' ? MISSING : invalid([{ message: NO_GOAL, line: block.firstLine }]);
+  if (prepared.kind !== 'ready')
+    return prepared.kind === 'no steps' ? MISSING : invalid([{ message: NO_GOAL, line: block.firstLine }]);
   const warnings = reading.problems.map(({ message, line }) => ({ message, line }));
   try {
     const { runnable, result } = worstOf(prepared.variants, limits);
     const report = reportOn(result, runnable);
-    const faults = report.verdict === 'undecided' ? [] : runnable.effect.faults.map(resultsByFault(prepared.variants, result, limits));
+    const faults =
+      report.verdict === 'undecided'
+        ? []
+        : runnable.effect.faults.map(resultsByFault(prepared.variants, result, limits));
     return { ...report, faults, ...(warnings.length > 0 && { warnings }) };
   } catch (error) {
     if (error instanceof NotModeled) return beyondModel(error.message);
@@ -110,16 +133,32 @@ function worstOf(variants: readonly Runnable[], limits: FlowLimits): { runnable:
 }
 
 /** A fault is tried together with races, unless a race alone breaks the flow. */
-function resultsByFault(variants: readonly Runnable[], overall: FlowResult<Flaw>, limits: FlowLimits): (fault: FlowFault) => FaultResult {
+function resultsByFault(
+  variants: readonly Runnable[],
+  overall: FlowResult<Flaw>,
+  limits: FlowLimits,
+): (fault: FlowFault) => FaultResult {
   const told = (fault: FlowFault, result: FlowResult<Flaw>, runnable: Runnable): FaultResult => {
-    if (result.verdict === 'unsafe') return { fault, result: 'fails', summary: tellFlaw(result.counterexample.damage, runnable) };
-    return { fault, result: result.verdict === 'undecided' ? 'undecided' : result.applied.has(fault) ? 'passes' : 'never applied', summary: '' };
+    if (result.verdict === 'unsafe')
+      return { fault, result: 'fails', summary: tellFlaw(result.counterexample.damage, runnable) };
+    return {
+      fault,
+      result: result.verdict === 'undecided' ? 'undecided' : result.applied.has(fault) ? 'passes' : 'never applied',
+      summary: '',
+    };
   };
   return (fault) => {
     if (overall.verdict !== 'unsafe') return told(fault, overall, variants[0]!);
-    const isTried = (each: FlowFault): boolean => each === fault || (each === 'race' && !overall.counterexample.needsRace);
-    const narrowed = variants.map((each) => ({ ...each, program: { ...each.program, faults: each.program.faults.filter(isTried) } }));
-    const { result, runnable } = worstOf(narrowed, { ...limits, states: Math.min(limits.states, MAX_STATES_PER_FAULT) });
+    const isTried = (each: FlowFault): boolean =>
+      each === fault || (each === 'race' && !overall.counterexample.needsRace);
+    const narrowed = variants.map((each) => ({
+      ...each,
+      program: { ...each.program, faults: each.program.faults.filter(isTried) },
+    }));
+    const { result, runnable } = worstOf(narrowed, {
+      ...limits,
+      states: Math.min(limits.states, MAX_STATES_PER_FAULT),
+    });
     return told(fault, result, runnable);
   };
 }
@@ -151,14 +190,22 @@ function reportOn(result: FlowResult<Flaw>, runnable: Runnable): FlowReport {
   const bounds = { requests, faults: effect.faults };
   const covered = [
     `Searched ${tellStates(result.states)}, with these faults: ${tellFaults({ faults: effect.faults.filter((each) => result.applied.has(each)) })}.`,
-    ...(effect.given !== undefined && origins.size > 0 ? ["Shorthand steps cover one operation. Write statements to check it against the question's invariants."] : []),
+    ...(effect.given !== undefined && origins.size > 0
+      ? ["Shorthand steps cover one operation. Write statements to check it against the question's invariants."]
+      : []),
   ];
   const example = storyOf(plainRun(program), runnable);
   switch (verdict) {
     case 'safe':
       return { ...NOTHING, verdict, summary: `Safe for ${tellBounds(bounds)}.`, details: covered, example };
     case 'eventually right':
-      return { ...NOTHING, verdict, summary: `Eventually right for ${tellBounds(bounds)}.`, details: [tellRepairs(result.repairs), ...covered], example };
+      return {
+        ...NOTHING,
+        verdict,
+        summary: `Eventually right for ${tellBounds(bounds)}.`,
+        details: [tellRepairs(result.repairs), ...covered],
+        example,
+      };
     case 'undecided': {
       const partly = result.faults > 0 ? [`It found no failure for ${tellBounds(bounds, result.faults - 1)}.`] : [];
       const summary = `Undecided: the search stopped at its limit of ${tellStates(result.states)}.`;

@@ -17,7 +17,12 @@ type Counterexample = Run<Flaw>;
 
 export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): string {
   if (flaw?.kind === 'never succeeds') return `"${flaw.operation}" doesn't succeed in any run.`;
-  if (flaw?.kind !== 'invariant') return tellDamage(flaw, boxes, program.requests.map(({ client }) => client));
+  if (flaw?.kind !== 'invariant')
+    return tellDamage(
+      flaw,
+      boxes,
+      program.requests.map(({ client }) => client),
+    );
   const { when, text, message } = flaw.invariant;
   return message ?? (when === 'sometimes' ? `No run ends with "${text}".` : `This run breaks "${text}".`);
 }
@@ -26,8 +31,10 @@ export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): 
 export function tellTables(tables: readonly Table[], scene: Scene, { boxes }: Runnable): string[] {
   return tables.map((table) => {
     const rows = new Evaluator(scene).rowsOf(table);
-    if (table.name === '_calls') return `Calls: ${rows.map(([name, , , state]) => (state === 'made' ? name : `${name} (${state})`)).join(', ') || 'none'}.`;
-    if (table.name.startsWith('_')) return `${boxes.label(table.box)}: ${rows.map(([key, value]) => `${key} = ${value}`).join(', ') || 'no keys'}.`;
+    if (table.name === '_calls')
+      return `Calls: ${rows.map(([name, , , state]) => (state === 'made' ? name : `${name} (${state})`)).join(', ') || 'none'}.`;
+    if (table.name.startsWith('_'))
+      return `${boxes.label(table.box)}: ${rows.map(([key, value]) => `${key} = ${value}`).join(', ') || 'no keys'}.`;
     const told = rows.map((row) => `(${row.map((value, column) => `${table.columns[column]} = ${value}`).join(', ')})`);
     return `${table.name}: ${told.join(', ') || 'no rows'}.`;
   });
@@ -50,18 +57,27 @@ export function explanationsOf(counterexample: Counterexample, runnable: Runnabl
 
 function blockedSteps({ damage, events, end }: Counterexample, runnable: Runnable): readonly string[] {
   if (damage?.kind !== 'stuck') return [];
-  const aborted = events.flatMap((event) => (event.kind === 'step' && event.interruption === 'deadlock' ? event.step : []));
-  const waiting = end.attempts.filter(({ transactions }) => damage.why === 'deadlock' || transactions.some(({ wants }) => wants));
+  const aborted = events.flatMap((event) =>
+    event.kind === 'step' && event.interruption === 'deadlock' ? event.step : [],
+  );
+  const waiting = end.attempts.filter(
+    ({ transactions }) => damage.why === 'deadlock' || transactions.some(({ wants }) => wants),
+  );
   const steps = [...aborted, ...waiting.map((attempt) => nextStepOf(runnable.program, attempt))];
-  return steps.length > 1 ? [`The deadlock is between ${steps.map((step) => `"${tellStep(step, runnable)}"`).join(' and ')}.`] : [];
+  return steps.length > 1
+    ? [`The deadlock is between ${steps.map((step) => `"${tellStep(step, runnable)}"`).join(' and ')}.`]
+    : [];
 }
 
 function staleReads({ events }: Counterexample, { boxes, origins }: Runnable): readonly string[] {
   return events.flatMap((event) => {
     const box = event.kind === 'lag' ? boxes.get(event.box) : undefined;
-    if (box && writesStale(box)) return 'With global tables, each region checks a condition alone, and the last writer wins.';
+    if (box && writesStale(box))
+      return 'With global tables, each region checks a condition alone, and the last writer wins.';
     const option = origins.size > 0 ? 'consistently' : 'consistent';
-    return box && readsStale(box) ? `A read from ${boxes.label(box.id)} is eventually consistent, unless it ends with "${option}".` : [];
+    return box && readsStale(box)
+      ? `A read from ${boxes.label(box.id)} is eventually consistent, unless it ends with "${option}".`
+      : [];
   });
 }
 
@@ -93,6 +109,8 @@ function outsideTransactions({ origins, boxes }: Runnable): readonly string[] {
   const steps = [...origins.values()].map(({ step }) => step);
   return steps.flatMap((step, index) => {
     const begin = openTransaction(steps.slice(0, index));
-    return begin && isOutside(step, begin) ? `The transaction on ${boxes.label(begin.box)} doesn't include the step on ${boxes.label(step.box)}.` : [];
+    return begin && isOutside(step, begin)
+      ? `The transaction on ${boxes.label(begin.box)} doesn't include the step on ${boxes.label(step.box)}.`
+      : [];
   });
 }

@@ -12,12 +12,24 @@ import { codeOf } from './runnable.ts';
 export function withFlowEdit(text: string, { code, goal, faults }: FlowEdit): string {
   if (goal !== undefined && !Object.hasOwn(GOALS, goal)) throw new UserError(`There is no goal "${goal}".`);
   const written = linesIn(text);
-  const typed = code?.split(/[\r\n\u2028\u2029]/).map(lineOf).filter(Boolean);
+  const typed = code
+    ?.split(/[\r\n\u2028\u2029]/)
+    .map(lineOf)
+    .filter(Boolean);
   // A line such as "faults: race" that is typed into the field replaces the one with its name.
-  const restated = [...(typed ?? []).map((line) => line.trim()).filter(isEffectLine), ...(faults ? [faultsLine(faults)] : [])];
+  const restated = [
+    ...(typed ?? []).map((line) => line.trim()).filter(isEffectLine),
+    ...(faults ? [faultsLine(faults)] : []),
+  ];
   const nameOf = (line: string): string => (isFaultsLine(line) ? 'faults' : line.split(':')[0]!);
-  const kept = (goal === undefined ? written.effect : GOALS[goal]!).filter((line) => !restated.map(nameOf).includes(nameOf(line)));
-  return withFlowLines(text, [...kept, ...restated, ...(typed?.filter((line) => !isEffectLine(line.trim())) ?? written.others)]);
+  const kept = (goal === undefined ? written.effect : GOALS[goal]!).filter(
+    (line) => !restated.map(nameOf).includes(nameOf(line)),
+  );
+  return withFlowLines(text, [
+    ...kept,
+    ...restated,
+    ...(typed?.filter((line) => !isEffectLine(line.trim())) ?? written.others),
+  ]);
 }
 
 /** The drawing with a question's effect in its flow, so that it can be checked without the question. */
@@ -27,8 +39,15 @@ export function withEffect(text: string, effect: IntendedEffect): string {
 
 function linesIn(text: string): { readonly effect: readonly string[]; readonly others: readonly string[] } {
   const [block] = flowBlocksIn(text);
-  return { effect: block?.lines.map((line) => line.text).filter(isEffectLine) ?? [], others: block ? dedented(codeOf(block)) : [] };
+  return {
+    effect: block?.lines.map((line) => line.text).filter(isEffectLine) ?? [],
+    others: block ? dedented(codeOf(block)) : [],
+  };
 }
 
 /** These words would end the block or begin another. */
-const lineOf = (typed: string): string => typed.trimEnd().replaceAll('\t', '  ').replace(/^\s*(?=(?:end[ -]?)?flow(?![\w-]))/i, '# ');
+const lineOf = (typed: string): string =>
+  typed
+    .trimEnd()
+    .replaceAll('\t', '  ')
+    .replace(/^\s*(?=(?:end[ -]?)?flow(?![\w-]))/i, '# ');

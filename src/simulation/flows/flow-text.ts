@@ -29,13 +29,20 @@ function attempt<Result>(problems: FlowProblem[], line: number, read: () => Resu
 }
 
 /** Indentation matters only in what a question supplies. */
-const tidied = (text: string): string => (text.startsWith('given:') ? text : text.replace(/[“”]/g, '"').replace(/\s+/g, ' '));
+const tidied = (text: string): string =>
+  text.startsWith('given:') ? text : text.replace(/[“”]/g, '"').replace(/\s+/g, ' ');
 
 /** @param asked a question's effect, which replaces any that the block states */
-export function readEffect(block: FlowBlock, asked?: IntendedEffect): { effect: IntendedEffect; problems: FlowProblem[] } {
+export function readEffect(
+  block: FlowBlock,
+  asked?: IntendedEffect,
+): { effect: IntendedEffect; problems: FlowProblem[] } {
   const problems: FlowProblem[] = [];
   const stated = asked ? [] : block.lines.filter(({ text }) => isEffectLine(tidied(text)));
-  const effect = stated.reduce((before, { text, line }) => attempt(problems, line, () => withEffectLine(before, tidied(text))) ?? before, asked ?? NO_EFFECT);
+  const effect = stated.reduce(
+    (before, { text, line }) => attempt(problems, line, () => withEffectLine(before, tidied(text))) ?? before,
+    asked ?? NO_EFFECT,
+  );
   return { effect, problems };
 }
 

@@ -11,7 +11,7 @@ import { linesOf } from './language/compile.ts';
 import { dedented } from './language/outline.ts';
 import { sectionsOf } from './language/sections.ts';
 import { needsShorthand } from './rules/tables.ts';
-import { codeOf, compileBlock, givenOf, prepare, type Preparation } from './runnable.ts';
+import { codeOf, compileBlock, givenOf, hasStatements, prepare, type Preparation } from './runnable.ts';
 import { shorthandSnippetsFor, snippetsFor, wordsFor } from './snippets.ts';
 import { VOCABULARY } from './vocabulary.ts';
 
@@ -24,7 +24,12 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
   const { effect } = readEffect(block, asked);
   const prepared = prepare(block, boxes, asked);
   const { assembly } = compileBlock(block, boxes, effect);
-  const isShorthand = (effect.given === undefined && needsShorthand(effect)) || (prepared.kind === 'ready' && prepared.variants[0]!.origins.size > 0);
+  const isShorthand =
+    (effect.given === undefined && needsShorthand(effect)) ||
+    (hasRules(effect) &&
+      prepared.kind !== 'no steps' &&
+      codeOf(block).some((each) => !each.text.endsWith(':')) &&
+      !hasStatements(block, effect, boxes));
   const given = givenOf(effect);
   const open = sectionsOf(linesOf(given)).operations.filter(({ body }) => body.length === 0);
   const service = boxes.serviceFor(effect.operation);
@@ -37,7 +42,9 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
     code: dedented(codeOf(block)).join('\n'),
     starter: open.map((each) => `${/^consumer of \w+|^\w+/.exec(each.text)?.[0]}${place}:\n  `).join('\n'),
     lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
-    words: isShorthand ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)] : wordsFor(assembly),
+    words: isShorthand
+      ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)]
+      : wordsFor(assembly),
     snippets: isShorthand ? shorthandSnippetsFor(effect, boxes) : snippetsFor(assembly, effect),
   };
 }

@@ -8,7 +8,17 @@ import type { Program } from '../../engine/check/flows/program.ts';
 import { ABSENT } from '../../engine/check/flows/slots.ts';
 import { GONE, hasDueMessages, isSuccess, PENDING, UNSENT, WAITING } from '../../engine/check/flows/world.ts';
 import type { Invariant } from './language/invariants.ts';
-import { damageIn, skippedRowIn, staleCopyIn, wrongAnswerIn, type Answer, type Damage, type Holdings, type Kept, type Outcome } from './rules/oracle.ts';
+import {
+  damageIn,
+  skippedRowIn,
+  staleCopyIn,
+  wrongAnswerIn,
+  type Answer,
+  type Damage,
+  type Holdings,
+  type Kept,
+  type Outcome,
+} from './rules/oracle.ts';
 import { countOf, INITIAL, MISSING, withCount } from './rules/values.ts';
 
 export type Flaw =
@@ -26,17 +36,28 @@ function blockageAt({ scene: { world }, isStuck }: Moment): Finding<Flaw> | unde
 }
 
 /** @param rules the judge of the records' rules, if the flow has any */
-export function invariantJudge(program: Program, invariants: readonly Invariant[], effect: IntendedEffect, rules?: Judge<Flaw>): Judge<Flaw> {
+export function invariantJudge(
+  program: Program,
+  invariants: readonly Invariant[],
+  effect: IntendedEffect,
+  rules?: Judge<Flaw>,
+): Judge<Flaw> {
   const holds = (scene: Scene, { condition }: Invariant): boolean => new Evaluator(scene).holds(condition);
-  const brokenIn = (scene: Scene, when: Invariant['when']) => invariants.find((each) => each.when === when && !holds(scene, each));
+  const brokenIn = (scene: Scene, when: Invariant['when']) =>
+    invariants.find((each) => each.when === when && !holds(scene, each));
   const successes = program.operations.flatMap(({ name, trigger }, operation) => {
     const isReached = ({ world }: Scene): boolean =>
       world.answers.some((answer, request) => isSuccess(answer) && program.requests[request]!.operation === operation);
-    return trigger.kind === 'request' ? { isReached, otherwise: { kind: 'never succeeds', operation: name } as const } : [];
+    return trigger.kind === 'request'
+      ? { isReached, otherwise: { kind: 'never succeeds', operation: name } as const }
+      : [];
   });
   const possibilities = invariants
     .filter(({ when }) => when === 'sometimes')
-    .map((invariant) => ({ isReached: (scene: Scene) => isOver(scene) && holds(scene, invariant), otherwise: { kind: 'invariant', invariant } as const }));
+    .map((invariant) => ({
+      isReached: (scene: Scene) => isOver(scene) && holds(scene, invariant),
+      otherwise: { kind: 'invariant', invariant } as const,
+    }));
   return {
     allowsRepairs: effect.eventually,
     goals: [...possibilities, ...successes],
@@ -53,14 +74,25 @@ export function invariantJudge(program: Program, invariants: readonly Invariant[
 /** The scene once every key with a TTL is gone. */
 function afterExpiry({ program, world }: Scene): Scene {
   const { tables, slots } = program;
-  const rows = world.rows.map((row, slot) => (slots.row(row)?.[tables[slots.tableOf(slot)]!.columns.indexOf('_ttl')] ? ABSENT : row));
+  const rows = world.rows.map((row, slot) =>
+    slots.row(row)?.[tables[slots.tableOf(slot)]!.columns.indexOf('_ttl')] ? ABSENT : row,
+  );
   return new Scene(program, { ...world, rows });
 }
 
-const ANSWERS: Readonly<Record<number, Answer>> = { [UNSENT]: 'unsent', [WAITING]: 'waiting', [GONE]: 'gone', [PENDING]: 'pending' };
+const ANSWERS: Readonly<Record<number, Answer>> = {
+  [UNSENT]: 'unsent',
+  [WAITING]: 'waiting',
+  [GONE]: 'gone',
+  [PENDING]: 'pending',
+};
 
 /** @param observe the ways to read what is stored, of which one has to be right */
-export function ruleJudge(effect: IntendedEffect, units: number, observe: (scene: Scene) => readonly Holdings[]): Judge<Flaw> {
+export function ruleJudge(
+  effect: IntendedEffect,
+  units: number,
+  observe: (scene: Scene) => readonly Holdings[],
+): Judge<Flaw> {
   return {
     allowsRepairs: effect.eventually,
     goals: [],
@@ -69,12 +101,19 @@ export function ruleJudge(effect: IntendedEffect, units: number, observe: (scene
       const { world, program } = scene;
       // The price of calling at most once is that a retry can be told "in progress" forever.
       const mayStayUnresolved =
-        isStuck && hadFault && effect.calls.some(({ atMostOnce }) => atMostOnce) && world.attempts.every((each) => isWaitingForResult(scene, each));
+        isStuck &&
+        hadFault &&
+        effect.calls.some(({ atMostOnce }) => atMostOnce) &&
+        world.attempts.every((each) => isWaitingForResult(scene, each));
       if (!mayStayUnresolved && (world.victim >= 0 || !isQuiet(scene))) return blockageAt(moment);
-      const answers = world.answers.slice(0, effect.requests).map((status) => ANSWERS[status] ?? (isSuccess(status) ? 'accepted' : 'refused'));
+      const answers = world.answers
+        .slice(0, effect.requests)
+        .map((status) => ANSWERS[status] ?? (isSuccess(status) ? 'accepted' : 'refused'));
       const findings = observe(scene)
         .toSorted((one, other) => surprisesIn(one, answers) - surprisesIn(other, answers))
-        .map((holdings) => findingIn({ ...holdings, effect, units, answers, events: eventsIn(scene), skipped: world.marks }, moment));
+        .map((holdings) =>
+          findingIn({ ...holdings, effect, units, answers, events: eventsIn(scene), skipped: world.marks }, moment),
+        );
       if (findings.includes(undefined)) return undefined;
       const finding = findings.find((each) => each?.repair) ?? findings[0]!;
       const awaitsJob = unsent(scene).some((request) => {
@@ -89,13 +128,19 @@ export function ruleJudge(effect: IntendedEffect, units: number, observe: (scene
 
 /** How much of what is stored it credits to requests that were never sent. */
 function surprisesIn({ records }: Holdings, answers: readonly Answer[]): number {
-  const values = records.flatMap(({ sources }) => sources.map(({ value }) => value)).filter((value) => value !== MISSING);
-  return values.filter((value) => answers.some((answer, request) => answer === 'unsent' && countOf(value, request) > 0)).length;
+  const values = records
+    .flatMap(({ sources }) => sources.map(({ value }) => value))
+    .filter((value) => value !== MISSING);
+  return values.filter((value) => answers.some((answer, request) => answer === 'unsent' && countOf(value, request) > 0))
+    .length;
 }
 
 function findingIn(outcome: Outcome, { hadFault, isSequential }: Moment): Finding<Flaw> | undefined {
   const damage =
-    damageIn(outcome, hadFault) ?? skippedRowIn(outcome) ?? staleCopyIn(outcome, false) ?? (hadFault ? undefined : wrongAnswerIn(outcome, isSequential));
+    damageIn(outcome, hadFault) ??
+    skippedRowIn(outcome) ??
+    staleCopyIn(outcome, false) ??
+    (hadFault ? undefined : wrongAnswerIn(outcome, isSequential));
   if (damage) return { damage };
   const expiring = staleCopyIn(outcome, true);
   if (expiring) return { damage: expiring, repair: 'cache expiry' };
@@ -105,9 +150,13 @@ function findingIn(outcome: Outcome, { hadFault, isSequential }: Moment): Findin
 /** A queue that the flow itself consumes is only a means, unless there is no other. */
 function eventsIn({ program: { queues, operations }, world: { log } }: Scene): readonly Kept[] {
   const all = [...queues.keys()];
-  const outgoing = all.filter((queue) => !operations.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue));
+  const outgoing = all.filter(
+    (queue) => !operations.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue),
+  );
   return (outgoing.length > 0 ? outgoing : [all.at(-1) ?? '']).map((queue) => ({
     box: queues.get(queue),
-    value: log.filter((each) => each.queue === queue).reduce((value, { request }) => withCount(value, request, 1), INITIAL),
+    value: log
+      .filter((each) => each.queue === queue)
+      .reduce((value, { request }) => withCount(value, request, 1), INITIAL),
   }));
 }

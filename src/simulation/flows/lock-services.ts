@@ -21,12 +21,18 @@ export function withLockServices({ design, boxes, arrows }: DesignReading): Desi
   const keepsLocks = ({ id, kind, label }: Box): boolean =>
     kind === 'service' && isOneOf(LOCK_SERVICES, label) && design.arrows.every(({ from }) => from !== id);
   // A run takes a Redis between a service and a worker for a queue, and turns the worker's arrow around.
-  const misread = design.boxes.filter(({ kind, label }) => kind === 'queue' && /\block/i.test(label) && !/queue/i.test(label));
-  const turned = design.arrows.map((arrow) => (misread.some(({ id }) => id === arrow.from) ? { ...arrow, from: arrow.to, to: arrow.from } : arrow));
+  const misread = design.boxes.filter(
+    ({ kind, label }) => kind === 'queue' && /\block/i.test(label) && !/queue/i.test(label),
+  );
+  const turned = design.arrows.map((arrow) =>
+    misread.some(({ id }) => id === arrow.from) ? { ...arrow, from: arrow.to, to: arrow.from } : arrow,
+  );
   return {
     ...design,
     boxes: [
-      ...design.boxes.map((box): Box => (keepsLocks(box) || misread.includes(box) ? { ...box, kind: 'in-memory-store' } : box)),
+      ...design.boxes.map((box): Box =>
+        keepsLocks(box) || misread.includes(box) ? { ...box, kind: 'in-memory-store' } : box,
+      ),
       ...coordinators,
     ],
     arrows: [...turned, ...calls],

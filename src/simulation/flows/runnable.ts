@@ -9,7 +9,7 @@ import { hasRules, isEffectLine } from './effect-text.ts';
 import { readEffect, readFlow, type WrittenFlow } from './flow-text.ts';
 import { invariantJudge, ruleJudge, type Flaw } from './judges.ts';
 import { compileStatements, type Compilation } from './language/compile.ts';
-import type { SourceLine } from './language/outline.ts';
+import { indentOf, type SourceLine } from './language/outline.ts';
 import { sectionsOf } from './language/sections.ts';
 import { needsShorthand, possibleHoldings, tablesFor } from './rules/tables.ts';
 import { compileShorthand, type Shorthand } from './shorthand/compile.ts';
@@ -39,23 +39,39 @@ export type Preparation =
 const STATEMENT =
   /^(?:return|if|finally|always|sometimes|table|create|alter|rollback|redis|incr|decr|delete from)\b|^update \w+ set\b|\b(?:where|values|\w+Item)\b|\w ?= ?\S/i;
 
+const SHORTHAND = /^(?:reply|read|write|check|claim|hold|look up)\b/i;
+
 export const codeOf = ({ lines }: FlowBlock): readonly SourceLine[] =>
-  lines.filter(({ text }) => !isEffectLine(text)).map(({ text, line, indent = 0 }) => ({ text: ' '.repeat(indent) + text, line }));
+  lines
+    .filter(({ text }) => !isEffectLine(text))
+    .map(({ text, line, indent = 0 }) => ({ text: ' '.repeat(indent) + text, line }));
 
 export function hasStatements(block: FlowBlock, effect: IntendedEffect, boxes: Boxes): boolean {
-  const code = codeOf(block).map(({ text }) => text.trim()).filter((text) => !text.startsWith('#'));
+  const code = codeOf(block)
+    .map(({ text }) => text.trim())
+    .filter((text) => !text.startsWith('#'));
   if (effect.given !== undefined && !hasRules(effect)) return true;
   const written = readFlow(block, boxes, effect);
   const isShorthand = hasRules(effect) && written.problems.length === 0 && locatedProblems(written, boxes).length === 0;
-  return !isShorthand && code.some((text) => STATEMENT.test(text));
+  if (isShorthand || code.some((text) => STATEMENT.test(text))) return !isShorthand;
+  // What is only half typed gets the messages of the form that the editor has offered.
+  const isIndented = new Set(codeOf(block).map(indentOf)).size > 1;
+  return (
+    (effect.given !== undefined || (isIndented && !needsShorthand(effect))) &&
+    !code.some((text) => SHORTHAND.test(text))
+  );
 }
 
 /** What a question or the flow's own rules supply to a flow of statements. */
-export const givenOf = (effect: IntendedEffect, units = 1): string => effect.given ?? (hasRules(effect) ? tablesFor(effect, units) : '');
+export const givenOf = (effect: IntendedEffect, units = 1): string =>
+  effect.given ?? (hasRules(effect) ? tablesFor(effect, units) : '');
 
 export function compileBlock(block: FlowBlock, boxes: Boxes, effect: IntendedEffect, units = 1): Compilation {
   const service = boxes.serviceFor(effect.operation) ?? '';
-  return compileStatements({ lines: codeOf(block), given: givenOf(effect, units), effect, service, firstLine: block.firstLine }, boxes);
+  return compileStatements(
+    { lines: codeOf(block), given: givenOf(effect, units), effect, service, firstLine: block.firstLine },
+    boxes,
+  );
 }
 
 /** @param asked a question's effect, which replaces any that the block states */
@@ -70,7 +86,8 @@ export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect):
   const stocks = hasMoreThanStock && effect.requests > 1 ? [1, 2] : [1];
   const isStatements = hasStatements(block, effect, boxes);
   // Its tables may come from a question.
-  if (isStatements && givenOf(effect) === '' && declarations.length + invariants.length === 0) return { kind: 'no goal' };
+  if (isStatements && givenOf(effect) === '' && declarations.length + invariants.length === 0)
+    return { kind: 'no goal' };
   if (isStatements) return prepareStatements(block, boxes, effect, effect.given === undefined ? stocks : [1]);
 
   const written = readFlow(block, boxes, effect);
@@ -80,15 +97,29 @@ export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect):
   const variants = stocks.map((units): Runnable => {
     const shorthand = compileShorthand(written, boxes, units);
     const judge = ruleJudge(effect, units, ({ world }) => [holdingsIn(shorthand, world)]);
-    return { program: { ...shorthand.program, watch: watchCursors(shorthand) }, judge, effect, boxes, units, origins: shorthand.origins, notModeled: [] };
+    return {
+      program: { ...shorthand.program, watch: watchCursors(shorthand) },
+      judge,
+      effect,
+      boxes,
+      units,
+      origins: shorthand.origins,
+      notModeled: [],
+    };
   });
   return { kind: 'ready', variants };
 }
 
-function prepareStatements(block: FlowBlock, boxes: Boxes, effect: IntendedEffect, stocks: readonly number[]): Preparation {
+function prepareStatements(
+  block: FlowBlock,
+  boxes: Boxes,
+  effect: IntendedEffect,
+  stocks: readonly number[],
+): Preparation {
   const usesRules = effect.given === undefined && hasRules(effect);
   if (usesRules && needsShorthand(effect)) {
-    const message = 'A goal with a deadline, a copy or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
+    const message =
+      'A goal with a deadline, a copy or an order of rows takes shorthand steps, such as "update" and "reply". Use those instead of statements.';
     return { kind: 'invalid', problems: [{ message, line: block.firstLine }] };
   }
   const variants: Runnable[] = [];
@@ -97,7 +128,9 @@ function prepareStatements(block: FlowBlock, boxes: Boxes, effect: IntendedEffec
     if (!program) return { kind: 'invalid', problems };
     if (program.requests.length === 0) return { kind: 'no steps' };
     if (!usesRules && invariants.length === 0) return { kind: 'no goal' };
-    const rules = usesRules ? ruleJudge(effect, units, (scene) => possibleHoldings(assembly, effect, scene)) : undefined;
+    const rules = usesRules
+      ? ruleJudge(effect, units, (scene) => possibleHoldings(assembly, effect, scene))
+      : undefined;
     const judge = invariantJudge(program, invariants, effect, rules);
     variants.push({ program, judge, effect, boxes, units, origins: new Map(), notModeled: [...assembly.notModeled] });
   }

@@ -48,14 +48,22 @@ export function playSchedule(text: string, effect: IntendedEffect, choices: read
     story: storyOf(events, runnable),
     stored: tellTables(program.tables, scene, runnable),
     moves: isBroken ? [] : options.map(({ view }) => view),
-    broken: isBroken ? reportOnFailure({ ...finding, events, end: world, needsRace: faults === 0 && program.faults.includes('race') }, runnable) : null,
+    broken: isBroken
+      ? reportOnFailure(
+          { ...finding, events, end: world, needsRace: faults === 0 && program.faults.includes('race') },
+          runnable,
+        )
+      : null,
   };
 }
 
 function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
   const { program, boxes } = runnable;
   const [scene, kinds] = [new Scene(program, position.world), new Set(program.faults)];
-  const moves = [...ordinaryMoves(scene, kinds), ...(position.faults < FLOW_LIMITS.faults ? faultMoves(scene, kinds) : [])];
+  const moves = [
+    ...ordinaryMoves(scene, kinds),
+    ...(position.faults < FLOW_LIMITS.faults ? faultMoves(scene, kinds) : []),
+  ];
   return moves.flatMap((move) => {
     const added: FlowEvent[] = [];
     const world = after(program, position.world, move, added);
@@ -64,12 +72,20 @@ function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
     const shown = added.filter((event) => draftOf(event, events, runnable));
     const main = shown.find((event) => event.kind !== 'step' || !event.step.leads) ?? added[0]!;
     // A step without a row is the end of an attempt whose answer nobody hears.
-    const { who, from, label } = draftOf(main, events, runnable) ?? { ...draftOf({ ...(main as FlowEvent & { kind: 'crash' }), kind: 'crash' }, events, runnable)!, label: main.kind === 'start' ? 'start' : 'finish' };
+    const { who, from, label } = draftOf(main, events, runnable) ?? {
+      ...draftOf({ ...(main as FlowEvent & { kind: 'crash' }), kind: 'crash' }, events, runnable)!,
+      label: main.kind === 'start' ? 'start' : 'finish',
+    };
     const variant = VARIANTS[(main.kind === 'step' ? main.mishap : move.fault) ?? ''];
     const operation = 'actor' in main ? program.operations[main.actor.operation] : undefined;
     const view = {
-      who: operation?.trigger.kind === 'message' ? `${boxes.label(operation.service)}, for ${who}` : who || boxes.label(String(from)),
-      label: (main.kind === 'start' && operation?.trigger.kind === 'request' ? `start ${label}` : label) + (variant ? ` (${variant})` : ''),
+      who:
+        operation?.trigger.kind === 'message'
+          ? `${boxes.label(operation.service)}, for ${who}`
+          : who || boxes.label(String(from)),
+      label:
+        (main.kind === 'start' && operation?.trigger.kind === 'request' ? `start ${label}` : label) +
+        (variant ? ` (${variant})` : ''),
       isFault: move.fault !== undefined,
     };
     return { world, events, faults: position.faults + Number(view.isFault), move, view };

@@ -8,9 +8,9 @@ import { isInMemory } from './stores.ts';
 type Snippets = FlowView['snippets'];
 
 const KEYWORDS = [
-  'select, from, where, update, insert into, values, delete from, returning, for update, order by, null',
+  'return, select, from, where, update, insert into, values, delete from, returning, for update, order by, null',
   'on conflict do nothing, begin, commit, rollback, serializable, repeatable read, read committed',
-  'return, retry, rows, duplicate, declined, failed, else, call, idempotency key, publish to, consumer of',
+  'retry, rows, duplicate, declined, failed, else, call, idempotency key, publish to, consumer of',
   'table, alter table, primary key, unique, default, finally:, always:, sometimes:, only if, succeeded, :user, :request_id',
   'redis, atomic:, GetItem, PutItem, UpdateItem, DeleteItem, TransactWriteItems:, attribute_not_exists, consistent',
 ].flatMap((words) => words.split(', '));
@@ -65,7 +65,12 @@ export function snippetsFor(assembly: Assembly, { calls, given }: IntendedEffect
 }
 
 export function shorthandSnippetsFor({ records, calls }: IntendedEffect, boxes: Boxes): Snippets {
-  const [record, closing, ordered, copied] = [records[0], records.find((each) => each.closes), records.find((each) => each.ordered), records.find((each) => each.copied)];
+  const [record, closing, ordered, copied] = [
+    records[0],
+    records.find((each) => each.closes),
+    records.find((each) => each.ordered),
+    records.find((each) => each.copied),
+  ];
   const [queue] = boxes.fitting('publish');
   return offered({
     'read and check': record && `read ${record.name}\ncheck ${record.name}`,

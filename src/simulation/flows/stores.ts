@@ -42,11 +42,13 @@ export function storeOf(box: Box): Store {
 const STRONG = /strong|consistent ?read|MRSC/i;
 
 /** Whether each region checks a write's condition against its own copy. */
-export const writesStale = (box: Box): boolean => isLabeled(box, /global tables?/i) && !isLabeled(box, /MRSC|multi-region strong/i);
+export const writesStale = (box: Box): boolean =>
+  isLabeled(box, /global tables?/i) && !isLabeled(box, /MRSC|multi-region strong/i);
 
 /** Whether a read is eventually consistent unless it asks for more. */
 export function readsStale(box: Box): boolean {
-  if (box.kind === 'wide-column-store') return isLabeled(box, /\b(?:LOCAL_)?ONE\b/) || isLabeled(box, /(?:consistency|level|CL)\W+one/i);
+  if (box.kind === 'wide-column-store')
+    return isLabeled(box, /\b(?:LOCAL_)?ONE\b/) || isLabeled(box, /(?:consistency|level|CL)\W+one/i);
   return isLabeled(box, /dynamo/i) && !isLabeled(box, STRONG);
 }
 

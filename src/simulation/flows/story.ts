@@ -44,11 +44,20 @@ export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story
   const used = [...new Set(drafts.flatMap(({ from, to = from }) => [from, to]))];
   const isService = (lane: Lane): boolean => lane === program.operations[0]!.service;
   const clients = used.filter((lane) => typeof lane === 'number').toSorted((one, other) => one - other);
-  const lanes = [...clients, ...used.filter(isService), ...used.filter((lane) => typeof lane === 'string' && !isService(lane))];
+  const lanes = [
+    ...clients,
+    ...used.filter(isService),
+    ...used.filter((lane) => typeof lane === 'string' && !isService(lane)),
+  ];
   return {
     lanes: lanes.map((lane) => (typeof lane === 'number' ? program.requests[lane]!.client : boxes.label(lane))),
     boxes: lanes.map((lane) => (typeof lane === 'number' ? null : lane)),
-    rows: drafts.map(({ from, to = from, result = '', ...row }) => ({ ...row, result, from: lanes.indexOf(from), to: lanes.indexOf(to) })),
+    rows: drafts.map(({ from, to = from, result = '', ...row }) => ({
+      ...row,
+      result,
+      from: lanes.indexOf(from),
+      to: lanes.indexOf(to),
+    })),
   };
 }
 
@@ -64,12 +73,18 @@ export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable
   switch (event.kind) {
     case 'start': {
       const offer = effect.records.some(({ rule }) => rule === 'highest wins') ? `: ${amountOf(actor.request)}` : '';
-      if (trigger.kind === 'request') return { ...base, from: actor.request, to: service, label: name + (offer || tellArguments(actor, runnable)) };
-      if (trigger.kind === 'message') return { ...base, from: source!, to: service, label: repeats ? 'deliver again' : 'deliver' };
+      if (trigger.kind === 'request')
+        return { ...base, from: actor.request, to: service, label: name + (offer || tellArguments(actor, runnable)) };
+      if (trigger.kind === 'message')
+        return { ...base, from: source!, to: service, label: repeats ? 'deliver again' : 'deliver' };
       return trigger.kind === 'sweep' ? { ...base, to: source, label: 'find the pending ID' } : undefined;
     }
     case 'answer':
-      return { ...base, to: actor.request, label: origins.size > 0 ? (ANSWERS[event.status] ?? 'refused') : `return ${event.status}` };
+      return {
+        ...base,
+        to: actor.request,
+        label: origins.size > 0 ? (ANSWERS[event.status] ?? 'refused') : `return ${event.status}`,
+      };
     case 'timeout':
       return { who: client, from: actor.request, label: 'times out' };
     case 'lock expires':
@@ -81,23 +96,29 @@ export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable
     case 'owner replaced':
       return { ...base, label: 'pauses, and another server takes over' };
     case 'step':
-      return event.step.text === '' ? undefined : { ...base, to: event.step.box, label: event.step.text, result: resultOf(event, runnable) };
+      return event.step.text === ''
+        ? undefined
+        : { ...base, to: event.step.box, label: event.step.text, result: resultOf(event, runnable) };
   }
 }
 
 function tellArguments({ request }: Actor, { program }: Runnable): string {
-  const stated = [...program.requests[request]!.arguments].filter(([name]) => !['user', 'request_id', '_request'].includes(name));
+  const stated = [...program.requests[request]!.arguments].filter(
+    ([name]) => !['user', 'request_id', '_request'].includes(name),
+  );
   return stated.length > 0 ? `(${stated.map(([name, value]) => `${name} = ${value}`).join(', ')})` : '';
 }
 
 function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
-  if (!('writes' in event)) return event.kind === 'rewind' ? 'replays from an earlier offset' : 'gets the event from the relay again';
+  if (!('writes' in event))
+    return event.kind === 'rewind' ? 'replays from an earlier offset' : 'gets the event from the relay again';
   const last = event.writes === 1 ? 'last write' : `last ${event.writes} writes`;
   return event.kind === 'lag' ? `a replica lacks the ${last}` : `fails over and loses its ${last}`;
 }
 
 function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent[]): number {
-  const isEarlier = (actor: Actor): boolean => actor.operation === operation && actor.request === request && actor.id < id;
+  const isEarlier = (actor: Actor): boolean =>
+    actor.operation === operation && actor.request === request && actor.id < id;
   return events.filter((each) => each.kind === 'start' && isEarlier(each.actor)).length;
 }
 
@@ -108,7 +129,9 @@ function resultOf({ step, notes, interruption, mishap }: StepEvent, { origins, e
   if (!origin) return notes.map(String).join('');
   const [outcome = '', requests, held] = notes;
   const record = effect.records.find(({ name }) => name === origin.step.subject);
-  return outcome === 'done' ? tellValue(record!.rule, valueOf(itemsOf(requests), itemsOf(held)), units) : String(outcome);
+  return outcome === 'done'
+    ? tellValue(record!.rule, valueOf(itemsOf(requests), itemsOf(held)), units)
+    : String(outcome);
 }
 
 /** A step as a sentence quotes it. */
@@ -119,18 +142,26 @@ export function tellStep(step: Step, { origins, boxes }: Runnable): string {
 
 /** Names the faults, and leaves the consequence to the candidate. */
 export function probeOf({ events, needsRace }: Counterexample<unknown>, runnable: Runnable): string {
-  const faults = events.flatMap((event, position) => (event.fault ? tellFault(event, events.slice(0, position), runnable) : []));
+  const faults = events.flatMap((event, position) =>
+    event.fault ? tellFault(event, events.slice(0, position), runnable) : [],
+  );
   if (faults.length > 0) return `${[...new Set(faults)].join(' ')} What happens?`;
-  const started = events.flatMap((event) => (event.kind === 'start' ? runnable.program.operations[event.actor.operation]! : []));
+  const started = events.flatMap((event) =>
+    event.kind === 'start' ? runnable.program.operations[event.actor.operation]! : [],
+  );
   const requests = started.filter(({ trigger }) => trigger.kind === 'request').map(({ name }) => name);
   const many = requests.length === 2 ? 'Two' : 'Several';
   const has = (runs: string): boolean => started.some(({ trigger }) => trigger.kind === 'job' && trigger.runs === runs);
-  if (!needsRace && requests.length < 2) return 'One request comes in, and nothing fails. What does its client end up with?';
-  if (!needsRace) return `${many} requests come in, one after the other, and nothing fails. What does each client end up with?`;
-  if (events.some(({ kind }) => kind === 'lag')) return 'The replica is a moment behind when a request reads it. What happens?';
+  if (!needsRace && requests.length < 2)
+    return 'One request comes in, and nothing fails. What does its client end up with?';
+  if (!needsRace)
+    return `${many} requests come in, one after the other, and nothing fails. What does each client end up with?`;
+  if (events.some(({ kind }) => kind === 'lag'))
+    return 'The replica is a moment behind when a request reads it. What happens?';
   if (has('at a deadline')) return 'A request comes in right at the deadline. What happens?';
   if (has('in a race')) return 'A read fills the cache just as a write comes in. What happens?';
-  if (new Set(requests).size > 1) return `${[...new Set(requests)].map((name) => `"${name}"`).join(' and ')} run at the same moment. What happens?`;
+  if (new Set(requests).size > 1)
+    return `${[...new Set(requests)].map((name) => `"${name}"`).join(' and ')} run at the same moment. What happens?`;
   return `${requests.length < 2 ? 'Two messages' : `${many} requests`} arrive at the same moment. What happens?`;
 }
 
@@ -139,7 +170,9 @@ function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Run
   switch (event.kind) {
     case 'crash': {
       const { service, trigger } = program.operations[event.actor.operation]!;
-      const steps = before.flatMap((each) => (each.kind === 'step' && each.actor.id === event.actor.id ? tellStep(each.step, runnable) : []));
+      const steps = before.flatMap((each) =>
+        each.kind === 'step' && each.actor.id === event.actor.id ? tellStep(each.step, runnable) : [],
+      );
       const last = steps.findLast(Boolean);
       const when = last ? `right after "${last}"` : 'before its first step';
       const isAnswered = before.some((each) => each.kind === 'answer' && each.actor.request === event.actor.request);
@@ -158,9 +191,14 @@ function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Run
       return `${boxes.label(event.box)} fails over right after a write.`;
     case 'step':
       if (event.mishap === 'claim expired') return 'Your claim on the request ID expires while the service is paused.';
-      if (event.mishap) return event.mishap === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
-      return runnable.origins.size > 0 ? 'The hold expires while the request is still being worked on.' : `The key ${event.step.text} sooner than you expect.`;
+      if (event.mishap)
+        return event.mishap === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
+      return runnable.origins.size > 0
+        ? 'The hold expires while the request is still being worked on.'
+        : `The key ${event.step.text} sooner than you expect.`;
     default:
-      return event.fault === 'timeout' ? 'The reconciler picks up a request that is only slow.' : 'A message arrives again, or out of order.';
+      return event.fault === 'timeout'
+        ? 'The reconciler picks up a request that is only slow.'
+        : 'A message arrives again, or out of order.';
   }
 }

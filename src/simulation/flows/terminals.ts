@@ -5,7 +5,8 @@ import type { Expression, Instruction, Program, Query, Statement, Table } from '
 import type { Runnable } from './runnable.ts';
 import { isMySql, levelOf } from './stores.ts';
 
-const literalOf = (value: Value): string => (typeof value === 'string' ? `'${value.replaceAll("'", "''")}'` : String(value));
+const literalOf = (value: Value): string =>
+  typeof value === 'string' ? `'${value.replaceAll("'", "''")}'` : String(value);
 
 /** Undefined unless the run is plain SQL on one database. */
 export function terminalsOf(events: readonly FlowEvent[], { program, boxes, origins }: Runnable): string | undefined {
@@ -13,7 +14,14 @@ export function terminalsOf(events: readonly FlowEvent[], { program, boxes, orig
   const box = boxes.get(tables[0]?.box);
   const needsReplica = events.some(({ kind }) => kind === 'lag' || kind === 'failover');
   const splitsStatement = events.some((event) => event.kind === 'step' && event.interruption === 'under way');
-  if (origins.size > 0 || box?.kind !== 'database' || tables.some((table) => table.box !== box.id) || needsReplica || splitsStatement) return undefined;
+  if (
+    origins.size > 0 ||
+    box?.kind !== 'database' ||
+    tables.some((table) => table.box !== box.id) ||
+    needsReplica ||
+    splitsStatement
+  )
+    return undefined;
   const printer = new Printer(program, isMySql(box));
   const terminals: number[] = [];
   const waiting = new Set<number>();
@@ -25,7 +33,8 @@ export function terminalsOf(events: readonly FlowEvent[], { program, boxes, orig
       if (!terminals.includes(id)) terminals.push(id);
       return `/* terminal ${terminals.indexOf(id) + 1} */ ${sql};${remark}`;
     };
-    if (event.kind !== 'step') return ['crash', 'answer', 'start over'].includes(event.kind) && open.delete(id) ? typed('rollback') : [];
+    if (event.kind !== 'step')
+      return ['crash', 'answer', 'start over'].includes(event.kind) && open.delete(id) ? typed('rollback') : [];
     if (event.step.box !== box.id) return event.step.box ? `-- ${event.step.text}` : [];
     const wasWaiting = waiting.delete(id);
     if (event.interruption === 'waits') waiting.add(id);
@@ -33,9 +42,12 @@ export function terminalsOf(events: readonly FlowEvent[], { program, boxes, orig
     const { instructions } = program.operations[operation]!;
     const instruction = instructions[instructions.indexOf(event.step) + 1]!;
     if (instruction.kind === 'commit' || instruction.kind === 'rollback') open.delete(id);
-    if (instruction.kind !== 'begin') return typed(printer.print(instruction, event), event.interruption ? ` -- ${event.interruption}` : '');
+    if (instruction.kind !== 'begin')
+      return typed(printer.print(instruction, event), event.interruption ? ` -- ${event.interruption}` : '');
     open.add(id);
-    const level = (['read committed', 'repeatable read', 'serializable'] as const).find((each) => levelOf(box, each) === instruction.level);
+    const level = (['read committed', 'repeatable read', 'serializable'] as const).find(
+      (each) => levelOf(box, each) === instruction.level,
+    );
     return typed(isMySql(box) ? `set transaction isolation level ${level}; begin` : `begin isolation level ${level}`);
   });
   if (terminals.length < 2) return undefined;
@@ -44,7 +56,8 @@ export function terminalsOf(events: readonly FlowEvent[], { program, boxes, orig
 }
 
 const INFIX = /^(?:\W+|and|or)$/;
-const RESERVED = /^(?:order|user|key|group|from|to|limit|end|left|read|lock|usage|index|check|default|desc|rank|condition)$/;
+const RESERVED =
+  /^(?:order|user|key|group|from|to|limit|end|left|read|lock|usage|index|check|default|desc|rank|condition)$/;
 
 /** Prints statements with the values that their variables had. */
 class Printer {
@@ -84,7 +97,10 @@ class Printer {
     ];
     return [
       `create table ${name} (${parts.join(', ')});`,
-      ...uniques.map((each, number) => `create unique index ${table.name}_${number + 1} on ${name} (${names(each.columns)})${this.where(each.where)};`),
+      ...uniques.map(
+        (each, number) =>
+          `create unique index ${table.name}_${number + 1} on ${name} (${names(each.columns)})${this.where(each.where)};`,
+      ),
       ...rows.map((row) => `insert into ${name} values (${row.map(literalOf).join(', ')});`),
     ];
   }
@@ -107,12 +123,14 @@ class Printer {
       set.map(([column, value]) => `${this.name(table.columns[column]!)} = ${written(column, value)}`).join(', ');
     this.scopes.splice(0, Infinity, { table });
     if (statement.kind === 'update') return `update ${name} set ${changes(statement.set)}${this.where(where)}`;
-    if (statement.kind !== 'insert') return statement.kind === 'select' ? this.select(statement.query) : `delete from ${name}${this.where(where)}`;
+    if (statement.kind !== 'insert')
+      return statement.kind === 'select' ? this.select(statement.query) : `delete from ${name}${this.where(where)}`;
     const values = statement.values.map((value, column) => written(column, value)).join(', ');
     const rows = `into ${name} ${where ? `select ${values}${this.where(where)}` : `values (${values})`}`;
     const { onConflict } = statement;
     if (!onConflict) return `insert ${rows}`;
-    if (onConflict.set.length === 0) return this.isMySql ? `insert ignore ${rows}` : `insert ${rows} on conflict do nothing`;
+    if (onConflict.set.length === 0)
+      return this.isMySql ? `insert ignore ${rows}` : `insert ${rows} on conflict do nothing`;
     this.scopes.splice(0, Infinity, { table }, { table, isExcluded: true });
     const target = (onConflict.columns ?? table.key).map((column) => this.name(table.columns[column]!)).join(', ');
     this.qualifies = true;
@@ -123,7 +141,9 @@ class Printer {
 
   private select({ table, scope, outputs, where, order, limit, lock, ifLocked }: Query): string {
     this.scopes[scope] = { table };
-    const columns = [...new Set(outputs.map((output) => this.value(output)))].filter((each, position) => position === 0 || each !== 'true');
+    const columns = [...new Set(outputs.map((output) => this.value(output)))].filter(
+      (each, position) => position === 0 || each !== 'true',
+    );
     const clauses = [
       `select ${columns.join(', ')} from ${this.name(table.name)}${this.where(where)}`,
       order && `order by ${this.value(order.by)}${order.isDescending ? ' desc' : ''}`,
@@ -167,10 +187,12 @@ class Printer {
   }
 
   private application({ name, operands }: Expression & { kind: 'apply' }): string {
-    const isBare = (each: Expression): boolean => each.kind !== 'apply' || name === 'not' || (name === 'and' && each.name !== 'or');
+    const isBare = (each: Expression): boolean =>
+      each.kind !== 'apply' || name === 'not' || (name === 'and' && each.name !== 'or');
     const parts = operands.map((each) => (isBare(each) ? this.value(each) : `(${this.value(each)})`));
     if (name === 'if') return `case when ${parts[0]} then ${parts[1]} else ${parts[2]} end`;
-    if (name === 'is') return parts.join(parts[1] === 'null' ? ' is ' : this.isMySql ? ' <=> ' : ' is not distinct from ');
+    if (name === 'is')
+      return parts.join(parts[1] === 'null' ? ' is ' : this.isMySql ? ' <=> ' : ' is not distinct from ');
     return INFIX.test(name) ? parts.join(` ${name} `) : `${name}(${parts.join(', ')})`;
   }
 }

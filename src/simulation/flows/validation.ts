@@ -16,7 +16,13 @@ export const MOST_HANDLERS = 5;
 const PUBLISHING: ReadonlySet<Action> = new Set(['publish', 'outbox', 'stream changes'] as const);
 
 /** These use the value that the attempt last read or wrote. */
-const RECALLING: ReadonlySet<Action> = new Set(['check', 'write if unchanged', 'copy', 'copy if newer', 'announce'] as const);
+const RECALLING: ReadonlySet<Action> = new Set([
+  'check',
+  'write if unchanged',
+  'copy',
+  'copy if newer',
+  'announce',
+] as const);
 
 interface Context {
   readonly flow: Flow;
@@ -73,9 +79,11 @@ function inability(boxes: Boxes, id: string | undefined, capability: Capability)
   const able = boxes.all.filter(({ kind }) => can(kind, capability)).map((each) => boxes.label(each.id));
   const remedy = able.length > 0 ? `Use ${choices(able)}.` : 'Draw one that can.';
   if (!id) return `No box can ${CAPABILITIES[capability]}. ${remedy}`;
-  if (!box && boxes.isLeftOut(id)) return `"${id}" is drawn, but isn't read as a store or a service. Say what it is, as in "%% ${id}: key-value store".`;
+  if (!box && boxes.isLeftOut(id))
+    return `"${id}" is drawn, but isn't read as a store or a service. Say what it is, as in "%% ${id}: key-value store".`;
   const [first = '', ...rest] = id.split(' ');
-  if (!box && boxes.named(first)) return `Can't read "${rest.join(' ')}" after "${first}". Remove it, or write statements, which can have conditions.`;
+  if (!box && boxes.named(first))
+    return `Can't read "${rest.join(' ')}" after "${first}". Remove it, or write statements, which can have conditions.`;
   if (!box) return `No box called "${id}" takes requests or stores data in this design. ${remedy}`;
   const isOwnMemory = can(box.kind, 'run') && capability !== 'publish';
   const why = isOwnMemory ? ': each of its servers has its own memory, and loses it in a crash' : '';

@@ -113,11 +113,16 @@ export const VOCABULARY: Readonly<Record<Action, Entry>> = {
     group: 'Locks and transactions',
     needs: 'transaction',
     preposition: 'in',
-    meaning: 'Starts a transaction on one box. PostgreSQL uses read committed, and MySQL and a document store a snapshot.',
+    meaning:
+      'Starts a transaction on one box. PostgreSQL uses read committed, and MySQL and a document store a snapshot.',
     options: ['snapshot', 'serializable'],
   },
   commit: { group: 'Locks and transactions', meaning: "Applies all of the transaction's writes at once." },
-  'look up ID': { ...onId('write'), meaning: 'If the request ID has a result, replies with it and stops.', options: ['consistently'] },
+  'look up ID': {
+    ...onId('write'),
+    meaning: 'If the request ID has a result, replies with it and stops.',
+    options: ['consistently'],
+  },
   'save ID': { ...onId('write'), meaning: 'Stores the request ID if it is new, and goes on either way.' },
   'claim ID': {
     ...onId('compare-and-set'),

@@ -79,7 +79,8 @@ export function tellDamage(damage: Damage | undefined, boxes: Boxes, clients: re
 
 const STUCK = {
   deadlock: "'s request waits forever, because nothing finishes the work that it waits for.",
-  'lock order': "'s transaction is aborted in a deadlock, because two transactions lock the same rows in opposite orders.",
+  'lock order':
+    "'s transaction is aborted in a deadlock, because two transactions lock the same rows in opposite orders.",
   'no answer': ' never gets an answer, because no step replies.',
   'needless refusal': "'s request is refused although nothing stands in its way.",
 } as const;
@@ -130,9 +131,16 @@ export function tellRepairs(repairs: readonly Repair[]): string {
 }
 
 /** "two concurrent requests and up to two faults" */
-export function tellBounds({ requests, faults }: Pick<IntendedEffect, 'faults'> & { readonly requests: number }, mostFaults = FLOW_LIMITS.faults): string {
+export function tellBounds(
+  { requests, faults }: Pick<IntendedEffect, 'faults'> & { readonly requests: number },
+  mostFaults = FLOW_LIMITS.faults,
+): string {
   const who =
-    requests === 1 ? 'one request' : faults.includes('race') ? `${COUNTS[requests]} concurrent requests` : `${COUNTS[requests]} requests in a row`;
+    requests === 1
+      ? 'one request'
+      : faults.includes('race')
+        ? `${COUNTS[requests]} concurrent requests`
+        : `${COUNTS[requests]} requests in a row`;
   if (mostFaults === 0 || faults.every((fault) => fault === 'race')) return `${who} without faults`;
   return `${who} and up to ${COUNTS[mostFaults]} ${mostFaults === 1 ? 'fault' : 'faults'}`;
 }

@@ -24,7 +24,20 @@ function program(name) {
 const PRODUCTS = {
   PostgreSQL: {
     create: (data) => ['initdb', '-D', data, '-U', 'test', '-A', 'trust', '--no-sync'],
-    run: (data, port) => ['postgres', '-D', data, '-h', HOST, '-p', port, '-k', data, '-F', '-c', 'deadlock_timeout=20ms'],
+    run: (data, port) => [
+      'postgres',
+      '-D',
+      data,
+      '-h',
+      HOST,
+      '-p',
+      port,
+      '-k',
+      data,
+      '-F',
+      '-c',
+      'deadlock_timeout=20ms',
+    ],
     begin: (level) => [`begin isolation level ${level}`],
     waiting: 'select count(*) from pg_stat_activity where cardinality(pg_blocking_pids(pid)) > 0',
     isExpected: ({ code }) => ['23505', '40001', '40P01'].includes(code),
@@ -36,12 +49,28 @@ const PRODUCTS = {
   },
   MySQL: {
     create: (data) => ['mysqld', '--no-defaults', '--initialize-insecure', `--datadir=${data}`],
-    run: (data, port) => ['mysqld', '--no-defaults', `--datadir=${data}`, `--bind-address=${HOST}`, `--port=${port}`, `--socket=${data}/socket`, '--mysqlx=0', '--skip-log-bin', '--innodb-flush-log-at-trx-commit=0'],
+    run: (data, port) => [
+      'mysqld',
+      '--no-defaults',
+      `--datadir=${data}`,
+      `--bind-address=${HOST}`,
+      `--port=${port}`,
+      `--socket=${data}/socket`,
+      '--mysqlx=0',
+      '--skip-log-bin',
+      '--innodb-flush-log-at-trx-commit=0',
+    ],
     begin: (level) => [`set transaction isolation level ${level}`, 'begin'],
     waiting: "select count(*) from performance_schema.data_locks where lock_status = 'WAITING'",
     isExpected: ({ code }) => ['ER_DUP_ENTRY', 'ER_LOCK_DEADLOCK'].includes(code),
     async connect(port) {
-      const client = await mysql.createConnection({ host: HOST, port, user: 'root', database: 'sys', rowsAsArray: true });
+      const client = await mysql.createConnection({
+        host: HOST,
+        port,
+        user: 'root',
+        database: 'sys',
+        rowsAsArray: true,
+      });
       const query = async (text) => {
         const [rows] = await client.query(text);
         return { rows, rowCount: rows['affectedRows'] };

@@ -16,7 +16,9 @@ describe("the last seat's flow, in the window", () => {
   it('is typed, sells the seat twice, passes once it is fixed, and is saved with the drawing', async () => {
     const design = await showDoubleSale(workbench);
     await design.getByText('Your lock expires while the service is paused.').waitFor();
-    await design.getByRole('textbox', { name: 'Statements' }).fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
+    await design
+      .getByRole('textbox', { name: 'Statements' })
+      .fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
     await design.getByText('Safe for two concurrent requests and up to two faults.').waitFor();
 
     await openFile(workbench, 'tickets.mmd');

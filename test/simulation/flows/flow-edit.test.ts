@@ -65,11 +65,7 @@ describe('an edit of a flow', () => {
 
   it('offers only goals that an empty flow misses', () => {
     for (const goal of Object.keys(GOALS))
-      assert.equal(
-        examineTask(edited(BOXES, { goal, code: 'reply' })).verdict,
-        'unsafe',
-        goal,
-      );
+      assert.equal(examineTask(edited(BOXES, { goal, code: 'reply' })).verdict, 'unsafe', goal);
   });
 });
 

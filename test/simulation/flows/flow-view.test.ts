@@ -4,7 +4,10 @@ import { GOALS } from '../../../src/simulation/flows/goals.ts';
 import { VOCABULARY } from '../../../src/simulation/flows/vocabulary.ts';
 import { effectOf, readingOf } from './drawn.ts';
 
-const READING = readingOf({ users: 'users', api: 'service', booking: 'service', db: 'database' }, 'users>api api>db users>booking booking>db');
+const READING = readingOf(
+  { users: 'users', api: 'service', booking: 'service', db: 'database' },
+  'users>api api>db users>booking booking>db',
+);
 const SEAT = 'record seat: one holder';
 
 const blockOf = (lines) => ['flow', ...lines, 'end flow'].map((line) => `%% ${line}\n`).join('');
@@ -24,7 +27,10 @@ describe("the view of a drawing's first flow", () => {
   it('keeps the indentation, and shows each problem on its own line', () => {
     const { code, lines } = viewOf([SEAT, 'request:', '  foo', '  return 200', '  bar']);
     assert.equal(code, 'request:\n  foo\n  return 200\n  bar');
-    assert.deepEqual(lines.map(({ problem }) => problem?.split(' ')[0]), [undefined, '"foo"', undefined, '"bar"']);
+    assert.deepEqual(
+      lines.map(({ problem }) => problem?.split(' ')[0]),
+      [undefined, '"foo"', undefined, '"bar"'],
+    );
   });
 
   it('says what a shorthand means, and which statements it stands for', () => {
@@ -34,5 +40,10 @@ describe("the view of a drawing's first flow", () => {
   });
 
   it('offers only snippets that fit the boxes', () =>
-    assert.equal(viewOf([SEAT]).snippets.map(({ label }) => label).join(', '), 'select, update, insert, transaction, new table, if'));
+    assert.equal(
+      viewOf([SEAT])
+        .snippets.map(({ label }) => label)
+        .join(', '),
+      'select, update, insert, transaction, new table, if',
+    ));
 });

@@ -14,7 +14,8 @@ const TAKE = 'update stock set units = units - 1 where id = 1';
 const READ = 'select units from stock where id = 1';
 const ONE_BUYER = 'succeeded(buy) <= 1';
 
-const flowOf = (body, setup = STOCK, invariant = ONE_BUYER) => `${setup}\nbuy x2:\n${body.replace(/^/gm, '  ')}\nfinally: ${invariant}`;
+const flowOf = (body, setup = STOCK, invariant = ONE_BUYER) =>
+  `${setup}\nbuy x2:\n${body.replace(/^/gm, '  ')}\nfinally: ${invariant}`;
 
 /** Each expects a verdict, or a pattern for the summary. */
 function cases(all) {
@@ -31,24 +32,58 @@ describe('statements: SQL', () => {
   const UNIQUE = { setup: `${ORDERS.setup}\ncreate unique index one on orders (slot)` };
   cases([
     ['unsafe', `${READ}\nif units < 1 return 409\n${TAKE}\nreturn 201`],
-    ['safe', `BEGIN TRANSACTION;\nSELECT units\nFROM stock\nWHERE id = 1\nFOR UPDATE; -- lock\nif units == 0: rollback; return 409\n${TAKE}\nCOMMIT;`],
-    ['safe', `begin isolation level serializable\nn = ${READ}\nif (n <= 0) {\n  return 409\n}\n${TAKE}\ncommit\nif serialization failure retry`],
-    ['safe', `try:\n  begin repeatable read\n  ${READ}\n  return 409 if units = 0\n  ${TAKE}\n  commit\ncatch serialization_failure:\n  retry`],
-    ['safe', `row = select * from stock\nif row.units = 0 then\nreturn 409\nend if\nupdate stock set units = 0, version = version + 1 where version = row.version\nif no rows retry`],
-    ...['no rows', '0 rows updated', 'rowcount == 0', 'rows_affected = 0', 'not updated', 'update failed', 'rows affected = 0'].map((none) => ['safe', `${TAKE} and units > 0\nif ${none} return 409`]),
+    [
+      'safe',
+      `BEGIN TRANSACTION;\nSELECT units\nFROM stock\nWHERE id = 1\nFOR UPDATE; -- lock\nif units == 0: rollback; return 409\n${TAKE}\nCOMMIT;`,
+    ],
+    [
+      'safe',
+      `begin isolation level serializable\nn = ${READ}\nif (n <= 0) {\n  return 409\n}\n${TAKE}\ncommit\nif serialization failure retry`,
+    ],
+    [
+      'safe',
+      `try:\n  begin repeatable read\n  ${READ}\n  return 409 if units = 0\n  ${TAKE}\n  commit\ncatch serialization_failure:\n  retry`,
+    ],
+    [
+      'safe',
+      `row = select * from stock\nif row.units = 0 then\nreturn 409\nend if\nupdate stock set units = 0, version = version + 1 where version = row.version\nif no rows retry`,
+    ],
+    ...[
+      'no rows',
+      '0 rows updated',
+      'rowcount == 0',
+      'rows_affected = 0',
+      'not updated',
+      'update failed',
+      'rows affected = 0',
+    ].map((none) => ['safe', `${TAKE} and units > 0\nif ${none} return 409`]),
     ['safe', `${TAKE} and units > 0\nif rows = 1 return 200 else return 409`],
     ['safe', `${TAKE} returning units\nif units < 0 return 409`],
     ['safe', TAKE, { setup: `${STOCK}\nalter table stock add check (units >= 0)` }],
-    ['unsafe', 'insert into orders (slot) select 9 where not exists (select 1 from orders where slot = 9)\nif rows = 0 return 409', ORDERS],
+    [
+      'unsafe',
+      'insert into orders (slot) select 9 where not exists (select 1 from orders where slot = 9)\nif rows = 0 return 409',
+      ORDERS,
+    ],
     ['unsafe', 'if exists (select 1 from orders) return 409\ninsert into orders (slot) values (9)', ORDERS],
     ['unsafe', 'select count(*) from orders\nif count > 0 return 409\ninsert into orders (slot) values (9)', ORDERS],
     ['safe', 'insert into orders (slot) values (9)\non unique violation return 409', UNIQUE],
     ['safe', 'insert into orders (slot) values (9) on conflict return 409', UNIQUE],
     ['safe', `begin\nselect pg_advisory_xact_lock(1)\n${READ}\nif units = 0 return 409\n${TAKE}\ncommit`],
-    ['unsafe', `begin repeatable read\nselect pg_advisory_xact_lock(1)\nselect id from orders\nif found return 409\ninsert into orders (slot) values (9)\ncommit`, ORDERS],
+    [
+      'unsafe',
+      `begin repeatable read\nselect pg_advisory_xact_lock(1)\nselect id from orders\nif found return 409\ninsert into orders (slot) values (9)\ncommit`,
+      ORDERS,
+    ],
     ['unsafe', `lock stock\n${READ} on replica\nif units = 0 return 409\n${TAKE}`],
-    ['safe', `begin\nselect id from stock where units > 0 limit 1 for update skip locked\nif not found return 404\n${TAKE}\ncommit`],
-    ['unsafe', 'update stock set units = 0 where id = (select id from stock where units > 0 limit 1)\nif rows = 0 return 409'],
+    [
+      'safe',
+      `begin\nselect id from stock where units > 0 limit 1 for update skip locked\nif not found return 404\n${TAKE}\ncommit`,
+    ],
+    [
+      'unsafe',
+      'update stock set units = 0 where id = (select id from stock where units > 0 limit 1)\nif rows = 0 return 409',
+    ],
   ]);
 });
 
@@ -68,7 +103,11 @@ describe('statements: Redis and DynamoDB', () => {
     ['safe', 'watch left\nn = get left\nif n = 0 return 409\nmulti\ndecr left\nexec\nif failed retry', KEY],
     ['safe', 'atomic:\n  get left\n  if left = 0 return 409\n  decr left', KEY],
     ['safe', 'n = sadd winners 7\nif n = 0 return 409'],
-    ['safe', 'UpdateItem stock set units = units - 1 where id = 1 if units > 0\nif condition failed return 409', { setup: ITEMS }],
+    [
+      'safe',
+      'UpdateItem stock set units = units - 1 where id = 1 if units > 0\nif condition failed return 409',
+      { setup: ITEMS },
+    ],
     ['safe', 'dynamodb put stock (id = 2, units = 1) if attribute_not_exists(id)', { setup: ITEMS }],
     ['unsafe', `lock stock\nGetItem stock {id: 1}\n${GUARDED}`, { setup: ITEMS }],
     ['safe', `lock stock\nGetItem stock {id: 1} consistent\n${GUARDED}`, { setup: ITEMS }],
@@ -77,19 +116,38 @@ describe('statements: Redis and DynamoDB', () => {
 
 describe('statements: calls, messages and invariants', () => {
   const RETRIED = { faults: 'crash with retry', invariant: 'calls(charge) = 2' };
-  const CONSUMED = { setup: `${STOCK}\nconsumer of sold:\n  update stock set units = units - message.amount`, invariant: 'stock.units = -3' };
+  const CONSUMED = {
+    setup: `${STOCK}\nconsumer of sold:\n  update stock set units = units - message.amount`,
+    invariant: 'stock.units = -3',
+  };
   cases([
     ['unsafe', 'call Stripe charge', RETRIED],
     ['safe', 'call Stripe charge, idempotency key :request_id', RETRIED],
     ['unsafe', 'call stripe.charge(10, idempotency_key=uuid())', RETRIED],
     ['safe', 'call Stripe charge, idempotency key stock.id', { invariant: 'charged at most once' }],
-    ['safe', `call Stripe charge\n${TAKE} and units > 0\nif rows = 0:\n  call Stripe refund\n  return 409`, { invariant: 'charged = 1' }],
-    ['unsafe', 'call Stripe charge\nif failed return 402', { faults: 'timeout', invariant: 'charged only if buy succeeded' }],
+    [
+      'safe',
+      `call Stripe charge\n${TAKE} and units > 0\nif rows = 0:\n  call Stripe refund\n  return 409`,
+      { invariant: 'charged = 1' },
+    ],
+    [
+      'unsafe',
+      'call Stripe charge\nif failed return 402',
+      { faults: 'timeout', invariant: 'charged only if buy succeeded' },
+    ],
     ['safe', 'publish to sold amount = 2', { ...CONSUMED, invariant: 'sum(units) = -3' }],
     ['safe', 'publish sold {amount: 2}', CONSUMED],
     ['unsafe', 'publish sold {amount: 2}', { ...CONSUMED, faults: 'redelivery' }],
-    ['safe', TAKE, { invariant: '(select sum(units) from stock) = -1 and stock[1].units = -1 and count(stock where units < 0) = 1' }],
-    ['unsafe', `${TAKE}\nupdate stock set units = units + 1`, { invariant: 'stock.units = 1\nalways: stock.units >= 0' }],
+    [
+      'safe',
+      TAKE,
+      { invariant: '(select sum(units) from stock) = -1 and stock[1].units = -1 and count(stock where units < 0) = 1' },
+    ],
+    [
+      'unsafe',
+      `${TAKE}\nupdate stock set units = units + 1`,
+      { invariant: 'stock.units = 1\nalways: stock.units >= 0' },
+    ],
     [/"buy" doesn't succeed in any run/, 'return 409'],
   ]);
 });
@@ -104,7 +162,11 @@ describe('statements outside the subset', () => {
     [/There are no loops/, 'for each row:'],
     [/never committed/, `begin\n${TAKE}`],
     [/^Undecided: the flow compares times/, `${TAKE} and units > 0 and version < now()\nif rows = 0 return 409`],
-    [/^Undecided: a statement returns several rows/, 'select units from stock\nif units > 0 return 409', { setup: `${STOCK}, (2, 1)` }],
+    [
+      /^Undecided: a statement returns several rows/,
+      'select units from stock\nif units > 0 return 409',
+      { setup: `${STOCK}, (2, 1)` },
+    ],
   ]);
 });
 
@@ -113,8 +175,11 @@ describe('a flow of statements', () => {
   const effect = { ...effectOf('faults: race'), given: `${STOCK}\nbuy x2:\nfinally: ${ONE_BUYER}` };
 
   it("is judged by a record's rule, with a result for each kind of fault", () => {
-    const steps = 'begin transaction\nupdate inventory set taken = taken + 1 where taken < allotment\nif rows = 0 return 409\ncommit\ncall charge\nreturn 201';
-    const lines = tellFaultResults(check(['record inventory: limited stock', CHARGE], 'race, timeout, redelivery', steps));
+    const steps =
+      'begin transaction\nupdate inventory set taken = taken + 1 where taken < allotment\nif rows = 0 return 409\ncommit\ncall charge\nreturn 201';
+    const lines = tellFaultResults(
+      check(['record inventory: limited stock', CHARGE], 'race, timeout, redelivery', steps),
+    );
     assert.match(lines.join('\n'), /^✓ race\n✗ timeout: Ana's request was refused.*\nNever applied: redelivery\.$/);
   });
 
@@ -130,7 +195,8 @@ describe('a flow of statements', () => {
     const text = drawingWith([], 'none', RACY);
     const played = (order) => {
       const choices = [];
-      for (const name of order) choices.push(playSchedule(text, effect, choices).moves.findIndex(({ who }) => who[0] === name));
+      for (const name of order)
+        choices.push(playSchedule(text, effect, choices).moves.findIndex(({ who }) => who[0] === name));
       return playSchedule(text, effect, choices);
     };
     assert.equal(played('ABABABAB').broken.verdict, 'unsafe');
@@ -139,13 +205,22 @@ describe('a flow of statements', () => {
   });
 
   it('comes as SQL for two terminals, with its values filled in', () => {
-    const { terminals } = check([], 'race', flowOf(`begin\n${READ}\nif units = 0 return 409\nupdate stock set units = :units - 1\ncommit`)).failure;
+    const { terminals } = check(
+      [],
+      'race',
+      flowOf(`begin\n${READ}\nif units = 0 return 409\nupdate stock set units = :units - 1\ncommit`),
+    ).failure;
     assert.match(terminals, /^create table stock \(id integer, units integer, version integer, primary key \(id\)\);/);
-    assert.match(terminals, /terminal 2 \*\/ select units from stock where id = 1;[^]*terminal 2 \*\/ update stock set units = 1 - 1;/);
+    assert.match(
+      terminals,
+      /terminal 2 \*\/ select units from stock where id = 1;[^]*terminal 2 \*\/ update stock set units = 1 - 1;/,
+    );
   });
 
   it("in the manual's first example loses the race with the expiry", () => {
-    const [, example] = /```text\n([^`]+)```/.exec(readFileSync(new URL('../../../docs/flows.md', import.meta.url), 'utf8'));
+    const [, example] = /```text\n([^`]+)```/.exec(
+      readFileSync(new URL('../../../docs/flows.md', import.meta.url), 'utf8'),
+    );
     assert.match(examineTask(example).summary, /^This run breaks "charged only if/);
   });
 });

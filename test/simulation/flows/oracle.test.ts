@@ -24,7 +24,13 @@ describe('the rule of a record:', () => {
   ] as const)
     it(title, () => {
       const records = [{ sources: [{ box: 'db', value: withCount(withCount(INITIAL, 0, ana), 1, ben) }], copies: [] }];
-      const outcome = { effect: effectOf(`record row: ${rule}`), answers: answers.split(' '), units, records, announced: MISSING };
+      const outcome = {
+        effect: effectOf(`record row: ${rule}`),
+        answers: answers.split(' '),
+        units,
+        records,
+        announced: MISSING,
+      };
       assert.equal(damageIn(outcome, true)?.kind, expected);
     });
 });
@@ -39,6 +45,9 @@ describe('the places of a record:', () => {
   ] as const)
     it(title, () => {
       const { flow } = flowOf(steps, effectOf('record seat: one holder'));
-      assert.deepEqual(placesOf(flow[0].steps, (box) => box !== 'redis'), { sources, copies });
+      assert.deepEqual(
+        placesOf(flow[0].steps, (box) => box !== 'redis'),
+        { sources, copies },
+      );
     });
 });

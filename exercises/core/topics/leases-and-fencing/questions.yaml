@@ -384,11 +384,18 @@ questions:
       records:
         - { name: bid, rule: highest wins, example: the top bid }
       faults: [race, lock expiry, failover]
+      given: |
+        table auction (id primary key, top, version) in store
+        insert into auction values (1, 0, 0)
+        bid(amount = 10 | 20):
+        finally: auction.top = 20 else "The highest bid is lost."
     steps: |
-      read bid from store
-      check bid
-      write if unchanged bid to store or retry
-      reply
+      bid:
+        select top, version from auction where id = 1
+        if top >= :amount return 409
+        update auction set top = :amount, version = :version + 1 where id = 1 and version = :version
+        if rows = 0 retry
+        return 200
     solution: |
       Use **optimistic concurrency control**: read the value with its version, and write only if the version is unchanged. After a conflict, read and check again.
 

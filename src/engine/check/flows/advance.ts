@@ -81,7 +81,9 @@ class Turn extends Evaluator {
         begin(attempt, instruction.box, instruction.level, false);
         break;
       case 'commit':
-        return attempt.transactions.every((each) => commit(scene, attempt, each)) ? 'goes on' : this.fail('serialization');
+        return attempt.transactions.every((each) => commit(scene, attempt, each))
+          ? 'goes on'
+          : this.fail('serialization');
       case 'rollback':
         for (const transaction of attempt.transactions) close(attempt, transaction);
         break;

@@ -3,13 +3,29 @@ import type { FlowFault } from '../../../shared/contract/flow.ts';
 import type { Scene } from './events.ts';
 import type { Program, Step } from './program.ts';
 import { forgetLock } from './replication.ts';
-import { addDeliveries, GONE, isAwaited, isRetried, PENDING, taskOf, WAITING, withEntry, type Attempt, type World } from './world.ts';
+import {
+  addDeliveries,
+  GONE,
+  isAwaited,
+  isRetried,
+  PENDING,
+  taskOf,
+  WAITING,
+  withEntry,
+  type Attempt,
+  type World,
+} from './world.ts';
 
 /** Between two moves, an attempt is always at the start of a step. */
 export const nextStepOf = ({ operations }: Program, { operation, next }: Attempt): Step =>
   operations[operation]!.instructions[next] as Step;
 
-export function start({ program, world, events }: Scene, operation: number, request: number, fault?: FlowFault): Attempt {
+export function start(
+  { program, world, events }: Scene,
+  operation: number,
+  request: number,
+  fault?: FlowFault,
+): Attempt {
   const attempt: Attempt = {
     id: world.started++,
     operation,
@@ -24,7 +40,8 @@ export function start({ program, world, events }: Scene, operation: number, requ
     isAbandoned: false,
   };
   world.attempts = [...world.attempts, attempt];
-  if (program.facts.has('retried') && !isRetried(world, attempt)) world.attempted = withEntry(world.attempted, taskOf(attempt));
+  if (program.facts.has('retried') && !isRetried(world, attempt))
+    world.attempted = withEntry(world.attempted, taskOf(attempt));
   events?.push({ kind: 'start', actor: attempt, fault });
   return attempt;
 }
@@ -33,7 +50,9 @@ export function start({ program, world, events }: Scene, operation: number, requ
 export function answer({ program, world, events }: Scene, attempt: Attempt, status: number): void {
   const known = world.answers[attempt.request];
   const isOwn = program.requests[attempt.request]!.operation === attempt.operation;
-  const isHeard = isOwn ? isAwaited(program, world, attempt) : program.defersAnswers && (known === PENDING || known === WAITING);
+  const isHeard = isOwn
+    ? isAwaited(program, world, attempt)
+    : program.defersAnswers && (known === PENDING || known === WAITING);
   if (!isHeard || status === known) return;
   world.answers = world.answers.with(attempt.request, status);
   events?.push({ kind: 'answer', actor: attempt, status });

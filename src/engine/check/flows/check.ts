@@ -63,7 +63,11 @@ interface Visit extends Moment {
 }
 
 /** @throws NotModeled if a run leaves what the model covers */
-export function checkFlow<Damage>(program: Program, judge: Judge<Damage>, limits: FlowLimits = FLOW_LIMITS): FlowResult<Damage> {
+export function checkFlow<Damage>(
+  program: Program,
+  judge: Judge<Damage>,
+  limits: FlowLimits = FLOW_LIMITS,
+): FlowResult<Damage> {
   const repaired = new Map<Repair, Counterexample<Damage>>();
   const applied = new Set<FlowFault>();
   let { goals } = judge;
@@ -81,7 +85,12 @@ export function checkFlow<Damage>(program: Program, judge: Judge<Damage>, limits
     repaired.set(finding.repair, counterexample);
   }
   if (goals[0])
-    return { verdict: 'unsafe', counterexample: counterexampleAt(longest!, { damage: goals[0].otherwise }), states, applied };
+    return {
+      verdict: 'unsafe',
+      counterexample: counterexampleAt(longest!, { damage: goals[0].otherwise }),
+      states,
+      applied,
+    };
   const [first] = repaired.values();
   if (!first) return { verdict: 'safe', states, applied };
   if (!judge.allowsRepairs) return { verdict: 'unsafe', counterexample: first, states, applied };
@@ -120,7 +129,9 @@ export function plainRun(program: Program): readonly FlowEvent[] {
   let world = firstWorld(program);
   for (let count = 0; count < MAX_PLAIN_MOVES; count++) {
     const before = world;
-    const move = ordinaryMoves(new Scene(program, before), new Set()).find((each) => (count === 0 || each.isProgress) && after(program, before, each));
+    const move = ordinaryMoves(new Scene(program, before), new Set()).find(
+      (each) => (count === 0 || each.isProgress) && after(program, before, each),
+    );
     if (!move) break;
     world = after(program, before, move, events)!;
   }
@@ -133,7 +144,10 @@ export function after(program: Program, before: World, move: Move, events?: Flow
   return move.make(new Scene(program, world, events)) === false ? undefined : world;
 }
 
-function counterexampleAt<Damage>({ reached, scene: { program }, isSequential }: Visit, finding: Finding<Damage>): Counterexample<Damage> {
+function counterexampleAt<Damage>(
+  { reached, scene: { program }, isSequential }: Visit,
+  finding: Finding<Damage>,
+): Counterexample<Damage> {
   const events: FlowEvent[] = [];
   const end = movesTo(reached).reduce((world, move) => after(program, world, move, events)!, firstWorld(program));
   return { ...finding, events, end, needsRace: !isSequential && reached.faults === 0 };

@@ -54,7 +54,8 @@ export class Evaluator {
         return FUNCTIONS[name](this.optional(operands[0]), this.optional(operands[1]), this.optional(operands[2]));
       }
       case 'aggregate': {
-        const values = this.group!.map(({ row }) => this.valueAt(row, expression.scope, expression.operand));
+        if (!this.group) throw new NotModeled('an aggregate stands outside the results of a select');
+        const values = this.group.map(({ row }) => this.valueAt(row, expression.scope, expression.operand));
         return AGGREGATES[expression.name](values.filter((value) => value !== null));
       }
       case 'exists':
@@ -92,12 +93,22 @@ export class Evaluator {
   }
 
   protected find(query: Query): readonly Found[] {
-    return this.limited(query, this.matching(query, this.slotsOf(query), (slot) => this.committed(slot)));
+    return this.limited(
+      query,
+      this.matching(query, this.slotsOf(query), (slot) => this.committed(slot)),
+    );
   }
 
   protected slotsOf({ table, key }: Query): readonly number[] {
     const { slots } = this.scene.program;
-    return key ? [slots.at(table.index, key.map((part) => this.valueOf(part)))] : slots.of(table.index);
+    return key
+      ? [
+          slots.at(
+            table.index,
+            key.map((part) => this.valueOf(part)),
+          ),
+        ]
+      : slots.of(table.index);
   }
 
   protected matches({ where, scope }: Query, row: Row | undefined): boolean {
@@ -125,7 +136,9 @@ export class Evaluator {
   protected outputsOf({ outputs, scope, isAggregate }: Query, found: readonly Found[]): readonly Value[] {
     const outer = this.group;
     this.group = found;
-    const values = outputs.map((output) => (found[0] || isAggregate ? this.valueAt(found[0]?.row, scope, output) : null));
+    const values = outputs.map((output) =>
+      found[0] || isAggregate ? this.valueAt(found[0]?.row, scope, output) : null,
+    );
     this.group = outer;
     return values;
   }

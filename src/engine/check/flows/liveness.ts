@@ -55,12 +55,17 @@ function successorsOf(instruction: Instruction, position: number): readonly numb
 const HANDING_ON: ReadonlySet<string> = new Set(['publish', 'spawn', 'commit', 'insert', 'update']);
 
 /** @param carried the variables that consumers and workflows read from the operation that starts them */
-export function liveVariables(instructions: readonly Instruction[], carried: readonly number[]): readonly (readonly number[])[] {
+export function liveVariables(
+  instructions: readonly Instruction[],
+  carried: readonly number[],
+): readonly (readonly number[])[] {
   const live = instructions.map((instruction) => {
-    const read = expressionsOf(instruction).flatMap(within).flatMap((each) => (each.kind === 'variable' ? each.index : []));
+    const read = expressionsOf(instruction)
+      .flatMap(within)
+      .flatMap((each) => (each.kind === 'variable' ? each.index : []));
     return new Set(HANDING_ON.has(instruction.kind) ? [...read, ...carried] : read);
   });
-  for (let hasGrown = true; hasGrown; ) {
+  for (let hasGrown = true; hasGrown;) {
     hasGrown = false;
     for (let position = instructions.length - 1; position >= 0; position--) {
       const [instruction, own] = [instructions[position]!, live[position]!];

@@ -23,8 +23,12 @@ export function publish(scene: Scene, publication: Publication, request: number,
   };
   for (const [consumer, { trigger, live, isSingleWriter }] of program.operations.entries()) {
     if (trigger.kind !== 'message' || trigger.queue !== queue) continue;
-    const payload = program.slots.numberOfRow(variables.map((value, index) => (live[0]!.includes(index) ? value : null)));
-    const same = world.log.findIndex((each) => isEarlier(each) && each.consumer === consumer && each.payload === payload);
+    const payload = program.slots.numberOfRow(
+      variables.map((value, index) => (live[0]!.includes(index) ? value : null)),
+    );
+    const same = world.log.findIndex(
+      (each) => isEarlier(each) && each.consumer === consumer && each.payload === payload,
+    );
     // Only a single writer can tell a second message from a second delivery of the first.
     if (same >= 0 && !isSingleWriter) addDeliveries(world, same, 1);
     else append(consumer, payload);

@@ -83,7 +83,8 @@ function offerDeliveries({ program, world }: Scene, races: boolean, offer: Offer
     const isNext = position === world.log.findIndex((each) => each.consumer === consumer && each.due > 0);
     if (due > 0 && ((isNext && !isBusy) || (races && !isSingleWriter))) offerDelivery();
     else if (isDurable && !isSingleWriter) offerDelivery('redelivery');
-    else if (isDurable && due === 0 && !isBusy) offer({ fault: 'redelivery', make: (scene) => rewind(scene, position) });
+    else if (isDurable && due === 0 && !isBusy)
+      offer({ fault: 'redelivery', make: (scene) => rewind(scene, position) });
   }
 }
 
@@ -98,14 +99,18 @@ function deliver(scene: Scene, position: number, isDurable: boolean, fault: Flow
   attempt.offset = program.facts.has('offset') ? position + 1 : 0;
   // A pause before the first step matters only if a crash loses the message, or if that step can go several ways.
   const { mishaps, staleIn } = nextStepOf(program, attempt);
-  const canVary = staleIn !== undefined || mishaps.some((each) => !MISHAP_FAULTS[each] || program.faults.includes(MISHAP_FAULTS[each]));
+  const canVary =
+    staleIn !== undefined ||
+    mishaps.some((each) => !MISHAP_FAULTS[each] || program.faults.includes(MISHAP_FAULTS[each]));
   return !isDurable || canVary || advance(scene, attempt);
 }
 
 /** A single writer gets its messages in order, also when it gets them again. */
 function rewind({ program, world, events }: Scene, from: number): void {
   const { consumer, queue } = world.log[from]!;
-  world.log = world.log.map((each, position) => (each.consumer === consumer && position >= from ? { ...each, due: 1 } : each));
+  world.log = world.log.map((each, position) =>
+    each.consumer === consumer && position >= from ? { ...each, due: 1 } : each,
+  );
   events?.push({ kind: 'rewind', box: program.queues.get(queue)!, fault: 'redelivery' });
 }
 
@@ -119,14 +124,18 @@ export function unsent({ program: { requests }, world: { answers } }: Scene): re
 
 function offerRequests(scene: Scene, races: boolean, offer: Offer): void {
   const { program, world } = scene;
-  const isClient = ({ operation }: { operation: number }): boolean => program.operations[operation]!.trigger.kind === 'request';
+  const isClient = ({ operation }: { operation: number }): boolean =>
+    program.operations[operation]!.trigger.kind === 'request';
   const open = unsent(scene);
   for (const request of open) {
     const { operation, isLikePrevious } = program.requests[request]!;
     const { trigger, isSingleWriter } = program.operations[operation]!;
     if (isLikePrevious && open.includes(request - 1)) continue;
     if (trigger.kind === 'job') {
-      const isOver = world.attempts.length === 0 && !hasDueMessages(world) && !open.some((each) => isClient(program.requests[each]!));
+      const isOver =
+        world.attempts.length === 0 &&
+        !hasDueMessages(world) &&
+        !open.some((each) => isClient(program.requests[each]!));
       const isDue = { 'in a race': races, 'at a deadline': races || isOver, last: isOver }[trigger.runs];
       if (!isDue || (isSingleWriter && world.attempts.some(({ isOwner }) => isOwner))) continue;
     } else if (!races && world.attempts.some(isClient)) continue;
@@ -197,7 +206,8 @@ function offerSweeps(scene: Scene, offer: Offer): void {
       const fault = isWorkedOn || !repair ? 'lock expiry' : undefined;
       offer({ fault, make: (next) => advance(next, start(next, operation, request), fault) });
     } else {
-      const isBusy = (each: Attempt): boolean => each.operation === operation || (each.next > 0 && !isWaitingForResult(scene, each));
+      const isBusy = (each: Attempt): boolean =>
+        each.operation === operation || (each.next > 0 && !isWaitingForResult(scene, each));
       const fault = own.some(isBusy) ? 'timeout' : undefined;
       offer({ fault, isProgress: !fault, make: (next) => void start(next, operation, request, fault) });
     }
@@ -226,7 +236,8 @@ function offerAttemptFaults({ program, world }: Scene, offer: Offer): void {
 
 function offerFailovers({ program, world }: Scene, offer: Offer): void {
   for (const [box, { losesWrites }] of program.stores) {
-    if (!losesWrites || world.attempts.some(({ transactions }) => transactions.some((each) => each.box === box))) continue;
+    if (!losesWrites || world.attempts.some(({ transactions }) => transactions.some((each) => each.box === box)))
+      continue;
     const offerLoss = (writes: number, lose: (scene: Scene) => void): void =>
       offer({
         fault: 'failover',
@@ -239,7 +250,9 @@ function offerFailovers({ program, world }: Scene, offer: Offer): void {
       offerLoss(writes, (scene) => failOver(scene.world, box, writes));
     const last = world.log.at(-1);
     if (!last || program.queues.get(last.queue) !== box) continue;
-    const kept = 1 + world.log.findLastIndex((each) => each.queue !== last.queue || each.request !== last.request || each.due === 0);
+    const kept =
+      1 +
+      world.log.findLastIndex((each) => each.queue !== last.queue || each.request !== last.request || each.due === 0);
     if (kept < world.log.length && world.attempts.every(({ message }) => message < kept))
       offerLoss(1, (scene) => void (scene.world.log = world.log.slice(0, kept)));
   }

@@ -165,7 +165,15 @@ export type Instruction =
   | { readonly kind: 'answer'; readonly status: Expression }
   | { readonly kind: 'fail'; readonly error: Failure };
 
-export type Failure = 'duplicate' | 'constraint' | 'serialization' | 'deadlock' | 'locked' | 'aborted' | 'declined' | 'timeout';
+export type Failure =
+  | 'duplicate'
+  | 'constraint'
+  | 'serialization'
+  | 'deadlock'
+  | 'locked'
+  | 'aborted'
+  | 'declined'
+  | 'timeout';
 
 /** The variables that every statement sets: how many rows it found or changed, and its error. */
 export const ROWS = 0;

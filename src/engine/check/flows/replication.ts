@@ -14,7 +14,8 @@ export function recordCommit(scene: Scene, box: string, replaced: readonly Versi
   const { program, world } = scene;
   const failsOver = program.stores.get(box)!.losesWrites && program.faults.includes('failover');
   const before = replaced.filter(
-    ({ slot, row }) => row !== world.rows[slot] && (failsOver || program.tables[program.slots.tableOf(slot)]!.isReadStale),
+    ({ slot, row }) =>
+      row !== world.rows[slot] && (failsOver || program.tables[program.slots.tableOf(slot)]!.isReadStale),
   );
   if (before.length === 0 && !(failsOver && lock >= 0)) return;
   const joined = scene.committedTo === box ? world.unreplicated.at(-1) : undefined;
@@ -35,12 +36,21 @@ export function forgetLock(world: World, name: number): void {
 
 /** The rows without a box's last commits. */
 export function rowsBehind(world: World, box: string, commits: number): readonly number[] {
-  return backlogOf(world, box).slice(-commits).reduceRight((rows, { before }) => withVersions(rows, before), world.rows);
+  return backlogOf(world, box)
+    .slice(-commits)
+    .reduceRight((rows, { before }) => withVersions(rows, before), world.rows);
 }
 
 export function failOver(world: World, box: string, commits: number): void {
-  const lostLocks = new Set(backlogOf(world, box).slice(-commits).map(({ lock }) => lock));
+  const lostLocks = new Set(
+    backlogOf(world, box)
+      .slice(-commits)
+      .map(({ lock }) => lock),
+  );
   world.rows = rowsBehind(world, box, commits);
   world.unreplicated = world.unreplicated.filter((each) => each.box !== box);
-  world.attempts = world.attempts.map((each) => ({ ...each, locks: each.locks.filter(({ name }) => !lostLocks.has(name)) }));
+  world.attempts = world.attempts.map((each) => ({
+    ...each,
+    locks: each.locks.filter(({ name }) => !lostLocks.has(name)),
+  }));
 }

@@ -18,7 +18,8 @@ export function blockersOf(scene: Scene, own: Transaction, wanted: LockRequest):
   const conflicts = ({ range, mode }: RowLock): boolean => {
     if (mode !== 'gap') return range === wanted.range && (mode !== 'shared' || wanted.mode !== 'shared');
     // A key without a row may still have a deleted one that isn't purged yet, which is locked like any other.
-    if (wanted.mode !== 'insert') return wanted.isQueued && !scene.world.rows[wanted.range] && [wanted.range, wholeTable(table)].includes(range);
+    if (wanted.mode !== 'insert')
+      return wanted.isQueued && !scene.world.rows[wanted.range] && [wanted.range, wholeTable(table)].includes(range);
     if (range < 0) return range === wholeTable(table);
     return range === wanted.range || (wanted.isQueued && slots.tableOf(range) === table);
   };
@@ -29,7 +30,11 @@ export function blockersOf(scene: Scene, own: Transaction, wanted: LockRequest):
 }
 
 /** The transactions that wait for each other in a circle with this one. Empty if there is no deadlock. */
-export function deadlockOf(scene: Scene, own: Transaction, path: readonly Transaction[] = [own]): readonly Transaction[] {
+export function deadlockOf(
+  scene: Scene,
+  own: Transaction,
+  path: readonly Transaction[] = [own],
+): readonly Transaction[] {
   const last = path.at(-1)!;
   for (const blocker of last.wants ? blockersOf(scene, last, last.wants) : []) {
     if (blocker === own) return path;

@@ -6,7 +6,15 @@ import { ROWS, type Assignment, type Query, type Statement, type Table } from '.
 import { blockersOf, locksGaps, rivalsOf } from './row-locks.ts';
 import type { Row } from './slots.ts';
 import { abortsCautiously, begin, commit } from './transactions.ts';
-import { wholeTable, withEntry, type Attempt, type LockRequest, type RowLock, type Transaction, type Version } from './world.ts';
+import {
+  wholeTable,
+  withEntry,
+  type Attempt,
+  type LockRequest,
+  type RowLock,
+  type Transaction,
+  type Version,
+} from './world.ts';
 
 export type Interruption = NonNullable<StepEvent['interruption']>;
 
@@ -114,7 +122,8 @@ export class Execution extends Evaluator {
       const isMatch = matching.some((each) => each.slot === slot);
       const draft = this.draftAt(slot);
       if (!this.latest(slot) && !draft && !this.isBlocked(slot, mode)) {
-        if (query.key && keepsAll && this.queues(slot, mode)) this.wait({ range: slot, mode, isQueued: true }, query.ifLocked);
+        if (query.key && keepsAll && this.queues(slot, mode))
+          this.wait({ range: slot, mode, isQueued: true }, query.ifLocked);
         continue;
       }
       if (!query.key && query.usesIndex && !isMatch && !this.matches(query, draft)) continue;
@@ -125,7 +134,10 @@ export class Execution extends Evaluator {
       else if (!keepsAll) this.transaction.locks = locks;
     }
     if (keepsAll && !this.interruption && !(query.key && this.latest(range))) this.hold(range, 'gap');
-    return this.limited(query, matching.filter(({ slot }) => locked.includes(slot)));
+    return this.limited(
+      query,
+      matching.filter(({ slot }) => locked.includes(slot)),
+    );
   }
 
   /** At read committed, a scan doesn't return to rows behind it, and an update waits only for rows that match. */
@@ -154,7 +166,8 @@ export class Execution extends Evaluator {
       if (this.lock(slot, 'insert')) this.write(slot, row, true);
       return [{ slot, row }];
     }
-    const isExpected = onConflict && (onConflict.columns?.every((column) => duplicate.row[column] === row[column]) ?? true);
+    const isExpected =
+      onConflict && (onConflict.columns?.every((column) => duplicate.row[column] === row[column]) ?? true);
     const updates = isExpected && onConflict.set.length > 0;
     if (updates || this.scansLatest) this.lock(duplicate.slot, updates ? 'exclusive' : 'shared');
     const { level, snapshot, writes } = this.transaction;
@@ -163,7 +176,9 @@ export class Execution extends Evaluator {
       this.interruption ??= 'serialization';
     this.watch(duplicate.slot);
     [this.scopes[0], this.scopes[1]] = [duplicate.row, row];
-    return updates && this.holds(onConflict.where) ? [this.update(duplicate, this.changed(duplicate.row, onConflict.set))] : [];
+    return updates && this.holds(onConflict.where)
+      ? [this.update(duplicate, this.changed(duplicate.row, onConflict.set))]
+      : [];
   }
 
   /** In MySQL, an assignment sees those before it. */
@@ -212,7 +227,11 @@ export class Execution extends Evaluator {
   /** Without a primary key, a row takes its request's first free slot. */
   private slotFor({ index, key }: Table, row: Row): number {
     const { slots } = this.scene.program;
-    if (key.length > 0) return slots.at(index, key.map((column) => row[column]!));
+    if (key.length > 0)
+      return slots.at(
+        index,
+        key.map((column) => row[column]!),
+      );
     for (let number = 0; ; number++) {
       const slot = slots.at(index, [this.attempt.request, number]);
       if (!this.latest(slot) && !this.visible(slot) && !this.isBlocked(slot, 'exclusive')) return slot;
@@ -261,7 +280,11 @@ export class Execution extends Evaluator {
   private write(slot: number, row: Row | undefined, replaces: boolean): void {
     const { writes } = this.transaction;
     const earlier = versionAt(writes, slot);
-    const version = { slot, row: this.scene.program.slots.numberOfRow(row), isReplaced: replaces || earlier?.isReplaced === true };
+    const version = {
+      slot,
+      row: this.scene.program.slots.numberOfRow(row),
+      isReplaced: replaces || earlier?.isReplaced === true,
+    };
     this.transaction.writes = earlier ? writes.with(writes.indexOf(earlier), version) : [...writes, version];
   }
 

@@ -27,7 +27,8 @@ export function begin(attempt: Attempt, box: string, level: Level, isImplicit: b
 
 /** Without a commit before it, this is a rollback. */
 export function close(attempt: Attempt, transaction: Transaction): void {
-  attempt.transactions = attempt.transactions.length === 1 ? NONE : attempt.transactions.filter((each) => each !== transaction);
+  attempt.transactions =
+    attempt.transactions.length === 1 ? NONE : attempt.transactions.filter((each) => each !== transaction);
   if (!transaction.isImplicit) attempt.locks = attempt.locks.filter(({ lasts }) => lasts !== 'transaction');
 }
 
@@ -45,7 +46,8 @@ export function commit(scene: Scene, attempt: Attempt, transaction: Transaction)
   recordCommit(scene, box, replaced);
   const footprint = level.watchesReads ? footprintOf(scene, transaction) : undefined;
   const isAffected = (other: Transaction): boolean => other.box === box && other.snapshot !== undefined;
-  const informed = (other: Transaction): Transaction => (isAffected(other) ? afterCommit(other, replaced, footprint) : other);
+  const informed = (other: Transaction): Transaction =>
+    isAffected(other) ? afterCommit(other, replaced, footprint) : other;
   world.attempts = world.attempts.map((other) =>
     other.transactions.some(isAffected) ? { ...other, transactions: other.transactions.map(informed) } : other,
   );
@@ -73,7 +75,12 @@ function streamChange(scene: Scene, attempt: Attempt, write: Version): void {
 
 type Granularity = 'rows' | 'tables';
 
-function overlaps({ program: { slots } }: Scene, reads: readonly number[], writes: readonly number[], by: Granularity): boolean {
+function overlaps(
+  { program: { slots } }: Scene,
+  reads: readonly number[],
+  writes: readonly number[],
+  by: Granularity,
+): boolean {
   const widened = (range: number): number => (range < 0 ? range : wholeTable(slots.tableOf(range)));
   const ranges = by === 'tables' ? reads.map(widened) : reads;
   return writes.some((slot) => ranges.includes(slot) || ranges.includes(widened(slot)));

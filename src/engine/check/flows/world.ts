@@ -201,7 +201,8 @@ export function encode(program: Program, world: World, into: IntegerList): void 
     pushVersions(before, into);
   }
   // The order in which attempts started mustn't make two states of one.
-  for (const attempt of isRanked(attempts) ? attempts : attempts.toSorted(byRank)) encodeAttempt(program, attempt, into);
+  for (const attempt of isRanked(attempts) ? attempts : attempts.toSorted(byRank))
+    encodeAttempt(program, attempt, into);
   for (const { queue, consumer, request, due, payload } of log) {
     into.push((program.slots.numberOfValue(queue) << 16) | ((consumer + 1) << 12) | (request << 8) | due);
     into.push(payload);
@@ -212,7 +213,8 @@ function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: I
   const { message, offset, locks, transactions, variables } = attempt;
   into.push(rankOf(attempt));
   into.push(((message + 1) << 24) | (offset << 16) | (locks.length << 8) | transactions.length);
-  for (const index of operations[attempt.operation]!.live[attempt.next]!) into.push(slots.numberOfValue(variables[index]!));
+  for (const index of operations[attempt.operation]!.live[attempt.next]!)
+    into.push(slots.numberOfValue(variables[index]!));
   for (const { name } of locks) into.push(name);
   for (const transaction of transactions) encodeTransaction(transaction, into);
 }
@@ -222,7 +224,8 @@ function encodeTransaction(transaction: Transaction, into: IntegerList): void {
   const waiting = wants ? 1 + Number(wants.isQueued) : 0;
   const flags = (waiting << 2) | (snapshot ? 2 : 0) | Number(transaction.isAborted);
   into.push((locks.length << 16) | (concurrent.length << 8) | flags);
-  for (const { range, mode } of wants ? [...locks, wants] : locks) into.push(range * MODES.length + MODES.indexOf(mode));
+  for (const { range, mode } of wants ? [...locks, wants] : locks)
+    into.push(range * MODES.length + MODES.indexOf(mode));
   pushVersions(transaction.writes, into);
   if (snapshot) pushVersions(snapshot, into);
   pushAll(transaction.reads, into);

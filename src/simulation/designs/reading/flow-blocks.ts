@@ -32,8 +32,7 @@ export function flowBlocksIn(text: string): readonly FlowBlock[] {
     else if (open && CLOSING.test(comment ?? '')) {
       blocks.push({ ...open, end: start + written.trimEnd().length });
       open = undefined;
-    } else if (comment)
-      open?.lines.push({ text: comment, line, indent: trimmed.replace(/^%+/, '').search(/\S/) });
+    } else if (comment) open?.lines.push({ text: comment, line, indent: trimmed.replace(/^%+/, '').search(/\S/) });
     else if (comment === undefined && trimmed !== '') open = undefined;
     start += written.length + 1;
   }

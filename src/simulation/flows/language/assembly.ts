@@ -4,7 +4,15 @@ import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { FunctionName, Value } from '../../../engine/check/flows/functions.ts';
 import { liveVariables } from '../../../engine/check/flows/liveness.ts';
-import type { Expression, Fact, Operation, Program, Request, Store, Table } from '../../../engine/check/flows/program.ts';
+import type {
+  Expression,
+  Fact,
+  Operation,
+  Program,
+  Request,
+  Store,
+  Table,
+} from '../../../engine/check/flows/program.ts';
 import { Slots } from '../../../engine/check/flows/slots.ts';
 import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
 import type { Boxes } from '../boxes.ts';
@@ -12,9 +20,17 @@ import { storeOf } from '../stores.ts';
 
 export const constant = (value: Value): Expression => ({ kind: 'value', value });
 
-export const apply = (name: FunctionName, ...operands: readonly Expression[]): Expression => ({ kind: 'apply', name, operands });
+export const apply = (name: FunctionName, ...operands: readonly Expression[]): Expression => ({
+  kind: 'apply',
+  name,
+  operands,
+});
 
-export const quoted = (names: readonly string[]): string => listed(names.map((name) => `"${name}"`), 'or');
+export const quoted = (names: readonly string[]): string =>
+  listed(
+    names.map((name) => `"${name}"`),
+    'or',
+  );
 
 /** The box of what only the checker keeps, such as the calls that a provider got. */
 export const OUTSIDE = '';
@@ -58,7 +74,10 @@ export class Assembly {
     if (table) return table;
     const names = this.tables.map((each) => each.name).filter((each) => !each.startsWith('_'));
     const declare = `it above the operations: table ${name} (id primary key, status)`;
-    throw new UserError(`There is no table "${name}".`, names.length > 0 ? `Use ${quoted(names)}, or declare ${declare}` : `Declare ${declare}`);
+    throw new UserError(
+      `There is no table "${name}".`,
+      names.length > 0 ? `Use ${quoted(names)}, or declare ${declare}` : `Declare ${declare}`,
+    );
   }
 
   /** The table of this name, which is added if it's new. */
@@ -66,7 +85,18 @@ export class Assembly {
     const defaults = columns.map(() => constant(null));
     const index = this.tables.length;
     if (!this.findTable(name))
-      this.tables.push({ index, name, box, columns: [...columns], defaults, key, uniques: [], indexed: [], checks: [], rows: [] });
+      this.tables.push({
+        index,
+        name,
+        box,
+        columns: [...columns],
+        defaults,
+        key,
+        uniques: [],
+        indexed: [],
+        checks: [],
+        rows: [],
+      });
     return this.table(name);
   }
 
@@ -76,6 +106,17 @@ export class Assembly {
     const carried = followers.flatMap(({ instructions }) => liveVariables(instructions, [])[0]!);
     const operations = this.operations.map((each) => ({ ...each, live: liveVariables(each.instructions, carried) }));
     const stores = new Map(boxes.all.map((box) => [box.id, storeOf(box)])).set(OUTSIDE, PERFECT);
-    return { tables, slots: new Slots(), stores, queues, operations, requests, variables, faults, facts, defersAnswers };
+    return {
+      tables,
+      slots: new Slots(),
+      stores,
+      queues,
+      operations,
+      requests,
+      variables,
+      faults,
+      facts,
+      defersAnswers,
+    };
   }
 }

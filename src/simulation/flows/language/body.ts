@@ -19,7 +19,8 @@ export type Guard = (line: number | undefined, compile: () => void) => void;
 export const MAX_RETRIES = 3;
 
 const ASSIGNMENT = /^(?:(?:let|var|const) )?\(?([:@$]?\w+(?:, ?:?\w+)*)\)? ?(:=|<-|[+-]?=)(?!=) ?(?:await )?(.+)$/i;
-const BEGIN = /^(?:begin|start(?= trans)|(set)(?= trans))(?: (?:transaction|work|tx|txn))?,?(?: (?:in|on) (\w+))?(?: \(?(?:with )?(?:isolation )?(?:level )?(read committed|repeatable read|serializable|snapshot)\)?)?(?: transaction)?(?: (?:in|on) (\w+))?:?$/i;
+const BEGIN =
+  /^(?:begin|start(?= trans)|(set)(?= trans))(?: (?:transaction|work|tx|txn))?,?(?: (?:in|on) (\w+))?(?: \(?(?:with )?(?:isolation )?(?:level )?(read committed|repeatable read|serializable|snapshot)\)?)?(?: transaction)?(?: (?:in|on) (\w+))?:?$/i;
 const SQL = /^(?:select|insert|update|delete(?= from| \w+ where))\b/i;
 const CALL = /^(?:call|refund|charge|send)\b(?! ?[=<>+*-]|$)|^refund$/i;
 const ELSE = /^(?:else|otherwise|el(?=if)|els(?=if))/i;
@@ -29,10 +30,19 @@ const REFUSAL = /^\W*(?:error|fail|false|conflict|refus|reject|denied|sold|busy)
 const HINTS: readonly (readonly [RegExp, string])[] = [
   [/^(?:for|while|loop|repeat)\b/i, 'There are no loops. Write the statements for one row, and "retry" to start over.'],
   [/^(?:begin|start)\b/i, 'Write "begin", and maybe "read committed", "repeatable read" or "serializable".'],
-  [/^(?:redis\W+)?(?:b?[lr]p(?:ush|op)|xadd)/i, 'For a list of jobs, write "publish to queue" and "consumer of queue:".'],
+  [
+    /^(?:redis\W+)?(?:b?[lr]p(?:ush|op)|xadd)/i,
+    'For a list of jobs, write "publish to queue" and "consumer of queue:".',
+  ],
   [/^redis\b/i, 'Use GET, SET, DEL, EXISTS, INCR, DECR, EXPIRE, SADD, SREM, SISMEMBER, SCARD, WATCH, MULTI or EXEC.'],
-  [/^(?:read|write|check|claim|hold|look up|save)\b/i, "Shorthand steps can't be mixed with statements. Use select, update, insert and if."],
-  [/^/, 'Begin with select, insert, update, delete, begin, commit, a Redis command, GetItem, PutItem, UpdateItem, call, publish, if or return.'],
+  [
+    /^(?:read|write|check|claim|hold|look up|save)\b/i,
+    "Shorthand steps can't be mixed with statements. Use select, update, insert and if.",
+  ],
+  [
+    /^/,
+    'Begin with select, insert, update, delete, begin, commit, a Redis command, GetItem, PutItem, UpdateItem, call, publish, if or return.',
+  ],
 ];
 
 /** The last statement that could fail, so that a condition after it can catch its error. */
@@ -74,21 +84,31 @@ export class Body {
 
   private block(sentences: readonly Sentence[]): void {
     const rest = [...sentences];
-    for (let sentence; (sentence = rest.shift()); ) {
+    for (let sentence; (sentence = rest.shift());) {
       const current = sentence;
       this.out.source = current;
-      this.guard(current.line, () => (OPENER.test(current.text) ? this.compound(current, rest) : this.simple(current.text)));
+      this.guard(current.line, () =>
+        OPENER.test(current.text) ? this.compound(current, rest) : this.simple(current.text),
+      );
     }
   }
 
   /** @param rest the sentences after it, from which it takes its "else" or "catch" */
   private compound(sentence: Sentence, rest: Sentence[]): void {
     const { text, children } = sentence;
-    if (children.length === 0) throw new UserError(`Nothing follows "${text}".`, 'Put a statement after a colon, or indent it on the next line.');
+    if (children.length === 0)
+      throw new UserError(
+        `Nothing follows "${text}".`,
+        'Put a statement after a colon, or indent it on the next line.',
+      );
     if (/^(?:if|unless|on)\b/i.test(text)) this.branch(sentence, rest);
     else if (/^try/i.test(text)) this.tryBlock(children, rest);
     else if (CATCH.test(text)) this.branch({ ...sentence, text: `if ${text.replace(CATCH, '') || 'error'}` }, rest);
-    else if (ELSE.test(text)) throw new UserError(`"${text}" has no "if".`, 'Write "if rows = 0" to ask whether the last statement changed nothing.');
+    else if (ELSE.test(text))
+      throw new UserError(
+        `"${text}" has no "if".`,
+        'Write "if rows = 0" to ask whether the last statement changed nothing.',
+      );
     else if (/^transaction\b/i.test(text))
       this.block([{ ...sentence, text: `begin ${text}` }, ...children, { ...sentence, text: 'commit' }]);
     else this.atomic(sentence);
@@ -108,7 +128,8 @@ export class Body {
     const alternative = ELSE.test(rest[0]?.text ?? '') ? rest.shift()! : undefined;
     const further = alternative?.text.replace(ELSE, '').trim();
     if (alternative) out.source = alternative;
-    if (alternative && (further || alternative.children.length === 0)) this.compound({ ...alternative, text: further || 'else' }, rest);
+    if (alternative && (further || alternative.children.length === 0))
+      this.compound({ ...alternative, text: further || 'else' }, rest);
     else if (alternative) this.block(alternative.children);
     out.place(after);
   }
@@ -121,8 +142,12 @@ export class Body {
     const isCommand = this.isRedis(command) || ADVISORY_LOCK.test(command);
     if (isCommand) this.command(command, ['_answer']);
     const { text, catches } = readCondition(isCommand ? `${not}_answer ${comparison}` : written, out.known);
-    const testsResult = text.toLowerCase().split(/\W+/).includes(this.last?.target ?? ' ');
-    if (catches.length > 0 || testsResult) this.catchErrors(catches.length > 0 ? catches : ['declined', 'constraint', 'duplicate']);
+    const testsResult = text
+      .toLowerCase()
+      .split(/\W+/)
+      .includes(this.last?.target ?? ' ');
+    if (catches.length > 0 || testsResult)
+      this.catchErrors(catches.length > 0 ? catches : ['declined', 'constraint', 'duplicate']);
     const condition = out.expression(isNegated ? `not (${text})` : text);
     if (out.steps.at(-1)!.text !== out.source.text) out.step();
     out.note(apply('if', condition, constant('yes'), constant('no')));
@@ -138,9 +163,13 @@ export class Body {
       const after = out.label();
       last.caught = { kind: 'value', value: '' };
       if (out.instructions[out.instructions.indexOf(last.step) + 1]?.kind === 'commit') out.assign('rows', constant(1));
-      out.emit({ kind: 'assign', index: out.assembly.variable('error'), value: constant(null) }, { kind: 'jump', to: after });
+      out.emit(
+        { kind: 'assign', index: out.assembly.variable('error'), value: constant(null) },
+        { kind: 'jump', to: after },
+      );
       const handler = out.label();
-      for (const step of out.steps.slice(out.steps.indexOf(last.step))) if (step === last.step || (step.box && !step.pauses)) step.onError = handler;
+      for (const step of out.steps.slice(out.steps.indexOf(last.step)))
+        if (step === last.step || (step.box && !step.pauses)) step.onError = handler;
       out.place(handler);
       if (last.step.isCompound) out.emit({ kind: 'rollback' });
       out.assign(last.target, constant(null));
@@ -151,12 +180,14 @@ export class Body {
   }
 
   private allowLostResponse(step: Step): void {
-    if (step.mishaps.includes('decline')) for (const each of this.out.moveStarts(step)) each.mishaps.push('no response');
+    if (step.mishaps.includes('decline'))
+      for (const each of this.out.moveStarts(step)) each.mishaps.push('no response');
   }
 
   private rethrow(): void {
     this.silentStep(false);
-    for (const error of FAILURES) this.out.when(apply('is', LAST_ERROR, constant(error)), () => this.out.emit({ kind: 'fail', error }));
+    for (const error of FAILURES)
+      this.out.when(apply('is', LAST_ERROR, constant(error)), () => this.out.emit({ kind: 'fail', error }));
   }
 
   private tryBlock(children: readonly Sentence[], rest: Sentence[]): void {
@@ -171,8 +202,15 @@ export class Body {
     if (tried.some(({ isCompound }) => isCompound)) out.emit({ kind: 'rollback' });
     while (CATCH.test(rest[0]?.text ?? '')) {
       const clause = rest.shift()!;
-      const { catches } = readCondition(clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'), new Set());
-      if (catches.length === 0) throw new UserError(`Can't read "${clause.text}".`, 'Write "catch", and maybe "duplicate", "serialization failure", "deadlock", "declined" or "timeout".');
+      const { catches } = readCondition(
+        clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'),
+        new Set(),
+      );
+      if (catches.length === 0)
+        throw new UserError(
+          `Can't read "${clause.text}".`,
+          'Write "catch", and maybe "duplicate", "serialization failure", "deadlock", "declined" or "timeout".',
+        );
       if (catches.includes('timeout')) for (const step of tried) this.allowLostResponse(step);
       out.when(apply('contains', constant(arrayOf(catches)), LAST_ERROR), () => {
         this.block(clause.children);
@@ -187,9 +225,14 @@ export class Body {
   private atomic({ text, children }: Sentence): void {
     const { out } = this;
     const isScript = !/transact/i.test(text);
-    const calls = isScript ? [] : children.map((each) => (ITEM_CALL.test(each.text) ? readItemCall(out, each.text) : undefined));
+    const calls = isScript
+      ? []
+      : children.map((each) => (ITEM_CALL.test(each.text) ? readItemCall(out, each.text) : undefined));
     if (calls.some((call) => !call || call.isRead))
-      throw new UserError("A write transaction can't return a value to compute with.", 'Use only PutItem, UpdateItem, DeleteItem and ConditionCheck in it.');
+      throw new UserError(
+        "A write transaction can't return a value to compute with.",
+        'Use only PutItem, UpdateItem, DeleteItem and ConditionCheck in it.',
+      );
     const { box } = calls[0]?.table ?? keysOf(out);
     out.step(box);
     const step = Object.assign(out.steps.at(-1)!, { isCompound: !isScript });
@@ -207,7 +250,8 @@ export class Body {
     if (targets.length === 0 && ((out.isExpanding && this.internal(text)) || this.control(text))) return;
     try {
       if (this.command(text, targets)) return;
-      if (targets.length !== 1) throw new UserError(`"${written}" isn't a statement.`, HINTS.find(([pattern]) => pattern.test(written))![1]);
+      if (targets.length !== 1)
+        throw new UserError(`"${written}" isn't a statement.`, HINTS.find(([pattern]) => pattern.test(written))![1]);
       out.assign(targets[0], out.expression(/^[+-]/.test(sign) ? `${targets[0]} ${sign[0]} (${text})` : text));
     } finally {
       // Later lines shouldn't repeat this line's problem.
@@ -218,7 +262,10 @@ export class Body {
   private isRedis(text: string): boolean {
     const [matched, place] = REDIS_COMMAND.exec(text) ?? [];
     const box = this.out.assembly.boxes.named(place ?? '');
-    return matched !== undefined && (!place || /^(?:redis|cache)$/i.test(place) || box?.kind === 'cache' || box?.kind === 'in-memory-store');
+    return (
+      matched !== undefined &&
+      (!place || /^(?:redis|cache)$/i.test(place) || box?.kind === 'cache' || box?.kind === 'in-memory-store')
+    );
   }
 
   /** @returns false if the text is no command */
@@ -236,7 +283,8 @@ export class Body {
       else expandIn(table.box, [...statements, `${target ?? '_reply'} = rows`]);
     } else if (SQL.test(text)) compileSql(out, text, targets);
     else if (this.isRedis(text)) {
-      if (/\bwatch\b/i.test(text) && out.known.has('_watched')) throw new UserError('An operation can watch one key.', 'Indent the commands under "atomic:" instead.');
+      if (/\bwatch\b/i.test(text) && out.known.has('_watched'))
+        throw new UserError('An operation can watch one key.', 'Indent the commands under "atomic:" instead.');
       const { table, statements, variable } = readRedisCommand(out, text);
       expandIn(table.box, statements);
       out.assign(target ?? variable, out.expression('_reply'));
@@ -257,13 +305,18 @@ export class Body {
   private multi(opens: boolean, target: string | undefined): void {
     const { out } = this;
     const { box, name } = keysOf(out);
-    if (opens === (out.atomicIn !== undefined)) throw new UserError('MULTI and EXEC come in pairs.', 'Put the commands between them.');
+    if (opens === (out.atomicIn !== undefined))
+      throw new UserError('MULTI and EXEC come in pairs.', 'Put the commands between them.');
     if (opens) out.step(box);
     const skipped = out.label(`exec ${out.steps.findLastIndex(({ pauses }) => pauses)}`);
     out.atomicIn = opens ? box : undefined;
     if (opens) {
       const watches = out.known.has('_watched');
-      this.expand(watches ? [`_reply = select _value from ${name} where _key = _watched_key`, '_runs = _reply is _watched'] : ['_runs = true']);
+      this.expand(
+        watches
+          ? [`_reply = select _value from ${name} where _key = _watched_key`, '_runs = _reply is _watched']
+          : ['_runs = true'],
+      );
       return out.emit({ kind: 'jump', to: skipped, unless: out.expression('_runs') });
     }
     out.place(skipped);
@@ -276,12 +329,19 @@ export class Body {
     const [, verb = '', rest = ''] = /^(roll back|\w+) ?(.*)$/.exec(text.toLowerCase()) ?? [];
     if (BEGIN.test(text)) this.begin(text);
     else if (['commit', 'rollback', 'roll back'].includes(verb) && /^(?:transaction|work|tx|txn)?$/.test(rest)) {
-      if (this.begins.length === 0) throw new UserError(`"${text}" needs an open transaction.`, 'Add "begin" before it.');
+      if (this.begins.length === 0)
+        throw new UserError(`"${text}" needs an open transaction.`, 'Add "begin" before it.');
       out.step(undefined, true);
       out.emit({ kind: verb === 'commit' ? 'commit' : 'rollback' });
       this.last = { step: out.steps.at(-1)!, target: undefined };
-    } else if (['return', 'reply', 'respond', 'stop', 'skip', 'exit', 'abort', 'raise', 'throw'].includes(verb)) this.answer(verb, rest);
-    else if (/^(?:retry(?: (?:the )?transaction| from (?:the )?(?:top|start)|,? (?:up to |max )?\d+(?: times)?)?|nack)$/i.test(text)) this.retry();
+    } else if (['return', 'reply', 'respond', 'stop', 'skip', 'exit', 'abort', 'raise', 'throw'].includes(verb))
+      this.answer(verb, rest);
+    else if (
+      /^(?:retry(?: (?:the )?transaction| from (?:the )?(?:top|start)|,? (?:up to |max )?\d+(?: times)?)?|nack)$/i.test(
+        text,
+      )
+    )
+      this.retry();
     else if (verb === 'ack' || verb === 'acknowledge' || /^commit offset/i.test(text)) {
       out.step(undefined, true);
       out.emit({ kind: 'ack' });
@@ -293,7 +353,11 @@ export class Body {
     const code = /^\(?([1-5]\d\d)\b/.exec(rest)?.[1];
     const fails = ['abort', 'raise', 'throw'].includes(verb) || REFUSAL.test(rest);
     const isPlain = rest === '' || /^\W*(?:ok|success|true)\W*$/.test(rest) || this.out.lookUp(rest.replace(/^:/, ''));
-    if (!code && !fails && !isPlain) throw new UserError(`"${rest}" doesn't say whether the request succeeded.`, 'Write a status, as in "return 200" or "return 409".');
+    if (!code && !fails && !isPlain)
+      throw new UserError(
+        `"${rest}" doesn't say whether the request succeeded.`,
+        'Write a status, as in "return 200" or "return 409".',
+      );
     // A crash can come between the last statement and the answer, even in a script.
     this.silentStep(true);
     this.out.emit({ kind: 'answer', status: constant(Number(code ?? (fails ? 500 : 200))) });
@@ -317,7 +381,8 @@ export class Body {
     else if (sets) this.nextIsolation = isolation;
     if (sets) return;
     const box = place === undefined ? undefined : out.assembly.boxes.named(place);
-    if (place && !box) throw new UserError(`There is no box "${place}".`, 'Write "begin" alone to use the box of the next statement.');
+    if (place && !box)
+      throw new UserError(`There is no box "${place}".`, 'Write "begin" alone to use the box of the next statement.');
     out.step(box?.id, true);
     const step = Object.assign(out.steps.at(-1)!, { leads: true });
     this.begins.push({ at: out.instructions.length, step, isolation: isolation ?? this.nextIsolation });
@@ -327,11 +392,17 @@ export class Body {
   private placeTransaction({ at, step, isolation }: Body['begins'][number]): void {
     const { instructions, assembly } = this.out;
     const later = instructions.slice(at, this.begins.find((each) => each.at > at)?.at);
-    const tables = later.flatMap((each) => ('query' in each && !each.query.table.name.startsWith('_') ? each.query.table : []));
+    const tables = later.flatMap((each) =>
+      'query' in each && !each.query.table.name.startsWith('_') ? each.query.table : [],
+    );
     const box = assembly.boxes.get(step.box ?? tables[0]?.box ?? OUTSIDE);
     if (!box || !hasInteractiveTransactions(box.kind))
-      throw new UserError('"begin" needs a statement on a SQL database after it.', 'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".');
-    if (!later.some(({ kind }) => kind === 'commit')) throw new UserError('This transaction is never committed.', 'Add "commit".');
+      throw new UserError(
+        '"begin" needs a statement on a SQL database after it.',
+        'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".',
+      );
+    if (!later.some(({ kind }) => kind === 'commit'))
+      throw new UserError('This transaction is never committed.', 'Add "commit".');
     const level = levelOf(box, isolation);
     instructions[at] = { kind: 'begin', box: box.id, level };
     step.box = box.id;
@@ -362,7 +433,15 @@ export class Body {
 
   /** A step that a counterexample doesn't show. */
   private silentStep(pauses: boolean): Step {
-    const step: Step = { kind: 'step', text: '', line: undefined, box: undefined, pauses, mishaps: [], onError: this.out.handler };
+    const step: Step = {
+      kind: 'step',
+      text: '',
+      line: undefined,
+      box: undefined,
+      pauses,
+      mishaps: [],
+      onError: this.out.handler,
+    };
     this.out.emit(step);
     return step;
   }

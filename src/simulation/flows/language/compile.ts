@@ -47,7 +47,8 @@ interface Draft extends Heading {
 const MAX_OPERATIONS = 8;
 const MAX_STATEMENTS = 60;
 
-export const linesOf = (given: string): readonly SourceLine[] => given.split('\n').map((text) => ({ text, line: undefined }));
+export const linesOf = (given: string): readonly SourceLine[] =>
+  given.split('\n').map((text) => ({ text, line: undefined }));
 
 export function compileStatements(source: Source, boxes: Boxes): Compilation {
   const problems: FlowProblem[] = [];
@@ -64,7 +65,9 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   for (const { name, withoutKeys } of source.effect.calls) if (withoutKeys) assembly.withoutKeys.add(name);
   const top = new Emitter(assembly, source.service, []);
   const [given, own] = [sectionsOf(linesOf(source.given)), sectionsOf(source.lines)];
-  const isHeadless = own.preamble.length > 0 && (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
+  const isHeadless =
+    own.preamble.length > 0 &&
+    (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
   const headless = isHeadless && given.operations.length > 0 ? own.preamble.splice(0) : [];
   setUp(top, given, guard);
   setUp(top, own, guard);
@@ -72,7 +75,8 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
   const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard);
   const triggers = new Map<Draft, Trigger>();
   for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
-  for (const [draft, trigger] of triggers) guard(draft.line, () => addOperation(top, draft, trigger, drafts, source.effect, guard));
+  for (const [draft, trigger] of triggers)
+    guard(draft.line, () => addOperation(top, draft, trigger, drafts, source.effect, guard));
   const invariants: Invariant[] = [];
   if (problems.length === 0) {
     for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
@@ -80,7 +84,13 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
     for (const { text, line } of [...given.invariants, ...own.invariants])
       guard(line, () => invariants.push(readInvariant(assembly, source.service, text, line === undefined)));
   }
-  if (problems.length > 0) return { assembly, invariants, problems: problems.toSorted((one, other) => one.line - other.line), program: undefined };
+  if (problems.length > 0)
+    return {
+      assembly,
+      invariants,
+      problems: problems.toSorted((one, other) => one.line - other.line),
+      program: undefined,
+    };
   for (const [position, { table, key }] of assembly.leases.entries()) {
     const rows = `from ${table} where _ttl = concat('${position + 1} ', :_request)`;
     addTimer(assembly, { text: `${key} expires`, box: assembly.table(table).box, rows, statement: `delete ${rows}` });
@@ -95,19 +105,34 @@ function setUp(top: Emitter, { declarations, preamble }: Sections, guard: Guard)
     guard(line, () => {
       const command = !/^insert/i.test(text) && REDIS_COMMAND.test(text) ? readRedisCommand(top, text) : undefined;
       if (command?.name !== 'set' && !/^insert/i.test(text))
-        throw new UserError(`"${text}" belongs to no operation.`, 'Put a heading such as "pay:" above it. Only tables, inserts and SET come first.');
+        throw new UserError(
+          `"${text}" belongs to no operation.`,
+          'Put a heading such as "pay:" above it. Only tables, inserts and SET come first.',
+        );
       command?.table.rows.push([...[command.key, command.value].map((each) => constantOf(top.expression(each))), null]);
       if ((command?.table ?? addFirstRows(top, text)).index < supplied)
-        throw new UserError('The question decides what is stored at the start.', 'Move this statement into an operation.');
+        throw new UserError(
+          'The question decides what is stored at the start.',
+          'Move this statement into an operation.',
+        );
     });
 }
 
 /** The flow's operations in the places that the question leaves open. Consumers come last, after their publishers. */
-function draftsOf(top: Emitter, given: Sections, own: Sections, headless: readonly SourceLine[], guard: Guard): readonly Draft[] {
+function draftsOf(
+  top: Emitter,
+  given: Sections,
+  own: Sections,
+  headless: readonly SourceLine[],
+  guard: Guard,
+): readonly Draft[] {
   const drafts: Draft[] = [];
-  for (const { text, line, body } of given.operations) guard(line, () => drafts.push({ ...readHeading(top, text), line, body }));
+  for (const { text, line, body } of given.operations)
+    guard(line, () => drafts.push({ ...readHeading(top, text), line, body }));
   const open = drafts.filter(({ body }) => body.length === 0);
-  const sections = headless[0] ? [{ text: 'request', line: headless[0].line, body: headless }, ...own.operations] : own.operations;
+  const sections = headless[0]
+    ? [{ text: 'request', line: headless[0].line, body: headless }, ...own.operations]
+    : own.operations;
   for (const { text, line, body } of sections)
     guard(line, () => {
       const heading = readHeading(top, text);
@@ -116,9 +141,19 @@ function draftsOf(top: Emitter, given: Sections, own: Sections, headless: readon
       const place = open.find(({ name }) => name === heading.name) ?? (isAnonymous ? open[0] : undefined);
       if (place && drafts.includes(place)) {
         const parameters = new Map([...heading.parameters, ...place.parameters]);
-        drafts[drafts.indexOf(place)] = { ...place, service: heading.service ?? place.service, isSingleWriter: heading.isSingleWriter, parameters, line, body };
+        drafts[drafts.indexOf(place)] = {
+          ...place,
+          service: heading.service ?? place.service,
+          isSingleWriter: heading.isSingleWriter,
+          parameters,
+          line,
+          body,
+        };
       } else if (given.operations.length > 0 && (isRequest || (heading.isLast && given.invariants.length > 0)))
-        throw new UserError(`The question doesn't ask for another operation "${heading.name}".`, `Write ${quoted(open.map(({ name }) => `${name}:`))}, once.`);
+        throw new UserError(
+          `The question doesn't ask for another operation "${heading.name}".`,
+          `Write ${quoted(open.map(({ name }) => `${name}:`))}, once.`,
+        );
       else drafts.push({ ...heading, line, body });
     });
   return drafts.toSorted((one, other) => Number(one.source !== undefined) - Number(other.source !== undefined));
@@ -138,18 +173,37 @@ function triggerOf({ assembly, service }: Emitter, { source, isLast, isSingleWri
   return { kind: 'message', queue };
 }
 
-function addOperation(top: Emitter, draft: Draft, trigger: Trigger, all: readonly Draft[], effect: IntendedEffect, guard: Guard): void {
+function addOperation(
+  top: Emitter,
+  draft: Draft,
+  trigger: Trigger,
+  all: readonly Draft[],
+  effect: IntendedEffect,
+  guard: Guard,
+): void {
   const { assembly } = top;
   const { name, body, isSingleWriter } = draft;
-  if (body.length === 0) throw new UserError(`"${name}" has no statements yet.`, `Write them under the heading "${name}:".`);
+  if (body.length === 0)
+    throw new UserError(`"${name}" has no statements yet.`, `Write them under the heading "${name}:".`);
   if (body.length > MAX_STATEMENTS || assembly.operations.length === MAX_OPERATIONS)
-    throw new UserError(`A flow has at most ${MAX_OPERATIONS} operations of ${MAX_STATEMENTS} statements.`, "Leave out what doesn't touch shared state.");
+    throw new UserError(
+      `A flow has at most ${MAX_OPERATIONS} operations of ${MAX_STATEMENTS} statements.`,
+      "Leave out what doesn't touch shared state.",
+    );
   const source = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
   const parameters = (source ? all : [draft]).flatMap((each) => [...each.parameters.keys()]);
   const out = new Emitter(assembly, serviceOf(top, draft, source), parameters);
   if (source) for (const variable of assembly.carried) out.known.add(variable);
   new Body(out, guard).compile(outlineOf(body));
-  const operation = assembly.operations.push({ name, service: reachingService(out, draft, guard), source, trigger, isSingleWriter, instructions: out.instructions }) - 1;
+  const operation =
+    assembly.operations.push({
+      name,
+      service: reachingService(out, draft, guard),
+      source,
+      trigger,
+      isSingleWriter,
+      instructions: out.instructions,
+    }) - 1;
   if (source) return;
   const isAlone = !draft.isLast && all.filter((each) => each.source === undefined && !each.isLast).length === 1;
   const variants = Math.max(1, ...[...draft.parameters.values()].map(({ length }) => length));
@@ -157,18 +211,38 @@ function addOperation(top: Emitter, draft: Draft, trigger: Trigger, all: readonl
   for (let copy = 0; copy < count; copy++) {
     const number = assembly.requests.length;
     const client = CLIENTS[number];
-    if (!client) throw new UserError(`A search covers at most ${CLIENTS.length} requests.`, 'Two of a kind are enough for most races.');
-    const values = new Map<string, Value>([['user', client], ['request_id', `request-${number + 1}`], ['_request', number]]);
+    if (!client)
+      throw new UserError(
+        `A search covers at most ${CLIENTS.length} requests.`,
+        'Two of a kind are enough for most races.',
+      );
+    const values = new Map<string, Value>([
+      ['user', client],
+      ['request_id', `request-${number + 1}`],
+      ['_request', number],
+    ]);
     for (const [parameter, choices] of draft.parameters) values.set(parameter, choices[copy % choices.length]!);
     // Two people may do the same thing. An operation that runs once among others goes by its name.
-    assembly.requests.push({ operation, client: count > 1 || isAlone ? client : capitalized(name), arguments: values, isLikePrevious: copy > 0 && variants === 1, group: draft.isSeparate ? operation + 1 : 0 });
+    assembly.requests.push({
+      operation,
+      client: count > 1 || isAlone ? client : capitalized(name),
+      arguments: values,
+      isLikePrevious: copy > 0 && variants === 1,
+      group: draft.isSeparate ? operation + 1 : 0,
+    });
   }
 }
 
 function serviceOf({ assembly: { boxes }, service }: Emitter, draft: Draft, source: string | undefined): string {
-  const candidates = draft.service ? [draft.service] : [boxes.named(draft.name)?.id, ...(source ? boxes.reachedFrom(source) : []), service];
+  const candidates = draft.service
+    ? [draft.service]
+    : [boxes.named(draft.name)?.id, ...(source ? boxes.reachedFrom(source) : []), service];
   const found = candidates.map((id) => boxes.get(id)).find((box) => box && can(box.kind, 'run'));
-  if (!found) throw new UserError(`No such box can run "${draft.name}".`, 'Draw the users, a service, and an arrow between them.');
+  if (!found)
+    throw new UserError(
+      `No such box can run "${draft.name}".`,
+      'Draw the users, a service, and an arrow between them.',
+    );
   return found.id;
 }
 
@@ -179,7 +253,10 @@ function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft
   const chosen = [service, ...others].find((id) => unreached(id).length === 0) ?? service;
   for (const { box, line } of draft.line === undefined ? [] : unreached(chosen))
     guard(line, () => {
-      throw new UserError(`No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`, 'Draw one, or name another service in the heading, as in "pay on api:".');
+      throw new UserError(
+        `No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`,
+        'Draw one, or name another service in the heading, as in "pay on api:".',
+      );
     });
   return chosen;
 }
@@ -194,10 +271,16 @@ function checkClients({ operations, requests }: Assembly, guard: Guard): void {
     for (const [left, right] of within(where).map((each) => (each.kind === 'apply' ? each.operands : []))) {
       if (left?.kind !== 'column' || left.scope > 0 || right?.kind !== 'argument' || right.name !== 'user') continue;
       const writes = instructions.filter((each) => 'query' in each && each.query.table === table);
-      const isWritten = writes.some((each) => each.kind === 'insert' || (each.kind === 'update' && each.set.some(([column]) => column === left.index)));
+      const isWritten = writes.some(
+        (each) =>
+          each.kind === 'insert' || (each.kind === 'update' && each.set.some(([column]) => column === left.index)),
+      );
       if (isWritten || table.rows.some((row) => clients.includes(row[left.index]))) continue;
       guard(instructions.slice(0, position).findLast((each) => each.kind === 'step')?.line, () => {
-        throw new UserError(`No row of ${table.name} has a client such as '${clients[0]}' as its ${table.columns[left.index]}.`, 'Name the clients in the heading, as in "pay(user = 1 | 2):".');
+        throw new UserError(
+          `No row of ${table.name} has a client such as '${clients[0]}' as its ${table.columns[left.index]}.`,
+          'Name the clients in the heading, as in "pay(user = 1 | 2):".',
+        );
       });
     }
   }

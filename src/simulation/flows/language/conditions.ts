@@ -2,7 +2,16 @@
 import type { Failure } from '../../../engine/check/flows/program.ts';
 import { unquoted } from './outline.ts';
 
-export const FAILURES: readonly Failure[] = ['duplicate', 'constraint', 'serialization', 'deadlock', 'locked', 'aborted', 'declined', 'timeout'];
+export const FAILURES: readonly Failure[] = [
+  'duplicate',
+  'constraint',
+  'serialization',
+  'deadlock',
+  'locked',
+  'aborted',
+  'declined',
+  'timeout',
+];
 
 const SUBJECT = '(?:(?!(?:not|and|or)\\b)\\w+[ .]){0,2}';
 const CHANGED = '(?: (?:was|were))?(?: (?:updated|affected|changed|matched|inserted|deleted|found|returned|exists?))?';
@@ -11,19 +20,43 @@ const phrase = (pattern: string): RegExp => new RegExp(`(?<![\\w.:]|[=<>] )(?:${
 
 /** Asking for an error also catches it. */
 const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Failure[]])[] = [
-  [phrase('serialization[ _]?(?:failure|error|conflict)|40001'), "(_error in ('serialization', 'deadlock'))", ['serialization', 'deadlock']],
+  [
+    phrase('serialization[ _]?(?:failure|error|conflict)|40001'),
+    "(_error in ('serialization', 'deadlock'))",
+    ['serialization', 'deadlock'],
+  ],
   [phrase('deadlock'), "(_error = 'deadlock')", ['deadlock']],
-  [phrase('duplicate(?:[ _]?key)?(?: error)?|unique(?: constraint)?[ _]?violation|already exists'), '(rows = 0)', ['duplicate']],
+  [
+    phrase('duplicate(?:[ _]?key)?(?: error)?|unique(?: constraint)?[ _]?violation|already exists'),
+    '(rows = 0)',
+    ['duplicate'],
+  ],
   [phrase('conflict'), '(rows = 0)', ['duplicate', 'constraint', 'serialization']],
-  [phrase('(?:check|constraint)[ _]?violation|ConditionalCheckFailed\\w*|TransactionCanceled\\w*'), '(rows = 0)', ['constraint', 'duplicate']],
+  [
+    phrase('(?:check|constraint)[ _]?violation|ConditionalCheckFailed\\w*|TransactionCanceled\\w*'),
+    '(rows = 0)',
+    ['constraint', 'duplicate'],
+  ],
   [phrase(`${SUBJECT}declined?`), "(_error = 'declined')", ['declined']],
   [phrase(`${SUBJECT}(?:timeout|time[sd] out)`), "(_error = 'timeout')", ['timeout']],
   [phrase(`${SUBJECT}(?:fail(?:ed|s|ure)|aborted)`), '(rows = 0)', FAILURES],
   [phrase('error|exception'), '(_error is not null)', FAILURES],
   [phrase(`${SUBJECT}(?:succeeded|succeeds|success|ok)`), '(rows > 0)', FAILURES],
-  [phrase(`(?:(?:updated|affected) )?(?:(?:no|zero|0) rows?|nothing)${CHANGED}|(?:cache )?miss|^(?:missing|empty|none)$|lock not acquired|^not set`), '(rows = 0)', []],
+  [
+    phrase(
+      `(?:(?:updated|affected) )?(?:(?:no|zero|0) rows?|nothing)${CHANGED}|(?:cache )?miss|^(?:missing|empty|none)$|lock not acquired|^not set`,
+    ),
+    '(rows = 0)',
+    [],
+  ],
   [phrase(`(?:1|one) row${CHANGED}`), '(rows = 1)', []],
-  [phrase('rows? (?:updated|affected|changed|matched|inserted|deleted|found|count|exists)|(?:affected|updated) rows|cache hit|lock acquired'), 'rows', []],
+  [
+    phrase(
+      'rows? (?:updated|affected|changed|matched|inserted|deleted|found|count|exists)|(?:affected|updated) rows|cache hit|lock acquired',
+    ),
+    'rows',
+    [],
+  ],
 ];
 
 export interface Condition {

@@ -1,6 +1,15 @@
 /** The instructions of one operation while it's being compiled, and the names that it knows. */
 import { UserError } from '../../../shared/util/user-error.ts';
-import { ERROR, ROWS, type Expression, type Instruction, type Label, type Mishap, type Query, type Step } from '../../../engine/check/flows/program.ts';
+import {
+  ERROR,
+  ROWS,
+  type Expression,
+  type Instruction,
+  type Label,
+  type Mishap,
+  type Query,
+  type Step,
+} from '../../../engine/check/flows/program.ts';
 import { constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
 import { Parser, type Names } from './expressions.ts';
 import type { SourceLine } from './outline.ts';
@@ -12,7 +21,8 @@ export const LAST_ERROR: Expression = { kind: 'variable', index: ERROR };
 const USER = /^(?:me|(?:current_)?(?:user|customer|client|caller|worker)(?:[_.]?id)?)$/;
 const REQUEST_ID = /^(?:(?:request|req|message|msg|event)[_.]?id|(?:request\.)?idempotency_?key)$/;
 const ENVELOPE = /^(?:request|req|message|msg|event|job|payload)\./;
-const COUNTS = /^(?:\w+\.)?(?:rows|row_?count|(?:rows_?)?(?:affected|updated|inserted|deleted|changed|matched)(?:_?rows)?|found|exists|hit|acquired|locked|ok|success|succeeded)$/;
+const COUNTS =
+  /^(?:\w+\.)?(?:rows|row_?count|(?:rows_?)?(?:affected|updated|inserted|deleted|changed|matched)(?:_?rows)?|found|exists|hit|acquired|locked|ok|success|succeeded)$/;
 
 export class Emitter implements Names {
   readonly assembly: Assembly;
@@ -49,9 +59,20 @@ export class Emitter implements Names {
     if (this.isExpanding) return;
     const { boxes } = this.assembly;
     if (box && this.atomicIn !== undefined && box !== this.atomicIn)
-      throw new UserError(`This block is a single request to ${boxes.label(this.atomicIn)}.`, `Move the step on ${boxes.label(box)} out of it.`);
+      throw new UserError(
+        `This block is a single request to ${boxes.label(this.atomicIn)}.`,
+        `Move the step on ${boxes.label(box)} out of it.`,
+      );
     const { text, line } = this.source;
-    this.emit({ kind: 'step', text, line, box, pauses: pauses && this.atomicIn === undefined, mishaps: [], onError: this.handler });
+    this.emit({
+      kind: 'step',
+      text,
+      line,
+      box,
+      pauses: pauses && this.atomicIn === undefined,
+      mishaps: [],
+      onError: this.handler,
+    });
   }
 
   /** The steps at which a move that runs the current one can begin. */
@@ -103,7 +124,8 @@ export class Emitter implements Names {
 
   /** Shows these texts and values, one after the other, as the step's result. */
   note(...parts: readonly (string | Expression)[]): void {
-    if (!this.isExpanding) this.emit({ kind: 'note', values: parts.map((part) => (typeof part === 'string' ? constant(part) : part)) });
+    if (!this.isExpanding)
+      this.emit({ kind: 'note', values: parts.map((part) => (typeof part === 'string' ? constant(part) : part)) });
   }
 
   parser(text: string, form = "status != 'held' and taken < 10"): Parser {
@@ -118,7 +140,8 @@ export class Emitter implements Names {
     if (this.known.has(name)) return { kind: 'variable', index: this.assembly.variable(name) };
     if (this.known.has(`message.${name}`)) return this.lookUp(`message.${name}`);
     if (this.parameters.includes(name) || name === '_request') return { kind: 'argument', name };
-    if (ENVELOPE.test(name) && this.known.has(name.replace(ENVELOPE, 'message.'))) return this.lookUp(name.replace(ENVELOPE, 'message.'));
+    if (ENVELOPE.test(name) && this.known.has(name.replace(ENVELOPE, 'message.')))
+      return this.lookUp(name.replace(ENVELOPE, 'message.'));
     if (USER.test(name)) return { kind: 'argument', name: 'user' };
     if (REQUEST_ID.test(name)) return { kind: 'argument', name: 'request_id' };
     if (ENVELOPE.test(name)) return this.lookUp(name.replace(ENVELOPE, '')) ?? this.onlyIdOf(name);
@@ -152,7 +175,11 @@ export class Emitter implements Names {
     if (box !== OUTSIDE && this.assembly.boxes.get(box)!.kind !== 'database')
       throw new UserError('Only a SQL database has subqueries.', 'Read the value on a line of its own first.');
     this.step(box);
-    this.emit({ kind: 'select', query: kind === 'exists' ? { ...query, outputs: [constant(true)], limit: 1 } : query, into: [index] });
+    this.emit({
+      kind: 'select',
+      query: kind === 'exists' ? { ...query, outputs: [constant(true)], limit: 1 } : query,
+      into: [index],
+    });
     return { kind: 'variable', index };
   }
 

@@ -24,10 +24,37 @@ export interface Selection {
   readonly into: readonly string[] | undefined;
 }
 
-const LITERALS = new Map<string, Value>(Object.entries({ null: null, nil: null, none: null, true: true, false: false }));
+const LITERALS = new Map<string, Value>(
+  Object.entries({ null: null, nil: null, none: null, true: true, false: false }),
+);
 const AGGREGATES = ['count', 'sum', 'min', 'max', 'array_agg'] as const;
-const ALIASES = new Map<string, FunctionName>([['ifnull', 'coalesce'], ['if_not_exists', 'coalesce'], ['max', 'greatest'], ['min', 'least']]);
-const CLAUSES = ['where', 'order', 'limit', 'for', 'lock', 'into', 'on', 'in', 'via', 'set', 'as', 'join', 'left', 'inner', 'group', 'returning', 'from', 'consistent', 'with'];
+const ALIASES = new Map<string, FunctionName>([
+  ['ifnull', 'coalesce'],
+  ['if_not_exists', 'coalesce'],
+  ['max', 'greatest'],
+  ['min', 'least'],
+]);
+const CLAUSES = [
+  'where',
+  'order',
+  'limit',
+  'for',
+  'lock',
+  'into',
+  'on',
+  'in',
+  'via',
+  'set',
+  'as',
+  'join',
+  'left',
+  'inner',
+  'group',
+  'returning',
+  'from',
+  'consistent',
+  'with',
+];
 const UNITS = ['seconds', 'second', 'minutes', 'minute', 'min', 'hours', 'hour', 'days', 'day', 'ms', 's', 'm', 'h'];
 
 /** Time stands still in a search. */
@@ -36,7 +63,10 @@ const NOW = constant(1_000);
 export function columnOf({ name, columns }: Table, written: string): number {
   const column = written.replace(`${name}.`, '');
   if (columns.includes(column)) return columns.indexOf(column);
-  throw new UserError(`${name} has no column "${column}".`, `Use ${quoted(columns)}, or add it: alter table ${name} add ${column}`);
+  throw new UserError(
+    `${name} has no column "${column}".`,
+    `Use ${quoted(columns)}, or add it: alter table ${name} add ${column}`,
+  );
 }
 
 export class Parser {
@@ -61,13 +91,17 @@ export class Parser {
 
   expression(): Expression {
     const left = this.disjunction();
-    if (this.tokens.take('if and only if', 'iff', 'exactly when')) return apply('is', this.not(left), this.not(this.expression()));
+    if (this.tokens.take('if and only if', 'iff', 'exactly when'))
+      return apply('is', this.not(left), this.not(this.expression()));
     return this.tokens.take('only if', 'only when', 'implies') ? apply('or', this.not(left), this.expression()) : left;
   }
 
   sum(): Expression {
     let left = this.product();
-    for (let sign; (sign = this.tokens.take('+', '-') ?? (this.isSql || isText(left) ? this.tokens.take('||') : undefined)); ) {
+    for (
+      let sign;
+      (sign = this.tokens.take('+', '-') ?? (this.isSql || isText(left) ? this.tokens.take('||') : undefined));
+    ) {
       const right = this.product();
       left = apply(sign === '||' || isText(left) || isText(right) ? 'concat' : sign, left, right);
     }
@@ -98,7 +132,8 @@ export class Parser {
     const hasAlias = tokens.take('as') || (tokens.peek()?.kind === 'name' && !tokens.sees(...CLAUSES));
     this.scopes.push({ table, alias: hasAlias ? tokens.name() : undefined });
     this.isSql = true;
-    if (tokens.sees('join', 'left', 'inner')) throw new UserError("Joins aren't supported.", 'Use a subquery, or one select for each table.');
+    if (tokens.sees('join', 'left', 'inner'))
+      throw new UserError("Joins aren't supported.", 'Use a subquery, or one select for each table.');
     return table;
   }
 
@@ -121,12 +156,20 @@ export class Parser {
     const scope = this.scopes.length - 1;
     const { table } = this.scopes[scope]!;
     const where = tokens.take('where') && this.expression();
-    const order = tokens.take('order by') && { by: this.expression(), isDescending: tokens.take('asc', 'desc') === 'desc' };
-    const limit = tokens.take('limit') && (tokens.peek()?.kind === 'number' ? Number(tokens.next().value) : tokens.fail());
-    const lock = tokens.take('for update', 'for no key update') ? 'exclusive' : tokens.take('for share', 'lock in share mode') && 'shared';
+    const order = tokens.take('order by') && {
+      by: this.expression(),
+      isDescending: tokens.take('asc', 'desc') === 'desc',
+    };
+    const limit =
+      tokens.take('limit') && (tokens.peek()?.kind === 'number' ? Number(tokens.next().value) : tokens.fail());
+    const lock = tokens.take('for update', 'for no key update')
+      ? 'exclusive'
+      : tokens.take('for share', 'lock in share mode') && 'shared';
     const ifLocked = tokens.take('skip locked') ? 'skip' : tokens.take('nowait') && 'fail';
     const isAggregate = outputs.flatMap(within).some((each) => each.kind === 'aggregate' && each.scope === scope);
-    const usesIndex = within(where).some((each) => each.kind === 'column' && each.scope === scope && table.indexed.includes(each.index));
+    const usesIndex = within(where).some(
+      (each) => each.kind === 'column' && each.scope === scope && table.indexed.includes(each.index),
+    );
     const fixed = table.key.flatMap((column) => fixedValueOf(where, scope, column) ?? []);
     const key = fixed.length > 0 && fixed.length === table.key.length ? fixed : undefined;
     return { table, scope, where, key, usesIndex, outputs, isAggregate, order, limit, lock, ifLocked };
@@ -176,7 +219,9 @@ export class Parser {
     }
     const membership = tokens.take('in (', 'not in (');
     if (membership) {
-      const isAmong = tokens.take('select') ? this.among(left) : tokens.list(() => equals(this.sum())).reduce((one, other) => apply('or', one, other));
+      const isAmong = tokens.take('select')
+        ? this.among(left)
+        : tokens.list(() => equals(this.sum())).reduce((one, other) => apply('or', one, other));
       tokens.expect(')');
       return membership === 'in (' ? isAmong : this.not(isAmong);
     }
@@ -189,10 +234,15 @@ export class Parser {
   }
 
   private checkComparison(left: Expression, right: Expression): void {
-    if ([...within(left), ...within(right)].includes(NOW)) this.names.assembly.notModeled.add('the flow compares times');
-    if (left.kind !== 'column' || right.kind !== 'column' || left.scope !== right.scope || left.index !== right.index) return;
+    if ([...within(left), ...within(right)].includes(NOW))
+      this.names.assembly.notModeled.add('the flow compares times');
+    if (left.kind !== 'column' || right.kind !== 'column' || left.scope !== right.scope || left.index !== right.index)
+      return;
     const name = this.scopes[left.scope]!.table.columns[left.index]!;
-    throw new UserError(`This compares the column ${name} with itself.`, `Write :${name} for the value that the operation has.`);
+    throw new UserError(
+      `This compares the column ${name} with itself.`,
+      `Write :${name} for the value that the operation has.`,
+    );
   }
 
   private times(): Expression {
@@ -218,7 +268,8 @@ export class Parser {
   private product(): Expression {
     const follows = ['+', '-'].includes(this.tokens.peek(-1)?.value ?? '');
     let left = this.primary();
-    for (let sign; (sign = this.tokens.take('*', '/', '%')); ) left = apply(sign, this.number(left), this.number(this.primary()));
+    for (let sign; (sign = this.tokens.take('*', '/', '%'));)
+      left = apply(sign, this.number(left), this.number(this.primary()));
     return (follows || this.tokens.sees('+', '-')) && !isText(left) ? this.number(left) : left;
   }
 
@@ -241,13 +292,19 @@ export class Parser {
       tokens.take(...UNITS);
       return constant(amount);
     }
-    if (tokens.sees('?', '$')) throw new UserError("A placeholder doesn't say which value it stands for.", 'Write the value, or a name such as :user.');
+    if (tokens.sees('?', '$'))
+      throw new UserError(
+        "A placeholder doesn't say which value it stands for.",
+        'Write the value, or a name such as :user.',
+      );
     if (tokens.peek()?.kind === 'symbol') tokens.fail();
     const { kind, value } = tokens.next();
     if (kind === 'text') return constant(value);
     if (kind === 'parameter') return this.names.resolve(value, this);
     if (tokens.sees('(')) return tokens.enclosed(() => this.call(value));
-    return LITERALS.has(value) ? constant(LITERALS.get(value)!) : (this.column(value) ?? this.names.resolve(value, this));
+    return LITERALS.has(value)
+      ? constant(LITERALS.get(value)!)
+      : (this.column(value) ?? this.names.resolve(value, this));
   }
 
   private cases(): Expression {
@@ -270,15 +327,26 @@ export class Parser {
       if (this.scopes.length === 0 || tokens.find(')') === undefined || !/\bfrom\b/i.test(tokens.rest)) tokens.fail();
       const isDistinct = aggregate === 'count' && tokens.take('distinct');
       const operand = tokens.take('*') ? constant(1) : this.expression();
-      return { kind: 'aggregate', name: isDistinct ? 'count distinct' : aggregate, scope: this.scopes.length - 1, operand };
+      return {
+        kind: 'aggregate',
+        name: isDistinct ? 'count distinct' : aggregate,
+        scope: this.scopes.length - 1,
+        operand,
+      };
     }
     if (name === 'hashtext' || name === 'int') return this.expression();
     if (name === 'attribute_not_exists') return apply('is', this.sum(), constant(null));
     if (name === 'attribute_exists') return this.not(apply('is', this.sum(), constant(null)));
     const known = ALIASES.get(name) ?? (Object.hasOwn(FUNCTIONS, name) ? (name as FunctionName) : undefined);
-    if (!known) throw new UserError(`There is no function "${name}".`, 'Use coalesce, greatest, least, abs, concat or uuid, or write the value itself.');
+    if (!known)
+      throw new UserError(
+        `There is no function "${name}".`,
+        'Use coalesce, greatest, least, abs, concat or uuid, or write the value itself.',
+      );
     const operands = tokens.list(() => this.expression());
-    return known === 'if' || operands.length < 2 ? apply(known, ...operands) : operands.reduce((one, other) => apply(known, one, other));
+    return known === 'if' || operands.length < 2
+      ? apply(known, ...operands)
+      : operands.reduce((one, other) => apply(known, one, other));
   }
 
   private nested(kind: 'query' | 'exists', query: Query): Expression {
@@ -288,14 +356,17 @@ export class Parser {
   private column(written: string): Expression | undefined {
     const [name = '', owner] = written.split('.').toReversed();
     const scope = this.scopes.findLastIndex(
-      ({ table, alias }) => table.columns.includes(name) && (owner ? owner === (alias ?? table.name) : alias !== 'excluded'),
+      ({ table, alias }) =>
+        table.columns.includes(name) && (owner ? owner === (alias ?? table.name) : alias !== 'excluded'),
     );
     return scope < 0 ? undefined : { kind: 'column', scope, index: this.scopes[scope]!.table.columns.indexOf(name) };
   }
 }
 
 const isText = (expression: Expression): boolean =>
-  expression.kind === 'value' ? typeof expression.value === 'string' : expression.kind === 'apply' && expression.name === 'concat';
+  expression.kind === 'value'
+    ? typeof expression.value === 'string'
+    : expression.kind === 'apply' && expression.name === 'concat';
 
 /** The value that a condition requires of a column, whatever the row. */
 function fixedValueOf(where: Expression | undefined, scope: number, column: number): Expression | undefined {

@@ -42,13 +42,21 @@ export function readInvariant(assembly: Assembly, service: string, line: string,
     (inner, table) => ({ kind: 'every', table, scope: FIRST_FREE_SCOPE + table.index, operand: inner }),
     operand,
   );
-  const tables = new Set([...names.free, ...within(operand).flatMap((each) => ('query' in each ? each.query.table : []))]);
-  const when = keyword === 'sometimes' ? keyword : ['always', 'invariant', 'never'].includes(keyword) ? 'always' : 'finally';
+  const tables = new Set([
+    ...names.free,
+    ...within(operand).flatMap((each) => ('query' in each ? each.query.table : [])),
+  ]);
+  const when =
+    keyword === 'sometimes' ? keyword : ['always', 'invariant', 'never'].includes(keyword) ? 'always' : 'finally';
   return { when, condition, text, message: message?.slice(1, -1), tables: [...tables] };
 }
 
 /** What "charge", "charges" and "charged" have in common. */
-const stemOf = (word: string): string => word.replace(/^sent$/, 'send').replace(/(?:ie[sd]|e[sd]|[esy])$/, '').replace(/(.)\1$/, '$1');
+const stemOf = (word: string): string =>
+  word
+    .replace(/^sent$/, 'send')
+    .replace(/(?:ie[sd]|e[sd]|[esy])$/, '')
+    .replace(/(.)\1$/, '$1');
 
 class Results implements Names {
   readonly assembly: Assembly;
@@ -72,7 +80,9 @@ class Results implements Names {
   resolve(name: string, parser: Parser): Expression {
     const { tables, calls } = this.assembly;
     const [column = '', owner] = name.split('.').toReversed();
-    const owners = tables.filter((each) => (owner ? [each.name, singular(each.name)].includes(owner) : each.columns.includes(column)));
+    const owners = tables.filter((each) =>
+      owner ? [each.name, singular(each.name)].includes(owner) : each.columns.includes(column),
+    );
     if (owners.length === 1) {
       const table = owners[0]!;
       this.free.add(table);
@@ -82,14 +92,22 @@ class Results implements Names {
     if (/^deadlocks?$/.test(name)) return (this.assembly.facts.add('deadlocks'), { kind: 'fact', name: 'deadlocks' });
     if (/^(?:successes|succeeded)$/.test(name)) return { kind: 'answers', operation: undefined, ...SUCCESS };
     if (name === 'published') return this.published('');
-    const call = this.callNamed(column) ?? (['charged', 'refunded'].includes(name) && (this.isGiven || calls.has('charge')) ? name.replace(/(?<=e)d$|(?<=nd)ed$/, '') : undefined);
+    const call =
+      this.callNamed(column) ??
+      (['charged', 'refunded'].includes(name) && (this.isGiven || calls.has('charge'))
+        ? name.replace(/(?<=e)d$|(?<=nd)ed$/, '')
+        : undefined);
     if (call) return this.calls(call, name.endsWith('ed'), parser);
-    throw new UserError(`An invariant can't tell what "${name}" is.`, 'Use table.column, count(table where …), sum(table.column), get(key), calls(charge), published(queue) or succeeded(operation).');
+    throw new UserError(
+      `An invariant can't tell what "${name}" is.`,
+      'Use table.column, count(table where …), sum(table.column), get(key), calls(charge), published(queue) or succeeded(operation).',
+    );
   }
 
   special(parser: Parser): Expression | undefined {
     const { tokens } = parser;
-    if (tokens.take('redis get', 'cache get', 'redis') || (!tokens.sees('get (') && tokens.take('get'))) return this.key(this.word(tokens), parser);
+    if (tokens.take('redis get', 'cache get', 'redis') || (!tokens.sees('get (') && tokens.take('get')))
+      return this.key(this.word(tokens), parser);
     const name = tokens.peek()?.kind === 'name' ? tokens.peek()!.value : '';
     if (this.isOperation(name) && /^(?:succeed|fail|return)/.test(tokens.peek(1)?.value ?? '')) {
       tokens.next();
@@ -104,15 +122,20 @@ class Results implements Names {
       const [operation, status] = this.operandOf(tokens).toLowerCase().split(/, ?/);
       return this.answers(name, operation || undefined, status);
     }
-    const isAggregate = /^(?:count|sum|min|max|exists)$/.test(name) && !parser.isSql && tokens.peek(2)?.value !== 'select';
+    const isAggregate =
+      /^(?:count|sum|min|max|exists)$/.test(name) && !parser.isSql && tokens.peek(2)?.value !== 'select';
     return name === 'calls' || isAggregate ? this.aggregate(name, this.operandOf(tokens), parser) : undefined;
   }
 
   private aggregate(name: string, operand: string, parser: Parser): Expression {
     const [subject, condition] = splitAt(operand, / where /i);
-    const holders = this.assembly.findTable(subject) ? [] : this.assembly.tables.filter(({ columns }) => columns.includes(subject));
-    const qualified = holders.length === 1 ? `${holders[0]!.name}.${subject}` : subject.replace(/^(\w+) from (\w+)$/i, '$2.$1');
-    const [, distinct = '', owner = '', column = '*'] = /^(distinct )?(\w+)(?:\.(\w+))?$/.exec(qualified.toLowerCase()) ?? [];
+    const holders = this.assembly.findTable(subject)
+      ? []
+      : this.assembly.tables.filter(({ columns }) => columns.includes(subject));
+    const qualified =
+      holders.length === 1 ? `${holders[0]!.name}.${subject}` : subject.replace(/^(\w+) from (\w+)$/i, '$2.$1');
+    const [, distinct = '', owner = '', column = '*'] =
+      /^(distinct )?(\w+)(?:\.(\w+))?$/.exec(qualified.toLowerCase()) ?? [];
     if (name !== 'calls' && this.assembly.findTable(owner)) {
       const total = `select ${name === 'exists' ? 'count' : name}(${distinct}${column}) from ${owner}${condition ? ` where ${condition}` : ''}`;
       return name === 'sum' ? apply('coalesce', this.parse(total, parser), constant(0)) : this.parse(total, parser);
@@ -121,8 +144,15 @@ class Results implements Names {
     const call = words.map((word) => this.callNamed(word)).findLast(Boolean) ?? (this.isGiven ? subject : undefined);
     if (call && !condition && (name === 'calls' || name === 'count')) return this.calls(call, false, parser);
     const known = [...this.assembly.calls.keys()];
-    if (name === 'calls') throw new UserError(`No operation calls "${operand}".`, known.length > 0 ? `Name ${quoted(known)}.` : 'Add the call.');
-    throw new UserError(`Can't read "${name}(${operand})".`, "Write count(booking where status = 'paid') or sum(account.balance), or a select in parentheses.");
+    if (name === 'calls')
+      throw new UserError(
+        `No operation calls "${operand}".`,
+        known.length > 0 ? `Name ${quoted(known)}.` : 'Add the call.',
+      );
+    throw new UserError(
+      `Can't read "${name}(${operand})".`,
+      "Write count(booking where status = 'paid') or sum(account.balance), or a select in parentheses.",
+    );
   }
 
   /** account[1].balance */
@@ -150,7 +180,10 @@ class Results implements Names {
     const { calls, boxes } = this.assembly;
     const names = [...calls.keys()];
     const isAbout = (name: string): boolean =>
-      `${name} ${boxes.label(calls.get(name))}`.toLowerCase().split(/[ _]/).some((part) => stemOf(part) === stemOf(word));
+      `${name} ${boxes.label(calls.get(name))}`
+        .toLowerCase()
+        .split(/[ _]/)
+        .some((part) => stemOf(part) === stemOf(word));
     const related = this.isGiven ? [] : names.filter(isAbout);
     return names.find((name) => stemOf(name) === stemOf(word)) ?? (related.length === 1 ? related[0] : undefined);
   }
@@ -158,14 +191,18 @@ class Results implements Names {
   /** @param isNet whether to leave out those that a refund has undone */
   private calls(name: string, isNet: boolean, parser: Parser): Expression {
     const state = isNet ? "= 'made'" : "!= 'declined'";
-    return this.parse(`select count(*) from ${callsOf(this.assembly)} where _name = '${name}' and _state ${state}`, parser);
+    return this.parse(
+      `select count(*) from ${callsOf(this.assembly)} where _name = '${name}' and _state ${state}`,
+      parser,
+    );
   }
 
   private published(words: string): Expression {
     const { facts, queues } = this.assembly;
     const { size } = queues;
     const queue = queueOf(this.assembly, words, this.service);
-    if (queues.size > size && !this.isGiven) throw new UserError(`Nothing publishes "${queue}".`, 'Use the name that follows "publish".');
+    if (queues.size > size && !this.isGiven)
+      throw new UserError(`Nothing publishes "${queue}".`, 'Use the name that follows "publish".');
     facts.add('published');
     return { kind: 'published', queue };
   }

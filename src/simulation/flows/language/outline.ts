@@ -12,7 +12,8 @@ export interface Sentence extends SourceLine {
 }
 
 /** The text with what is in quotation marks blanked out, so that a search finds only its own words. */
-export const unquoted = (text: string): string => text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));
+export const unquoted = (text: string): string =>
+  text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));
 
 /** Also blanks out what is in parentheses. */
 export function masked(text: string): string {
@@ -28,12 +29,15 @@ export function masked(text: string): string {
 /** The text before and after the first match outside quotation marks and parentheses. */
 export function splitAt(text: string, pattern: RegExp): readonly [before: string, after: string | undefined] {
   const match = pattern.exec(masked(text));
-  return match ? [text.slice(0, match.index).trim(), text.slice(match.index + match[0].length).trim()] : [text, undefined];
+  return match
+    ? [text.slice(0, match.index).trim(), text.slice(match.index + match[0].length).trim()]
+    : [text, undefined];
 }
 
 export const indentOf = ({ text }: SourceLine): number => text.search(/\S/);
 
-const CLAUSE = /^(?:(?:where|from|values|and|or|returning|order by|limit|for (?:update|share)|on conflict (?:do|\(.*\))|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
+const CLAUSE =
+  /^(?:(?:where|from|values|and|or|returning|order by|limit|for (?:update|share)|on conflict (?:do|\(.*\))|on duplicate key update|do (?:update|nothing)|condition\w*)(?!\w| *=)|\))/i;
 
 function continues(before: string, line: string): boolean {
   const bare = unquoted(before);
@@ -46,26 +50,42 @@ function continues(before: string, line: string): boolean {
 export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
   const statements: SourceLine[] = [];
   for (const { text: written, line } of lines) {
-    const plain = written.replace(/[“”]/g, '"').replace(/[‘’]/g, "'").replaceAll('\t', '  ').replace(/^( *)(?:\d+[.)]|[-*•]) /, '$1');
-    const text = plain.slice(0, /(?:^|\s)(?:#|--(?!>)|\/\/)/.exec(unquoted(plain))?.index).replace(/[\s;]+$/, '').replace(/(?<=\S)\s+/g, ' ');
+    const plain = written
+      .replace(/[“”]/g, '"')
+      .replace(/[‘’]/g, "'")
+      .replaceAll('\t', '  ')
+      .replace(/^( *)(?:\d+[.)]|[-*•]) /, '$1');
+    const text = plain
+      .slice(0, /(?:^|\s)(?:#|--(?!>)|\/\/)/.exec(unquoted(plain))?.index)
+      .replace(/[\s;]+$/, '')
+      .replace(/(?<=\S)\s+/g, ' ');
     const last = statements.at(-1);
     if (text === '') continue;
-    if (last && continues(last.text, text.trim())) statements.splice(-1, 1, { ...last, text: `${last.text} ${text.trim()}` });
+    if (last && continues(last.text, text.trim()))
+      statements.splice(-1, 1, { ...last, text: `${last.text} ${text.trim()}` });
     else statements.push({ text, line });
   }
   return statements;
 }
 
-const VERBS = 'return|rollback|roll back|commit|abort|retry|goto|stop|skip|exit|raise|throw|wait|note|fail|ack|nack|call|refund|publish|enqueue|select|insert|update|delete|begin|unlock|release|redis|del|set|incr|decr|incrby|decrby|expire|reply|respond';
+const VERBS =
+  'return|rollback|roll back|commit|abort|retry|goto|stop|skip|exit|raise|throw|wait|note|fail|ack|nack|call|refund|publish|enqueue|select|insert|update|delete|begin|unlock|release|redis|del|set|incr|decr|incrby|decrby|expire|reply|respond';
 
 /** A verb isn't one where a condition goes on, as in "if update failed". */
 const VERB = `(?:${VERBS})\\b(?! ?(?:[=<>!:]|fail|succe|is\\b|time[ds]|decl|affected|matched))`;
-const CONSEQUENCE = new RegExp(`:(?: |$)| then\\b:?| ?(?:→|[-=]+>)| ?\\{(?= |$)|(?<!\\b(?:if|unless|not|redis|on|for)|[=!]),? (?=${VERB})`, 'i');
-const SEPARATOR = new RegExp(`;|→|-+>|(?:,| and| then) (?=(?:return|rollback|retry|stop|ack|commit)\\b)|,? (?=(?:else|otherwise)\\b:? ${VERB})|,? (?=on (?:conflict|duplicate|error):? (?:return|rollback))`, 'i');
+const CONSEQUENCE = new RegExp(
+  `:(?: |$)| then\\b:?| ?(?:→|[-=]+>)| ?\\{(?= |$)|(?<!\\b(?:if|unless|not|redis|on|for)|[=!]),? (?=${VERB})`,
+  'i',
+);
+const SEPARATOR = new RegExp(
+  `;|→|-+>|(?:,| and| then) (?=(?:return|rollback|retry|stop|ack|commit)\\b)|,? (?=(?:else|otherwise)\\b:? ${VERB})|,? (?=on (?:conflict|duplicate|error):? (?:return|rollback))`,
+  'i',
+);
 const POSTFIX = /^((?:return|retry|rollback)\b[^;]*?) ((?:if|unless) .+)$/i;
 
 /** The statements that have a block. */
-export const OPENER = /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:dynamo\w*[ .])?transact\w*|on (?:error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
+export const OPENER =
+  /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:dynamo\w*[ .])?transact\w*|on (?:error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
 
 const ALTERNATIVE = /^(?:else|elif|elsif|otherwise|catch|except)\b/i;
 const END = /^(?:\}|end(?: ?(?:if|try))?|fi)$/i;

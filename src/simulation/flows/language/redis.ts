@@ -5,9 +5,13 @@ import { isInMemory } from '../stores.ts';
 import type { Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
 
-const COMMANDS = 'get|getdel|set|setnx|setex|del|delete(?! from| \\w+ where)|unlink|invalidate|exists|incr|decr|incrby|decrby|p?expire|sadd|srem|sismember|scard|watch';
+const COMMANDS =
+  'get|getdel|set|setnx|setex|del|delete(?! from| \\w+ where)|unlink|invalidate|exists|incr|decr|incrby|decrby|p?expire|sadd|srem|sismember|scard|watch';
 
-export const REDIS_COMMAND = new RegExp(`^(?:call )?(?:(\\w+)(?:[ .]|: ))??(${COMMANDS})(?: (?![=(])(.+)|\\((.+)\\))$`, 'i');
+export const REDIS_COMMAND = new RegExp(
+  `^(?:call )?(?:(\\w+)(?:[ .]|: ))??(${COMMANDS})(?: (?![=(])(.+)|\\((.+)\\))$`,
+  'i',
+);
 
 /** A longer TTL outlasts any request and its retries. */
 const MAX_LEASE_SECONDS = 3_599;
@@ -19,7 +23,8 @@ const SECONDS: Readonly<Record<string, number>> = { px: 0.001, ms: 0.001, m: 60,
 export function keysOf({ assembly, service }: Pick<Emitter, 'assembly' | 'service'>, name = ''): Table {
   const { boxes } = assembly;
   const box = [boxes.named(name), ...boxes.fitting('lock', service)].find((each) => each && isInMemory(each));
-  if (!box) throw new UserError('This is a Redis command, and the drawing has no Redis.', 'Draw one, and an arrow to it.');
+  if (!box)
+    throw new UserError('This is a Redis command, and the drawing has no Redis.', 'Draw one, and an arrow to it.');
   return assembly.ensureTable(`_keys${boxes.all.indexOf(box)}`, box.id, ['_key', '_value', '_ttl'], [0]);
 }
 
@@ -27,7 +32,9 @@ export function keysOf({ assembly, service }: Pick<Emitter, 'assembly' | 'servic
 export function keyOf(written: string, isKnown: (name: string) => boolean): string {
   if (/\+|\|\|/.test(written)) return written;
   if (/key$/i.test(written) && isKnown(written.toLowerCase())) return written;
-  const parts = written.replace(/^f?['"]|['"]$/g, '').split(/(\$?\{:?[\w.]+\}|<[\w.]+>|(?:\$|(?<!\w|\}):)[a-z_][\w.]*|\b\w+[._](?:id|key)\b)/i);
+  const parts = written
+    .replace(/^f?['"]|['"]$/g, '')
+    .split(/(\$?\{:?[\w.]+\}|<[\w.]+>|(?:\$|(?<!\w|\}):)[a-z_][\w.]*|\b\w+[._](?:id|key)\b)/i);
   const values = parts.map((part, position) => {
     const name = part.replace(/[^\w.]/g, '');
     return position % 2 === 1 && (name !== part || isKnown(name.toLowerCase())) ? `:${name}` : `'${part}'`;
@@ -52,32 +59,51 @@ export function readRedisCommand(out: Emitter, text: string): RedisCommand {
   const [operands, box] = splitAt(spaced ?? enclosed!, / (?:in|from|on) (?=\w+$)/i);
   const table = keysOf(out, box ?? place);
   const [written, after = ''] = splitAt(operands, /, ?| = |(?<![+|]) (?![+|])/);
-  const rest = name === 'setex' || name.endsWith('expire') ? ` ${name === 'pexpire' ? 'px' : 'ex'} ${after}` : ` ${after}`;
+  const rest =
+    name === 'setex' || name.endsWith('expire') ? ` ${name === 'pexpire' ? 'px' : 'ex'} ${after}` : ` ${after}`;
   const [, unit, amount = '1', suffix] = TTL.exec(rest) ?? [];
   const CONDITION = /,? (nx|xx|if not exists)(?:=true)?\b/i;
   const condition = name === 'setnx' ? 'nx' : CONDITION.exec(rest)?.[1]?.toLowerCase();
-  const value = rest.replace(TTL, '').replace(CONDITION, '').replace(/^[ ,]+/, '');
+  const value = rest
+    .replace(TTL, '')
+    .replace(CONDITION, '')
+    .replace(/^[ ,]+/, '');
   const key = keyOf(written, (each) => out.lookUp(each) !== undefined);
 
-  const isLease = unit !== undefined && Number(amount) * (SECONDS[(suffix ?? unit).toLowerCase()] ?? 1) <= MAX_LEASE_SECONDS;
+  const isLease =
+    unit !== undefined && Number(amount) * (SECONDS[(suffix ?? unit).toLowerCase()] ?? 1) <= MAX_LEASE_SECONDS;
   const lease = isLease ? out.assembly.leases.push({ table: table.name, key: written }) : 0;
   const ttl = unit ? `concat('${lease} ', :_request)` : 'null';
   const statements = statementsFor({ name, table: table.name, key, value, ttl, condition, written });
-  return { table, name, key, value, statements, variable: name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined };
+  return {
+    table,
+    name,
+    key,
+    value,
+    statements,
+    variable: name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined,
+  };
 }
 
-type Parts = Readonly<Record<'name' | 'table' | 'key' | 'value' | 'ttl' | 'written', string>> & { readonly condition: string | undefined };
+type Parts = Readonly<Record<'name' | 'table' | 'key' | 'value' | 'ttl' | 'written', string>> & {
+  readonly condition: string | undefined;
+};
 
 function statementsFor({ name, table, key, value, ttl, condition, written }: Parts): readonly string[] {
   const row = `${table} where _key = ${key}`;
-  const upsert = (first: string, changes: string): string => `insert into ${table} values (${key}, ${first}, ${ttl}) on conflict do ${changes}`;
+  const upsert = (first: string, changes: string): string =>
+    `insert into ${table} values (${key}, ${first}, ${ttl}) on conflict do ${changes}`;
   const operand = `_operand = ${value || 1}`;
   // The usual script for releasing a lock.
   const [, expected] = /^(?:(?:only )?if|ifeq) (?:(?:value|owner|it) )?(?:==? |is |equals )?(.+)$/i.exec(value) ?? [];
-  if (expected && name.startsWith('del')) return [`_operand = ${expected}`, `_reply = delete from ${row} and _value = _operand`];
+  if (expected && name.startsWith('del'))
+    return [`_operand = ${expected}`, `_reply = delete from ${row} and _value = _operand`];
   const takesValue = /^(?:set|incr|decr|sadd|srem|sismember)/.test(name);
   if (value !== '' && !takesValue)
-    throw new UserError(`Can't read "${value}".`, `Write "${name} ${written}". To check and change a key in one step, indent both under "atomic:".`);
+    throw new UserError(
+      `Can't read "${value}".`,
+      `Write "${name} ${written}". To check and change a key in one step, indent both under "atomic:".`,
+    );
   switch (name) {
     case 'get':
       return [`_reply = select _value from ${row}`];
@@ -90,7 +116,8 @@ function statementsFor({ name, table, key, value, ttl, condition, written }: Par
     case 'set':
     case 'setex':
     case 'setnx':
-      if (condition === 'xx') return [operand, `_reply = update ${table} set _value = _operand, _ttl = ${ttl} where _key = ${key}`];
+      if (condition === 'xx')
+        return [operand, `_reply = update ${table} set _value = _operand, _ttl = ${ttl} where _key = ${key}`];
       return [
         operand,
         `_reply = ${upsert('_operand', condition ? 'nothing' : `update set _value = _operand, _ttl = ${ttl}`)}`,
@@ -107,9 +134,15 @@ function statementsFor({ name, table, key, value, ttl, condition, written }: Par
     case 'pexpire':
       return [`_reply = update ${table} set _ttl = ${ttl} where _key = ${key}`];
     case 'sadd':
-      return [operand, `_reply = ${upsert('_operand', 'update set _value = array_cat(_value, _operand) where not contains(_value, _operand)')}`];
+      return [
+        operand,
+        `_reply = ${upsert('_operand', 'update set _value = array_cat(_value, _operand) where not contains(_value, _operand)')}`,
+      ];
     case 'srem':
-      return [operand, `_reply = update ${table} set _value = array_remove(_value, concat('', _operand)) where _key = ${key} and contains(_value, _operand)`];
+      return [
+        operand,
+        `_reply = update ${table} set _value = array_remove(_value, concat('', _operand)) where _key = ${key} and contains(_value, _operand)`,
+      ];
     case 'sismember':
       return [operand, `_reply = select count(*) from ${row} and contains(_value, _operand)`];
     case 'scard':

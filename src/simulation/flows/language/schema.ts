@@ -12,13 +12,15 @@ import { parseInsert } from './sql.ts';
 export const DECLARATION = /^(?:(?:create |alter )?table|(?:create )?(?:unique )?index) (?!=)/i;
 
 const FORM = "table booking (id primary key, status default 'held', room, night, unique (room, night))";
-const TYPE = /^(?:(?:big|small|tiny)?int\w*|text|string|(?:var)?char|bool\w*|uuid|numeric|number|decimal|float|real|money|date\w*|time\w*|jsonb?|unsigned|null)$/;
+const TYPE =
+  /^(?:(?:big|small|tiny)?int\w*|text|string|(?:var)?char|bool\w*|uuid|numeric|number|decimal|float|real|money|date\w*|time\w*|jsonb?|unsigned|null)$/;
 
 /** @throws UserError if it isn't known before a run */
 export function constantOf(expression: Expression): Value {
   if (expression.kind === 'value') return expression.value;
   if (expression.kind === 'serial') return expression.table.rows.length + 1;
-  if (expression.kind !== 'apply') throw new UserError('This value has to be known before any request runs.', 'Write a number or a text.');
+  if (expression.kind !== 'apply')
+    throw new UserError('This value has to be known before any request runs.', 'Write a number or a text.');
   const [first = null, second = null, third = null] = expression.operands.map(constantOf);
   return FUNCTIONS[expression.name](first, second, third);
 }
@@ -51,11 +53,18 @@ function withoutPlace(written: string): readonly [text: string, place?: string] 
 
 function addTable({ assembly, service }: Emitter, name: string, place: string | undefined): Table {
   const { boxes } = assembly;
-  if (assembly.findTable(name)) throw new UserError(`The table ${name} already exists.`, `To extend it, write: alter table ${name} add version default 0`);
+  if (assembly.findTable(name))
+    throw new UserError(
+      `The table ${name} already exists.`,
+      `To extend it, write: alter table ${name} add version default 0`,
+    );
   const stores = [...boxes.fitting('update', service), ...boxes.fitting('write', service)];
   const box = place === undefined ? stores[0] : boxes.named(place);
   if (!box || !can(box.kind, 'write') || boxes.primaryOf(box.id))
-    throw new UserError(`No box${place ? ` called "${place}"` : ''} can keep the table ${name}.`, 'Draw a database, and an arrow to it.');
+    throw new UserError(
+      `No box${place ? ` called "${place}"` : ''} can keep the table ${name}.`,
+      'Draw a database, and an arrow to it.',
+    );
   return assembly.ensureTable(name, box.id);
 }
 
@@ -66,7 +75,8 @@ function addPart(parser: Parser, table: Table, { assembly }: Emitter): void {
   const index = tokens.take('primary key', 'unique key', 'unique', 'index');
   if (index) return addIndex(parser, table, index);
   const name = tokens.name();
-  if (table.columns.includes(name)) throw new UserError(`${table.name} already has the column ${name}.`, 'Choose another name.');
+  if (table.columns.includes(name))
+    throw new UserError(`${table.name} already has the column ${name}.`, 'Choose another name.');
   const column = table.columns.push(name) - 1;
   table.defaults.push(constant(null));
   while (tokens.peek() && !tokens.sees(',', ')')) {
@@ -74,8 +84,10 @@ function addPart(parser: Parser, table: Table, { assembly }: Emitter): void {
     if (constraint) addIndex(parser, table, constraint, [column]);
     else if (tokens.take('default')) table.defaults[column] = parser.sum();
     else if (tokens.take('check')) table.checks.push(parser.expression());
-    else if (tokens.take('not null')) table.checks.push(apply('not', apply('is', { kind: 'column', scope: 0, index: column }, constant(null))));
-    else if (tokens.take('serial', 'bigserial', 'auto_increment', 'autoincrement')) table.defaults[column] = { kind: 'serial', table };
+    else if (tokens.take('not null'))
+      table.checks.push(apply('not', apply('is', { kind: 'column', scope: 0, index: column }, constant(null))));
+    else if (tokens.take('serial', 'bigserial', 'auto_increment', 'autoincrement'))
+      table.defaults[column] = { kind: 'serial', table };
     else {
       if (tokens.take('references')) assembly.notModeled.add('a table has a foreign key');
       else if (!TYPE.test(tokens.peek()!.value)) tokens.fail();

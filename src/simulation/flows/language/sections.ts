@@ -28,7 +28,8 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
   for (const source of joined(lines)) {
     const [text, { line }] = [source.text.trim(), source];
     const [head, inline] = splitAt(text, /:(?: |$)/);
-    const isHeading = inline === '' || (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer /i.test(masked(head)));
+    const isHeading =
+      inline === '' || (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer /i.test(masked(head)));
     if (list && indentOf(source) <= indentOf(list)) list = undefined;
     if (list) sections.invariants.push({ text: `${list.text.trim()} ${text}`, line });
     else if (INVARIANT.test(text) && inline === '') list = source;
@@ -70,12 +71,24 @@ export function readHeading(out: Emitter, written: string): Heading {
   };
   const count = take(/,? \(?[x×*] ?(\d+)\b\)?/i) ?? (take(/,? twice\b/i) && '2');
   const parameters = readParameters(out, take(/ ?\((.*)\)/) ?? '');
-  const [isSingleWriter, isLast, isSeparate] = [/,? single writer/i, /,? afterwards?/i, /,? separately/i].map((flag) => take(flag) !== undefined);
+  const [isSingleWriter, isLast, isSeparate] = [/,? single writer/i, /,? afterwards?/i, /,? separately/i].map(
+    (flag) => take(flag) !== undefined,
+  );
   const box = out.assembly.boxes.named(/ (?:on|in) ((?:(?! on ).)+)$/i.exec(rest)?.[1] ?? '');
-  const service = box && !['queue', 'log', 'pub-sub'].includes(box.kind) && take(/ (?:on|in) (?:(?! on ).)+$/i) ? box.id : undefined;
+  const service =
+    box && !['queue', 'log', 'pub-sub'].includes(box.kind) && take(/ (?:on|in) (?:(?! on ).)+$/i) ? box.id : undefined;
   const source = /(?:^| )(?:consumer|consumes?|on|subscribe)(?: (?:of |from |to )?(.*))?$/i.exec(rest);
   const name = rest.toLowerCase();
-  return { name, service, source: source ? (source[1] ?? '') : undefined, count: count ? Number(count) : undefined, parameters, isSingleWriter: isSingleWriter!, isLast: isLast!, isSeparate: isSeparate! };
+  return {
+    name,
+    service,
+    source: source ? (source[1] ?? '') : undefined,
+    count: count ? Number(count) : undefined,
+    parameters,
+    isSingleWriter: isSingleWriter!,
+    isLast: isLast!,
+    isSeparate: isSeparate!,
+  };
 }
 
 function readParameters(out: Emitter, text: string): Heading['parameters'] {
@@ -85,8 +98,14 @@ function readParameters(out: Emitter, text: string): Heading['parameters'] {
   const parameters = tokens.list((): [string, Value[]] => {
     const name = tokens.name();
     const values: Value[] = [];
-    if (tokens.take('=', ':')) do values.push(constantOf(parser.sum())); while (tokens.take('|', 'or'));
-    else if (!out.lookUp(name)) throw new UserError(`The parameter ${name} has no value.`, `Write "${name} = 1", or "${name} = 1 | 2" for one in each request.`);
+    if (tokens.take('=', ':'))
+      do values.push(constantOf(parser.sum()));
+      while (tokens.take('|', 'or'));
+    else if (!out.lookUp(name))
+      throw new UserError(
+        `The parameter ${name} has no value.`,
+        `Write "${name} = 1", or "${name} = 1 | 2" for one in each request.`,
+      );
     return [name, values];
   });
   tokens.end();

@@ -8,12 +8,14 @@ import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
 import { keyOf } from './redis.ts';
 
-const KEY = /[,(]? ?(?:with |using )?\b(?:idempotency[ _-]?|dedup\w*[ _-]?)?(?:key|(?<=dedup\w*[ _-]?)id)\b ?(?:=|: )? ?/i;
+const KEY =
+  /[,(]? ?(?:with |using )?\b(?:idempotency[ _-]?|dedup\w*[ _-]?)?(?:key|(?<=dedup\w*[ _-]?)id)\b ?(?:=|: )? ?/i;
 const REVERSAL = /^(?:refund|void)/;
 
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/(?<![:\w])[a-z][\w-]*/g) ?? [];
 
-const isCalled = ({ id, label }: Box, word: string): boolean => id.toLowerCase() === word || wordsOf(label).includes(word);
+const isCalled = ({ id, label }: Box, word: string): boolean =>
+  id.toLowerCase() === word || wordsOf(label).includes(word);
 
 /** The text before a key, and the key's expression. */
 function withoutKey(text: string): readonly [string, string | undefined] {
@@ -32,14 +34,28 @@ export function callsOf(assembly: Assembly): string {
 export function readCall(out: Emitter, text: string): { readonly box: string; readonly statements: readonly string[] } {
   const { boxes, calls, withoutKeys } = out.assembly;
   const [before, key] = withoutKey(text.replace(/^call /i, ''));
-  if (/ (?:if|unless) /i.test(before)) throw new UserError("A call can't have a condition after it.", 'Put the "if" first.');
+  if (/ (?:if|unless) /i.test(before))
+    throw new UserError("A call can't have a condition after it.", 'Put the "if" first.');
   const words = wordsOf(before.split(/[(,{]/)[0]!);
   const providers = boxes.fitting('call', out.service).filter(({ id, kind }) => id !== out.service && kind !== 'users');
-  const box = words.flatMap((word) => providers.filter((each) => isCalled(each, word)))[0] ?? providers.find(({ kind }) => kind === 'outside-service');
-  if (!box || words.length === 0) throw new UserError('A call needs a provider and an action.', 'Draw one, such as Stripe, and write: call Stripe charge');
-  const name = (words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ?? words[0]!).replaceAll('-', '_');
-  if (key === '') throw new UserError('The idempotency key has no value.', 'Say what stays the same in a retry: idempotency key :request_id');
-  if (key && withoutKeys.has(name)) throw new UserError(`${boxes.label(box.id)} has no idempotency keys.`, 'Remove the key.');
+  const box =
+    words.flatMap((word) => providers.filter((each) => isCalled(each, word)))[0] ??
+    providers.find(({ kind }) => kind === 'outside-service');
+  if (!box || words.length === 0)
+    throw new UserError(
+      'A call needs a provider and an action.',
+      'Draw one, such as Stripe, and write: call Stripe charge',
+    );
+  const name = (
+    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ?? words[0]!
+  ).replaceAll('-', '_');
+  if (key === '')
+    throw new UserError(
+      'The idempotency key has no value.',
+      'Say what stays the same in a retry: idempotency key :request_id',
+    );
+  if (key && withoutKeys.has(name))
+    throw new UserError(`${boxes.label(box.id)} has no idempotency keys.`, 'Remove the key.');
   calls.set(name, box.id);
   const table = callsOf(out.assembly);
   const record = (state: string): string => `insert into ${table} values ('${name}', _call_key, :_request, '${state}')`;
@@ -81,7 +97,7 @@ export function compilePublish(out: Emitter, text: string): void {
   const box = assembly.boxes.get(assembly.queues.get(queue))!;
   if (!can(box.kind, 'publish')) throw new UserError(`${queue} is a table.`, 'Insert a row to publish it.');
   out.step(box.id);
-  for (let rest = enclosed ?? trailing; rest?.trim(); ) {
+  for (let rest = enclosed ?? trailing; rest?.trim();) {
     const [field, after] = splitAt(rest.trim(), /,/);
     const [, name = field.replace(/^:|^\w+\./, ''), value = field] = /^(\w+) ?[:=] ?(.+)$/.exec(field) ?? [];
     out.assign(`message.${name.toLowerCase()}`, out.expression(value));
@@ -89,11 +105,18 @@ export function compilePublish(out: Emitter, text: string): void {
   }
   for (const name of out.known) assembly.carried.add(name);
   const isStable = key !== undefined && ['argument', 'value'].includes(out.expression(key || ':request_id').kind);
-  out.emit({ kind: 'publish', queue, isDeduplicated: isStable && /dedup|idempot/i.test(text) && deduplicates(box), isRelayed: false });
+  out.emit({
+    kind: 'publish',
+    queue,
+    isDeduplicated: isStable && /dedup|idempot/i.test(text) && deduplicates(box),
+    isRelayed: false,
+  });
 }
 
-export const ADVISORY_LOCK = /^(?:select )?(pg_(?:try_)?advisory_(?:xact_)?(?:un)?lock|get_lock|release_lock) ?\((.+)\)$/i;
-export const NAMED_LOCK = /^(?:redis )?(lock|unlock|(?:acquire|release)(?: redis)?(?: lock)?) (?!table )(\S+?)(?: (?:in|on) (\w+))?(?:,? (?:with )?(?:ttl|ex|for) ?\w* ?\w*)?$/i;
+export const ADVISORY_LOCK =
+  /^(?:select )?(pg_(?:try_)?advisory_(?:xact_)?(?:un)?lock|get_lock|release_lock) ?\((.+)\)$/i;
+export const NAMED_LOCK =
+  /^(?:redis )?(lock|unlock|(?:acquire|release)(?: redis)?(?: lock)?) (?!table )(\S+?)(?: (?:in|on) (\w+))?(?:,? (?:with )?(?:ttl|ex|for) ?\w* ?\w*)?$/i;
 
 export function compileLock(out: Emitter, text: string, target: string | undefined): void {
   const { boxes } = out.assembly;
@@ -101,12 +124,21 @@ export function compileLock(out: Emitter, text: string, target: string | undefin
   const [, verb = '', written = '', place] = (isAdvisory ? ADVISORY_LOCK : NAMED_LOCK).exec(text)!;
   const able = boxes.fitting('lock', out.service).filter(({ kind }) => !isAdvisory || kind === 'database');
   const box = place ? able.find((each) => each === boxes.named(place)) : able[0];
-  if (!box) throw new UserError('No such box can grant this lock.', able.length > 0 ? `Use ${quoted(able.map(({ id }) => id))}.` : 'Draw one that can.');
+  if (!box)
+    throw new UserError(
+      'No such box can grant this lock.',
+      able.length > 0 ? `Use ${quoted(able.map(({ id }) => id))}.` : 'Draw one that can.',
+    );
   const parts = /^pg_/i.test(verb) ? `concat('', ${written})` : splitAt(written, /,/)[0];
   const name = out.expression(isAdvisory ? parts : keyOf(written, (each) => out.lookUp(each) !== undefined));
   out.step(box.id);
   if (/unlock|release/i.test(verb)) return out.emit({ kind: 'unlock', box: box.id, name });
-  out.emit({ kind: 'lock', box: box.id, name, lasts: /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease' });
+  out.emit({
+    kind: 'lock',
+    box: box.id,
+    name,
+    lasts: /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease',
+  });
   if (!/try/i.test(verb)) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
   out.assign(target, ROW_COUNT);
 }

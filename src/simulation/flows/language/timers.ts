@@ -23,5 +23,11 @@ export function addTimer(assembly: Assembly, { text, box, rows, statement, repai
   out.emit({ kind: 'step', text, line: undefined, box, pauses: true, mishaps: [], isCompound: true });
   new Body(out).expand([statement, 'stop']);
   const trigger = { kind: 'timer', when: anyOf(out, rows), ...(repair && { repair }) } as const;
-  assembly.operations.push({ name: text, service: box, trigger, isSingleWriter: false, instructions: out.instructions });
+  assembly.operations.push({
+    name: text,
+    service: box,
+    trigger,
+    isSingleWriter: false,
+    instructions: out.instructions,
+  });
 }

@@ -11,7 +11,18 @@ export interface Token {
 const TOKEN =
   /(?<text>'(?:[^']|'')*'|"[^"]*")|(?<number>\d+(?:\.\d+)?)|(?<parameter>(?<![\w:'"])[:$@][a-z_]\w*(?:\.\w+)*)|(?<name>[a-z_]\w*(?:\.\w+)*|`\w+`)|[=!]==?|<>|[<>:+-]=|&&|\|\||\S/gi;
 
-const SYNONYMS: Readonly<Record<string, string>> = { '==': '=', '===': '=', ':=': '=', '!==': '!=', '<>': '!=', '≠': '!=', '≤': '<=', '≥': '>=', '&&': 'and', '!': 'not' };
+const SYNONYMS: Readonly<Record<string, string>> = {
+  '==': '=',
+  '===': '=',
+  ':=': '=',
+  '!==': '!=',
+  '<>': '!=',
+  '≠': '!=',
+  '≤': '<=',
+  '≥': '>=',
+  '&&': 'and',
+  '!': 'not',
+};
 
 function tokenOf({ 0: written, groups = {}, index: start }: RegExpExecArray): Token {
   if (groups['text']) return { kind: 'text', value: written.slice(1, -1).replaceAll("''", "'"), start };
@@ -51,7 +62,9 @@ export class Tokens {
 
   /** The first of these phrases that comes next. */
   sees<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
-    return phrases.find((phrase) => (phrase.includes(' ') ? phrase.split(' ').every((word, at) => this.is(word, at)) : this.is(phrase, 0)));
+    return phrases.find((phrase) =>
+      phrase.includes(' ') ? phrase.split(' ').every((word, at) => this.is(word, at)) : this.is(phrase, 0),
+    );
   }
 
   take<Phrase extends string>(...phrases: readonly Phrase[]): Phrase | undefined {
@@ -65,7 +78,9 @@ export class Tokens {
   }
 
   name(): string {
-    return ['name', 'text', 'parameter'].includes(this.peek()?.kind ?? '') ? this.next().value.toLowerCase() : this.fail();
+    return ['name', 'text', 'parameter'].includes(this.peek()?.kind ?? '')
+      ? this.next().value.toLowerCase()
+      : this.fail();
   }
 
   list<Item>(item: () => Item): Item[] {

@@ -63,7 +63,11 @@ export type Damage =
       readonly source: Part & { readonly kind: 'record' };
       readonly copy: Part & { readonly kind: 'record' };
     }
-  | { readonly kind: 'stuck'; readonly request: Request; readonly why: 'deadlock' | 'lock order' | 'no answer' | 'needless refusal' };
+  | {
+      readonly kind: 'stuck';
+      readonly request: Request;
+      readonly why: 'deadlock' | 'lock order' | 'no answer' | 'needless refusal';
+    };
 
 /** How often a part includes each request. */
 interface Observation {
@@ -155,14 +159,23 @@ function observationsIn({ effect, records, calls, events, announced }: Outcome):
   });
   const made = effect.calls.map((call, position): Observation => {
     const { box, value } = calls[position]!;
-    const once = REQUESTS.reduce((all, request) => withCount(all, request, Math.min(1, countOf(value, request))), INITIAL);
+    const once = REQUESTS.reduce(
+      (all, request) => withCount(all, request, Math.min(1, countOf(value, request))),
+      INITIAL,
+    );
     return { part: { kind: 'call', call, box }, value: call.atLeastOnce ? once : value };
   });
   const { event: name } = effect;
-  const published = name === undefined ? [] : events.map(({ box, value }): Observation => ({ part: { kind: 'event', name, box }, value }));
+  const published =
+    name === undefined
+      ? []
+      : events.map(({ box, value }): Observation => ({ part: { kind: 'event', name, box }, value }));
   const results = effect.records
     .filter(({ closes }) => closes && announced !== MISSING)
-    .map((record): Observation => ({ part: { kind: 'result', record, value: announced, box: undefined }, value: announced }));
+    .map((record): Observation => ({
+      part: { kind: 'result', record, value: announced, box: undefined },
+      value: announced,
+    }));
   return [...stored, ...made, ...published, ...results.slice(0, 1)];
 }
 

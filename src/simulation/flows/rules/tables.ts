@@ -22,7 +22,8 @@ const COLUMNS: Readonly<Record<Rule, string>> = {
 const identifierOf = (name: string): string => name.toLowerCase().replace(/\W+/g, '_');
 
 /** Whether only shorthand steps can meet a rule of the effect. */
-export const needsShorthand = ({ records }: IntendedEffect): boolean => records.some(({ closes, ordered, copied }) => closes || ordered || copied);
+export const needsShorthand = ({ records }: IntendedEffect): boolean =>
+  records.some(({ closes, ordered, copied }) => closes || ordered || copied);
 
 /** @param units what is left of a limited stock */
 export function tablesFor({ records, requests }: IntendedEffect, units = 1): string {
@@ -32,13 +33,21 @@ export function tablesFor({ records, requests }: IntendedEffect, units = 1): str
     return rule === 'one per request' ? table : [table, `insert into ${identifierOf(name)} values (1, ${first})`];
   });
   const amounts = REQUESTS.slice(0, requests).map(amountOf).join(' | ');
-  return [...lines, `request${records.some(({ rule }) => COLUMNS[rule] === 'amount') ? `(amount = ${amounts})` : ''} x${requests}:`].join('\n');
+  return [
+    ...lines,
+    `request${records.some(({ rule }) => COLUMNS[rule] === 'amount') ? `(amount = ${amounts})` : ''} x${requests}:`,
+  ].join('\n');
 }
 
 /** A total doesn't say whose requests it counts, so there is one reading for each way to share it out. */
-export function possibleHoldings(assembly: Assembly, { records, calls }: IntendedEffect, scene: Scene): readonly Holdings[] {
+export function possibleHoldings(
+  assembly: Assembly,
+  { records, calls }: IntendedEffect,
+  scene: Scene,
+): readonly Holdings[] {
   const { requests } = scene.program;
-  const rowsOf = (name: string): readonly Row[] => (assembly.findTable(name) ? new Evaluator(scene).rowsOf(assembly.table(name)) : []);
+  const rowsOf = (name: string): readonly Row[] =>
+    assembly.findTable(name) ? new Evaluator(scene).rowsOf(assembly.table(name)) : [];
   const counted = (rows: readonly Row[], by: readonly string[]): Value =>
     REQUESTS.reduce((value, request) => {
       const own = by.map((name) => requests[request]?.arguments.get(name));
@@ -48,22 +57,38 @@ export function possibleHoldings(assembly: Assembly, { records, calls }: Intende
     const rows = rowsOf(identifierOf(name));
     const { box } = assembly.table(identifierOf(name));
     const valuesOf = (field: Stored = null): readonly Value[] =>
-      accumulates(rule) ? sharesOf(Number(field), requests.length) : [counted([[field]], ['user', 'request_id', 'amount'])];
+      accumulates(rule)
+        ? sharesOf(Number(field), requests.length)
+        : [counted([[field]], ['user', 'request_id', 'amount'])];
     const values = rule === 'one per request' ? [counted(rows, ['user', 'request_id'])] : valuesOf(rows[0]?.[1]);
-    return values.map((value) => ({ sources: isWritten(assembly, identifierOf(name)) ? [{ box, value }] : [], copies: [] }));
+    return values.map((value) => ({
+      sources: isWritten(assembly, identifierOf(name)) ? [{ box, value }] : [],
+      copies: [],
+    }));
   };
   const made = calls.map(({ name }) => {
     const rows = rowsOf('_calls').filter(([call, , , state]) => call === identifierOf(name) && state === 'made');
-    return { box: assembly.calls.get(identifierOf(name)), value: counted(rows.map(([, , by]) => [by!]), ['_request']) };
+    return {
+      box: assembly.calls.get(identifierOf(name)),
+      value: counted(
+        rows.map(([, , by]) => [by!]),
+        ['_request'],
+      ),
+    };
   });
   const hasRefunded = rowsOf('_calls').some((row) => row.includes('undone'));
   return records
-    .reduce<Holdings['records'][]>((all, record) => readingsOf(record).flatMap((reading) => all.map((before) => [...before, reading])), [[]])
+    .reduce<Holdings['records'][]>(
+      (all, record) => readingsOf(record).flatMap((reading) => all.map((before) => [...before, reading])),
+      [[]],
+    )
     .map((readings) => ({ records: readings, calls: made, announced: MISSING, hasRefunded }));
 }
 
 function isWritten({ operations }: Assembly, table: string): boolean {
-  return operations.some(({ instructions }) => instructions.some((each) => 'query' in each && each.kind !== 'select' && each.query.table.name === table));
+  return operations.some(({ instructions }) =>
+    instructions.some((each) => 'query' in each && each.kind !== 'select' && each.query.table.name === table),
+  );
 }
 
 function sharesOf(total: number, requests: number): readonly Value[] {

@@ -38,21 +38,36 @@ const VARIABLES = ['requests', 'held', 'closed', 'version', 'fence', 'token', 'n
 export function compileShorthand({ flow: written, effect, lines }: WrittenFlow, boxes: Boxes, units = 1): Shorthand {
   const flow = written.map((handler, position) => ({
     ...handler,
-    steps: handler.steps.map((step, index): Placed => ({ ...resolved(step, boxes), line: lines[position]!.steps[index] })),
+    steps: handler.steps.map((step, index): Placed => ({
+      ...resolved(step, boxes),
+      line: lines[position]!.steps[index],
+    })),
   }));
   const assembly = new Assembly(boxes);
   const layout = new Layout(assembly, flow, effect, units);
   const origins = new Map<Marker, Origin>();
   for (const handler of flow) new HandlerCompiler(layout, flow, handler, origins).compile();
   addRequests(assembly, effect);
-  for (const table of new Set(layout.steps.filter(({ action }) => action === 'hold').map((step) => layout.rowsOf(step)))) {
+  for (const table of new Set(
+    layout.steps.filter(({ action }) => action === 'hold').map((step) => layout.rowsOf(step)),
+  )) {
     const held = 'where id = 1 and contains(held, :user)';
     const changes = `requests = array_remove(requests, :user), held = array_remove(held, :user), version = version + ${Number(layout.usesVersions)}`;
     const statement = `update ${table} set ${changes} ${held}`;
-    addTimer(assembly, { text: 'hold expires', box: assembly.table(table).box, rows: `from ${table} ${held}`, statement, repair: 'hold expiry' });
+    addTimer(assembly, {
+      text: 'hold expires',
+      box: assembly.table(table).box,
+      rows: `from ${table} ${held}`,
+      statement,
+      repair: 'hold expiry',
+    });
   }
   const replies = flow[0]!.steps.map(({ action }) => action);
-  return { program: assembly.finish(effect.faults, !replies.includes('reply') || replies.includes('reply pending')), layout, origins };
+  return {
+    program: assembly.finish(effect.faults, !replies.includes('reply') || replies.includes('reply pending')),
+    layout,
+    origins,
+  };
 }
 
 /** A step with what its box implies: a replica's read may be stale, and a document store reads from a snapshot. */
@@ -67,14 +82,23 @@ function resolved(step: Step, boxes: Boxes): Step {
 function addRequests({ operations, requests }: Assembly, effect: IntendedEffect): void {
   const areAlike = effect.records.every(({ rule }) => rule !== 'highest wins');
   for (const [position, client] of CLIENTS.slice(0, effect.requests).entries())
-    requests.push({ operation: 0, client, arguments: new Map([['user', client]]), isLikePrevious: areAlike && position > 0, group: 0 });
+    requests.push({
+      operation: 0,
+      client,
+      arguments: new Map([['user', client]]),
+      isLikePrevious: areAlike && position > 0,
+      group: 0,
+    });
   for (const [operation, { trigger, name }] of operations.entries())
-    if (trigger.kind === 'job') requests.push({ ...requests[0]!, operation, client: name === 'reader' ? 'A reader' : 'The closer' });
+    if (trigger.kind === 'job')
+      requests.push({ ...requests[0]!, operation, client: name === 'reader' ? 'A reader' : 'The closer' });
 }
 
 /** The normal path, and the steps that run after a refusal. */
 function pathsOf({ steps, trigger, source }: Handler, boxes: Boxes): readonly [Placed[], Placed[]] {
-  const ordered = inOrderOfEffect(steps, (box) => traitsOf(boxes.get(box)!).checksConditionsTogether).map(([, step]) => step);
+  const ordered = inOrderOfEffect(steps, (box) => traitsOf(boxes.get(box)!).checksConditionsTogether).map(
+    ([, step]) => step,
+  );
   const split = ordered.findIndex(({ action }) => action === 'otherwise');
   const [normal, onRefusal] = split < 0 ? [ordered, []] : [ordered.slice(0, split), ordered.slice(split + 1)];
   const add = (part: Step[], action: Action, box: string | undefined): void => {
@@ -122,10 +146,25 @@ class HandlerCompiler {
     for (let position = end; position < steps.length; position++) this.compileStep(position);
     // The refusal is a step of its own, because a crash can come between the compensation and the answer.
     if (steps.length > end)
-      out.emit({ kind: 'step', text: '', line: undefined, box: undefined, pauses: true, mishaps: [], resumesAt: this.resumeBefore(steps.length) });
+      out.emit({
+        kind: 'step',
+        text: '',
+        line: undefined,
+        box: undefined,
+        pauses: true,
+        mishaps: [],
+        resumesAt: this.resumeBefore(steps.length),
+      });
     this.compileExits();
     const { trigger: name, service, source, isSingleWriter } = handler;
-    layout.assembly.operations.push({ name, service, source, trigger: this.trigger(), isSingleWriter, instructions: out.instructions });
+    layout.assembly.operations.push({
+      name,
+      service,
+      source,
+      trigger: this.trigger(),
+      isSingleWriter,
+      instructions: out.instructions,
+    });
   }
 
   private compileExits(): void {
@@ -145,14 +184,20 @@ class HandlerCompiler {
     if (!out.instructions.some((each) => each.kind === 'jump' && each.to === contention)) return;
     // After a retry, the other attempt may be the request's own, so no client takes such an error for a refusal.
     out.place(contention);
-    this.expand(`if not retried() or conflicts >= ${MAX_RETRIES}: goto refused`, 'if not awaited(): stop', 'conflicts += 1', 'restart');
+    this.expand(
+      `if not retried() or conflicts >= ${MAX_RETRIES}: goto refused`,
+      'if not awaited(): stop',
+      'conflicts += 1',
+      'restart',
+    );
   }
 
   private trigger(): Trigger {
     const { trigger, source } = this.handler;
     if (trigger === 'consumer') return { kind: 'message', queue: source! };
     if (trigger === 'reconciler') return { kind: 'sweep', when: this.isPending(source!), repair: 'reconciler' };
-    if (trigger === 'reader' || trigger === 'closer') return { kind: 'job', runs: trigger === 'reader' ? 'in a race' : 'at a deadline' };
+    if (trigger === 'reader' || trigger === 'closer')
+      return { kind: 'job', runs: trigger === 'reader' ? 'in a race' : 'at a deadline' };
     return { kind: trigger === 'workflow' ? 'spawn' : 'request' };
   }
 
@@ -203,7 +248,8 @@ class HandlerCompiler {
     if (action === 'claim ID' && options.includes('with TTL')) out.allow('claim expired');
     out.place(out.label(context.next));
     // A client that was promised a result polls for it, so a stored failure reaches it even if a crash comes next.
-    if (action === 'mark done' && context.isCompensation && !store && handler.trigger !== 'request') this.expand('reply 409');
+    if (action === 'mark done' && context.isCompensation && !store && handler.trigger !== 'request')
+      this.expand('reply 409');
   }
 
   private contextOf(position: number): Context {
@@ -212,7 +258,9 @@ class HandlerCompiler {
     const compensates = position < end && steps.length > end;
     const refuse = compensates ? `rollback; goto step_${end}` : 'goto refused';
     const begin = this.beginOf(position);
-    const read = steps.slice(0, position).findLastIndex(({ action, subject }) => subject === step.subject && action.startsWith('read'));
+    const read = steps
+      .slice(0, position)
+      .findLastIndex(({ action, subject }) => subject === step.subject && action.startsWith('read'));
     // The same snapshot would only show the same value again.
     const again = begin >= 0 && this.levelOf(steps[begin]!).reads === 'snapshot' ? Math.min(begin, read) : read;
     const writes = ({ action, subject }: Step): boolean => subject === step.subject && action.startsWith('write');
@@ -230,7 +278,11 @@ class HandlerCompiler {
   }
 
   private levelOf({ box, options }: Step): ReturnType<typeof levelOf> {
-    const asked = options.includes('serializable') ? 'serializable' : options.includes('snapshot') ? 'repeatable read' : undefined;
+    const asked = options.includes('serializable')
+      ? 'serializable'
+      : options.includes('snapshot')
+        ? 'repeatable read'
+        : undefined;
     return levelOf(this.layout.assembly.boxes.get(box)!, asked);
   }
 
@@ -239,13 +291,16 @@ class HandlerCompiler {
     const { action, box = '' } = context.step;
     const begin = this.beginOf(position);
     // A script in Redis has no rollback.
-    if (action === 'begin' && !isInMemory(out.assembly.boxes.get(box)!)) out.emit({ kind: 'begin', box, level: this.levelOf(context.step) });
+    if (action === 'begin' && !isInMemory(out.assembly.boxes.get(box)!))
+      out.emit({ kind: 'begin', box, level: this.levelOf(context.step) });
     if (action === 'commit') {
       out.emit({ kind: 'commit' });
-      for (const step of steps.slice(begin, position)) if (step.action === 'outbox' || step.action === 'stream changes') this.publish(step);
+      for (const step of steps.slice(begin, position))
+        if (step.action === 'outbox' || step.action === 'stream changes') this.publish(step);
     }
     if (action === 'publish' || (action === 'stream changes' && begin < 0)) this.publish(context.step);
-    if (action === 'start workflow') out.emit({ kind: 'spawn', operation: this.flow.findIndex(({ trigger }) => trigger === 'workflow') });
+    if (action === 'start workflow')
+      out.emit({ kind: 'spawn', operation: this.flow.findIndex(({ trigger }) => trigger === 'workflow') });
     if (action === 'lock' || action === 'unlock') this.compileLock(context, steps[begin]?.box === box);
   }
 
@@ -269,7 +324,8 @@ class HandlerCompiler {
     }
     out.emit({ kind: 'lock', box, name, lasts: isInTransaction && out.atomicIn === undefined ? 'session' : 'lease' });
     // A retry that is told "busy" can't tell whether its own first attempt has the lock, so it keeps asking.
-    if (options.includes('or refuse') && this.handler.trigger !== 'reconciler') this.expand(`if rows = 0 and not retried(): note 'refused'; ${refuse}`);
+    if (options.includes('or refuse') && this.handler.trigger !== 'reconciler')
+      this.expand(`if rows = 0 and not retried(): note 'refused'; ${refuse}`);
     this.expand('if rows = 0: wait');
     if (layout.steps.some((each) => each.options.includes('with fencing token')))
       this.expand(`token = update ${layout.counterOf('token', step)} set last = last + 1 where id = 1 returning last`);

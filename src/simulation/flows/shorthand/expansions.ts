@@ -37,7 +37,13 @@ const keyOf = (context: Context): string => (recordOf(context).rule === 'one per
 
 function load(context: Context, locks: boolean): Lines {
   const { layout, step } = context;
-  const suffix = locks ? ' for update' : has(context, 'via replica') ? ' on replica' : has(context, 'consistently') ? ' consistent' : '';
+  const suffix = locks
+    ? ' for update'
+    : has(context, 'via replica')
+      ? ' on replica'
+      : has(context, 'consistently')
+        ? ' consistent'
+        : '';
   const from = (box: string | undefined): string =>
     `requests, held, closed, version, fence = select requests, held, closed, version, fence from ${layout.rowsOf({ ...step, box })} where id = ${keyOf(context)}`;
   const isOverRows = has(context, 'over rows');
@@ -48,7 +54,8 @@ function load(context: Context, locks: boolean): Lines {
   return [
     from(step.box) + (locks && isOverRows && (entries || !locksEntries) ? '' : suffix),
     source && `if rows = 0: ${from(source)}`,
-    entries && `entries = select array_agg(request) from ${entries}${own}${locks && !locksEntries ? ' consistent' : suffix}`,
+    entries &&
+      `entries = select array_agg(request) from ${entries}${own}${locks && !locksEntries ? ' consistent' : suffix}`,
     entries && 'requests = array_cat(requests, entries)',
   ];
 }
@@ -57,7 +64,9 @@ function put(context: Context): string {
   const table = context.layout.rowsOf(context.step);
   const expires = has(context, 'with TTL');
   const values = `coalesce(:requests, ''), coalesce(:held, ''), coalesce(:closed, false), coalesce(:version, 0), coalesce(:fence, 0), ${expires}`;
-  const changes = ['requests', 'held', 'closed', 'version', 'fence', 'expires'].map((field) => `${field} = excluded.${field}`);
+  const changes = ['requests', 'held', 'closed', 'version', 'fence', 'expires'].map(
+    (field) => `${field} = excluded.${field}`,
+  );
   return `insert into ${table} values (${keyOf(context)}, ${values}) on conflict do update set ${changes.join(', ')}`;
 }
 
@@ -66,7 +75,10 @@ function save(context: Context): Lines {
   const entries = layout.entriesOf(step);
   const own = recordOf(context).rule === 'one per request' ? ' where request = :user' : '';
   // An ordered row has its number in the place of a version. A single writer can simply count the rows.
-  const numbering = [`if not version and not number: number = select coalesce(max(version), 0) + 1 from ${layout.rowsOf(step)} consistent`, 'version = version or number'];
+  const numbering = [
+    `if not version and not number: number = select coalesce(max(version), 0) + 1 from ${layout.rowsOf(step)} consistent`,
+    'version = version or number',
+  ];
   return [
     ...(recordOf(context).ordered ? numbering : [layout.usesVersions && 'version += 1']),
     put(context),
@@ -82,10 +94,13 @@ function remember(context: Context, outcome = 'done'): string {
 
 /** The store remembers the highest token that it has seen, and rejects lower ones. */
 const fence = (context: Context): Lines =>
-  has(context, 'with fencing token') ? [`if token < fence: note 'stale token'; ${context.giveWay}`, 'fence = token'] : [];
+  has(context, 'with fencing token')
+    ? [`if token < fence: note 'stale token'; ${context.giveWay}`, 'fence = token']
+    : [];
 
 const skipRepeat = (context: Context): string | false =>
-  has(context, 'with key') && `if contains(requests, :user): ${remember(context, 'already done')}; goto ${context.next}`;
+  has(context, 'with key') &&
+  `if contains(requests, :user): ${remember(context, 'already done')}; goto ${context.next}`;
 
 function allowed(context: Context, requests = 'requests', closed = 'closed'): string {
   const { rule, closes } = recordOf(context);
@@ -98,7 +113,8 @@ function allowed(context: Context, requests = 'requests', closed = 'closed'): st
   return `(${conditions.filter(Boolean).join(' and ') || 'true'})`;
 }
 
-const refuseUnless = (context: Context, condition: string): string => `if not ${condition}: note 'refused'; ${context.refuse}`;
+const refuseUnless = (context: Context, condition: string): string =>
+  `if not ${condition}: note 'refused'; ${context.refuse}`;
 
 const include = (context: Context): string =>
   accumulates(recordOf(context).rule) ? 'requests = array_cat(requests, :user)' : "requests = :user; held = ''";
@@ -115,13 +131,20 @@ function read(context: Context, locks: boolean): Lines {
 }
 
 function write(context: Context): Lines {
-  return [accumulates(recordOf(context).rule) && `requests = ${seen(context)}`, skipRepeat(context), include(context), ...save(context)];
+  return [
+    accumulates(recordOf(context).rule) && `requests = ${seen(context)}`,
+    skipRepeat(context),
+    include(context),
+    ...save(context),
+  ];
 }
 
 function append(context: Context): Lines {
   const reads = has(context, 'with key') || has(context, 'with fencing token');
   return [
-    ...(reads ? load(context, true) : [`requests = ${seen(context)}; closed = ${seen(context, 'closed')}; version = ${seen(context, 'version')}`]),
+    ...(reads
+      ? load(context, true)
+      : [`requests = ${seen(context)}; closed = ${seen(context, 'closed')}; version = ${seen(context, 'version')}`]),
     ...fence(context),
     skipRepeat(context),
     `insert into ${context.layout.entriesOf(context.step)} values (:user)`,
@@ -150,9 +173,11 @@ const copy = (context: Context): Lines => [
 
 const idsOf = ({ layout, step }: Context): string => layout.idsIn(step.box!);
 
-const loadId = (context: Context, suffix: string): string => `state = select state from ${idsOf(context)} where id = :user${suffix}`;
+const loadId = (context: Context, suffix: string): string =>
+  `state = select state from ${idsOf(context)} where id = :user${suffix}`;
 
-const saveId = (context: Context): string => `insert into ${idsOf(context)} values (:user, 'pending') on conflict do nothing`;
+const saveId = (context: Context): string =>
+  `insert into ${idsOf(context)} values (:user, 'pending') on conflict do nothing`;
 
 const replay = ({ layout, step }: Context): Lines => [
   "if state = 'failed': note 'duplicate of a failed request'; goto refused",
@@ -161,7 +186,8 @@ const replay = ({ layout, step }: Context): Lines => [
 
 const callsOf = ({ layout, step }: Context): string => layout.callsOf(step);
 
-const loadCall = (context: Context): string => `times, keyed = select times, keyed from ${callsOf(context)} where id = :user`;
+const loadCall = (context: Context): string =>
+  `times, keyed = select times, keyed from ${callsOf(context)} where id = :user`;
 
 const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>> = {
   read: (context) => read(context, false),
@@ -181,7 +207,8 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
   'write if unchanged': (context) => [
     ...load(context, true),
     `if version + 0 != ${seen(context, 'version')} + 0:`,
-    has(context, 'or retry') && `  if conflicts < ${MAX_RETRIES}: conflicts += 1; note 'changed, so it reads again'; ${context.readAgain}`,
+    has(context, 'or retry') &&
+      `  if conflicts < ${MAX_RETRIES}: conflicts += 1; note 'changed, so it reads again'; ${context.readAgain}`,
     `  note 'version conflict'; ${has(context, 'or retry') ? context.refuse : context.giveWay}`,
     ...write(context),
   ],
@@ -190,19 +217,45 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
     ...load(context, true),
     ...(has(context, 'unconditionally')
       ? ["held = ''"]
-      : ['if not contains(requests, :user):', `  ${refuseUnless(context, allowed(context))}`, `  ${include(context)}`, 'confirmed = true; held = array_remove(held, :user)']),
+      : [
+          'if not contains(requests, :user):',
+          `  ${refuseUnless(context, allowed(context))}`,
+          `  ${include(context)}`,
+          'confirmed = true; held = array_remove(held, :user)',
+        ]),
     ...save(context),
   ],
   // Where there are holds, it leaves alone what another attempt has confirmed.
   release: (context) => {
     const settled = context.layout.hasHolds(context.step) ? ' or not (contains(held, :user) or confirmed)' : '';
-    const own = [`if not contains(requests, :user)${settled}: note 'no change'; goto ${context.next}`, 'requests = array_remove(requests, :user); held = array_remove(held, :user)'];
-    return [...load(context, true), ...(has(context, 'unconditionally') ? ["requests = ''; held = ''"] : own), ...save(context)];
+    const own = [
+      `if not contains(requests, :user)${settled}: note 'no change'; goto ${context.next}`,
+      'requests = array_remove(requests, :user); held = array_remove(held, :user)',
+    ];
+    return [
+      ...load(context, true),
+      ...(has(context, 'unconditionally') ? ["requests = ''; held = ''"] : own),
+      ...save(context),
+    ];
   },
-  number: ({ layout, step }) => [`number = update ${layout.counterOf('sequence', step)} set last = last + 1 where id = 1 returning last`],
-  close: (context) => [...load(context, true), 'closed = true', context.layout.usesVersions && 'version += 1', put(context)],
-  announce: (context) => [`insert into ${context.layout.marks} values ('result', ${seen(context)}) on conflict do update set value = excluded.value`, `note 'done', ${seen(context)}`],
-  'look up ID': (context) => [loadId(context, has(context, 'consistently') ? ' consistent' : ''), ...replay(context), "note 'no result yet'"],
+  number: ({ layout, step }) => [
+    `number = update ${layout.counterOf('sequence', step)} set last = last + 1 where id = 1 returning last`,
+  ],
+  close: (context) => [
+    ...load(context, true),
+    'closed = true',
+    context.layout.usesVersions && 'version += 1',
+    put(context),
+  ],
+  announce: (context) => [
+    `insert into ${context.layout.marks} values ('result', ${seen(context)}) on conflict do update set value = excluded.value`,
+    `note 'done', ${seen(context)}`,
+  ],
+  'look up ID': (context) => [
+    loadId(context, has(context, 'consistently') ? ' consistent' : ''),
+    ...replay(context),
+    "note 'no result yet'",
+  ],
   'save ID': (context) => [saveId(context), "if rows = 0: note 'already done'"],
   // A duplicate of an unfinished request waits for its result, as a client does that is told "in progress".
   'claim ID': (context) => [
@@ -219,7 +272,9 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
     const result = context.isCompensation ? 'failed' : 'succeeded';
     return [
       loadId(context, ' for update'),
-      context.isCompensation ? "if state = 'succeeded': note 'duplicate'; goto duplicate" : refuseUnless(context, "state != 'failed'"),
+      context.isCompensation
+        ? "if state = 'succeeded': note 'duplicate'; goto duplicate"
+        : refuseUnless(context, "state != 'failed'"),
       `if state = '${result}': note 'already done'`,
       `else: insert into ${idsOf(context)} values (:user, '${result}') on conflict do update set state = '${result}'`,
     ];

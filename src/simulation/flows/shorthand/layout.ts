@@ -36,7 +36,10 @@ export class Layout {
 
   placesOf(subject: string | undefined): Places {
     const isDurable = (box: string): boolean => traitsOf(this.assembly.boxes.get(box)!).isDurable;
-    return placesOf(this.steps.filter((step) => step.subject === subject), isDurable);
+    return placesOf(
+      this.steps.filter((step) => step.subject === subject),
+      isDurable,
+    );
   }
 
   memoryOf({ subject }: Pick<Step, 'subject'>, field: string): string {
@@ -91,7 +94,12 @@ export class Layout {
     return this.steps.filter((step) => step.action === action && step.subject === subject && step.box === box);
   }
 
-  private table(words: readonly (string | undefined)[], box: string, columns: readonly string[], rows: Row[] = []): string {
+  private table(
+    words: readonly (string | undefined)[],
+    box: string,
+    columns: readonly string[],
+    rows: Row[] = [],
+  ): string {
     return Object.assign(this.assembly.ensureTable(this.nameOf(words), box, columns, [0]), { rows }).name;
   }
 
@@ -99,7 +107,10 @@ export class Layout {
   private nameOf(words: readonly (string | undefined)[]): string {
     const key = words.join('\n');
     if (!this.names.has(key)) {
-      const name = key.trim().toLowerCase().replace(/\W+|^(?=\d)/g, '_');
+      const name = key
+        .trim()
+        .toLowerCase()
+        .replace(/\W+|^(?=\d)/g, '_');
       this.names.set(key, [...this.names.values()].includes(name) ? `${name}_${this.names.size}` : name);
     }
     return this.names.get(key)!;

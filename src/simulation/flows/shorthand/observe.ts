@@ -19,7 +19,11 @@ export function valueOf(requests: readonly Stored[], held: readonly Stored[] = [
   }, INITIAL);
 }
 
-function rowsIn({ program: { slots }, layout }: Shorthand, name: string | undefined, rows: World['rows']): readonly Row[] {
+function rowsIn(
+  { program: { slots }, layout }: Shorthand,
+  name: string | undefined,
+  rows: World['rows'],
+): readonly Row[] {
   const all = name === undefined ? [] : slots.of(layout.assembly.table(name).index);
   return all.map((slot) => slots.row(rows[slot])).filter((row) => row !== undefined);
 }
@@ -30,7 +34,10 @@ export function holdingsIn(shorthand: Shorthand, world: World): Holdings {
   const records = layout.effect.records.map(({ name: subject, rule }) => {
     const keptIn = (box: string) => {
       const rows = rowsOf(layout.rowsOf({ subject, box }));
-      const clients = [...rows.flatMap((row) => itemsOf(fieldOf(row, 'requests'))), ...rowsOf(layout.entriesOf({ subject, box })).flat()];
+      const clients = [
+        ...rows.flatMap((row) => itemsOf(fieldOf(row, 'requests'))),
+        ...rowsOf(layout.entriesOf({ subject, box })).flat(),
+      ];
       const value = rows.length === 0 && rule !== 'one per request' ? MISSING : valueOf(clients);
       return { box, value, expires: rows.some((row) => fieldOf(row, 'expires')) };
     };
@@ -40,10 +47,18 @@ export function holdingsIn(shorthand: Shorthand, world: World): Holdings {
   const calls = layout.effect.calls.map(({ name }) => {
     const steps = layout.steps.filter(({ action, subject }) => action === 'call' && subject === name);
     const rows = [...new Set(steps.map((step) => layout.callsOf(step)))].flatMap(rowsOf);
-    return { box: steps[0]?.box, value: valueOf(rows.flatMap(([client, times]) => Array.from({ length: Number(times) }, () => client!))) };
+    return {
+      box: steps[0]?.box,
+      value: valueOf(rows.flatMap(([client, times]) => Array.from({ length: Number(times) }, () => client!))),
+    };
   });
   const marks = new Map(rowsOf(layout.marks).map(([id, value]) => [id, value]));
-  return { records, calls, announced: marks.has('result') ? valueOf(itemsOf(marks.get('result'))) : MISSING, hasRefunded: marks.has('refund') };
+  return {
+    records,
+    calls,
+    announced: marks.has('result') ? valueOf(itemsOf(marks.get('result'))) : MISSING,
+    hasRefunded: marks.has('refund'),
+  };
 }
 
 /** Marks each request whose row appears when a reader may already have seen one that isn't numbered lower. */

@@ -17,9 +17,7 @@ const COPYING: ReadonlySet<string> = new Set(['copy', 'copy if newer', 'invalida
  * @param steps those on one record, in the order of the flow
  */
 export function placesOf(steps: readonly Step[], isDurable: (box: string) => boolean): Places {
-  const changes = steps.filter(
-    ({ action }) => action === 'write' || CONDITIONAL.has(action) || COPYING.has(action),
-  );
+  const changes = steps.filter(({ action }) => action === 'write' || CONDITIONAL.has(action) || COPYING.has(action));
   const firsts = changes.filter(({ box }, position) => changes.findIndex((each) => each.box === box) === position);
   const stores = firsts.filter(({ action }) => !COPYING.has(action));
   const durable = stores.filter(({ box }) => isDurable(box!));

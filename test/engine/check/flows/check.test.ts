@@ -13,7 +13,9 @@ function resultOf(effect, faults, steps, limits = {}) {
 
 describe('the search of a flow', () => {
   it('injects no more faults than its limit', () => {
-    const verdicts = [0, 1].map((faults) => resultOf(COUNTER, 'crash with retry', 'update → reply', { faults }).verdict);
+    const verdicts = [0, 1].map(
+      (faults) => resultOf(COUNTER, 'crash with retry', 'update → reply', { faults }).verdict,
+    );
     assert.deepEqual(verdicts, ['safe', 'unsafe']);
   });
 
@@ -31,7 +33,9 @@ describe('the search of a flow', () => {
 
   it('names the repair that a run needs', () => {
     assert.deepEqual(resultOf([ORDER, ONE], 'none', 'save ID → reply; reconciler: write').repairs, ['reconciler']);
-    assert.deepEqual(resultOf([SEAT, CHARGE, ONE], 'decline', 'hold → call → confirm → reply').repairs, ['hold expiry']);
+    assert.deepEqual(resultOf([SEAT, CHARGE, ONE], 'decline', 'hold → call → confirm → reply').repairs, [
+      'hold expiry',
+    ]);
     assert.deepEqual(resultOf(PRICE, 'race', 'write → copy to redis with TTL → reply').repairs, ['cache expiry']);
   });
 
@@ -45,7 +49,9 @@ describe('the search of a flow', () => {
       const [{ program }] = runnablesIn(drawingWith(COUNTER, 'race', `begin ${level} → read → write → commit → reply`));
       const endOf = ({ attempts, rows, answers }) => (attempts.length === 0 ? [JSON.stringify([rows, answers])] : []);
       const walk = (world) => {
-        const next = ordinaryMoves(new Scene(program, world), new Set(['race'])).flatMap((move) => after(program, world, move) ?? []);
+        const next = ordinaryMoves(new Scene(program, world), new Set(['race'])).flatMap(
+          (move) => after(program, world, move) ?? [],
+        );
         return [...endOf(world), ...next.flatMap(walk)];
       };
       const searched = [...search(program, 0)].flatMap(({ scene }) => endOf(scene.world));

@@ -32,11 +32,18 @@ export function pairOf(server, seed) {
       'delete from t where v > 20',
     ]);
   };
-  return { level, transactions: [[11, 12], [14, 18]].map((values) => values.map(statement)) };
+  return {
+    level,
+    transactions: [
+      [11, 12],
+      [14, 18],
+    ].map((values) => values.map(statement)),
+  };
 }
 
 /** @param results for each transaction, its results up to the commit or the first error */
-export const outcomeOf = (results, rows) => [...results.map((each) => each.map(String).join(' ')), rows.map((row) => row.join('=')).join(' ')].join(' | ');
+export const outcomeOf = (results, rows) =>
+  [...results.map((each) => each.map(String).join(' ')), rows.map((row) => row.join('=')).join(' ')].join(' | ');
 
 export function modelOutcomes(server, { level, transactions }) {
   const operations = transactions.map(
@@ -53,12 +60,20 @@ ${statements.map((sql) => `    result = ${sql}\n    seen = concat(seen, coalesce
   insert into results values (${number}, :seen)`,
   );
   const steps = [TABLE, ROWS, 'table results (id primary key, seen)', ...operations, 'finally: true', 'faults: race'];
-  const [runnable] = runnablesIn(withSteps(`flowchart LR\n  u[Users] --> api[API] --> db[(${server})]\n`, steps.join('\n')));
+  const [runnable] = runnablesIn(
+    withSteps(`flowchart LR\n  u[Users] --> api[API] --> db[(${server})]\n`, steps.join('\n')),
+  );
   assert.ok(runnable, steps.join('\n'));
   const outcomes = new Set<string>();
   for (const { scene } of search(runnable.program, 0)) {
     const [rows, results] = runnable.program.tables.map((table) => new Evaluator(scene).rowsOf(table));
-    if (results.length === 2) outcomes.add(outcomeOf(results.map(([, seen]) => [seen]), rows));
+    if (results.length === 2)
+      outcomes.add(
+        outcomeOf(
+          results.map(([, seen]) => [seen]),
+          rows,
+        ),
+      );
   }
   return outcomes;
 }

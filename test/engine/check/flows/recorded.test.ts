@@ -5,10 +5,15 @@ import { modelOutcomes } from './pairs.ts';
 
 for (const server of ['PostgreSQL', 'MySQL'])
   describe(`the model of ${server}`, () => {
-    const lines = readFileSync(new URL(`${server.toLowerCase()}.jsonl`, import.meta.url), 'utf8').trim().split('\n');
+    const lines = readFileSync(new URL(`${server.toLowerCase()}.jsonl`, import.meta.url), 'utf8')
+      .trim()
+      .split('\n');
     for (const pair of lines.map((line) => JSON.parse(line)))
       it(`allows what the server did at ${pair.level}: ${pair.transactions.map((each) => each.join('; ')).join(' against ')}`, () => {
         const allowed = modelOutcomes(server, pair);
-        assert.deepEqual(pair.outcomes.filter((outcome) => !allowed.has(outcome)), []);
+        assert.deepEqual(
+          pair.outcomes.filter((outcome) => !allowed.has(outcome)),
+          [],
+        );
       });
   });

@@ -7,15 +7,50 @@ describe('an anomaly at read committed, repeatable read and serializable:', () =
   const set = (id, value) => `update t set v = ${value} where id = ${id}`;
   const claim = (id) => [`${read(2)} for update`, `insert into t values (2, ${id}) on conflict do nothing`];
   for (const [name, transactions, outcome, expected] of [
-    ['a lost update', [[read(1), set(1, 11)], [read(1), set(1, 12)]], '10 1 committed | 10 1 committed', { PostgreSQL: 'yes no no', MySQL: 'yes yes no' }],
-    ['write skew', [[read(1), set(3, 0)], [read(3), set(1, 0)]], '10 1 committed | 30 1 committed', { PostgreSQL: 'yes yes no', MySQL: 'yes yes no' }],
-    ['read skew', [[read(1), read(3)], [set(1, 0), set(3, 0)]], '10 0 committed', { PostgreSQL: 'yes no no', MySQL: 'yes no no' }],
+    [
+      'a lost update',
+      [
+        [read(1), set(1, 11)],
+        [read(1), set(1, 12)],
+      ],
+      '10 1 committed | 10 1 committed',
+      { PostgreSQL: 'yes no no', MySQL: 'yes yes no' },
+    ],
+    [
+      'write skew',
+      [
+        [read(1), set(3, 0)],
+        [read(3), set(1, 0)],
+      ],
+      '10 1 committed | 30 1 committed',
+      { PostgreSQL: 'yes yes no', MySQL: 'yes yes no' },
+    ],
+    [
+      'read skew',
+      [
+        [read(1), read(3)],
+        [set(1, 0), set(3, 0)],
+      ],
+      '10 0 committed',
+      { PostgreSQL: 'yes no no', MySQL: 'yes no no' },
+    ],
     ['a dirty read', [[read(1)], [set(1, 0), set(1, 5)]], '0 committed', { PostgreSQL: 'no no no', MySQL: 'no no no' }],
-    ['a row that appears in a locked gap', [claim(1), claim(2)], 'null 0 committed', { PostgreSQL: 'yes no no', MySQL: 'yes no no' }],
+    [
+      'a row that appears in a locked gap',
+      [claim(1), claim(2)],
+      'null 0 committed',
+      { PostgreSQL: 'yes no no', MySQL: 'yes no no' },
+    ],
   ] as const)
     for (const [server, answers] of Object.entries(expected))
       it(`${name} in ${server}: ${answers}`, () => {
-        const occurs = (level) => [...modelOutcomes(server, { level, transactions })].some((each) => each.startsWith(outcome));
-        assert.equal(['read committed', 'repeatable read', 'serializable'].map((level) => (occurs(level) ? 'yes' : 'no')).join(' '), answers);
+        const occurs = (level) =>
+          [...modelOutcomes(server, { level, transactions })].some((each) => each.startsWith(outcome));
+        assert.equal(
+          ['read committed', 'repeatable read', 'serializable']
+            .map((level) => (occurs(level) ? 'yes' : 'no'))
+            .join(' '),
+          answers,
+        );
       });
 });
