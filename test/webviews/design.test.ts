@@ -22,6 +22,36 @@ describe('the design panel', () => {
     await panel.audit();
   });
 
+  it('takes typing on a blank board without a click', async () => {
+    const { page, has } = await show('');
+    await page.keyboard.type('users\n');
+    await has(/users\[/i);
+  });
+
+  it('gives no tick to a doubtful reading, and offers the corrections', async () => {
+    const { page, button, has, ...panel } = await show(
+      `${SHOP.replace('1,000 users', 'Users')}  k[Kafka]\n  %% note 1 "Peak: 300 rps"\n`,
+    );
+    // The run may have ended before the page listened.
+    await panel.pushState();
+    await page.getByText(/the design meets both goals/).waitFor();
+    assert.match(await page.locator('.verdict').first().innerText(), /may not be what you drew/);
+    assert.equal(await page.locator('.met').count(), 0);
+    await panel.audit();
+    await button('Run without').click();
+    await has('%% k: left out');
+    await button('Use that load').click();
+    await page.getByText('✓At 300 req/s').waitFor();
+  });
+
+  it('crashes the selected box with a button, and shows no tick meanwhile', async () => {
+    const { page, box, button } = await show(SHOP);
+    await box('db').click();
+    await button('Crash it').click();
+    await page.getByText(/^In this run: \d+% errors/).waitFor();
+    assert.equal(await page.locator('.met').count(), 0);
+  });
+
   it('sizes the design by keyboard, and keeps the focus nearby', async () => {
     const { page, button, has } = await show(SHOP);
     await button('Size it for me').press('Enter');
@@ -77,6 +107,7 @@ describe('the design panel', () => {
     await button('What breaks first?').click();
     const row = page.locator('.row').nth(1);
     const cause = await row.locator('strong').innerText();
+    assert.ok((await panel.canvas.boundingBox()).y > 0, 'the drawing stays in sight');
     await row.click();
     await page.getByRole('list', { name: 'Chain of causes' }).getByRole('button', { name: cause }).click();
     await page.locator('[data-box].lit').first().waitFor();

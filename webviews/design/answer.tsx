@@ -2,20 +2,16 @@
 import type { DesignState, OverviewView } from '../../src/shared/contract/design.ts';
 import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';
+import { Caveats } from './caveats.tsx';
 import type { Model } from './model.ts';
 
 export function Answer({ model }: { readonly model: Model }) {
-  const { overview, breaks, progress, complaint, board } = model.state.value;
+  const { overview, breaks, progress, complaint } = model.state.value;
   const isMeasuring = complaint === null && (overview?.isOutdated ?? true);
   return (
     <section class="answer" aria-label="Answer" aria-busy={isMeasuring}>
       <div class={overview?.isOutdated ? 'goals outdated' : 'goals'}>
-        {board.checks.length > 0 && <p class="muted">If we read your drawing correctly:</p>}
-        <p class="verdict" role="status">
-          {overview && <Mark isMet={overview.meetsGoals} />}
-          {overview?.summary ?? (isMeasuring ? 'Running it at its own load…' : '')}
-        </p>
-        {overview && <Goals model={model} goals={overview.goals} />}
+        <Verdict model={model} isMeasuring={isMeasuring} />
       </div>
       {complaint !== null && (
         <div class="banner banner-error" role="alert">
@@ -51,14 +47,54 @@ export function Answer({ model }: { readonly model: Model }) {
   );
 }
 
-function Goals({ model, goals }: { readonly model: Model; readonly goals: OverviewView['goals'] }) {
+function Verdict({ model, isMeasuring }: { readonly model: Model; readonly isMeasuring: boolean }) {
+  const { overview, caveats, board } = model.state.value;
+  const playback = model.playback.value;
+  // The goals were measured with nothing broken, so they say nothing about the run on the drawing.
+  if (playback !== null)
+    return (
+      <p class="verdict" role="status">
+        {playback === 'running' ? 'Breaking it…' : `In this run: ${playback.chain.at(-1)!.text}`}
+      </p>
+    );
+  const serious = caveats.filter(({ isSerious }) => isSerious);
+  const isOtherLoad = model.loadFactor.value !== 1;
+  const isInDoubt = serious.length > 0 || isOtherLoad;
+  return (
+    <>
+      {serious.length > 0 && (
+        <p class="verdict" role="status">
+          <Mark isMet={false} isOpen />
+          What we ran may not be what you drew.
+        </p>
+      )}
+      <Caveats model={model} caveats={serious} />
+      {serious.length + board.checks.length > 0 && <p class="muted">If we read your drawing correctly:</p>}
+      {isOtherLoad && <p class="muted">The goals were measured at 1×, not at the slider’s load:</p>}
+      <p class={isInDoubt ? 'verdict in-doubt' : 'verdict'} role="status">
+        {overview && <Mark isMet={overview.meetsGoals} isOpen={isInDoubt || overview.isQualified} />}
+        {overview?.summary ?? (isMeasuring ? 'Running it at its own load…' : '')}
+      </p>
+      <Caveats model={model} caveats={caveats.filter(({ isSerious }) => !isSerious)} />
+      {overview && <Goals model={model} goals={overview.goals} isInDoubt={isInDoubt} />}
+    </>
+  );
+}
+
+interface GoalsProps {
+  readonly model: Model;
+  readonly goals: OverviewView['goals'];
+  readonly isInDoubt: boolean;
+}
+
+function Goals({ model, goals, isInDoubt }: GoalsProps) {
   return (
     <ul>
-      {goals.map(({ title, isMet, seen, hasRun }, row) => (
+      {goals.map(({ title, isMet, isClose, seen, hasRun }, row) => (
         <li key={title}>
-          <Mark isMet={isMet} />
+          <Mark isMet={isMet} isOpen={isClose || (isMet && isInDoubt)} />
           <span>
-            <span class="visually-hidden">{isMet ? 'Met: ' : 'Missed: '}</span>
+            <span class="visually-hidden">{isClose ? 'Too close to call: ' : isMet ? 'Met: ' : 'Missed: '}</span>
             {title}. <span class="muted">{seen}</span>{' '}
             {hasRun && (
               <button
@@ -77,7 +113,13 @@ function Goals({ model, goals }: { readonly model: Model; readonly goals: Overvi
   );
 }
 
-function Mark({ isMet }: { readonly isMet: boolean }) {
+function Mark({ isMet, isOpen }: { readonly isMet: boolean; readonly isOpen: boolean | undefined }) {
+  if (isOpen)
+    return (
+      <span class="mark open" aria-hidden="true">
+        ?
+      </span>
+    );
   return (
     <span class={isMet ? 'mark met' : 'mark missed'} aria-hidden="true">
       {isMet ? '✓' : '✗'}

@@ -50,11 +50,11 @@ function Architecture({ model }: { readonly model: Model }) {
     return () => {
       const { comparison: compared, breaks: found } = model.state.peek();
       const id = compared && !compared.isOutdated ? 'comparison' : found && !found.isOutdated ? 'breaks' : undefined;
-      if (id) document.querySelector(`[aria-labelledby=${id}]`)?.scrollIntoView({ block: 'nearest' });
+      if (id) document.querySelector(`[aria-labelledby=${id}]`)?.scrollIntoView({ block: 'start' });
     };
   }, [isSearching]);
   return (
-    <div class="architecture">
+    <div class={breaks || comparison ? 'architecture split' : 'architecture'}>
       <Stage model={model} />
       <div class="design-report">
         {runs ? <Answer model={model} /> : !isBlank && <Notice lines={[obstacle]} />}

@@ -10,7 +10,7 @@ const FACTORS = [0.1, 0.2, 0.3, 0.5, 0.7, 1, 1.5, 2, 3, 4, 5, 7, 10, 15, 20, 30,
 
 export function useLoad(model: Model) {
   const own = model.state.value.snapshot;
-  const factor = useSignal(1);
+  const factor = model.loadFactor;
   const other = useSignal<Snapshot | null>(null);
   const asked = useRef(0);
   useEffect(() => {

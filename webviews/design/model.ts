@@ -11,6 +11,8 @@ export interface Model extends Panel<DesignContract> {
   readonly tab: Signal<string>;
   /** The box to select on the whiteboard. */
   readonly revealed: Signal<{ readonly id: string } | undefined>;
+  /** The slider's multiple of the design's own load. */
+  readonly loadFactor: Signal<number>;
   /** The run that the whiteboard shows. */
   readonly playback: Signal<Playback | 'running' | null>;
   play(what: Params<DesignContract, 'play'>): Promise<void>;
@@ -33,6 +35,7 @@ export function createModel(panel: Panel<DesignContract>): Model {
     tab: signal(panel.state.peek().flowReport?.failure ? 'flow' : 'architecture'),
     key,
     revealed: signal(undefined),
+    loadFactor: signal(1),
     playback,
     async play(what) {
       latest = what;

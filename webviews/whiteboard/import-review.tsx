@@ -97,6 +97,14 @@ function correctionsOf(model: Model, check: Check): readonly Correction[] {
       const neighbors = { from: check.ids[place - 1], to: check.ids[place + 1] };
       return [{ label: 'Make it a box', edits: [{ action: 'convert', id, ...neighbors }] }, keep];
     }
+    case 'load':
+      return [
+        {
+          label: 'Don’t use it',
+          edits: check.ids.map((target) => ({ action: 'set', target, name: 'rate', value: '' })),
+        },
+        keep,
+      ];
     case 'label':
       return [{ label: 'Remove the label', edits: [{ action: 'label', from, to, label: '' }] }, keep];
     case 'missing':

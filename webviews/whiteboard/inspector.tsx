@@ -24,6 +24,7 @@ export function Inspector({ model }: { readonly model: Model }) {
       }}
     >
       <Content key={model.current.value} model={model} />
+      <MainAction model={model} />
       {model.selection.value.size > 0 && (
         <button
           type="button"
@@ -40,6 +41,18 @@ export function Inspector({ model }: { readonly model: Model }) {
       )}
     </div>
   );
+}
+
+/** The first thing that the panel can do to the selection, such as crashing it. The context menu has all of them. */
+function MainAction({ model }: { readonly model: Model }) {
+  const id = model.current.value;
+  if (id === undefined || model.selection.value.size !== 1) return null;
+  const [action] = model.props.value.actionsFor?.(id) ?? [];
+  return action ? (
+    <button type="button" class="board-button" onClick={action.run}>
+      {action.label}
+    </button>
+  ) : null;
 }
 
 function Content({ model }: { readonly model: Model }) {

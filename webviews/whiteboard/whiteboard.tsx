@@ -23,6 +23,19 @@ export function Whiteboard({ model }: { readonly model: Model }) {
     // At once, since the next letter may come before the next rendering.
     words.value = field.current!.value = letter;
   };
+  // A new panel has its focus on the heading, and a blank board invites people to type right away.
+  const invitesTyping = canEdit && model.drawing.value.isBlank;
+  useLayoutEffect(() => {
+    if (!invitesTyping) return undefined;
+    const onKeyDown = (event: KeyboardEvent): void => {
+      const isLetter = /^[\p{L}\d]$/u.test(event.key) && !event.ctrlKey && !event.metaKey && !event.altKey;
+      if (!isLetter || !document.activeElement?.matches('body, h1, h2, [role=tab]')) return;
+      event.preventDefault();
+      beginTyping(event.key);
+    };
+    document.addEventListener('keydown', onKeyDown);
+    return () => document.removeEventListener('keydown', onKeyDown);
+  }, [invitesTyping]);
   return (
     <div
       class={isMaximized.value ? 'board maximized' : 'board'}

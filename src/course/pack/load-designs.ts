@@ -6,6 +6,7 @@ import { checkWritten } from './load-questions.ts';
 import type { Loading, ValidFile } from './loading.ts';
 import { renderSnippet, sectionOf } from './markdown.ts';
 import type { Question } from './model.ts';
+import { withPrefixWords } from './prefix-words.ts';
 import { DesignFile, type TopicFile } from './schema.ts';
 import { GUIDE_SECTIONS } from './solution-sections.ts';
 import { parseYaml } from './yaml-document.ts';
@@ -41,7 +42,9 @@ export async function loadDesigns(
       return loadDesign(loading, paths, id);
     }),
   );
-  return loaded.filter((question) => question !== null);
+  return loaded
+    .filter((question) => question !== null)
+    .map((question) => withPrefixWords(question, loading.prefixLengths.designs));
 }
 
 async function loadDesign(loading: Loading, paths: DesignPaths, questionId: string): Promise<Question | null> {

@@ -11,7 +11,7 @@ import { loadSimulations } from './load-simulations.ts';
 import { loadTopic, type LoadedTopic } from './load-topic.ts';
 import { firstOfEach, Loading, type LoadEnvironment, type OwnChecked, type ValidFile } from './loading.ts';
 import type { CourseModule, DistributedSystemsTopic, Pack, PackOrigin, PackProblem, PackResult } from './model.ts';
-import { hasPrefixWords } from './prefix-words.ts';
+import { prefixLengthsFor } from './prefix-words.ts';
 import { FORMAT_VERSION, PackFile } from './schema.ts';
 import { satisfies } from './semver.ts';
 
@@ -68,7 +68,7 @@ async function load(files: PackFiles, origin: PackOrigin, environment: LoadEnvir
   }
   const { id: packId, title, version, description, authors, license, interview } = file.value;
   loading.isForStudents = file.value.edition === 'students';
-  loading.hasPrefixWords = hasPrefixWords(file.value.engine);
+  loading.prefixLengths = prefixLengthsFor(file.value.engine);
   const fits = checkPackFile(loading, file);
   if (packId !== BUILT_IN_ID && !satisfies('0.1.11', file.value.engine)) {
     const builtIn = await environment.builtIn?.();

@@ -66,7 +66,7 @@ function checked(
     usable
       .filter((entry) => entry.list === list)
       .map(({ question: { id, ...question } }) => ({ questionId: id, ...question }))
-      .map((question) => (loading.hasPrefixWords ? withPrefixWords(question) : question));
+      .map((question) => withPrefixWords(question, loading.prefixLengths.questions));
   return { questions: questionsIn('questions'), retest: questionsIn('retest') };
 }
 

@@ -48,8 +48,8 @@ export class Loading {
   readonly isShipped: boolean;
   /** Whether it is the students' edition of a pack, which has no solutions and mutants. */
   isForStudents = false;
-  /** Whether it was written for a format in which the words that find a label are prefixes. */
-  hasPrefixWords = false;
+  /** From how many letters on a word that finds a label is a prefix, as in older formats. */
+  prefixLengths = { questions: Infinity, designs: Infinity };
   /** The pack's own simulations by their names, with the check of their parameters. */
   own: ReadonlyMap<string, OwnChecked> = new Map();
   /** The pack's deep dives by id. Null stands for one with a mistake. */

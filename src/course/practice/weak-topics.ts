@@ -1,6 +1,6 @@
 /** Finds the topics in which a mock interview went badly, from what was stored of it. */
 import * as v from 'valibot';
-import { hasTerm } from '../../shared/util/words.ts';
+import { asPrefix, hasTerm } from '../../shared/util/words.ts';
 import type { PastInterview } from '../interview/past.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { idOf, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
@@ -41,7 +41,7 @@ export function weakTopics(
     ...topics.filter(({ title }) => review?.practice.includes(title)),
     ...asked.filter((each) => isPracticed(each.question) && isWrong(each)).map(({ topic }) => topic),
     ...recommended(packs).flatMap(({ topic, cues = [] }) =>
-      points.filter((point) => cues.some((cue) => hasTerm(point, cue))).map(() => topic),
+      points.filter((point) => cues.some((cue) => hasTerm(point, asPrefix(cue)))).map(() => topic),
     ),
   ];
   const count = (topic: DistributedSystemsTopic): number => signs.filter((sign) => sign === topic).length;

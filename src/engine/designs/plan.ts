@@ -6,6 +6,7 @@ import { SECOND } from '../sim/time.ts';
 import { clientsOf, type Clients } from './connections.ts';
 import { requestsOf, type Box, type Design, type RequestKind } from './design.ts';
 import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
+import { lockTimeOf } from './latency.ts';
 import { bytesOf, oversizedOf } from './payloads.ts';
 import { replicasOf, routesOf, type Routes, type Step } from './routes.ts';
 import { SETTINGS, type CallSettings, type SettingName, type Settings } from './settings.ts';
@@ -80,17 +81,19 @@ function newPlanOf(design: Design): Plan {
       const settings = arrow ? callSettingsOf(box, arrow) : settingsOf(box);
       return outboxes.includes(to) ? { ...settings, timeout: RELAY_TIMEOUT } : settings;
     };
+    const replicas = targets.filter((to) => replicasOf(design, box).includes(boxes[to]!.id));
+    const awaited = hops.filter(({ to, waits }) => waits && replicas.includes(to)).map(({ to }) => boxes[to]!);
     const made = requests.map(({ share }, kind) => (box.kind === 'users' && routes[kind]!.length > 0 ? share : 0));
     const total = made.reduce((sum, share) => sum + share, 0);
     return {
       node,
       box,
       behavior: KINDS[box.kind].behavior,
-      settings: settingsOf(box),
+      settings: { ...settingsOf(box), lockTime: lockTimeOf(box, awaited) },
       routes,
       charges: tills.map((till) => till === node),
       callees: new Map(targets.map((to) => [to, callee(to)])),
-      replicas: targets.filter((to) => replicasOf(design, box).includes(boxes[to]!.id)),
+      replicas,
       outboxes,
       shares: made.map((share) => (total > 0 ? share / total : 0)),
     };

@@ -226,7 +226,9 @@ class Router {
   }
 
   private readsReplicas(store: string): boolean {
-    return this.copiesOf(store).every((copy) => settingsOf(this.box(copy)).replicaReads);
+    const [primary, ...replicas] = this.copiesOf(store).map((copy) => settingsOf(this.box(copy)));
+    // A standby inside the primary's box takes no reads, but the replicas that are drawn beside it do.
+    return (primary!.replicaReads || primary!.replicas > 0) && replicas.every(({ replicaReads }) => replicaReads);
   }
 
   /** The arrows that the request's way names, or else those that lead to where it begins. */

@@ -9,8 +9,9 @@ import { Server } from './components/server.ts';
 import type { Site } from './components/site.ts';
 import { Store } from './components/store.ts';
 import { Users } from './components/users.ts';
-import type { Box, Design } from './design.ts';
+import type { Design } from './design.ts';
 import { NETWORK } from './kinds.ts';
+import { latencyBetween } from './latency.ts';
 import type { DesignMessage } from './messages.ts';
 import { planOf } from './plan.ts';
 
@@ -41,15 +42,6 @@ export function designSystem(design: Design, scale = 1): System<DesignMessage> {
       ),
     },
   };
-}
-
-/** One way. */
-export function latencyBetween(one: Box, other: Box): Micros {
-  const differIn = (place: 'zone' | 'region'): boolean =>
-    one[place] !== undefined && other[place] !== undefined && one[place] !== other[place];
-  if (differIn('region')) return NETWORK.regions.value;
-  if (one.kind === 'users' || other.kind === 'users') return NETWORK.users.value;
-  return differIn('zone') ? NETWORK.zones.value : NETWORK.nearby.value;
 }
 
 function link(value: Micros): LinkQuality {

@@ -1,5 +1,6 @@
 /** What `dsim design --json` prints: the report as data, without the runs behind it. */
 import type { Breaks, Comparison, Overview, Row } from '../../simulation/designs/answers/answers.ts';
+import { findCaveats, headlineOf } from '../../simulation/designs/answers/caveats.ts';
 import { capacityOf } from '../../simulation/designs/capacity/capacity.ts';
 import type { CapacityReport } from '../../simulation/designs/capacity/report.ts';
 import type { DesignReading } from '../../simulation/designs/reading/reading.ts';
@@ -19,8 +20,8 @@ export function reportAsJson(found: Named, capacity: CapacityReport, overview: O
     ...HEAD,
     ...readingOf(found),
     meetsGoals,
-    summary,
-    goals: goals.map(({ title, isMet, seen }) => ({ title, isMet, seen })),
+    summary: headlineOf(summary, findCaveats(found.text)),
+    goals: goals.map(({ title, isMet, isClose, seen }) => ({ title, isMet, isClose, seen })),
     capacity: capacityOf(found.reading.design).map((box) => ({
       ...box,
       limits: box.limits.map(({ ofOneKey: _, ...limit }) => limit),
@@ -60,6 +61,7 @@ function readingOf({ name, text, reading: { boxes, arrows, doubts, problems } }:
     })),
     arrows: arrows.map(({ from, to, label, arrow, why }) => ({ from, to, label, isLeftOut: !arrow, why })),
     doubts,
+    caveats: findCaveats(text),
     problems,
   };
 }

@@ -1,5 +1,7 @@
 /** What `dsim design` prints. */
 import { sentenceOf, type Breaks, type Comparison, type Overview } from '../../simulation/designs/answers/answers.ts';
+import type { Caveat } from '../../shared/contract/design.ts';
+import { headlineOf } from '../../simulation/designs/answers/caveats.ts';
 import type { Cost } from '../../simulation/designs/capacity/cost.ts';
 import type { CapacityReport } from '../../simulation/designs/capacity/report.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
@@ -18,6 +20,7 @@ export function tellReading(
   name: string,
   { boxes, arrows, design, doubts }: DesignReading,
   withSources: boolean,
+  caveats: readonly Caveat[],
 ): string {
   const requests = requestsOf(design).map(({ name, share, writes, charges }) => [
     name,
@@ -26,6 +29,10 @@ export function tellReading(
   ]);
   const network = Object.values(NETWORK).map(({ source }) => ['network', source]);
   return joined([
+    section(
+      `Check ${name} first`,
+      lines(caveats.filter(({ isSerious }) => isSerious).map(({ text, remedy }) => `${text} ${remedy}`)),
+    ),
     section(
       `How ${name} was read`,
       boxes.map(({ id, kind, why }) => [id, kind ? KINDS[kind].title : 'left out', why]),
@@ -46,7 +53,11 @@ export function tellReading(
   ]);
 }
 
-export function tellOverview({ summary, goals, waits, notes }: Overview, capacity: CapacityReport): string {
+export function tellOverview(
+  { summary, goals, waits, notes }: Overview,
+  capacity: CapacityReport,
+  caveats: readonly Caveat[],
+): string {
   const { parts, sizing, limits } = capacity;
   const shortages = sizing.shortages.map(({ label, has, needs, why }) => [
     label,
@@ -56,8 +67,9 @@ export function tellOverview({ summary, goals, waits, notes }: Overview, capacit
   ]);
   return joined([
     section(
-      summary,
-      goals.map(({ title, isMet, seen }) => [isMet ? 'met' : 'MISSED', title, seen]),
+      headlineOf(summary, caveats),
+      goals.map(({ title, isMet, isClose, seen }) => [isClose ? 'CLOSE' : isMet ? 'met' : 'MISSED', title, seen]),
+      lines(caveats.map(({ remedy }) => remedy)),
       [
         ['box', 'load', 'utilization', 'headroom', ''],
         ...parts.map(({ id, label, load, utilization, headroom, storageGrowth }) => {

@@ -1,6 +1,7 @@
 /** `dsim design FILE [FILE]`: runs a Mermaid flowchart as a design, or compares two. */
 import { messageOf } from '../../shared/contract/errors.ts';
 import type { Progress } from '../../simulation/designs/answers/answers.ts';
+import { findCaveats } from '../../simulation/designs/answers/caveats.ts';
 import { versionsIn, withVersion } from '../../simulation/designs/board/versions.ts';
 import { capacityReportOf } from '../../simulation/designs/capacity/report.ts';
 import { withSizes } from '../../simulation/designs/capacity/sizing.ts';
@@ -80,7 +81,7 @@ export async function runDesign(args: readonly string[], context: CommandContext
   }
   if (values.mermaid) {
     if (positionals.length !== 1) throw new UsageError('--mermaid takes one file.');
-    context.print(textOf(positionals[0]!, context).trimEnd());
+    context.print(flowchartIn(positionals[0]!, context).trimEnd());
     return 0;
   }
   const { question } = values;
@@ -106,7 +107,11 @@ export async function runDesign(args: readonly string[], context: CommandContext
     return 0;
   }
   if (!values.json)
-    context.print(found.map(({ name, reading }) => tellReading(name, reading, values.sources)).join('\n\n'));
+    context.print(
+      found
+        .map(({ name, text, reading }) => tellReading(name, reading, values.sources, findCaveats(text)))
+        .join('\n\n'),
+    );
 
   const pool = context.pool([], 1);
   const forget = context.onInterrupt(() => pool.stop());
@@ -148,7 +153,7 @@ async function examine(found: Found, { quick, json }: Options, pool: WorkerPool,
   const overview = await pool.overview(design);
   if (!overview) return undefined;
   const capacity = capacityReportOf(design);
-  if (!json) context.print(`\n${tellOverview(overview, capacity)}`);
+  if (!json) context.print(`\n${tellOverview(overview, capacity, findCaveats(found.text))}`);
   const breaks = quick ? undefined : await pool.whatBreaks(design, progressIn(context));
   if (!quick && !breaks) return undefined;
   if (json) context.print(reportAsJson(found, capacity, overview, breaks));
@@ -204,6 +209,12 @@ export function chartsIn(argument: string, context: CommandContext): readonly Ch
   return charts.map((chart) => ({ ...chart, file }));
 }
 
+/** The flowchart that would run, or else the first one. */
+function flowchartIn(argument: string, context: CommandContext): string {
+  const charts = chartsIn(argument, context);
+  return (charts.find(({ text }) => readDesign(text).isDesign) ?? charts[0]!).text;
+}
+
 /** The version with that number, or else the one that the import has chosen. @throws UserError if there is none */
 function versionOf(file: string, text: string, digits: string | undefined, context: CommandContext): Chart {
   const versions = versionsIn(text).map((version, index) => ({ ...version, name: `${file}:${index + 1}` }));
@@ -250,7 +261,7 @@ function whyOf(reading: Reading): string {
 
 export function textOf(file: string, context: CommandContext): string {
   try {
-    return context.readFile(file);
+    return context.readFile(file).replaceAll(/\r(?!\n)/g, '\n');
   } catch (error) {
     throw new UsageError(`${file} can't be read: ${messageOf(error)}`);
   }

@@ -28,9 +28,10 @@ export type FrameRole = v.InferOutput<typeof FrameRole>;
 /**
  * What an import wasn't sure of. `ids` has a box for its `name` or for being a `box`, both ends for an `arrow`, its
  * `label` or one that is `missing`, and for a `note` the arrows that it would have as a box: `api`, `note 1`, `db`.
+ * For a `load` that comes from a note, it has the users.
  */
 export const Check = v.object({
-  about: v.picklist(['drawing', 'name', 'box', 'note', 'arrow', 'label', 'missing']),
+  about: v.picklist(['drawing', 'name', 'box', 'note', 'arrow', 'label', 'missing', 'load']),
   ids: v.array(text),
   text,
 });

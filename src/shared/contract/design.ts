@@ -56,11 +56,28 @@ const CapacityView = v.object({
 });
 export type CapacityView = v.InferOutput<typeof CapacityView>;
 
+/** A guess of ours that a verdict rests on. */
+const Caveat = v.object({
+  about: v.picklist(['idle', 'arrows', 'names', 'entry', 'versions', 'kinds', 'load']),
+  /** Whether the run may be of another design than the one that is drawn. */
+  isSerious: flag,
+  text,
+  /** How to correct it in the file. */
+  remedy: text,
+  /** The ids of the boxes to look at. */
+  boxes: texts,
+  /** The load that a note offers for the first of them. */
+  rate: v.optional(v.number()),
+});
+export type Caveat = v.InferOutput<typeof Caveat>;
+
 /** The design at its own load, with nothing broken. */
 const OverviewView = v.object({
   meetsGoals: flag,
+  /** Whether it's too close to call, or comes with a warning. */
+  isQualified: v.optional(flag),
   summary: text,
-  goals: v.array(v.object({ title: text, isMet: flag, seen: text, hasRun: flag })),
+  goals: v.array(v.object({ title: text, isMet: flag, isClose: v.optional(flag), seen: text, hasRun: flag })),
   cost: v.object({
     summary: text,
     parts: v.array(v.object({ id: text, label: text, amount: text, basis: text, source: v.optional(text) })),
@@ -114,6 +131,7 @@ export const DesignState = v.object({
   ...DrawingView.entries,
   /** Where the reading may not be what the author meant. */
   doubts: texts,
+  caveats: v.array(Caveat),
   /** What holds for the design as a whole. */
   assumptions: v.array(v.object({ text, source: text })),
   capacity: v.nullable(CapacityView),

@@ -25,16 +25,23 @@ const NUMERAL = `10${EXPONENT}|(?:${DIGITS})(?:${TIMES_TEN})?`;
 /** In running text, "5G" and "3D" are names, and the "m" of "5m" is a million only if a word or nothing follows. */
 const SCALE = String.raw`(?![gt]\b|m\b(?! [a-z/]|[/+]|$))(?:${SCALE_NAMES})(?=[rqt]ps|req|[^a-z]|$)`;
 const DURATION = String.raw`(?![mdy]\b)(?:${TIME_NAMES})`;
-/** "10M users a day" count people, so only these nouns make a rate. */
-const EVENTS =
-  '(?:request|req|message|event|order|call|read|write|hit|view|click|redirect|upload|transaction|record)s?|queries|searches';
+/** "10M users a day" count people, and "2 replicas daily" machines. Any other noun makes a rate. */
+const PEOPLE =
+  'user|people|person|[dmw]au|visitor|customer|client|shopper|buyer|seller|member|subscriber|player|gamer|viewer|' +
+  'reader|writer|listener|rider|driver|passenger|guest|student|patient|employee|creator|merchant|developer|fan|active';
+const MACHINES = 'device|browser|server|node|instance|replica|shard|partition|worker';
+const WORD = String.raw`(?!(?:(?:${PEOPLE}|${MACHINES})s?|uniques|${DATA_NAMES}|${TIME_NAMES}|per|an?|each)\b)[a-z][a-z-]{1,20}\b`;
+/** "tweets", "new short URLs", "user requests" */
+const EVENTS = `(?:(?:${WORD}|${PEOPLE}) ){0,2}${WORD}`;
+/** After "daily", the phrase has no clear end, so only a plural counts: "daily tweets", but not "daily unique users". */
+const PLURAL_EVENTS = `${EVENTS}(?<=[^su]s|req)(?! (?:${PEOPLE}))`;
 const ADVERB = [...PERIOD_ADVERBS.keys()].join('|');
 const UNITS = [
   '(?<percent>%|percent)',
   '(?<perSecond>[rqt]ps|rpm)',
   '(?<bits>[kmgt])(?:bps|bit/s)',
   `(?:(?<bytes>${DATA_NAMES})|${EVENTS})? ?(?:/ ?|per |an? |each )(?<period>${TIME_NAMES})`,
-  `(?<adverb>(?:${ADVERB}) (?:${EVENTS})|(?:${EVENTS}) (?:${ADVERB}))`,
+  `(?<adverb>(?:${ADVERB}) ${PLURAL_EVENTS}|${PLURAL_EVENTS} (?:${ADVERB}))`,
   `(?<size>${DATA_NAMES})`,
   `(?<duration>${DURATION})`,
 ];

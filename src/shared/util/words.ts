@@ -18,9 +18,11 @@ export function wordsOf(text: string): string {
 
 /** "ws" and "ot" would begin too many other words, so these only have a plural. */
 const LONGEST_ACRONYM = 3;
-/** No word begins with "idempoten" or "reconcil" by accident, so a term this long may go on in any way. */
+/** A term this long may be a stem, as "idempoten" is. It takes suffixes, but no second word: "leaderboard" is no leader. */
 const SHORTEST_STEM = 6;
 const ENDING = /^(?:e|y|ie|[ei]?d|ied|ing|i?e?r|or|(?:at|icat)?ion|ment|al|able|ility|le|est|ness|ship)?s?$/;
+const SUFFIX =
+  /^(?:t|te|ted|ting|tion|ten|c[ey]|[ae]n(?:t|c[ey])|n|(?:al)?ly|ity|ism|ison|ional|iation|at(?:e|ed|ing|or)|[ai]b(?:le|ility)|(?:al)?i[sz](?:e[dr]?|ing|ation)|db)s?$/;
 /** Clipped words, and how the full ones begin. */
 const CLIPPINGS: ReadonlyMap<string, RegExp> = new Map([
   ['auth', /^auth(?:[nz]$|entic|oriz)/],
@@ -53,17 +55,16 @@ export function hasTerm(text: string, term: string): boolean {
   return positionsOf(term, wordsOf(text).split(' ')).length > 0;
 }
 
-/** The term that also matches every word that begins with this one, unless it's an acronym. */
-export function asPrefix(term: string): string {
-  const { length } = lettersOf(term);
-  return length > LONGEST_ACRONYM && length < SHORTEST_STEM ? `${term}*` : term;
+/** The term that also matches every word that begins with this one, if it has enough letters. */
+export function asPrefix(term: string, minLetters = SHORTEST_STEM): string {
+  return lettersOf(term).length >= minLetters && !term.endsWith('*') ? `${term}*` : term;
 }
 
 const lettersOf = (term: string): string => term.toLowerCase().replace(/[^\p{L}\p{N}]+/gu, '');
 
 function isFormOf(term: string, word: string): boolean {
   if (term.length <= LONGEST_ACRONYM) return word === term || word === `${term}s`;
-  if (term.length >= SHORTEST_STEM && word.startsWith(term)) return true;
+  if (term.length >= SHORTEST_STEM && word.startsWith(term) && SUFFIX.test(word.slice(term.length))) return true;
   return (CLIPPINGS.get(term)?.test(word) ?? false) || stemsOf(term).some((stem) => hasEnding(word, stem, term));
 }
 

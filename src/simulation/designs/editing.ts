@@ -22,7 +22,7 @@ import type { Flowchart, FlowNode } from './reading/flowchart.ts';
 import { TIMES } from './reading/label-phrases.ts';
 import { writtenLabel } from './reading/labels.ts';
 import { parseFlowchart } from './reading/parser.ts';
-import { interpret, readDesign } from './reading/read-design.ts';
+import { readDesign } from './reading/read-design.ts';
 import type { BoxReading, Reading } from './reading/reading.ts';
 import { parseSource, type Source } from './reading/source.ts';
 import { idiomIn } from './reading/statements.ts';
@@ -34,7 +34,7 @@ import { applied, breakBeforeStatement, withLines, type TextEdit } from './text-
 export function withKind(text: string, id: string, kind: Kind | undefined): string {
   const source = parseSource(text);
   nodeOf(source.chart, id);
-  const replacement = kindReplacement(kind, boxOf(interpret(source).reading, id)?.kind);
+  const replacement = kindReplacement(kind, boxIn(text, id)?.kind);
   const plain = withItems(source, [id], [{ ...replacement, phrase: undefined }]);
   const box = boxIn(plain, id);
   return box?.kind === kind && !box?.isGuess ? plain : withItems(source, [id], [replacement]);
@@ -46,7 +46,7 @@ export function withSetting(text: string, target: Target, name: SettingName, val
   if (mistake) throw new UserError(mistake);
   const source = parseSource(text);
   for (const id of typeof target === 'string' ? [target] : [target.from, target.to]) nodeOf(source.chart, id);
-  const { reading } = interpret(source);
+  const reading = readDesign(text);
   if (typeof target !== 'string')
     return withItems(source, [target, ...namesOfArrow(reading, target)], [settingReplacement(undefined, name, value)]);
   const { edits, replacements } = settingEdits(source, target, boxOf(reading, target)?.kind, [

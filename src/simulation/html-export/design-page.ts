@@ -1,6 +1,7 @@
 /** A design as a page: its goals, its sizes and limits, and what breaks first, with the runs that show it. */
 import { SECOND } from '../../engine/sim/time.ts';
 import { consequenceOf, type Replay } from '../designs/answers/answers.ts';
+import { findCaveats, headlineOf } from '../designs/answers/caveats.ts';
 import { capacityReportOf } from '../designs/capacity/report.ts';
 import { designIn } from '../designs/conditions.ts';
 import type { OnProgress } from '../workers/tasks.ts';
@@ -44,9 +45,10 @@ export async function pageOfDesign(
   const notes = [breaks.unnoticed, overview.cost.summary, ...breaks.notes].filter(Boolean);
   const { sizing, limits } = capacityReportOf(design);
   const capacity = { sizing, limits };
+  const summary = headlineOf(overview.summary, findCaveats(text));
   return isStopped
     ? undefined
-    : { runs, design: { summary: overview.summary, goals, capacity, sizing: breaks.sizing, breaks: rows, notes } };
+    : { runs, design: { summary, goals, capacity, sizing: breaks.sizing, breaks: rows, notes } };
 }
 
 function runOf(session: SavedSession, title: string, instruction: string): PageRun {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { otherKeysOf, perBehavior, planOf, reachOf, showsWrites, storesOf } from '../../../src/engine/designs/plan.ts';
-import { latencyBetween } from '../../../src/engine/designs/system.ts';
+import { latencyBetween } from '../../../src/engine/designs/latency.ts';
 import { SECOND } from '../../../src/engine/sim/time.ts';
 import { arrowsIn, design, ORDER, partsOf, READ } from './designs.ts';
 

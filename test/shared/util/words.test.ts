@@ -12,6 +12,7 @@ describe('a term', () => {
 
   it("doesn't match another word that begins or ends with it", () => {
     const cases = `post in PostgreSQL; late in latency; event in eventual; count in country; lock in block; ot in OTP;
+      leader in Leaderboard; master in Mastercard; server in serverless;
       gate in gateway; synchronous in asynchronous; plane in plan; - in anything`;
     for (const [term = '', text = ''] of pairs(cases)) assert.ok(!hasTerm(text, term), `"${term}" in "${text}"`);
   });

@@ -1,5 +1,5 @@
 /** Finds the fact that answers a clarifying question, without a language model. */
-import { positionsOf } from '../../../shared/util/words.ts';
+import { asPrefix, positionsOf } from '../../../shared/util/words.ts';
 import type { Fact } from '../../pack/model.ts';
 import { rootsIn } from '../../pack/search-words.ts';
 import { SUBJECTS } from './subjects.ts';
@@ -59,7 +59,9 @@ function ranked(question: string, facts: readonly Fact[]): { fact: Fact; score: 
   const telling = roots.filter(
     (root, place) => !(FRAMING.has(root) && place > 0 && SUBJECT_WORDS.has(roots[place - 1]!)),
   );
-  const found = facts.map((fact) => [...termsOf(fact)].filter(([term]) => positionsOf(term, telling).length > 0));
+  const found = facts.map((fact) =>
+    [...termsOf(fact)].filter(([term]) => positionsOf(asPrefix(term), telling).length > 0),
+  );
   /** A term that several facts have tells them apart less well. A passing mention doesn't weaken a fact's own subject. */
   const spreadOf = (term: string, own: number): number =>
     found.flat().reduce((sum, [other, weight]) => sum + (other === term && weight > own / 2 ? weight : 0), 0);

@@ -23,8 +23,6 @@ export class Cache extends Station {
     /** The servers with the lowest numbers are the cold ones, and the lost ones. */
     cold: 0,
     lost: 0,
-    /** From then on, the keys of lost servers go to the others. */
-    noticedAt: 0,
     /** By key that is being loaded: the readers who wait for it. */
     parked: new Map<number, readonly Progress[]>(),
     /** By key: the last write that it has acknowledged and not yet passed on. */
@@ -60,17 +58,19 @@ export class Cache extends Station {
   }
 
   protected assign(from: NodeId, call: Call): Job {
-    const { lost, noticedAt } = this.state;
-    const { servers } = this.settings;
+    const { lost } = this.state;
+    const { servers, replicas } = this.settings;
     const { key } = call.request;
     const arrivedAt = this.context.now();
-    const hasMoved = key % servers < lost && arrivedAt >= noticedAt && this.isReachable;
+    const hasMoved = key % servers < lost && replicas === 0 && this.isNoticed(key % servers) && this.isReachable;
     const server = hasMoved ? lost + (Math.floor(key / servers) % (servers - lost)) : key % servers;
     return { call, from, arrivedAt, server, pool: server };
   }
 
-  protected isLost({ server }: Job): boolean {
-    return server < this.state.lost;
+  protected isLost(job: Job): boolean {
+    const { replicas, writeBehind } = this.settings;
+    const isKeptByReplica = replicas > 0 && writeBehind && this.writes(job.call.request);
+    return job.server < this.state.lost || (!isKeptByReplica && this.isForgotten(job));
   }
 
   protected serve(progress: Progress): void {
@@ -109,10 +109,11 @@ export class Cache extends Station {
     if (command.verb === 'empty') {
       this.empty(settings.servers);
     } else if (command.verb === 'lose') {
+      const before = state.lost;
       state.lost = Math.min(settings.servers, state.lost + command.count);
+      this.markLost(before, state.lost);
       context.note({ note: 'lost-servers', servers: state.lost });
       // A replica has the keys, so they neither move nor get lost.
-      state.noticedAt = settings.replicas > 0 ? Number.MAX_SAFE_INTEGER : context.now() + settings.healthCheck;
       if (settings.replicas > 0) context.setTimer('failover', Math.round(settings.failover));
       else this.empty(state.lost);
     } else if (command.verb === 'bring back' && state.lost > 0) {

@@ -28,8 +28,6 @@ export class Server extends Station {
     servers: this.settings.servers,
     /** Those with the lowest numbers are the lost ones. */
     lost: 0,
-    /** Until then, callers still send to the lost servers. */
-    noticedAt: 0,
     /** Workers that have had their cold start. */
     warm: 0,
     /** The servers that the autoscaler has asked for, and that are starting. */
@@ -75,16 +73,18 @@ export class Server extends Station {
   }
 
   protected assign(from: NodeId, call: Call): Job {
-    const { servers, lost, noticedAt } = this.state;
+    const { servers, lost } = this.state;
     const arrivedAt = this.context.now();
     // Consumers fetch their messages, so one that is gone gets no more of them.
-    const isNoticed = arrivedAt >= noticedAt || this.site.plan.parts[from]!.behavior === 'queue';
-    const first = isNoticed && lost < servers ? lost : 0;
+    const fetches = this.site.plan.parts[from]!.behavior === 'queue';
+    let avoided = lost;
+    if (!fetches) while (avoided > 0 && !this.isNoticed(avoided - 1)) avoided--;
+    const first = avoided < servers ? avoided : 0;
     return { call, from, arrivedAt, server: this.context.random.between(first, servers - 1), pool: 0 };
   }
 
-  protected isLost({ server }: Job): boolean {
-    return server < this.state.lost;
+  protected isLost(job: Job): boolean {
+    return job.server < this.state.lost || this.isForgotten(job);
   }
 
   protected override isConnected({ from }: Job): boolean {
@@ -128,8 +128,9 @@ export class Server extends Station {
       state.warm = 0;
       context.note({ note: 'emptied' });
     } else if (command.verb === 'lose') {
+      const before = state.lost;
       state.lost = Math.min(state.servers, state.lost + command.count);
-      state.noticedAt = context.now() + this.settings.healthCheck;
+      this.markLost(before, state.lost);
       context.note({ note: 'lost-servers', servers: state.lost });
       if (alive > 0) this.connections.drop(1 - this.alive / alive);
     } else if (command.verb === 'bring back' || command.verb === 'servers') {

@@ -19,6 +19,8 @@ export function stationState() {
     started: 0,
     slowdown: 1,
     isSaturated: false,
+    /** By server or partition: when it was last lost. */
+    lostAt: new Map<number, Micros>(),
     // In this second.
     arrivals: 0,
     refused: 0,
@@ -87,6 +89,22 @@ export abstract class Station extends Component {
   protected abstract assign(from: NodeId, call: Call): Job;
   /** Whether the job went to a server that is gone. Its caller never hears of it again. */
   protected abstract isLost(job: Job): boolean;
+  /** Whether the job's server was lost after it had taken the job. It comes back without its memory. */
+  protected isForgotten({ server, arrivedAt }: Job): boolean {
+    const { lostAt } = this.state;
+    return lostAt.size > 0 && arrivedAt < (lostAt.get(server) ?? -Infinity);
+  }
+
+  /** Records the loss of the servers from `first` up to, but not including, `end`. */
+  protected markLost(first: number, end: number): void {
+    for (let server = first; server < end; server++) this.state.lostAt.set(server, this.context.now());
+  }
+
+  /** Whether a health check has told callers about this lost server. */
+  protected isNoticed(server: number): boolean {
+    return this.context.now() >= this.state.lostAt.get(server)! + this.settings.healthCheck;
+  }
+
   /** The job has had its time. */
   protected abstract serve(progress: Progress): void;
 

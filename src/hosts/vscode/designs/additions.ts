@@ -6,13 +6,13 @@ import { withHome } from '../../../simulation/designs/board/frames.ts';
 import { notesIn, withNote, withNoteChanged } from '../../../simulation/designs/board/notes.ts';
 import { withPasted } from '../../../simulation/designs/board/pasting.ts';
 import { placesIn, withMorePlaces } from '../../../simulation/designs/board/places.ts';
-import { freeId, withStatements } from '../../../simulation/designs/board/statements.ts';
+import { freeId } from '../../../simulation/designs/board/statements.ts';
 import { withArrow, withBox, withoutBox } from '../../../simulation/designs/editing.ts';
 import { formatOf } from '../../../simulation/designs/import/formats.ts';
 import { importDrawing } from '../../../simulation/designs/import/import.ts';
-import { writtenLabel } from '../../../simulation/designs/reading/labels.ts';
 import { isFlowchart, parseFlowchart } from '../../../simulation/designs/reading/parser.ts';
-import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
+import { interpret, readDesign } from '../../../simulation/designs/reading/read-design.ts';
+import { chartWithBox, parseSource } from '../../../simulation/designs/reading/source.ts';
 import { KINDS, type Kind } from '../../../engine/designs/kinds.ts';
 
 type Action<Name> = Extract<SingleEdit, { action: Name }>;
@@ -29,10 +29,10 @@ export function withNewBox(text: string, { kind: named, label, from }: Action<'a
 
 /** As a box with this label would be read, there in the drawing. */
 function kindCalled(text: string, label: string, from: string | undefined): Kind {
-  const id = freeId('n', parseFlowchart(text).nodes.keys());
-  const box = `${id}[${writtenLabel(label, true)}]`;
-  const tried = withStatements(text, [from === undefined ? box : `${from} --> ${box}`]);
-  return readDesign(tried).boxes.find((each) => each.id === id)?.kind ?? 'service';
+  const source = parseSource(text);
+  const id = freeId('n', source.chart.nodes.keys());
+  const chart = chartWithBox(source, { id, label }, from === undefined ? [] : [{ from, to: id }]);
+  return interpret({ ...source, chart }).reading.boxes.find((each) => each.id === id)?.kind ?? 'service';
 }
 
 export function placed({ text, id }: Added, spot: Partial<Pick<Action<'frame'>, 'at' | 'size' | 'frame'>>): string {

@@ -7,6 +7,7 @@ import type { Params } from '../../../shared/contract/protocol.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Progress } from '../../../simulation/designs/answers/answers.ts';
+import { findCaveats } from '../../../simulation/designs/answers/caveats.ts';
 import { boardOf } from '../../../simulation/designs/board/board.ts';
 import { viewOfReading } from '../../../simulation/designs/board/view.ts';
 import { capacityReportOf, type CapacityReport } from '../../../simulation/designs/capacity/report.ts';
@@ -159,6 +160,7 @@ class DesignContent implements PanelContent<DesignContract> {
       isBlank: isBlank(drawing.text),
       ...viewOfReading(reading, drawing.firstLine),
       board: boardOf(drawing.text),
+      caveats: findCaveats(drawing.text),
       kinds,
       ...(reading.isDesign && { flow: viewOfFlow(drawing.text, reading) }),
       flowReport: this.flowCheck.reportOn(drawing.text, reading),

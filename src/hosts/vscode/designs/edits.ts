@@ -128,10 +128,11 @@ function withTyped(text: string, target: Target, name: SettingName, typed: strin
   if (typed.trim() === '') return assumed;
   const value = parseValue(name, typed);
   if (value === undefined) throw new UserError(`Enter ${expectedFor(name)}.`);
+  if (typeof value !== 'boolean') return withSetting(text, target, name, value);
   // A switch has no field to empty, so turning it back takes the comment away.
   const owner =
     typeof target === 'string' ? readDesign(assumed).boxes.find(({ id }) => id === target) : arrowIn(assumed, target);
-  const isUsual = typeof value === 'boolean' && owner?.numbers.find((each) => each.name === name)?.value === value;
+  const isUsual = owner?.numbers.find((each) => each.name === name)?.value === value;
   return isUsual ? assumed : withSetting(text, target, name, value);
 }
 

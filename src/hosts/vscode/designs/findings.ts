@@ -64,11 +64,12 @@ export interface Findings {
 }
 
 export function viewOfOverview(overview: FoundOverview, isOutdated: boolean): OverviewView {
-  const { meetsGoals, summary, goals, cost, notes } = overview;
+  const { meetsGoals, isQualified, summary, goals, cost, notes } = overview;
   return {
     meetsGoals,
+    ...(isQualified && { isQualified }),
     summary,
-    goals: goals.map(({ title, isMet, seen, replay }) => ({ title, isMet, seen, hasRun: replay !== undefined })),
+    goals: goals.map(({ replay, ...goal }) => ({ ...goal, hasRun: replay !== undefined })),
     cost: { summary: cost.summary, parts: [...cost.parts], notes: [...cost.notes] },
     notes: [...notes],
     isOutdated,

@@ -78,11 +78,23 @@ function telling(tryout: Tryout): Tryout {
   return { ...tryout, failures };
 }
 
-const isSurvived = ({ missed }: TriedFailure): boolean => missed.length === 0;
+const isSurvived = ({ missed, users, data, recovers }: TriedFailure): boolean =>
+  missed.length === 0 && users !== 'failed' && data !== 'lost' && recovers;
+
+const USERS = { served: 'yes', delayed: 'slowly', failed: 'not all' };
+const DATA = { kept: 'none seen', lost: 'yes', unchecked: 'not checked' };
 
 function summaryOf({ overview, failures }: Tryout): string {
   if (failures.length === 0) return overview.summary;
-  return `${overview.summary} Failure tests passed: ${failures.filter(isSurvived).length} of ${failures.length}.`;
+  const count = (holds: (failure: TriedFailure) => boolean): string =>
+    `${failures.filter(holds).length} of ${failures.length}`;
+  const isChecked = failures.some(({ data }) => data !== 'unchecked');
+  const outcomes = [
+    `all users were served in ${count(({ users }) => users !== 'failed')}`,
+    isChecked ? `data was lost in ${count(({ data }) => data === 'lost')}` : "data loss wasn't checked",
+    `it recovered in ${count(({ recovers }) => recovers)}`,
+  ];
+  return `${overview.summary} Failure tests: ${outcomes.join('; ')}.`;
 }
 
 function goalsIn({ overview }: Tryout, { goals }: Conditions): Result[] {
@@ -97,10 +109,12 @@ function goalsIn({ overview }: Tryout, { goals }: Conditions): Result[] {
 function failuresIn({ failures }: Tryout): Result[] {
   return failures
     .toSorted((one, other) => Number(isSurvived(one)) - Number(isSurvived(other)))
-    .map(({ missed, row }) => {
+    .map((failure) => {
+      const { missed, row, users, data, recovers } = failure;
+      const outcome = `Users served: ${USERS[users]}. Data lost: ${DATA[data]}. Recovered: ${recovers ? 'yes' : 'no'}.`;
       const verdict = missed.length > 0 ? ` Missed: ${listed(missed.map(({ goal }) => goal))}.` : '';
-      const details = `${consequenceOf(row)}${verdict}`;
-      return { isFine: missed.length === 0, headline: row.cause, details, run: { text: 0, replay: row.replay } };
+      const details = `${consequenceOf(row)} ${outcome}${verdict}`;
+      return { isFine: isSurvived(failure), headline: row.cause, details, run: { text: 0, replay: row.replay } };
     });
 }
 

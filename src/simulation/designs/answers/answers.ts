@@ -20,6 +20,8 @@ export interface Replay {
 /** The design at its own load, with nothing broken. */
 export interface Overview {
   readonly meetsGoals: boolean;
+  /** Whether the summary is neither a plain yes nor a plain no: it's too close to call, or comes with a warning. */
+  readonly isQualified?: boolean;
   /** `At 10,000 req/s, the design meets both goals.` */
   readonly summary: string;
   readonly goals: readonly GoalResult[];
@@ -34,6 +36,8 @@ export interface GoalResult {
   /** `p99 below 200 ms` */
   readonly title: string;
   readonly isMet: boolean;
+  /** Whether another run could end on the other side of the goal. */
+  readonly isClose?: boolean;
   /** `p99 is 84 ms.` */
   readonly seen: string;
   /** Only if it is missed. */
@@ -128,7 +132,11 @@ export interface Tryout {
 export interface TriedFailure {
   readonly when: FailureName;
   readonly row: Row;
-  /** Empty if the design survives it. */
+  readonly users: 'served' | 'delayed' | 'failed';
+  /** Only a run with the goal that nothing is lost follows single writes. */
+  readonly data: 'kept' | 'lost' | 'unchecked';
+  readonly recovers: boolean;
+  /** The goals of the question that it misses. Users may suffer although there are none. */
   readonly missed: readonly Miss[];
 }
 

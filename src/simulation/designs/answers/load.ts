@@ -29,8 +29,11 @@ const MOST_CALLS = 2_000;
 
 export interface Level {
   readonly goal: ServiceLevel;
+  /** Infinite for the age of a backlog that grows without end. */
   readonly value: number;
   readonly isMet: boolean;
+  /** The lowest and the highest value in parts of the run, if the estimate isn't stable. */
+  readonly range?: readonly [low: number, high: number];
 }
 
 export interface LoadTest {
@@ -163,6 +166,7 @@ export function tellLevel({ goal, value }: Level): string {
   if (goal.kind === 'latency')
     return `p${goal.percentile}${goal.request === undefined ? '' : ` of "${goal.request}"`} is ${duration(value)}`;
   const requests = goal.request === undefined ? 'requests' : `"${goal.request}" requests`;
+  if (value === Infinity) return `${requests} wait longer and longer, because the backlog grows without end`;
   if (goal.kind === 'done') return `${requests} are done ${value === 0 ? 'at once' : `after up to ${duration(value)}`}`;
   return `${value === 0 ? 'no' : `${percent(value)} of`} ${requests} fail`;
 }

@@ -1,9 +1,9 @@
 /** A design with nothing broken: its goals, where requests wait, and the cost. */
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import { goalsOf, type Design } from '../../../engine/designs/design.ts';
-import { propertyOf } from '../../../engine/designs/goals.ts';
+import { propertyOf, WINDOW } from '../../../engine/designs/goals.ts';
 import type { Part, Plan } from '../../../engine/designs/plan.ts';
-import { MILLISECOND } from '../../../engine/sim/time.ts';
+import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import type { GoalResult, Overview } from './answers.ts';
 import { costOf } from '../capacity/cost.ts';
 import { tellOversized } from '../capacity/oversized.ts';
@@ -19,10 +19,13 @@ import {
   testLoad,
   testPatiently,
   trialAt,
+  levelsOf,
+  type Level,
   type LoadTest,
 } from './load.ts';
+import { isTooClose, settle } from './steady-state.ts';
 import { requestGoalsOf, type Breach } from './trial.ts';
-import { callsTo, duration, firstOf, rateAt, requestRate, withPlainLabels } from '../words.ts';
+import { callsTo, duration, firstOf, percent, rateAt, requestRate, withPlainLabels } from '../words.ts';
 
 /** What all answers begin with. */
 export interface Checkup {
@@ -44,7 +47,7 @@ export function overviewOf(design: Design): Overview {
 
 export function checkUp(design: Design, load: number): Checkup {
   const quick = testLoad(design, load, PACE.fine);
-  const test = quick.isMet && isOverloaded(quick) ? testPatiently(design, load, PACE.medium) : quick;
+  const test = settle(quick.isMet && isOverloaded(quick) ? testPatiently(design, load, PACE.medium) : quick);
   const exactRuns = requestGoalsOf(design).length > 0 ? EXACT_RUNS : [];
   const trials = exactRuns.map((run) => trialAt(design, Math.min(load, run.load), run.load).runUntil(run.seconds));
   // Of the runs that miss a goal, the smallest comes last and stays.
@@ -67,9 +70,13 @@ export function tellCheckup(checkup: Checkup): Overview {
     ...(behind.length > 0 ? [`The backlog of ${listed(behind)} keeps growing.`] : []),
   ];
   const gap = missed === 0 ? tellMissingStore(trial.plan) : undefined;
+  const isOpen = goals.some(({ isClose }) => isClose) && goals.every(({ isMet, isClose }) => isMet || isClose);
+  const outcome = isOpen ? "it's too close to call: the design runs near saturation" : `the design ${verdict}`;
+  const isQualified = isOpen || (missed === 0 && !gap && warnings.length > 0);
   return {
     meetsGoals: missed === 0 && !gap,
-    summary: [gap ?? `At ${requestRate(load)}, the design ${verdict}.`, ...warnings].join(' '),
+    ...(isQualified && { isQualified }),
+    summary: [gap ?? `At ${requestRate(load)}, ${outcome}.`, ...warnings].join(' '),
     goals,
     waits: trial.plan.parts
       .map((part) => ({ id: part.box.id, label: part.box.label, text: waitsAt(test, part).join(' ') }))
@@ -106,11 +113,26 @@ function goalResultsOf({ test, breaches }: Checkup): readonly GoalResult[] {
       const exactLoad = test.trial.scale === 1 ? test.load : Math.min(test.load, PACE.medium);
       return { title, isMet: true, seen: `It held in exact runs with up to ${requestRate(exactLoad)}.` };
     }
-    const seen = `${tellLevel(level).replace(/^(?:no|requests)/, capitalized)}.`;
-    if (level.isMet) return { title, isMet: true, seen };
-    const { trial } = smaller.find(({ levels }) => levels.some((each) => each.goal === goal && !each.isMet)) ?? test;
-    return { title, isMet: false, seen, replay: trial.replayAt(trial.now) };
+    const seen = `${tellLevel(level).replace(/^(?:no|requests)/, capitalized)}.${tellRange(level)}`;
+    const result = { title, isMet: level.isMet, seen, ...(isTooClose(level) && { isClose: true }) };
+    if (level.isMet) return result;
+    const shown = smaller.find(({ levels }) => levels.some((each) => each.goal === goal && !each.isMet)) ?? test;
+    return { ...result, replay: shown.trial.replayAt(shown === test ? firstMiss(test, level) : shown.trial.now) };
   });
+}
+
+function tellRange({ goal, range }: Level): string {
+  if (!range) return '';
+  const [low, high] = range.map((value) => (goal.kind === 'errors' ? percent(value) : duration(value)));
+  return ` Parts of the run gave ${low} to ${high}.`;
+}
+
+/** The second at which a run first shows a miss. A long run would take too long to open at its end. */
+function firstMiss({ trial, span: [since, until] }: LoadTest, { goal }: Level): number {
+  const length = WINDOW / SECOND;
+  for (let end = since + length; end < until; end += length)
+    if (levelsOf(trial, [end - length, end]).some((level) => level.goal === goal && !level.isMet)) return end;
+  return until;
 }
 
 function waitsAt(test: LoadTest, part: Part): readonly string[] {

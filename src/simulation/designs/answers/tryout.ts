@@ -12,13 +12,14 @@ import { runnable } from '../model/model.ts';
 import { readModel } from '../model/read-model.ts';
 import { writeMermaid } from '../model/write-mermaid.ts';
 import { parseGoal } from '../reading/comments.ts';
-import type { Miss, Progress, Tryout } from './answers.ts';
-import { effectOf } from './effect.ts';
+import type { Miss, Progress, TriedFailure, Tryout } from './answers.ts';
+import { effectOf, type Effect } from './effect.ts';
 import { failuresOf, outageOf, type Failure } from './failures.ts';
 import { baselineOf, incidentOf, type Incident } from './incident.ts';
 import { limitOf } from './limit.ts';
 import { ownLoad, tellLevel } from './load.ts';
 import { checkUp, tellCheckup, type Checkup } from './overview.ts';
+import { requestGoalsOf } from './trial.ts';
 import { announcer, bearableLoad, tellIncident } from './what-breaks.ts';
 import { withPlainLabels } from '../words.ts';
 
@@ -75,14 +76,33 @@ export function tryOut(
     announce(failure.cause);
     const incident = incidentOf(usual, failure);
     const { row } = tellIncident(checkup, incident);
-    const isLasting = effectOf({ ...incident, breaches: [] }).harm === 'lasting';
+    const effect = effectOf({ ...incident, breaches: [] });
+    const isLasting = effect.harm === 'lasting';
     const lasting: Miss[] = isLasting
       ? [{ goal: RECOVERY, kind: 'recovery', seen: capitalized(row.effect), replay: row.replay }]
       : [];
     const misses = [...breachesIn(incident, checkup, goals), ...missesMeanwhile(incident, levels), ...lasting];
-    return { when, row, missed: misses.map((miss) => ({ ...miss, when, cause: failure.cause })) };
+    return {
+      when,
+      row,
+      users: fateOfUsers(effect),
+      data: fateOfData(incident, checkup),
+      recovers: !isLasting,
+      missed: misses.map((miss) => ({ ...miss, when, cause: failure.cause })),
+    };
   });
   return { text, overview, failures, missed };
+}
+
+function fateOfUsers({ harm, symptom }: Effect): TriedFailure['users'] {
+  if (symptom === 'errors' || harm === 'errors') return 'failed';
+  return symptom === 'delays' || symptom === 'missed goal' ? 'delayed' : 'served';
+}
+
+function fateOfData({ trial, breaches }: Incident, checkup: Checkup): TriedFailure['data'] {
+  if (!requestGoalsOf(trial.design).includes('nothing-lost')) return 'unchecked';
+  const isLost = checkup.breaches.has('nothing-lost') || breaches.some(({ property }) => property === 'nothing-lost');
+  return isLost ? 'lost' : 'kept';
 }
 
 /** @throws UserError that names a goal that can't be read */

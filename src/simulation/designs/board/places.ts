@@ -5,7 +5,7 @@
 import type { Place } from '../../../shared/contract/board.ts';
 import type { Flowchart } from '../reading/flowchart.ts';
 import { parseFlowchart } from '../reading/parser.ts';
-import { applied, lineAfter, removal } from '../text-edits.ts';
+import { applied, breakBeforeStatement, removal, withLines } from '../text-edits.ts';
 import { notesIn } from './notes.ts';
 
 const PLACE = /^%% at (-?\d{1,6}),(-?\d{1,6})(?: (\d{1,6})x(\d{1,6}))? (.+)$/;
@@ -28,11 +28,7 @@ export function withPlaces(text: string, places: readonly Place[]): string {
     text,
     old.map((comment) => removal(text, comment)),
   );
-  const [left, end] = [parseFlowchart(rest), rest.trimEnd().length];
-  return applied(
-    rest,
-    ofDrawn(places, text, chart).map((place) => lineAfter(rest, left, end, commentOf(place))),
-  );
+  return withLines(rest, ofDrawn(places, text, chart).map(commentOf), breakBeforeStatement(text, chart));
 }
 
 /** Adds or replaces some places, and drops those of things that are gone. */

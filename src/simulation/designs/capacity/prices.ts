@@ -61,8 +61,8 @@ function perMessage(queue: string, { million, listed }: Metered): CallPrice {
   return { ...perCall(`${queue}, with three requests for each message,`, metered), flat: million };
 }
 
-const SERVER = perServer('EC2', 'm5.xlarge');
-const LARGE_SERVER = perServer('EC2', 'm5.4xlarge');
+const SERVER = { ...perServer('EC2', 'm5.xlarge'), cores: 4 };
+const LARGE_SERVER = { ...perServer('EC2', 'm5.4xlarge'), cores: 16 };
 const REDIS = perServer('ElastiCache', 'cache.r6g.large');
 
 export const PRICES: Readonly<Record<Exclude<Kind, 'users'>, Price>> = {

@@ -3,7 +3,7 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import { KINDS, NETWORK } from '../../../engine/designs/kinds.ts';
 import { behaviorOf, otherKeysOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
 import { includesLot, type Hop, type Step } from '../../../engine/designs/routes.ts';
-import { latencyBetween } from '../../../engine/designs/system.ts';
+import { latencyBetween } from '../../../engine/designs/latency.ts';
 import { ln } from '../../../engine/sim/math.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';

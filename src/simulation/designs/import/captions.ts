@@ -70,6 +70,15 @@ export function withCaptions(sketch: Sketch): Sketch {
   };
   const guessed = new Set(assign(arrows, isLabel, toFarArrow, REACH.farArrow));
 
+  // One arrow can carry several endpoints.
+  for (const text of [...loose].filter((each) => isLabel(each) && isRequest(each.label))) {
+    const arrow = nearest(arrows, (each) => toArrow(text, each), REACH.farArrow);
+    const first = arrow && captions.get(arrow);
+    if (!first || !isRequest(first.label)) continue;
+    captions.set(arrow, { ...first, label: `${first.label}\n${text.label}` });
+    loose.delete(text);
+  }
+
   return {
     ...sketch,
     figures: [...shapes.map((shape) => captioned(shape, captions.get(shape))), ...pointedAt, ...loose],

@@ -52,7 +52,7 @@ export class Ends {
   private contact(connector: Connector, side: Side, taken?: Figure): Contact {
     const { id, point } = connector[side];
     const bound = this.byId.get(id);
-    if (bound) return { figure: bound, isGuess: false };
+    if (bound) return { figure: this.touchedWithin(bound, point) ?? bound, isGuess: false };
     const others = this.figures.filter((figure) => figure !== taken);
     const within = (reach: number, isGuess: boolean): Contact | undefined => {
       const figure = nearest(others, (each) => gapTo(point, each), reach);
@@ -86,6 +86,14 @@ export class Ends {
       joining(lines) ??
       (connector.heads === 'none' ? undefined : farther()) ?? { joins: [] }
     );
+  }
+
+  /** An editor binds an arrow to a container even if it goes on to touch a box in there. */
+  private touchedWithin(container: Figure, point: Point): Figure | undefined {
+    if (!container.isFrame) return undefined;
+    const inner = this.figures.filter((each) => !each.isFrame && !isText(each) && holderOf(each, [container]));
+    const reach = Math.min(REACH.touch, gapToOutline(point, container.bounds) - 1);
+    return nearest(inner, ({ bounds }) => gapToOutline(point, bounds), reach);
   }
 
   /** The first box that the arrow would hit if it were longer. */

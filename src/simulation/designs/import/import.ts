@@ -2,6 +2,7 @@
 import { showing, type Version } from '../board/versions.ts';
 import { LIMITS } from '../reading/flowchart.ts';
 import { tooMany } from '../reading/parser.ts';
+import { readDesign } from '../reading/read-design.ts';
 import { withArrowheads } from './arrowheads.ts';
 import { withCaptions } from './captions.ts';
 import { withCellsJoined } from './cells.ts';
@@ -12,9 +13,9 @@ import { quoted } from './doubts.ts';
 import { readDrawio } from './drawio.ts';
 import { readExcalidraw } from './excalidraw.ts';
 import { formatOf } from './formats.ts';
-import { nearest } from './geometry.ts';
 import { graphOf, type Graph } from './graph.ts';
 import { drawingInPng, drawingInSvg, isPng } from './images.ts';
+import { withNotedLoad } from './load.ts';
 import { withPartsMerged } from './merge.ts';
 import { flowchartOf } from './mermaid.ts';
 import { sceneInObsidian } from './obsidian.ts';
@@ -42,12 +43,19 @@ export function importDrawing(drawing: Uint8Array | string): string {
     throw new ImportError(
       'The drawing has no boxes. Draw each component as a shape with a name, and join them with arrows.',
     );
-  // Designs grow, so the largest is most likely the final one.
-  const main = nearest(designs.toReversed(), ({ arrows }) => -arrows.length)!;
+  const main = mainVersion(designs);
   if (!fits(main))
     throw new ImportError(main.arrows.length > LIMITS.arrows ? tooManyArrows() : tooMany(LIMITS.boxes, 'boxes'));
   const others = designs.filter((design) => design !== main && design.arrows.length > 0 && fits(design));
   return withVersions(designs, main, others.slice(0, IMPORT_LIMITS.versions - 1));
+}
+
+/** Designs grow, so the largest is most likely the final one. A larger diagram of something else doesn't count. */
+function mainVersion(designs: readonly Graph[]): Graph {
+  if (designs.length === 1) return designs[0]!;
+  const bySize = designs.toReversed().toSorted((one, other) => other.arrows.length - one.arrows.length);
+  const mayBeDesign = (graph: Graph): boolean => !fits(graph) || readDesign(flowchartOf(graph)).isDesign;
+  return bySize.slice(0, IMPORT_LIMITS.versions).find(mayBeDesign) ?? bySize[0]!;
 }
 
 const tooManyArrows = (): string => tooMany(LIMITS.arrows, 'arrows and lines');
@@ -73,7 +81,8 @@ function withVersions(designs: readonly Graph[], main: Graph, others: readonly G
   const versions = kept.map((design, index): Version => {
     const title = quoted(design.title || `Version ${index + 1}`);
     const remark = count > 1 ? [`The drawing has ${count} versions or pages. Only ${title} runs.`] : [];
-    return { title: title.slice(1, -1), text: flowchartOf({ ...design, doubts: [...remark, ...design.doubts] }) };
+    const flowchart = flowchartOf({ ...design, doubts: [...remark, ...design.doubts] });
+    return { title: title.slice(1, -1), text: withNotedLoad(flowchart, design) };
   });
   const text = showing(versions, kept.indexOf(main));
   const hasRoom = text.length < 0.8 * LIMITS.characters || others.length === 0;

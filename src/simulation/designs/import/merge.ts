@@ -8,6 +8,8 @@ import { areColumns } from './texts.ts';
 const MOST_TEXTS_OF_ICON = 2;
 /** Of the larger of two shapes in a stack, the other covers this much. */
 const STACKED = 0.45;
+/** In pixels. */
+const MAX_SHADOW = 4;
 
 export function withPartsMerged(sketch: Sketch): Sketch {
   return { ...sketch, figures: withoutStacks(withIconsMerged(sketch.figures, sketch.connectors, 0)) };
@@ -27,6 +29,7 @@ export function merged(parts: readonly Figure[]): Figure {
     icon: parts.find(({ icon }) => icon)?.icon,
     fontSize: parts.find(({ label }) => label !== '')?.fontSize,
     isTable: parts.some(({ isTable }) => isTable),
+    ...(parts.some(({ isStack }) => isStack) && { isStack: true }),
     groups: [],
   };
 }
@@ -57,7 +60,15 @@ function withoutStacks(figures: readonly Figure[]): readonly Figure[] {
     if (stack) stack.push(figure);
     else stacks.push([figure]);
   }
-  return stacks.map((stack) => (stack.length > 1 ? merged(stack) : stack[0]!));
+  return stacks.map((stack) =>
+    stack.length > 1 ? { ...merged(stack), ...(isStaggered(stack) && { isStack: true }) } : stack[0]!,
+  );
+}
+
+/** Copies peek out at a corner. The rows of a table, and a shape that was pasted onto itself, don't. */
+function isStaggered(stack: readonly Figure[]): boolean {
+  const [back, front] = [stack[0]!.bounds, stack.at(-1)!.bounds];
+  return Math.min(Math.abs(back.x - front.x), Math.abs(back.y - front.y)) > MAX_SHADOW;
 }
 
 function isStacked(one: Figure, other: Figure): boolean {

@@ -11,6 +11,7 @@ import { around, gapBetween } from './geometry.ts';
 import { hasSchemaInside, nameOf, shapeOf, type Graph } from './graph.ts';
 import { placesOf } from './places.ts';
 import { IMPORT_LIMITS, type Figure } from './sketch.ts';
+import { meaningOf } from './texts.ts';
 
 const BRACKETS: Readonly<Record<Shape, (label: string) => string>> = {
   cylinder: (label) => `[(${label})]`,
@@ -54,6 +55,7 @@ export function flowchartOf(graph: Graph): string {
   const lines = [
     ...linesIn(),
     ...links,
+    ...boxes.flatMap((box) => saidByPicture(box).map((phrase) => `%% ${ids.get(box)}: ${phrase}`)),
     ...new Set(checksOf(graph, ids).map(checkComment)),
     ...notes.map((note) => noteComment(ids.get(note)!, note.label)),
     ...[...places].map(([figure, { x, y }]) => `%% at ${x},${y} ${ids.get(figure)}`),
@@ -69,6 +71,13 @@ function notesOf({ boxes, notes }: Graph): readonly Figure[] {
   return [...notes, ...schemas]
     .toSorted((one, other) => gapBetween(one.bounds, design) - gapBetween(other.bounds, design))
     .filter(({ label }, index) => index < IMPORT_LIMITS.notes && (room -= label.length) >= 0);
+}
+
+/** What the picture of a box says and Mermaid can't show, where its name alone would make it one server. */
+function saidByPicture({ label, shape, isStack }: Figure): readonly string[] {
+  const meaning = meaningOf(label);
+  if (shape === 'person') return meaning === 'worker' ? ['users'] : [];
+  return isStack && (meaning === 'service' || meaning === 'worker') ? ['redundant'] : [];
 }
 
 const indented = (line: string): string => `  ${line}`;

@@ -29,6 +29,8 @@ export interface Figure {
   readonly outline?: 'ellipse' | 'polygon' | 'dot' | undefined;
   /** Whether it has a title and rows. */
   readonly isTable?: boolean;
+  /** Whether it is drawn as several copies, one behind the other. */
+  readonly isStack?: boolean;
   readonly fontSize?: number | undefined;
   /** Whether it is a text that is larger than the names on its canvas. */
   readonly isHeading?: boolean;

@@ -1,6 +1,6 @@
 /** Which kinds of boxes can do which jobs. A label can't change that. */
 import type { Responsibility, Role } from '../../../shared/contract/conditions.ts';
-import { affirms } from '../model/mentions.ts';
+import { affirms, listsTechnique } from '../model/mentions.ts';
 import type { Component, DesignModel } from '../model/model.ts';
 
 /** The techniques that decide about shared state, with the kinds that can use them. */
@@ -17,14 +17,16 @@ const CLAIMS_OF_STATE = ['conditional write', 'source of truth', 'system of reco
 export function canTake({ by, words }: Responsibility, box: Component): boolean {
   const { role } = box;
   if (by) return by.includes(role) || (['server', 'gateway'].includes(role) && by.includes('cache'));
-  const able = Object.entries(STATEFUL).flatMap(([technique, roles]) => (words.includes(technique) ? roles : []));
+  const able = Object.entries(STATEFUL).flatMap(([technique, roles]) =>
+    listsTechnique(words, technique) ? roles : [],
+  );
   return able.length === 0 || box.kindOrigin === 'assumed' || (able.includes(role) && !onlyForwards(box));
 }
 
 /** Whether we believe its label without asking. A box that passes requests on, or isn't ours, rarely does the work. */
 export function suits({ by = [], evident, words }: Responsibility, box: Component): boolean {
   if ([...by, ...evident].includes(box.role)) return true;
-  return box.role === 'outside service' ? words.includes('idempotency key') : !onlyForwards(box);
+  return box.role === 'outside service' ? listsTechnique(words, 'idempotency key') : !onlyForwards(box);
 }
 
 /** Whether a label claims what its box can't do. Then no label of that drawing settles anything. */

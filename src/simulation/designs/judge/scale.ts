@@ -36,9 +36,10 @@ interface Overload {
 const WASTE_FACTOR = 10;
 const USUAL_FLEET = 50;
 
-/** @param loaded the model with the question's load and the operations' paths */
-export function scaleOf(loaded: RunnableModel, walkthrough: Walkthrough): Scale {
+/** @param drawn the model with the question's load and the operations' paths */
+export function scaleOf(drawn: RunnableModel, walkthrough: Walkthrough): Scale {
   const { model } = walkthrough;
+  const loaded = withReadReplicas(drawn);
   const { design } = loaded;
   const favorable = atEndOfRange(design, 'favorable');
   const busyPrimaries = overloadsIn(favorable, model, ({ limit }) => limit.resource === 'primary');
@@ -72,6 +73,26 @@ export function scaleOf(loaded: RunnableModel, walkthrough: Walkthrough): Scale 
       ...likely.map((overload) => overloadFinding(overload, 'assumptions')),
     ],
   };
+}
+
+/** Adding read replicas is routine, and drawing a standby doesn't rule them out. So a busy primary gets them. */
+function withReadReplicas(model: RunnableModel): RunnableModel {
+  const hasOnlyStandby = (id: string): boolean => {
+    const { kind, settings } = model.design.boxes.find((box) => box.id === id)!;
+    return (
+      kind === 'database' &&
+      settings.replicaReads === false &&
+      model.components.get(id)!.drawnSettings.replicaReads === undefined
+    );
+  };
+  const busy = capacityOf(model.design).filter(
+    ({ id, utilization }) => utilization > TARGET_UTILIZATION && hasOnlyStandby(id),
+  );
+  return withChanges(
+    model,
+    'assumed',
+    busy.map(({ id }) => ({ id, setting: 'replicaReads', value: true })),
+  );
 }
 
 /** The tightest limit of each component that gets more than it can take. */

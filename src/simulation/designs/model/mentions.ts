@@ -1,23 +1,23 @@
 /** Whether a label mentions a question's words, and whether it affirms or denies them. */
-import { positionsOf, wordsOf } from '../../../shared/util/words.ts';
+import { asPrefix, positionsOf, wordsOf } from '../../../shared/util/words.ts';
 
 /** A technique has many names. A question that lists the first one means all of them. */
 const TECHNIQUES: Readonly<Record<string, string>> = {
   'idempotency key':
-    'idempoten, dedup, request id, req id, client id, client msg id, client message id, unique key, unique constraint, ' +
+    'idempoten, dedup, request id*, req id, client id*, client msg id, client message id, unique key, unique constraint, ' +
     'unique index, exactly once, setnx, if absent, if not exists',
   'conditional write':
     'conditional, condition expression, compare and set, compare and swap, cas, optimistic, for update, lock, ' +
-    'transact, txn, tx, acid, serializable, atomic, lua, nx, setnx, unique constraint, unique index, if absent, ' +
+    'transact*, txn, tx, acid, serializable, atomic, lua, nx, setnx, unique constraint, unique index, if absent, ' +
     'if not exists, version check, lwt, single writer',
   'read, then write': 'read then write, read then update, check then, read modify write, get then set, select then',
   'persistent connection':
     'websocket, ws, wss, socket, mqtt, xmpp, sse, server sent, long poll, grpc stream, persistent connection, ' +
     'long lived, connection server, connection gateway',
   'synchronous replication':
-    'synchronous + repl, sync repl, sync standby, synchronous standby, semi sync, quorum, majority, raft, paxos, ' +
+    'synchronous + repl, sync repl*, sync standby, synchronous standby, semi sync*, quorum, majority, raft, paxos, ' +
     'consensus, multi az, aurora, spanner, cockroach, dynamodb',
-  'asynchronous replication': 'async repl, asynchronous repl, async standby, async cop, async follower',
+  'asynchronous replication': 'async repl*, asynchronous repl*, async standby, async cop, async follower',
   'memory only': 'memory only, only in memory, no persistence, not persisted, non durable, no disk',
   'change data capture':
     'cdc, change data capture, debezium, binlog, wal, logical replication, change stream, change log, dms, outbox',
@@ -49,6 +49,11 @@ export function denies(text: Clauses, words: readonly string[]): boolean {
   return spelledOut(words).some((parts) => parts.length === 1 && someMention(text, parts[0]!, isDenied));
 }
 
+/** Whether a question's words name this technique. In an older pack, the name has become a prefix. */
+export function listsTechnique(words: readonly string[], technique: string): boolean {
+  return words.includes(technique) || words.includes(asPrefix(technique));
+}
+
 function isAffirmed(before: readonly string[]): boolean {
   return !before.slice(-REACH_OF_NEGATION).some((word) => NEGATIONS.has(word));
 }
@@ -59,9 +64,14 @@ function isDenied(before: readonly string[]): boolean {
 
 /** For each alternative, the terms that all have to be there. */
 function spelledOut(words: readonly string[]): readonly (readonly string[])[] {
-  return words
-    .flatMap((word) => (Object.hasOwn(TECHNIQUES, word) ? [word, ...TECHNIQUES[word]!.split(', ')] : word))
-    .map((word) => word.split(' + '));
+  return words.flatMap((word) => [word, ...otherNamesOf(word)]).map((word) => word.split(' + '));
+}
+
+/** Those of a prefix are prefixes too, as older packs expect. */
+function otherNamesOf(word: string): readonly string[] {
+  const technique = word.replace(/\*$/, '');
+  const names = Object.hasOwn(TECHNIQUES, technique) ? TECHNIQUES[technique]!.split(', ') : [];
+  return technique === word ? names : names.map((name) => (name.includes(' + ') ? name : asPrefix(name)));
 }
 
 function someMention(text: Clauses, term: string, fits: (before: readonly string[]) => boolean): boolean {

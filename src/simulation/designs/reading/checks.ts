@@ -4,7 +4,7 @@
  */
 import type { Check } from '../../../shared/contract/board.ts';
 
-const CHECK = /^[ \t]*%% to check(?: \((name|box|note|arrow|label|missing) ([^:\n]+)\))?: (.+)\r?\n?/gm;
+const CHECK = /^[ \t]*%% to check(?: \((name|box|note|arrow|label|missing|load) ([^:\n]+)\))?: (.+)\r?\n?/gm;
 
 export function checkComment({ about, ids, text }: Check): string {
   return `%% to check${about === 'drawing' ? '' : ` (${about} ${ids.join(' -> ')})`}: ${text}`;

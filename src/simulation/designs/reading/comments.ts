@@ -45,7 +45,7 @@ export type Resolver = (name: string) => string | undefined;
 export function resolverOf({ nodes }: Flowchart): Resolver {
   const all = [...nodes.values()];
   const names = new Map([
-    ...all.map(({ id, label }) => [label.split('\n')[0]!.toLowerCase(), id] as const),
+    ...all.map(({ id, label, drawnLabel = label }) => [drawnLabel.split('\n')[0]!.toLowerCase(), id] as const),
     ...all.map(({ id }) => [id.toLowerCase(), id] as const),
   ]);
   return (written) => {

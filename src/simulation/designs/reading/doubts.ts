@@ -39,16 +39,9 @@ export function alternativesTo(kind: Kind | undefined): readonly (Kind | null)[]
   return kind ? [...MISTAKEN_FOR[kind], null] : ['service', 'outside-service', 'database'];
 }
 
-/** @param reached the boxes that requests reach */
-export function doubtsAbout(
-  boxes: readonly BoxReading[],
-  calls: readonly Call[],
-  reached: ReadonlySet<string>,
-): readonly string[] {
+/** A sentence for the boxes that we guessed at, and one for each sort of guess about arrows. */
+export function doubtsAbout(boxes: readonly BoxReading[], calls: readonly Call[]): readonly string[] {
   const guessed = boxes.filter(({ isGuess }) => isGuess);
-  // The message about an arrow that we left out already explains the box behind it.
-  const explained = new Set(calls.flatMap(({ edge, arrow, guess }) => (guess && !arrow ? edge.to : [])));
-  const idle = boxes.filter(({ id, kind }) => kind && !reached.has(id) && !explained.has(id));
   const doubts: string[] = [];
   if (guessed[0]) {
     const { id, kind } = guessed[0];
@@ -61,11 +54,6 @@ export function doubtsAbout(
     );
   }
   doubts.push(...guessedArrows(boxes, calls));
-  if (idle[0]) {
-    doubts.push(
-      `No request reaches ${namesOf(idle)}, so the answers don't cover ${idle.length > 1 ? 'them' : 'it'}. Draw an arrow from the box that calls ${idle.length > 1 ? 'each' : 'it'}, or leave it out: %% ${idle[0].id}: left out`,
-    );
-  }
   return doubts;
 }
 

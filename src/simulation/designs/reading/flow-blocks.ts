@@ -25,7 +25,7 @@ export function flowBlocksIn(text: string): readonly FlowBlock[] {
   const blocks: FlowBlock[] = [];
   let open: (Omit<FlowBlock, 'end'> & { lines: FlowLine[] }) | undefined;
   let start = 0;
-  for (const [line, written] of text.split('\n').entries()) {
+  for (const [line, written] of text.split(/\n|\r(?!\n)/).entries()) {
     const trimmed = written.trim();
     const comment = trimmed.startsWith('%%') ? trimmed.replace(/^%+\s*/, '') : undefined;
     if (OPENING.test(comment ?? '')) open = { firstLine: line, start, lines: [] };

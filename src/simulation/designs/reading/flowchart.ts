@@ -64,6 +64,8 @@ export interface FlowNode {
   readonly id: string;
   /** Plain text, in lines. The id if it has no label. */
   readonly label: string;
+  /** The label before its name was put on one line. Comments may call the box by its first line. */
+  readonly drawnLabel?: string;
   readonly shape: Shape;
   /** The names of its icons and pictures. */
   readonly icons: string;

@@ -46,7 +46,16 @@ export function numbersWith(usual: readonly NumberReading[], said: readonly Said
     ])
     .filter(({ name, value }) => usual.some((each) => each.name === name && !each.isStated && each.value < value))
     .toSorted((one, other) => Number(one.value) - Number(other.value));
-  return overridden(usual, [...bounds, ...said.flatMap(({ stated, source }) => numbersIn(stated, true, `${source}.`))]);
+  const copies = said.filter((statement) => namesIn(statement).includes('replicas'));
+  const hasOnlyStandby = copies.length > 0 && copies.every(({ isStandby }) => isStandby);
+  const standby = hasOnlyStandby
+    ? numbersIn({ replicaReads: false }, false, 'Our assumption: a standby serves no reads.')
+    : [];
+  return overridden(usual, [
+    ...bounds,
+    ...standby,
+    ...said.flatMap(({ stated, source }) => numbersIn(stated, true, `${source}.`)),
+  ]);
 }
 
 /** For an arrow that only some requests seem to take. */
@@ -75,9 +84,10 @@ export function loadIn(label: string, arrows: readonly string[]): readonly Numbe
   const own = rateIn(label);
   const rate = own ?? (sent > 0 ? sent : undefined);
   const capped = (value: number): string => (value > most ? ` We run at most ${formatNumber(most)} a second.` : '');
+  const limited = (value: number) => (value > most ? { value: most, uncapped: value } : { value });
   if (rate !== undefined) {
     const source = `${own === undefined ? 'Its arrows say so.' : 'Its label says so.'}${capped(rate)}`;
-    return [{ name: 'rate', value: Math.min(rate, most), isStated: true, source }];
+    return [{ name: 'rate', ...limited(rate), isStated: true, source }];
   }
   // "Client 2" and "Browser :3000" count nobody.
   const crowd = quantitiesIn(label.replace(TIMES, ' $& users')).find(
@@ -87,7 +97,7 @@ export function loadIn(label: string, arrows: readonly string[]): readonly Numbe
   const [, size, reason] = CROWDS.find(([words]) => words.test(crowd.rest))!;
   const value = Math.max(1, Math.round(crowd.amount / size));
   const source = `Our assumption for ${formatNumber(crowd.amount)} users: ${reason}.${capped(value)}`;
-  return [{ name: 'rate', value: Math.min(value, most), isStated: false, source }];
+  return [{ name: 'rate', ...limited(value), isStated: false, source }];
 }
 
 /** `usual` are the numbers that the box or arrow has, and `owner` is how a message names it. */

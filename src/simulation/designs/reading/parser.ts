@@ -19,12 +19,15 @@ import {
   type Subgraph,
 } from './flowchart.ts';
 import { iconsIn, plainText } from './labels.ts';
+import { cacheRecent } from './recent.ts';
+
+const parse = cacheRecent((text) => new Parser(text).flowchart());
 
 /** @throws FlowchartError */
 export function parseFlowchart(text: string): Flowchart {
   if (text.length > LIMITS.characters)
     throw new FlowchartError(tooMany(LIMITS.characters, 'characters'), { start: 0, end: 0 });
-  return new Parser(text).flowchart();
+  return parse(text);
 }
 
 export function isFlowchart(text: string): boolean {

@@ -18,6 +18,7 @@ import { missingUsers, withUsersAssumed } from './missing-users.ts';
 import { assumedNumbers, assumedShare, loadIn, numbersWith, overridden, saidInItems, settingsIn } from './numbers.ts';
 import { Operations } from './operations.ts';
 import type { ArrowReading, BoxReading, NumberReading, Problem, Reading } from './reading.ts';
+import { cacheRecent } from './recent.ts';
 import { goalsIn, noteAboutShares, requestsIn } from './requests.ts';
 import { saidOfService, serviceNamed } from './services.ts';
 import { parseSource, textWithUsers, withAddedUsers, type Source } from './source.ts';
@@ -38,7 +39,10 @@ export function readDesign(text: string): Reading {
   return parseAndInterpret(text).reading;
 }
 
-export function parseAndInterpret(text: string): Interpretation {
+/** The reading of a text, with the source that it was made from. */
+export const parseAndInterpret = cacheRecent(interpretText);
+
+function interpretText(text: string): Interpretation {
   try {
     return interpret(parseSource(text));
   } catch (error) {
@@ -75,7 +79,7 @@ export function withUsersDrawn(text: string): string {
 type Locator = (span: Span) => Omit<Problem, 'message'>;
 
 function locatorOf(text: string): Locator {
-  const starts = [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)];
+  const starts = [0, ...[...text.matchAll(/\n|\r(?!\n)/g)].map(({ index }) => index + 1)];
   return ({ start, end }) => {
     const line = starts.findLastIndex((each) => each <= start);
     return { line, column: start - starts[line]!, endColumn: end - starts[line]! };
@@ -147,7 +151,7 @@ class Reader {
       isDesign: true,
       design,
       doubts: [
-        ...doubtsAbout(readings, calls, reached),
+        ...doubtsAbout(readings, calls),
         ...labels.notes,
         ...noteAboutShares(operations.requests, requests, comments),
       ],

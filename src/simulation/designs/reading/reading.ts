@@ -64,6 +64,8 @@ export interface ArrowReading {
 export interface NumberReading {
   readonly name: SettingName;
   readonly value: number | boolean;
+  /** What the text asks for, if that is more than we can run. */
+  readonly uncapped?: number;
   /** Whether the text gives it. Otherwise we assume it. */
   readonly isStated: boolean;
   readonly source: string;

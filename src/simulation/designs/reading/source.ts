@@ -1,6 +1,7 @@
 /** A parsed flowchart, with what we add to it. Readers and writers work from this, so the text is parsed only once. */
 import { commentsOf, type Comment } from './comments.ts';
-import type { Flowchart, FlowNode, Link } from './flowchart.ts';
+import type { Edge, Flowchart, FlowNode, Link } from './flowchart.ts';
+import { unwrapName } from './line-breaks.ts';
 import { parseFlowchart } from './parser.ts';
 
 export interface Source {
@@ -21,20 +22,23 @@ export interface AddedUsers {
 
 /** @throws FlowchartError */
 export function parseSource(text: string): Source {
-  const chart = parseFlowchart(text);
+  const drawn = parseFlowchart(text);
+  const nodes = [...drawn.nodes.values()].map((node) => ({
+    ...node,
+    label: unwrapName(node.label),
+    drawnLabel: node.label,
+  }));
+  const chart = { ...drawn, nodes: new Map(nodes.map((node) => [node.id, node])) };
   return { text, chart, comments: commentsOf(text, chart), loadSources: [] };
 }
 
 export function withAddedUsers(source: Source, addedUsers: AddedUsers): Source {
   const { id, entries } = addedUsers;
-  const atEnd = { start: source.text.length, end: source.text.length };
-  const node: FlowNode = { id, label: 'Users', shape: 'other', icons: '', classes: [], mentions: [{ id, ...atEnd }] };
-  const link: Link = { ...atEnd, stroke: 'solid', heads: 'one', label: '' };
-  const chart = {
-    ...source.chart,
-    nodes: new Map([...source.chart.nodes, [id, node]]),
-    edges: [...source.chart.edges, ...entries.map((to) => ({ from: id, to, link }))],
-  };
+  const chart = chartWithBox(
+    source,
+    { id, label: 'Users' },
+    entries.map((to) => ({ from: id, to })),
+  );
   // A comment may already be about the users.
   return { ...source, chart, comments: commentsOf(source.text, chart), addedUsers };
 }
@@ -44,4 +48,20 @@ export function textWithUsers({ text, addedUsers }: Source): string {
   if (!addedUsers) return text;
   const lineEnd = text.includes('\r\n') ? '\r\n' : '\n';
   return `${text.trimEnd()}${lineEnd}  ${addedUsers.id}[Users] --> ${addedUsers.entries.join(' & ')}${lineEnd}`;
+}
+
+/** The chart with one more box and its arrows, which aren't in the text. */
+export function chartWithBox(
+  { text, chart }: Source,
+  { id, label }: Pick<FlowNode, 'id' | 'label'>,
+  arrows: readonly Pick<Edge, 'from' | 'to'>[],
+): Flowchart {
+  const atEnd = { start: text.length, end: text.length };
+  const node: FlowNode = { id, label, shape: 'other', icons: '', classes: [], mentions: [{ id, ...atEnd }] };
+  const link: Link = { ...atEnd, stroke: 'solid', heads: 'one', label: '' };
+  return {
+    ...chart,
+    nodes: new Map([...chart.nodes, [id, node]]),
+    edges: [...chart.edges, ...arrows.map((ends) => ({ ...ends, link }))],
+  };
 }

@@ -16,6 +16,8 @@ export interface Statement {
   /** What we assume because of it. "Sharded" means several shards, but the number is ours. */
   readonly implied?: Partial<Settings>;
   readonly shardKey?: string | undefined;
+  /** Whether the replica that it speaks of only waits for a failover. */
+  readonly isStandby?: boolean | undefined;
 }
 
 /** What a phrase is about. */
@@ -56,7 +58,7 @@ function inZones(subject: Subject, zones: number): Statement {
   const stated = { multiZone: zones > 1 };
   if (zones < 2) return { stated };
   return subject === 'database'
-    ? { stated, least: { replicas: 1, synchronous: true } }
+    ? { stated, least: { replicas: 1, synchronous: true }, isStandby: true }
     : redundant(subject, zones - 1, stated);
 }
 
@@ -80,8 +82,10 @@ const IDIOMS: readonly Idiom[] = [
   {
     words:
       /^(?:(?:primary|master|leader|active) (?:and |with )?|with |and )(?:an? )?(?:(a?sync)\w* |hot |warm |read )?(?:standby|replica|secondary|follower|slave|passive)(s)?$/,
-    says: (_, subject, [, mode, plural]) =>
-      redundant(subject, plural ? 2 : 1, mode ? { synchronous: mode === 'sync' } : {}),
+    says: (_, subject, [words, mode, plural]) => ({
+      ...redundant(subject, plural ? 2 : 1, mode ? { synchronous: mode === 'sync' } : {}),
+      isStandby: /(?<!hot |read )(?:standby|passive)/.test(words),
+    }),
   },
   {
     words: /^# (a?sync)\w* (?:read )?(?:replicas?|standbys?|followers?)$/,
@@ -175,10 +179,10 @@ export function settingIn(phrase: string, subject: Subject): Statement | undefin
 export const namesIn = ({ stated, least, implied }: Statement): readonly SettingName[] =>
   Object.keys({ ...stated, ...least, ...implied }) as SettingName[];
 
-function acceptedBy(subject: Subject, { stated, least, implied, shardKey }: Statement): Statement | undefined {
+function acceptedBy(subject: Subject, { stated, least, implied, ...rest }: Statement): Statement | undefined {
   const used: readonly string[] = settingsUsedBy(subject);
   const own = (settings: Partial<Settings> = {}): Partial<Settings> =>
     Object.fromEntries(Object.entries(settings).filter(([name]) => used.includes(name)));
-  const accepted = { stated: own(stated), least: own(least), implied: own(implied), shardKey };
+  const accepted = { stated: own(stated), least: own(least), implied: own(implied), ...rest };
   return namesIn(accepted).length > 0 ? accepted : undefined;
 }

@@ -6,6 +6,9 @@ describe('what is told of the runs of a design', () => {
   const entry = { id: '', change: '', design: 'drawn', sized, conditions: { load: 5, goals: [] } };
   const miss = (kind: string) => ({ kind, goal: `goal ${kind}`, seen: 'Seen.', replay: 1 });
   const failure = (cause: string, ...kinds: string[]) => ({
+    users: 'failed',
+    data: kinds.includes('nothing-lost') ? 'lost' : 'unchecked',
+    recovers: true,
     missed: kinds.map(miss),
     row: { cause, spread: '', effect: 'Down.', replay: 2 },
   });
@@ -17,8 +20,8 @@ describe('what is told of the runs of a design', () => {
       ran.push([text, load]);
       return { text, overview: { summary: 'It runs.', goals: [] }, missed, failures };
     };
-    const { results } = await tried({ tryOut }, entry, () => undefined);
-    return { ran, lines: results.map(({ headline, details }) => `${headline}: ${details}`) };
+    const { results, summary } = await tried({ tryOut }, entry, () => undefined);
+    return { ran, results, summary, lines: results.map(({ headline, details }) => `${headline}: ${details}`) };
   }
 
   it('comes from the design as we sized it, at the load and at ten times the load', async () => {
@@ -32,9 +35,17 @@ describe('what is told of the runs of a design', () => {
     assert.match((await told({})).lines.at(-1), /^Ten times the load: It runs\. The first part to be full is API, at /);
   });
 
+  it('gives no tick to an outage, although it misses no goal', async () => {
+    const { results, summary } = await told({ failures: [failure('A crashes')] });
+    assert.equal(results[0].isFine, false);
+    assert.match(summary, /served in 0 of 1; data loss wasn't checked; it recovered in 1 of 1/);
+  });
+
   it('has only the failures that harm data, if users suffer with nothing broken', async () => {
     const failures = [failure('A crashes', 'errors'), failure('B crashes', 'nothing-lost', 'errors')];
     const { lines } = await told({ missed: [miss('errors')], failures });
-    assert.deepEqual(lines.slice(0, -1), ['B crashes: Down. Missed: goal nothing-lost.']);
+    assert.deepEqual(lines.slice(0, -1), [
+      'B crashes: Down. Users served: not all. Data lost: yes. Recovered: yes. Missed: goal nothing-lost.',
+    ]);
   });
 });

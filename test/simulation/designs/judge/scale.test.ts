@@ -23,6 +23,17 @@ describe('an overload', () => {
     assert.deepEqual(headlines, ['Even by our most generous assumptions, API is overloaded.']);
   });
 
+  it('of reads gets read replicas, also beside a standby', () => {
+    const judged = judge(`${PLAIN}\n%% db: multi-AZ`, {
+      requests: [
+        { ...SHOP.requests[0], share: 99 },
+        { ...SHOP.requests[1], share: 1 },
+      ],
+      load: 300_000,
+    });
+    assert.equal(basisOf(judged, 'overload db'), undefined);
+  });
+
   it('names the tightest limit', () => {
     const statementWith = (rate) =>
       judge(

@@ -1,4 +1,5 @@
 /** A reading as the text that the examples of this folder expect. */
+import { findCaveats } from '../../../../src/simulation/designs/answers/caveats.ts';
 import assert from 'node:assert/strict';
 import { planOf } from '../../../../src/engine/designs/plan.ts';
 import type { Design, RequestKind } from '../../../../src/engine/designs/design.ts';
@@ -108,6 +109,9 @@ function messagesOf({ doubts, problems }: DesignReading, input: string): readonl
   const lines = flowchartOf(input).split('\n');
   return [
     ...doubts.filter((doubt) => !doubt.startsWith('We had to guess at')).map((doubt) => `Note: ${doubt}`),
+    ...findCaveats(flowchartOf(input))
+      .filter(({ about }) => about === 'idle')
+      .map(({ text }) => `Note: ${text}`),
     ...problems.map(
       ({ line, column, endColumn, message }) => `At [${lines[line].slice(column, endColumn)}]: ${message}`,
     ),

@@ -70,14 +70,13 @@ describe('Reading a design', () => {
     );
   });
 
-  it('says what it had to guess, and what no request reaches', () => {
+  it('says what it had to guess', () => {
     const doubts = (...lines: readonly string[]) => {
       const reading = readDesign(chart('users --> api --> db & m[Maps]', ...lines));
       return reading.isDesign && reading.doubts;
     };
     assert.deepEqual(doubts('cron --> db'), [
       'We had to guess at "Maps" (service). If we guessed wrong, correct it in the panel or with a comment such as: %% m: outside service',
-      `No request reaches "cron", so the answers don't cover it. Draw an arrow from the box that calls it, or leave it out: %% cron: left out`,
     ]);
     assert.deepEqual(doubts('cron --> db', '%% m: outside service', '%% cron: left out'), []);
   });

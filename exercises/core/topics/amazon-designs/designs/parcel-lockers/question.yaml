@@ -77,7 +77,7 @@ conditions:
       remedy: Count bookings by site, size and day, and increment the count only while it's below the capacity.
       operations: [reserve]
       # Not "conditional write", whose "lock" would find every locker.
-      words: [conditional, condition expression, compare and set, compare and swap, cas, optimistic, for update, row lock, locking, skip locked, transact, txn, tx, acid, serializable, atomic, constraint, version check, single writer]
+      words: [conditional, condition expression, compare and set, compare and swap, cas, optimistic, for update, row lock, locking, skip locked, transact*, txn, tx, acid, serializable, atomic, constraint, version check, single writer]
       doubts: ["read, then write"]
     - id: open-offline
       does: verifies a pickup code while the site is offline

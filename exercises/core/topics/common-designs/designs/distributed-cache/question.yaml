@@ -62,7 +62,7 @@ conditions:
       remedy: Use consistent hashing with virtual nodes, or a fixed number of slots that are assigned to nodes.
       area: scaling
       words: [consistent hash, ring, vnode, virtual node, slot, rendezvous, ketama, jump hash, maglev, shard map, partition map, redis cluster]
-      unless: [hash mod, modulo, mod n]
+      unless: [hash mod*, modulo, mod n]
     - id: evict
       does: makes room when a node's memory is full
       otherwise: A full node rejects new entries or runs out of memory.

@@ -78,7 +78,7 @@ conditions:
       operations: [comment]
       by: [pub/sub, queue, cache, cdn]
       evident: [pub/sub]
-      words: [pub sub, subscri, fan out, dispatch, relay, broadcast, channel, topic]
+      words: [pub sub, subscri*, fan out, dispatch, relay, broadcast, channel, topic]
     - id: sample
       does: cuts the largest stream down to what a viewer can read
       otherwise: The largest stream alone needs 2 billion deliveries a second.

@@ -71,7 +71,7 @@ conditions:
       remedy: Use a geospatial index, such as geohashes, a quadtree or an R-tree.
       area: scaling
       operations: [search]
-      words: [geohash, geo index, geo point, geo distance, geo query, geo search, geo shard, redis geo, geospatial, spatial, quadtree, r tree, kd tree, bkd, postgis, gist, s 2, h 3, grid, elasticsearch, opensearch]
+      words: [geohash, geo index, geo point, geo distance, geo query, geo search, geo shard, redis geo*, geospatial, spatial, quadtree, r tree, kd tree, bkd, postgis, gist, s 2, h 3, grid, elasticsearch, opensearch]
       doubts: [full scan, table scan, b tree + lat, btree + lat, between + lat]
     - id: update-index
       does: brings edits and ratings into search within five minutes

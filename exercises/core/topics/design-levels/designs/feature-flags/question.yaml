@@ -66,7 +66,7 @@ conditions:
       area: scaling
       operations: [request]
       words: [local, in memory, in process, embedded, sidecar, sdk + cache]
-      unless: [remote eval, every check]
+      unless: [remote eval*, every check]
       doubts: [each request, every request, per request, per flag, each flag, every flag]
       crux: true
     - id: keep-flags
@@ -77,7 +77,7 @@ conditions:
       operations: [change a flag]
       by: [database, object store]
       evident: [database, object store]
-      words: [flag, rule, config]
+      words: [flag, rule, config*]
       doubts: [memory only]
     - id: distribute
       does: gets a change to 5,000 servers within ten seconds

@@ -65,7 +65,7 @@ conditions:
       by: [database]
       words: [home region, per region, regional, each region]
       unless: [replicated + all regions, replicated + pii]
-      doubts: [global table, cross region repl, global + pii, global + user db, global + account, global + customer, multi master]
+      doubts: [global table, cross region repl*, global + pii, global + user db, global + account, global + customer, multi master]
       regions: 3
     - id: find-home
       does: sends a traveler's login to the home region

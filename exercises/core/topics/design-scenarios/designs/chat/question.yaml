@@ -111,7 +111,7 @@ conditions:
       otherwise: Members see the same messages in different orders.
       remedy: Number each conversation's messages in one place, such as the partition that owns it.
       operations: [send]
-      words: [seq, ordered, ordering, fifo, offset, by conversation, per conversation, conversation id, conv id, by chat, chat id, by conv, key + conversation]
+      words: [seq, ordered, ordering, fifo, offset, by conversation, per conversation, conversation id, conv id, by chat, chat id, by conv*, key + conversation]
       unless: [client clock, device clock, sender timestamp, round robin + partition, random partition]
       doubts: [client timestamp, client time]
 mistakes:

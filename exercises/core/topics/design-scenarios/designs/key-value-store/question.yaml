@@ -74,14 +74,14 @@ conditions:
       area: scaling
       operations: [get, put]
       words: [sharding, ring, range, tablet]
-      unless: [hash mod, modulo, mod n]
+      unless: [hash mod*, modulo, mod n]
     - id: replicate
       does: has a second copy of a write before it's confirmed
       otherwise: A server that dies takes confirmed writes with it.
       remedy: Confirm a write once a majority of three replicas has it.
       area: failures
       operations: [put]
-      words: [synchronous replication, w 2, w 3, "2 of 3", chain repl]
+      words: [synchronous replication, w 2, w 3, "2 of 3", chain repl*]
       unless: [rf 1]
       doubts: [asynchronous replication, w 1, single copy, one copy]
     - id: persist

@@ -97,7 +97,7 @@ conditions:
       otherwise: A year at full resolution takes 30 times the space, and a chart of it reads millions of points.
       remedy: Roll the data up into five-minute steps, and keep histograms so that percentiles can be merged.
       area: scaling
-      words: [downsampl, roll up, "5 min", five min, "5 m", compact]
+      words: [downsampl, roll up, "5 min", five min*, "5 m", compact]
       unless: [average + p 99, avg + p 99]
 mistakes:
   - answer: Store each sample as a row in a relational database.

@@ -80,7 +80,7 @@ conditions:
       otherwise: Nothing can tell whose feed a post belongs in.
       remedy: Keep the follower graph in a store that can list both directions.
       by: [database, cache]
-      words: [follow, graph, social, friend]
+      words: [follow*, graph, social, friend]
     - id: precompute
       does: has each person's feed ready before they ask
       otherwise: Each of 18,000 feed loads a second queries about 200 accounts, which is 3.6 million lookups a second.

@@ -109,7 +109,7 @@ conditions:
       otherwise: Customers get marketing after they have opted out.
       remedy: Check the customer's preferences just before sending.
       by: [database, cache]
-      words: [preference, prefs, unsubscri, opt out, opt in, consent, suppress]
+      words: [preference, prefs, unsubscri*, opt out, opt in, consent, suppress]
 mistakes:
   - answer: Use a queue with exactly-once delivery.
     why: That guarantee ends at the queue. The call to the provider is an external side effect, which a redelivery repeats.

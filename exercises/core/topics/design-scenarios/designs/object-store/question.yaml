@@ -105,7 +105,7 @@ conditions:
       remedy: Scrub the disks, and rebuild missing fragments in the background.
       area: failures
       by: [server]
-      words: [repair, scrub, rebuild, re repl, heal, reconstruct]
+      words: [repair, scrub, rebuild, re repl*, heal, reconstruct]
 mistakes:
   - answer: Commit the metadata first, then write the contents.
     why: A listing shows a file that can't be read yet. If the upload fails, the entry points to missing data forever.

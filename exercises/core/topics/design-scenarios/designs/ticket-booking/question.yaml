@@ -85,7 +85,7 @@ conditions:
       does: frees a seat that isn't paid for within five minutes
       otherwise: Abandoned holds keep seats off the market for good.
       remedy: Store an expiry time with each hold, and treat an expired hold as free.
-      words: [expiry, "5 min", five min, held until]
+      words: [expiry, "5 min", five min*, held until]
       unless: [never expir]
     - id: absorb-crowd
       does: keeps 200,000 waiting people away from the seat database

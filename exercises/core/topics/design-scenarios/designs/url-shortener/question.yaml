@@ -51,7 +51,7 @@ conditions:
   load: 10000
   requests:
     - { name: redirect, share: 100, does: reads, size: 500, words: [GET, resolve, look up, read, visit] }
-    - { name: create, share: 1, does: writes, size: 500, words: [POST, shorten, write, new, key gen, id gen] }
+    - { name: create, share: 1, does: writes, size: 500, words: [POST, shorten, write, new, key gen*, id gen] }
   goals: ['p99 of "redirect" below 50 ms', errors below 1%]
   failures:
     - { when: a store crashes, meanwhile: ['errors of "redirect" below 1%'] }
@@ -72,7 +72,7 @@ conditions:
       otherwise: A new link can overwrite an older one, whose visitors then land on the wrong page.
       remedy: Write a random code only if it's absent, or hand out disjoint ranges of a counter.
       operations: [create]
-      words: [key gen, keygen, kgs, id gen, id alloc, id service, code gen, key service, key pool, counter, range, snowflake, ticket, sequence, zookeeper, collision, random, conditional write]
+      words: [key gen*, keygen, kgs, id gen, id alloc, id service, code gen*, key service, key pool, counter, range, snowflake, ticket, sequence, zookeeper, collision, random, conditional write]
       doubts: [overwrit, truncat, md 5]
     - id: serve-nearby
       does: answers redirects on the visitor's own continent

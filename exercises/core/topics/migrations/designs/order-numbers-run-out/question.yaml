@@ -83,7 +83,7 @@ conditions:
       otherwise: Large numbers appear before everyone can read them, with no way to roll back.
       remedy: Create large numbers behind a flag, for a small share first.
       area: failures
-      words: [flag, rollout, ramp, gradual, toggle, switch, gate]
+      words: [flag, rollout, ramp, gradual, toggle, switch*, gate]
       unless: [big bang, all at once]
 mistakes:
   - answer: Alter the column's type on a quiet night.

@@ -1,0 +1,48 @@
+/** The guesses that the verdict rests on, each with the way to correct it. */
+import type { Caveat, SingleEdit } from '../../src/shared/contract/design.ts';
+import type { Action } from '../drawing/whiteboard.tsx';
+import type { Model } from './model.ts';
+
+export function Caveats({ model, caveats }: { readonly model: Model; readonly caveats: readonly Caveat[] }) {
+  return (
+    <>
+      {caveats.map((caveat) => (
+        <p key={caveat.text} class="caveat">
+          {caveat.text}
+          {correctionsOf(model, caveat).map(({ label, run }) => (
+            <button key={label} type="button" class="link" aria-description={caveat.text} onClick={run}>
+              {label}
+            </button>
+          ))}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function correctionsOf(model: Model, { about, boxes, rate }: Caveat): readonly Action[] {
+  const [id] = boxes;
+  if (id === undefined)
+    return [
+      { label: 'Choose another', run: () => document.querySelector<HTMLElement>('.board-checks button')?.focus() },
+    ];
+  const reveal = (): void => void (model.revealed.value = { id });
+  const editing = (label: string, edits: SingleEdit[]): Action => ({
+    label,
+    run() {
+      reveal();
+      void model.attempt('edit', { action: 'several', edits });
+    },
+  });
+  if (rate !== undefined)
+    return [editing('Use that load', [{ action: 'set', target: id, name: 'rate', value: String(rate) }])];
+  const show = { label: about === 'load' ? 'Set it' : 'Show me', run: reveal };
+  if (about !== 'idle') return [show];
+  return [
+    show,
+    editing(
+      'Run without',
+      boxes.map((box) => ({ action: 'correct', id: box, kind: null })),
+    ),
+  ];
+}
