@@ -136,6 +136,7 @@ export const design: Script<typeof designContract> = {
     boxes: [],
     arrows: [],
     doubts: [],
+    caveats: [],
     snapshot: null,
     traces: [],
     assumptions: [{ text: 'One region.', source: 'Usual.' }],
