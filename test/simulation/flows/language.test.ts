@@ -204,6 +204,17 @@ describe('a flow of statements', () => {
     assert.deepEqual([broken, moves], [null, []]);
   });
 
+  it("doesn't guess whether a word in a key is a parameter", () => {
+    const verdictWith = (key) =>
+      check([], 'race', `buy(guest = 1 | 2):\nif not setnx ${key} 1 return 409\nfinally: ${ONE_BUYER}`).verdict;
+    assert.deepEqual(['lock:guest', 'lock:{guest}', 'lock::guest', "'lock:guest'"].map(verdictWith), [
+      'invalid',
+      'unsafe',
+      'unsafe',
+      'safe',
+    ]);
+  });
+
   it('comes as SQL for two terminals, with its values filled in', () => {
     const { terminals } = check(
       [],

@@ -24,8 +24,7 @@ export function blockersOf(scene: Scene, own: Transaction, wanted: LockRequest):
     return range === wanted.range || (wanted.isQueued && slots.tableOf(range) === table);
   };
   return rivalsOf(scene, own).filter(
-    ({ locks, wants }) =>
-      locks.some(conflicts) || (wanted.isQueued && wants !== undefined && wants.mode !== 'insert' && conflicts(wants)),
+    ({ locks, wants }) => locks.some(conflicts) || (wanted.isQueued && wants !== undefined && conflicts(wants)),
   );
 }
 

@@ -80,7 +80,17 @@ export class Execution extends Evaluator {
     if (mode && this.scansLatest) return this.lockLatest(query, slots, { range, mode });
     transaction.snapshot ??= [];
     const visible = this.matching(query, slots, (slot) => this.visible(slot));
-    return mode ? this.lockVisible(query, visible, mode) : this.limited(query, visible);
+    const shadowed = transaction.level.refusesChangedRows
+      ? this.matching(query, slots, (slot) => this.shadowed(slot))
+      : [];
+    if (mode && shadowed.length > 0) this.interruption ??= 'serialization';
+    return mode ? this.lockVisible(query, visible, mode) : this.limited(query, [...shadowed, ...visible]);
+  }
+
+  /** After inserting a key that another transaction has deleted, PostgreSQL's snapshot has both rows. */
+  private shadowed(slot: number): Row | undefined {
+    const { writes, snapshot } = this.transaction;
+    return versionAt(writes, slot) && this.scene.program.slots.row(versionAt(snapshot, slot)?.row);
   }
 
   private perform(): readonly Found[] {

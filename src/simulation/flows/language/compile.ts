@@ -14,7 +14,7 @@ import { Assembly, quoted } from './assembly.ts';
 import { Body, type Guard } from './body.ts';
 import { Emitter } from './emitter.ts';
 import { readInvariant, type Invariant } from './invariants.ts';
-import { outlineOf, type SourceLine } from './outline.ts';
+import { outlineOf, unquoted, type SourceLine } from './outline.ts';
 import { readRedisCommand, REDIS_COMMAND } from './redis.ts';
 import { addFirstRows, constantOf, declare } from './schema.ts';
 import { readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
@@ -194,6 +194,7 @@ function addOperation(
   const parameters = (source ? all : [draft]).flatMap((each) => [...each.parameters.keys()]);
   const out = new Emitter(assembly, serviceOf(top, draft, source), parameters);
   if (source) for (const variable of assembly.carried) out.known.add(variable);
+  for (const { text, line } of body) guard(line, () => checkKeys(text, draft));
   new Body(out, guard).compile(outlineOf(body));
   const operation =
     assembly.operations.push({
@@ -231,6 +232,16 @@ function addOperation(
       group: draft.isSeparate ? operation + 1 : 0,
     });
   }
+}
+
+/** In "lock:guest", the last word may be a text or a parameter, and that decides who shares the lock. */
+function checkKeys(text: string, { parameters }: Draft): void {
+  for (const [, name = ''] of unquoted(text).matchAll(/(?<=\w):(\w+)/g))
+    if (new Set(parameters.get(name)).size > 1 && !/_(?:id|key)$/.test(name))
+      throw new UserError(
+        `In this key, "${name}" could be a word or the parameter.`,
+        `Write {${name}} for its value, or put the key in quotation marks.`,
+      );
 }
 
 function serviceOf({ assembly: { boxes }, service }: Emitter, draft: Draft, source: string | undefined): string {

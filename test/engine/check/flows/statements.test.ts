@@ -1,6 +1,28 @@
 import assert from 'node:assert/strict';
 import { modelOutcomes } from './pairs.ts';
 
+describe('a deleted row, as seen on real servers,', () => {
+  it("stays in PostgreSQL's snapshot beside a new one with its key, and can't be locked", () => {
+    const transactions = [
+      ['delete from t where id = 3'],
+      ['insert into t values (3, 14)', 'select v from t where id = 3 for share'],
+    ];
+    assert.ok(
+      modelOutcomes('PostgreSQL', { level: 'repeatable read', transactions }).has('1 committed | 1 error | 1=10'),
+    );
+  });
+
+  it('can cause a deadlock in InnoDB until it is purged', () => {
+    const transactions = [
+      ['insert into t values (2, 12)'],
+      ['select v from t where id = 2', 'delete from t where id = 2'],
+    ];
+    assert.ok(
+      modelOutcomes('MySQL', { level: 'serializable', transactions }).has('1 committed | null error | 1=10 2=12 3=30'),
+    );
+  });
+});
+
 /** The recorded sample shows what the model has to allow. These also show what it has to rule out. */
 describe('an anomaly at read committed, repeatable read and serializable:', () => {
   const read = (id) => `select v from t where id = ${id}`;
