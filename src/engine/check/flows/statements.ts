@@ -132,7 +132,8 @@ export class Execution extends Evaluator {
       const isMatch = matching.some((each) => each.slot === slot);
       const draft = this.draftAt(slot);
       if (!this.latest(slot) && !draft && !this.isBlocked(slot, mode)) {
-        if (query.key && keepsAll && this.queues(slot, mode))
+        const isWanted = rivalsOf(this.scene, this.transaction).some(({ wants }) => wants?.range === slot);
+        if ((query.key || isWanted) && keepsAll && this.queues(slot, mode))
           this.wait({ range: slot, mode, isQueued: true }, query.ifLocked);
         continue;
       }

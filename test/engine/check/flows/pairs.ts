@@ -45,13 +45,16 @@ export function pairOf(server, seed) {
 export const outcomeOf = (results, rows) =>
   [...results.map((each) => each.map(String).join(' ')), rows.map((row) => row.join('=')).join(' ')].join(' | ');
 
+/** A snapshot can have two rows with one key, and the real result is also that of the first. */
+const firstRowOf = (sql) => sql.replace(/^select v .*\d$/, '$& limit 1');
+
 export function modelOutcomes(server, { level, transactions }) {
   const operations = transactions.map(
     (statements, number) => `t${number}:
   seen = ''
   try:
     begin ${level}
-${statements.map((sql) => `    result = ${sql}\n    seen = concat(seen, coalesce(result, 'null'), ' ')`).join('\n')}
+${statements.map((sql) => `    result = ${firstRowOf(sql)}\n    seen = concat(seen, coalesce(result, 'null'), ' ')`).join('\n')}
     commit
     seen = concat(seen, 'committed')
   catch:
