@@ -7,6 +7,7 @@ export function Flow({ title, report }: FlowPicture) {
   return (
     <figure class="solution-figure" data-fails={report.failure ? true : undefined}>
       <figcaption>{title}</figcaption>
+      {report.example && <Sequence story={report.example} at={null} label={title} />}
       <FlowResult report={report} />
       {report.example && <Sequence story={report.example} at={null} label="One request" />}
     </figure>
