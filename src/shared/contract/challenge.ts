@@ -1,0 +1,117 @@
+/** A challenge as a candidate meets it: what they are asked, what they supply, and what the run shows. */
+import * as v from 'valibot';
+import type { Link } from '../util/legs.ts';
+import type { Playback } from './live.ts';
+
+/** The same for every challenge, so that the list gives no answer away. */
+export const MECHANISM_IDS = [
+  'servers',
+  'split',
+  'batch',
+  'local-copy',
+  'rate-limit',
+  'priority',
+  'timeout',
+  'breaker',
+  'bulkhead',
+  'fallback',
+  'non-blocking',
+  'standby',
+] as const;
+export type MechanismId = (typeof MECHANISM_IDS)[number];
+
+/** The answer for an approach that we can't run. It is never a failure. */
+export const SOMETHING_ELSE = 'something else';
+
+/** The answer that no box does it. A box's id can't contain a space. */
+export const NO_BOX = 'no box';
+
+/** The answer for a limit or a timeout that a design doesn't have. */
+export const NO_LIMIT = 'none';
+
+export const AppliedMechanism = v.object({
+  mechanism: v.picklist(MECHANISM_IDS),
+  box: v.string(),
+  /** As typed, such as "20", "1.5k" or "300 ms". */
+  value: v.optional(v.string()),
+});
+export type AppliedMechanism = v.InferOutput<typeof AppliedMechanism>;
+
+/** What a candidate adds to their drawing. Entries about boxes that are no longer drawn are ignored. */
+export const Approach = v.object({
+  /** By the id of a question: the id of an option, or a number as typed. */
+  answers: v.record(v.string(), v.string()),
+  /** By operation: the ids of the boxes that it passes, in order. */
+  paths: v.record(v.string(), v.array(v.string())),
+  mechanisms: v.array(AppliedMechanism),
+});
+export type Approach = v.InferOutput<typeof Approach>;
+
+export const AS_DRAWN: Approach = { answers: {}, paths: {}, mechanisms: [] };
+
+export interface ChallengeOption {
+  readonly id: string;
+  readonly label: string;
+}
+
+export interface ChallengeQuestion {
+  readonly id: string;
+  /** The options of a `box` question are boxes. A `number` has none. */
+  readonly kind: 'box' | 'choice' | 'number';
+  readonly text: string;
+  readonly options: readonly ChallengeOption[];
+  /** Stands beside the field of a number. */
+  readonly unit?: string;
+  /** Missing while the question is open. What we read in the drawing is a proposal. */
+  readonly answer?: { readonly value: string; readonly source: 'drawing' | 'candidate' };
+}
+
+export interface ChallengePath {
+  readonly operation: string;
+  /** Requests a second. */
+  readonly rate: number;
+  readonly path: readonly string[];
+  readonly hops: readonly Link[];
+}
+
+export interface MechanismOffer {
+  readonly id: MechanismId;
+  readonly label: string;
+  /** The label of the list of boxes, such as "On calls to". */
+  readonly where: string;
+  readonly boxes: readonly ChallengeOption[];
+  /** Of its number. Missing if it has none. */
+  readonly unit?: string;
+}
+
+/** Everything that a run will rest on. Starting the run confirms it. */
+export interface ChallengeSetup {
+  readonly situation: string;
+  readonly goals: readonly string[];
+  /** An answer can bring up further questions. */
+  readonly questions: readonly ChallengeQuestion[];
+  /** Empty until every box is named. */
+  readonly paths: readonly ChallengePath[];
+  /** The numbers that the interviewer or the drawing states, a sentence each. */
+  readonly givens: readonly string[];
+  readonly mechanisms: readonly MechanismOffer[];
+  /** Why it can't be played yet, and what to do. */
+  readonly obstacle?: string;
+}
+
+export interface ChallengeResult {
+  /** `unchecked` after "Something else", or with an obstacle. */
+  readonly outcome: 'held' | 'broke' | 'unchecked';
+  /** What was measured, or why nothing was. It claims no more than that. */
+  readonly fact: string;
+  /** What the run left out or capped, and why. */
+  readonly notes: readonly string[];
+  /** What each mechanism in the run costs. */
+  readonly costs: readonly string[];
+  /** With the ids of the drawing's boxes. The same input gives it again, so don't store it. */
+  readonly playback?: Playback;
+}
+
+/** How a challenge of any kind ended in an interview. */
+export const STANDINGS = ['held', 'fixed when asked', 'fixed with a hint', 'unsolved', 'not checked'] as const;
+export type Standing = (typeof STANDINGS)[number];
