@@ -6,7 +6,7 @@ import path from 'node:path';
 import type { Outcome, Plan, Progress } from './play.ts';
 
 /** Node never frees a module, so a process grows with each plan. */
-const MOST_PLANS = 50;
+const MAX_PLANS = 50;
 
 export class Player {
   private readonly folder: string;
@@ -22,7 +22,7 @@ export class Player {
   async firstFailure(plan: Plan): Promise<Progress | undefined> {
     const progress = path.join(this.folder, '.vscode-test/progress.json');
     writeFileSync(progress, JSON.stringify({ file: plan.steps[0]!.file }));
-    if (this.plans >= MOST_PLANS || !this.child?.connected) this.stop();
+    if (this.plans >= MAX_PLANS || !this.child?.connected) this.stop();
     this.child ??= fork('scripts/mutants/play.ts', [progress], { cwd: this.folder, env: this.env, stdio: 'ignore' });
     this.plans++;
     const done = new AbortController();

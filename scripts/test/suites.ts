@@ -89,7 +89,7 @@ function lint({ changed }: SuiteOptions): readonly Job[] {
 }
 
 /** More files than this reach every transcript anyway, and might not fit into the environment. */
-const MOST_CHANGED = 300;
+const MAX_CHANGED = 300;
 
 /** With changed files, it includes the sweeps that they can reach. */
 function unit(options: SuiteOptions): readonly Job[] {
@@ -98,7 +98,7 @@ function unit(options: SuiteOptions): readonly Job[] {
   const files = nodeTests().filter((file) =>
     changed ? dependsOn(file, changed) && (file !== WHOLE_COURSE || isOfCourse) : !isSweep(file),
   );
-  const env = changed && changed.length <= MOST_CHANGED ? { DSM_CHANGED: changed.join('\n') } : {};
+  const env = changed && changed.length <= MAX_CHANGED ? { DSM_CHANGED: changed.join('\n') } : {};
   return fileJobs(files, { ...options, env });
 }
 

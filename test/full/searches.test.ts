@@ -9,7 +9,7 @@ import { protocols, type Searches } from './protocols.ts';
 
 const COMPARED_STATES = 60_000;
 const STATES = 1_000_000;
-const MOST_MEGABYTES = 1_000;
+const MAX_MEGABYTES = 1_000;
 
 describe('reduced searches', function () {
   this.timeout(1_800_000);
@@ -55,20 +55,20 @@ function compareReductions({ whole, reduced }: Searches): number {
 describe('a large search', function () {
   this.timeout(1_800_000);
 
-  it(`of a million worlds needs less than ${MOST_MEGABYTES} MB, and reports what it has covered`, async () => {
+  it(`of a million worlds needs less than ${MAX_MEGABYTES} MB, and reports what it has covered`, async () => {
     const script = fileURLToPath(new URL('../engine/check/search/measure-memory.ts', import.meta.url));
     const { stdout } = await promisify(execFile)(process.execPath, [script, String(STATES)]);
     const { kind, coverage, megabytes } = JSON.parse(stdout) as { kind: string; coverage: Coverage; megabytes: number };
     recordCampaign({
-      campaign: `Search: memory of a search of Raft, below ${MOST_MEGABYTES} MB`,
+      campaign: `Search: memory of a search of Raft, below ${MAX_MEGABYTES} MB`,
       count: coverage.states,
       unit: 'worlds',
       seeds: [0, 0],
-      failures: megabytes < MOST_MEGABYTES ? 0 : 1,
+      failures: megabytes < MAX_MEGABYTES ? 0 : 1,
       remarks: `${megabytes.toFixed(0)} MB held by the process at the most; every world of less than ${coverage.depth} steps`,
     });
     assert.equal(kind, 'cut short');
     assert.ok(coverage.states >= STATES && coverage.depth > 0 && coverage.frontier > 0);
-    assert.ok(megabytes < MOST_MEGABYTES, `${megabytes.toFixed(0)} MB`);
+    assert.ok(megabytes < MAX_MEGABYTES, `${megabytes.toFixed(0)} MB`);
   });
 });

@@ -236,10 +236,10 @@ function nameOf(action: Action, { view }: Visitor): string {
 }
 
 /** Simulations under load have many more, which say the same. */
-const MOST_EVENTS = 5_000;
+const MAX_EVENTS = 5_000;
 
 async function* sampleEvents({ session, view }: Visitor): AsyncIterable<string> {
-  const events = await session.events(0, MOST_EVENTS);
+  const events = await session.events(0, MAX_EVENTS);
   const names = new Set(view.nodes.map(({ name }) => name));
   const patternOf = ({ title }: EventView): string =>
     title.replaceAll(/[\w-]+/g, (word) => (names.has(word) || /\d/.test(word) ? '' : word)).replaceAll(/\(.*|\W/g, '');
@@ -378,7 +378,7 @@ async function* playSituations(type: string, survey: Survey): AsyncIterable<stri
         ['elements', learner.view.elements],
       ]);
     }
-    for (const { kind, title, explanation } of await learner.session.events(0, MOST_EVENTS))
+    for (const { kind, title, explanation } of await learner.session.events(0, MAX_EVENTS))
       if (kind === 'note' || kind === 'timer' || kind === 'deliver')
         survey.add([['events', [title, explanation], [explanation]]]);
   }

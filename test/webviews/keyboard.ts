@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Locator } from 'playwright-core';
 
-const MOST_PRESSES = 60;
+const MAX_PRESSES = 60;
 
 /** Whether the element or a part of it has the focus. */
 export function isFocused(target: Locator): Promise<boolean> {
@@ -12,7 +12,7 @@ export function isFocused(target: Locator): Promise<boolean> {
 /** Presses Tab until `target` has the focus. */
 export async function tabTo(target: Locator): Promise<void> {
   for (let presses = 0; !(await isFocused(target)); presses += 1) {
-    assert.ok(presses < MOST_PRESSES, 'Tab does not reach it.');
+    assert.ok(presses < MAX_PRESSES, 'Tab does not reach it.');
     await target.page().keyboard.press('Tab');
   }
 }

@@ -34,7 +34,7 @@ interface Exchange {
 }
 
 /** More would take a second line next to a lesson. */
-const MOST_IN_LEGEND = 5;
+const MAX_IN_LEGEND = 5;
 
 /** Gives each message type a mark when it first appears. A request and its answer have the same shape and letter. */
 export class Marks {
@@ -61,7 +61,7 @@ export class Marks {
       this.marks.delete(type);
       this.marks.set(type, mark);
     }
-    const latest = [...this.marks.keys()].slice(-Math.max(MOST_IN_LEGEND, shown.size));
+    const latest = [...this.marks.keys()].slice(-Math.max(MAX_IN_LEGEND, shown.size));
     return this.seen.peek().filter((type) => latest.includes(type));
   }
 

@@ -5,7 +5,7 @@
 import { computed, signal } from '@preact/signals';
 import * as v from 'valibot';
 
-const MOST_STEPS = 200;
+const MAX_STEPS = 200;
 /** All whiteboards share the storage, which takes a few megabytes. */
 const STORED = { key: 'whiteboard histories', histories: 8, characters: 200_000 };
 
@@ -25,7 +25,7 @@ export function createHistory(first: string, key: string | undefined) {
   const record = (text: string, isOutside: boolean): void => {
     const { texts, at, isOutside: wasOutside } = state.value;
     if (text === texts[at]) return;
-    const kept = [...texts.slice(0, isOutside && wasOutside ? at : at + 1), text].slice(-MOST_STEPS);
+    const kept = [...texts.slice(0, isOutside && wasOutside ? at : at + 1), text].slice(-MAX_STEPS);
     change({ texts: kept, at: kept.length - 1, isOutside });
   };
   record(first, true);

@@ -23,7 +23,7 @@ const STEM_GAP = 34;
 const LONGEST_STEM = 5;
 const LEGIBLE = 0.9;
 /** Boxes. More are never legible at once, and each layout takes long. */
-const MOST_COMPARED = 40;
+const MAX_COMPARED = 40;
 
 interface Style {
   readonly rankdir: 'LR' | 'TB';
@@ -123,7 +123,7 @@ export function bestFit(layouts: readonly (() => Rects)[], room: Size): Rects {
     const { width, height } = boundsOf([...rects.values()]);
     const zoom = Math.min(1, room.width / width, room.height / height);
     if (zoom > 1.06 * best.zoom) best = { rects, zoom };
-    if (best.zoom >= LEGIBLE || rects.size > MOST_COMPARED) break;
+    if (best.zoom >= LEGIBLE || rects.size > MAX_COMPARED) break;
   }
   return best.rects;
 }

@@ -41,7 +41,7 @@ const FRAMES: readonly Addition[] = [
 
 const ACRONYM = /\b(?:ai|api|cdn|db|dlq|dns|id|lb|llm|ml|s3|sms|sql|url|waf|ws)\b/gi;
 
-const MOST = 6;
+const MAX_SUGGESTIONS = 6;
 
 /** @param from the box that a new arrow would leave */
 export function suggestionsFor(typed: string, drawing: DrawingView, from: string | undefined): readonly Addition[] {
@@ -71,7 +71,7 @@ export function suggestionsFor(typed: string, drawing: DrawingView, from: string
     label: capitalized(name).replace(ACRONYM, (letters) => letters.toUpperCase()),
   };
   const isKnown = exact.some(({ type }) => type === 'box');
-  return [...[...exact, ...begun].slice(0, MOST), ...(isKnown ? [] : [asTyped]), note];
+  return [...[...exact, ...begun].slice(0, MAX_SUGGESTIONS), ...(isKnown ? [] : [asTyped]), note];
 }
 
 /** A stop of a chain: a box whose name begins with these words, or else a new one. */

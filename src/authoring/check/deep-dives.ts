@@ -12,9 +12,9 @@ import { parseYaml } from '../../course/pack/yaml-document.ts';
 import { LARGEST_FILE } from '../../course/grader/exercise-files.ts';
 import type { Report } from './report.ts';
 
-const MOST_LUCK = 0.12;
+const MAX_LUCK = 0.12;
 /** How many times as long as the shortest option the longest may be. */
-const MOST_SPREAD = 1.6;
+const MAX_SPREAD = 1.6;
 /** How many combinations of a dive's numbers are tried. */
 const MAX_VARIANTS = 200;
 
@@ -94,8 +94,8 @@ function* giveawaysOfApproach(id: string, probes: readonly Probe[]): Iterable<Gi
     yield { list: 'approaches', id, message, remedy: 'Reword the options of its probes, so that length is no clue.' };
   }
   const chances = choices.map((options) => 1 / options.length);
-  if (chanceOfAtLeast(SOLID, chances) > MOST_LUCK) {
-    const message = `picking at random passes "${id}" more than ${MOST_LUCK * 100}% of the time.`;
+  if (chanceOfAtLeast(SOLID, chances) > MAX_LUCK) {
+    const message = `picking at random passes "${id}" more than ${MAX_LUCK * 100}% of the time.`;
     yield { list: 'approaches', id, message, remedy: 'Ask for a number in one of its probes, or add wrong options.' };
   }
 }
@@ -113,11 +113,11 @@ function giveawaysOfProbe(probe: Probe): Giveaway[] {
 
 function isUneven(texts: readonly string[]): boolean {
   const lengths = texts.map(({ length }) => length);
-  return Math.max(...lengths) > MOST_SPREAD * Math.min(...lengths);
+  return Math.max(...lengths) > MAX_SPREAD * Math.min(...lengths);
 }
 
 function uneven(list: Giveaway['list'], id: string, what: string): Giveaway {
-  const remedy = `Keep the longest within ${MOST_SPREAD} times the shortest.`;
+  const remedy = `Keep the longest within ${MAX_SPREAD} times the shortest.`;
   return { list, id, message: `${what} differ too much in length.`, remedy };
 }
 

@@ -16,9 +16,9 @@ export interface Secret {
 }
 
 /** A file with this share of what students are to write gives it away. */
-const MOST_SHARE = 0.5;
+const MAX_SHARE = 0.5;
 /** In fewer runs of tokens, any two programs may agree. */
-const FEWEST_RUNS = 15;
+const MIN_RUNS = 15;
 const CODE = /\.(ts|js|py|java|go)$/;
 
 /** A file with the outlines of all code in it, read in the language with this extension. */
@@ -52,7 +52,7 @@ function copiesOf(secret: Secret, files: readonly Outlined[]): readonly Giveaway
     const runs = Math.max(...outlines(extension).map((outline) => runsInBoth(own, outline)));
     const share = runs / own.runs.size;
     const message =
-      runs >= FEWEST_RUNS && share >= MOST_SHARE
+      runs >= MIN_RUNS && share >= MAX_SHARE
         ? `This has ${Math.floor(share * 100)}% of the solution of "${title}".`
         : sameAlgorithm(secret, { path, text });
     return message === undefined ? [] : [{ file: path, message }];

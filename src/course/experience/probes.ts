@@ -13,7 +13,7 @@ export interface Probe {
 }
 
 const LONGEST_QUOTE = 25;
-const FEWEST_WORDS = 3;
+const MIN_WORDS = 3;
 
 /** "I/O" and "i.e." are words of their own. */
 const WORD = /[\p{L}\p{N}]+(?:['’/.-][\p{L}\p{N}]+)*/gu;
@@ -97,7 +97,7 @@ export function change(text: string): Probe {
 
 /** Whether an answer names something, and doesn't just deny or dodge the question. */
 export function namesSomething(text: string): boolean {
-  return !isDenial(text) && (text.match(WORD)?.length ?? 0) >= FEWEST_WORDS;
+  return !isDenial(text) && (text.match(WORD)?.length ?? 0) >= MIN_WORDS;
 }
 
 export function saysI(text: string): boolean {

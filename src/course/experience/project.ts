@@ -69,7 +69,7 @@ export const PROJECT_QUESTIONS: readonly ProjectQuestion[] = [
 /** With these, the longest brief still fits on a page. */
 const WORDS_PER_SECTION = 45;
 const WORDS_PER_SPOT = 25;
-export const MOST_SPOTS = 4;
+export const MAX_SPOTS = 4;
 
 function unlessMet({ isMet, followUp }: ReturnType<typeof ownership>): string | undefined {
   return isMet ? undefined : followUp;
@@ -96,7 +96,7 @@ export function isPrepared(project: Project): boolean {
 export function briefOf(project: Project, isOutdated: boolean): Brief {
   const questions = [PROJECT_STORY, ...PROJECT_QUESTIONS];
   const { probed } = project;
-  const spots = (probed?.spots ?? []).slice(0, MOST_SPOTS).map(({ id, title, evidence }) => ({
+  const spots = (probed?.spots ?? []).slice(0, MAX_SPOTS).map(({ id, title, evidence }) => ({
     title,
     evidence,
     answer: gist(textOf(project, spotField(id)), WORDS_PER_SPOT),

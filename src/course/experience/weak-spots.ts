@@ -18,7 +18,7 @@ import { readModel } from '../../simulation/designs/model/read-model.ts';
 import { writeMermaid } from '../../simulation/designs/model/write-mermaid.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import { readNumber } from '../practice/read-number.ts';
-import { MOST_SPOTS, spotField } from './project.ts';
+import { MAX_SPOTS, spotField } from './project.ts';
 import { textOf, type Probed, type Project, type WeakSpot } from './work.ts';
 
 /** As the page shows them, which is all that the drawing is judged against. */
@@ -120,7 +120,7 @@ export async function probe(
   const others = onePerBox([
     ...stated.map((finding) => ({ boxes: finding.boxes, spot: spotOfFinding(finding, breaks.failures, text) })),
     ...breaks.failures.map((row) => ({ boxes: row.boxes, spot: spotOf(row, text) })),
-  ]).slice(0, MOST_SPOTS - 1);
+  ]).slice(0, MAX_SPOTS - 1);
   const growth = overview.meetsGoals
     ? 'Traffic keeps growing. What gives way first, and what would you change?'
     : 'In our run, your system misses a goal with nothing broken. What did the real one have that the drawing lacks?';

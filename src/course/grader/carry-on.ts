@@ -10,7 +10,7 @@ type Run = (request: GradeRequest, sink: EventSink) => Promise<Outcome>;
  * spares the learner minutes of waiting.
  */
 const SHARE_AFTER_HANG = 1 / 10;
-const FEWEST_SECONDS = 1;
+const MIN_SECONDS = 1;
 
 /**
  * Runs each case in a new process, with the whole limit. Nothing that one case uses up or leaves behind reaches another.
@@ -43,7 +43,7 @@ export async function runIsolated(
  */
 export async function runEveryCase(request: GradeRequest, sink: EventSink, run: Run): Promise<Outcome> {
   const { limits } = request;
-  const brief = Math.min(limits.seconds, Math.max(FEWEST_SECONDS, limits.seconds * SHARE_AFTER_HANG));
+  const brief = Math.min(limits.seconds, Math.max(MIN_SECONDS, limits.seconds * SHARE_AFTER_HANG));
   let { cases } = request;
   let first: Interruption | undefined;
   let hanging: string | undefined;

@@ -14,13 +14,13 @@ export type Compilation = { readonly kind: 'compiled'; readonly modules: readonl
 
 /** The latest compiled files, by their text. Tests stay the same from run to run, and so do most files of a program. */
 const latest = new Map<string, string>();
-const MOST_KEPT = 50;
+const MAX_KEPT = 50;
 
 function keep(text: string, code: string): void {
   latest.delete(text);
   latest.set(text, code);
   const [oldest] = latest.keys();
-  if (latest.size > MOST_KEPT && oldest !== undefined) latest.delete(oldest);
+  if (latest.size > MAX_KEPT && oldest !== undefined) latest.delete(oldest);
 }
 
 /** Compiles the entry and everything that it imports. Sucrase is loaded on first use. */

@@ -67,7 +67,7 @@ interface Spare {
 }
 
 /** Memory that earlier programs left behind must not count against later ones. */
-const MOST_RUNS = 50;
+const MAX_RUNS = 50;
 
 class ProcessGrader implements Grader {
   private readonly options: GraderOptions;
@@ -142,7 +142,7 @@ class ProcessGrader implements Grader {
     const ended = await this.supervise(child, job, { limits, signal, debug }, builder);
     const outcome =
       job.program && ended.kind === 'crashed' ? await withReason(ended, child, job.program.folder, request) : ended;
-    if (!debug && this.options.reuse && runs + 1 < MOST_RUNS && isOver(outcome)) {
+    if (!debug && this.options.reuse && runs + 1 < MAX_RUNS && isOver(outcome)) {
       await child.rest();
       this.keep({ child, kind, runs: runs + 1 });
     } else {

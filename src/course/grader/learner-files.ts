@@ -5,7 +5,7 @@ import { languages, type Language } from './languages/language.ts';
 export const SKIPPED = /^\.|^node_modules$|^__MACOSX$/;
 /** TypeScript and JavaScript. */
 export const LEARNER_FILE = /(?<!\.d)\.[jt]s$/;
-export const MOST_FILES = 200;
+export const MAX_FILES = 200;
 
 /** Whether a file is code in a language that can be graded. */
 export function isCode(path: string): boolean {

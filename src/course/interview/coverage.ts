@@ -39,7 +39,7 @@ export function coveredPoints(answer: string, marks: Marks): number[] {
 }
 
 /** Two or three sentences about a design have this many words in common with its solution, unless that is very short. */
-const FEWEST_SHARED_WORDS = 8;
+const MIN_SHARED_WORDS = 8;
 
 /** Whether a text is about a scenario at all. It says nothing about whether the text is right. */
 export function isOnTopic(answer: string, solution: string): boolean {
@@ -47,6 +47,6 @@ export function isOnTopic(answer: string, solution: string): boolean {
   const known = wordsIn(solution);
   return (
     [...wordsIn(answer)].filter((word) => known.has(word)).length >=
-    Math.min(FEWEST_SHARED_WORDS, Math.floor(known.size / 20))
+    Math.min(MIN_SHARED_WORDS, Math.floor(known.size / 20))
   );
 }

@@ -1,7 +1,7 @@
 /** The rules for a file that a scenario names. They need no disk, because they also hold in a browser. */
 import { UserError } from '../../shared/util/user-error.ts';
 
-const MOST_MEGABYTES = 1;
+const MAX_MEGABYTES = 1;
 
 /** @throws UserError for an absolute path. On Windows, merely looking at one can contact another computer */
 export function relativePath(name: string): string {
@@ -23,5 +23,5 @@ export function reading<Result>(name: string, read: () => Result): Result {
 }
 
 export function requireSmall(bytes: number): void {
-  if (bytes > 1e6 * MOST_MEGABYTES) throw new UserError(`It has more than ${MOST_MEGABYTES} MB.`);
+  if (bytes > 1e6 * MAX_MEGABYTES) throw new UserError(`It has more than ${MAX_MEGABYTES} MB.`);
 }

@@ -22,7 +22,7 @@ interface InventoryFault {
   readonly remedy: string;
 }
 
-const MOST_ENTRIES = 10_000;
+const MAX_ENTRIES = 10_000;
 const DEEPEST = 12;
 
 const TOO_MANY: InventoryFault = {
@@ -48,7 +48,7 @@ export async function takeInventory(files: PackFiles): Promise<Inventory> {
     faults.push(...namesThatClash(folder, entries));
     for (const { name, kind } of entries) {
       const path = joinPath(folder, name);
-      if (kinds.size > MOST_ENTRIES) return inventory(kinds, [TOO_MANY], false);
+      if (kinds.size > MAX_ENTRIES) return inventory(kinds, [TOO_MANY], false);
       const fault = faultOf(path, name, kind);
       if (fault) faults.push({ path, ...fault });
       if (fault || (kind !== 'file' && kind !== 'folder')) continue;

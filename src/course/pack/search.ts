@@ -36,10 +36,10 @@ export interface Hit {
 }
 
 const LARGEST_LESSON = 512 * 1024;
-const MOST_HITS = 50;
+const MAX_HITS = 50;
 /** How many topics a symptom leads to, and how many of its words a topic needs to have. */
-const MOST_TOPICS = 3;
-const FEWEST_SHARED = 2;
+const MAX_TOPICS = 3;
+const MIN_SHARED = 2;
 const LONGEST_TITLE = 50;
 const LONGEST_EXCERPT = 200;
 
@@ -92,11 +92,11 @@ export class SearchIndex {
     const exact = this.index.search(query, { combineWith: 'AND' });
     const written = this.hits(exact.length > 0 ? exact : this.withSimilarWords(query));
     // A text with all of the words is a better answer than a symptom with only one of them.
-    const suffered = this.bySymptom(query, exact.length > 0 ? FEWEST_SHARED : 1);
+    const suffered = this.bySymptom(query, exact.length > 0 ? MIN_SHARED : 1);
     const isNamed = (hit: Hit): boolean => named.some(({ entry }) => entry === hit.entry);
     return [...this.byTag(query), ...written.filter(isNamed), ...suffered, ...written]
       .filter((hit, place, all) => all.findIndex(({ entry }) => entry === hit.entry) === place)
-      .slice(0, MOST_HITS);
+      .slice(0, MAX_HITS);
   }
 
   /** The entries of a kind, as in "java", narrowed down by any other words, as in "CAP simulator". */
@@ -130,7 +130,7 @@ export class SearchIndex {
   }
 
   private hits(results: readonly SearchResult[]): readonly Hit[] {
-    return results.slice(0, MOST_HITS).flatMap(({ id, terms }) => {
+    return results.slice(0, MAX_HITS).flatMap(({ id, terms }) => {
       const entry = this.entries[id as number];
       return entry ? [{ entry, excerpt: entry.kind === 'term' ? entry.text : excerptOf(entry.text, terms) }] : [];
     });
@@ -145,7 +145,7 @@ export class SearchIndex {
     const shared = (text: string): number => new Set(meaningsIn(text).filter((word) => words.has(word))).size;
     return this.topics
       .search(query)
-      .filter(({ queryTerms }) => queryTerms.length >= Math.min(words.size, FEWEST_SHARED))
+      .filter(({ queryTerms }) => queryTerms.length >= Math.min(words.size, MIN_SHARED))
       .flatMap(({ id, score }) => {
         const entry = this.entries[id as number]!;
         const { symptoms = [] } = entry;
@@ -155,7 +155,7 @@ export class SearchIndex {
         return { hit: { entry, excerpt }, score: score * (1 + (2 * shared(excerpt)) / words.size) };
       })
       .sort((one, other) => other.score - one.score)
-      .slice(0, MOST_TOPICS)
+      .slice(0, MAX_TOPICS)
       .map(({ hit }) => hit);
   }
 }

@@ -8,7 +8,7 @@ import { isPracticed, type TopicQuestion } from './choose.ts';
 import { stepsOf } from './interview.ts';
 import { recommended, topicsOf } from './syllabus.ts';
 
-const MOST_TOPICS = 3;
+const MAX_TOPICS = 3;
 
 const Stored = v.object({
   set: v.object({ questions: v.array(v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() })) }),
@@ -45,7 +45,7 @@ export function weakTopics(
     ),
   ];
   const count = (topic: DistributedSystemsTopic): number => signs.filter((sign) => sign === topic).length;
-  return [...new Set(signs)].toSorted((one, other) => count(other) - count(one)).slice(0, MOST_TOPICS);
+  return [...new Set(signs)].toSorted((one, other) => count(other) - count(one)).slice(0, MAX_TOPICS);
 }
 
 /** An answer that nobody has judged has missed nothing. */

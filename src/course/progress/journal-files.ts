@@ -11,7 +11,7 @@ import { JournalEntry, replay, type Journal } from './progress-journal.ts';
 
 const ENDING = '.jsonl';
 /** Reading this many files takes hardly any time. */
-const MOST_FILES = 20;
+const MAX_FILES = 20;
 const DAY = 86_400_000;
 
 export function fileJournal(folder: string): Journal {
@@ -124,7 +124,7 @@ function parsed(line: string): unknown[] {
  */
 async function tidy(folder: string, now: number): Promise<void> {
   const files = filesIn(folder);
-  if (files.length <= MOST_FILES) return;
+  if (files.length <= MAX_FILES) return;
   const old = files
     .filter((file) => now - (statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? now) > DAY)
     .map((file) => ({ file, ...entriesIn(file) }))

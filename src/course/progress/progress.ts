@@ -40,7 +40,7 @@ export interface ItemKey {
 
 export const NO_PROGRESS: Progress = { version: PROGRESS_VERSION, items: {} };
 
-const MOST_REVIEWS = 100;
+const MAX_REVIEWS = 100;
 
 export function itemProgress(progress: Progress, key: ItemKey): ItemProgress | undefined {
   return progress.items[idOf(key)];
@@ -100,7 +100,7 @@ export function answered(
   const item = itemProgress(progress, key);
   const earlier = item?.kind === 'question' ? item.reviews : [];
   // An earlier answer may have a later time, if the clock was ahead.
-  const reviews = [...earlier, { at: now, right }].toSorted((left, right) => left.at - right.at).slice(-MOST_REVIEWS);
+  const reviews = [...earlier, { at: now, right }].toSorted((left, right) => left.at - right.at).slice(-MAX_REVIEWS);
   return withItem(progress, key, { kind: 'question', state: right ? 'done' : 'in-progress', changedAt: now, reviews });
 }
 
@@ -243,7 +243,7 @@ export function joinedReviews<Answer extends { readonly at: number }>(
   later: readonly Answer[],
 ): Answer[] {
   const byTime = new Map([...earlier, ...later].map((review) => [review.at, review]));
-  return [...byTime.values()].toSorted((left, right) => left.at - right.at).slice(-MOST_REVIEWS);
+  return [...byTime.values()].toSorted((left, right) => left.at - right.at).slice(-MAX_REVIEWS);
 }
 
 export function isNewerProgress(stored: unknown): boolean {

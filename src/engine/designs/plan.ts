@@ -132,13 +132,13 @@ export function perBehavior<Result>(
 
 const FROM_USERS: Inflow = { weight: 1, hasKey: false };
 /** Fan-outs multiply, and times must stay whole numbers that are exact. */
-const MOST_WEIGHT = 1_000_000;
+const MAX_WEIGHT = 1_000_000;
 
 function inflowOf(parts: readonly Routed[], kind: number): ReadonlyMap<NodeId, Inflow> {
   const inflows = new Map<NodeId, Inflow>();
   const visit = (node: NodeId, arriving: Inflow): void => {
     const known = inflows.get(node);
-    const weight = Math.min(MOST_WEIGHT, Math.max(arriving.weight, known?.weight ?? 1));
+    const weight = Math.min(MAX_WEIGHT, Math.max(arriving.weight, known?.weight ?? 1));
     const hasKey = arriving.hasKey && (known?.hasKey ?? true);
     if (known?.weight === weight && known.hasKey === hasKey) return;
     inflows.set(node, { weight, hasKey });

@@ -7,7 +7,7 @@ import type { Node } from '../sim/node.ts';
 import { isTrueOf, valueOf } from './values.ts';
 
 /** If there are more nodes than this, only their number is given. */
-const MOST_NODES = 7;
+const MAX_NODES = 7;
 
 /** Facts such as `term of n1 is 3`; none if the condition itself says everything. */
 export function actualValues<Message>(condition: Condition, moment: Moment<Message>, scope: Scope): readonly string[] {
@@ -24,7 +24,7 @@ export function actualValues<Message>(condition: Condition, moment: Moment<Messa
       }));
       const exceptions = named.filter(({ inside }) => ask(condition.condition, moment, inside).holds !== true);
       return (exceptions.length > 0 ? exceptions : named)
-        .slice(0, MOST_NODES)
+        .slice(0, MAX_NODES)
         .flatMap(({ id, inside }) =>
           actualValues(condition.condition, moment, inside).map((fact) => `${moment.nodes[id]!.name}: ${fact}`),
         );
@@ -52,7 +52,7 @@ function valuesOnNodes<Message>(
   scope: Scope,
 ): readonly string[] {
   if (nodes.length === 0) return [];
-  const areFew = nodes.length <= MOST_NODES;
+  const areFew = nodes.length <= MAX_NODES;
   const fields = areFew ? [...new Set(fieldsOf(are))] : [];
   if (fields.length > 0)
     return fields.map(
@@ -63,7 +63,7 @@ function valuesOnNodes<Message>(
   const those = nodes.filter((node) => isTrueOf(are, node, state, scope));
   if (those.length === 0) return [`true of none of ${nodes.length}`];
   return [
-    `true of ${those.length <= MOST_NODES ? those.map(({ name }) => name).join(', ') : `${those.length} of ${nodes.length}`}`,
+    `true of ${those.length <= MAX_NODES ? those.map(({ name }) => name).join(', ') : `${those.length} of ${nodes.length}`}`,
   ];
 }
 

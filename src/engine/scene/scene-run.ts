@@ -60,7 +60,7 @@ export interface SceneFailure {
  * A run may have this many steps, statements and actions. More would fill the memory, and nobody would look at them
  * all.
  */
-const MOST_WORK = 1_000_000;
+const MAX_WORK = 1_000_000;
 
 /** An action on messages searches all messages in flight. It can check this many in the time of one step. */
 const MESSAGES_PER_WORK = 4;
@@ -68,7 +68,7 @@ const MESSAGES_PER_WORK = 4;
 export class EndlessScene extends UserError {
   constructor() {
     super(
-      `It has not come to its end after ${MOST_WORK / 1_000_000} million steps and statements: let less happen in it, or end it sooner.`,
+      `It has not come to its end after ${MAX_WORK / 1_000_000} million steps and statements: let less happen in it, or end it sooner.`,
     );
     this.name = 'EndlessScene';
   }
@@ -206,7 +206,7 @@ export class SceneRun<Message> implements Director {
 
   spend(work = 1): void {
     this.work += work;
-    if (this.work > MOST_WORK) throw new EndlessScene();
+    if (this.work > MAX_WORK) throw new EndlessScene();
   }
 
   /** @returns the actions that it stands for now */

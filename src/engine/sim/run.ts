@@ -29,7 +29,7 @@ interface Mark<Message> {
 }
 
 const FIRST_INTERVAL = 512;
-const MOST_MARKS = 256;
+const MAX_MARKS = 256;
 
 export class Run<Message> {
   private readonly actions: ScheduledAction[];
@@ -196,7 +196,7 @@ export class Run<Message> {
     const checkpoint = this.head.capture();
     if (!checkpoint) return;
     this.marks.push({ step: this.head.step, checkpoint, monitor: this.monitor?.capture() });
-    if (this.marks.length > MOST_MARKS) {
+    if (this.marks.length > MAX_MARKS) {
       this.interval *= 2;
       this.marks = this.marks.filter((mark) => mark.step % this.interval === 0);
     }

@@ -51,7 +51,7 @@ const NONE = -1;
 const NO_NOTES: readonly unknown[] = [];
 
 /** If time doesn't advance for this many steps, the run is assumed to loop forever. */
-const MOST_STEPS_OF_A_MOMENT = 100_000;
+const MAX_STEPS_OF_A_MOMENT = 100_000;
 
 export class Simulator<Message = unknown> {
   readonly system: System<Message>;
@@ -127,9 +127,9 @@ export class Simulator<Message = unknown> {
       this.queue.pop();
       this.handle(this.queue.tag, this.queue.item!);
     }
-    if (this.stepsOfMoment > MOST_STEPS_OF_A_MOMENT) {
+    if (this.stepsOfMoment > MAX_STEPS_OF_A_MOMENT) {
       throw new Error(
-        `${this.nameOf(this.lastNode)} keeps time at ${this.now} µs: ${MOST_STEPS_OF_A_MOMENT} steps without an end. Does it set a timer of 0 µs again and again?`,
+        `${this.nameOf(this.lastNode)} keeps time at ${this.now} µs: ${MAX_STEPS_OF_A_MOMENT} steps without an end. Does it set a timer of 0 µs again and again?`,
       );
     }
     return true;

@@ -21,11 +21,11 @@ export interface Comparison {
   /** The first event that differs; null if the trace ends before it. Both are null if the traces are the same. */
   readonly one: Moment | null;
   readonly other: Moment | null;
-  /** How the two events differ, if both exist; at most MOST_DIFFERENCES. */
+  /** How the two events differ, if both exist; at most MAX_DIFFERENCES. */
   readonly differences: readonly Difference[];
 }
 
-export const MOST_DIFFERENCES = 16;
+export const MAX_DIFFERENCES = 16;
 
 /** Compares by value. What two forks of a run share is skipped quickly. */
 export function compareTraces(one: TraceView, other: TraceView): Comparison {
@@ -122,7 +122,7 @@ export function differencesOf(one: Moment, other: Moment): Difference[] {
 }
 
 function collect(path: readonly string[], one: unknown, other: unknown, differences: Difference[]): void {
-  if (differences.length === MOST_DIFFERENCES || sameValue(one, other)) return;
+  if (differences.length === MAX_DIFFERENCES || sameValue(one, other)) return;
   if (!isBranch(one) || !isBranch(other) || Array.isArray(one) !== Array.isArray(other)) {
     differences.push({ path, one, other });
     return;

@@ -11,7 +11,7 @@ import { counted, formatCount } from '../../simulation/catalog/kit/format.ts';
 import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
 import { defineTool } from './tool.ts';
 
-const MOST_SEEDS = 2_000;
+const MAX_SEEDS = 2_000;
 const SEEDS = 300;
 
 /** The seeds that a thread gets at a time. After each round, the search looks for a failure. */
@@ -40,7 +40,7 @@ Finding nothing is evidence, and no proof. Say how many runs were tried.`,
         v.number(),
         v.integer('It is a whole number.'),
         v.minValue(1, 'It is at least 1.'),
-        v.maxValue(MOST_SEEDS, `It is at most ${formatCount(MOST_SEEDS)}.`),
+        v.maxValue(MAX_SEEDS, `It is at most ${formatCount(MAX_SEEDS)}.`),
         v.description(`How many seeds to try at most; ${SEEDS} by default. They replace those in the scenario.`),
       ),
     ),

@@ -6,7 +6,7 @@ import { CONSISTENCIES } from '../../simulation/histories/judge.ts';
 import { withPool } from './scenarios.ts';
 import { defineTool } from './tool.ts';
 
-const MOST_CHARACTERS = 1_000_000;
+const MAX_CHARACTERS = 1_000_000;
 
 /** Enough for an answer within a few seconds. */
 const BUDGET = { moves: 20_000_000, bytes: 500_000_000 };
@@ -29,8 +29,8 @@ Operations of a register: read, write, and cas with [old, new]. With several key
     history: v.pipe(
       v.string(),
       v.maxLength(
-        MOST_CHARACTERS,
-        `A history may have ${MOST_CHARACTERS.toLocaleString('en')} characters here. For a longer one, the user can run "dsim check-history FILE".`,
+        MAX_CHARACTERS,
+        `A history may have ${MAX_CHARACTERS.toLocaleString('en')} characters here. For a longer one, the user can run "dsim check-history FILE".`,
       ),
       v.description('The operations, one a line.'),
     ),

@@ -14,7 +14,7 @@ import { counted, formatCount, formatDuration } from '../../simulation/catalog/k
 import { DesignText, linkLines, read, ScenarioText, storyLine, TIME_IS_UP, withPool } from './scenarios.ts';
 import { defineTool, type Means } from './tool.ts';
 
-const MOST_RUNS = 500;
+const MAX_RUNS = 500;
 
 export const runScenario = defineTool({
   name: 'dsim_run_scenario',
@@ -45,9 +45,9 @@ To try the user's own architecture ("What do users notice when Redis dies?"), wr
     const scene = read(scenario, design);
     const points = pointsOf(scene);
     const runs = countOf(scene.seeds) * points.length;
-    if (runs > MOST_RUNS)
+    if (runs > MAX_RUNS)
       throw new UserError(
-        `These would be ${formatCount(runs)} runs, and a call may take ${MOST_RUNS}.`,
+        `These would be ${formatCount(runs)} runs, and a call may take ${MAX_RUNS}.`,
         'Write fewer seeds, such as "seeds 1..20", or fewer values to sweep.',
       );
     return withPool(

@@ -12,14 +12,14 @@ import { programNamedBy } from '../../simulation/catalog/own-simulations.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';
 import type { Means } from './tool.ts';
 
-const MOST_CHARACTERS = 20_000;
+const MAX_CHARACTERS = 20_000;
 
 /** The real time that a call may take. Clients of the Model Context Protocol give up after 60 s. */
 const SECONDS = 45;
 
 export const ScenarioText = v.pipe(
   v.string(),
-  v.maxLength(MOST_CHARACTERS, `A scenario may have ${MOST_CHARACTERS.toLocaleString('en')} characters. Shorten it.`),
+  v.maxLength(MAX_CHARACTERS, `A scenario may have ${MAX_CHARACTERS.toLocaleString('en')} characters. Shorten it.`),
   v.description('The whole text of a scenario in the .dsim language.'),
 );
 

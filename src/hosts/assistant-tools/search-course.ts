@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import type { Entry, Hit } from '../../course/pack/search.ts';
 import { defineTool } from './tool.ts';
 
-const MOST_HITS = 8;
+const MAX_HITS = 8;
 const LONGEST_QUERY = 200;
 /** Enough for a section of a lesson. */
 const LONGEST_TEXT = 1_500;
@@ -33,7 +33,7 @@ export const searchCourse = defineTool({
     ),
   }),
   run: async ({ query }, { course }) => {
-    const hits = (await course()).find(query).slice(0, MOST_HITS);
+    const hits = (await course()).find(query).slice(0, MAX_HITS);
     return hits.length === 0
       ? `The course has nothing about "${query}". Try other words, or fewer.`
       : hits.map((hit, place) => describeHit(hit, place < IN_FULL)).join('\n\n');

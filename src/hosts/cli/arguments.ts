@@ -17,12 +17,12 @@ export function parsed<const Options extends NonNullable<ParseArgsConfig['option
   }
 }
 
-const MOST_JOBS = 256;
+const MAX_JOBS = 256;
 
 export function jobsOf(text: string): number {
   const jobs = /^\d+$/.test(text) ? Number(text) : 0;
-  if (!(jobs >= 1 && jobs <= MOST_JOBS))
-    throw new UsageError(`--jobs takes a whole number from 1 to ${MOST_JOBS}, not "${text}".`);
+  if (!(jobs >= 1 && jobs <= MAX_JOBS))
+    throw new UsageError(`--jobs takes a whole number from 1 to ${MAX_JOBS}, not "${text}".`);
   return jobs;
 }
 

@@ -4,7 +4,7 @@
  */
 import { messageOf } from '../../shared/contract/errors.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { IN_PARTS, MOST_EVENTS } from '../../engine/check/import/events.ts';
+import { IN_PARTS, MAX_EVENTS } from '../../engine/check/import/events.ts';
 import { HISTORY_FORMATS } from '../../engine/check/import/formats.ts';
 import { WORKLOADS } from '../../engine/check/import/workloads.ts';
 import type { Content } from '../../engine/check/linearizability/models.ts';
@@ -13,10 +13,10 @@ import type { Verdict } from '../../simulation/histories/finding.ts';
 import type { Hint } from '../../simulation/histories/hints.ts';
 import { CONSISTENCIES, judgeHistory, type JudgeOptions } from '../../simulation/histories/judge.ts';
 import { OBJECT_CONSISTENCIES } from '../../simulation/histories/objects.ts';
-import { MOST_TRANSACTIONS } from '../../simulation/histories/transactions.ts';
+import { MAX_TRANSACTIONS } from '../../simulation/histories/transactions.ts';
 import { folded } from '../../simulation/histories/words.ts';
 import { parsed } from './arguments.ts';
-import { MOST_MEGABYTES, TooLargeError } from './read-text.ts';
+import { MAX_MEGABYTES, TooLargeError } from './read-text.ts';
 import { UsageError } from './usage-error.ts';
 
 const INDENT = 25;
@@ -25,7 +25,7 @@ const USAGE = `usage: check-history FILE [options]
 
   FILE                   EDN operation maps, Jepsen's log lines, or JSON, in UTF-8 or UTF-16, or gzipped;
                          - reads standard input;
-                         up to ${(MOST_EVENTS / 2).toLocaleString('en')} operations or ${MOST_TRANSACTIONS.toLocaleString('en')} transactions, and ${MOST_MEGABYTES} MB of text
+                         up to ${(MAX_EVENTS / 2).toLocaleString('en')} operations or ${MAX_TRANSACTIONS.toLocaleString('en')} transactions, and ${MAX_MEGABYTES} MB of text
   --model NAME           the object: ${WORKLOADS.join(', ')};
                          inferred from the operations by default
   --consistency NAME     ${folded(Object.keys(OBJECT_CONSISTENCIES), INDENT)};

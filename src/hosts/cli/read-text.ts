@@ -5,13 +5,13 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { decode, decodeExactly } from '../../course/pack/files.ts';
 
 /** The most that fits into a string, with some room for processing. */
-export const MOST_MEGABYTES = 400;
-const MOST_BYTES = 1e6 * MOST_MEGABYTES;
+export const MAX_MEGABYTES = 400;
+const MAX_BYTES = 1e6 * MAX_MEGABYTES;
 const PIECE = 65_536;
 
 export class TooLargeError extends UserError {
   constructor() {
-    super(`it has more than ${MOST_MEGABYTES} MB of text, which is the most that can be read.`);
+    super(`it has more than ${MAX_MEGABYTES} MB of text, which is the most that can be read.`);
   }
 }
 
@@ -41,12 +41,12 @@ function checkFile(file: string): void {
   const found = statSync(file, { throwIfNoEntry: false });
   if (!found) throw new UserError('there is no such file.');
   if (found.isDirectory()) throw new UserError('it is a folder.', 'Name a file in it.');
-  if (found.size > MOST_BYTES) throw new TooLargeError();
+  if (found.size > MAX_BYTES) throw new TooLargeError();
 }
 
 function standardInput(): Buffer {
   const pieces: Buffer[] = [];
-  for (let size = 0; size <= MOST_BYTES;) {
+  for (let size = 0; size <= MAX_BYTES;) {
     const piece = Buffer.allocUnsafe(PIECE);
     const count = readSync(0, piece);
     if (count === 0) return Buffer.concat(pieces);
@@ -58,7 +58,7 @@ function standardInput(): Buffer {
 
 function unpacked(bytes: Buffer): Buffer {
   try {
-    return gunzipSync(bytes, { maxOutputLength: MOST_BYTES });
+    return gunzipSync(bytes, { maxOutputLength: MAX_BYTES });
   } catch (error) {
     throw error instanceof RangeError ? new TooLargeError() : error;
   }

@@ -94,7 +94,7 @@ function stopIn(tokens: readonly Token[], before: readonly Token[]): number {
 
 const settings = new Map<string, Setting | undefined>();
 /** For the texts edited most recently. */
-const MOST_SETTINGS = 16;
+const MAX_SETTINGS = 16;
 
 /** Called when the known systems or a design have changed. */
 export function forgetSettings(): void {
@@ -109,7 +109,7 @@ function settingOfText(text: string, tokens: readonly Token[], origin: Origin): 
   const source = `${sourceOf(system, text)}\n${sourceOf(searched, text)}`;
   const key = `${origin.near ?? ''}\n${source}`;
   if (!settings.has(key)) {
-    if (settings.size >= MOST_SETTINGS) settings.clear();
+    if (settings.size >= MAX_SETTINGS) settings.clear();
     // While the parameters are incomplete, their defaults apply.
     settings.set(key, settingOf(source, origin) ?? settingOf(`system ${system[1]?.image ?? ''}`, origin));
   }

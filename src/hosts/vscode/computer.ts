@@ -40,9 +40,9 @@ export function usualFolder({ workspace, Uri }: VsCode): vscode.Uri {
   return workspace.workspaceFolders?.[0]?.uri ?? Uri.file(homeFolder());
 }
 
-const MOST_THREADS = 4;
+const MAX_THREADS = 4;
 
 /** How many threads long work may take. It leaves a core for the editor. */
 export function spareThreads(): number {
-  return Math.max(1, Math.min(MOST_THREADS, cores() - 1));
+  return Math.max(1, Math.min(MAX_THREADS, cores() - 1));
 }

@@ -22,7 +22,7 @@ const TOGETHER: Micros = MILLISECOND;
 /** Logged fields wait this long for a step of their node, and then get one of their own. A new role doesn't wait. */
 const UNSHOWN: Micros = 10 * MILLISECOND;
 
-const MOST_FIELDS = 200;
+const MAX_FIELDS = 200;
 
 export interface Printed extends Output {
   readonly from: Connection;
@@ -120,7 +120,7 @@ export class Instances {
 
   private connect(node: NodeId): Connection {
     const name = this.layout.names[node]!;
-    this.logged[node] = new LoggedState(MOST_FIELDS);
+    this.logged[node] = new LoggedState(MAX_FIELDS);
     const connection: Connection = new Connection(name, this.greetings(name), this.launch, this.clock, {
       sent: (packet) => this.take(connection, node, packet),
       logged: (line) => this.log(node, line),

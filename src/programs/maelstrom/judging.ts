@@ -90,13 +90,13 @@ export function describeResult({ response }: Operation): string {
 }
 
 /** The most entries of a list to print. */
-const MOST_ENTRIES = 6;
+const MAX_ENTRIES = 6;
 
 /** As JSON, with spaces where a line may break, and without the rest of a long list. */
 function brief(value: unknown): string {
   if (Array.isArray(value)) {
-    const left = value.length - MOST_ENTRIES;
-    const told = (value as readonly unknown[]).slice(0, MOST_ENTRIES).map(brief);
+    const left = value.length - MAX_ENTRIES;
+    const told = (value as readonly unknown[]).slice(0, MAX_ENTRIES).map(brief);
     return `[${[...told, ...(left > 0 ? [`… ${left} more`] : [])].join(', ')}]`;
   }
   if (typeof value === 'object' && value !== null)

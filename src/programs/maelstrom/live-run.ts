@@ -25,7 +25,7 @@ import type { Judgement } from './workloads/workload.ts';
 export const LAST_QUESTIONS: Micros = 10 * SECOND;
 
 /** A run with more events can't be displayed, and is most likely an endless loop. */
-const MOST_EVENTS = 3_000_000;
+const MAX_EVENTS = 3_000_000;
 
 export interface Recorded {
   /** The whole run, with its failure where the judgement puts it. */
@@ -99,9 +99,9 @@ export class LiveRun {
     return this.pacer.runUntil(order.time + order.recovery + LAST_QUESTIONS, () => {
       instances.checkGreetings();
       instances.recordLogs();
-      if (driver.run.trace.length > MOST_EVENTS)
+      if (driver.run.trace.length > MAX_EVENTS)
         instances.error ??= new ProgramError(
-          `There were ${MOST_EVENTS / 1e6} million events within ${Math.ceil(this.head.now / SECOND)} s. Do the nodes answer each other without an end?`,
+          `There were ${MAX_EVENTS / 1e6} million events within ${Math.ceil(this.head.now / SECOND)} s. Do the nodes answer each other without an end?`,
         );
       progress?.(this.clock.now());
       return this.busyClients > 0 && !instances.error && !signal?.aborted;

@@ -4,7 +4,7 @@ import path from 'node:path';
 import { UserError } from '../../shared/util/user-error.ts';
 import { decode } from '../../course/pack/files.ts';
 import { compile } from '../../course/grader/compile.ts';
-import { isCodeIn, languageAmong, LEARNER_FILE, MOST_FILES, SKIPPED } from '../../course/grader/learner-files.ts';
+import { isCodeIn, languageAmong, LEARNER_FILE, MAX_FILES, SKIPPED } from '../../course/grader/learner-files.ts';
 import type { Language } from '../../course/grader/languages/language.ts';
 import type { ProgramBuilder } from '../../course/grader/languages/program-builder.ts';
 import type { SourceFile } from '../../course/grader/verdict.ts';
@@ -80,8 +80,8 @@ async function codeIn(folder: string): Promise<readonly string[]> {
       if (entry.isDirectory()) open.push(file);
       else if (entry.isFile()) files.push(file);
     }
-    if (files.length > MOST_FILES || open.length > MOST_FILES)
-      throw new UserError(`${folder} holds more than ${MOST_FILES} files.`, 'Name the file with the program instead.');
+    if (files.length > MAX_FILES || open.length > MAX_FILES)
+      throw new UserError(`${folder} holds more than ${MAX_FILES} files.`, 'Name the file with the program instead.');
   }
   return files.sort();
 }

@@ -20,7 +20,7 @@ import { wordsIn } from '../../simulation/catalog/program/appearance.ts';
 import { LiveProgram, type InitialState, type Input, type Reaction } from './live-program.ts';
 
 /** How many instances to keep. If an older one is needed again, it is rebuilt. */
-const MOST_LIVE = 200;
+const MAX_LIVE = 200;
 
 /** A moment in a life of a program, after an input. */
 interface Moment extends Reaction {
@@ -98,7 +98,7 @@ export class Instances {
 
   private keep(moment: Moment, instance: LiveProgram): void {
     this.live.set(moment, instance);
-    if (this.live.size <= MOST_LIVE) return;
+    if (this.live.size <= MAX_LIVE) return;
     const [oldest] = this.live;
     this.live.delete(oldest![0]);
     oldest![1].end();

@@ -9,7 +9,7 @@ import type { Launch, Program } from './program.ts';
 
 /** Characters of a single line, and bytes that wait for a program to read them. */
 const LONGEST_LINE = 16_000_000;
-const MOST_UNREAD = 64_000_000;
+const MAX_UNREAD = 64_000_000;
 
 /** How long to wait for a program's last lines after it has ended. Something that it started may hold them open. */
 const LAST_LINES_MS = 200;
@@ -85,8 +85,8 @@ export function launcher(
     return {
       write: (line) => {
         child.stdin.write(`${line}\n`);
-        if (child.stdin.writableLength > MOST_UNREAD)
-          end(`doesn't read its standard input: ${MOST_UNREAD / 1e6} MB of messages wait for it`);
+        if (child.stdin.writableLength > MAX_UNREAD)
+          end(`doesn't read its standard input: ${MAX_UNREAD / 1e6} MB of messages wait for it`);
       },
       pause: () => (process.platform === 'win32' ? end(NO_PAUSE, events.refused) : group.signal('SIGSTOP')),
       resume: () => group.signal('SIGCONT'),

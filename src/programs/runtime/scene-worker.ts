@@ -39,7 +39,7 @@ export type Perform = (scene: Scene, seed: number, signal: AbortSignal) => Promi
  * look at, possibly through another worker.
  */
 const kept = new Map<string, Performance>();
-const MOST_KEPT = 10;
+const MAX_KEPT = 10;
 
 export class SceneWorker implements PoolWorker {
   private readonly scenes: readonly Scene[];
@@ -140,5 +140,5 @@ function keep(key: string, performance: Performance): void {
   kept.delete(key);
   kept.set(key, performance);
   const [oldest] = kept.keys();
-  if (kept.size > MOST_KEPT) kept.delete(oldest!);
+  if (kept.size > MAX_KEPT) kept.delete(oldest!);
 }

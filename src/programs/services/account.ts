@@ -28,7 +28,7 @@ interface Observed extends AuditFindings {
 }
 
 /** How many of the faults before an anomaly are told. */
-const MOST_FAULTS = 5;
+const MAX_FAULTS = 5;
 /** A second anomaly with more operations than this only gets its sentence, which names them all. */
 const FEW_OPERATIONS = 4;
 
@@ -90,7 +90,7 @@ export class Account {
     const last = Math.max(...told.map(({ event }) => event.id));
     const faults = this.faults
       .filter(({ id }) => id < last)
-      .slice(-MOST_FAULTS)
+      .slice(-MAX_FAULTS)
       .map((event) => ({ event, text: `${describeEvent(serviceSimulation, system, trace, event.id).title}.` }));
     return [...told, ...faults]
       .sort((one, other) => one.event.id - other.event.id)

@@ -9,7 +9,7 @@ import { contentOf, type Caller } from './caller.ts';
 import { quoted } from './command.ts';
 import { HOST } from './ports.ts';
 
-const MOST_REDIRECTS = 5;
+const MAX_REDIRECTS = 5;
 const REDIRECTS = new Set([301, 302, 307, 308]);
 const LONGEST_BODY = 1_000_000;
 /** Names of this machine that a redirect may use. The connection still goes to a proxy on 127.0.0.1. */
@@ -83,7 +83,7 @@ export class HttpCaller implements Caller {
       const { status, location } = response;
       // A 303 asks for a GET, whose success wouldn't show that a write took effect.
       const isRedirect = REDIRECTS.has(status) || (status === 303 && access.type === 'read' && method === 'GET');
-      if (!isRedirect || location === undefined || redirects === MOST_REDIRECTS) return response;
+      if (!isRedirect || location === undefined || redirects === MAX_REDIRECTS) return response;
       url = new URL(location, url);
       const next = url.protocol === 'http:' && OWN_HOSTS.has(url.hostname) ? portFor(Number(url.port)) : undefined;
       if (next === undefined)

@@ -8,7 +8,7 @@ export const HOST = '127.0.0.1';
 
 /** Below the ports that systems give to outgoing connections, so none of those takes the port of a crashed node. */
 const CHOSEN = [20_000, 32_000] as const;
-const MOST_TRIES = 100;
+const MAX_TRIES = 100;
 
 /** @param port 0 for any free one @returns the port */
 export async function listen(server: Server, port = 0): Promise<number> {
@@ -23,7 +23,7 @@ export async function listenOutside(server: Server, reserved: readonly number[])
     try {
       if (!reserved.includes(port)) return await listen(server, port);
     } catch (error) {
-      if (tries > MOST_TRIES) throw error;
+      if (tries > MAX_TRIES) throw error;
     }
   }
 }
@@ -53,7 +53,7 @@ export async function choosePorts(count: number, first?: number): Promise<readon
       throw new ProgramError(
         `The service can't start: ${objection}. End the program that has it, or leave out "port" to get free ones.`,
       );
-    else if (tries > MOST_TRIES)
+    else if (tries > MAX_TRIES)
       throw new ProgramError(`The service can't start: ${objection}, like all that were tried.`);
   }
   return [...ports];

@@ -18,7 +18,7 @@ export interface Ways {
 }
 
 /** Some programs open a new connection for each attempt, and all of them wait for a cut to be mended. */
-const MOST_CONNECTIONS = 500;
+const MAX_CONNECTIONS = 500;
 /** How often a stream looks whether its cut is mended, in milliseconds. */
 const RETRY = 20;
 
@@ -45,7 +45,7 @@ export class Proxy {
         relay(far, near, ways.back);
       });
     });
-    this.server.maxConnections = MOST_CONNECTIONS;
+    this.server.maxConnections = MAX_CONNECTIONS;
   }
 
   /** @param reserved ports that it mustn't take @returns its port */

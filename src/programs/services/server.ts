@@ -10,7 +10,7 @@ import { objectionTo } from './ports.ts';
 const ENDING = 2000;
 const POLL = 20;
 
-const MOST_FIELDS = 20;
+const MAX_FIELDS = 20;
 
 export interface ServerPlan {
   readonly name: string;
@@ -30,7 +30,7 @@ export class Server {
   /** Everything that happens to it, one after another, because starting takes a while. */
   private work = Promise.resolve();
   private onEnd: (() => void) | undefined;
-  private state = new LoggedState(MOST_FIELDS);
+  private state = new LoggedState(MAX_FIELDS);
 
   constructor(plan: ServerPlan) {
     this.plan = plan;
@@ -67,7 +67,7 @@ export class Server {
   }
 
   crash(): void {
-    this.state = new LoggedState(MOST_FIELDS);
+    this.state = new LoggedState(MAX_FIELDS);
     this.crashes++;
     void this.next(() => {
       this.program?.kill();

@@ -26,7 +26,7 @@ import { Links } from './links.ts';
 const TRAFFIC_INTERVAL: Micros = 100 * MILLISECOND;
 
 /** In that time, this many of a server's log lines become steps at once, and so does every change of its role. */
-const MOST_LOG_STEPS = 10;
+const MAX_LOG_STEPS = 10;
 
 interface Sent extends Output {
   /** The life of the node in which it was sent. */
@@ -178,7 +178,7 @@ export class ServiceRun {
   private noticeFields(node: NodeId, hasNewRole: boolean): void {
     const count = (this.logged.get(node) ?? 0) + 1;
     this.logged.set(node, count);
-    if (hasNewRole || count <= MOST_LOG_STEPS) this.recordFields(node);
+    if (hasNewRole || count <= MAX_LOG_STEPS) this.recordFields(node);
   }
 
   /** Makes a step of what a server has logged, so that claims see it even if the node gets no message. */
@@ -195,7 +195,7 @@ export class ServiceRun {
     const now = this.clock.now();
     if (now < this.trafficDue) return;
     this.trafficDue = now + TRAFFIC_INTERVAL;
-    for (const [node, count] of this.logged) if (count > MOST_LOG_STEPS) this.recordFields(node);
+    for (const [node, count] of this.logged) if (count > MAX_LOG_STEPS) this.recordFields(node);
     this.logged.clear();
     for (const { from, to, bytes } of this.links.takeTraffic())
       this.send(from, this.lives[from]!.length, to, { type: 'data', bytes });

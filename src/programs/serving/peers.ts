@@ -5,11 +5,11 @@ import { text } from 'node:stream/consumers';
 import { HOST } from '../services/ports.ts';
 
 /** A peer that doesn't answer must not use up this process's sockets. */
-const MOST_SOCKETS = 64;
+const MAX_SOCKETS = 64;
 
 export class Peers {
   private readonly ports: readonly number[];
-  private readonly agent = new Agent({ keepAlive: true, maxSockets: MOST_SOCKETS });
+  private readonly agent = new Agent({ keepAlive: true, maxSockets: MAX_SOCKETS });
 
   /** @param ports of all processes, in order */
   constructor(ports: readonly number[]) {

@@ -8,7 +8,7 @@ import { answering, answeringMethods, ConversationState, InterviewReview, Level 
 import { Exercise } from './scorecard.ts';
 import { ApiReading, Format, StagesState, StageWork } from './stages.ts';
 
-const MOST_CHARACTERS_OF_A_QUESTION = 500;
+const MAX_CHARACTERS_OF_A_QUESTION = 500;
 
 export const InterviewState = v.object({
   ...answering,
@@ -37,7 +37,7 @@ export const interviewContract = {
     begin: { params: Format, result: InterviewState },
     /** Asks a clarifying question. */
     ask: {
-      params: v.object({ question: v.pipe(v.string(), v.maxLength(MOST_CHARACTERS_OF_A_QUESTION)) }),
+      params: v.object({ question: v.pipe(v.string(), v.maxLength(MAX_CHARACTERS_OF_A_QUESTION)) }),
       result: InterviewState,
     },
     readApi: { params: v.object({ text: v.string() }), result: ApiReading },

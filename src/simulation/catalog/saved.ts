@@ -14,10 +14,10 @@ export const SAVED_VERSION = 2;
 export const DESIGN = 'design';
 
 /** A saved run is repeated only this far, because the file can come from anywhere and claim any length. */
-export const MOST_SAVED_STEPS = 1_000_000;
+export const MAX_SAVED_STEPS = 1_000_000;
 
 /** Each branch is a separate run in memory, so their number is limited. */
-const MOST_BRANCHES = 10_000;
+const MAX_BRANCHES = 10_000;
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -60,7 +60,7 @@ export const SavedSession = v.object({
       }),
     ),
     v.minLength(1),
-    v.maxLength(MOST_BRANCHES, 'a run has at most 10,000 branches'),
+    v.maxLength(MAX_BRANCHES, 'a run has at most 10,000 branches'),
     v.check(
       (branches) =>
         branches.every(({ parent }, position) => (parent === null) === (position === 0) && (parent ?? -1) < position),

@@ -100,9 +100,9 @@ function withPrefix(amount: number, unit: string): string {
 }
 
 /** A longer list of names is no longer read. */
-const MOST_NAMED = 6;
+const MAX_NAMED = 6;
 
 /** The first few of many names, and `12 more`. */
 export function firstOf(names: readonly string[]): readonly string[] {
-  return names.length > MOST_NAMED + 1 ? [...names.slice(0, MOST_NAMED), `${names.length - MOST_NAMED} more`] : names;
+  return names.length > MAX_NAMED + 1 ? [...names.slice(0, MAX_NAMED), `${names.length - MAX_NAMED} more`] : names;
 }

@@ -10,8 +10,8 @@ import { isOutside, openTransaction } from './shorthand/transactions.ts';
 import { isUnordered } from './stores.ts';
 import { subjectsFor, VOCABULARY } from './vocabulary.ts';
 
-export const MOST_STEPS = 24;
-export const MOST_HANDLERS = 5;
+export const MAX_STEPS = 24;
+export const MAX_HANDLERS = 5;
 
 const PUBLISHING: ReadonlySet<Action> = new Set(['publish', 'outbox', 'stream changes'] as const);
 
@@ -99,10 +99,10 @@ const stepsOf = (flow: Flow): readonly Step[] => flow.flatMap(({ steps }) => ste
 
 const HANDLER_RULES: readonly Rule<Context>[] = [
   ({ flow, handler }) =>
-    flow.indexOf(handler) >= MOST_HANDLERS && `A flow has at most ${MOST_HANDLERS} handlers. Remove this one.`,
+    flow.indexOf(handler) >= MAX_HANDLERS && `A flow has at most ${MAX_HANDLERS} handlers. Remove this one.`,
   ({ handler }) =>
-    handler.steps.length > MOST_STEPS &&
-    `A handler has at most ${MOST_STEPS} steps. Leave out those that don't touch shared state.`,
+    handler.steps.length > MAX_STEPS &&
+    `A handler has at most ${MAX_STEPS} steps. Leave out those that don't touch shared state.`,
   ({ flow, handler }) =>
     (flow[0] === handler) !== (handler.trigger === 'request') && 'A flow has one request handler, which comes first.',
   ({ flow, handler }) =>

@@ -14,15 +14,15 @@ export function isLevel(name: string): name is Level {
 }
 
 /** The dependencies of transactions take more memory than the operations of an object. */
-export const MOST_TRANSACTIONS = 250_000;
+export const MAX_TRANSACTIONS = 250_000;
 
 /** @throws UserError for an invalid history, TextError at an invalid transaction or the first one beyond the limit */
 export function checkIsolation(operations: readonly RawOperation[], level: Level, initial: Value | undefined): Finding {
-  const excess = operations[MOST_TRANSACTIONS];
+  const excess = operations[MAX_TRANSACTIONS];
   if (excess)
     throw new TextError(
       excess,
-      `the history is too long: ${MOST_TRANSACTIONS.toLocaleString('en')} transactions come before this one, and no more can be checked. Check only those: if they have a violation, so does the whole history.`,
+      `the history is too long: ${MAX_TRANSACTIONS.toLocaleString('en')} transactions come before this one, and no more can be checked. Check only those: if they have a violation, so does the whole history.`,
     );
   const result = judgeTransactions(transactionsOf(operations), initial);
   const verdict = result.ruledOut.includes(level)

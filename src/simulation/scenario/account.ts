@@ -26,8 +26,8 @@ export interface AccountLine extends StoryLine {
   readonly more: number;
 }
 
-const MOST_EVENTS = 50;
-const MOST_NODES = 12;
+const MAX_EVENTS = 50;
+const MAX_NODES = 12;
 
 export function accountOf(scene: Scene, seed: number): Account {
   const run = carryOut(scene, seed);
@@ -50,7 +50,7 @@ function eventsOf(scene: Scene, { run: { trace }, failures }: SceneRun<unknown>)
     if (known) known.push(id);
     else kinds.set(kind, [id]);
   }
-  let room = MOST_EVENTS - kinds.size;
+  let room = MAX_EVENTS - kinds.size;
   const told = [...kinds.values()]
     .sort((one, other) => one.length - other.length)
     .flatMap((ids) => {
@@ -76,9 +76,9 @@ function eventsOf(scene: Scene, { run: { trace }, failures }: SceneRun<unknown>)
 function nodesOf(scene: Scene, { run }: SceneRun<unknown>): readonly string[] {
   const { definition, system } = settingOf(scene.system);
   const { nodes } = run.at(run.steps);
-  const left = nodes.length - MOST_NODES;
+  const left = nodes.length - MAX_NODES;
   return [
-    ...nodes.slice(0, MOST_NODES).map((node) => {
+    ...nodes.slice(0, MAX_NODES).map((node) => {
       const { role, summary } = definition.describeNode(node, namesOf(system));
       return `${node.name} (${node.status === 'up' ? role : `${role}, ${node.status}`}): ${summary}`;
     }),

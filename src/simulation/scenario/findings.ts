@@ -10,7 +10,7 @@ import { unshownIn } from './program-words.ts';
 import { resultOf, sweepSubjectOf, type SweepResult } from './sweep.ts';
 
 /** Further failing points and other problems aren't listed. */
-const MOST_TOLD = 20;
+const MAX_TOLD = 20;
 
 export interface PointTally {
   /** As in `nodes 5, loss 10%`; empty if nothing varies. */
@@ -48,7 +48,7 @@ export function findingsOf(
     const word = unshown.find(({ claim, isFailure }) => isFailure && claim === place);
     return word ? { points: 1, at: [{ point: '', failed: runs, runs, seed: seeds.first, why: word.message }] } : null;
   };
-  const verdict = tallies.slice(0, MOST_TOLD).flatMap(({ point, tally }) => {
+  const verdict = tallies.slice(0, MAX_TOLD).flatMap(({ point, tally }) => {
     const lines = verdictIn(tally);
     return point === '' || lines.length === 0 ? lines : [`With ${point}:`, ...lines];
   });
@@ -81,7 +81,7 @@ function brokenOf(claim: number, tallies: readonly PointTally[]): Broken | null 
     const [first] = own;
     return first ? [{ point, failed: own.length, runs: done, ...first }] : [];
   });
-  return at.length === 0 ? null : { points: at.length, at: at.slice(0, MOST_TOLD) };
+  return at.length === 0 ? null : { points: at.length, at: at.slice(0, MAX_TOLD) };
 }
 
 /** Failures without a claim: violated properties of the system, and statements that couldn't be executed. */
@@ -121,6 +121,6 @@ function withSeeds(point: string, [first, ...rest]: readonly number[]): string {
 }
 
 function someOf(sentences: readonly string[]): string[] {
-  const left = sentences.length - MOST_TOLD;
-  return left > 0 ? [...sentences.slice(0, MOST_TOLD), `And ${left} more of this kind.`] : [...sentences];
+  const left = sentences.length - MAX_TOLD;
+  return left > 0 ? [...sentences.slice(0, MAX_TOLD), `And ${left} more of this kind.`] : [...sentences];
 }

@@ -5,31 +5,31 @@ import { formatCount } from '../catalog/kit/format.ts';
 import { writeDuration } from './quantities.ts';
 
 /** Quick scenarios take an hour for this many. */
-const MOST_SEEDS = 1_000_000;
+const MAX_SEEDS = 1_000_000;
 /** All seeds at all points of a sweep. The result of each run may be kept in memory. */
-const MOST_RUNS = 5_000_000;
+const MAX_RUNS = 5_000_000;
 /** Random faults are drawn before the run begins, so the limit on its steps comes too late for them. */
-const MOST_RANDOM_FAULTS = 100_000;
+const MAX_RANDOM_FAULTS = 100_000;
 /** Groups that each name the one before twice would double in size with every line. */
-export const MOST_NAMES_IN_GROUP = 1_000;
+export const MAX_NAMES_IN_GROUP = 1_000;
 
 /** Why these seeds are too many, and what to do; undefined if they aren't. */
 export function objectionToSeeds({ first, last }: Scene['seeds'], sweeps: Scene['sweeps'] = []): string | undefined {
   const seeds = last - first + 1;
   const points = sweeps.reduce((product, { values }) => product * values.length, 1);
-  const most = Math.min(MOST_SEEDS, Math.floor(MOST_RUNS / points));
+  const most = Math.min(MAX_SEEDS, Math.floor(MAX_RUNS / points));
   if (seeds <= most) return undefined;
   const limit =
-    most === MOST_SEEDS
-      ? `At most ${formatCount(MOST_SEEDS)} seeds can run at once, but ${first}..${last} has ${formatCount(seeds)}.`
-      : `A scenario has at most ${formatCount(MOST_RUNS)} runs, and ${formatCount(seeds)} seeds at ${formatCount(points)} points of a sweep are more.`;
+    most === MAX_SEEDS
+      ? `At most ${formatCount(MAX_SEEDS)} seeds can run at once, but ${first}..${last} has ${formatCount(seeds)}.`
+      : `A scenario has at most ${formatCount(MAX_RUNS)} runs, and ${formatCount(seeds)} seeds at ${formatCount(points)} points of a sweep are more.`;
   return `${limit} Begin with ${first}..${first + most - 1}.`;
 }
 
 /** Why these random faults are too many, and what to do; undefined if they aren't. */
 export function objectionToFaults({ level, from, until }: RandomFaults): string | undefined {
-  const longest = MOST_RANDOM_FAULTS * chaosOf(level, { nodes: [], from, until }).interval;
+  const longest = MAX_RANDOM_FAULTS * chaosOf(level, { nodes: [], from, until }).interval;
   return until - from > longest
-    ? `A run has at most ${formatCount(MOST_RANDOM_FAULTS)} random faults. End them by ${writeDuration(from + longest)}.`
+    ? `A run has at most ${formatCount(MAX_RANDOM_FAULTS)} random faults. End them by ${writeDuration(from + longest)}.`
     : undefined;
 }

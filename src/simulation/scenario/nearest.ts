@@ -1,7 +1,7 @@
 /** Guesses which word was meant. */
 
 /** If no word is close, at most this many are listed. */
-const MOST_LISTED = 12;
+const MAX_LISTED = 12;
 
 /** The shortest prefix that identifies a word. */
 const SHORTEST_BEGINNING = 3;
@@ -27,8 +27,8 @@ export function suggestion(word: string, known: readonly string[]): string {
   const near = nearest(word, known);
   if (near !== undefined) return ` Did you mean "${near}"?`;
   if (known.length === 0) return '';
-  const more = known.length - MOST_LISTED;
-  return ` There ${known.length === 1 ? 'is' : 'are'} ${known.slice(0, MOST_LISTED).join(', ')}${more > 0 ? ` and ${more} more` : ''}.`;
+  const more = known.length - MAX_LISTED;
+  return ` There ${known.length === 1 ? 'is' : 'are'} ${known.slice(0, MAX_LISTED).join(', ')}${more > 0 ? ` and ${more} more` : ''}.`;
 }
 
 /**

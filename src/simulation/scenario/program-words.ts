@@ -137,11 +137,11 @@ const SAID: Readonly<
 };
 
 /** Longer lists of known words are cut off. */
-const MOST_LISTED = 12;
+const MAX_LISTED = 12;
 
 /** For example `role, term and log`. */
 function firstFew(names: readonly string[]): string {
-  const left = names.length - MOST_LISTED;
-  const told = left > 0 ? [...names.slice(0, MOST_LISTED), `${left} more`] : names;
+  const left = names.length - MAX_LISTED;
+  const told = left > 0 ? [...names.slice(0, MAX_LISTED), `${left} more`] : names;
   return listed(told);
 }

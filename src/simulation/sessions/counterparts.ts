@@ -14,7 +14,7 @@ import { namesOf } from './picture.ts';
 type CarriedRun = Pick<RecordedRun, 'type' | 'design' | 'values' | 'schedule' | 'bounds'>;
 
 /** For each reason, at most this many omitted actions are named. */
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /** Lists all other simulations, beginning with those to which the run can be carried over. */
 export function counterpartsOf(run: CarriedRun): readonly CounterpartView[] {
@@ -107,9 +107,9 @@ function countCarried(all: number, left: number): string {
 function tellLeft(left: readonly LeftBehind[], nameOf: (node: number | null) => string): readonly string[] {
   return [...groupBy(left, ({ why }) => why)].map(([why, alike]) => {
     const named = alike
-      .slice(0, MOST_NAMED)
+      .slice(0, MAX_NAMED)
       .map(({ scheduled: { at, action } }) => `${nameAction(action, nameOf)} at ${formatTime(at)}`);
-    const more = alike.length > MOST_NAMED ? [`${alike.length - MOST_NAMED} more`] : [];
+    const more = alike.length > MAX_NAMED ? [`${alike.length - MAX_NAMED} more`] : [];
     return `Left behind: ${[...named, ...more].join(', ')}. ${why}`;
   });
 }

@@ -14,8 +14,8 @@ import type { NameOf, SimulationDefinition } from '../catalog/kit/definition.ts'
  * The panel shows at most this many messages on their way, those that arrive next. For each node, it also shows the
  * next ones in the queue.
  */
-const MOST_UNDER_WAY = 200;
-const MOST_WAITING = 10;
+const MAX_UNDER_WAY = 200;
+const MAX_WAITING = 10;
 
 export interface InFlight {
   readonly messages: MessageView[];
@@ -35,10 +35,10 @@ export function messagesInFlight(
     waitsAtNode(envelope, simulator.nodes[envelope.to]!, simulator.now);
   const waiting = groupBy(envelopes.filter(isWaiting), ({ to }) => to);
   const underWay = envelopes.filter((envelope) => !isWaiting(envelope));
-  const soonest = underWay.length > MOST_UNDER_WAY ? underWay.toSorted(byArrival).slice(0, MOST_UNDER_WAY) : underWay;
+  const soonest = underWay.length > MAX_UNDER_WAY ? underWay.toSorted(byArrival).slice(0, MAX_UNDER_WAY) : underWay;
   const shown = [
     ...soonest,
-    ...[...waiting.values()].flatMap((group) => group.toSorted(byArrival).slice(0, MOST_WAITING)),
+    ...[...waiting.values()].flatMap((group) => group.toSorted(byArrival).slice(0, MAX_WAITING)),
   ].sort((one, other) => one.id - other.id);
   return {
     messages: shown.map((envelope) => viewMessage(definition, envelope, nameOf)),
@@ -48,7 +48,7 @@ export function messagesInFlight(
 }
 
 const LOSSES: ReadonlySet<EventKind> = new Set(['lose', 'drop', 'blocked', 'refused']);
-const MOST_LOST = 10;
+const MAX_LOST = 10;
 
 /** The messages that end in these events without arriving. */
 export function messagesLost(
@@ -58,7 +58,7 @@ export function messagesLost(
 ): MessageView[] {
   return events
     .filter(({ kind }) => LOSSES.has(kind))
-    .slice(0, MOST_LOST)
+    .slice(0, MAX_LOST)
     .map(({ payload }) => viewMessage(definition, payload as Envelope, nameOf));
 }
 

@@ -1,6 +1,6 @@
 /** Advances the runs of a session: in slices, so that the thread stays responsive, and only up to a limit. */
 import type { Run } from '../../engine/sim/run.ts';
-import { MOST_SAVED_STEPS } from '../catalog/saved.ts';
+import { MAX_SAVED_STEPS } from '../catalog/saved.ts';
 
 /** Yields the thread for a moment. Called between the slices of a long stretch. */
 export type YieldToEventLoop = () => Promise<void>;
@@ -9,11 +9,11 @@ export type YieldToEventLoop = () => Promise<void>;
 export const SLICE = 1_000;
 
 /** Runs fill the memory, so they stop after this many steps until the learner extends them. */
-const MOST_STEPS = 200_000;
+const MAX_STEPS = 200_000;
 
 export class Runner {
   readonly yieldToEventLoop: YieldToEventLoop;
-  private limit = MOST_STEPS;
+  private limit = MAX_STEPS;
 
   /** @param yieldToEventLoop left out by callers that needn't share the thread */
   constructor(yieldToEventLoop: YieldToEventLoop = async () => {}) {
@@ -27,12 +27,12 @@ export class Runner {
 
   /** Lets a run that was stopped because of its length take as many steps again. */
   extend(run: Run<unknown>): void {
-    this.limit = Math.max(this.limit, run.steps + MOST_STEPS);
+    this.limit = Math.max(this.limit, run.steps + MAX_STEPS);
   }
 
   /** Goes back to the usual limit. @param saved the lengths of runs that are to be repeated */
   reset(saved: readonly number[] = []): void {
-    this.limit = Math.max(MOST_STEPS, ...saved.map((steps) => Math.min(steps, MOST_SAVED_STEPS)));
+    this.limit = Math.max(MAX_STEPS, ...saved.map((steps) => Math.min(steps, MAX_SAVED_STEPS)));
   }
 
   async carryOn(run: Run<unknown>, further: (run: Run<unknown>) => boolean): Promise<void> {

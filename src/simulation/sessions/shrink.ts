@@ -35,7 +35,7 @@ const BUDGET = 5_000;
 const GRACE = 100 * MILLISECOND;
 
 /** Up to this many actions are named individually. */
-const MOST_NAMED = 8;
+const MAX_NAMED = 8;
 
 export interface Shrinkable {
   readonly definition: SimulationDefinition<unknown>;
@@ -113,7 +113,7 @@ export class ShrinkWork implements Work {
     // Repairs that always happen don't count as needed.
     const always = new Set((this.subject.always?.(values) ?? []).map((item) => JSON.stringify(item)));
     const left = schedule.filter((item) => !always.has(JSON.stringify(item)));
-    if (left.length > MOST_NAMED) return '';
+    if (left.length > MAX_NAMED) return '';
     const nameOf = namesOf(this.subject.build(values));
     return `What is left: ${left.map(({ action }) => nameAction(action, nameOf)).join(', then ')}.`;
   }

@@ -4,7 +4,7 @@ import type { System } from '../../engine/sim/system.ts';
 import { emptyRow, EVENT_CODES, type TraceView } from '../../engine/sim/trace.ts';
 
 /** More than anybody can follow. */
-const MOST_WAYPOINTS = 30;
+const MAX_WAYPOINTS = 30;
 
 /** From the most to the least worth seeing. */
 const RANKS = { done: 0, client: 1, note: 2, routine: 3 } as const;
@@ -35,7 +35,7 @@ export function waypointsIn(trace: TraceView, { nodes }: System<unknown>, from: 
   const ranked: number[][] = Object.values(RANKS).map(() => []);
   for (let step = from + 1; step <= to; step++) ranked[rankOf(step)]!.push(step);
   return ranked
-    .reduce((chosen, steps) => (chosen.length + steps.length > MOST_WAYPOINTS ? chosen : [...chosen, ...steps]), [])
+    .reduce((chosen, steps) => (chosen.length + steps.length > MAX_WAYPOINTS ? chosen : [...chosen, ...steps]), [])
     .toSorted((one, other) => one - other)
     .map((step) => ({ step, time: trace.timeOf(step) }));
 }

@@ -26,7 +26,7 @@ type Answer = Pick<WhyView, 'text' | 'chain' | 'isCut'>;
 const SLICE = 500;
 
 /** A chain has at most this many events, because older causes explain little. */
-const MOST_LINKS = 12;
+const MAX_LINKS = 12;
 
 /**
  * @param step the moment in question
@@ -100,7 +100,7 @@ async function lastChange(
 function chainTo(trace: TraceView, event: EventId): { readonly chain: readonly EventId[]; readonly isCut: boolean } {
   const chain: EventId[] = [];
   let next: EventId | null = event;
-  while (next !== null && chain.length < MOST_LINKS) {
+  while (next !== null && chain.length < MAX_LINKS) {
     chain.unshift(next);
     const { kind, cause } = trace.at(next);
     // The chain ends at a timer, because the event that set it explains little.

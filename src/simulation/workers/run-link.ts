@@ -23,10 +23,10 @@ export const LINK_PATH = '/run';
 /**
  * The longest data. Chat programs cut off longer addresses, and so does Windows on the way from a browser to VS Code.
  */
-export const MOST_CHARACTERS = 8_000;
+export const MAX_CHARACTERS = 8_000;
 
 /** The largest inflated data, because a short text can expand to a gigabyte. */
-export const MOST_BYTES = 256 * 1024;
+export const MAX_BYTES = 256 * 1024;
 
 /**
  * @param base such as `vscode://publisher.name`
@@ -34,12 +34,12 @@ export const MOST_BYTES = 256 * 1024;
  */
 export function linkOf(base: string, run: StoredRun): string | null {
   const bytes = new TextEncoder().encode(JSON.stringify(run));
-  if (bytes.length > MOST_BYTES) return null;
+  if (bytes.length > MAX_BYTES) return null;
   const data = toBase64(deflate(bytes, DICTIONARIES.get(LINK_VERSION)))
     .replaceAll('+', '-')
     .replaceAll('/', '_')
     .replaceAll('=', '');
-  return data.length > MOST_CHARACTERS ? null : `${base}${LINK_PATH}?v=${LINK_VERSION}&data=${data}`;
+  return data.length > MAX_CHARACTERS ? null : `${base}${LINK_PATH}?v=${LINK_VERSION}&data=${data}`;
 }
 
 /** For a run that is shared without the other branches, so that this one becomes the first. */
@@ -77,9 +77,9 @@ export function runOfLink(query: string): StoredRun {
     throw new UserError(
       `The link is of version ${version.slice(0, 20)}; this version of the extension reads versions up to ${LINK_VERSION}.`,
     );
-  if (data.length > MOST_CHARACTERS)
+  if (data.length > MAX_CHARACTERS)
     throw new UserError(
-      `The link is too long: its data may have ${MOST_CHARACTERS} characters, and has ${data.length}.`,
+      `The link is too long: its data may have ${MAX_CHARACTERS} characters, and has ${data.length}.`,
     );
   if (!/^[\w-]+$/.test(data)) throw new UserError('The link is damaged: it contains invalid characters.');
   return readStoredRun(parse(textOf(data, DICTIONARIES.get(version))));
@@ -88,12 +88,12 @@ export function runOfLink(query: string): StoredRun {
 function textOf(data: string, dictionary: Uint8Array | undefined): string {
   try {
     const bytes = fromBase64(data.replaceAll('-', '+').replaceAll('_', '/'));
-    return new TextDecoder().decode(inflate(bytes, MOST_BYTES, dictionary));
+    return new TextDecoder().decode(inflate(bytes, MAX_BYTES, dictionary));
   } catch (error) {
     const isTooMuch = error instanceof RangeError;
     throw new UserError(
       isTooMuch
-        ? `The link holds more than a run may take up, which is ${MOST_BYTES} bytes.`
+        ? `The link holds more than a run may take up, which is ${MAX_BYTES} bytes.`
         : 'The link is damaged. Part of it may be missing.',
     );
   }

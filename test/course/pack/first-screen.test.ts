@@ -5,7 +5,7 @@ import { coreOf } from '../../../src/course/pack/core.ts';
 import { CORE, corePack } from './loaded.ts';
 
 /** In a window of 1280 by 800, this many lines of text leave at least 200 pixels to the picture below them. */
-const MOST_LINES = 16;
+const MAX_LINES = 16;
 const CHARACTERS_PER_LINE = 80;
 
 /** The lines of text above the first diagram or figure. The gap after a paragraph is half a line. */
@@ -28,7 +28,7 @@ describe('the built-in lessons', () => {
     const late = topics.flatMap((topic) => {
       const scenes = coreOf(topic).examples.flatMap(({ kind, simulationId }) => (kind === 'scene' ? simulationId : []));
       const lines = linesAbovePicture(readFileSync(path.join(CORE, topic.lesson), 'utf8'), scenes);
-      return lines > MOST_LINES ? [`${topic.topicId}: ${lines} lines`] : [];
+      return lines > MAX_LINES ? [`${topic.topicId}: ${lines} lines`] : [];
     });
     assert.deepEqual(late, [], 'Move a diagram, or a link to a core scene, up to the opening story.');
   });

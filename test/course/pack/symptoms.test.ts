@@ -13,7 +13,7 @@ interface Asked {
 }
 
 /** 114 of 120 and 54 of 60 were found when the second file was first tried. Any lesson's new words can move a close one. */
-const FEWEST_FOUND = { 'symptoms.yaml': 110, 'symptoms-unseen.yaml': 51 };
+const MIN_FOUND = { 'symptoms.yaml': 110, 'symptoms-unseen.yaml': 51 };
 
 describe('the search for a symptom in the built-in course', () => {
   let index: SearchIndex;
@@ -42,7 +42,7 @@ describe('the search for a symptom in the built-in course', () => {
     }
   });
 
-  for (const [file, fewest] of Object.entries(FEWEST_FOUND))
+  for (const [file, fewest] of Object.entries(MIN_FOUND))
     it(`finds the topic of most public questions among the first three: ${file}`, () => {
       const asked = parse(readFileSync(path.join(import.meta.dirname, file), 'utf8')) as readonly Asked[];
       const missed = asked.filter(({ query, topic }) => !isFound(query, topic)).map(({ query }) => query);

@@ -62,14 +62,14 @@ function drawRun(seed: number) {
 
 const SEEDS = Array.from({ length: 60 }, (_, seed) => seed);
 /** Retries without a backoff can multiply without end. */
-const MOST_STEPS = 2_500;
+const MAX_STEPS = 2_500;
 
 describe('designs that are drawn at random', () => {
   it('measure only finite amounts, and utilizations between 0 and 1', () => {
     for (const seed of SEEDS) {
       const { start, monitor } = drawRun(seed);
       const simulator = start();
-      while (simulator.step < MOST_STEPS && simulator.advance(5.1 * SECOND)) monitor.afterStep(simulator);
+      while (simulator.step < MAX_STEPS && simulator.advance(5.1 * SECOND)) monitor.afterStep(simulator);
       for (const { arrivals, refused, busy, queue, wait } of allSeconds(simulator, 0, Infinity)) {
         for (const [name, value] of Object.entries({ arrivals, refused, queue, wait }))
           assertBetween(value, 0, Number.MAX_VALUE, `With seed ${seed}, ${name}`);
@@ -82,9 +82,9 @@ describe('designs that are drawn at random', () => {
     for (const seed of SEEDS) {
       const { start } = drawRun(seed);
       const [original, copy] = [start(), start()];
-      while (original.step < MOST_STEPS / 2 && original.advance(2.1 * SECOND));
+      while (original.step < MAX_STEPS / 2 && original.advance(2.1 * SECOND));
       copy.restore(original.capture()!);
-      for (const each of [original, copy]) while (each.step < MOST_STEPS && each.advance(5.1 * SECOND));
+      for (const each of [original, copy]) while (each.step < MAX_STEPS && each.advance(5.1 * SECOND));
       assert.deepEqual(copy.capture()!.nodes, original.capture()!.nodes, `With seed ${seed}, the copy differs.`);
     }
   });

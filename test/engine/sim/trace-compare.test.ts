@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { compareTraces, MOST_DIFFERENCES, sameValue } from '../../../src/engine/sim/trace-compare.ts';
+import { compareTraces, MAX_DIFFERENCES, sameValue } from '../../../src/engine/sim/trace-compare.ts';
 import { EVENT_CODES, type Trace, type TraceView } from '../../../src/engine/sim/trace.ts';
 import { seeds } from '../../harness/seeds.ts';
 import { faultedRun, faultedTrace, traceOf } from './traces.ts';
@@ -73,7 +73,7 @@ describe('compareTraces', () => {
     ]);
     const many = (value: number) =>
       withMessage(Object.fromEntries(Array.from({ length: 40 }, (_, index) => [`f${index}`, value])));
-    assert.equal(compareTraces(many(1), many(2)).differences.length, MOST_DIFFERENCES);
+    assert.equal(compareTraces(many(1), many(2)).differences.length, MAX_DIFFERENCES);
   });
 
   it('notices that a step begins elsewhere', () => {

@@ -5,8 +5,8 @@ import { createSession, replayRun, type Session } from '../../harness/sessions.t
 import {
   linkOf,
   linkWithBookmarks,
-  MOST_BYTES,
-  MOST_CHARACTERS,
+  MAX_BYTES,
+  MAX_CHARACTERS,
   runOfLink,
 } from '../../../src/simulation/workers/run-link.ts';
 
@@ -86,7 +86,7 @@ describe('a link to a moment of a run', () => {
     assert.equal(
       linkWithBookmarks(
         BASE,
-        { ...run, session: { ...run.session, type: 'x'.repeat(MOST_BYTES) } },
+        { ...run, session: { ...run.session, type: 'x'.repeat(MAX_BYTES) } },
         { bookmarks: [] },
         0,
       ),
@@ -111,7 +111,7 @@ describe('a link to a moment of a run', () => {
     assert.notEqual(linkOf(BASE, withActs(acts(100, (place) => place % 5))), null);
     assert.equal(linkOf(BASE, withActs(acts(5_000, (place) => (place * place * 31) % 5))), null, 'too many characters');
     assert.equal(
-      linkOf(BASE, { ...run, session: { ...run.session, branches: [{ ...branch, label: 'x'.repeat(MOST_BYTES) }] } }),
+      linkOf(BASE, { ...run, session: { ...run.session, branches: [{ ...branch, label: 'x'.repeat(MAX_BYTES) }] } }),
       null,
       'too many bytes',
     );
@@ -124,7 +124,7 @@ describe('a link to a moment of a run', () => {
     ['has an endless version', packed({}, '9'.repeat(99)), /is of version 9{20};/],
     [
       'is too long',
-      `v=1&data=${'A'.repeat(MOST_CHARACTERS + 1)}`,
+      `v=1&data=${'A'.repeat(MAX_CHARACTERS + 1)}`,
       /too long: its data may have 8000 characters, and has 8001/,
     ],
     ['has strange characters', 'v=1&data=a%00b', /contains invalid characters/],
@@ -132,7 +132,7 @@ describe('a link to a moment of a run', () => {
     ['is no deflated text', 'v=1&data=____', /The link is damaged/],
     [
       'unfolds to more than it may',
-      packed('0'.repeat(MOST_BYTES + 1)),
+      packed('0'.repeat(MAX_BYTES + 1)),
       /holds more than a run may take up, which is 262144 bytes/,
     ],
     ['holds no JSON', `v=1&data=${deflateRawSync('{').toString('base64url')}`, /it doesn't contain a run/],

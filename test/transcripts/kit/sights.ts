@@ -45,7 +45,7 @@ export function* sightsOfSystem(subject: Subject): Iterable<Sight> {
 }
 
 /** Heartbeats would be most of the work otherwise. */
-const MOST_OF_A_KIND = 100;
+const MAX_OF_A_KIND = 100;
 /** The outcome of a prediction is looked for in so many events. */
 const FORESIGHT = 300;
 
@@ -53,7 +53,7 @@ export function* sightsOfEvents(subject: Subject): Iterable<Sight> {
   const { definition, run } = subject;
   const { nameOf } = headOf(subject);
   const events = [...run.trace];
-  for (const event of [...Map.groupBy(events, kindOf).values()].flatMap((alike) => alike.slice(0, MOST_OF_A_KIND))) {
+  for (const event of [...Map.groupBy(events, kindOf).values()].flatMap((alike) => alike.slice(0, MAX_OF_A_KIND))) {
     if (event.kind === 'send')
       yield ['events', definition.describeMessage((event.payload as Envelope).message, nameOf)];
     const told = definition.narrate(event, nameOf);

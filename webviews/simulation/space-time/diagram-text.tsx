@@ -6,7 +6,7 @@ import type { Span } from './spans.ts';
 import { countOf } from './words.ts';
 
 /** In a long list, only the latest are shown. */
-const MOST = 12;
+const MAX_LISTED = 12;
 
 export function DiagramText({ model, shown }: { readonly model: SimulationModel; readonly shown: boolean }) {
   // While playing, the text would change constantly, and nobody could read it.
@@ -66,9 +66,9 @@ function describeCutTimes({ spans: { cuts } }: History): string {
 function list<S extends Span>(spans: readonly S[], nameOf: (span: S) => string): string {
   if (spans.length === 0) return 'never';
   const told = spans
-    .slice(-MOST)
+    .slice(-MAX_LISTED)
     .map((span) =>
       `${nameOf(span)} from ${formatMoment(span.from)}${span.to === Infinity ? '' : ` to ${formatMoment(span.to)}`}`.trim(),
     );
-  return `${spans.length > MOST ? `${spans.length - MOST} earlier, then ` : ''}${told.join(', ')}`;
+  return `${spans.length > MAX_LISTED ? `${spans.length - MAX_LISTED} earlier, then ` : ''}${told.join(', ')}`;
 }

@@ -8,8 +8,8 @@ import { FAINT, type Scene, type Sheet } from './scene.ts';
 import { spanOf } from './viewport.ts';
 
 /** With more arrows than this, heads would only be specks. */
-const MOST_HEADS = 700;
-const MOST_LABELS = 60;
+const MAX_HEADS = 700;
+const MAX_LABELS = 60;
 const LABEL_SIZE = 10;
 
 const HEAD = 7;
@@ -51,7 +51,7 @@ export function paintMessages(sheet: Sheet, scene: Scene, arrows: readonly Arrow
   const { columns } = scene.history;
   const batches = new Map<string, Batch>();
   const crosses: { readonly at: Arrow['to']; readonly alpha: number }[] = [];
-  const withHeads = arrows.length <= MOST_HEADS;
+  const withHeads = arrows.length <= MAX_HEADS;
   for (const arrow of arrows) {
     const { shape, hollow } = scene.markOf(columns.labelOf(arrow.send));
     const alpha = strengthOf(scene, arrow.send) * (withHeads ? 1 : 0.6);
@@ -115,7 +115,7 @@ function addHead({ from, to }: Arrow, heads: number[]): void {
 
 /** Labels arrows if there is room. If labels would overlap, the first one wins, and none covers other text. */
 export function paintTypes(sheet: Sheet, scene: Scene, arrows: readonly Arrow[]): void {
-  if (arrows.length > MOST_LABELS) return;
+  if (arrows.length > MAX_LABELS) return;
   for (const { send, from, to } of arrows) {
     const [a, b] = [sheet.point(...from), sheet.point(...to)];
     const text = scene.history.columns.labelOf(send);

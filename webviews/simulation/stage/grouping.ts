@@ -18,10 +18,10 @@ const NOTE = 12;
 /** The most nodes in a column, unless rows would be even more. */
 const LONGEST_COLUMN = 3;
 /** With more, single nodes of the same kind share a column. */
-const MOST_COLUMNS = 4;
+const MAX_COLUMNS = 4;
 /** The height of a small node with two lines of text, and that of two rows with a link between them. */
 const ROW_HEIGHT = 80;
-const LEAST_HEIGHT = 250;
+const MIN_HEIGHT = 250;
 
 /** Groups that share a column or a row. */
 type Lane = readonly Group[];
@@ -41,7 +41,7 @@ function shapeOf(members: readonly Member[], groups: readonly Group[]) {
   for (const group of all) {
     const last = lanes.at(-1) ?? [];
     const isAlike = [...last, group].every(({ kind, nodes }) => kind === group.kind && nodes.length === 1);
-    if (all.length > MOST_COLUMNS && isAlike && last.length > 0 && last.length < LONGEST_COLUMN) last.push(group);
+    if (all.length > MAX_COLUMNS && isAlike && last.length > 0 && last.length < LONGEST_COLUMN) last.push(group);
     else lanes.push([group]);
   }
   const longest = Math.max(...lanes.map(lengthOf));
@@ -52,7 +52,7 @@ export function heightOfGroups(members: readonly Member[], groups: readonly Grou
   const { lanes, longest, inColumns } = shapeOf(members, groups);
   const frames = inColumns ? Math.max(...lanes.map(({ length }) => length)) : lanes.length;
   const rows = inColumns ? longest : lanes.length;
-  return Math.max(LEAST_HEIGHT, GAP + frames * (TITLE + GAP) + rows * ROW_HEIGHT);
+  return Math.max(MIN_HEIGHT, GAP + frames * (TITLE + GAP) + rows * ROW_HEIGHT);
 }
 
 export function arrangeInGroups(

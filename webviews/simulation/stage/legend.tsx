@@ -8,7 +8,7 @@ import { describeMajorities } from './majorities.tsx';
 import { MarkShapePath } from './mark.tsx';
 
 /** The most changed links to list individually. */
-const MOST_CHANGES = 3;
+const MAX_CHANGES = 3;
 /** About one line beside a lesson. */
 const LONGEST_LABELS = 44;
 
@@ -112,7 +112,7 @@ export function describeChanges({ nodes, changedLinks }: SimulationView, nameOf:
   )
     return `Changed: every link (${first.label})`;
   const shown = changedLinks
-    .slice(0, MOST_CHANGES)
+    .slice(0, MAX_CHANGES)
     .map(({ from, to, label }) => `${nameOf(from)} → ${nameOf(to)} (${label})`);
   const more = changedLinks.length - shown.length;
   return `Changed: ${shown.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;

@@ -6,7 +6,7 @@ import type { Layout, Point } from '../layout.ts';
 import { along, crossedAt, pathOf, wayBetween } from './ways.ts';
 
 /** With more nodes, only cut or changed links are drawn, because all links together would hide everything else. */
-const MOST_NODES = 16;
+const MAX_NODES = 16;
 
 type Network = Pick<SimulationView, 'nodes' | 'cuts' | 'changedLinks'> & Pick<ElementsView, 'links'>;
 
@@ -36,7 +36,7 @@ export const Links = memo(DrawnLinks, ({ links, cuts, changedLinks, layout, show
 ]);
 
 function DrawnLinks({ layout, showsTraffic, ...network }: LinksProps) {
-  const links = linksOf(network, (showsTraffic && !network.links) || network.nodes.length > MOST_NODES);
+  const links = linksOf(network, (showsTraffic && !network.links) || network.nodes.length > MAX_NODES);
   return (
     <g aria-hidden="true">
       {links.map((link) => (

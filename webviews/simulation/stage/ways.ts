@@ -12,7 +12,7 @@ export interface Way {
 const MARK = 5;
 /** Bends are tried in steps of this size. */
 const BEND = 4;
-const MOST_BENDS = 40;
+const MAX_BENDS = 40;
 /** Where a way may bend the most, as shares of its length. */
 const PEAKS = [0.5, 0.25, 0.75];
 /** The distance between the points at which a way is checked. */
@@ -96,7 +96,7 @@ function leastBent({ places, radius, rings, width, height }: Layout, one: number
   const free = rightOf(a, b).y > 0 === (a.labels === 'above') ? 1 : -1;
   let best = { control: controlAt(0.5, 0), clearance: clearance(controlAt(0.5, 0)) };
   for (const share of PEAKS) {
-    for (let size = 1; size <= MOST_BENDS; size++) {
+    for (let size = 1; size <= MAX_BENDS; size++) {
       for (const side of [free, -free]) {
         if (best.clearance >= edge) return best.control;
         const control = controlAt(share, side * size * BEND);

@@ -14,7 +14,7 @@ export interface Difference {
 }
 
 /** Runs with more answers than this are compared only up to there. */
-const MOST_ANSWERS = 50_000;
+const MAX_ANSWERS = 50_000;
 
 export class Repeated {
   private see: ((event: string, answer: string) => void) | undefined;
@@ -34,7 +34,7 @@ export class Repeated {
     let position = 0;
     let found: Difference | undefined;
     try {
-      this.see = (_, answer) => void (answers.length < MOST_ANSWERS && answers.push(answer));
+      this.see = (_, answer) => void (answers.length < MAX_ANSWERS && answers.push(answer));
       work();
       this.see = (event, answer) => {
         const before = answers[position++];

@@ -8,8 +8,8 @@ import type { SimulationEvent } from './api.ts';
 import { losing } from './words.ts';
 
 /** The most events to tell, and the most before the last one of each node. */
-export const MOST_TOLD = 5;
-const MOST_BEFORE = 2;
+export const MAX_TOLD = 5;
+const MAX_BEFORE = 2;
 
 type Fields = ReadonlyMap<string, string>;
 
@@ -66,8 +66,8 @@ export class Chronicle {
       return (event.lost ?? []).length > 0 || (next !== undefined && decisive.includes(next));
     };
     const before = telling.filter((change, place) => matters(change, place) && !decisive.includes(change));
-    return [...decisive, ...before.slice(0, MOST_BEFORE)]
-      .slice(0, MOST_TOLD)
+    return [...decisive, ...before.slice(0, MAX_BEFORE)]
+      .slice(0, MAX_TOLD)
       .sort((one, other) => one.step - other.step)
       .map((change) => this.tell(change, decisive.includes(change)));
   }
@@ -81,7 +81,7 @@ export class Chronicle {
     });
     const crash = past.findLast(({ event }) => event.kind === 'crash');
     return [...new Set([...decisive, ...(crash ? [crash] : []), ...requests])]
-      .slice(0, MOST_TOLD)
+      .slice(0, MAX_TOLD)
       .sort((one, other) => one.step - other.step)
       .map((change) => this.tell(change, decisive.includes(change)));
   }

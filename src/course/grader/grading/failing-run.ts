@@ -22,11 +22,11 @@ import type { Way } from './tester.ts';
 import { nodeNames } from './words.ts';
 
 /** The most attempts at shrinking a run, and roughly how many steps they may take together. */
-const MOST_TRIES = 200;
-const MOST_TRIED_STEPS = 200_000;
+const MAX_TRIES = 200;
+const MAX_TRIED_STEPS = 200_000;
 /** The most steps to record, in all and after the failure. */
-const MOST_STEPS = 50_000;
-const MOST_STEPS_AFTER = 5_000;
+const MAX_STEPS = 50_000;
+const MAX_STEPS_AFTER = 5_000;
 
 /** The node of an event such as a partition. */
 const NETWORK = -1;
@@ -111,7 +111,7 @@ export class FailingRun {
       );
       return failure !== undefined && reasonOf(failure, TIMES) === wanted;
     };
-    const tries = Math.min(MOST_TRIES, Math.ceil(MOST_TRIED_STEPS / (original.steps * this.simulations)));
+    const tries = Math.min(MAX_TRIES, Math.ceil(MAX_TRIED_STEPS / (original.steps * this.simulations)));
     return faults.with(shrink(faults.items, fails, tries).items);
   }
 
@@ -190,7 +190,7 @@ class Recorder<Message> {
         this.remember();
         this.judge(() => simulation.check());
         this.codePlaces.beginStep();
-        const last = Math.min(MOST_STEPS, (this.failure?.step ?? Infinity) + MOST_STEPS_AFTER);
+        const last = Math.min(MAX_STEPS, (this.failure?.step ?? Infinity) + MAX_STEPS_AFTER);
         if (simulation.simulator.step < last) continue;
         this.until = simulation.simulator.now;
         break;

@@ -19,10 +19,10 @@ import { refrainAt } from './refrain.ts';
 import { losing, shown, span, type PlaceOf } from './words.ts';
 
 /** The most sentences of a story. The last ones matter most. */
-const MOST_TOLD = 30;
-const MOST_KEPT = 2_000;
+const MAX_TOLD = 30;
+const MAX_KEPT = 2_000;
 /** The most crashes, notes and disturbances to tell from before those sentences. The cause is often among them. */
-const MOST_CAUSES = 8;
+const MAX_CAUSES = 8;
 /** The longest sequence of sentences whose repetition is noticed. */
 const MAX_REFRAIN = 6;
 const GAP: Told = { text: '(Some steps are left out.)' };
@@ -196,7 +196,7 @@ export class Journal {
     return {
       steps: told.map(({ text }) => text),
       ...(declarationOf && { places: told.map(({ about }) => (about === undefined ? null : declarationOf(about))) }),
-      isWhole: this.isWhole && all.length <= MOST_TOLD,
+      isWhole: this.isWhole && all.length <= MAX_TOLD,
     };
   }
 
@@ -244,10 +244,10 @@ export class Journal {
     this.entries.push(entry);
     if (this.stressesNext) this.stressed.add(entry);
     this.stressesNext = false;
-    if (this.entries.length < 2 * MOST_KEPT) return;
-    const causes = this.entries.slice(0, -MOST_KEPT).filter((each) => this.isCause(each));
-    this.entries = [...causes.slice(-MOST_CAUSES), ...this.entries.slice(-MOST_KEPT)];
-    this.dropped += 2 * MOST_KEPT - this.entries.length;
+    if (this.entries.length < 2 * MAX_KEPT) return;
+    const causes = this.entries.slice(0, -MAX_KEPT).filter((each) => this.isCause(each));
+    this.entries = [...causes.slice(-MAX_CAUSES), ...this.entries.slice(-MAX_KEPT)];
+    this.dropped += 2 * MAX_KEPT - this.entries.length;
     this.isWhole = false;
   }
 
@@ -286,13 +286,13 @@ export class Journal {
 
 /** The last sentences, after the latest causes from before them. */
 function shortened(sentences: readonly Told[]): readonly Told[] {
-  const earlier = sentences.slice(0, -MOST_TOLD);
-  const causes = [...earlier.keys()].filter((position) => earlier[position]!.isCause).slice(-MOST_CAUSES);
+  const earlier = sentences.slice(0, -MAX_TOLD);
+  const causes = [...earlier.keys()].filter((position) => earlier[position]!.isCause).slice(-MAX_CAUSES);
   return [
     ...causes.flatMap((position, index) =>
       (causes[index + 1] ?? earlier.length) === position + 1 ? [earlier[position]!] : [earlier[position]!, GAP],
     ),
-    ...sentences.slice(-MOST_TOLD),
+    ...sentences.slice(-MAX_TOLD),
   ];
 }
 

@@ -1,7 +1,7 @@
 import type { Micros } from '../../../engine/sim/time.ts';
 
 /** More events than this at the same time count as an endless loop. */
-const MOST_EVENTS = 50_000;
+const MAX_EVENTS = 50_000;
 
 /** Events keep happening, and time stands still. */
 export class StormError extends Error {}
@@ -15,7 +15,7 @@ export class StormWatch {
   count(now: Micros): void {
     this.events = now === this.moment ? this.events + 1 : 0;
     this.moment = now;
-    if (this.events > MOST_EVENTS) {
+    if (this.events > MAX_EVENTS) {
       throw new StormError(
         `At ${now / 1_000} ms events keep firing and time doesn’t advance: does a timer of 0 ms, or a setImmediate, reschedule itself?`,
       );

@@ -54,7 +54,7 @@ const RUNS = 100;
 const PAIRS = 500;
 
 /** The most errors of calls to remember. The first ones say what is wrong. */
-const MOST_THROWN = 100;
+const MAX_THROWN = 100;
 
 /** How to run a case. By default, as it is written. */
 export interface Way extends Seeds {
@@ -330,7 +330,7 @@ export class Tester implements Grading, Place, Disturbed {
   }
 
   threw(error: LearnerError): void {
-    if (this.thrown.length < MOST_THROWN) this.thrown.push(error);
+    if (this.thrown.length < MAX_THROWN) this.thrown.push(error);
   }
 
   /** Whether a call was rejected with an error like this one. */

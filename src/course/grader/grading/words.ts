@@ -4,7 +4,7 @@ import { listed } from '../../../shared/util/text.ts';
 import type { UnsyncedWrite } from '../realm/life.ts';
 import type { SimulationOptions } from './api.ts';
 
-const MOST_LETTERS = 200;
+const MAX_LETTERS = 200;
 
 /** A value on one line, shortened if it is long. */
 export function shown(value: unknown): string {
@@ -15,7 +15,7 @@ export function shown(value: unknown): string {
     maxArrayLength: 20,
     maxStringLength: 100,
   });
-  return text.length > MOST_LETTERS ? `${text.slice(0, MOST_LETTERS)}…` : text;
+  return text.length > MAX_LETTERS ? `${text.slice(0, MAX_LETTERS)}…` : text;
 }
 
 const UNITS = [
@@ -61,8 +61,8 @@ export function losing(lost: readonly UnsyncedWrite[], placeOf: PlaceOf = () => 
   ].join('');
 }
 
-const MOST_KEYS = 4;
+const MAX_KEYS = 4;
 
 function few(keys: readonly string[]): string {
-  return listed(keys.length > MOST_KEYS ? [...keys.slice(0, MOST_KEYS), `${keys.length - MOST_KEYS} more`] : keys);
+  return listed(keys.length > MAX_KEYS ? [...keys.slice(0, MAX_KEYS), `${keys.length - MAX_KEYS} more`] : keys);
 }

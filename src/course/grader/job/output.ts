@@ -9,8 +9,8 @@ export const SILENT: RealmOutput = { begin: () => undefined, print: () => undefi
 type Printed = Extract<GradeEvent, { kind: 'output' }>;
 
 /** How many of its first lines a case shows, and how many of its last. */
-const MOST_LINES = 500;
-const MOST_CHARACTERS = 50_000;
+const MAX_LINES = 500;
+const MAX_CHARACTERS = 50_000;
 /** The most characters of a single print. */
 const LONGEST = 10_000;
 
@@ -86,7 +86,7 @@ class Amount {
   characters = 0;
 
   get isFull(): boolean {
-    return this.lines >= MOST_LINES || this.characters >= MOST_CHARACTERS;
+    return this.lines >= MAX_LINES || this.characters >= MAX_CHARACTERS;
   }
 
   add(text: string): void {
@@ -108,7 +108,7 @@ function linesIn(text: string): number {
 
 /** Cuts text at a limit of lines or characters, and says what is missing. */
 function shortened(text: string): string {
-  const lines = linesIn(text) > MOST_LINES / 2 ? text.split('\n', MOST_LINES / 2).join('\n') : text;
+  const lines = linesIn(text) > MAX_LINES / 2 ? text.split('\n', MAX_LINES / 2).join('\n') : text;
   const kept = lines.slice(0, LONGEST);
   return kept.length === text.length ? text : `${kept}… [${counted(text.length - kept.length, 'more character')}]`;
 }

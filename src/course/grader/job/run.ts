@@ -14,7 +14,7 @@ import type { Realm } from '../realm/realm.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, GradeEvent, Outcome } from '../verdict.ts';
 import { Bench } from '../grading/bench.ts';
-import { MOST_TOLD } from '../grading/chronicle.ts';
+import { MAX_TOLD } from '../grading/chronicle.ts';
 import { describeFailure, describeSecondPromise } from './case-result.ts';
 import { Output, SILENT } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
@@ -100,12 +100,12 @@ async function tryModules({ job, sources, sandbox, emit }: RunContext): Promise<
 
 /** How long to watch code outside of functions, in microseconds of virtual time, and how many errors to collect. */
 const TRIAL_TIME = 1_000_000;
-const MOST_TRIALS = 10;
+const MAX_TRIALS = 10;
 
 /** @returns the errors thrown in timers */
 function letTimePass({ clock }: Bench, sandbox: Sandbox): readonly LearnerError[] {
   const thrown: LearnerError[] = [];
-  while (thrown.length < MOST_TRIALS) {
+  while (thrown.length < MAX_TRIALS) {
     try {
       sandbox.inTime(() => clock.runUntil(TRIAL_TIME));
       break;
@@ -207,7 +207,7 @@ async function runCase(id: string, cases: Cases, trials: ReadonlySet<string>, co
   // A failure that can't be repeated is of no use to the learner.
   if (failed && hasTime) await sandbox.checkRepeats?.(cases[id], failedSeed, context);
   const { hasMoments } = tester.journal;
-  const isShort = !hasMoments && tester.hasFound && (story?.steps.length ?? 0) <= MOST_TOLD;
+  const isShort = !hasMoments && tester.hasFound && (story?.steps.length ?? 0) <= MAX_TOLD;
   if (failed && hasTime && tester.hasSimulated && !isShort && !job.untilFailure) {
     const again = await sandbox.newRealm(SILENT);
     again.passOver = isTrial;

@@ -19,7 +19,7 @@ const ELIDED = /\(\) => …|\[(?:Object|Array|Map|Set|Function[^\]]*)\]|\.\.\. \
 const CUT = /(?:['"][^'"\n]*|[\w.:=>([-]*)…/y;
 const KEYWORD = /(?:-?(?:\d[\d.]*(?:e[+-]?\d+)?n?|Infinity)|true|false|null|undefined|NaN)\b/y;
 const NAME = /[\w$]+/y;
-const MOST_DEPTH = 20;
+const MAX_DEPTH = 20;
 
 /** @returns undefined if no value begins there */
 export function literalAt(text: string, start: number): { readonly value: Literal; readonly end: number } | undefined {
@@ -40,7 +40,7 @@ class Reader {
 
   /** @param mayBeName in a list, a name is more likely the text of a link */
   value(depth: number, mayBeName = false): Literal | undefined {
-    if (depth > MOST_DEPTH) return undefined;
+    if (depth > MAX_DEPTH) return undefined;
     const string = this.take(STRING);
     if (string) return { kind: 'string', text: string[2]! + (string[3] ? LEFT_OUT : '') };
     if (this.take(ELIDED)) return { kind: 'word', text: LEFT_OUT };

@@ -54,7 +54,7 @@ interface Reply {
 }
 
 /** How much of an unreadable answer the learner sees. */
-const MOST_SHOWN = 100;
+const MAX_SHOWN = 100;
 
 /** Seeds are whole numbers below this. */
 const SEEDS = 2 ** 32;
@@ -84,7 +84,7 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
       return JSON.parse(answer) as Reply;
     } catch {
       throw new ProgramEnded(
-        `Your program sent a line that isn't JSON: ${answer.slice(0, MOST_SHOWN)}. Does it print to standard output itself?`,
+        `Your program sent a line that isn't JSON: ${answer.slice(0, MAX_SHOWN)}. Does it print to standard output itself?`,
       );
     }
   };

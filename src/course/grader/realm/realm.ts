@@ -188,7 +188,7 @@ export class Realm {
 
   notice(mistake: LearnerError): void {
     const isNew = this.mistakes.every(({ message }) => message !== mistake.message);
-    if (isNew && this.mistakes.length < MOST_MISTAKES) this.mistakes.push(mistake);
+    if (isNew && this.mistakes.length < MAX_MISTAKES) this.mistakes.push(mistake);
   }
 
   /** Notes an error in a host function. It can't be thrown into learner code, so the event throws it at its end. */
@@ -222,7 +222,7 @@ export class Realm {
 }
 
 /** The first ones explain the others. */
-const MOST_MISTAKES = 5;
+const MAX_MISTAKES = 5;
 
 const NOTHING: Settled = { kind: 'returned', text: encode(undefined) };
 

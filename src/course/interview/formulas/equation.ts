@@ -13,7 +13,7 @@ const TIME_FACTORS = [
 ].filter((factor) => factor > 5);
 const PREFIX_FACTORS = [1e3, 1e6, 1e9, 1e12].flatMap((factor, place) => [factor, 1024 ** (place + 1)]);
 /** All selections of them are tried. */
-const MOST_CONVERSIONS = 4;
+const MAX_CONVERSIONS = 4;
 
 export interface Equation {
   readonly left: Operand;
@@ -56,7 +56,7 @@ export function conversionsOf(equation: Equation): Quantity[][] {
   ];
   const hasTime = units.some(({ time }) => time !== 0);
   return constantsOf(equation, (meaning) => factors.includes(meaning.number) || (hasTime && isTimeFactor(meaning)))
-    .slice(0, MOST_CONVERSIONS)
+    .slice(0, MAX_CONVERSIONS)
     .reduce<Quantity[][]>((all, one) => all.concat(all.map((some) => some.concat(one))), [[]]);
 }
 

@@ -42,8 +42,8 @@ const BEGINS_EARLIER =
 const GOES_ON = /^(?: ?[+–×*·÷/^]|[-:]\S| (?:per|times|squared|cents?)\b| (?:(?:to|or|in|of|out of|every|-) )?~?\d)/u;
 
 /** Beyond these, a formula isn't checked. */
-const MOST_OPERANDS = 12;
-const MOST_PARENTHESES = 4;
+const MAX_OPERANDS = 12;
+const MAX_PARENTHESES = 4;
 
 /** @param sentence with single spaces */
 export function formulasIn(sentence: string): Formula[] {
@@ -75,7 +75,7 @@ function sidesAt(text: string, first: number): Side[] {
   const sides: Side[] = [];
   for (let start = first; ;) {
     const side = expressionAt(text, start, 0);
-    if (!side || quantitiesOf(side).length > MOST_OPERANDS) return sides;
+    if (!side || quantitiesOf(side).length > MAX_OPERANDS) return sides;
     sides.push({ ...side, start });
     const equals = matchAt(EQUALS, text, side.end);
     if (!equals) return sides;
@@ -88,7 +88,7 @@ function expressionAt(text: string, start: number, depth: number): Expression | 
   if (!last) return undefined;
   const operands: [Operand, ...Operand[]] = [last];
   const operators: Operator[] = [];
-  while (operands.length <= MOST_OPERANDS) {
+  while (operands.length <= MAX_OPERANDS) {
     const found = operatorAfter(last, text);
     const next: Operand | undefined = found && operandAt(text, found.end, depth);
     if (!found || !next || isRange(last, text.slice(last.end, found.end), next)) break;
@@ -117,7 +117,7 @@ function isRange(left: Operand, between: string, right: Operand): boolean {
 function operandAt(text: string, position: number, depth: number): Operand | undefined {
   const start = position + (matchAt(ABOUT, text, position)?.[0].length ?? 0);
   if (text[start] !== '(') return quantityAt(text, start);
-  const inner = depth < MOST_PARENTHESES ? expressionAt(text, start + 1, depth + 1) : undefined;
+  const inner = depth < MAX_PARENTHESES ? expressionAt(text, start + 1, depth + 1) : undefined;
   const closing = inner && matchAt(CLOSING, text, inner.end);
   if (!inner || !closing) return undefined;
   const group = { ...inner, exponent: exponentOf(closing.groups?.['power']), end: inner.end + closing[0].length };

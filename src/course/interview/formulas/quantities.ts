@@ -37,7 +37,7 @@ const RATE = /^(?:[qrtw]ps|iops|fps)$/iu;
 /** These end a quantity, since what follows them is no longer its name. */
 const FUNCTION_WORD =
   /^(?:\p{L}|an|the|and|or|but|so|if|is|are|was|be|we|it|that|which|then|than|as|at|by|for|from|in|into|of|on|over|to|with|per|every|times|plus|minus|divided|mod|squared|cubed|cents?|dollars?)$/iu;
-const MOST_WORDS = 7;
+const MAX_WORDS = 7;
 
 /** Undefined unless a quantity begins at that position. @param text with single spaces */
 export function quantityAt(text: string, start: number): Quantity | undefined {
@@ -73,7 +73,7 @@ function withWords(numbers: readonly number[], text: string, start: number): Qua
   const nouns: string[] = [];
   const per: string[] = [];
   let end = start;
-  for (let count = 0; count < MOST_WORDS; count++) {
+  for (let count = 0; count < MAX_WORDS; count++) {
     const suffix = divisorAt(text, end) ?? wordAt(text, end, nouns.length + per.length === 0);
     if (!suffix) break;
     const { units } = suffix;

@@ -11,7 +11,7 @@ const TOLERANCE = 2;
 /** A guess at what the candidate left out has to fit better, or some guess would excuse every mistake. */
 export const GUESS_TOLERANCE = 1.25;
 /** A formula with more ambiguities than this isn't checked. */
-const MOST_READINGS = 64;
+const MAX_READINGS = 64;
 
 /** People leave out the parentheses in `100M / 30 × 86,400` and in `8 B + 140 B × 1M`. */
 const PRECEDENCES: readonly Precedence[] = [USUAL_PRECEDENCE, [['+', '−'], ['÷'], ['×']], [['+', '−', '×', '÷']]];
@@ -57,7 +57,7 @@ export function recalculate(left: Operand, right: Operand, context: Context): Mi
 }
 
 function readingsOf(quantities: readonly Quantity[]): Equation['meanings'][] {
-  if (quantities.reduce((count, { meanings }) => count * meanings.length, 1) > MOST_READINGS) return [];
+  if (quantities.reduce((count, { meanings }) => count * meanings.length, 1) > MAX_READINGS) return [];
   return quantities.reduce<Equation['meanings'][]>(
     (all, quantity) => all.flatMap((some) => quantity.meanings.map((one) => new Map(some).set(quantity, one))),
     [new Map()],

@@ -7,8 +7,8 @@ import { SUBJECTS } from './subjects.ts';
 /** What a word or phrase of the question counts, by where the fact has it. */
 const WEIGHTS = { words: 1, subject: 1, question: 0.6, answer: 0.25 };
 /** A wrong fact is worse than none, so a fact needs this score, and this lead over the next. */
-const LEAST_SCORE = 0.7;
-const LEAST_LEAD = 1.1;
+const MIN_SCORE = 0.7;
+const MIN_LEAD = 1.1;
 /** A second fact is meant as well if it has a telling word, as in "How big is it, and how fast does it grow?" */
 const SECOND = { score: 1, shareOfBest: 0.45 };
 /** A word that is only in a fact's answer is too little to offer that fact. */
@@ -39,11 +39,11 @@ export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
   const same = facts.find((fact) => lettersOf(fact.question) === lettersOf(question));
   if (same) return [same];
   const [best, next, third] = ranked(question, facts);
-  if (!best || best.score < LEAST_SCORE) return [];
+  if (!best || best.score < MIN_SCORE) return [];
   if (!next) return [best.fact];
-  const least = Math.max(SECOND.score, SECOND.shareOfBest * best.score, LEAST_LEAD * (third?.score ?? 0));
+  const least = Math.max(SECOND.score, SECOND.shareOfBest * best.score, MIN_LEAD * (third?.score ?? 0));
   if (next.score >= least) return [best.fact, next.fact];
-  return best.score >= LEAST_LEAD * next.score ? [best.fact] : [];
+  return best.score >= MIN_LEAD * next.score ? [best.fact] : [];
 }
 
 /** What the interviewer offers when `factsFor` finds nothing. Empty unless some come close. */

@@ -13,7 +13,7 @@ interface Endpoint {
 }
 
 /** The walkthrough has to end in time. */
-const MOST_EXTRA_OPERATIONS = 2;
+const MAX_EXTRA_OPERATIONS = 2;
 const LONGEST_NAME = 60;
 
 const HTTP = /\b(GET|POST|PUT|PATCH|DELETE|HEAD|WSS?)\b[\s:`*|]+(?:\w+:\/\/[^\s/]+)?(\/[^\s?,;"“”`|()]*)/iu;
@@ -80,7 +80,7 @@ export function withEndpoints(
   const share = requests.reduce((sum, request) => sum + request.share, 0) / Math.max(load, 10_000);
   const extra = endpoints
     .filter((name) => !Object.values(served).includes(name))
-    .slice(0, MOST_EXTRA_OPERATIONS)
+    .slice(0, MAX_EXTRA_OPERATIONS)
     .map((name): Request => ({ name, endpoint: name, share, does: READS.test(name) ? 'reads' : 'writes' }));
   return { ...conditions, requests: [...own, ...extra] };
 }

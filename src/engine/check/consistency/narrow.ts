@@ -6,7 +6,7 @@ import type { Meter } from './meter.ts';
  * The moves allowed for each attempt to drop items: a round of short attempts first, then longer ones on what is left.
  */
 const ATTEMPT_MOVES = [20_000, 400_000] as const;
-const MOST_MOVES = 4_000_000;
+const MAX_MOVES = 4_000_000;
 
 /**
  * @param items a set that is known to suffice
@@ -17,7 +17,7 @@ export function narrow<Item>(
   does: (part: readonly Item[], meter: Meter) => boolean,
   meter: Meter,
 ): readonly Item[] {
-  let left = MOST_MOVES;
+  let left = MAX_MOVES;
   return ATTEMPT_MOVES.reduce<readonly Item[]>((present, moves) => {
     const stillDoes = (part: readonly Item[]): boolean => {
       const before = meter.movesLeft;

@@ -13,7 +13,7 @@ export interface Arrow {
 
 const NONE = -1;
 /** The most events from which to search for a shortest cycle. */
-const MOST_STARTS = 64;
+const MAX_STARTS = 64;
 
 export class Relation {
   readonly size: number;
@@ -139,7 +139,7 @@ export class Relation {
     );
     for (const event of turned.peel()) isOut[event] = 1;
     const left: number[] = [];
-    for (let event = 0; event < this.size && left.length < MOST_STARTS; event++)
+    for (let event = 0; event < this.size && left.length < MAX_STARTS; event++)
       if (isOut[event] === 0) left.push(event);
     return left.length === 0 ? [] : [this.walkRound(left[0]!, isOut), ...left];
   }

@@ -3,7 +3,7 @@
  * own can say where an error is. Numbers become JavaScript numbers; integers beyond 2^53 keep all their digits.
  */
 import { TextError, type Place } from './errors.ts';
-import { MOST_LEVELS, placesIn } from './json.ts';
+import { MAX_LEVELS, placesIn } from './json.ts';
 
 export type Edn =
   | null
@@ -210,7 +210,7 @@ class Reader implements Asides {
   }
 
   private descend(): void {
-    if (++this.level > MOST_LEVELS) throw this.error(`this is nested more than ${MOST_LEVELS} levels deep.`);
+    if (++this.level > MAX_LEVELS) throw this.error(`this is nested more than ${MAX_LEVELS} levels deep.`);
   }
 
   private readOne(): Edn {

@@ -25,17 +25,17 @@ export interface HistoryEvent extends Place {
 }
 
 /** A million operations with two events each, which fit into the memory that programs get by default. */
-export const MOST_EVENTS = 2_000_000;
+export const MAX_EVENTS = 2_000_000;
 
 /** Collects the events of all items in a file. @throws TextError at the first event beyond the limit */
 export function gather<Item>(items: Iterable<Item>, eventsOf: (item: Item) => readonly HistoryEvent[]): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   for (const item of items) {
     for (const event of eventsOf(item)) {
-      if (events.length === MOST_EVENTS)
+      if (events.length === MAX_EVENTS)
         throw new TextError(
           event,
-          `the history is too long: ${MOST_EVENTS / 1e6} million events stand before this one, and no more can be checked. ${IN_PARTS}`,
+          `the history is too long: ${MAX_EVENTS / 1e6} million events stand before this one, and no more can be checked. ${IN_PARTS}`,
         );
       events.push(event);
     }

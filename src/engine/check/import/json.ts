@@ -8,7 +8,7 @@ import type { Value } from './events.ts';
 import { EXAMPLE } from './field-names.ts';
 
 /** Deeper than any real history, and shallow enough for every stack. */
-export const MOST_LEVELS = 200;
+export const MAX_LEVELS = 200;
 
 const MANY_DIGITS = /\d{16}/;
 
@@ -111,10 +111,10 @@ function endOfValue(text: string, from: number, place: Place): number {
     else if (mark === '{' || mark === '[') level++;
     else if (level === 0) return Math.max(at, from + 1);
     else if ((mark === '}' || mark === ']') && --level === 0) return at + 1;
-    if (level > MOST_LEVELS)
+    if (level > MAX_LEVELS)
       throw new TextError(
         placesIn(text.slice(from, at + 1), place)(at - from),
-        `this is nested more than ${MOST_LEVELS} levels deep.`,
+        `this is nested more than ${MAX_LEVELS} levels deep.`,
       );
   }
   return text.length;

@@ -56,7 +56,7 @@ const GENEROUS: Budget = { moves: 50_000_000, bytes: 1_000_000_000 };
 /** Moves for each part in the first round. */
 const FIRST_TURN = 4096;
 /** The most moves for the search that locates a violation without knowledge about the order. */
-const MOST_MOVES = 2_000_000;
+const MAX_MOVES = 2_000_000;
 /** Moves between two points at which a check can pause: a few tenths of a millisecond. */
 const SLICE = 2048;
 
@@ -254,7 +254,7 @@ class Part<State, Input, Output> {
     // What is known about the order comes from the whole history, so the search for the place of the violation runs
     // without it. If that takes too long, the same check runs on shorter and shorter prefixes.
     const search = new LinearizationSearch(events, states, [states.initial], forConfigurations);
-    for (let moves = 0; moves < MOST_MOVES && !states.isFull; moves += SLICE) {
+    for (let moves = 0; moves < MAX_MOVES && !states.isFull; moves += SLICE) {
       const result = search.run(SLICE);
       yield SLICE;
       if (result.kind !== 'none') continue;

@@ -8,8 +8,8 @@ import type { Model } from './model.ts';
 import { LinearizationSearch } from './search.ts';
 import { States } from './states.ts';
 
-const MOST_MOVES = 1_000_000;
-const MOST_BYTES = 100_000_000;
+const MAX_MOVES = 1_000_000;
+const MAX_BYTES = 100_000_000;
 
 /**
  * @param history of one part of the object
@@ -21,8 +21,8 @@ export function firstViolation<State, Input, Output>(
   history: History<Input, Output>,
 ): number | undefined {
   const events = eventsOf(history);
-  const allowance = new Allowance(MOST_BYTES);
+  const allowance = new Allowance(MAX_BYTES);
   const states = new States(model, history, allowance);
-  const result = new LinearizationSearch(events, states, [states.initial], allowance).run(MOST_MOVES);
+  const result = new LinearizationSearch(events, states, [states.initial], allowance).run(MAX_MOVES);
   return result.kind === 'none' ? -events[result.blockedAt]! - 1 : undefined;
 }

@@ -7,7 +7,7 @@ import { LinearizationSearch, type SearchResult } from './search.ts';
 import type { States } from './states.ts';
 
 /** The most moves per search. A prefix for which they don't suffice counts as having an order. */
-const MOST_MOVES = 500_000;
+const MAX_MOVES = 500_000;
 /** Moves between two pauses. */
 const SLICE = 4096;
 
@@ -48,7 +48,7 @@ function* isBlocked<State, Input, Output>(
   if (precedence && isContradictory(precedence, events, history.length)) return true;
   const search = new LinearizationSearch(events, states, [states.initial], allowance, precedence);
   let result: SearchResult = { kind: 'unfinished' };
-  for (let moves = 0; moves < MOST_MOVES && result.kind === 'unfinished' && !states.isFull; moves += SLICE) {
+  for (let moves = 0; moves < MAX_MOVES && result.kind === 'unfinished' && !states.isFull; moves += SLICE) {
     result = search.run(SLICE);
     yield SLICE;
   }

@@ -17,7 +17,7 @@ export interface Window {
 }
 
 /** The most moves for all searches together. After that, the best window so far is the result. */
-const MOST_MOVES = 4_000_000;
+const MAX_MOVES = 4_000_000;
 /** Moves between two pauses. */
 const SLICE = 4096;
 
@@ -46,7 +46,7 @@ export function* narrow(
       const { kind } = search.run(SLICE);
       moves += SLICE;
       yield SLICE;
-      if (kind !== 'unfinished' || moves > MOST_MOVES || states.isFull) {
+      if (kind !== 'unfinished' || moves > MAX_MOVES || states.isFull) {
         search.release();
         return kind === 'none';
       }

@@ -20,7 +20,7 @@ const LOSE = 5;
 const DUPLICATE = 6;
 const DISK = 7;
 
-const MOST_COMMANDS = 30;
+const MAX_COMMANDS = 30;
 
 export type Outcome =
   /** Nothing changed, or the choice is impossible. */
@@ -54,8 +54,8 @@ export class Space<Message> {
 
   /** @throws UserError for an invalid model, and whatever a process throws when it starts */
   constructor(model: SearchModel<Message>) {
-    if ((model.commands?.length ?? 0) > MOST_COMMANDS)
-      throw new UserError(`A search gives at most ${MOST_COMMANDS} commands, not ${model.commands?.length ?? 0}.`);
+    if ((model.commands?.length ?? 0) > MAX_COMMANDS)
+      throw new UserError(`A search gives at most ${MAX_COMMANDS} commands, not ${model.commands?.length ?? 0}.`);
     const size = model.nodes.length;
     this.model = model;
     this.isBag = model.network === 'bag';

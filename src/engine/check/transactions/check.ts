@@ -56,7 +56,7 @@ export interface TransactionVerdict {
 }
 
 const GENEROUS_STEPS = 200_000_000;
-const MOST_WITNESSES = 20;
+const MAX_WITNESSES = 20;
 
 /** @throws UserError for an invalid history, or one from which nothing can be inferred */
 export function checkTransactions(
@@ -69,7 +69,7 @@ export function checkTransactions(
     registers = 'none',
     initialValues = new Map<Key, Value>(),
     steps = GENEROUS_STEPS,
-    witnesses = MOST_WITNESSES,
+    witnesses = MAX_WITNESSES,
   } = options;
   validateTransactions(history);
   const keys = keysOf(history, initialValues);

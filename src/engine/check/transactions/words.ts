@@ -5,10 +5,10 @@ import { DOUBTFUL_WW, PROCESS, REAL_TIME, RW, WR, WW } from './graph.ts';
 import type { Key, MicroOperation, TransactionHistory } from './history.ts';
 
 /** The most list values to show. A longer list shows its last ones, because that is where lists differ. */
-const MOST_VALUES = 8;
+const MAX_VALUES = 8;
 
 /** The most dependencies of a cycle to describe. */
-const MOST_DEPENDENCIES = 12;
+const MAX_DEPENDENCIES = 12;
 
 export function nameOf(transaction: number): string {
   return `T${transaction}`;
@@ -23,7 +23,7 @@ export function clientOf(history: TransactionHistory, transaction: number): stri
 export function show(content: Content): string {
   if (content === null) return 'nothing';
   if (typeof content !== 'object') return JSON.stringify(content);
-  const hidden = Math.max(0, content.length - MOST_VALUES);
+  const hidden = Math.max(0, content.length - MAX_VALUES);
   const shown = content.slice(hidden).map((value) => JSON.stringify(value));
   return `[${(hidden > 0 ? ['…', ...shown] : shown).join(', ')}]`;
 }
@@ -90,7 +90,7 @@ export function describeCycle(name: AnomalyName, dependencies: readonly Dependen
     anti && name.startsWith('G-single')
       ? `So ${nameOf(anti.from)} missed what ${nameOf(anti.to)} did, and yet comes after it.`
       : CONCLUSIONS[name];
-  const hidden = Math.max(0, dependencies.length - MOST_DEPENDENCIES);
+  const hidden = Math.max(0, dependencies.length - MAX_DEPENDENCIES);
   const shown = dependencies.slice(0, dependencies.length - hidden).map(({ meaning }) => meaning);
   return [...shown, ...(hidden > 0 ? [`And so on, over ${hidden} more.`] : []), conclusion].join(' ');
 }

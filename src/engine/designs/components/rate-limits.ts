@@ -7,7 +7,7 @@ import type { Job } from './job.ts';
 import type { Site } from './site.ts';
 
 /** In a scaled run, a few requests that happen to come together must not exhaust a rate limit. */
-const LEAST_SCALED_BURST = 10;
+const MIN_SCALED_BURST = 10;
 
 export class RateLimits extends Stateful {
   /** By bucket: the calls of this second. */
@@ -38,7 +38,7 @@ export class RateLimits extends Stateful {
     );
     this.units = plan.requests.map(({ writes }, kind) => unitsOf(part, writes, part.bytes[kind]!));
     const heaviest = Math.max(...part.inflow.map(({ weight }, kind) => weight * this.units[kind]!));
-    const leastBurst = scale * heaviest > 1 ? LEAST_SCALED_BURST * heaviest : 1;
+    const leastBurst = scale * heaviest > 1 ? MIN_SCALED_BURST * heaviest : 1;
     this.buckets = this.rates.map(
       (perSecond) => new TokenBucket({ perSecond, burst: Math.max(perSecond, leastBurst) }),
     );

@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { BalancingNote } from './messages.ts';
-import { CHECKS_IN_A_ROW, EJECTION, ERRORS_IN_A_ROW, MOST_EJECTED } from './settings.ts';
+import { CHECKS_IN_A_ROW, EJECTION, ERRORS_IN_A_ROW, MAX_EJECTED } from './settings.ts';
 
 interface Standing {
   /** The number of consecutive health checks with the same result; negative if they failed. */
@@ -57,7 +57,7 @@ export class Health extends Stateful {
     this.change(server, { errors: errors + 1 });
     if (errors + 1 < ERRORS_IN_A_ROW || ejectedUntil !== null) return;
     const ejected = servers.filter((each) => this.of(each).ejectedUntil !== null).length;
-    if (ejected > 0 && ejected >= MOST_EJECTED * servers.length) return;
+    if (ejected > 0 && ejected >= MAX_EJECTED * servers.length) return;
     this.change(server, { errors: 0, ejections: ejections + 1, ejectedUntil: now + (ejections + 1) * EJECTION });
     this.note({ note: 'removed', server, reason: 'errors' });
   }

@@ -55,7 +55,7 @@ export const EJECTION: Micros = 10 * SECOND;
  * The limit for further ejections: once a server is ejected, others can be ejected only while the ejected ones are less
  * than this share. This is Envoy's behavior with `always_eject_one_host`.
  */
-export const MOST_EJECTED = 0.1;
+export const MAX_EJECTED = 0.1;
 
 /** How long an error counts as an unanswered request. */
 export const ERROR_COUNTS_FOR: Micros = 5 * SECOND;

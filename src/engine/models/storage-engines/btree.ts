@@ -11,7 +11,7 @@ import { ENGINE_SETTINGS, StorageEngine, type Cost, type Found } from './engine.
 import type { Key, Version, Write, StorageMessage, StorageNote } from './messages.ts';
 import { AFTER_ERRORS, CHECKPOINT_INTERVAL, MEMORY, ROWS_PER_PAGE, type BTreeOptions } from './settings.ts';
 
-export const MOST_PAGES = MEMORY / ROWS_PER_PAGE;
+export const MAX_PAGES = MEMORY / ROWS_PER_PAGE;
 
 export const BTREE_SETTINGS: Settings<BTreeOptions> = {
   ...ENGINE_SETTINGS,
@@ -199,7 +199,7 @@ export class BTreeEngine extends StorageEngine<BTreeOptions, BTreeState> {
     const known = this.state.pages.get(number);
     const others = [...this.state.pages].filter(([other]) => other !== number);
     let pagesWritten = 0;
-    while (!known && others.length >= MOST_PAGES) {
+    while (!known && others.length >= MAX_PAGES) {
       const [oldest, { rows, isDirty }] = others.shift()!;
       if (!isDirty) continue;
       this.context.store.set(cellOf(oldest), rows);

@@ -24,7 +24,7 @@ import { COMPACTIONS, MEMORY, ROWS, ROWS_PER_PAGE, type LsmOptions } from './set
 /** Half of the memory takes new rows while the other half is being written to a file. */
 export const BUFFER = MEMORY / 2;
 /** With this many files in level 0, writes stall. */
-export const MOST_RUNS = 12;
+export const MAX_RUNS = 12;
 /** The probability that a filter wrongly reports a key as present, at 10 bits per key. */
 const FALSE_POSITIVES = 0.01;
 
@@ -129,7 +129,7 @@ export class LsmEngine extends StorageEngine<LsmOptions, LsmState> {
 
   /** Whether writes have to wait for compaction. */
   get isStalled(): boolean {
-    return (this.levels[0]?.length ?? 0) >= MOST_RUNS;
+    return (this.levels[0]?.length ?? 0) >= MAX_RUNS;
   }
 
   protected canWrite(): boolean {
@@ -196,7 +196,7 @@ export class LsmEngine extends StorageEngine<LsmOptions, LsmState> {
     this.countWritten(run.keys.length);
     this.state.flush = null;
     this.makeRoom();
-    if (this.isStalled) this.context.note({ note: 'stalled', files: MOST_RUNS });
+    if (this.isStalled) this.context.note({ note: 'stalled', files: MAX_RUNS });
   }
 
   private beginCompaction(): Compacting | null {

@@ -20,7 +20,7 @@ export interface GroupParameters extends Layout, Pick<MemberOptions, 'voteTimeou
   readonly duplication: number;
 }
 
-const MOST_GROUPS = 26;
+const MAX_GROUPS = 26;
 
 export type MemberFactory = (
   context: Context<GroupMessage, GroupNote>,
@@ -38,8 +38,8 @@ export function groupSystem(
   create: MemberFactory = (context, options) => new GroupMember(context, options),
 ): System<GroupMessage> {
   const { groups, members, latency, loss, duplication } = parameters;
-  if (!Number.isInteger(groups) || groups < 1 || groups > MOST_GROUPS)
-    throw new UserError(`There are 1 to ${MOST_GROUPS} groups, not ${groups}.`);
+  if (!Number.isInteger(groups) || groups < 1 || groups > MAX_GROUPS)
+    throw new UserError(`There are 1 to ${MAX_GROUPS} groups, not ${groups}.`);
   if (!Number.isInteger(members) || members < 1)
     throw new UserError(`A group has at least one member, not ${members}.`);
   const options = optionsOf(parameters);

@@ -17,7 +17,7 @@ export interface Workload {
 }
 
 /** The highest rate, per second. */
-const MOST_REQUESTS = 10_000_000;
+const MAX_REQUESTS = 10_000_000;
 
 /** The first key of the popular partition key's items. */
 const POPULAR = 0x5a * COLLECTION_SIZE;
@@ -45,7 +45,7 @@ export function flowsOf({ rate, pattern }: Workload, second: number): readonly F
  */
 export function changedBy(command: string, workload: Workload): Workload {
   const [verb, value = '', ...rest] = command.trim().split(/\s+/);
-  const rate = verb === 'load' && rest.length === 0 ? amountIn(value, MOST_REQUESTS, 'A load') : undefined;
+  const rate = verb === 'load' && rest.length === 0 ? amountIn(value, MAX_REQUESTS, 'A load') : undefined;
   if (rate !== undefined) return { ...workload, rate };
   const pattern = PATTERNS.find((known) => known === value);
   if (verb === 'keys' && pattern && rest.length === 0) return { ...workload, pattern };

@@ -139,7 +139,7 @@ export class BankClient extends Actor<BankMessage, BankNote, ClientOptions> {
   }
 }
 
-const MOST_DOLLARS = 1_000_000;
+const MAX_DOLLARS = 1_000_000;
 
 /** @throws UserError that lists the valid requests, or for too much money */
 export function parseRequest(text: string): Request {
@@ -147,7 +147,7 @@ export function parseRequest(text: string): Request {
   const name = ACCOUNTS.find((each) => each === account);
   if (name && rest.length === 0) {
     if (kind === 'read' && amount === undefined) return { kind, account: name };
-    const dollars = amountIn(amount ?? '', MOST_DOLLARS, 'An amount');
+    const dollars = amountIn(amount ?? '', MAX_DOLLARS, 'An amount');
     if ((kind === 'deposit' || kind === 'withdraw') && dollars) return { kind, account: name, amount: dollars };
   }
   throw new UserError(

@@ -26,7 +26,7 @@ const NEWS_TAKES = MINUTE;
 /** Servers come back one by one, because building a map competes with serving requests. */
 const RESTART_TAKES = 2 * SECOND;
 
-const MOST_SERVERS = 1_000;
+const MAX_SERVERS = 1_000;
 
 interface Server {
   /** One for each other server that it knows. */
@@ -143,7 +143,7 @@ export class FrontEnd extends Actor<KinesisMessage, KinesisNote> {
       return this.withoutMap === 0 ? 'All servers have complete maps, so there is nothing to restart.' : undefined;
     if (change.kind === 'remove' && change.count >= count)
       return `There are ${count} servers, and at least one has to stay.`;
-    return change.kind === 'add' && count + change.count > MOST_SERVERS
+    return change.kind === 'add' && count + change.count > MAX_SERVERS
       ? `There is room for 1,000 servers, and there are ${count} already.`
       : undefined;
   }
@@ -167,7 +167,7 @@ type FleetChange = { readonly kind: 'restart' } | { readonly kind: 'add' | 'remo
 export function readFleetChange(command: string): FleetChange {
   const [kind, amount, ...rest] = command.trim().split(/\s+/);
   if (kind === 'restart' && amount === undefined) return { kind };
-  const count = rest.length === 0 ? amountIn(amount ?? '', MOST_SERVERS, 'The number of servers') : undefined;
+  const count = rest.length === 0 ? amountIn(amount ?? '', MAX_SERVERS, 'The number of servers') : undefined;
   if ((kind === 'add' || kind === 'remove') && count) return { kind, count };
   throw new UserError(
     `The front end understands "add 2" and "remove 2" (servers), and "restart" (servers without a map), not "${command}".`,

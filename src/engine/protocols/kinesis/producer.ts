@@ -23,7 +23,7 @@ export interface ProducerOptions {
 }
 
 /** The highest rate, per second. A thousand shards accept this much. */
-const MOST_RECORDS = 1_000_000;
+const MAX_RECORDS = 1_000_000;
 
 /** The hash of the single key. */
 const POPULAR = 0x5a5a;
@@ -93,7 +93,7 @@ function joined(flows: readonly Flow[]): readonly Flow[] {
  */
 export function readLoad(command: string): Partial<Pick<State, 'rate' | 'pattern'>> {
   const [verb, value = '', ...rest] = command.trim().split(/\s+/);
-  const rate = verb === 'load' && rest.length === 0 ? amountIn(value, MOST_RECORDS, 'A load') : undefined;
+  const rate = verb === 'load' && rest.length === 0 ? amountIn(value, MAX_RECORDS, 'A load') : undefined;
   if (rate !== undefined) return { rate };
   const pattern = PATTERNS.find((known) => known === value);
   if (verb === 'keys' && pattern && rest.length === 0) return { pattern };

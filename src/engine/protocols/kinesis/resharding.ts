@@ -10,7 +10,7 @@ export type Resharding =
   | { readonly kind: 'update'; readonly count: number };
 
 /** For a stream in provisioned mode, unless Amazon raises the quota. */
-const MOST_SHARDS = 10_000;
+const MAX_SHARDS = 10_000;
 
 /**
  * Reads a command to a stream: `split 1` halves a shard, `split all` halves every shard, `merge 2 3` joins two
@@ -23,7 +23,7 @@ export function readResharding(command: string): Resharding {
   const [, kind, first = '', second] = /^(split|merge|update-shard-count) (\d+)(?: (\d+))?$/.exec(text) ?? [];
   if (kind === 'split' && second === undefined) return { kind, shards: [Number(first)] };
   if (kind === 'merge' && second !== undefined) return { kind, shards: [Number(first), Number(second)] };
-  const count = second === undefined ? amountIn(first, MOST_SHARDS, 'The number of shards') : undefined;
+  const count = second === undefined ? amountIn(first, MAX_SHARDS, 'The number of shards') : undefined;
   if (kind === 'update-shard-count' && count) return { kind: 'update', count };
   throw new UserError(
     `A stream understands "split 1", "split all", "merge 2 3" and "update-shard-count 4", not "${command}".`,

@@ -83,7 +83,7 @@ export class LambdaClient extends Actor<LambdaMessage, LambdaNote, ClientOptions
 }
 
 /** At once, or per second. */
-const MOST_REQUESTS = 1_000_000;
+const MAX_REQUESTS = 1_000_000;
 
 type Command =
   | { readonly verb: 'load'; readonly rate: number }
@@ -96,7 +96,7 @@ type Command =
  */
 export function readCommand(command: string): Command {
   const [, verb, value = ''] = /^\s*(load|send)\s+(\d+|bad)\s*$/.exec(command) ?? [];
-  const amount = amountIn(value, MOST_REQUESTS, verb === 'load' ? 'A load' : 'The number of requests');
+  const amount = amountIn(value, MAX_REQUESTS, verb === 'load' ? 'A load' : 'The number of requests');
   if (verb === 'load' && amount !== undefined) return { verb, rate: amount };
   if (verb === 'send') return { verb, count: amount ?? 1, isBad: amount === undefined };
   throw new UserError(

@@ -33,7 +33,7 @@ const TENANT_RATE = 50;
 /** A tenant whose next event would take longer than this is delayed. */
 const NOTICEABLE = SECOND;
 
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 interface Held extends Group {
   readonly until: Micros;
@@ -195,7 +195,7 @@ function sum(numbers: readonly number[]): number {
  */
 export function readFlood(command: string): number {
   const [verb, value = '', ...rest] = command.trim().split(/\s+/);
-  const flood = verb === 'flood' && rest.length === 0 ? amountIn(value, MOST_EVENTS, 'A flood') : undefined;
+  const flood = verb === 'flood' && rest.length === 0 ? amountIn(value, MAX_EVENTS, 'A flood') : undefined;
   if (flood !== undefined) return flood;
   throw new UserError(
     `The shared queues understand "flood 200000" (events per second of another tenant) and "flood 0", not "${command}".`,

@@ -35,7 +35,7 @@ interface CatchingUp {
 }
 
 /** After this many rounds, the leader gives up on a new server that is too slow. */
-const MOST_ROUNDS = 10;
+const MAX_ROUNDS = 10;
 
 const NOBODY: Group = [];
 
@@ -215,7 +215,7 @@ export class Changes extends Stateful {
       context.note({ note: 'caught-up', servers });
       state.pending = { ...state.pending, catchingUp: null };
       this.proceed();
-    } else if (round < MOST_ROUNDS) {
+    } else if (round < MAX_ROUNDS) {
       this.beginRound(state.pending, servers, round + 1);
     } else {
       this.giveUp();

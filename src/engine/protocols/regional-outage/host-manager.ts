@@ -13,7 +13,7 @@ import { afterMinute, AT_FIRST, HOSTS, leasedAt, waitingIn, type StateChecks } f
 
 /** How many instances customers request per minute. If launches fail, they keep asking, up to a limit. */
 const WANTED = 20;
-const MOST_WANTED = 600;
+const MAX_WANTED = 600;
 
 /** How many instances can launch per minute if all hosts have a lease, and how many get their network configuration. */
 const LAUNCHES = 60;
@@ -114,7 +114,7 @@ export class HostManager extends Caller {
     const { checks, past } = state;
     const at = this.context.now();
     const leased = leasedAt(checks, at);
-    const wanted = Math.min(MOST_WANTED, state.wanted + WANTED);
+    const wanted = Math.min(MAX_WANTED, state.wanted + WANTED);
     const launched = Math.min(wanted, Math.floor((LAUNCHES * leased) / HOSTS));
     const configured = Math.min(state.unconfigured + launched, CONFIGURED);
     const latest: Minute = { at, leased, checksWaiting: waitingIn(checks), launched, failed: wanted - launched };

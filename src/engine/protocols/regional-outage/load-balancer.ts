@@ -16,7 +16,7 @@ const INSTANCES = 100;
 const NEEDED = 220;
 
 /** A zone is removed if a larger share of its instances fails. Amazon doesn't publish the real limit. */
-const MOST_FAILING = 0.25;
+const MAX_FAILING = 0.25;
 
 interface State {
   readonly unconfigured: number;
@@ -67,7 +67,7 @@ export class LoadBalancer extends Actor<OutageMessage, OutageNote> {
     const unconfigured = Math.max(0, stored.unconfigured + message.launched - message.configured);
     const inZone = unconfigured / ZONES;
     const failing = Array.from({ length: ZONES }, () => (inZone * context.random.next()) / (INSTANCES + inZone));
-    const unhealthy = failing.flatMap((share, zone) => (share > MOST_FAILING ? [zone] : []));
+    const unhealthy = failing.flatMap((share, zone) => (share > MAX_FAILING ? [zone] : []));
     // If all zones look bad, it keeps them all.
     const removed = stored.hasFailover
       ? this.without(unhealthy.length === ZONES ? [] : unhealthy, failing)

@@ -37,4 +37,4 @@ export const ZONES: Places = {
   oneWay: (from, to) => ([0.2, 0.4][Math.abs(from - to)] ?? 0.95) * MILLISECOND,
 };
 
-export const MOST_PLACES = REGIONS.names.length;
+export const MAX_PLACES = REGIONS.names.length;

@@ -6,7 +6,7 @@ import type { NodeSpec, System } from '../../sim/system.ts';
 import { MILLISECOND } from '../../sim/time.ts';
 import { StoreClient } from './client.ts';
 import type { StoreMessage } from './messages.ts';
-import { MOST_PLACES, REGIONS } from './regions.ts';
+import { MAX_PLACES, REGIONS } from './regions.ts';
 import type { ReplicaOptions } from './replica.ts';
 import type { StoreKind } from './stores.ts';
 
@@ -31,8 +31,8 @@ export interface StoreSystem extends System<StoreMessage> {
  */
 export function storeSystem(parameters: StoreParameters): StoreSystem {
   const { kind, regions, idempotencyKeys = false, loss, duplication, ...options } = parameters;
-  if (!Number.isInteger(regions) || regions < 1 || regions > MOST_PLACES)
-    throw new UserError(`A store has 1 to ${MOST_PLACES} regions, not ${regions}.`);
+  if (!Number.isInteger(regions) || regions < 1 || regions > MAX_PLACES)
+    throw new UserError(`A store has 1 to ${MAX_PLACES} regions, not ${regions}.`);
   const { oneWay, names } = kind.places ?? REGIONS;
   const replicas = Array.from({ length: regions }, (_, region): NodeSpec<StoreMessage> => ({
     name: `s${region + 1}`,

@@ -16,7 +16,7 @@ export interface OpenQuery {
 }
 
 const RETRY_INTERVAL = 250 * MILLISECOND;
-const MOST_ATTEMPTS = 4;
+const MAX_ATTEMPTS = 4;
 
 export class Router extends Actor<SqlMessage, SqlNote, Layout> {
   state: { map: ShardMap; open: Map<number, OpenQuery> } = { map: this.options.firstMap, open: new Map() };
@@ -38,7 +38,7 @@ export class Router extends Actor<SqlMessage, SqlNote, Layout> {
   onTimer(name: string): void {
     const id = Number(name.split(' ')[1]);
     const open = this.state.open.get(id)!;
-    if (open.attempts === MOST_ATTEMPTS) {
+    if (open.attempts === MAX_ATTEMPTS) {
       this.state.open.delete(id);
       return;
     }

@@ -115,13 +115,13 @@ function seedsOf(text: string): Seeds {
   return { first, last };
 }
 
-const MOST_SHARDS = 10_000;
+const MAX_SHARDS = 10_000;
 
 function shardOf(text: string): Shard {
   const [, index, of] = (/^(\d+)\/(\d+)$/.exec(text) ?? []).map(Number);
-  if (index === undefined || of === undefined || !(index >= 1 && index <= of && of <= MOST_SHARDS)) {
+  if (index === undefined || of === undefined || !(index >= 1 && index <= of && of <= MAX_SHARDS)) {
     throw new UsageError(
-      `--shard takes I/N, such as 2/5 for the second of five, with N at most ${MOST_SHARDS}, not "${text}".`,
+      `--shard takes I/N, such as 2/5 for the second of five, with N at most ${MAX_SHARDS}, not "${text}".`,
     );
   }
   return { index, of };

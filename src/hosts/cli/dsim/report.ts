@@ -6,7 +6,7 @@ import { tableLines, tablesOf } from '../../../simulation/scenario/plot/table.ts
 import { describeFailure, hasPartFailed, partsOf, type Outcome, type Part, type Report } from './outcome.ts';
 
 /** The most seeds, reasons and points to list per scenario. */
-const MOST_LISTED = 10;
+const MAX_LISTED = 10;
 
 /** @param isStopped whether the run ended early */
 export function reportOf(report: Report, isStopped = false): string {
@@ -66,13 +66,13 @@ function linesOfPoints(outcomes: readonly Outcome[], shard: Shard, success: stri
     (outcome) => hasFailures(outcome) || isUndecided(outcome) || outcome.done < countOf(outcome.share),
   );
   const failed = outcomes.filter(hasFailures).length;
-  const more = told.length - MOST_LISTED;
+  const more = told.length - MAX_LISTED;
   return [
     failed > 0
       ? `FAILED at ${failed} of ${outcomes.length} points.`
       : `${told.length > 0 ? 'did not fail' : success} at all ${outcomes.length} points, with ${shard.of === WHOLE.of ? `${seedsOf(outcomes[0]!.seeds)} each` : `their seeds of shard ${shard.index}/${shard.of}`}.`,
     ...told
-      .slice(0, MOST_LISTED)
+      .slice(0, MAX_LISTED)
       .flatMap((outcome) => [`${outcome.point}:`, ...indented(linesOf(outcome, shard, success))]),
     ...(more > 0 ? [`Details of ${more} other points are left out.`] : []),
   ];
@@ -134,14 +134,14 @@ function undecidedLines({ noted }: Outcome): readonly string[] {
   const claims = new Set(undecided.flatMap(({ doubts }) => doubts.map(({ what }) => what)));
   return [
     `With ${counted(undecided.length, 'seed')}, a check ran out of budget, so this is undecided: ${listOf(undecided)}`,
-    ...indented([...claims].slice(0, MOST_LISTED)),
+    ...indented([...claims].slice(0, MAX_LISTED)),
   ];
 }
 
 function listOf(trials: readonly { readonly seed: number }[]): string {
-  const more = trials.length - MOST_LISTED;
+  const more = trials.length - MAX_LISTED;
   return `${trials
-    .slice(0, MOST_LISTED)
+    .slice(0, MAX_LISTED)
     .map(({ seed }) => seed)
     .join(', ')}${more > 0 ? ` and ${formatCount(more)} more` : ''}`;
 }
@@ -158,7 +158,7 @@ function reasonsOf(failed: Outcome['failed']): readonly string[] {
       reasons.set(key, { example: `seed ${seed}, at ${formatTime(first.time)}: ${describeFailure(first)}`, seeds: 1 });
   }
   return [...reasons.values()]
-    .slice(0, MOST_LISTED)
+    .slice(0, MAX_LISTED)
     .map(({ example, seeds }) => `${example}${seeds > 1 ? ` (with ${formatCount(seeds)} seeds)` : ''}`);
 }
 

@@ -27,7 +27,7 @@ import { UsageError } from '../usage-error.ts';
  */
 const BATCHES_PER_JOB = 8;
 const LARGEST_BATCH = 10;
-const MOST_BATCHES = 100_000;
+const MAX_BATCHES = 100_000;
 
 /** @returns the exit code */
 export async function run(options: RunOptions, context: CommandContext): Promise<number> {
@@ -123,7 +123,7 @@ async function carryOut(
   const size = Math.max(
     1,
     Math.min(LARGEST_BATCH, Math.ceil(total / (jobs * BATCHES_PER_JOB))),
-    Math.ceil(total / MOST_BATCHES),
+    Math.ceil(total / MAX_BATCHES),
   );
   const results: BatchResult[] = [];
   let done = 0;

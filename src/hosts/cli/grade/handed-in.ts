@@ -6,7 +6,7 @@ import path from 'node:path';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { decode, joinPath, type Entry, type PackFiles } from '../../../course/pack/files.ts';
 import { nodeFiles } from '../../../course/pack/node-files.ts';
-import { isCode, MOST_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
+import { isCode, MAX_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
 import { archiveFiles, isArchive, isOtherArchive, LARGEST_ARCHIVE, withoutArchiveEnding } from '../archive.ts';
 import { GRADESCOPE_NAMES, gradescopeNames, ownerOf, withoutAssignment } from './platforms.ts';
 
@@ -150,7 +150,7 @@ async function unpacked(found: readonly HandedFile[], depth = 0): Promise<readon
     throw new UserError(`${other.path} isn't a zip archive.`, 'Hand in a zip archive, or the files themselves.');
   const archives = found.filter(({ path }) => isArchive(path));
   if (archives.length === 0) return found;
-  if (depth === DEEPEST || archives.length > MOST_FILES)
+  if (depth === DEEPEST || archives.length > MAX_FILES)
     throw new UserError(`${archives[0]!.path} is nested in too many archives: unpack them.`);
   // They are all in memory at once.
   const share = Math.floor(LARGEST_ARCHIVE / archives.length);
@@ -180,9 +180,9 @@ async function filesBelow(files: PackFiles, top: string): Promise<readonly Hande
       else if (kind === 'file')
         found.push({ path: withPlainEnding(inside), read: (limit) => files.read(joinPath(top, inside), limit) });
     }
-    if (found.filter(({ path }) => isCode(path)).length > MOST_FILES || open.length > MOST_FILES)
+    if (found.filter(({ path }) => isCode(path)).length > MAX_FILES || open.length > MAX_FILES)
       throw new UserError(
-        `The folder holds more than ${MOST_FILES} folders or source files: leave only the solution in it.`,
+        `The folder holds more than ${MAX_FILES} folders or source files: leave only the solution in it.`,
       );
   }
   return found;

@@ -98,10 +98,10 @@ function inLine(text: string): string {
   return text.replace(/\s+/g, ' ').replace(/\p{C}/gu, '\ufffd');
 }
 
-const MOST_CHARACTERS = 160;
+const MAX_CHARACTERS = 160;
 
 function shortened(text: string): string {
-  return text.length > MOST_CHARACTERS ? `${text.slice(0, MOST_CHARACTERS)}…` : text;
+  return text.length > MAX_CHARACTERS ? `${text.slice(0, MAX_CHARACTERS)}…` : text;
 }
 
 export function jsonOf({ exercise, grades, similarities }: Grades): string {

@@ -78,13 +78,13 @@ function join(groups: Groups, { learners: [one, other] }: Similar): boolean {
 }
 
 /** Solutions with fewer runs of their own are similar because there is little to write. */
-const FEWEST_RUNS = 60;
-const MOST_PLACES = 3;
+const MIN_RUNS = 60;
+const MAX_PLACES = 3;
 
 /** The share of the longer submission that also occurs in the other one. */
 function shareOf(one: Outline, other: Outline): number {
   const longest = Math.max(one.runs.size, other.runs.size);
-  if (Math.min(one.runs.size, other.runs.size) < FEWEST_RUNS) return 0;
+  if (Math.min(one.runs.size, other.runs.size) < MIN_RUNS) return 0;
   return runsInBoth(one, other) / longest;
 }
 
@@ -103,7 +103,7 @@ function similarityOf(one: Outline, other: Outline): Similarity {
     end = start + length;
     found.push({ length, place: [placeOf(one, start, length), placeOf(other, opposite, length)] });
   }
-  const longest = found.sort((left, right) => right.length - left.length).slice(0, MOST_PLACES);
+  const longest = found.sort((left, right) => right.length - left.length).slice(0, MAX_PLACES);
   const isVerbatim =
     one.tokens.length === other.tokens.length &&
     one.tokens.every(({ written }, index) => written === other.tokens[index]!.written);

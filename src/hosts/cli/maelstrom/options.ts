@@ -6,7 +6,7 @@ import { drawFaults, FAULTS } from '../../../programs/maelstrom/faults.ts';
 import type { Order } from '../../../programs/maelstrom/order.ts';
 import { WORKLOADS } from '../../../programs/maelstrom/workloads/workloads.ts';
 import { DISTRIBUTIONS, namesOf, TOPOLOGIES, WORKLOAD_NAMES } from '../../../simulation/catalog/maelstrom/choices.ts';
-import { clientsOf, MOST_CLIENTS } from '../../../simulation/catalog/maelstrom/definition.ts';
+import { clientsOf, MAX_CLIENTS } from '../../../simulation/catalog/maelstrom/definition.ts';
 import { parsed } from '../arguments.ts';
 import { UsageError } from '../usage-error.ts';
 import { inOurWords } from './their-flags.ts';
@@ -17,7 +17,7 @@ export const USAGE = `usage: dsim maelstrom --workload NAME [options] PROGRAM [A
                     Put -- before it if one of its arguments begins with a dash
   --workload NAME   ${namesOf(WORKLOAD_NAMES).join(', ')}
   --nodes N         5 by default
-  --clients N       one for each node, up to ${MOST_CLIENTS}, by default; 2n means two for each
+  --clients N       one for each node, up to ${MAX_CLIENTS}, by default; 2n means two for each
   --rate N          requests per second, in total; 5 by default
   --time S          how many seconds clients send requests; 10 by default
   --recovery S      how many seconds the nodes have before the last reads; 10 by default

@@ -6,8 +6,8 @@ import { counted } from '../../../simulation/catalog/kit/format.ts';
 import { coveredLine } from '../../../simulation/scenario/coverage.ts';
 
 /** How many nodes with lost values are printed, and how many values of each. */
-const MOST_NODES = 5;
-const MOST_LOST = 15;
+const MAX_NODES = 5;
+const MAX_LOST = 15;
 
 const VERDICTS = { holds: 'HOLDS', violated: 'VIOLATED', undecided: 'UNDECIDED' } as const;
 
@@ -35,11 +35,11 @@ export function reportOf({ judgement, statistics, record, coverage }: Outcome): 
 
 function lostRows(lost: Judgement['lost'] = {}): readonly (readonly [name: string, value: string])[] {
   const all = Object.entries(lost);
-  const rows = all.slice(0, MOST_NODES).map(([node, values]) => {
-    const rest = values.length > MOST_LOST ? ` and ${values.length - MOST_LOST} more` : '';
-    return [`lost on ${node}`, `${values.slice(0, MOST_LOST).join(' ')}${rest}`] as const;
+  const rows = all.slice(0, MAX_NODES).map(([node, values]) => {
+    const rest = values.length > MAX_LOST ? ` and ${values.length - MAX_LOST} more` : '';
+    return [`lost on ${node}`, `${values.slice(0, MAX_LOST).join(' ')}${rest}`] as const;
   });
-  const isCut = all.length > MOST_NODES || all.some(([, values]) => values.length > MOST_LOST);
+  const isCut = all.length > MAX_NODES || all.some(([, values]) => values.length > MAX_LOST);
   return isCut ? [...rows, ['', `--json has all that was lost, on ${counted(all.length, 'node')}`]] : rows;
 }
 

@@ -6,7 +6,7 @@ import { SavedSession } from '../../../simulation/catalog/saved.ts';
 import type { Kept } from './kept-files.ts';
 
 /** The latest ones are kept. */
-export const MOST_KEPT = 200;
+export const MAX_KEPT = 200;
 
 const MissedPrediction = v.object({
   packId: v.string(),
@@ -43,12 +43,12 @@ export class MissedPredictions {
   async keep(...missed: readonly unknown[]): Promise<void> {
     for (const each of missed.flatMap((data) => read(data) ?? []))
       await this.kept.update(keyOf(each, missedId(each)), each);
-    await this.remove(this.all.slice(0, -MOST_KEPT));
+    await this.remove(this.all.slice(0, -MAX_KEPT));
   }
 
   /** Adds those of a progress file while there is room, preferring the latest. None of the learner's own goes. */
   async add(others: readonly unknown[]): Promise<void> {
-    const room = MOST_KEPT - this.all.length;
+    const room = MAX_KEPT - this.all.length;
     const news = others.flatMap((data) => read(data) ?? []).filter((each) => !this.at(keyOf(each, missedId(each))));
     await this.keep(...news.slice(Math.max(0, news.length - room)));
   }

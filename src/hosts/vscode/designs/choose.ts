@@ -9,7 +9,7 @@ import { isMermaid, mayHaveDesign, type TextFile } from './files.ts';
 import type { DesignSubject } from './panel.ts';
 
 /** The search of the workspace reads no more files than this, besides the open ones. */
-const MOST_FILES = 1_000;
+const MAX_FILES = 1_000;
 
 export interface Choice extends vscode.QuickPickItem {
   readonly file: vscode.Uri;
@@ -92,7 +92,7 @@ export async function chosenRival(
 
 async function designsInWorkspace(vscode: VsCode): Promise<readonly Choice[]> {
   const { workspace } = vscode;
-  const found = await workspace.findFiles('**/*.{md,markdown,mmd,mermaid}', '**/node_modules/**', MOST_FILES);
+  const found = await workspace.findFiles('**/*.{md,markdown,mmd,mermaid}', '**/node_modules/**', MAX_FILES);
   const documents = [...workspace.textDocuments];
   const open = new Set(documents.map(({ uri }) => uri.toString()));
   const closed = await Promise.all(found.filter((uri) => !open.has(uri.toString())).map((uri) => read(vscode, uri)));
@@ -104,7 +104,7 @@ async function designsInWorkspace(vscode: VsCode): Promise<readonly Choice[]> {
 
 async function importables({ workspace }: VsCode): Promise<readonly Importable[]> {
   const pattern = '**/*.{excalidraw,drawio,dio,excalidraw.md,excalidraw.svg,excalidraw.png,drawio.svg,drawio.png}';
-  return (await workspace.findFiles(pattern, '**/node_modules/**', MOST_FILES))
+  return (await workspace.findFiles(pattern, '**/node_modules/**', MAX_FILES))
     .toSorted((one, other) => one.path.localeCompare(other.path))
     .map((uri) => ({ label: uri.path.split('/').at(-1)!, description: workspace.asRelativePath(uri), original: uri }));
 }

@@ -14,10 +14,10 @@ export type ExerciseCopy =
   | { readonly folder: vscode.Uri; readonly manifest: Manifest; readonly problem: null }
   | { readonly folder: vscode.Uri; readonly manifest: null; readonly problem: string };
 
-const MOST_COPIES = 500;
+const MAX_COPIES = 500;
 /** How many levels of folders to search if VS Code can't search the file system. */
 const DEEPEST_WALK = 5;
-const MOST_WALKED = 2_000;
+const MAX_WALKED = 2_000;
 const SKIPPED_FOLDERS = /^(\.git|node_modules)$/;
 
 export class ExerciseCopies implements Disposable {
@@ -117,7 +117,7 @@ export class ExerciseCopies implements Disposable {
     return workspace.findFiles(
       new RelativePattern(folder, `**/${MANIFEST_NAME}`),
       '**/{node_modules,.git}/**',
-      MOST_COPIES,
+      MAX_COPIES,
     );
   }
 
@@ -131,7 +131,7 @@ export class ExerciseCopies implements Disposable {
       for (const [name, type] of entries) {
         if (name === MANIFEST_NAME) found.push(Uri.joinPath(folder, name));
         const isOpen = (type & FileType.Directory) !== 0 && !SKIPPED_FOLDERS.test(name) && depth < DEEPEST_WALK;
-        if (isOpen && open.length < MOST_WALKED) open.push({ folder: Uri.joinPath(folder, name), depth: depth + 1 });
+        if (isOpen && open.length < MAX_WALKED) open.push({ folder: Uri.joinPath(folder, name), depth: depth + 1 });
       }
     }
     return found;

@@ -2,7 +2,7 @@
 import type * as vscode from 'vscode';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { decode } from '../../../course/pack/files.ts';
-import { LEARNER_FILE, MOST_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
+import { LEARNER_FILE, MAX_FILES, SKIPPED } from '../../../course/grader/learner-files.ts';
 import type { Language } from '../../../course/grader/languages/language.ts';
 import type { SourceFile } from '../../../course/grader/verdict.ts';
 import type { VsCode } from '../host.ts';
@@ -33,11 +33,11 @@ export async function readSources(vscode: VsCode, folder: vscode.Uri, language?:
       if ((type & FileType.Directory) !== 0) open.push(path);
       else if (language ? name.endsWith(language.extension) : LEARNER_FILE.test(name)) paths.push(path);
     }
-    if (paths.length > MOST_FILES)
+    if (paths.length > MAX_FILES)
       throw new UserError(
         l10n.t(
           "The exercise's folder holds more than {0} source files. Move the ones that don't belong to it elsewhere.",
-          MOST_FILES,
+          MAX_FILES,
         ),
       );
   }

@@ -12,7 +12,7 @@ import type { VsCode } from '../host.ts';
 import type { Line } from './actions.ts';
 
 /** More days would be a long list of guesses. */
-const MOST_DAYS = 60;
+const MAX_DAYS = 60;
 
 export interface PlanDay {
   /** The date. For today, how much is left to do. */
@@ -36,7 +36,7 @@ export async function planDays({ vscode, course, progress, written }: PlanServic
   const { all } = written;
   const learner = { progress: progress.current, past: pastInterviews(all), written: all, missed: progress.missed };
   return planUntil(learner, packs, now, interview)
-    .slice(0, 1 + MOST_DAYS)
+    .slice(0, 1 + MAX_DAYS)
     .map((tasks, day) => ({
       label: day === 0 ? leftToday(vscode, tasks) : dateOf(vscode, daysLater(now, day)),
       tasks: tasks.map((task) => ({ detail: inWords(vscode, task.minutes), ...lineOf(vscode, task) })),

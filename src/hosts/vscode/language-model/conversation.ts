@@ -29,7 +29,7 @@ import type { Prompt } from './tokens.ts';
 /** How often the panel updates while the interviewer is speaking. */
 const SHOW_EVERY_MS = 80;
 /** The most rounds of experiments before the interviewer has to say something. */
-const MOST_ROUNDS = 8;
+const MAX_ROUNDS = 8;
 
 /** What the interviewer can run. */
 export interface Runs extends Pick<Experiments, 'tools' | 'carryOut'> {
@@ -152,10 +152,10 @@ export class Conversation implements Disposable {
     const tried: vscode.LanguageModelChatMessage[] = [];
     const situation = await this.runs.situation();
     const tools = isInDeepDives(situation) ? await this.runs.tools() : [];
-    for (let round = 1; round <= MOST_ROUNDS; round++) {
+    for (let round = 1; round <= MAX_ROUNDS; round++) {
       const before = this.said;
       const { text, calls } = await this.models.ask(this.model, {
-        prompts: this.prompts(situation, said, tried, round < MOST_ROUNDS ? tools : []),
+        prompts: this.prompts(situation, said, tried, round < MAX_ROUNDS ? tools : []),
         signal,
         onText: (reply) => {
           const { text: spoken, mark = this.probed } = withoutMark(reply);

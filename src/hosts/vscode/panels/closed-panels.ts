@@ -4,16 +4,16 @@ import * as v from 'valibot';
 
 const KEY = 'closedPanels';
 /** The most recently closed ones are kept: this many that were under way, and as many that were only looked at. */
-const MOST_KEPT = 20;
+const MAX_KEPT = 20;
 /** Larger states aren't kept, because VS Code holds all of it in memory. In characters of JSON. */
-const MOST_TEXT = 500_000;
+const MAX_TEXT = 500_000;
 
 /** `panel` combines the view type and the subject. Whoever restores `saved` has to validate it. */
 const Kept = v.array(v.object({ panel: v.string(), saved: v.unknown(), isIdle: v.optional(v.boolean()) }));
 type Kept = v.InferOutput<typeof Kept>;
 
 export function canKeep(saved: unknown): boolean {
-  return JSON.stringify(saved ?? null).length <= MOST_TEXT;
+  return JSON.stringify(saved ?? null).length <= MAX_TEXT;
 }
 
 export class ClosedPanels {
@@ -27,7 +27,7 @@ export class ClosedPanels {
   async keep(panel: string, saved: unknown, isUnderWay = true): Promise<void> {
     const others = this.all().filter((kept) => kept.panel !== panel);
     const all: Kept = [...others, ...(canKeep(saved) ? [{ panel, saved, ...(!isUnderWay && { isIdle: true }) }] : [])];
-    const latest = (idle: boolean): Kept => all.filter(({ isIdle = false }) => isIdle === idle).slice(-MOST_KEPT);
+    const latest = (idle: boolean): Kept => all.filter(({ isIdle = false }) => isIdle === idle).slice(-MAX_KEPT);
     await this.memento.update(KEY, [...latest(true), ...latest(false)]);
   }
 

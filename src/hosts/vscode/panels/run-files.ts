@@ -18,7 +18,7 @@ import { saveFile } from '../files.ts';
 const RUN_FILE = 'dsim-run.json';
 
 /** Longer texts are saved to a file right away, because an editor takes too long to open them. */
-const MOST_CHARACTERS_OF_DOCUMENT = 5_000_000;
+const MAX_CHARACTERS_OF_DOCUMENT = 5_000_000;
 
 /** The file that the user chooses; undefined if they cancelled. */
 export async function chooseRunFile({ window, l10n }: VsCode): Promise<vscode.Uri | undefined> {
@@ -76,7 +76,7 @@ export async function replay(vscode: VsCode, name: string, data: unknown): Promi
 
 /** Shows an export in an editor. If it is a file for other programs, asks where to save it instead. */
 export async function showExport(vscode: VsCode, { text, language, fileName }: Exported): Promise<void> {
-  if (language === 'json' || text.length > MOST_CHARACTERS_OF_DOCUMENT) {
+  if (language === 'json' || text.length > MAX_CHARACTERS_OF_DOCUMENT) {
     // Not awaited, so the panel can do other things while the dialog is open.
     inBackground(vscode, saveExport(vscode, text, fileName));
     return;

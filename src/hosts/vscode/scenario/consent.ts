@@ -8,7 +8,7 @@ import type { VsCode } from '../host.ts';
 
 const KEY = 'startedPrograms';
 /** The programs that were started last are remembered. */
-const MOST_PROGRAMS = 100;
+const MAX_PROGRAMS = 100;
 
 export class Consent {
   private readonly vscode: VsCode;
@@ -24,7 +24,7 @@ export class Consent {
   async give({ system }: Scene): Promise<void> {
     if (system.program === undefined || !this.vscode.workspace.isTrusted) return;
     const others = this.started.filter((each) => each !== keyOf(system));
-    await this.memento.update(KEY, [...others, keyOf(system)].slice(-MOST_PROGRAMS));
+    await this.memento.update(KEY, [...others, keyOf(system)].slice(-MAX_PROGRAMS));
   }
 
   /** @throws CancellationError unless the scenario names no program, or a person agrees to it */

@@ -13,7 +13,7 @@ export function isScenario({ languageId }: vscode.TextDocument): boolean {
 
 const PATTERN = '**/*.dsim';
 const SKIPPED = '**/{node_modules,.git}/**';
-const MOST_FILES = 1_000;
+const MAX_FILES = 1_000;
 
 /** A scenario's text as the user sees it: from an open editor, even if it isn't saved, or else from the file. */
 export async function textOf({ workspace }: VsCode, file: vscode.Uri): Promise<string> {
@@ -40,7 +40,7 @@ export class ScenarioFiles implements Disposable {
   /** The first call starts watching for changes. */
   async all(): Promise<readonly vscode.Uri[]> {
     this.watch.begin();
-    const found = await this.vscode.workspace.findFiles(PATTERN, SKIPPED, MOST_FILES);
+    const found = await this.vscode.workspace.findFiles(PATTERN, SKIPPED, MAX_FILES);
     this.found = found.map(String);
     return [...found].sort((one, other) => (one.toString() < other.toString() ? -1 : 1));
   }

@@ -7,9 +7,9 @@ import type { VsCode } from '../host.ts';
 
 const KEY = 'programWords';
 /** The programs that ran last are kept. */
-const MOST_PROGRAMS = 20;
+const MAX_PROGRAMS = 20;
 /** Some programs number their messages or timers, and nobody wants to choose among thousands. */
-const MOST_WORDS = 300;
+const MAX_WORDS = 300;
 
 const Kept = v.record(
   v.string(),
@@ -45,7 +45,7 @@ export class ProgramWords implements Disposable {
   /** @param program its absolute path */
   async keep(program: string, words: readonly ShownWord[]): Promise<void> {
     const others = Object.entries(this.all).filter(([each]) => each !== program);
-    const kept = [...others, [program, words.slice(0, MOST_WORDS)] as const].slice(-MOST_PROGRAMS);
+    const kept = [...others, [program, words.slice(0, MAX_WORDS)] as const].slice(-MAX_PROGRAMS);
     await this.memento.update(KEY, Object.fromEntries(kept));
     this.changed.fire();
   }

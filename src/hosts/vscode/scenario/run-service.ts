@@ -38,7 +38,7 @@ interface RunServiceParts {
 }
 
 /** How many recorded runs are kept. Panels that show older ones can't be restored. */
-const MOST_RECORDED = 8;
+const MAX_RECORDED = 8;
 
 export class RunService implements Disposable {
   private readonly services: RunServiceParts;
@@ -130,7 +130,7 @@ export class RunService implements Disposable {
     const { runs } = this.services;
     const recorded = crypto.randomUUID();
     await runs.update(recorded, run);
-    for (const old of runs.keys().slice(0, -MOST_RECORDED)) await runs.update(old, undefined);
+    for (const old of runs.keys().slice(0, -MAX_RECORDED)) await runs.update(old, undefined);
     return { ...run.session, recorded };
   }
 

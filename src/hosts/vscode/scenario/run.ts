@@ -38,7 +38,7 @@ const BATCHES_PER_THREAD = 8;
 const LARGEST_BATCH = 10;
 
 /** How many seeds to list. */
-const MOST_NAMED = 10;
+const MAX_NAMED = 10;
 
 export interface ScenarioRunServices {
   readonly vscode: VsCode;
@@ -247,7 +247,7 @@ class ScenarioRun {
         'Fails with {0} of {1} seeds: {2}',
         found.count,
         tally.done,
-        `${seeds.slice(0, MOST_NAMED).join(', ')}${seeds.length > MOST_NAMED ? '…' : ''}`,
+        `${seeds.slice(0, MAX_NAMED).join(', ')}${seeds.length > MAX_NAMED ? '…' : ''}`,
       ),
       '',
       l10n.t('Events before the failure, with seed {0}:', seed),

@@ -5,7 +5,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { VsCode } from '../host.ts';
 import type { SimulationSubject } from '../panels/simulation.ts';
 
-const MOST_CHARACTERS_SHOWN = 400;
+const MAX_CHARACTERS_SHOWN = 400;
 
 /** @param open shows a run in a panel */
 export function uriHandler(vscode: VsCode, open: (subject: SimulationSubject) => Promise<void>): vscode.UriHandler {
@@ -23,7 +23,7 @@ export function uriHandler(vscode: VsCode, open: (subject: SimulationSubject) =>
 
 /** The message may quote the link, which can be very long. */
 function shortened(text: string): string {
-  return text.length > MOST_CHARACTERS_SHOWN ? `${text.slice(0, MOST_CHARACTERS_SHOWN)}…` : text;
+  return text.length > MAX_CHARACTERS_SHOWN ? `${text.slice(0, MAX_CHARACTERS_SHOWN)}…` : text;
 }
 
 async function handle(

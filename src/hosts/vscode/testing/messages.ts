@@ -16,7 +16,7 @@ const RUN_CONTEXT = 'distributedSystemsMastery.result.run';
 const COMPARISON_CONTEXT = 'distributedSystemsMastery.result.comparison';
 
 /** How many of the program's last output lines to show with the message. */
-const MOST_PRINTED = 20;
+const MAX_PRINTED = 20;
 
 /** A section of a failure's description. The first one has no heading. */
 interface Part {
@@ -33,7 +33,7 @@ function partsOf(
   printed: readonly string[],
   hint?: string,
 ): readonly Part[] {
-  const last = printed.slice(-MOST_PRINTED);
+  const last = printed.slice(-MAX_PRINTED);
   return [
     { heading: '', text: message },
     ...(story

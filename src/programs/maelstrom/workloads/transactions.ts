@@ -7,7 +7,7 @@ import { keyAt } from './keys.ts';
 import { processesOf } from './processes.ts';
 import type { Script, Workload } from './workload.ts';
 
-const MOST_OPERATIONS = 4;
+const MAX_OPERATIONS = 4;
 
 type Micro = readonly [f: string, key: number, value: unknown];
 
@@ -63,7 +63,7 @@ function writerOf(write: string, client: number, clients: number): Script {
   let writes = 0;
   return {
     next: (random, turn) => {
-      const txn = Array.from({ length: random.between(1, MOST_OPERATIONS) }, (): Micro => {
+      const txn = Array.from({ length: random.between(1, MAX_OPERATIONS) }, (): Micro => {
         const key = keyAt(turn, random);
         // Each value is written only once, so a read reveals its writer.
         return random.chance(0.5) ? ['r', key, null] : [write, key, client + 1 + clients * writes++];

@@ -11,10 +11,10 @@ import type { Ensemble, Repair } from '../kit/quorum-reach.ts';
 export type Conditions = Pick<Ensemble, 'conditionOf' | 'isCut'>;
 
 /** Up to this many repairs, all combinations are tried. */
-const MOST_TRIED = 3;
+const MAX_TRIED = 3;
 
 /**
- * All smallest sets of repairs that help. If they need more repairs than `MOST_TRIED`, a single set in which each
+ * All smallest sets of repairs that help. If they need more repairs than `MAX_TRIED`, a single set in which each
  * repair is necessary.
  * @param nodes to repair
  * @param helps true if everything is repaired
@@ -26,7 +26,7 @@ export function smallestWays(
 ): readonly (readonly Repair[])[] {
   const possible = repairsFor(nodes, conditions);
   const isEnough = (repairs: readonly Repair[]) => helps(after(conditions, repairs));
-  for (let size = 1; size <= MOST_TRIED; size++) {
+  for (let size = 1; size <= MAX_TRIED; size++) {
     const ways = choose(possible, size).filter(isEnough);
     if (ways.length > 0) return ways;
   }

@@ -7,7 +7,7 @@ import { duration } from '../kit/common-parameters.ts';
 import type { Values } from '../kit/definition.ts';
 
 /** The schedule contains all transactions from the start, and a panel saves its schedule. */
-const MOST_TRANSACTIONS = 300;
+const MAX_TRANSACTIONS = 300;
 
 /** The probability that a participant takes part in a transaction. If none would, all of them do. */
 const HAS_A_PART = 0.7;
@@ -32,7 +32,7 @@ export function drawTransactions(
   const schedule: ScheduledAction[] = [];
   for (
     let at = 1 + random.integer(2 * every);
-    at < until && schedule.length < MOST_TRANSACTIONS;
+    at < until && schedule.length < MAX_TRANSACTIONS;
     at += 1 + random.integer(2 * every)
   ) {
     const involved = participants.filter(() => random.chance(HAS_A_PART));

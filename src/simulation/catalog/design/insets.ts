@@ -16,10 +16,10 @@ const HOTTEST_KEY = 0;
 const DOMINANT = 0.2;
 const SATURATED = 0.9;
 /** A larger drawing, or one with regions, needs the whole picture to be legible. */
-const MOST_BOXES = 5;
+const MAX_BOXES = 5;
 
 export function insetsOfDesign({ parts }: Plan, scale: number, moment: Moment): InsetView[] {
-  if (parts.length > MOST_BOXES || parts.some(({ box }) => box.region)) return [];
+  if (parts.length > MAX_BOXES || parts.some(({ box }) => box.region)) return [];
   const hasHotKey = parts.some(({ behavior, settings }) => behavior === 'users' && settings.hotKey >= DOMINANT);
   const store = parts.find(({ behavior, settings }) => behavior === 'store' && settings.lockTime > 0);
   if (hasHotKey && store) {

@@ -10,7 +10,7 @@ import { choiceName } from '../parameters.ts';
 
 /** With fewer simulated requests a second, waits come out too long. With more, a panel's run ends early. */
 const SIMULATED_RATE = 200;
-const MOST_LOAD = 1_000_000_000;
+const MAX_LOAD = 1_000_000_000;
 
 /** The requests a second of all users together, as a whole number. */
 export function loadOf({ boxes }: Design): number {
@@ -37,14 +37,14 @@ export function designParameters(design: Design): readonly ParameterDefinition[]
   return [
     count('load', 'Requests per second', 'The total load from all users.', {
       initial: load,
-      range: [1, MOST_LOAD],
+      range: [1, MAX_LOAD],
       step: 10 * scaleFor(load),
     }),
     count(
       'scale',
       'One request stands for',
       'Above 1, a high load takes fewer steps, but goals about single requests aren’t checked. 0 chooses a number: 1 if the design has such goals, and otherwise one that fits the load.',
-      { initial: 0, range: [0, MOST_LOAD] },
+      { initial: 0, range: [0, MAX_LOAD] },
     ),
     ...knobsOf(design).map(({ parameter }) => parameter),
     SEED_PARAMETER,

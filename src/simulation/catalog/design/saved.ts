@@ -5,7 +5,7 @@ import { Simulator } from '../../../engine/sim/simulator.ts';
 import { ENGINE_VERSION } from '../../../engine/sim/version.ts';
 import type { Values } from '../kit/definition.ts';
 import { valuesOf } from '../parameters.ts';
-import { DESIGN, MOST_SAVED_STEPS, SAVED_VERSION, type SavedSession } from '../saved.ts';
+import { DESIGN, MAX_SAVED_STEPS, SAVED_VERSION, type SavedSession } from '../saved.ts';
 import { designSimulation } from './definition.ts';
 
 export interface DesignRun {
@@ -29,7 +29,7 @@ export function savedDesign(
   const definition = designSimulation(text);
   const values = valuesOf(definition.parameters, changes);
   const simulator = new Simulator({ system: definition.build(values), seed: values['seed']!, schedule });
-  if (at > 0) while (simulator.nextTime <= at && simulator.step < MOST_SAVED_STEPS) simulator.advance();
+  if (at > 0) while (simulator.nextTime <= at && simulator.step < MAX_SAVED_STEPS) simulator.advance();
   const { step, nextTime, now } = simulator;
   return {
     version: SAVED_VERSION,

@@ -3,7 +3,7 @@ import type { InsetView } from '../../../shared/contract/insets.ts';
 import { itemsOn, pendingOn } from '../../../engine/protocols/dynamodb-transactions/item-leader.ts';
 import type { TransactionMessage } from '../../../engine/protocols/dynamodb-transactions/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { cell, grid, MOST_ROWS } from '../kit/insets.ts';
+import { cell, grid, MAX_ROWS } from '../kit/insets.ts';
 import { isLeader } from './view.ts';
 
 export function insetsOfItems({ simulator: { nodes } }: PicturedMoment<TransactionMessage>): InsetView[] {
@@ -24,8 +24,8 @@ export function insetsOfItems({ simulator: { nodes } }: PicturedMoment<Transacti
     grid(
       'Items',
       ['committed', 'pending'],
-      rows.slice(0, MOST_ROWS),
-      rows.length > MOST_ROWS ? `And ${rows.length - MOST_ROWS} more.` : '',
+      rows.slice(0, MAX_ROWS),
+      rows.length > MAX_ROWS ? `And ${rows.length - MAX_ROWS} more.` : '',
     ),
   ];
 }

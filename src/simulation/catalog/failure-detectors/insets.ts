@@ -3,7 +3,7 @@ import type { Cell, InsetView } from '../../../shared/contract/insets.ts';
 import { Detector } from '../../../engine/protocols/failure-detectors/detector.ts';
 import type { DetectorMessage, Status } from '../../../engine/protocols/failure-detectors/messages.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
-import { card, cell, grid, MOST_ROWS } from '../kit/insets.ts';
+import { card, cell, grid, MAX_ROWS } from '../kit/insets.ts';
 
 const BELIEFS: Readonly<Record<Status, Cell>> = {
   alive: cell('✓', 'open', 'alive'),
@@ -14,7 +14,7 @@ const BELIEFS: Readonly<Record<Status, Cell>> = {
 const FACTS = { up: cell('up', 'good'), paused: cell('paused', 'warning'), crashed: cell('down', 'bad') } as const;
 
 export function insetsOfDetectors({ simulator: { nodes } }: PicturedMoment<DetectorMessage>): InsetView[] {
-  if (nodes.length >= MOST_ROWS) return [card('chart:False alarms')];
+  if (nodes.length >= MAX_ROWS) return [card('chart:False alarms')];
   const beliefs = nodes.map(({ id, name, life }) => ({
     name: `${name} thinks`,
     cells: nodes.map((other) =>

@@ -2,7 +2,7 @@
 import type { Cell, InsetView } from '../../../shared/contract/insets.ts';
 import type { LogEntryView } from '../../../shared/contract/simulation.ts';
 import type { PicturedMoment } from './definition.ts';
-import { cell, grid, MOST_ROWS, rowOf } from './insets.ts';
+import { cell, grid, MAX_ROWS, rowOf } from './insets.ts';
 
 interface LogLook {
   readonly title: string;
@@ -18,7 +18,7 @@ export function alignedLogs(
   { title, note, columns, cellOf }: LogLook,
 ): InsetView[] {
   const servers = simulator.nodes.filter(({ kind }) => kind === 'server');
-  if (servers.length > MOST_ROWS) return [];
+  if (servers.length > MAX_ROWS) return [];
   const last = Math.max(columns, ...servers.map(({ id }) => logOf(id).at(-1)?.index ?? 0));
   const indices = Array.from({ length: columns }, (_, column) => last - columns + 1 + column);
   const rows = servers.map((server) => {

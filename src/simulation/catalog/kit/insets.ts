@@ -5,8 +5,8 @@ import type { Node } from '../../../engine/sim/node.ts';
 import { whole } from './format.ts';
 
 /** More rows than this don't fit beside the network. */
-export const MOST_ROWS = 12;
-const MOST_UPRIGHT = 12;
+export const MAX_ROWS = 12;
+const MAX_UPRIGHT = 12;
 
 export function cell(text: string | number, tone: Tone = 'plain', meaning?: string): Cell {
   return { text: String(text), tone, ...(meaning !== undefined && { meaning }) };
@@ -60,7 +60,7 @@ type Part = Pick<RangesView['ranges'][number], 'label' | 'heat'>;
 
 /** The load on each part of a key space. Of many parts, it shows the hottest. */
 export function loadPer(noun: string, parts: readonly Part[] = []): InsetView {
-  const hottest = parts.toSorted((one, other) => other.heat - one.heat).slice(0, MOST_UPRIGHT);
+  const hottest = parts.toSorted((one, other) => other.heat - one.heat).slice(0, MAX_UPRIGHT);
   return uprightBars(
     `Load per ${noun}${hottest.length < parts.length ? ` (top ${hottest.length} of ${parts.length})` : ''}`,
     parts.filter((part) => hottest.includes(part)).map(({ label, heat }) => gauge(label, heat, 1, percent(heat))),

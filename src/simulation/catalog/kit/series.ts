@@ -5,7 +5,7 @@ import type { Micros } from '../../../engine/sim/time.ts';
 export type Points = SeriesView['points'];
 
 /** More points wouldn't make a chart sharper, and the panel gets all of them with each step. */
-const MOST_POINTS = 200;
+const MAX_POINTS = 200;
 
 /** Without a name for its chart, the line gets a chart of its own. */
 export type Line = Omit<SeriesView, 'points' | 'chart' | 'limit'> & Partial<Pick<SeriesView, 'chart' | 'limit'>>;
@@ -33,7 +33,7 @@ export function untilNow(samples: Points, now: Micros, value: number | undefined
 
 /** Replaces each group of neighbors by its mean. */
 export function thinned(points: Points): Points {
-  const size = Math.ceil(points.length / MOST_POINTS);
+  const size = Math.ceil(points.length / MAX_POINTS);
   if (size <= 1) return points;
   return Array.from({ length: Math.ceil(points.length / size) }, (_, group) => {
     const joined = points.slice(group * size, (group + 1) * size);

@@ -30,7 +30,7 @@ const NAMES: Readonly<Record<Rung, readonly [name: string, meaning: string]>> = 
 /** The budget for each model. A check that exceeds it leaves the model undecided. */
 const BUDGET: Budget = { moves: 300_000, bytes: 50_000_000 };
 /** Longer orders are only listed as numbers, not described in words. */
-const MOST_TOLD = 12;
+const MAX_TOLD = 12;
 
 /** Caches the latest verdict: the panel asks after every step, but few steps change what clients have seen. */
 let latest: { readonly history: string; readonly verdict: VerdictView } | undefined;
@@ -140,7 +140,7 @@ class Words {
   }
 
   orders(orders: Orders): string {
-    if (this.history.length > MOST_TOLD || orders.size === 0)
+    if (this.history.length > MAX_TOLD || orders.size === 0)
       return orders.has('') ? 'An order of all operations explains every read.' : '';
     return Array.from(orders, ([process, order]) => {
       const operations = order.map((id) => this.operation(id)).join(', ');

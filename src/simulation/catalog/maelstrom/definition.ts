@@ -12,7 +12,7 @@ import { describeMessage, describeNode, OPEN_VOCABULARY } from '../program/appea
 import { DISTRIBUTIONS, MAELSTROM, TOPOLOGIES, WORKLOAD, WORKLOAD_NAMES } from './choices.ts';
 
 /** The limit for the default number of clients, because the panel draws all of them. */
-export const MOST_CLIENTS = 10;
+export const MAX_CLIENTS = 10;
 
 const PARAMETERS = [
   choice(
@@ -25,7 +25,7 @@ const PARAMETERS = [
   count(
     'clients',
     'Clients',
-    `How many clients send requests. With 0 there is one for each node, up to ${MOST_CLIENTS}.`,
+    `How many clients send requests. With 0 there is one for each node, up to ${MAX_CLIENTS}.`,
     {
       initial: 0,
       range: [0, 100],
@@ -65,7 +65,7 @@ const HOLDS: Property = {
 };
 
 export function clientsOf({ nodes, clients }: { readonly nodes: number; readonly clients: number }): number {
-  return clients === 0 ? Math.min(nodes, MOST_CLIENTS) : clients;
+  return clients === 0 ? Math.min(nodes, MAX_CLIENTS) : clients;
 }
 
 export const maelstromSimulation = defineSimulation<unknown>({

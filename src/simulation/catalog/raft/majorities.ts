@@ -72,10 +72,10 @@ function sayApart([one, other]: Apart, nameOf: NameOf): string {
 }
 
 /** Up to this many servers are named. More are only counted. */
-const MOST_NAMED = 9;
+const MAX_NAMED = 9;
 
 function those(servers: Group, nameOf: NameOf): string {
-  return servers.length > MOST_NAMED ? `${servers.length} servers` : inWords(servers.map(nameOf), 'and');
+  return servers.length > MAX_NAMED ? `${servers.length} servers` : inWords(servers.map(nameOf), 'and');
 }
 
 type Apart = readonly [Group, Group];

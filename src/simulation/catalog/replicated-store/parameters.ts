@@ -1,5 +1,5 @@
 /** The parameters of a replicated store. */
-import { MOST_PLACES, REGIONS } from '../../../engine/protocols/replicated-store/regions.ts';
+import { MAX_PLACES, REGIONS } from '../../../engine/protocols/replicated-store/regions.ts';
 import type { Handoff } from '../../../engine/protocols/replicated-store/replica.ts';
 import {
   ASYNCHRONOUS_LEADER,
@@ -34,7 +34,7 @@ export const STORE_PARAMETERS = [
     'regions',
     'Regions',
     `Each has a replica and a client: ${REGIONS.names.join(', ')}. Latencies are those between EC2 regions in 2013. DynamoDB’s tables and S3 have zones of one region instead.`,
-    { initial: 3, range: [3, MOST_PLACES] },
+    { initial: 3, range: [3, MAX_PLACES] },
   ),
   choice(
     'failover',
@@ -50,19 +50,19 @@ export const STORE_PARAMETERS = [
     'readQuorum',
     'Read quorum (R)',
     'How many replicas a read waits for in a quorum store. More than N means all of them.',
-    { initial: 2, range: [1, MOST_PLACES], onlyWith: onlyWith(QUORUM) },
+    { initial: 2, range: [1, MAX_PLACES], onlyWith: onlyWith(QUORUM) },
   ),
   count(
     'writeQuorum',
     'Write quorum (W)',
     'How many replicas a write waits for in a quorum store. The write is sent to all of them.',
-    { initial: 2, range: [1, MOST_PLACES], onlyWith: onlyWith(QUORUM) },
+    { initial: 2, range: [1, MAX_PLACES], onlyWith: onlyWith(QUORUM) },
   ),
   count(
     'copies',
     'Replication factor (N)',
     'How many replicas of a quorum store hold each key: the first ones. If there are fewer regions, all of them do.',
-    { initial: MOST_PLACES, range: [1, MOST_PLACES], onlyWith: onlyWith(QUORUM) },
+    { initial: MAX_PLACES, range: [1, MAX_PLACES], onlyWith: onlyWith(QUORUM) },
   ),
   choice(
     'handoff',

@@ -32,7 +32,7 @@ const GRACE = 3;
 /** Two runs agree if their numbers are within this factor. */
 const AGREEMENT = 2;
 /** In seconds. */
-const LEAST_WARM_UP = 0.25;
+const MIN_WARM_UP = 0.25;
 
 const TOO_LONG = 'This is an estimate: an exact run would take too long.';
 
@@ -154,7 +154,7 @@ function exactScaleOf({ load }: Baseline): number {
 function exactRunOf({ failure, usual }: Claim): Run {
   const { design, plan } = usual.trial;
   const start = warmUpOf(plan);
-  const idle = Math.max(0, start - Math.max(LEAST_WARM_UP, (2 * wayOf(plan)) / SECOND));
+  const idle = Math.max(0, start - Math.max(MIN_WARM_UP, (2 * wayOf(plan)) / SECOND));
   const schedule = [
     ...(idle > 0 ? loadFrom(0, design, 0) : []),
     ...loadFrom(idle, design, usual.load),

@@ -26,7 +26,7 @@ export interface Limit {
 /** The search ends once the limit is known within this factor. */
 const PRECISION = 1.12;
 /** A design that misses a goal at this share of its load misses it for another reason than load. */
-const LEAST_SHARE = 0.001;
+const MIN_SHARE = 0.001;
 /** Calls that wait for less than this share of their own work wouldn't be much quicker under less load. */
 const SHORT_WAIT = 0.05;
 
@@ -40,7 +40,7 @@ export function limitOf({ test: own, breaches }: Checkup): Limit {
   for (let step = 1.1; !isSettled(own, met, missed, most); step *= step) {
     const [low, high] = [met?.load ?? 0, missed?.load ?? Infinity];
     if (load <= low || load >= high) load = Math.sqrt(low * high);
-    const rounded = Math.min(most, Math.max(LEAST_SHARE * own.load, Number(load.toPrecision(3))));
+    const rounded = Math.min(most, Math.max(MIN_SHARE * own.load, Number(load.toPrecision(3))));
     const test = testPatiently(design, rounded, PACE.medium);
     if (test.isMet) met = test;
     else missed = test;
@@ -52,14 +52,14 @@ export function limitOf({ test: own, breaches }: Checkup): Limit {
 /** By the utilization law, busy shares grow in proportion to the load until the greatest is 1. */
 function estimate(own: LoadTest): number {
   if (!own.isMet) return own.load / 2;
-  const busiest = Math.max(LEAST_SHARE, ...awaitedParts(own.trial.plan).map((part) => busyShare(own, part)));
+  const busiest = Math.max(MIN_SHARE, ...awaitedParts(own.trial.plan).map((part) => busyShare(own, part)));
   return own.load * Math.max(1.1, 1.05 / busiest);
 }
 
 function isSettled(own: LoadTest, met: LoadTest | undefined, missed: LoadTest | undefined, most: number): boolean {
   if (!missed) return met!.load >= most;
   if (met) return missed.load <= PRECISION * met.load;
-  return missed.load <= LEAST_SHARE * own.load || (missed !== own && !bottleneckOf(missed) && !hasLines(missed));
+  return missed.load <= MIN_SHARE * own.load || (missed !== own && !bottleneckOf(missed) && !hasLines(missed));
 }
 
 /** At a part with few workers, calls wait for each other long before it is strained. */

@@ -13,7 +13,7 @@ import { about, duration, percent } from '../words.ts';
 export const PACE = { exact: 20_000, fine: 10_000, medium: 1_000, coarse: 200 } as const;
 
 /** The most that the command `load` takes. */
-const MOST_FACTOR = 1_000;
+const MAX_FACTOR = 1_000;
 /** A measurement takes this many simulated requests, unless that would be too short or too long. */
 const SAMPLE = 4_000;
 const SHORTEST = 3;
@@ -25,7 +25,7 @@ const PATIENCE = 30;
 const USUAL_CALLS = 8;
 /** The coarse pace slows down only from this many calls on, and beyond the last number no pace is slow enough. */
 const MANY_CALLS = 50;
-const MOST_CALLS = 2_000;
+const MAX_CALLS = 2_000;
 
 export interface Level {
   readonly goal: ServiceLevel;
@@ -54,7 +54,7 @@ export function ownLoad(design: Design): number {
 }
 
 export function mostLoad(design: Design): number {
-  return MOST_FACTOR * ownLoad(design);
+  return MAX_FACTOR * ownLoad(design);
 }
 
 /** The commands that set the load from this second on. A run that is opened later needs no other text of the design. */
@@ -76,9 +76,9 @@ export function trialAt(design: Design, load: number, pace: number, actions: Sch
 /** @throws UserError if there are too many to simulate */
 function callsPerRequest(plan: Plan): number {
   const calls = trafficOf(plan).reduce((sum, { messages }) => sum + messages, 0) / loadOf(plan);
-  if (calls <= MOST_CALLS) return calls;
+  if (calls <= MAX_CALLS) return calls;
   throw new UserError(
-    `One request makes about ${about(calls)} calls, and a run allows ${about(MOST_CALLS)}.`,
+    `One request makes about ${about(calls)} calls, and a run allows ${about(MAX_CALLS)}.`,
     'Remove arrows, or give each kind of request its own path.',
   );
 }

@@ -24,7 +24,7 @@ interface Overload extends Link {
   readonly isHeldUp: boolean;
 }
 
-const MOST_LINKS = 3;
+const MAX_LINKS = 3;
 /** Seconds over which a surge is measured, and for which a part must be full. */
 const WHILE = 3;
 const FULL = 0.9;
@@ -52,7 +52,7 @@ export function spreadOf(incident: Incident): readonly Link[] {
     ...takeoversOf(incident).slice(-1),
     ...[...lossesOf(incident), ...redeliveriesOf(incident)].slice(0, 1),
   ];
-  const links = [...chain.slice(0, MOST_LINKS - ends.length), ...ends];
+  const links = [...chain.slice(0, MAX_LINKS - ends.length), ...ends];
   return links.length === 0 && surge ? [surge] : links;
 }
 

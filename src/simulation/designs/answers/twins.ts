@@ -5,7 +5,7 @@ import type { Hop } from '../../../engine/designs/routes.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 
 /** A pair costs little, and each of the two deserves its row. */
-const FEWEST_TWINS = 3;
+const MIN_TWINS = 3;
 
 /** By color refinement: boxes keep the same color as long as their settings, callees and callers have the same. */
 export function twinsIn({ parts }: Plan): readonly (readonly Part[])[] {
@@ -31,7 +31,7 @@ export function twinsIn({ parts }: Plan): readonly (readonly Part[])[] {
     }
     colors = colorsOf(surroundings.map((each) => each.toSorted()));
   }
-  return [...groupBy(parts, ({ node }) => colors[node]).values()].filter(({ length }) => length >= FEWEST_TWINS);
+  return [...groupBy(parts, ({ node }) => colors[node]).values()].filter(({ length }) => length >= MIN_TWINS);
 }
 
 function callsOf({ node, box, routes, callees }: Part) {

@@ -11,8 +11,8 @@ import { leavesPartitionsOpen } from './sizing.ts';
 import { assumedSkewOf, isOfOneKey, withHotSpot } from './skew.ts';
 import { loadOf } from './traffic.ts';
 
-const MOST_OF_A_SORT = 3;
-const LEAST_FACTOR = 1e-9;
+const MAX_OF_A_SORT = 3;
+const MIN_FACTOR = 1e-9;
 const PRECISION = 1e-4;
 const OF_A_FLEET: readonly Ceiling['resource'][] = ['cpu', 'threads', 'bandwidth', 'connections'];
 
@@ -68,8 +68,8 @@ export function ceilingsOf(drawn: Design, design: Design): readonly Ceiling[] {
   return [
     ...plan.parts.flatMap(ceilingOfPayload),
     ...delaysOf(design, plan).slice(0, 1).map(ceilingOfDelay),
-    ...withHotSpot(first.slice(0, MOST_OF_A_SORT), all, plan),
-    ...quotas.filter((ceiling) => ceiling !== provider).slice(0, MOST_OF_A_SORT),
+    ...withHotSpot(first.slice(0, MAX_OF_A_SORT), all, plan),
+    ...quotas.filter((ceiling) => ceiling !== provider).slice(0, MAX_OF_A_SORT),
   ];
 }
 
@@ -115,7 +115,7 @@ function factorAt(plan: Plan, id: string, limit: Limit): number {
         ({ resource, remedy, utilization }) =>
           resource === limit.resource && remedy === limit.remedy && utilization >= 1,
       );
-  let [low, high] = isReached ? [LEAST_FACTOR, 1] : [1, horizonOf(loadOf(plan))];
+  let [low, high] = isReached ? [MIN_FACTOR, 1] : [1, horizonOf(loadOf(plan))];
   if (!isReached && !fills(high)) return Infinity;
   if (fills(inStep * (1 + PRECISION)) && !fills(inStep * (1 - PRECISION))) return inStep;
   while (high / low > 1 + PRECISION) {

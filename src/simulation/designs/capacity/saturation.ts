@@ -9,7 +9,7 @@ import { loadOf } from './traffic.ts';
 export type Saturation = Pick<Ceiling, 'id' | 'resource' | 'load'>;
 
 /** Of the design's own load. */
-const LEAST_FACTOR = 1e-6;
+const MIN_FACTOR = 1e-6;
 const PRECISION = 1.01;
 
 /**
@@ -20,7 +20,7 @@ export function saturationOf(plan: Plan): Saturation | undefined {
   const busiestAt = (factor: number) => greatest(capacityAt(plan, factor), ({ utilization }) => utilization);
   const isFullAt = (factor: number): boolean => (busiestAt(factor)?.utilization ?? 0) >= 1;
   const own = loadOf(plan);
-  let [low, high] = isFullAt(1) ? [LEAST_FACTOR, 1] : [1, horizonOf(own)];
+  let [low, high] = isFullAt(1) ? [MIN_FACTOR, 1] : [1, horizonOf(own)];
   if (!isFullAt(high)) return undefined;
   while (high > PRECISION * low) {
     const middle = Math.sqrt(low * high);

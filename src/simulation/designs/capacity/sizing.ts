@@ -18,7 +18,7 @@ export interface Count {
 }
 
 /** A balancer sends more to a box that has grown, so its twins' needs change. They settle within a few rounds. */
-const MOST_ROUNDS = 8;
+const MAX_ROUNDS = 8;
 
 /** @param factor of the design's own load */
 export function countsFor(design: Design, factor = 1): readonly Count[] {
@@ -44,7 +44,7 @@ function partitionCountsFor(design: Design, factor: number): readonly Count[] {
 
 export function serverCountsFor(design: Design, factor = 1): readonly Count[] {
   const counts = new Map<string, Count>();
-  for (let round = 0; round < MOST_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     const plan = planOf(sized(design, [...counts.values()]));
     const needs = new Map(capacityAt(plan, factor).map(({ id, servers }) => [id, servers]));
     // A run gives an autoscaled box its servers, but only for the design's own load.

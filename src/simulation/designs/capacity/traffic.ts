@@ -84,11 +84,11 @@ export function trafficOf(plan: Plan, factor = 1): readonly Traffic[] {
     admitted = plan.parts.map(({ node, behavior, settings }) =>
       behavior === 'server' ? Math.min(1, settings.rateLimit / (traffic[node]!.reads + traffic[node]!.writes)) : 1,
     );
-    if (round === MOST_ROUNDS || admitted.every((share, node) => share === before[node])) return traffic;
+    if (round === MAX_ROUNDS || admitted.every((share, node) => share === before[node])) return traffic;
   }
 }
 
-const MOST_ROUNDS = 4;
+const MAX_ROUNDS = 4;
 
 /** A report asks about one plan several times. */
 const known = new WeakMap<Plan, readonly Flow[]>();

@@ -3,7 +3,7 @@ import { shareWithin } from './geometry.ts';
 import { merged } from './merge.ts';
 import type { Figure, Sketch } from './sketch.ts';
 
-const FEWEST_CELLS = 3;
+const MIN_CELLS = 3;
 /** Wider cells are those of a table, or boxes. */
 const WIDEST_CELL = 1.25;
 /** By this share of their height, cells that are drawn by hand miss each other. */
@@ -16,7 +16,7 @@ export function withCellsJoined(sketch: Sketch): Sketch {
     if (row) row.push(cell);
     else rows.push([cell]);
   }
-  const queues = rows.filter((row) => row.length >= FEWEST_CELLS && !hasContents(row, sketch));
+  const queues = rows.filter((row) => row.length >= MIN_CELLS && !hasContents(row, sketch));
   const used = new Set(queues.flat());
   const joined = queues.map((row): Figure => ({ ...merged(row), shape: 'pipe', groups: row[0]!.groups }));
   return { ...sketch, figures: [...sketch.figures.filter((figure) => !used.has(figure)), ...joined] };

@@ -5,7 +5,7 @@ import { nameOf, UNNAMED, type Graph } from './graph.ts';
 import type { Figure } from './sketch.ts';
 import { isRequest, meaningOf } from './texts.ts';
 
-const MOST_CHARACTERS = 40;
+const MAX_CHARACTERS = 40;
 
 /** It stays until the import is confirmed, even if nothing else is in doubt. */
 const UNCONFIRMED = 'This is our reading of an imported drawing. Compare it with the original.';
@@ -53,6 +53,6 @@ export function checksOf(graph: Graph, ids: ReadonlyMap<Figure, string>): readon
 /** Short, on one line, and harmless in a comment, where Mermaid would still obey a `%%{directive}%%`. */
 export function quoted(label: string): string {
   const line = label.replace(/\s+/g, ' ').replaceAll('"', "'").replace(/%+/g, '%');
-  const start = line.slice(0, MOST_CHARACTERS - 1).toWellFormed();
-  return `"${line.length > MOST_CHARACTERS ? `${start.trimEnd()}…` : line}"`;
+  const start = line.slice(0, MAX_CHARACTERS - 1).toWellFormed();
+  return `"${line.length > MAX_CHARACTERS ? `${start.trimEnd()}…` : line}"`;
 }

@@ -8,7 +8,7 @@ import { textOfHtml } from './markup.ts';
 import { connector, tidied, type Connector, type End, type Figure, type Sketch } from './sketch.ts';
 
 /** It also ends a cycle of parents. */
-const MOST_ANCESTORS = 30;
+const MAX_ANCESTORS = 30;
 const USUAL_FONT_SIZE = 12;
 
 const isEdge = ({ attributes }: Cell): boolean => attributes['edge'] === '1';
@@ -162,7 +162,7 @@ class Model {
   private ancestors(cell: Cell): readonly Cell[] {
     const found: Cell[] = [];
     const parentOf = ({ attributes }: Cell): Cell | undefined => this.byId.get(attributes['parent']);
-    for (let each = parentOf(cell); each && found.length < MOST_ANCESTORS; each = parentOf(each)) found.push(each);
+    for (let each = parentOf(cell); each && found.length < MAX_ANCESTORS; each = parentOf(each)) found.push(each);
     return found;
   }
 }

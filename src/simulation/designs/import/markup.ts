@@ -11,8 +11,8 @@ export interface Visitor {
 }
 
 /** The parser's time grows with the square of the depth. */
-const MOST_DEPTH = 200;
-const MOST_HTML = 10_000;
+const MAX_DEPTH = 200;
+const MAX_HTML = 10_000;
 
 /** @throws ImportError if the text ends before its root element does */
 export function walkXml(xml: string, visitor: Visitor): void {
@@ -20,7 +20,7 @@ export function walkXml(xml: string, visitor: Visitor): void {
   new Parser(
     {
       onopentag: (name, attributes) => {
-        if (++depth > MOST_DEPTH) throw damaged();
+        if (++depth > MAX_DEPTH) throw damaged();
         visitor.open(name, attributes);
       },
       ontext: (text) => visitor.text?.(text),
@@ -48,6 +48,6 @@ export function textOfHtml(html: string): string {
     onopentag: (name) => atTag(name, true),
     onclosetag: (name) => atTag(name, false),
     ontext: (piece) => void (text += isHidden ? '' : piece),
-  }).end(html.slice(0, MOST_HTML));
+  }).end(html.slice(0, MAX_HTML));
   return text;
 }

@@ -5,7 +5,7 @@ import { isPicture, isText, tidied, type Connector, type Figure, type Sketch } f
 import { areColumns } from './texts.ts';
 
 /** An icon has a name, and perhaps a word in its picture. */
-const MOST_TEXTS_OF_ICON = 2;
+const MAX_TEXTS_OF_ICON = 2;
 /** Of the larger of two shapes in a stack, the other covers this much. */
 const STACKED = 0.45;
 /** In pixels. */
@@ -45,7 +45,7 @@ function withIconsMerged(
     const ids = new Set<string | undefined>(parts.flatMap((part) => part.ids));
     const labelsOf = (some: readonly Figure[]): number => new Set(some.flatMap(({ label }) => label || [])).size;
     const isIcon =
-      labelsOf(parts) <= MOST_TEXTS_OF_ICON &&
+      labelsOf(parts) <= MAX_TEXTS_OF_ICON &&
       labelsOf(parts.filter((part) => !isText(part))) <= 1 &&
       !parts.some(({ isFrame }) => isFrame) &&
       !connectors.some(({ from, to }) => from.id !== to.id && ids.has(from.id) && ids.has(to.id));

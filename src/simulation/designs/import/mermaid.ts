@@ -33,7 +33,7 @@ const RESERVED =
   /^(?:end|graph|flowchart|subgraph|style|class|click|call|href|default|direction|interpolate|goals?|slo|[ovx])$/;
 
 /** The notes of one version take no more of the text than this. */
-const MOST_CHARACTERS_OF_NOTES = 12_000;
+const MAX_CHARACTERS_OF_NOTES = 12_000;
 
 const fromTheLeft = ({ bounds: a }: Figure, { bounds: b }: Figure): number => a.x - b.x || a.y - b.y;
 
@@ -67,7 +67,7 @@ export function flowchartOf(graph: Graph): string {
 function notesOf({ boxes, notes }: Graph): readonly Figure[] {
   const design = around(boxes.map(({ bounds }) => bounds));
   const schemas = boxes.filter(hasSchemaInside).map((box) => ({ ...box }));
-  let room = MOST_CHARACTERS_OF_NOTES;
+  let room = MAX_CHARACTERS_OF_NOTES;
   return [...notes, ...schemas]
     .toSorted((one, other) => gapBetween(one.bounds, design) - gapBetween(other.bounds, design))
     .filter(({ label }, index) => index < IMPORT_LIMITS.notes && (room -= label.length) >= 0);

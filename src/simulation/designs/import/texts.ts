@@ -2,7 +2,7 @@
 import { holdsData, likeliest, type Meaning } from '../reading/senses.ts';
 import { termsIn, type Term } from '../reading/vocabulary.ts';
 
-const MOST_WORDS = { name: 5, label: 12 };
+const MAX_WORDS = { name: 5, label: 12 };
 const BULLET = /^(?:[-*•·+–>] ?|\d+[.)] )/;
 
 const wordsIn = (text: string): number => text.split(/\s+/).filter((word) => /\p{L}/u.test(word)).length;
@@ -10,7 +10,7 @@ const wordsIn = (text: string): number => text.split(/\s+/).filter((word) => /\p
 export const titleOf = (label: string): string => label.split('\n')[0]!;
 
 /** Requirements, estimates and explanations, as opposed to names and labels. */
-export const isProse = (label: string): boolean => wordsIn(label) > MOST_WORDS.label || /^[-*•] /.test(label);
+export const isProse = (label: string): boolean => wordsIn(label) > MAX_WORDS.label || /^[-*•] /.test(label);
 
 export const isRequest = (label: string): boolean => /^(?:\d+[.)] )?(?:\/|(?:GET|POST|PUT|PATCH|DELETE)\b)/.test(label);
 
@@ -29,7 +29,7 @@ export function beginsWithName(label: string): boolean {
     !isQuestion &&
     !isRequest(label) &&
     !isSectionTitle(label) &&
-    wordsIn(nameIn(label)) <= MOST_WORDS.name
+    wordsIn(nameIn(label)) <= MAX_WORDS.name
   );
 }
 
@@ -60,7 +60,7 @@ export const isPathTitle = (label: string): boolean => /\b(?:path|flow)$/i.test(
 /** The known term that says what the name stands for. People break short names into lines. */
 function headOf(label: string): Term | undefined {
   if (!beginsWithName(label)) return undefined;
-  const names = wordsIn(label) <= MOST_WORDS.name ? [nameIn(label), label.replaceAll('\n', ' ')] : [nameIn(label)];
+  const names = wordsIn(label) <= MAX_WORDS.name ? [nameIn(label), label.replaceAll('\n', ' ')] : [nameIn(label)];
   return names
     .flatMap((name) => termsIn(name).findLast(({ isLast, use }) => isLast || use === 'product') ?? [])
     .find(({ senses }) => likeliest(senses) !== 'note');

@@ -28,7 +28,7 @@ export interface Experiment {
 
 /** Seconds that are shown after the last action, or after the moment of the row. */
 const AFTERMATH = 15;
-const MOST_STEPS = 1_500_000;
+const MAX_STEPS = 1_500_000;
 
 /** @throws UserError if no request would notice it */
 export function storyOf(drawn: Design, { target, fault, factor }: Experiment): Story {
@@ -46,7 +46,7 @@ export function playbackOf(drawn: Design, { cause, effect, links = [], replay }:
   const trial = new Trial(sized(withPlainLabels(drawn), counts), scale, schedule, seed);
   const blows = schedule.filter(({ action }) => action.kind !== 'command' || !action.command.startsWith('load'));
   const end = Math.ceil(Math.max(replay.at, ...blows.map(({ at }) => at)) / SECOND) + AFTERMATH;
-  while (trial.now < end && (trial.steps < MOST_STEPS || trial.now * SECOND < replay.at)) trial.runUntil(trial.now + 1);
+  while (trial.now < end && (trial.steps < MAX_STEPS || trial.now * SECOND < replay.at)) trial.runUntil(trial.now + 1);
 
   const seconds = Array.from({ length: trial.now }, (_, second) => snapshotOf(trial, blows, second));
   const within = (time: number): number => Math.min(seconds.length - 1, Math.floor(time / SECOND));

@@ -6,7 +6,7 @@ import type { Call } from './call.ts';
 import { LEFT_OUT } from './comments.ts';
 import type { BoxReading } from './reading.ts';
 
-const MOST_NAMES = 12;
+const MAX_NAMES = 12;
 
 /** What a box most often is when we read it wrong. */
 const MISTAKEN_FOR: Readonly<Record<Kind, readonly Kind[]>> = {
@@ -73,7 +73,7 @@ const nameOf = ({ label }: BoxReading): string => `"${label}"`;
 const namesOf = (boxes: readonly BoxReading[]): string => listOf(boxes.map(nameOf));
 
 function listOf(all: readonly string[]): string {
-  const names = all.slice(0, all.length > MOST_NAMES ? MOST_NAMES - 1 : MOST_NAMES);
+  const names = all.slice(0, all.length > MAX_NAMES ? MAX_NAMES - 1 : MAX_NAMES);
   const last = names.length < all.length ? `${all.length - names.length} more` : names.pop()!;
   return listed([...names, last]);
 }

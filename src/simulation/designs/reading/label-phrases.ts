@@ -92,7 +92,7 @@ export interface Findings<Owner> {
 
 const BETWEEN_PARTS = /[\n()[\];|·]|,(?!\d)|(?<!\d),| [-–—] /;
 const TOKEN = new RegExp(String.raw`(?<![\w.:-])${QUANTITY.source}|[+&=]|[^\s+&=/~]+`, 'gi');
-const MOST_TOKENS = 60;
+const MAX_TOKENS = 60;
 const LONGEST_PHRASE = 6;
 
 /** @param owners what a phrase may be about. The first that accepts it gets it. */
@@ -106,7 +106,7 @@ export function phrasesIn<Owner extends { readonly subject: Subject }>(
     .replace(/\bw\/o\b/gi, 'without')
     .replace(/[(,] ?(\w+)\)?$/gm, (all, word: string) => (negationIn(word.toLowerCase()).isNegated ? ` ${word}` : all))
     .split(BETWEEN_PARTS)
-    .map((part) => findingsIn((part.match(TOKEN) ?? []).slice(0, MOST_TOKENS), owners));
+    .map((part) => findingsIn((part.match(TOKEN) ?? []).slice(0, MAX_TOKENS), owners));
   return { found: parts.flatMap(({ found }) => found), unused: parts.flatMap(({ unused }) => unused) };
 }
 

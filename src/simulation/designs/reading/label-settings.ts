@@ -164,9 +164,9 @@ export class LabelSettings {
 
 const unitOf = (words: string): string => quantityIn(words.replace(/^x/, ''))?.unit ?? '';
 
-const MOST_NUMBERS = 8;
+const MAX_NUMBERS = 8;
 
 function noteAbout(unused: readonly string[]): string {
-  const more = unused.length > MOST_NUMBERS ? `; and ${unused.length - MOST_NUMBERS} more` : '';
-  return `The run doesn't use ${unused.slice(0, MOST_NUMBERS).join('; ')}${more}. To make a number count, name its setting, as in "timeout 2 s", "8 servers" or "size 4 MB".`;
+  const more = unused.length > MAX_NUMBERS ? `; and ${unused.length - MAX_NUMBERS} more` : '';
+  return `The run doesn't use ${unused.slice(0, MAX_NUMBERS).join('; ')}${more}. To make a number count, name its setting, as in "timeout 2 s", "8 servers" or "size 4 MB".`;
 }

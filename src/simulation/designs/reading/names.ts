@@ -18,7 +18,7 @@ const NOT_LAST = 0.75;
 export const VAGUE = 5;
 
 /** What a box is stands near the beginning of its label. */
-const MOST_PARTS = 8;
+const MAX_PARTS = 8;
 const BETWEEN_PARTS =
   /\n|(?<=.)[(（:：·]|, | [-–—|/+] | (?:on|in|via|with|for|at|using|over|behind|from|of|to|into) (?=\S)/i;
 /** A "replica" is a database unless it is the replica of a server, and one box for an API and its workers is an API. */
@@ -30,7 +30,7 @@ const counting = (text: string): readonly Term[] => termsIn(text).filter(({ use,
 
 /** The terms of a label such as "Orders (PostgreSQL)": first those of its name, then those of each detail. */
 function partsOf(label: string): readonly (readonly Term[])[] {
-  return label.replace(SERVER_WITH_MORE, '$1').split(BETWEEN_PARTS, MOST_PARTS).map(counting);
+  return label.replace(SERVER_WITH_MORE, '$1').split(BETWEEN_PARTS, MAX_PARTS).map(counting);
 }
 
 export const headWordsOf = (label: string): string | undefined => headOf(partsOf(label)[0] ?? [])?.words;

@@ -39,7 +39,7 @@ interface Route extends Pick<Arrow, 'from' | 'to' | 'carries'> {
 }
 
 /** Two of the 20 kinds of requests are kept for the routes that name no operation. */
-const MOST_OPERATIONS = 18;
+const MAX_OPERATIONS = 18;
 
 const ONLY_WRITES = DEFAULT_REQUESTS.filter(({ writes }) => writes).map((write) => ({ ...write, share: 1 }));
 
@@ -71,7 +71,7 @@ export class Operations {
       inFront.flatMap(({ operations }) => operations),
       ({ key }) => key,
     );
-    const named = [...byKey.values()].slice(0, MOST_OPERATIONS).map(([operation]) => {
+    const named = [...byKey.values()].slice(0, MAX_OPERATIONS).map(([operation]) => {
       const own = routes.filter((route) => route.operations.some(({ key }) => key === operation!.key));
       return { ...operation!, own, taken: this.routesOf(operation!, own) };
     });

@@ -86,7 +86,7 @@ function locatorOf(text: string): Locator {
   };
 }
 
-const MOST_PROBLEMS = 50;
+const MAX_PROBLEMS = 50;
 
 class Reader {
   private readonly chart: Flowchart;
@@ -95,7 +95,7 @@ class Reader {
   private readonly locate: Locator;
   private readonly problems: Problem[] = [];
   private readonly report: Report = (span, message) => {
-    if (this.problems.length < MOST_PROBLEMS) this.problems.push({ message, ...this.locate(span) });
+    if (this.problems.length < MAX_PROBLEMS) this.problems.push({ message, ...this.locate(span) });
   };
 
   constructor({ text, chart, comments, loadSources }: Source) {

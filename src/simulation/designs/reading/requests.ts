@@ -4,7 +4,7 @@ import { DEFAULT_REQUESTS, type Arrow, type Goal, type RequestKind } from '../..
 import { parseGoal, stopsOf, type Comment, type Item, type Report, type Resolver } from './comments.ts';
 import { formatQuantity, quantityIn } from './quantities.ts';
 
-const MOST_REQUESTS = 20;
+const MAX_REQUESTS = 20;
 
 /** @param drawn the kinds that the drawing suggests. They count unless comments state others. */
 export function requestsIn(
@@ -20,8 +20,8 @@ export function requestsIn(
   );
   const namesake = (name: string) => drawn.find((each) => each.name.toLowerCase() === name.toLowerCase());
   const requests = [...stated].flatMap(([name, own], index) => {
-    if (index === MOST_REQUESTS) report(own[0]!, `A design has at most ${MOST_REQUESTS} kinds of requests.`);
-    if (index >= MOST_REQUESTS) return [];
+    if (index === MAX_REQUESTS) report(own[0]!, `A design has at most ${MAX_REQUESTS} kinds of requests.`);
+    if (index >= MAX_REQUESTS) return [];
     const request = {
       share: NaN,
       writes: false,

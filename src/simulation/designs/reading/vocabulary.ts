@@ -20,7 +20,7 @@ type Known = Pick<Term, 'use' | 'senses'>;
 /** Chinese, Japanese and Korean words have no spaces between them, so each character is a token. */
 const TOKEN =
   /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー]|[^ \p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Hangul}ー]+/gu;
-const MOST_TOKENS = 8;
+const MAX_TOKENS = 8;
 const TRAILER = /^(?:\d+[km]?|[xv]\d+|[a-z]|[^ -~]+|(?:cluster|layer|tier|pool|group|fleet|stack)s?)$/;
 
 /** A "parser" and a "calculator" are code, and so are thousands of other nouns for something that acts. */
@@ -58,7 +58,7 @@ export function termsIn(text: string): readonly Term[] {
   const terms: Term[] = [];
   let covered = 0;
   for (const [start, token] of tokens.entries()) {
-    for (let end = Math.min(start + MOST_TOKENS, tokens.length); end > Math.max(start, covered); end--) {
+    for (let end = Math.min(start + MAX_TOKENS, tokens.length); end > Math.max(start, covered); end--) {
       const words = tokens.slice(start, end).join(' ');
       const known = lookUp(words) ?? (words === token && DOER.test(token) ? CODE : undefined);
       if (!known) continue;

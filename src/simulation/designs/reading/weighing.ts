@@ -35,7 +35,7 @@ export interface Decision extends Belief {
 const HINTS = [...LOAD, ...OWN_SERVERS, ...ROUTING, ...OUTSIDE, ...MESSAGES, ...DATA, ...OPERATIONS];
 
 /** A box is a service unless something else weighs more than this. */
-const LEAST = 3;
+const MIN_WEIGHT = 3;
 /** A meaning that weighs no more than this is a guess, and so is one that leads another by less than that. */
 const WEAK = 5;
 const CLEAR_LEAD = 1.5;
@@ -47,7 +47,7 @@ export function beliefsAbout(chart: Flowchart, stated: Drawing['stated']): Reado
       const kind = stated.get(node.id);
       if (kind) return [node.id, { meaning: kind === LEFT_OUT ? 'operations' : generalKind(kind), weight: Infinity }];
       const [meaning, weight = 0] = ranked(total(cluesOf(node, chart)))[0] ?? [];
-      return [node.id, { meaning: weight > LEAST ? meaning : undefined, weight }];
+      return [node.id, { meaning: weight > MIN_WEIGHT ? meaning : undefined, weight }];
     }),
   );
 }
@@ -73,7 +73,7 @@ function weigh(box: Place, clues: readonly Clue[], all: readonly Place[]): Decis
   const { service = 0, ...weights } = total([...clues, ...hints]);
   const [first, ...others] = ranked({
     ...(box.meaning && { [box.meaning]: 0 }),
-    service: Math.max(service, LEAST),
+    service: Math.max(service, MIN_WEIGHT),
     ...weights,
   });
   const [meaning, weight] = first!;
@@ -84,7 +84,7 @@ function weigh(box: Place, clues: readonly Clue[], all: readonly Place[]): Decis
   const isRival = (other: Meaning): boolean =>
     ![meaning, other].includes('frontend') &&
     (weight <= WEAK || [...clues, ...hints].some(({ senses }) => likeliest(senses) === other));
-  const isClose = others.some(([other, its]) => its > LEAST && weight - its < CLEAR_LEAD && isRival(other));
+  const isClose = others.some(([other, its]) => its > MIN_WEIGHT && weight - its < CLEAR_LEAD && isRival(other));
   const isWeak = weight <= WEAK && meaning !== 'service' && meaning !== 'frontend';
   return { meaning, weight, why: reasonFor(meaning, clues), isGuess: isClose || isWeak };
 }

@@ -93,20 +93,20 @@ export interface Exploration {
   run(values: Values, seed: number): TrialRun;
 }
 
-const MOST_TRIALS = 1_000_000;
+const MAX_TRIALS = 1_000_000;
 
 /** The number of trials and the first seed. Trials have consecutive seeds. @param many the plural for trials */
 export function sampleParameters(many: string) {
   return [
     count('trials', `Number of ${many}`, 'More of them make the figures more precise.', {
       initial: 10_000,
-      range: [10, MOST_TRIALS],
+      range: [10, MAX_TRIALS],
     }),
     {
       ...SEED_PARAMETER,
       label: 'First seed',
       description: 'Each one uses the next seed, starting with this one. The same first seed gives the same figures.',
-      maximum: SEED_PARAMETER.maximum - MOST_TRIALS,
+      maximum: SEED_PARAMETER.maximum - MAX_TRIALS,
       initial: 0,
     },
   ] as const;

@@ -5,7 +5,7 @@ import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { formatCount } from '../../catalog/kit/format.ts';
 import * as ast from '../language/generated/ast.ts';
 import { parse, type Parsed } from '../language/parser.ts';
-import { MOST_NAMES_IN_GROUP, objectionToSeeds } from '../limits.ts';
+import { MAX_NAMES_IN_GROUP, objectionToSeeds } from '../limits.ts';
 import type { Origin } from '../origin.ts';
 import { ScenarioError, type Problem } from '../problem.ts';
 import { isQuoted } from '../spelling.ts';
@@ -193,13 +193,13 @@ function compileGroup(group: ast.Group, place: Place, sizes: Map<AstNode | undef
   const size = AstUtils.streamAst(group.nodes)
     .filter(ast.isNamed)
     .reduce((sum, named) => sum + (sizes.get(place.links.get(named)) ?? 1), 0);
-  if (size <= MOST_NAMES_IN_GROUP) {
+  if (size <= MAX_NAMES_IN_GROUP) {
     sizes.set(group, size);
     return { name, nodes };
   }
   place.problems.add(
     group,
-    `Written out, this group has more than ${formatCount(MOST_NAMES_IN_GROUP)} names. Name each node or group once.`,
+    `Written out, this group has more than ${formatCount(MAX_NAMES_IN_GROUP)} names. Name each node or group once.`,
     'name',
   );
   return { name, nodes: NOBODY };

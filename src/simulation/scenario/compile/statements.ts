@@ -9,7 +9,7 @@ import { count, duration, giveName, type Place } from './place.ts';
 import { compileSet } from './sets.ts';
 
 /** A loop with more rounds than this is no different from an endless one to somebody who reads the run. */
-const MOST_ROUNDS = 10_000;
+const MAX_ROUNDS = 10_000;
 
 export function compileStrand(strand: ast.Strand, place: Place): Strand {
   const inside = { ...place, names: place.names.copy() };
@@ -112,14 +112,14 @@ export function compileOption(option: ast.Option | ast.Move, place: Place): Opti
 }
 
 function compileRepeat(repeat: ast.Repeat, place: Place): Statement {
-  const times = count(repeat, 'times', repeat.times, place, { most: MOST_ROUNDS });
+  const times = count(repeat, 'times', repeat.times, place, { most: MAX_ROUNDS });
   let rounds = times;
   for (let outer = repeat.$container; outer.$type === 'Repeat'; outer = outer.$container)
     rounds *= readAmount(outer.times).value;
-  if (times <= MOST_ROUNDS && rounds > MOST_ROUNDS)
+  if (times <= MAX_ROUNDS && rounds > MAX_ROUNDS)
     place.problems.add(
       repeat,
-      `With the enclosing loops, this repeats ${rounds} times. The limit is ${MOST_ROUNDS}.`,
+      `With the enclosing loops, this repeats ${rounds} times. The limit is ${MAX_ROUNDS}.`,
       'times',
     );
   return { kind: 'repeat', times, body: compileBlock(repeat.statements, place) };

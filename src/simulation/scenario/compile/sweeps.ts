@@ -14,10 +14,10 @@ import type { Problems } from './problems.ts';
 import { amountOf, isOfUnit, findParameter, UNITS, valueOf, type CompiledSystem } from './system.ts';
 import { compileTerm } from './values.ts';
 
-const MOST_SWEEPS = 2;
+const MAX_SWEEPS = 2;
 /** The most points in a line, and the most lines. Larger plots would be unreadable. */
-const MOST_VALUES = 200;
-const MOST_LINES = 12;
+const MAX_VALUES = 200;
+const MAX_LINES = 12;
 
 export function compileSweeps(
   sweeps: readonly ast.Sweep[],
@@ -25,18 +25,18 @@ export function compileSweeps(
   problems: Problems,
 ): readonly Sweep[] {
   sweeps
-    .slice(MOST_SWEEPS)
+    .slice(MAX_SWEEPS)
     .forEach((sweep) =>
       problems.add(sweep, 'A scenario can have at most two sweeps: one for a plot’s x-axis, and one for its lines.'),
     );
   const swept = new Set<string>();
-  return sweeps.slice(0, MOST_SWEEPS).flatMap((sweep, position) => {
+  return sweeps.slice(0, MAX_SWEEPS).flatMap((sweep, position) => {
     const parameter = findParameter(sweep, 'parameter', definitions, problems);
     if (!parameter) return [];
     if (swept.has(parameter.name)) problems.add(sweep, `"${sweep.name}" is swept twice.`, 'name');
     swept.add(parameter.name);
     const values = compileValues(sweep, parameter, problems);
-    const most = position === 0 ? MOST_VALUES : MOST_LINES;
+    const most = position === 0 ? MAX_VALUES : MAX_LINES;
     if (values.length > most)
       problems.add(
         sweep,
@@ -76,8 +76,8 @@ function valuesInRange(
     throw new UserError(`The step of ${parameter.label} must be ${example} above 0, not ${step.text}.`);
   if (to < from)
     throw new UserError(`A sweep must be ascending, as in: from ${last.text} to ${first.text} by ${step.text}`);
-  if ((to - from) / by.value >= MOST_VALUES)
-    throw new UserError(`A sweep can have at most ${MOST_VALUES} values.`, 'Use a larger step.');
+  if ((to - from) / by.value >= MAX_VALUES)
+    throw new UserError(`A sweep can have at most ${MAX_VALUES} values.`, 'Use a larger step.');
   const values = valuesBetween(from, to, by.value);
   for (const value of values) valuesOf([parameter], { [parameter.name]: value });
   return values;

@@ -49,9 +49,9 @@ export interface Shrunk {
 }
 
 /** Limits that keep shrinking within seconds: steps in total, and the number of runs to try. */
-const MOST_STEPS = 2_000_000;
-const FEWEST_TRIES = 50;
-const MOST_TRIES = 2_000;
+const MAX_STEPS = 2_000_000;
+const MIN_TRIES = 50;
+const MAX_TRIES = 2_000;
 
 /**
  * @param run the run with this seed
@@ -64,9 +64,9 @@ export function shrinkScene(
   seed: number,
   run: SceneRun<unknown>,
   failure: SceneFailure,
-  mostSteps = MOST_STEPS,
+  mostSteps = MAX_STEPS,
 ): Shrunk | undefined {
-  const budget = Math.min(MOST_TRIES, Math.max(FEWEST_TRIES, Math.floor(mostSteps / Math.max(1, run.run.steps))));
+  const budget = Math.min(MAX_TRIES, Math.max(MIN_TRIES, Math.floor(mostSteps / Math.max(1, run.run.steps))));
   const values = valuesOf(simulationOf(scene.system).parameters, { ...scene.system.parameters, seed });
   const failing: Failing = { scene, seed, run, failure, values, budget };
   if (failure.kind === 'property') return shrinkProperty(failing);

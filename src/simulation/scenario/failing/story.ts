@@ -14,8 +14,8 @@ export interface StoryLine {
 }
 
 /** The most lines for the chain of causes, and for the faults. */
-const MOST_CAUSES = 6;
-const MOST_FAULTS = 6;
+const MAX_CAUSES = 6;
+const MAX_FAULTS = 6;
 
 /** Events that affect a run from outside: faults, and commands to its nodes. */
 export const FROM_OUTSIDE: ReadonlySet<EventKind> = new Set([...FAULT_NAMES, 'drop', 'delay', 'command']);
@@ -35,12 +35,12 @@ export function storyOf(
   const chain: EventId[] = [];
   for (
     let id: EventId | null = isCaused ? (last ?? null) : null;
-    id !== null && chain.length < MOST_CAUSES;
+    id !== null && chain.length < MAX_CAUSES;
     id = trace.at(id).cause
   )
     chain.push(id);
   const faults: EventId[] = [];
-  for (let id = last ?? -1; id >= 0 && faults.length < MOST_FAULTS; id--)
+  for (let id = last ?? -1; id >= 0 && faults.length < MAX_FAULTS; id--)
     if (FROM_OUTSIDE.has(trace.at(id).kind)) faults.push(id);
   return [...new Set([...chain, ...faults])]
     .sort((one, other) => one - other)

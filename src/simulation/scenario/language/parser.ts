@@ -25,7 +25,7 @@ export interface Parsed {
 const DEEPEST = 40;
 
 /** After this many mistakes in one part, the rest of it is skipped. */
-const MOST_MISTAKES = 8;
+const MAX_MISTAKES = 8;
 
 /** The minimum length for suggesting a similar word. Shorter words resemble each other by chance. */
 const SHORTEST_MEANT = 3;
@@ -133,7 +133,7 @@ function read(piece: Piece, strangeLines: ReadonlySet<number>): Reading {
   for (let attempt: Attempt | undefined = tryToRead(piece, left); ;) {
     if (!attempt.error) return { tree: attempt.tree, problems, taken: attempt.tokens };
     problems.push(problemOf(attempt.error, piece));
-    attempt = problems.length < MOST_MISTAKES ? better(piece, attempt) : undefined;
+    attempt = problems.length < MAX_MISTAKES ? better(piece, attempt) : undefined;
     if (!attempt) return nothing;
   }
 }

@@ -41,7 +41,7 @@ export function writeValues(simulation: SimulationName, values: Values): string 
 }
 
 /** Fewer values are just as short when listed. */
-const FEWEST_IN_RANGE = 4;
+const MIN_IN_RANGE = 4;
 
 export function writeSweep(simulation: SimulationName, { parameter: name, values }: Sweep): string {
   const parameter = parameterOf(simulation, name);
@@ -52,7 +52,7 @@ export function writeSweep(simulation: SimulationName, { parameter: name, values
   const step = Number((second - first).toPrecision(12));
   const isRange =
     parameter.unit !== 'choice' &&
-    values.length >= FEWEST_IN_RANGE &&
+    values.length >= MIN_IN_RANGE &&
     step > 0 &&
     isSame(valuesBetween(first, last, step), values);
   return isRange

@@ -19,7 +19,7 @@ export interface Exported {
 }
 
 /** Editors struggle with texts of more events than this. */
-const MOST_EVENTS = 100_000;
+const MAX_EVENTS = 100_000;
 
 /**
  * @param branch the name of the excerpt's branch
@@ -86,9 +86,9 @@ function storedEvent({ definition, system, trace }: Excerpt, id: EventId): Store
 
 function limitEvents(excerpt: Excerpt): void {
   const [first, end] = eventsIn(excerpt);
-  if (end - first > MOST_EVENTS) {
+  if (end - first > MAX_EVENTS) {
     throw new UserError(
-      `These steps have ${end - first} events, and an export holds at most ${MOST_EVENTS}.`,
+      `These steps have ${end - first} events, and an export holds at most ${MAX_EVENTS}.`,
       'Choose a smaller part of the run.',
     );
   }

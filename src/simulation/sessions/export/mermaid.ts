@@ -10,8 +10,8 @@ import { describeEvent } from '../view.ts';
 import { eventsIn, type Excerpt } from './excerpt.ts';
 
 /** Longer diagrams are unreadable, and mermaid refuses texts of more than 50,000 characters. */
-const MOST_LINES = 400;
-const MOST_CHARACTERS = 45_000;
+const MAX_LINES = 400;
+const MAX_CHARACTERS = 45_000;
 
 export interface Diagram {
   readonly text: string;
@@ -41,7 +41,7 @@ export function toMermaid(excerpt: Excerpt): Diagram {
     const line = lineOf(event, excerpt);
     if (line !== null) {
       characters += line.length + 1;
-      if (lines.length === MOST_LINES || characters > MOST_CHARACTERS) {
+      if (lines.length === MAX_LINES || characters > MAX_CHARACTERS) {
         const remark = `The diagram ends at ${formatTime(event.time)}, before step ${trace.stepOf(id)}: what comes after it up to step ${excerpt.to} would be too much for one diagram.`;
         return { text: `${[...lines, noteOverAll(system, remark)].join('\n')}\n`, remark };
       }

@@ -16,7 +16,7 @@ type Candidate = (step: DiveStep, probe: Probe | undefined, seed: string) => Div
 
 const SEEDS = [...'abcdefghij'];
 /** The share of dives that a way of guessing may pass. */
-const MOST_LUCK = 0.1;
+const MAX_LUCK = 0.1;
 
 function play(dive: Dive, candidate: Candidate, seed: string): DiveOutcome['rating'] {
   const context = { claims: NO_CLAIMS, dives: [dive], earlier: [] };
@@ -116,6 +116,6 @@ describe("the built-in course's deep dives", () => {
         dives.flatMap((dive) => SEEDS.map((seed) => play(dive, candidate, `${id} ${seed}`))),
       );
       const passed = ratings.filter((rating) => rating !== 'weak').length;
-      assert.ok(passed <= MOST_LUCK * ratings.length, `It passes ${passed} of ${ratings.length} dives.`);
+      assert.ok(passed <= MAX_LUCK * ratings.length, `It passes ${passed} of ${ratings.length} dives.`);
     });
 });

@@ -7,7 +7,7 @@ import { allHistories, randomHistory } from './histories.ts';
 
 const REPEATED: readonly Value[] = [1, 2];
 /** The least number of violations to expect from models that few small histories violate. */
-const LEAST: Readonly<Record<string, number>> = {
+const MIN_VIOLATIONS: Readonly<Record<string, number>> = {
   'read-your-writes': 10,
   'monotonic-reads': 5,
   'monotonic-writes': 1,
@@ -15,7 +15,7 @@ const LEAST: Readonly<Record<string, number>> = {
 };
 
 function assertTold(model: string, { held, broken }: ReturnType<typeof compare>): void {
-  assert.ok(held > 100 && broken >= (LEAST[model] ?? 50), `${model}: ${held} held, ${broken} broken`);
+  assert.ok(held > 100 && broken >= (MIN_VIOLATIONS[model] ?? 50), `${model}: ${held} held, ${broken} broken`);
 }
 
 describe('consistency models, against their definitions tried over every order', () => {

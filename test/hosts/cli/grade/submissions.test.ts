@@ -6,7 +6,7 @@ import path from 'node:path';
 import { zipSync } from 'fflate';
 import { findExercise, type Exercise } from '../../../../src/hosts/cli/grade/exercise.ts';
 import { readSubmissions } from '../../../../src/hosts/cli/grade/submissions.ts';
-import { MOST_FILES } from '../../../../src/course/grader/learner-files.ts';
+import { MAX_FILES } from '../../../../src/course/grader/learner-files.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { Disk, type Files } from '../../../transcripts/kit/disk.ts';
 
@@ -124,7 +124,7 @@ describe('the submissions of a class', () => {
           'b.zip': packed({ 'c.zip': packed({ 'd.zip': packed({ 'index.ts': SOLUTION }) }) }),
         }),
         'huge_19_1_all.zip': packed(
-          Object.fromEntries(Array.from({ length: MOST_FILES + 1 }, (_, name) => [`${name}.ts`, ''])),
+          Object.fromEntries(Array.from({ length: MAX_FILES + 1 }, (_, name) => [`${name}.ts`, ''])),
         ),
         'empty_12_4_index.ts': ' \r\n',
         'modules_13_5_all.zip': packed({ 'node_modules/a/index.js': SOLUTION }),
@@ -140,7 +140,7 @@ describe('the submissions of a class', () => {
         'Default group': 'index.ts',
         deep: 'index.ts',
         deeper: 'd.zip is nested in too many archives: unpack them.',
-        huge: `The folder holds more than ${MOST_FILES} folders or source files: leave only the solution in it.`,
+        huge: `The folder holds more than ${MAX_FILES} folders or source files: leave only the solution in it.`,
         empty: 'index.ts is empty. Hand in the file that holds your solution.',
         modules: "There are no files here that count: hidden ones and node_modules don't. Hand in index.ts.",
         notes: 'answer.md is a document, not source code. Hand in index.ts, or code in Python, Java or Go.',

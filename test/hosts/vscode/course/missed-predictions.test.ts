@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { MissedPredictions, MOST_KEPT } from '../../../../src/hosts/vscode/course/missed-predictions.ts';
+import { MissedPredictions, MAX_KEPT } from '../../../../src/hosts/vscode/course/missed-predictions.ts';
 import { createSession } from '../../../harness/sessions.ts';
 import { createMemento } from '../fake.ts';
 import type { DistributedSystemsTopic } from '../../../../src/course/pack/model.ts';
@@ -26,7 +26,7 @@ describe('a wrong prediction from a progress file', () => {
     const missed = new MissedPredictions(createMemento());
     const some = (whose: string, count: number) =>
       Array.from({ length: count }, (_, place) => ({ ...asked, question: `${whose} ${place}`, session }));
-    const own = some('Own', MOST_KEPT - 2);
+    const own = some('Own', MAX_KEPT - 2);
     await missed.keep(...own);
     await missed.add([{ ...own[0], explanation: 'Older' }, ...some('Imported', 30)]);
     await missed.add(some('Later', 1));

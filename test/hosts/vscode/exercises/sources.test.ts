@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { MOST_FILES } from '../../../../src/course/grader/learner-files.ts';
+import { MAX_FILES } from '../../../../src/course/grader/learner-files.ts';
 import { python } from '../../../../src/course/grader/languages/language.ts';
 import { readSources, saveSources } from '../../../../src/hosts/vscode/exercises/sources.ts';
 import { createFake } from '../fake.ts';
@@ -32,11 +32,11 @@ describe("a learner's code", () => {
   });
 
   it('is refused if there are too many files', async () => {
-    for (let count = 0; count < MOST_FILES; count++) files.set(`/many/${count}.ts`, '');
-    assert.equal((await readSources(vscode, vscode.Uri.file('/many'))).length, MOST_FILES);
+    for (let count = 0; count < MAX_FILES; count++) files.set(`/many/${count}.ts`, '');
+    assert.equal((await readSources(vscode, vscode.Uri.file('/many'))).length, MAX_FILES);
     files.set('/many/more.ts', '');
     await assert.rejects(readSources(vscode, vscode.Uri.file('/many')), {
-      message: `The exercise's folder holds more than ${MOST_FILES} source files. Move the ones that don't belong to it elsewhere.`,
+      message: `The exercise's folder holds more than ${MAX_FILES} source files. Move the ones that don't belong to it elsewhere.`,
     });
   });
 });

@@ -5,15 +5,15 @@ import { endOf, isMethod, memberName, nameOf, startOf } from '../syntax.ts';
 import type { Kind } from './kind.ts';
 
 /** Only tests with more rounds than this notice the change. */
-const MOST_ROUNDS = 100;
-const MOST_ENTRIES = 500;
+const MAX_ROUNDS = 100;
+const MAX_ENTRIES = 500;
 const LONGEST_MEMORY = '3_600_000';
 
 /** A loop that gives up: a retry, or a walk through a list. */
 export const giveUp: Kind = ({ node, around: [parent] }) => {
   if (parent?.type !== 'BlockStatement' || !('body' in node) || !/^(For|While|DoWhile)/.test(node.type)) return [];
   const body = node.body as Node;
-  const leave = `if (++rounds > ${MOST_ROUNDS}) break;`;
+  const leave = `if (++rounds > ${MAX_ROUNDS}) break;`;
   const isBlock = body.type === 'BlockStatement';
   return [
     {
@@ -24,7 +24,7 @@ export const giveUp: Kind = ({ node, around: [parent] }) => {
           : [inserted(startOf(body), `{ ${leave} `), inserted(endOf(body), ' }')]),
       ],
       shown: { start: startOf(node), end: isBlock ? startOf(body) : endOf(node) },
-      becomes: `gives up after ${MOST_ROUNDS} rounds`,
+      becomes: `gives up after ${MAX_ROUNDS} rounds`,
     },
   ];
 };
@@ -48,15 +48,15 @@ export const forgetEntries: Kind = ({ node, around: [parent] }, source) => {
   switch (memberName(callee.property)) {
     case 'push':
       return kind === 'list'
-        ? [then(`if (${owner}.length > ${MOST_ENTRIES}) ${owner}.shift();`, `keeps the last ${MOST_ENTRIES}`)]
+        ? [then(`if (${owner}.length > ${MAX_ENTRIES}) ${owner}.shift();`, `keeps the last ${MAX_ENTRIES}`)]
         : [];
     case 'set':
     case 'add':
       return kind === 'keyed'
         ? [
             then(
-              `if (${owner}.size > ${MOST_ENTRIES}) ${owner}.delete(${owner}.keys().next().value!);`,
-              `keeps the last ${MOST_ENTRIES}`,
+              `if (${owner}.size > ${MAX_ENTRIES}) ${owner}.delete(${owner}.keys().next().value!);`,
+              `keeps the last ${MAX_ENTRIES}`,
             ),
             then(`setTimeout(() => ${owner}.delete(${key}), ${LONGEST_MEMORY});`, 'forgets it after an hour'),
           ]
@@ -68,8 +68,8 @@ export const forgetEntries: Kind = ({ node, around: [parent] }, source) => {
 
 /** The same for lists and records that are copied for each new entry. */
 export const keepTheLast: Kind = ({ node }, source) => {
-  const most = `.slice(-${MOST_ENTRIES})`;
-  const becomes = `keeps the last ${MOST_ENTRIES}`;
+  const most = `.slice(-${MAX_ENTRIES})`;
+  const becomes = `keeps the last ${MAX_ENTRIES}`;
   const whole = source.textOf(node);
   if (node.type === 'ArrayExpression' && node.elements.length > 1 && hasSpread(node.elements))
     return [{ ...replaced(node, `${whole}${most}`), becomes }];

@@ -21,7 +21,7 @@ const TIMINGS = [
   'after a pause',
 ] as const;
 /** The most waits of the learner's code that pass before a step begins in one. */
-const MOST_WAITS = 12;
+const MAX_WAITS = 12;
 const PATIENCE = 1_000;
 
 /** Plays one history of `t.histories`. Times are in microseconds. */
@@ -62,7 +62,7 @@ export class Player implements History {
     for (let step = script.next(); step; step = script.next()) {
       const name = names[script.choose(names.length, (swarm) => swarm.among(names))]!;
       const timing = timings[script.choose(timings.length, (swarm) => swarm.among(timings))]!;
-      const amount = script.choose(MOST_WAITS, (swarm) => swarm.few(MOST_WAITS));
+      const amount = script.choose(MAX_WAITS, (swarm) => swarm.few(MAX_WAITS));
       const action = actions[name]!;
       const first = step.made.length;
       this.act(() => action(step));

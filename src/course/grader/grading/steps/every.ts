@@ -4,7 +4,7 @@ import type { StepsOptions } from '../api.ts';
 import { Choices } from './choices.ts';
 import type { Drawn, Plan } from './plan.ts';
 
-const MOST_RUNS = 100_000;
+const MAX_RUNS = 100_000;
 
 /**
  * Every run of up to `longest` steps, short ones first.
@@ -19,7 +19,7 @@ export function everyPlan<Step, Setting>(
   const plans: Plan[] = [];
   let runs: readonly Plan['steps'][] = [[]];
   for (let length = 1; length <= longest; length++) {
-    if (runs.length * variants.length * settings.length > MOST_RUNS) throw tooMany(length);
+    if (runs.length * variants.length * settings.length > MAX_RUNS) throw tooMany(length);
     runs = runs.flatMap((run) => variants.map((variant) => [...run, variant]));
     plans.push(...settings.flatMap((drawn) => runs.map((steps) => ({ setting: drawn, steps }))));
   }
@@ -33,7 +33,7 @@ function variantsOf(draw: (random: Choices) => unknown): readonly Drawn[] {
     const choices = new Choices(next);
     draw(choices);
     variants.push(choices.made);
-    if (variants.length > MOST_RUNS) throw tooMany(1);
+    if (variants.length > MAX_RUNS) throw tooMany(1);
     next = choices.following();
   }
   return variants;
@@ -41,6 +41,6 @@ function variantsOf(draw: (random: Choices) => unknown): readonly Drawn[] {
 
 function tooMany(length: number): Misuse {
   return new Misuse(
-    `There are more than ${MOST_RUNS} runs of ${length} step${length === 1 ? '' : 's'}: draw from fewer values, or take fewer steps.`,
+    `There are more than ${MAX_RUNS} runs of ${length} step${length === 1 ? '' : 's'}: draw from fewer values, or take fewer steps.`,
   );
 }

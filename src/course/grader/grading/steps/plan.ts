@@ -9,14 +9,14 @@ export interface Plan {
   readonly steps: readonly Drawn[];
 }
 
-const MOST_STEPS = 50_000;
+const MAX_STEPS = 50_000;
 
 /**
  * Shrinks a plan to the fewest steps and the smallest numbers that still fail for the same reason.
  * @param plan one that fails
  * @param budget the most steps in all attempts together
  */
-export function smallest(plan: Plan, fails: (plan: Plan) => boolean, budget = MOST_STEPS): Plan {
+export function smallest(plan: Plan, fails: (plan: Plan) => boolean, budget = MAX_STEPS): Plan {
   let left = budget;
   const tries = (candidate: Plan): boolean => {
     left -= candidate.steps.length + 1;

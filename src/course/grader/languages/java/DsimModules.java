@@ -17,7 +17,7 @@ import java.util.TreeMap;
 final class DsimModules extends ClassLoader {
   static final String ENTRY = "Solution";
 
-  private static final int MOST_FRAMES = 20;
+  private static final int MAX_FRAMES = 20;
 
   /** With the solution's sources, and its classes in {@code classes}. */
   private static String folder;
@@ -145,7 +145,7 @@ final class DsimModules extends ClassLoader {
     }
     List<Object> frames = new ArrayList<>();
     for (StackTraceElement frame : error.getStackTrace()) {
-      if (isBottom(frame.getClassName(), frame.getMethodName()) || frames.size() == MOST_FRAMES) break;
+      if (isBottom(frame.getClassName(), frame.getMethodName()) || frames.size() == MAX_FRAMES) break;
       if (codes.containsKey(frame.getClassName())) frames.add(place(frame));
     }
     List<Object> exports = new ArrayList<>();
@@ -167,7 +167,7 @@ final class DsimModules extends ClassLoader {
                 frames
                     .takeWhile(frame -> !isBottom(frame.getClassName(), frame.getMethodName()))
                     .filter(frame -> codes.containsKey(frame.getClassName()))
-                    .limit(MOST_FRAMES)
+                    .limit(MAX_FRAMES)
                     .map(frame -> (Object) place(frame.toStackTraceElement()))
                     .toList());
   }

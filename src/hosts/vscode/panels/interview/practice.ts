@@ -9,7 +9,7 @@ import type { InterviewServices } from './kind.ts';
 
 type Services = Pick<InterviewServices, 'course' | 'progress'>;
 
-const MOST_TOPICS = 3;
+const MAX_TOPICS = 3;
 const QUESTIONS_PER_TOPIC = 2;
 
 const DRILLED_STAGES = {
@@ -45,7 +45,7 @@ export async function practicedTopics({ course }: Services): Promise<readonly Di
 export async function practiceLater(services: Services, topicIds: readonly string[]): Promise<string[]> {
   const topics = (await practicedTopics(services))
     .filter(({ topicId }) => topicIds.includes(topicId))
-    .slice(0, MOST_TOPICS);
+    .slice(0, MAX_TOPICS);
   await services.progress.update((before, now) =>
     topics
       .flatMap((topic) => newQuestions(before, topic).slice(0, QUESTIONS_PER_TOPIC))

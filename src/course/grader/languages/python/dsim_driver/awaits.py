@@ -12,7 +12,7 @@ from typing import Any
 from . import wire
 from .values import Fit
 
-_MOST_IN_ONE_EVENT = 20_000
+_MAX_IN_ONE_EVENT = 20_000
 _count = 0
 
 
@@ -37,7 +37,7 @@ def never_awaited(coroutine: Any) -> None:
     _count += 1
     if _count == 1:
         wire.did("mistake", wire.describe_coroutine(coroutine, "RuntimeWarning", message))
-    elif _count == _MOST_IN_ONE_EVENT:
+    elif _count == _MAX_IN_ONE_EVENT:
         _raise_in(sys._getframe(1), RuntimeWarning(f"{message}, so this loop never waits: an await is missing."))
 
 
