@@ -25,10 +25,10 @@ export function* schedules(
   const none: Schedule = [];
   yield none;
   const all = possibleAfter(none).map((first): Schedule => [first]);
-  const sample = new Set(mixed(random, all).slice(0, mostSingles));
+  const sample = new Set(shuffle(random, all).slice(0, mostSingles));
   const singles = all.filter((single) => sample.has(single));
   yield* singles;
-  yield* mixed(
+  yield* shuffle(
     random,
     singles.flatMap((single) => possibleAfter(single).map((second) => [...single, second])),
   );
@@ -38,7 +38,7 @@ export function* schedules(
  * Shuffles schedules so that their beginning is a good sample. The combinations of kinds take turns, so a crash, which
  * is possible everywhere, doesn't crowd out the rest. Disturbances that are close to each other tend to come first.
  */
-function mixed(random: Random, all: readonly Schedule[]): readonly Schedule[] {
+function shuffle(random: Random, all: readonly Schedule[]): readonly Schedule[] {
   const shuffled = all
     .map((schedule) => ({ schedule, rank: random.next() * (1 + schedule.at(-1)!.place - schedule[0]!.place) }))
     .sort((one, other) => one.rank - other.rank)
