@@ -1,7 +1,7 @@
 /** Checks the imports of compiled modules before anything runs. At run time, a missing name would just be `undefined`. */
 import { resolveImport, type CompiledModule } from './realm/program.ts';
 import type { CompileFailure } from './compile.ts';
-import { literal } from './patterns.ts';
+import { escapeRegExp } from './patterns.ts';
 import type { SourceFile } from './verdict.ts';
 
 interface Import {
@@ -31,7 +31,7 @@ export function brokenImport(
   for (const { path, code } of modules.values()) {
     const { text } = files.get(path)!;
     for (const { specifier, names } of importsOf(code)) {
-      const written = new RegExp(`\\b(?:from|import)\\s*\\(?\\s*['"]${literal(specifier)}['"]`).exec(text);
+      const written = new RegExp(`\\b(?:from|import)\\s*\\(?\\s*['"]${escapeRegExp(specifier)}['"]`).exec(text);
       if (!written || !/^\.\.?\//.test(specifier)) continue;
       const fail = (message: string, name?: string): CompileFailure => ({
         kind: 'failed',
@@ -60,16 +60,16 @@ export function brokenImport(
 /** Whether a module exports a name. For types, only re-exports use the name, and they need no value. */
 function offers(code: string, text: string, name: string): boolean {
   const isExported = new RegExp(
-    `\\bexports\\.\\s*${literal(name)}(?![\\w$])|_createNamedExportFrom\\(\\w+, '${literal(name)}'|_createStarExport\\(|\\bmodule\\.exports\\b`,
+    `\\bexports\\.\\s*${escapeRegExp(name)}(?![\\w$])|_createNamedExportFrom\\(\\w+, '${escapeRegExp(name)}'|_createStarExport\\(|\\bmodule\\.exports\\b`,
   );
-  return isExported.test(code) || new RegExp(`\\b(?:interface|type)\\s+${literal(name)}(?![\\w$])`).test(text);
+  return isExported.test(code) || new RegExp(`\\b(?:interface|type)\\s+${escapeRegExp(name)}(?![\\w$])`).test(text);
 }
 
 /** The position of an import or re-export, or of a name in its braces. @param end the position of the module's name */
 function placeOf(text: string, end: number, name?: string): { line: number; column: number } {
   const keywords = [...text.matchAll(/\b(?:import|export)\b/g)];
   const start = keywords.findLast(({ index }) => index <= end)?.index ?? 0;
-  const named = name === undefined ? -1 : text.slice(start, end).search(new RegExp(`\\b${literal(name)}\\b`));
+  const named = name === undefined ? -1 : text.slice(start, end).search(new RegExp(`\\b${escapeRegExp(name)}\\b`));
   const before = text.slice(0, start + Math.max(0, named)).split('\n');
   return { line: before.length, column: before.at(-1)!.length + 1 };
 }

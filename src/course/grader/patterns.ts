@@ -1,4 +1,4 @@
-/** A regular expression that matches a text as it is. */
-export function literal(text: string): string {
+/** Escapes a text so that a regular expression matches it literally. */
+export function escapeRegExp(text: string): string {
   return text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 }

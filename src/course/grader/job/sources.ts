@@ -1,6 +1,6 @@
 import { memberPattern, ownerPattern } from '../languages/declarations.ts';
 import type { Language } from '../languages/language.ts';
-import { literal } from '../patterns.ts';
+import { escapeRegExp } from '../patterns.ts';
 import type { CompiledModule } from '../realm/program.ts';
 import type { Frame, Location, SourceFile } from '../verdict.ts';
 
@@ -65,7 +65,7 @@ export class Sources {
 
   /** The line that writes this key to a store, as `file:line`; undefined if there are several or none. */
   writeOf(key: string): string | undefined {
-    const write = new RegExp(`\\.[sS]et\\(\\s*(['"\`])${literal(key)}\\1`);
+    const write = new RegExp(`\\.[sS]et\\(\\s*(['"\`])${escapeRegExp(key)}\\1`);
     const places = [...this.original].flatMap(([file, lines]) =>
       lines.flatMap((line, index) => (write.test(line) ? [`${file}:${index + 1}`] : [])),
     );
@@ -75,7 +75,7 @@ export class Sources {
   /** Whether this is the entry's default export, and not a named one. */
   isDefaultExport(name: string): boolean {
     const isDefault = new RegExp(
-      `\\bexport\\s+default\\s+(?:(?:abstract|async|class|function)[\\s*]+)*${literal(name)}(?![\\w$])|\\b${literal(name)}\\s+as\\s+default\\b`,
+      `\\bexport\\s+default\\s+(?:(?:abstract|async|class|function)[\\s*]+)*${escapeRegExp(name)}(?![\\w$])|\\b${escapeRegExp(name)}\\s+as\\s+default\\b`,
     );
     return isDefault.test((this.original.get(this.entry) ?? []).join('\n'));
   }

@@ -1,5 +1,5 @@
 /** Finds the declarations of the names in a verdict. */
-import { literal } from '../patterns.ts';
+import { escapeRegExp } from '../patterns.ts';
 import { nameIn, type Language } from './language.ts';
 
 type Declarations = NonNullable<Language['declarations']>;
@@ -13,7 +13,7 @@ export function ownerPattern(language: Language | null, name: string): RegExp {
 /** @param language null for TypeScript */
 export function memberPattern(language: Language | null, owner: string, name: string): RegExp {
   const { method } = declarationsIn(language);
-  return new RegExp(fill(method, nameIn(language, name)).replaceAll('{owner}', () => literal(owner)));
+  return new RegExp(fill(method, nameIn(language, name)).replaceAll('{owner}', () => escapeRegExp(owner)));
 }
 
 function declarationsIn(language: Language | null): Declarations {
@@ -38,5 +38,5 @@ const ANYWHERE: Declarations = {
 };
 
 function fill(pattern: string, name: string): string {
-  return pattern.replaceAll('{name}', () => literal(name));
+  return pattern.replaceAll('{name}', () => escapeRegExp(name));
 }

@@ -1,5 +1,5 @@
 /** Texts of a verdict in the words of the learner's language. */
-import { literal } from '../patterns.ts';
+import { escapeRegExp } from '../patterns.ts';
 import type { CaseResult, Outcome, SourceFile } from '../verdict.ts';
 import { dialects, type Dialect } from './dialects.ts';
 import { nameIn, type Language } from './language.ts';
@@ -35,7 +35,7 @@ export function wordingOf(language: Language, sources: readonly SourceFile[]): W
 /** Replaces all identifiers in one pass, so no entry of a dialect depends on another one. */
 function identifiersOf({ identifiers, construction, notation }: Dialect): (text: string) => string {
   const whole = (name: string): string =>
-    `${/^\w/.test(name) ? '\\b' : ''}${literal(name)}${/\w$/.test(name) ? '\\b' : ''}`;
+    `${/^\w/.test(name) ? '\\b' : ''}${escapeRegExp(name)}${/\w$/.test(name) ? '\\b' : ''}`;
   const longestFirst = Object.keys(identifiers).toSorted((one, other) => other.length - one.length);
   const known = new RegExp(longestFirst.map(whole).join('|'), 'g');
   return (text) =>
