@@ -31,7 +31,7 @@ describe('programs written for Maelstrom', function () {
         const schedule = workload === 'broadcast' ? scheduleOf('1000000 partition 0 1+2, 2000000 heal') : [];
         const order = { ...ORDER, workload: WORKLOADS[workload], time: 3 * SECOND, recovery: 3 * SECOND, schedule };
         const launch = launcher([`./${program}`, variant], inProject('test/fixtures/maelstrom'));
-        const { judgement } = await runProgram(order, launch, realClock());
-        assert.equal(judgement.verdict, verdict, judgement.message);
+        const { judgment } = await runProgram(order, launch, realClock());
+        assert.equal(judgment.verdict, verdict, judgment.message);
       });
 });

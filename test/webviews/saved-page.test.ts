@@ -127,7 +127,7 @@ describe('a saved page', () => {
     const frame = (await open(await pageOf(session), {}, 'slide.html')).frameLocator('iframe');
     await frame.getByText('step 12 of').waitFor();
     await frame.getByRole('slider').press('End');
-    await frame.getByText(outcome.judgement.message).first().waitFor();
+    await frame.getByText(outcome.judgment.message).first().waitFor();
   });
 
   it('has a design’s drawing, and its table, whose rows open as runs', async () => {

@@ -58,7 +58,7 @@ export function feedbackOn(question: Question, answer: Answer, cameAbout: readon
     rubric: [],
     wrongNumbers: [],
     number: null,
-    ...judgementOf(question, answer, cameAbout),
+    ...judgmentOf(question, answer, cameAbout),
     solution: renderSolution(solutionOf(question)),
     ...mistakesAndDesignOf(question),
     followUps: [...question.followUps],
@@ -91,9 +91,9 @@ function mistakesAndDesignOf(question: Question): Pick<Feedback, 'mistakes' | 'd
   return { mistakes, ...(designs[0] && { design: designs[0].text }) };
 }
 
-type Judgement = Pick<Feedback, 'correct'> & Partial<Feedback>;
+type Judgment = Pick<Feedback, 'correct'> & Partial<Feedback>;
 
-function judgementOf(question: Question, answer: Answer, cameAbout: readonly boolean[]): Judgement {
+function judgmentOf(question: Question, answer: Answer, cameAbout: readonly boolean[]): Judgment {
   switch (question.kind) {
     case 'choice':
       return judgeChoice(question.options, answer);
@@ -139,10 +139,7 @@ function judgementOf(question: Question, answer: Answer, cameAbout: readonly boo
   }
 }
 
-function judgeChoice(
-  options: readonly { readonly right: boolean; readonly note: string }[],
-  answer: Answer,
-): Judgement {
+function judgeChoice(options: readonly { readonly right: boolean; readonly note: string }[], answer: Answer): Judgment {
   if (answer.kind !== 'choice' || !areOptions(answer.chosen, options.length))
     throw new UserError('Choose at least one of the options.');
   const missing = describeOmissions(

@@ -6,15 +6,15 @@ import { isSuccess, type Operation } from './operation.ts';
 import type { Order } from './order.ts';
 import { describeError, quoted } from './protocol.ts';
 import { malformed, MalformedAnswer, refusal } from './workloads/answers.ts';
-import type { Judgement } from './workloads/workload.ts';
+import type { Judgment } from './workloads/workload.ts';
 
-const NO_REQUESTS: Judgement = {
+const NO_REQUESTS: Judgment = {
   verdict: 'undecided',
   message: 'No client made a request, so there is nothing to judge. Raise the rate, or let the run last longer.',
   operations: [],
 };
 
-const NO_EVIDENCE: Judgement = {
+const NO_EVIDENCE: Judgment = {
   verdict: 'undecided',
   message:
     'No answer shows the effect of a write, so the run proves nothing. Check that reads return what was written, or let the run last longer.',
@@ -22,15 +22,15 @@ const NO_EVIDENCE: Judgement = {
 };
 
 /** @param operations in the order of their invocation */
-export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): Judgement {
+export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): Judgment {
   if (operations.length === 0) return NO_REQUESTS;
   const nameOf = (node: number): string => names[node]!;
   try {
-    const judgement = refusal(operations, order.workload, nameOf) ?? order.workload.judge(operations, order, nameOf);
-    if (judgement.verdict === 'violated') return judgement;
+    const judgment = refusal(operations, order.workload, nameOf) ?? order.workload.judge(operations, order, nameOf);
+    if (judgment.verdict === 'violated') return judgment;
     const { showsWrite } = order.workload;
-    const isVacuous = judgement.verdict === 'holds' && showsWrite && !operations.filter(isSuccess).some(showsWrite);
-    return unavailability(order, operations, nameOf) ?? (isVacuous ? NO_EVIDENCE : judgement);
+    const isVacuous = judgment.verdict === 'holds' && showsWrite && !operations.filter(isSuccess).some(showsWrite);
+    return unavailability(order, operations, nameOf) ?? (isVacuous ? NO_EVIDENCE : judgment);
   } catch (wrong) {
     if (wrong instanceof MalformedAnswer) return malformed(wrong, nameOf);
     throw wrong;
@@ -41,7 +41,7 @@ function unavailability(
   { availability = 0 }: Order,
   operations: readonly Operation[],
   nameOf: (node: number) => string,
-): Judgement | undefined {
+): Judgment | undefined {
   const failed = operations.filter((operation) => !isSuccess(operation));
   if (!failed[0] || operations.length - failed.length >= availability * operations.length) return undefined;
   const wanted = availability === 1 ? 'all' : `${Number((100 * availability).toFixed(4))}%`;
@@ -54,7 +54,7 @@ function unavailability(
 
 /** The failure is at the step that completed the last of the contradicting operations. */
 export function failureOf(
-  { verdict, message, operations, names: called }: Judgement,
+  { verdict, message, operations, names: called }: Judgment,
   { names }: Layout,
   steps: number,
 ): NonNullable<RunRecord['failure']> | null {

@@ -19,7 +19,7 @@ import type { Order } from './order.ts';
 import { Pacer, type Driver } from '../runtime/pacer.ts';
 import { ProgramError, type Clock, type Launch } from '../runtime/program.ts';
 import type { Body } from './protocol.ts';
-import type { Judgement } from './workloads/workload.ts';
+import type { Judgment } from './workloads/workload.ts';
 
 /** How long the requests at the end may take. */
 export const LAST_QUESTIONS: Micros = 10 * SECOND;
@@ -28,9 +28,9 @@ export const LAST_QUESTIONS: Micros = 10 * SECOND;
 const MAX_EVENTS = 3_000_000;
 
 export interface Recorded {
-  /** The whole run, with its failure where the judgement puts it. */
+  /** The whole run, with its failure where the judgment puts it. */
   readonly record: RunRecord;
-  readonly judgement: Judgement;
+  readonly judgment: Judgment;
   /** The clients' requests, in the order of their invocation. */
   readonly operations: readonly Operation[];
   /** Messages between nodes and services, without clients. Maelstrom counts them the same way. */
@@ -48,7 +48,7 @@ export class LiveRun {
   private readonly lives: readonly Turn[][][];
   private readonly operations: Operation[] = [];
   private busyClients: number;
-  private judgement: Judgement | undefined;
+  private judgment: Judgment | undefined;
 
   constructor(order: Order, launch: Launch, clock: Clock, begin: StartDriver = driveBySchedule) {
     const layout = new Layout(order);
@@ -66,7 +66,7 @@ export class LiveRun {
     const monitor = {
       afterStep: ({ lastAction }: Simulator<Body>) => {
         this.instances.follow(lastAction);
-        return this.busyClients === 0 && !this.judgement ? this.violations() : [];
+        return this.busyClients === 0 && !this.judgment ? this.violations() : [];
       },
       capture: () => null,
       restore: () => undefined,
@@ -113,27 +113,27 @@ export class LiveRun {
     return failure ? [{ property: WORKLOAD, ...failure }] : [];
   }
 
-  private judge(): Judgement {
+  private judge(): Judgment {
     const { order, layout, operations, instances } = this;
     operations.sort((one, other) => one.invoked.step - other.invoked.step);
-    return (this.judgement ??= instances.error
+    return (this.judgment ??= instances.error
       ? { verdict: 'violated', message: instances.error.message, operations: [] }
       : this.whole(judge(order, layout, operations)));
   }
 
   /** If a client was stopped before it had finished, a history without a violation so far is undecided. */
-  private whole(judgement: Judgement): Judgement {
-    return this.busyClients === 0 || judgement.verdict !== 'holds'
-      ? judgement
+  private whole(judgment: Judgment): Judgment {
+    return this.busyClients === 0 || judgment.verdict !== 'holds'
+      ? judgment
       : { verdict: 'undecided', message: 'The run ended before all clients were done.', operations: [] };
   }
 
   private result(): Recorded {
     const { layout, head, order, operations, driver } = this;
-    const judgement = this.judge();
+    const judgment = this.judge();
     const { length } = layout.names;
     return {
-      judgement,
+      judgment,
       operations,
       messages: this.countMessages(),
       record: {
@@ -146,7 +146,7 @@ export class LiveRun {
         nodes: this.lives.slice(0, length),
         steps: head.step,
         until: head.now,
-        failure: failureOf(judgement, layout, head.step),
+        failure: failureOf(judgment, layout, head.step),
       },
     };
   }

@@ -41,11 +41,11 @@ export async function performScene(
 /** The scene's run knows about violated workloads, but not about programs that ended early or open verdicts. */
 function failuresOf(
   { run, failures, time }: SceneRun<unknown>,
-  { judgement, record }: Outcome,
+  { judgment, record }: Outcome,
 ): readonly SceneFailure[] {
-  if (judgement.verdict === 'holds' || run.violations.length > 0) return failures;
+  if (judgment.verdict === 'holds' || run.violations.length > 0) return failures;
   const step = record.failure?.step ?? record.steps;
-  return [...failures, { step, time, kind: 'property', what: WORKLOAD, why: judgement.message, claim: null }];
+  return [...failures, { step, time, kind: 'property', what: WORKLOAD, why: judgment.message, claim: null }];
 }
 
 function storedPerformance(

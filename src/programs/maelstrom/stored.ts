@@ -10,7 +10,7 @@ import type { Workload } from './workloads/workload.ts';
 export async function storedProgramRun(
   program: string,
   { title, meaning }: Pick<Workload, 'title' | 'meaning'>,
-  { record, operations, judgement }: Recorded,
+  { record, operations, judgment }: Recorded,
 ): Promise<StoredRun> {
   const requests = operations.map((operation): ClientRequest => {
     const { client, request, invoked, returned } = operation;
@@ -20,7 +20,7 @@ export async function storedProgramRun(
       result: returned ? describeResult(operation) : null,
       from: invoked.time,
       to: returned?.time ?? null,
-      ...(judgement.operations.includes(operation) && { isWrong: true }),
+      ...(judgment.operations.includes(operation) && { isWrong: true }),
     };
   });
   return storedLearnerRun({ exercise: program, title, description: meaning, requests }, record);

@@ -4,7 +4,7 @@
  */
 import { format } from 'node:util';
 import { UserError, serializeError, deserializeError } from '../../shared/util/user-error.ts';
-import { Judgement } from '../../course/grader/realm/judgement.ts';
+import { Judgment } from '../../course/grader/realm/judgment.ts';
 import { withDeadline } from '../../course/grader/child/deadline.ts';
 import { openProgram } from '../../course/grader/child/open-program.ts';
 import type { Program } from '../../course/grader/realm/runtime.ts';
@@ -151,7 +151,7 @@ function blamed(error: unknown): unknown {
   if (error instanceof TimeUp)
     return new UserError(`${realm.entered ?? 'Your code'} doesn't return: is there a loop that never ends?`);
   if (error instanceof LearnerError) return new UserError(messageWithPlace(error));
-  return error instanceof Judgement ? new UserError(error.message) : error;
+  return error instanceof Judgment ? new UserError(error.message) : error;
 }
 
 function tell(answer: ProgramAnswer): void {

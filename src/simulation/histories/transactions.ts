@@ -1,7 +1,7 @@
 /** The isolation levels for histories of transactions. */
 import type { TransactionVerdict } from '../../engine/check/transactions/check.ts';
 import type { Value } from '../../engine/check/transactions/history.ts';
-import { judgeTransactions, type Judgement } from '../../engine/check/transactions/judge.ts';
+import { judgeTransactions, type Judgment } from '../../engine/check/transactions/judge.ts';
 import { LEVEL_NAMES, type Level } from '../../engine/check/transactions/levels.ts';
 import type { RawOperation } from '../../engine/check/import/events.ts';
 import { transactionsOf } from '../../engine/check/import/transactions.ts';
@@ -52,7 +52,7 @@ export function checkIsolation(operations: readonly RawOperation[], level: Level
   };
 }
 
-const VERDICTS: Readonly<Record<Finding['verdict'], (level: Level, result: Judgement) => string>> = {
+const VERDICTS: Readonly<Record<Finding['verdict'], (level: Level, result: Judgment) => string>> = {
   holds: (level) => `HOLDS: nothing in the history violates ${level}.`,
   violated: (level) => `VIOLATED: the history is not ${level}.`,
   undecided: (level, { repeated }) =>
@@ -71,7 +71,7 @@ function levelsOf({ strongest, undecided }: TransactionVerdict): string {
   return undecided.length === 0 ? allowed : `${allowed} Undecided: ${undecided.join(', ')}.`;
 }
 
-function unexplainedOf({ unexplained }: Judgement, operations: readonly RawOperation[]): string[] {
+function unexplainedOf({ unexplained }: Judgment, operations: readonly RawOperation[]): string[] {
   return unexplained.length === 0
     ? []
     : [

@@ -27,18 +27,18 @@ describe('a program written for Maelstrom', () => {
         const { type, txn } = message.body;
         replyTo(message, hands, { type: `${String(type)}_ok`, txn, offset: offset++, msgs: {}, offsets: {} });
       };
-      const { judgement, coverage } = await play(workload, () => forgetful, { consistency: 'read-uncommitted' });
-      assert.equal(judgement.verdict, 'undecided');
-      assert.match(judgement.message, /^No answer shows the effect of a write/);
+      const { judgment, coverage } = await play(workload, () => forgetful, { consistency: 'read-uncommitted' });
+      assert.equal(judgment.verdict, 'undecided');
+      assert.match(judgment.message, /^No answer shows the effect of a write/);
       assert.equal(coverage.observations, 0);
     });
 
   it('fails if it has lost something, and the panel repeats its run without the program', async () => {
     const outcome = await play('broadcast', gossip(false), { schedule: CUT });
-    const { judgement, record } = outcome;
-    assert.equal(judgement.verdict, 'violated');
+    const { judgment, record } = outcome;
+    assert.equal(judgment.verdict, 'violated');
     assert.equal(
-      judgement.message,
+      judgment.message,
       'n0 never got 14, nor 7 other values: n2 had acknowledged it, and the last read of n0 misses it.',
     );
     const session = await replayed(outcome);
@@ -46,7 +46,7 @@ describe('a program written for Maelstrom', () => {
     assert.equal(there.cursor.step, record.failure!.step);
     assert.deepEqual(
       there.properties.map(({ title, violation }) => [title, violation?.message]),
-      [['Every value reaches every node', judgement.message]],
+      [['Every value reaches every node', judgment.message]],
     );
     const blamed = there.elements.operations.filter(({ problem }) => problem).map(({ label }) => label);
     assert.deepEqual(blamed, ['broadcast 14', 'read']);
@@ -54,12 +54,12 @@ describe('a program written for Maelstrom', () => {
   });
 
   it('passes if it repeats itself, through a partition, a crash and another crash after the recovery', async () => {
-    const { judgement, statistics } = await play('broadcast', gossip(true), { schedule: CUT });
-    assert.equal(judgement.message, 'All 44 values are on every node.');
+    const { judgment, statistics } = await play('broadcast', gossip(true), { schedule: CUT });
+    assert.equal(judgment.message, 'All 44 values are on every node.');
     assert.deepEqual([statistics.unknown, statistics.refused], [0, 0]);
     const crashed = await play('broadcast', gossip(true), { schedule: CRASHES });
     assert.equal(crashed.record.nodes[1]!.length, 3, 'three lives');
-    assert.equal(crashed.judgement.verdict, 'holds');
+    assert.equal(crashed.judgment.verdict, 'holds');
   });
 
   it('counts messages between servers, but not those of clients', async () => {
@@ -86,7 +86,7 @@ describe('a program written for Maelstrom', () => {
     const outcome = await play('unique-ids', start, { latency: { kind: 'exponential', mean: 5_000 } });
     assert.deepEqual(started, ['n0', 'n1', 'n2']);
     assert.deepEqual(outcome.record.names, ['n0', 'n1', 'n2', 'c1', 'c2', 'c3', 'lin-tso', 'lww-kv']);
-    assert.equal(outcome.judgement.verdict, 'holds');
+    assert.equal(outcome.judgment.verdict, 'holds');
     const { cursor } = await (await replayed(outcome)).snapshot();
     assert.deepEqual([cursor.step, cursor.time], [outcome.record.steps, outcome.record.until]);
   });
@@ -108,17 +108,17 @@ describe('a program written for Maelstrom', () => {
       };
       return Object.assign(instance, { answersInit: true });
     };
-    const { judgement, operations } = await play('unique-ids', start, { schedule: CRASHES });
-    assert.equal(judgement.verdict, 'holds');
+    const { judgment, operations } = await play('unique-ids', start, { schedule: CRASHES });
+    assert.equal(judgment.verdict, 'holds');
     const lives = operations.flatMap(({ response }) => (response ? (response['id'] as number[]).slice(0, 1) : []));
     assert.deepEqual([...new Set(lives)].sort(), [0, 1, 2, 3, 4]);
   });
 
   it('may forward a request in the name of its client, to a node or a service', async () => {
-    const { judgement, statistics } = await play('lin-kv', (name) => (message, { events }) => {
+    const { judgment, statistics } = await play('lin-kv', (name) => (message, { events }) => {
       events.printed(JSON.stringify({ ...message, dest: name === 'n0' ? 'lin-kv' : 'n0' }));
     });
-    assert.deepEqual([judgement.verdict, statistics.unknown], ['holds', 0]);
+    assert.deepEqual([judgment.verdict, statistics.unknown], ['holds', 0]);
   });
 
   it('is caught with stale reads on a node whose client has waited for a long time', async () => {
@@ -131,11 +131,11 @@ describe('a program written for Maelstrom', () => {
         if (requests++ > 0) programFor('lin-kv', message.body['type'] === 'read' ? own : shared)(message, hands);
       };
     };
-    const { judgement } = await play('lin-kv', start, { time: 6_000_000, rate: 30 });
-    assert.equal(judgement.verdict, 'violated');
+    const { judgment } = await play('lin-kv', start, { time: 6_000_000, rate: 30 });
+    assert.equal(judgment.verdict, 'violated');
     const [key, isShared] = [
-      judgement.operations[0]!.request['key'],
-      judgement.operations.some(({ node }) => node !== 0),
+      judgment.operations[0]!.request['key'],
+      judgment.operations.some(({ node }) => node !== 0),
     ];
     assert.ok(Number(key) >= 12 && isShared, 'on a key that the others use by then');
   });
@@ -148,9 +148,9 @@ describe('a program written for Maelstrom', () => {
   it('stops when it is told to, and then proves nothing', async () => {
     const stopping = new AbortController();
     const progress = (time: number) => void (time < 500_000 || stopping.abort());
-    const { judgement, record } = await play('broadcast', gossip(true), {}, { signal: stopping.signal, progress });
+    const { judgment, record } = await play('broadcast', gossip(true), {}, { signal: stopping.signal, progress });
     const message = 'The run ended before all clients were done.';
-    assert.deepEqual(judgement, { verdict: 'undecided', message, operations: [] });
+    assert.deepEqual(judgment, { verdict: 'undecided', message, operations: [] });
     assert.ok(record.until < 600_000);
   });
 

@@ -41,13 +41,13 @@ export function* verdictOn(input: string): Iterable<string> {
   const changes = parse(`{${words.join(' ')}}`) as Partial<Order>;
   const order = { ...ORDER, workload: WORKLOADS[name as WorkloadName], ...changes };
   const [layout, operations] = [new Layout(order), lines.map(operationIn)];
-  const judgement = judge(order, layout, operations);
-  const { verdict, message, operations: blamed, numbers = [], lost } = judgement;
+  const judgment = judge(order, layout, operations);
+  const { verdict, message, operations: blamed, numbers = [], lost } = judgment;
   yield `${verdict}: ${message} [${blamed.map((operation) => operations.indexOf(operation) + 1).join(' ')}]`;
   yield* numbers.map((number) => number.join(': '));
   if (lost) yield `lost: ${JSON.stringify(lost)}`;
   if (!('detail' in changes)) return;
-  const failure = failureOf(judgement, layout, 999);
+  const failure = failureOf(judgment, layout, 999);
   for (const { step, node, text } of failure?.evidence ?? []) yield `step ${step}, node ${node}: ${text}`;
   yield `fails at step ${failure?.step ?? 'none'}; ${Object.entries(statisticsOf(operations, 6, order.workload))
     .map((entry) => entry.join(' '))

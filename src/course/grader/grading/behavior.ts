@@ -1,5 +1,5 @@
 import type { Context } from '../../../engine/sim/process.ts';
-import { Misuse } from '../realm/judgement.ts';
+import { Misuse } from '../realm/judgment.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode, encode } from '../realm/wire.ts';
 import type { SimulatedNode, SimulationOptions } from './api.ts';

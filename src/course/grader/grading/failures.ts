@@ -1,9 +1,9 @@
 import { inspectValue } from '../inspect.ts';
-import { Judgement } from '../realm/judgement.ts';
+import { Judgment } from '../realm/judgment.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 
 /** The learner's code doesn't do what the case asks. */
-export class ExpectationError extends Judgement {
+export class ExpectationError extends Judgment {
   readonly expected: string | undefined;
   readonly actual: string | undefined;
   /** The export or method at fault. */
@@ -32,7 +32,7 @@ export class ExpectationError extends Judgement {
 }
 
 /** A failure with its seed. */
-export class SeededFailure extends Judgement {
+export class SeededFailure extends Judgment {
   readonly seed: number;
   override readonly cause: unknown;
 

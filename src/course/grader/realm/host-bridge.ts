@@ -1,5 +1,5 @@
 import type { HostBridge, Outcome, WireError } from './bridge.ts';
-import { Judgement } from './judgement.ts';
+import { Judgment } from './judgment.ts';
 import { deterministicMath } from './math.ts';
 import { resolveImport } from './program.ts';
 import type { Realm } from './realm.ts';
@@ -101,7 +101,7 @@ function callBack(realm: Realm, id: number, values: string): Outcome {
     return `v${encode(callback(...(decode(values) as unknown[])))}`;
   } catch (error) {
     // Errors of a callback are thrown in the learner's code. A verdict isn't, because nobody may catch it.
-    if (error instanceof Judgement || !(error instanceof Error)) throw error;
+    if (error instanceof Judgment || !(error instanceof Error)) throw error;
     return `t${encode(error)}`;
   }
 }

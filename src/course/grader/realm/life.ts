@@ -1,6 +1,6 @@
 import { isSyncTimer, SYNC_TIMER } from '../../../engine/sim/timer.ts';
 import type { GuestBridge, Outcome } from './bridge.ts';
-import { Misuse } from './judgement.ts';
+import { Misuse } from './judgment.ts';
 import type { Machine } from './machine.ts';
 import type { Realm } from './realm.ts';
 import { Task } from './task.ts';

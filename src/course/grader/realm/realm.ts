@@ -5,7 +5,7 @@
 import type { Frame } from '../verdict.ts';
 import type { GuestBridge, Outcome, WireError } from './bridge.ts';
 import { hostBridge } from './host-bridge.ts';
-import { Misuse } from './judgement.ts';
+import { Misuse } from './judgment.ts';
 import { LearnerError } from './learner-error.ts';
 import { Life } from './life.ts';
 import type { Machine } from './machine.ts';

@@ -11,7 +11,7 @@ import { checkTransactions, type TransactionCheckOptions, type TransactionVerdic
 import type { Key, MicroOperation, Transaction, TransactionHistory, Value } from './history.ts';
 import { isAtLeast, RULED_OUT_BY, strongestOf, type Level } from './levels.ts';
 
-export interface Judgement extends TransactionVerdict {
+export interface Judgment extends TransactionVerdict {
   /** Transactions that no order explains, if a search found that. */
   readonly unexplained: readonly number[];
   /** A value that was read and that several transactions wrote, if it leaves levels undecided. */
@@ -35,7 +35,7 @@ const BUDGET: Budget = { moves: 300_000, bytes: 200_000_000 };
  * @param initial the initial value of each register; empty by default
  * @throws UserError for an invalid history
  */
-export function judgeTransactions(history: TransactionHistory, initial?: Value): Judgement {
+export function judgeTransactions(history: TransactionHistory, initial?: Value): Judgment {
   const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const initialValues = new Map(initial === undefined ? [] : [...keys].map((key) => [key, initial]));
   const inferred = checkTransactions(history, { initialValues });
@@ -74,7 +74,7 @@ function search(
   verdict: TransactionVerdict,
   history: TransactionHistory,
   initialValues: ReadonlyMap<Key, Value>,
-): Judgement {
+): Judgment {
   const repeated = repeatedIn(history, initialValues);
   const isOpen = (level: Level) => !verdict.ruledOut.includes(level);
   const strict = isOpen('strict-serializable') ? findOrder(history, initialValues, true) : undefined;

@@ -52,7 +52,7 @@ export async function runMaelstrom(args: readonly string[], context: Terminal, m
       writeFile(values.run, JSON.stringify(await storedProgramRun(program, order.workload, outcome)));
       print(`\nThe run is in ${values.run}: open it with "Open Saved Run…" in VS Code.`);
     }
-    return EXIT_CODES[outcome.judgement.verdict];
+    return EXIT_CODES[outcome.judgment.verdict];
   } finally {
     forget();
     const whereabouts = logs.close();

@@ -1,7 +1,7 @@
 /** What `dsim maelstrom` says about a run, to people and to programs. */
 import type { Order } from '../../../programs/maelstrom/order.ts';
 import type { Outcome } from '../../../programs/maelstrom/run.ts';
-import type { Judgement } from '../../../programs/maelstrom/workloads/workload.ts';
+import type { Judgment } from '../../../programs/maelstrom/workloads/workload.ts';
 import { counted } from '../../../simulation/catalog/kit/format.ts';
 import { coveredLine } from '../../../simulation/scenario/coverage.ts';
 
@@ -11,7 +11,7 @@ const MAX_LOST = 15;
 
 const VERDICTS = { holds: 'HOLDS', violated: 'VIOLATED', undecided: 'UNDECIDED' } as const;
 
-export function reportOf({ judgement, statistics, record, coverage }: Outcome): string {
+export function reportOf({ judgment, statistics, record, coverage }: Outcome): string {
   const { operations, refused, unknown, messages, messagesPerOperation, latency } = statistics;
   const numbers = [
     [
@@ -19,13 +19,13 @@ export function reportOf({ judgement, statistics, record, coverage }: Outcome): 
       `${operations}: ${operations - refused - unknown} ok, ${refused} refused, ${unknown} of unknown outcome`,
     ],
     ['latency', latency],
-    ...(judgement.numbers ?? []),
-    ...lostRows(judgement.lost),
+    ...(judgment.numbers ?? []),
+    ...lostRows(judgment.lost),
     ['messages between servers', `${messages}, ${messagesPerOperation.toFixed(2)} per operation`],
   ] as const;
   const width = Math.max(...numbers.map(([name]) => name.length));
   return [
-    `${VERDICTS[judgement.verdict]}: ${judgement.message}`,
+    `${VERDICTS[judgment.verdict]}: ${judgment.message}`,
     ...(record.failure?.evidence ?? []).map(({ text }) => `  ${text}`),
     coveredLine(coverage),
     '',
@@ -33,7 +33,7 @@ export function reportOf({ judgement, statistics, record, coverage }: Outcome): 
   ].join('\n');
 }
 
-function lostRows(lost: Judgement['lost'] = {}): readonly (readonly [name: string, value: string])[] {
+function lostRows(lost: Judgment['lost'] = {}): readonly (readonly [name: string, value: string])[] {
   const all = Object.entries(lost);
   const rows = all.slice(0, MAX_NODES).map(([node, values]) => {
     const rest = values.length > MAX_LOST ? ` and ${values.length - MAX_LOST} more` : '';
@@ -43,8 +43,8 @@ function lostRows(lost: Judgement['lost'] = {}): readonly (readonly [name: strin
   return isCut ? [...rows, ['', `--json has all that was lost, on ${counted(all.length, 'node')}`]] : rows;
 }
 
-export function dataOf({ workload, seed }: Order, { judgement, statistics, record }: Outcome): unknown {
-  const { verdict, message, lost, numbers = [] } = judgement;
+export function dataOf({ workload, seed }: Order, { judgment, statistics, record }: Outcome): unknown {
+  const { verdict, message, lost, numbers = [] } = judgment;
   return {
     workload: workload.name,
     seed,

@@ -10,7 +10,7 @@ import type { Assessment, ItemState, Question } from '../../../course/pack/model
 import { idOf, questionKey, type Progress } from '../../../course/progress/progress.ts';
 import { Disposables } from '../disposables.ts';
 import type { PanelContent } from './content.ts';
-import { judge, type Judgement } from './judge.ts';
+import { judge, type Judgment } from './judge.ts';
 import { questionAt } from './question-sets.ts';
 import type { QuestionsPanelServices } from './questions.ts';
 
@@ -51,17 +51,17 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     openDesign: async () => null,
   };
   private readonly services: QuestionsPanelServices;
-  private readonly judgement: Judgement;
+  private readonly judgment: Judgment;
   private readonly assessment: Assessment;
   private readonly disposables = new Disposables();
   private round: number;
   private current: number;
 
   /** Continues the unfinished round, or begins a new one. @param before the result of `restoreData` */
-  constructor(services: QuestionsPanelServices, judgement: Judgement, assessment: Assessment, before: unknown) {
+  constructor(services: QuestionsPanelServices, judgment: Judgment, assessment: Assessment, before: unknown) {
     const { vscode, progress } = services;
     this.services = services;
-    this.judgement = judgement;
+    this.judgment = judgment;
     this.assessment = assessment;
     this.title = vscode.l10n.t('Assessment: {0}', assessment.title);
     const saved = before === undefined ? undefined : v.parse(Saved, before);
@@ -86,7 +86,7 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     const isOver = this.isOver;
     const learner = { id: vscode.env.machineId, written: '' };
     const views = this.questions.map((question) => ({
-      ...this.judgement.questionView(question, this.stateOf(question, isOver), learner),
+      ...this.judgment.questionView(question, this.stateOf(question, isOver), learner),
       id: `${this.round}/${question.questionId}`,
     }));
     const question = this.question(this.current);
@@ -101,7 +101,7 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
       assessment: { isOver, results: resultsOf(progress.current, this.assessment) },
       current: this.current,
       answer: given,
-      feedback: isOver && given ? await judge(this.judgement, question, given, packId).catch(() => null) : null,
+      feedback: isOver && given ? await judge(this.judgment, question, given, packId).catch(() => null) : null,
       comingBack: null,
       next: await this.services.next.title(),
     };
@@ -154,7 +154,7 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     const asked = this.current;
     const question = this.question(asked);
     const key = questionKey(this.assessment, question);
-    const { correct } = await judge(this.judgement, question, answer, this.assessment.packId);
+    const { correct } = await judge(this.judgment, question, answer, this.assessment.packId);
     if (!this.isAnswered(question)) {
       await this.services.written.keep(idOf(key), JSON.stringify(answer));
       // Another window may have stored an answer first.

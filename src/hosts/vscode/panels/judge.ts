@@ -3,13 +3,13 @@ import type { Question } from '../../../course/pack/model.ts';
 import type { RunService } from '../scenario/run-service.ts';
 
 /** The Markdown renderer and the grading code are imported with the first question. */
-export type Judgement = typeof import('../../../course/practice/questions.ts') & {
+export type Judgment = typeof import('../../../course/practice/questions.ts') & {
   /** For each claim, whether it comes true in the run. @param packId of the pack that has the scenario */
   evaluateClaims(scenario: string, claims: readonly string[], packId: string): Promise<readonly boolean[]>;
 };
 
 /** @param runService runs the programs of packs */
-export async function judgementWith(runService: Pick<RunService, 'create'>): Promise<Judgement> {
+export async function judgmentWith(runService: Pick<RunService, 'create'>): Promise<Judgment> {
   return {
     ...(await import('../../../course/practice/questions.ts')),
     async evaluateClaims(scenario, claims, packId) {
@@ -40,13 +40,8 @@ export async function judgementWith(runService: Pick<RunService, 'create'>): Pro
  * @param packId of the pack that has the question
  * @throws UserError if the answer doesn't fit the question
  */
-export async function judge(
-  judgement: Judgement,
-  question: Question,
-  answer: Answer,
-  packId: string,
-): Promise<Feedback> {
-  if (question.kind !== 'what-happens-next') return judgement.feedbackOn(question, answer);
+export async function judge(judgment: Judgment, question: Question, answer: Answer, packId: string): Promise<Feedback> {
+  if (question.kind !== 'what-happens-next') return judgment.feedbackOn(question, answer);
   const claims = question.outcomes.map(({ claim }) => claim);
-  return judgement.feedbackOn(question, answer, await judgement.evaluateClaims(question.scenario, claims, packId));
+  return judgment.feedbackOn(question, answer, await judgment.evaluateClaims(question.scenario, claims, packId));
 }

@@ -29,7 +29,7 @@ import { checkedDrill } from './drill.ts';
 import { FieldEditor } from './edited-field.ts';
 import { hostFigures } from './figures/methods.ts';
 import type { FindFigure } from './figures/runs.ts';
-import { judge, type Judgement } from './judge.ts';
+import { judge, type Judgment } from './judge.ts';
 import { isFinished, questionAt, SavedSet, stateIn, type AskedQuestion, type QuestionSet } from './question-sets.ts';
 import type { QuestionsPanelServices } from './questions.ts';
 import { servePicture } from './solution-picture.ts';
@@ -48,12 +48,12 @@ type Saved = v.InferOutput<typeof Saved>;
 /** @param compose creates a set, or recreates a saved one */
 export async function questionSetPanel(
   services: QuestionsPanelServices,
-  judgement: Judgement,
+  judgment: Judgment,
   compose: (saved?: SavedSet) => Promise<QuestionSet>,
   before: unknown,
 ): Promise<PanelContent<QuestionsContract>> {
   const saved = before === undefined ? undefined : v.parse(Saved, before);
-  const content = new QuestionsContent(services, compose, judgement, await compose(saved?.set), saved);
+  const content = new QuestionsContent(services, compose, judgment, await compose(saved?.set), saved);
   await content.restore();
   return content;
 }
@@ -116,7 +116,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   };
   private readonly services: QuestionsPanelServices;
   private readonly compose: () => Promise<QuestionSet>;
-  private readonly judgement: Judgement;
+  private readonly judgment: Judgment;
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
   private set: QuestionSet;
@@ -137,14 +137,14 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   constructor(
     services: QuestionsPanelServices,
     compose: () => Promise<QuestionSet>,
-    judgement: Judgement,
+    judgment: Judgment,
     set: QuestionSet,
     saved: Saved | undefined,
   ) {
     const { vscode, course, progress } = services;
     this.services = services;
     this.compose = compose;
-    this.judgement = judgement;
+    this.judgment = judgment;
     this.set = set;
     this.title = set.tabTitle;
     this.methods = { ...this.ownMethods, ...hostFigures(vscode, this.disposables, () => this.figures()).methods };
@@ -183,7 +183,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   /** Grades the answer that was there before the window was reloaded. */
   async restore(): Promise<void> {
     if (this.given)
-      this.feedback = await judge(this.judgement, this.shown.question, this.given, this.shown.topic.packId).catch(
+      this.feedback = await judge(this.judgment, this.shown.question, this.given, this.shown.topic.packId).catch(
         () => null,
       );
     if (!this.feedback) this.given = null;
@@ -200,7 +200,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
         written: isPractice ? '' : written.of(idOf(questionKey(topic, question))),
       };
       return {
-        ...this.judgement.questionView(question, stateIn(this.set, asked, progress.current), learner),
+        ...this.judgment.questionView(question, stateIn(this.set, asked, progress.current), learner),
         id,
         topic: isPractice ? topic.title : '',
         ...(question.kind === 'design' && {
@@ -353,7 +353,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
 
   private async answer(answer: Answer): Promise<QuestionsState> {
     const asked = this.shown;
-    const feedback = await judge(this.judgement, asked.question, answer, asked.topic.packId);
+    const feedback = await judge(this.judgment, asked.question, answer, asked.topic.packId);
     const { correct } = feedback;
     this.editor.close();
     const key = questionKey(asked.topic, asked.question);
@@ -372,14 +372,14 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   }
 
   private async judgeWritten(marks: Marks): Promise<QuestionsState> {
-    await this.recordCovered(this.judgement.coveredBy(this.shown.question, this.given, marks));
+    await this.recordCovered(this.judgment.coveredBy(this.shown.question, this.given, marks));
     return this.state();
   }
 
   /** @param covered the points of the rubric that the answer covers */
   private async recordCovered(covered: readonly number[]): Promise<void> {
     const { topic, question } = this.shown;
-    const right = this.judgement.isCovered(question, covered) && !this.design?.findings.problems.length;
+    const right = this.judgment.isCovered(question, covered) && !this.design?.findings.problems.length;
     await this.services.progress.update((before, now) => answered(before, questionKey(topic, question), right, now));
     if (this.shown.question === question) this.isJudged = true;
   }

@@ -9,7 +9,7 @@ import type { VsCode } from '../host.ts';
 import type { LanguageModels } from '../language-model/language-models.ts';
 import type { RunService } from '../scenario/run-service.ts';
 import type { PanelKind } from './content.ts';
-import { judgementWith } from './judge.ts';
+import { judgmentWith } from './judge.ts';
 import { assessmentOf, questionSet, QuestionsSubject, type AskedQuestion, type SavedSet } from './question-sets.ts';
 import type { Found } from './simulation/subject.ts';
 
@@ -41,16 +41,16 @@ export function questionsPanel(services: QuestionsPanelServices): PanelKind<Ques
     subject: QuestionsSubject,
     choose,
     async open(subject, before) {
-      const judgement = await judgementWith(services.runService);
+      const judgment = await judgmentWith(services.runService);
       if ('assessment' in subject) {
         const { AssessmentContent } = await import('./assessment.ts');
         const assessment = assessmentOf(vscode, await course.catalog(), subject.assessment);
-        return new AssessmentContent(services, judgement, assessment, before);
+        return new AssessmentContent(services, judgment, assessment, before);
       }
       const compose = async (kept?: SavedSet) =>
         questionSet(vscode, await course.catalog(), progress, subject, progress.clock(), kept);
       const { questionSetPanel } = await import('./one-by-one.ts');
-      return questionSetPanel(services, judgement, compose, before);
+      return questionSetPanel(services, judgment, compose, before);
     },
   };
 }

@@ -25,7 +25,7 @@ export interface Setting {
   readonly consistency: string;
 }
 
-export interface Judgement {
+export interface Judgment {
   readonly verdict: 'holds' | 'violated' | 'undecided';
   /** The verdict in a sentence, including the violation. */
   readonly message: string;
@@ -54,5 +54,5 @@ export interface Workload {
   readonly showsWrite?: (operation: Success) => boolean;
   /** @param client its position among the clients */
   script(client: number, setting: Setting): Script;
-  judge(operations: readonly Operation[], setting: Setting, nameOf: (node: number) => string): Judgement;
+  judge(operations: readonly Operation[], setting: Setting, nameOf: (node: number) => string): Judgment;
 }

@@ -14,7 +14,7 @@ function withFewValues(history: TransactionHistory): TransactionHistory {
   return history.map((transaction) => ({ ...transaction, operations: transaction.operations.map(few) }));
 }
 
-describe('the judgement of a recorded history', () => {
+describe('the judgment of a recorded history', () => {
   it('counts real time for registers as it does for plain reads and writes', () => {
     const { ruledOut, strongest } = judgeTransactions(historyOf('wx1 ; wx2 ; rx=1'));
     assert.ok(ruledOut.includes('strict-serializable'));
@@ -24,7 +24,7 @@ describe('the judgement of a recorded history', () => {
   it('is exact for strict serializability, and rules out no level that explains the history', () => {
     const outcomes = { allowed: 0, ruledOut: 0 };
     for (let seed = 1; seed <= seeds(600); seed++) {
-      const { history, kind } = randomHistory(Random.fromSeed(seed).split('judgement'));
+      const { history, kind } = randomHistory(Random.fromSeed(seed).split('judgment'));
       if (kind === 'list') continue;
       const { ruledOut, allowed } = judgeTransactions(history);
       const isStrict = isSerializable(history, 'real-time');

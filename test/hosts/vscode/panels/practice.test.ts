@@ -53,7 +53,7 @@ describe('practice in the question panel', () => {
     assert.notEqual(questions[0]?.id, first.questions[1]?.id, 'What was entered before would show again.');
   });
 
-  it("uses a language model's review as the judgement, until the next attempt", async () => {
+  it("uses a language model's review as the judgment, until the next attempt", async () => {
     const sent: unknown[] = [];
     const missed = [2, 3, 4].map((point) => ({ point, verdict: 'missed' }));
     const reply = { points: [{ point: 1, verdict: 'met', quote: 'Because.' }, ...missed], summary: 'Right. Say why.' };
@@ -81,7 +81,7 @@ describe('practice in the question panel', () => {
     assert.equal((await panel.methods.retry(null, signal)).review, undefined);
   });
 
-  it('allows a new judgement of a written answer after another attempt', async () => {
+  it('allows a new judgment of a written answer after another attempt', async () => {
     const panel = await open();
     await panel.methods.show({ question: 2 }, signal);
     const text = { kind: 'text', text: 'Because.' } as const;

@@ -1,4 +1,4 @@
-import { Misuse } from '../../realm/judgement.ts';
+import { Misuse } from '../../realm/judgment.ts';
 import type { SearchOptions } from '../api.ts';
 
 const BOUNDS = ['crashes', 'crashable', 'restarts', 'losses', 'duplications', 'timers', 'synchronous'];

@@ -26,7 +26,7 @@ import type { Disposable } from '../../disposables.ts';
 import { inBackground } from '../../errors.ts';
 import { Conversation, type Runs } from '../../language-model/conversation.ts';
 import { Reader } from '../../language-model/reader.ts';
-import { judgementWith } from '../judge.ts';
+import { judgmentWith } from '../judge.ts';
 import type { SavedSet } from '../question-sets.ts';
 import type { InterviewServices } from './kind.ts';
 import { practicedTopics, practiceLater } from './practice.ts';
@@ -115,9 +115,9 @@ export class Session implements Disposable {
   /** Finds out what happens next, if the question asks that. */
   async runScenario({ id, topic, question }: Asked): Promise<void> {
     if (question.kind !== 'what-happens-next') return;
-    const judgement = await judgementWith(this.services.runService);
+    const judgment = await judgmentWith(this.services.runService);
     const claims = question.outcomes.map(({ claim }) => claim);
-    this.outcomes.set(id, await judgement.evaluateClaims(question.scenario, claims, topic.packId));
+    this.outcomes.set(id, await judgment.evaluateClaims(question.scenario, claims, topic.packId));
   }
 
   /** Makes a move in the flow or a deep dive. A flow that is handed in is searched first. */
