@@ -15,7 +15,7 @@ import { inProject } from '../../scripts/lib/project.ts';
 import { Colors } from '../../src/hosts/language-server/semantic-tokens.ts';
 import { accountOf } from '../../src/simulation/scenario/account.ts';
 import { sceneOf } from '../../src/simulation/scenario/compile/compile.ts';
-import { edited, inRaft, language, open, type Opened } from '../hosts/language-server/editor.ts';
+import { applyEdits, inRaft, language, open, type Opened } from '../hosts/language-server/editor.ts';
 import { examples } from '../harness/expected.ts';
 
 const { lsp, validation } = language;
@@ -68,7 +68,7 @@ async function* problems(opened: Opened): AsyncIterable<string> {
       ...(await actionsAt(range, ['refactor'])),
     ];
     for (const { title, isPreferred, edit } of actions) {
-      const changed = edited(text, edit!.changes![uri]!)
+      const changed = applyEdits(text, edit!.changes![uri]!)
         .split('\n')
         .filter((line) => !text.split('\n').includes(line));
       yield `  ${title}${isPreferred ? ' (preferred)' : ''}: ${changed.join(' ¶ ')}`;

@@ -24,8 +24,8 @@ export async function runIsolated(
   const progress = new Progress(sink);
   let first: Outcome | undefined;
   for (const id of cases) {
-    const { hear } = progress.ofNextProcess();
-    const builder = new VerdictBuilder([id], hear);
+    const { handleEvent } = progress.ofNextProcess();
+    const builder = new VerdictBuilder([id], handleEvent);
     const outcome = await run(id, builder);
     if (outcome.kind !== 'completed') {
       if (outcome.kind === 'cancelled' || progress.running === undefined) return outcome;
@@ -64,7 +64,7 @@ export async function runEveryCase(request: GradeRequest, sink: EventSink, run: 
     first ??= outcome;
     const { message, location } = outcome;
     const durationMs = performance.now() - running.since;
-    sink.hear({
+    sink.handleEvent({
       kind: 'case-ended',
       result: { id: running.id, state: 'errored', message, ...(location && { location }), durationMs },
     });
@@ -92,12 +92,12 @@ class Progress {
     let isRepeating = this.hasLoaded;
     this.hasLoaded = true;
     return {
-      hear: (event) => {
+      handleEvent: (event) => {
         if (event.kind === 'case-started') {
           isRepeating = false;
           this.running = { id: event.id, since: performance.now() };
         } else if (event.kind === 'case-ended') this.running = undefined;
-        if (!isRepeating) this.sink.hear(event);
+        if (!isRepeating) this.sink.handleEvent(event);
       },
     };
   }

@@ -178,7 +178,7 @@ class ProcessGrader implements Grader {
         clearTimeout(timer);
         timer = setTimeout(() => end(outcome), seconds * 1_000);
       };
-      const hear = (message: ChildMessage): void => {
+      const handleMessage = (message: ChildMessage): void => {
         switch (message.kind) {
           case 'ready':
             this.warnOf(message.openings);
@@ -209,7 +209,7 @@ class ProcessGrader implements Grader {
               debug?.onListening({ host: '127.0.0.1', port: message.debugPort, folder: job.program?.folder });
             return;
           case 'event':
-            builder.hear(message.event);
+            builder.handleEvent(message.event);
             return;
           case 'ended':
             end(message.outcome);
@@ -223,7 +223,7 @@ class ProcessGrader implements Grader {
         });
       child.idle(false);
       void child.ended.then((exit) => end(this.disposed ? { kind: 'cancelled' } : outcomeOf(exit, limits)));
-      child.listen(hear);
+      child.listen(handleMessage);
     });
   }
 

@@ -6,7 +6,7 @@ import type { VerdictBuilder } from './verdict-builder.ts';
 import type { GradeEvent, GradeOptions, GradeRequest, Outcome } from './verdict.ts';
 
 /** Receives the events of a run. */
-export type EventSink = Pick<VerdictBuilder, 'hear'>;
+export type EventSink = Pick<VerdictBuilder, 'handleEvent'>;
 
 type Run = (request: GradeRequest, options: GradeOptions, sink: EventSink) => Promise<Outcome>;
 
@@ -32,7 +32,7 @@ export async function runInTwoProcesses(
   const second = run(
     { ...request, cases: request.cases.slice(count) },
     { signal },
-    { hear: (event) => later.push(event) },
+    { handleEvent: (event) => later.push(event) },
   );
   const outcome = await run({ ...request, cases: request.cases.slice(0, count) }, options, sink);
   if (outcome.kind !== 'completed') stopping.abort();
@@ -40,6 +40,6 @@ export async function runInTwoProcesses(
   if (outcome.kind !== 'completed') return outcome;
   // Both processes load the code. The events of loading were already passed on once.
   const begun = later.findIndex(({ kind }) => kind === 'case-started');
-  if (begun >= 0) for (const event of later.slice(begun)) sink.hear(event);
+  if (begun >= 0) for (const event of later.slice(begun)) sink.handleEvent(event);
   return other;
 }

@@ -14,7 +14,7 @@ export class VerdictBuilder {
   }
 
   /** Takes an event from the child. Ignores cases that were not requested or have already ended. */
-  hear(event: GradeEvent): void {
+  handleEvent(event: GradeEvent): void {
     if (event.kind === 'case-started') {
       if (!this.isOpen(event.id)) return;
       this.running = event.id;

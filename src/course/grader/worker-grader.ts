@@ -114,7 +114,7 @@ function supervise(
       if (hasEnded) return;
       const message = data as WorkerMessage;
       if (message.kind === 'begun') endAfter(allowed + GRACE_SECONDS, timedOut(allowed));
-      else if (message.kind === 'event') sink.hear(message.event);
+      else if (message.kind === 'event') sink.handleEvent(message.event);
       else end(message.outcome);
     });
     signal.addEventListener('abort', cancel);

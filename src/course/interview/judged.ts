@@ -12,11 +12,11 @@ export type Judged =
   | { readonly judgment?: undefined; readonly why: string };
 
 /** @param asked undefined if the drawing states its own load and goals */
-export function judged(design: string, asked: Conditions | undefined, confirmed = NOTHING_CONFIRMED): Judged {
-  return judgedModel(readModel(design), asked, confirmed);
+export function judgeDrawing(design: string, asked: Conditions | undefined, confirmed = NOTHING_CONFIRMED): Judged {
+  return tryJudgeModel(readModel(design), asked, confirmed);
 }
 
-function judgedModel(model: DesignModel, asked: Conditions | undefined, confirmed: Confirmations): Judged {
+function tryJudgeModel(model: DesignModel, asked: Conditions | undefined, confirmed: Confirmations): Judged {
   try {
     const conditions = asked ?? ownConditions(runnable(model));
     return { judgment: judgeModel(model, conditions, confirmed), conditions };
@@ -35,11 +35,11 @@ export function stillConfirmed(
 ): Confirmations {
   if (before === now) return { paths, answers };
   const models = [readModel(before), readModel(now)] as const;
-  const [was, is] = models.map((model) => judgedModel(model, conditions, { paths: {}, answers }).judgment);
+  const [was, is] = models.map((model) => tryJudgeModel(model, conditions, { paths: {}, answers }).judgment);
   if (!was || !is) return NOTHING_CONFIRMED;
   const [oldBoxes, boxes] = [boxesIn(models[0]), boxesIn(models[1])];
   const hasNewBox = boxes.some((id) => !oldBoxes.includes(id));
-  const [said, says] = models.map((model) => judgedModel(model, conditions, { paths, answers: {} }).judgment);
+  const [said, says] = models.map((model) => tryJudgeModel(model, conditions, { paths, answers: {} }).judgment);
 
   const keptPaths = Object.entries(paths).filter(
     ([name, path]) => pathOf(was, name) === pathOf(is, name) && path.every((id) => boxes.includes(id)),

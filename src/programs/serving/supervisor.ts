@@ -42,7 +42,7 @@ export class Supervisor {
   private launch(id: number): number | undefined {
     const { commandOf, print, failed } = this.plan;
     const launched = launcher(commandOf(id), '.')('', {
-      printed: (line) => this.hear(id, line),
+      printed: (line) => this.handleLine(id, line),
       logged: (line) => print(`n${id}: ${line}`),
       refused: (why) => failed(new ProgramError(`n${id} ${why}.`)),
       ended: (how) => {
@@ -57,7 +57,7 @@ export class Supervisor {
     return launched.pid;
   }
 
-  private hear(id: number, line: string): void {
+  private handleLine(id: number, line: string): void {
     const { groups, print } = this.plan;
     const fields = (fieldsIn(line) ?? {}) as Record<string, unknown>;
     if (!('role' in fields)) return line === '{}' ? undefined : print(`n${id}: ${line}`);

@@ -30,23 +30,23 @@ async function played(needs: Readonly<Record<string, Needs>>, more?: Partial<Gra
   const outcome = await runEveryCase(
     { ...request('', ''), cases: Object.keys(needs), limits: { seconds: 20, memory: 64 }, ...more },
     {
-      hear(event) {
+      handleEvent(event) {
         if (event.kind === 'case-ended') log.push(told(event.result));
         else if (event.kind === 'output') log.push(`  output: ${event.text}`);
       },
     },
-    async ({ cases, limits }, { hear }) => {
+    async ({ cases, limits }, { handleEvent }) => {
       log.push(`a process with ${limits.seconds} s`);
-      hear({ kind: 'output', text: 'loaded' });
+      handleEvent({ kind: 'output', text: 'loaded' });
       let left = limits.seconds;
       for (const id of cases) {
         const need = needs[id]!;
-        if (id !== 'between') hear({ kind: 'case-started', id });
+        if (id !== 'between') handleEvent({ kind: 'case-started', id });
         if (typeof need === 'object') return need;
         if (typeof need === 'string') return { kind: 'timed-out', message: '', hangs: need };
         left -= need;
         if (left < 0) return { kind: 'timed-out', message: '' };
-        hear({ kind: 'case-ended', result: { id, state: 'passed', message: '', durationMs: 0 } });
+        handleEvent({ kind: 'case-ended', result: { id, state: 'passed', message: '', durationMs: 0 } });
       }
       return { kind: 'completed' };
     },

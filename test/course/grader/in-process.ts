@@ -16,7 +16,7 @@ export async function gradeInProcess(asked: GradeRequest): Promise<Verdict & { r
   process.removeAllListeners('unhandledRejection').on('unhandledRejection', () => undefined);
   try {
     const open = () => openSandbox(job, () => undefined);
-    return { ...builder.finish(await runJob(job, open, (event) => builder.hear(event))), events };
+    return { ...builder.finish(await runJob(job, open, (event) => builder.handleEvent(event))), events };
   } finally {
     process.removeAllListeners('unhandledRejection');
     for (const listener of listeners) process.on('unhandledRejection', listener);

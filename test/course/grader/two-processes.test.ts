@@ -14,12 +14,12 @@ function running(first: Outcome, second: Outcome) {
   const outcome = runInTwoProcesses(
     ASKED,
     {},
-    { hear: (event) => heard.push(event.kind === 'case-started' ? event.id : event.kind) },
+    { handleEvent: (event) => heard.push(event.kind === 'case-started' ? event.id : event.kind) },
     async ({ cases }, { signal }, hearer) => {
       signals.push(signal);
-      if (cases.includes('a') || second.kind !== 'cancelled') hearer.hear(PRINTED);
+      if (cases.includes('a') || second.kind !== 'cancelled') hearer.handleEvent(PRINTED);
       if (cases.includes('a')) await new Promise((resolve) => setImmediate(resolve));
-      for (const id of cases) hearer.hear({ kind: 'case-started', id });
+      for (const id of cases) hearer.handleEvent({ kind: 'case-started', id });
       return cases.includes('a') ? first : second;
     },
   );

@@ -10,8 +10,8 @@ describe('the verdict of a run that ends early', () => {
     mock.method(performance, 'now', () => 100 + heard.length);
     const builder = new VerdictBuilder(['a', 'b', 'c'], ({ kind }) => heard.push(kind));
     const passed = { id: 'a', state: 'passed', message: '', durationMs: 0 } as const;
-    for (const message of ['', 'again']) builder.hear({ kind: 'case-ended', result: { ...passed, message } });
-    for (const id of ['b', 'a', 'unknown']) builder.hear({ kind: 'case-started', id });
+    for (const message of ['', 'again']) builder.handleEvent({ kind: 'case-ended', result: { ...passed, message } });
+    for (const id of ['b', 'a', 'unknown']) builder.handleEvent({ kind: 'case-started', id });
     const crash = { message: 'Gone.', location: { file: 'index.ts', line: 2, column: 3 } };
     assert.deepEqual(builder.finish({ kind: 'crashed', ...crash }).cases, [
       passed,
@@ -30,8 +30,8 @@ describe('the verdict of a run that ends early', () => {
       [{ kind: 'cancelled' }, { state: 'skipped', message: 'The run was cancelled.' }],
     ] as const) {
       const builder = new VerdictBuilder(['a', 'b'], () => undefined);
-      builder.hear({ kind: 'case-started', id: 'a' });
-      builder.hear({ kind: 'case-ended', result: { id: 'a', state: 'passed', message: '', durationMs: 0 } });
+      builder.handleEvent({ kind: 'case-started', id: 'a' });
+      builder.handleEvent({ kind: 'case-ended', result: { id: 'a', state: 'passed', message: '', durationMs: 0 } });
       assert.deepEqual(builder.finish(outcome).cases[1], { id: 'b', state: 'errored', ...result, durationMs: 0 });
     }
   });

@@ -9,7 +9,7 @@ import { SNIPPETS, snippetOf } from '../../../src/hosts/language-server/snippets
 import { compile } from '../../../src/simulation/scenario/compile/compile.ts';
 import { dsim } from '../../../src/simulation/scenario/language/services.ts';
 import { examples } from '../../harness/expected.ts';
-import { edited, inRaft, open } from './editor.ts';
+import { applyEdits, inRaft, open } from './editor.ts';
 
 const completion = new Completion();
 
@@ -30,7 +30,7 @@ describe('completion of scenarios', () => {
     const item = completion
       .getCompletion(document, { textDocument: { uri }, position })
       .items.find(({ label }) => label === 'commit-index')!;
-    assert.equal(edited(text, [item.textEdit]), text.replace('commit-i ', 'commit-index '));
+    assert.equal(applyEdits(text, [item.textEdit]), text.replace('commit-i ', 'commit-index '));
   });
 
   it("isn't in the way behind a space where a line may end", async () => {

@@ -64,6 +64,6 @@ export function inRaft(text: string): string {
   return `scenario "a"\nsystem raft { nodes 5 }\n${text}`;
 }
 
-export function edited(text: string, edits: readonly TextEdit[]): string {
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   return TextDocument.applyEdits(TextDocument.create('memory:/edited.dsim', 'dsim', 0, text), [...edits]);
 }

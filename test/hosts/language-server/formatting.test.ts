@@ -9,7 +9,7 @@ import { parse } from '../../../src/simulation/scenario/language/parser.ts';
 import { dsim } from '../../../src/simulation/scenario/language/services.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { arbitraryScene } from '../../simulation/scenario/arbitrary.ts';
-import { edited, inRaft, language, open } from './editor.ts';
+import { applyEdits, inRaft, language, open } from './editor.ts';
 
 const { Formatter } = language.lsp;
 
@@ -119,7 +119,7 @@ describe('formatting a scenario', () => {
       range: { start: { line: 5, character: 0 }, end: { line: 7, character: 1 } },
       options: { insertSpaces: true, tabSize: 4 },
     });
-    assert.equal(edited(text, edits), inRaft('at 1s {\nheal\n}\nat 2s {\n    heal\n}\n'));
+    assert.equal(applyEdits(text, edits), inRaft('at 1s {\nheal\n}\nat 2s {\n    heal\n}\n'));
     assert.deepEqual(compile(text).problems, []);
   });
 });

@@ -6,7 +6,7 @@ import { Colors } from '../../../src/hosts/language-server/semantic-tokens.ts';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { originals } from '../../simulation/scenario/fuzz.ts';
 import { mutated } from '../../simulation/scenario/mutations.ts';
-import { edited, language, open, type Opened } from './editor.ts';
+import { applyEdits, language, open, type Opened } from './editor.ts';
 
 const {
   CompletionProvider,
@@ -68,7 +68,7 @@ async function askAll(opened: Opened, random: Random, found: { formatted: number
     })) as CodeAction[];
     for (const { title, edit } of actions) {
       found.fixes++;
-      assert.notEqual(edited(text, edit?.changes?.[uri] ?? []), text, `${title} changes nothing in:\n${text}`);
+      assert.notEqual(applyEdits(text, edit?.changes?.[uri] ?? []), text, `${title} changes nothing in:\n${text}`);
     }
   }
   const edits = await Formatter!.formatDocument(document, {
@@ -77,7 +77,7 @@ async function askAll(opened: Opened, random: Random, found: { formatted: number
   });
   if (edits.length > 0 && diagnostics.length === 0) {
     found.formatted++;
-    assert.deepEqual(sceneOf(edited(text, edits)), sceneOf(text));
+    assert.deepEqual(sceneOf(applyEdits(text, edits)), sceneOf(text));
   }
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Range } from 'vscode-languageserver';
-import { language, edited, inRaft, open, type Opened } from './editor.ts';
+import { language, applyEdits, inRaft, open, type Opened } from './editor.ts';
 
 const { DefinitionProvider, ReferencesProvider, DocumentHighlightProvider, RenameProvider } = language.lsp;
 
@@ -59,7 +59,7 @@ describe('names in a scenario', () => {
       const expected = stretches
         .toReversed()
         .reduce((result, { start, end }) => `${result.slice(0, start)}'other name'${result.slice(end)}`, text);
-      assert.equal(edited(text, change?.changes?.[uri] ?? []), expected);
+      assert.equal(applyEdits(text, change?.changes?.[uri] ?? []), expected);
     });
   }
 
@@ -100,6 +100,6 @@ describe('names in a scenario', () => {
   it('may be the same as in another strand', async () => {
     const opened = await open(inRaft('at 1s { let <|>F = n2 crash F }\nat 2s { let H = n1 }'));
     const change = await RenameProvider!.rename(opened.document, { ...at(opened), newName: 'H' });
-    assert.equal(edited(opened.text, change?.changes?.[opened.uri] ?? []), opened.text.replaceAll('F', 'H'));
+    assert.equal(applyEdits(opened.text, change?.changes?.[opened.uri] ?? []), opened.text.replaceAll('F', 'H'));
   });
 });

@@ -5,7 +5,7 @@ import { Range, SymbolKind, TextEdit, type CodeAction, type MarkupContent } from
 import { programsIn, setShownWords } from '../../../src/hosts/language-server/programs.ts';
 import { examples } from '../../harness/expected.ts';
 import { Disk } from '../../transcripts/kit/disk.ts';
-import { edited, inRaft, language, open } from './editor.ts';
+import { applyEdits, inRaft, language, open } from './editor.ts';
 
 const { lsp, validation } = language;
 
@@ -67,7 +67,7 @@ describe('the layout of a scenario', () => {
   const options = { insertSpaces: false, tabSize: 2 };
   const formatted = async (untidy: string) => {
     const { document, uri } = await open(untidy);
-    return edited(untidy, await lsp.Formatter!.formatDocument(document, { textDocument: { uri }, options }));
+    return applyEdits(untidy, await lsp.Formatter!.formatDocument(document, { textDocument: { uri }, options }));
   };
 
   examples(new URL('./layout.txt', import.meta.url), async (text) =>
@@ -82,7 +82,7 @@ describe('the layout of a scenario', () => {
     const { document, params, text } = await ask('at 1s {\nheal\nheal\nheal\n\theal\nheal\nheal\n}');
     const format = (range: Range) => lsp.Formatter!.formatDocumentRange(document, { ...params, options, range });
     const edits = await format(Range.create(4, 0, 7, 4));
-    assert.equal(edited(text, edits), inRaft('at 1s {\nheal\n\theal\n\theal\n\theal\n\theal\nheal\n}'));
+    assert.equal(applyEdits(text, edits), inRaft('at 1s {\nheal\n\theal\n\theal\n\theal\n\theal\nheal\n}'));
     assert.equal((await format(Range.create(6, 0, 6, 4))).length, 0);
   });
 });
@@ -90,7 +90,7 @@ describe('the layout of a scenario', () => {
 describe('renaming', () => {
   const rename = async (marked: string, newName: string) => {
     const { document, params, text, uri } = await ask(marked);
-    return edited(text, (await lsp.RenameProvider!.rename(document, { ...params, newName }))?.changes?.[uri] ?? []);
+    return applyEdits(text, (await lsp.RenameProvider!.rename(document, { ...params, newName }))?.changes?.[uri] ?? []);
   };
 
   it('ignores spaces and needless quotes, and accepts the same name', async () => {

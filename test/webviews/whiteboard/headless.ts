@@ -1,5 +1,5 @@
 /** The whiteboard's model without a browser. Its edits change the text as they do in the extension. */
-import { edited } from '../../../src/hosts/vscode/designs/edits.ts';
+import { applyEdit } from '../../../src/hosts/vscode/designs/edits.ts';
 import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
 import { actionOf } from '../../../webviews/whiteboard/keys.ts';
 import { createModel } from '../../../webviews/whiteboard/model.ts';
@@ -36,7 +36,7 @@ export function openBoard(first = SHOP, props = {}) {
   let [text, viewport] = [first, { x: 0, y: 0, zoom: 1 }];
   const model = createModel({
     drawing: viewOfDrawing(text),
-    apply: async (edit) => viewOfDrawing((text = edited(text, edit))),
+    apply: async (edit) => viewOfDrawing((text = applyEdit(text, edit))),
     ...props,
   });
   model.view.attached.value = {

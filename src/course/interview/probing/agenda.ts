@@ -1,6 +1,6 @@
 /** What the interviewer probes in a round, and the claims that they start from. */
 import { responsibilitiesIn, rolesIn } from '../deep-dives/claims.ts';
-import { judged } from '../judged.ts';
+import { judgeDrawing } from '../judged.ts';
 import type { Agenda } from './probing.ts';
 import type { Stages } from '../stages/stages.ts';
 import { divesIn } from '../stages/timetable.ts';
@@ -20,7 +20,7 @@ export function agendaOf({ set, state, context, stages, answers, scenario, isSpo
     followsChange: answers.asked.length > 1,
     seed: String(set.since),
     claimsIn(design) {
-      const { judgment } = judged(design, conditions);
+      const { judgment } = judgeDrawing(design, conditions);
       return {
         roles: judgment && rolesIn(design),
         responsibilities: judgment ? responsibilitiesIn(judgment) : new Map(),

@@ -7,7 +7,7 @@ import { renderSolution, sectionOf } from '../../pack/markdown.ts';
 import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/solution-sections.ts';
 import { checkEstimates } from '../../practice/estimates.ts';
 import { wrongNumbers } from '../arithmetic.ts';
-import { judged } from '../judged.ts';
+import { judgeDrawing } from '../judged.ts';
 import { pointsOf } from '../material.ts';
 import type { Evidence } from '../verdict/performance.ts';
 import { tablesIn } from './data-model.ts';
@@ -116,7 +116,7 @@ function ofDataModel(stages: Stages): Evidence[] {
   const hot =
     conditions &&
     design &&
-    judged(design, stages.applyTo(conditions)).judgment?.findings.find(({ id }) => id === 'partition key');
+    judgeDrawing(design, stages.applyTo(conditions)).judgment?.findings.find(({ id }) => id === 'partition key');
   return [
     ...(keyed.length === 0
       ? []
@@ -136,7 +136,7 @@ function ofDataModel(stages: Stages): Evidence[] {
 
 /** Nobody has confirmed our reading, so only what the drawing states is a miss. */
 function ofDrawing(stages: Stages): Evidence[] {
-  const result = judged(stages.workOf('design')?.design ?? '', stages.question.conditions);
+  const result = judgeDrawing(stages.workOf('design')?.design ?? '', stages.question.conditions);
   const common = { area: 'architecture', source } as const;
   if (!result.judgment) return [{ ...common, text: result.why, outcome: 'partly' }];
   const { outcome, reason, findings, questions } = result.judgment;

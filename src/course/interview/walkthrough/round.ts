@@ -13,7 +13,7 @@ import {
 import { UserError } from '../../../shared/util/user-error.ts';
 import { awaitsPrediction, failureQuestions, FollowUp, followUpOn, type Seen } from './follow-ups.ts';
 import { loadTestOf } from './load-test.ts';
-import { judged, stillConfirmed, type Judged } from '../judged.ts';
+import { judgeDrawing, stillConfirmed, type Judged } from '../judged.ts';
 
 export const SavedRound = v.object({
   /** With the candidate's fixes. */
@@ -70,7 +70,7 @@ export class Round {
   constructor(saved: SavedRound, agenda: Agenda) {
     this.saved = saved;
     this.agenda = agenda;
-    this.judged = judged(saved.design, agenda.conditions, saved.confirmed);
+    this.judged = judgeDrawing(saved.design, agenda.conditions, saved.confirmed);
     this.step = saved.isSkipped ? undefined : this.nextStep();
   }
 

@@ -7,7 +7,7 @@ import { listed } from '../../../shared/util/text.ts';
 import { rateOf } from '../brief.ts';
 import type { DesignRecord } from './design-record.ts';
 import { Problem, problemOf } from './follow-ups.ts';
-import { isUnlabeled, judged } from '../judged.ts';
+import { isUnlabeled, judgeDrawing } from '../judged.ts';
 import { LOAD_TEST } from './load-test.ts';
 import { NO_ROUND, Round, SavedRound } from './round.ts';
 
@@ -134,7 +134,7 @@ function resultOf(
   const fixed = known.filter(({ problem, entry }) => {
     // Only its own round runs a load test, so nothing else can show that the goal is met.
     if (problem.id === LOAD_TEST) return false;
-    const { judgment } = judged(saved.design, entry.conditions, saved.confirmed);
+    const { judgment } = judgeDrawing(saved.design, entry.conditions, saved.confirmed);
     const isSettled = judgment?.outcome !== 'open' && judgment?.questions.every(({ answer }) => answer);
     return isSettled && !judgment?.findings.some(({ id }) => id === problem.id);
   });

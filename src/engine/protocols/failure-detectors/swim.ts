@@ -39,7 +39,7 @@ export class Swim extends Detector {
     const { probed, claims } = this.state;
     const [kind, member] = name.split(' ');
     if (kind === 'probe') {
-      if (probed) this.hear({ ...claims[probed.member]!, status: 'suspected' });
+      if (probed) this.handleClaim({ ...claims[probed.member]!, status: 'suspected' });
       this.probe();
     } else if (kind === 'indirect' && probed) {
       const helpers = [...this.others].filter((other) => other !== probed.member && claims[other]!.status === 'alive');
@@ -53,7 +53,7 @@ export class Swim extends Detector {
         });
       }
     } else if (kind === 'suspicion') {
-      this.hear({ ...claims[Number(member)]!, status: 'dead' });
+      this.handleClaim({ ...claims[Number(member)]!, status: 'dead' });
     }
   }
 
@@ -70,7 +70,7 @@ export class Swim extends Detector {
 
   onMessage(from: NodeId, message: DetectorMessage): void {
     if (message.type === 'heartbeat') return;
-    for (const claim of message.news) this.hear(claim);
+    for (const claim of message.news) this.handleClaim(claim);
     const { context } = this;
     const { probe } = message;
     if (message.type === 'ping') context.send(from, { type: 'ack', probe, news: this.newsFor(from) });
@@ -103,7 +103,7 @@ export class Swim extends Detector {
   }
 
   /** A claim counts if it has a later incarnation, or if it is worse than what is known about the same one. */
-  private hear(claim: Claim): void {
+  private handleClaim(claim: Claim): void {
     const { context } = this;
     const { member, status, incarnation } = claim;
     const known = this.state.claims[member]!;

@@ -33,7 +33,7 @@ export class Gossiper extends Actor<Rumor, Heard> {
   onRestart(): void {}
 
   onCommand(): void {
-    this.hear(0);
+    this.handleRumor(0);
   }
 
   objectionTo(): string | undefined {
@@ -41,7 +41,7 @@ export class Gossiper extends Actor<Rumor, Heard> {
   }
 
   onMessage(_from: NodeId, { age }: Rumor): void {
-    this.hear(age);
+    this.handleRumor(age);
   }
 
   onTimer(): void {
@@ -55,7 +55,7 @@ export class Gossiper extends Actor<Rumor, Heard> {
     this.context.setTimer('round', ROUND);
   }
 
-  private hear(age: number): void {
+  private handleRumor(age: number): void {
     if (this.state.age !== undefined) return;
     this.state.age = age;
     this.context.note({ note: 'heard', age });

@@ -41,7 +41,7 @@ export abstract class Broker<State> extends Actor<MessagingMessage, MessagingNot
       this.context.send(from, { type: 'published', order: message.order.id });
     }
     if (message.type === 'poll' || message.type === 'acknowledge') {
-      this.hear(from, message.group);
+      this.handleHeartbeat(from, message.group);
       if (message.type === 'acknowledge') this.settle(message.receipt);
       if (message.type === 'poll' || message.isReady)
         this.state.ready = [...this.state.ready.filter((consumer) => consumer !== from), from];
@@ -64,7 +64,7 @@ export abstract class Broker<State> extends Actor<MessagingMessage, MessagingNot
 
   protected abstract append(order: Order): void;
   /** Called when a consumer shows that it is alive. */
-  protected abstract hear(consumer: NodeId, group: number): void;
+  protected abstract handleHeartbeat(consumer: NodeId, group: number): void;
   /** Picks an order for a consumer, and reserves it. */
   protected abstract next(consumer: NodeId): Delivery | undefined;
   /** Marks the order of this delivery as done, unless it has been delivered again since. */

@@ -52,7 +52,7 @@ export class Log extends Broker<LogState> {
     });
   }
 
-  protected hear(consumer: NodeId, group: number): void {
+  protected handleHeartbeat(consumer: NodeId, group: number): void {
     this.state.members = [
       ...this.state.members.filter((member) => member.consumer !== consumer),
       { consumer, group, heardAt: this.context.now() },

@@ -30,7 +30,7 @@ export class Queue extends Broker<QueueState> {
   }
 
   /** A queue doesn't keep track of its consumers. */
-  protected hear(): void {}
+  protected handleHeartbeat(): void {}
 
   protected next(consumer: NodeId): Delivery | undefined {
     this.setAside();

@@ -62,7 +62,7 @@ export class Acceptor extends Stateful {
     if (!this.mayTakePart(ballot)) return server.preempt(leader);
     server.follow(leader, ballot);
     this.accept(slot, ballot, value);
-    server.replica.hear(chosen);
+    server.replica.noteChosen(chosen);
     server.force();
     server.context.send(leader, { type: 'Accepted', ballot, slot });
   }

@@ -70,7 +70,7 @@ export class Replica extends Stateful {
    * accepted x in slot 3 in ballot 1, and then missed that the leader of ballot 2 proposed y there. Then y is chosen,
    * not x.
    */
-  hear(chosen: Slot): void {
+  noteChosen(chosen: Slot): void {
     const { log } = this.server;
     for (let slot = this.state.executed + 1; slot <= chosen; slot++) {
       const entry = log.at(slot);
@@ -87,7 +87,7 @@ export class Replica extends Stateful {
     const { server } = this;
     if (!server.acceptor.mayTakePart(ballot)) return server.preempt(leader);
     server.follow(leader, ballot);
-    this.hear(chosen);
+    this.noteChosen(chosen);
     this.collect(executedByAll);
     server.force();
     server.context.send(leader, { type: 'HeartbeatReply', ballot, executed: this.state.executed });

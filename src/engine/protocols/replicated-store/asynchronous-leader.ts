@@ -78,7 +78,7 @@ export class AsynchronousReplica extends Replica {
 
   private takePlace(): void {
     if (this.isLeader) return this.context.setTimer('heartbeat', HEARTBEAT);
-    if (this.following.leader !== NOBODY.leader) return this.hear();
+    if (this.following.leader !== NOBODY.leader) return this.noteLeaderAlive();
     this.state.hearsLeader = false;
     this.campaignLater();
   }
@@ -173,7 +173,7 @@ export class AsynchronousReplica extends Replica {
   ): void {
     if (epoch < this.following.epoch) return;
     if (epoch > this.following.epoch) this.follow({ epoch, leader });
-    this.hear();
+    this.noteLeaderAlive();
     const length = this.state.isInStep ? this.context.store.log.length : 0;
     if (position > length) this.context.send(leader, { type: 'fetch', epoch, position: length });
     else if (this.state.isInStep) this.append(writes.slice(length - position));
@@ -190,7 +190,7 @@ export class AsynchronousReplica extends Replica {
     this.state.isInStep = false;
   }
 
-  private hear(): void {
+  private noteLeaderAlive(): void {
     this.state.hearsLeader = true;
     this.state.campaign = null;
     this.context.cancelTimer('campaign');

@@ -42,7 +42,7 @@ export abstract class PartitionReplica extends LeaderlessReplica {
 
   override onStart(): void {
     if (this.isLeader) this.lead();
-    else this.hear();
+    else this.noteLeaderAlive();
   }
 
   override onRestart(): void {
@@ -87,10 +87,10 @@ export abstract class PartitionReplica extends LeaderlessReplica {
   private onHeartbeat(leader: NodeId, epoch: number): void {
     if (epoch < this.following.epoch) return;
     if (epoch > this.following.epoch) this.follow({ epoch, leader });
-    this.hear();
+    this.noteLeaderAlive();
   }
 
-  private hear(): void {
+  private noteLeaderAlive(): void {
     this.state.hearsLeader = true;
     this.context.cancelTimer('campaign');
     if (this.options.failover !== null) this.context.setTimer('silence', this.options.failover);

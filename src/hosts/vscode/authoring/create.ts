@@ -67,7 +67,7 @@ export async function newTopic(services: AuthoringServices): Promise<vscode.Uri 
   if (title === undefined) return undefined;
   const id = idFrom(title, 'topic', await namesIn(vscode, Uri.joinPath(pack, 'topics')));
   const topic = Uri.joinPath(pack, 'topics', id);
-  await edited(
+  await editFile(
     vscode,
     Uri.joinPath(pack, 'pack.json'),
     (text) => withTopic(text, id),
@@ -96,7 +96,7 @@ export async function newExercise(services: AuthoringServices): Promise<vscode.U
   if (title === undefined) return undefined;
   const id = idFrom(title, 'exercise', await namesIn(vscode, Uri.joinPath(topic, 'exercises')));
   const exercise = Uri.joinPath(topic, 'exercises', id);
-  await edited(
+  await editFile(
     vscode,
     Uri.joinPath(topic, 'topic.json'),
     (text) => withExercise(text, id),
@@ -192,7 +192,7 @@ async function copySkeleton(
  * Changes a file through the editor, so unsaved changes are kept.
  * @param between runs once the change is known to be possible, but before it is made
  */
-async function edited(
+async function editFile(
   vscode: VsCode,
   uri: vscode.Uri,
   change: (text: string) => string,

@@ -3,7 +3,7 @@ import type { Edit } from '../../../shared/contract/design.ts';
 import { counts, standingOf } from '../../../shared/contract/judgment.ts';
 import type { QuestionsState } from '../../../shared/contract/questions.ts';
 import type { Entry } from '../../../course/interview/walkthrough/walkthroughs.ts';
-import { judged } from '../../../course/interview/judged.ts';
+import { judgeDrawing } from '../../../course/interview/judged.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { viewOfDrawing } from '../../../simulation/designs/board/view.ts';
@@ -11,7 +11,7 @@ import { formatOf } from '../../../simulation/designs/import/formats.ts';
 import { importDrawing } from '../../../simulation/designs/import/import.ts';
 import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
 import { viewOfFlow } from '../../../simulation/flows/flow-view.ts';
-import { edited } from './edits.ts';
+import { applyEdit } from './edits.ts';
 
 /** Settings that a question's conditions decide, and not the candidate. */
 const LOAD = ['rate', 'keys', 'hotKey'];
@@ -23,7 +23,7 @@ const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(D
  * becomes questions.
  */
 export function judgedAsDrawn(entry: Entry): { entry: Entry; findings: NonNullable<QuestionsState['findings']> } {
-  const { findings = [], questions = [], text } = judged(entry.design, entry.conditions).judgment ?? {};
+  const { findings = [], questions = [], text } = judgeDrawing(entry.design, entry.conditions).judgment ?? {};
   // If it can't run, we may not have understood its boxes.
   const problems = findings.filter((finding) => standingOf(finding, 'proposed') === 'flaw' && text !== undefined);
   const doubts = findings.filter((finding) => counts(finding) && !problems.includes(finding));
@@ -42,7 +42,7 @@ export function judgedAsDrawn(entry: Entry): { entry: Entry; findings: NonNullab
 /** @throws UserError with a message for people if the edit is impossible */
 export function drawn(written: string, edit: Edit | null, question: Question) {
   const before = formatOf(written) ? importDrawing(written) : written;
-  const text = edit ? edited(before, edit, FIRST_SKETCH) : before;
+  const text = edit ? applyEdit(before, edit, FIRST_SKETCH) : before;
   const view = viewOfDrawing(text);
   const isGiven = (name: string): boolean => LOAD.includes(name) && conditionsOf(question) !== undefined;
   const boxes = view.boxes.map((box) => ({ ...box, numbers: box.numbers.filter(({ name }) => !isGiven(name)) }));

@@ -26,7 +26,7 @@ import { inBackground } from '../errors.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { viewOfCapacity } from './capacity-view.ts';
 import { chosenRival } from './choose.ts';
-import { edited, isBlank, kindOf } from './edits.ts';
+import { applyEdit, isBlank, kindOf } from './edits.ts';
 import {
   FoundBreaks,
   FoundComparison,
@@ -77,7 +77,7 @@ class DesignContent implements PanelContent<DesignContract> {
   readonly title: string;
   readonly onDidChange: vscode.Event<void>;
   readonly methods: PanelContent<DesignContract>['methods'] = {
-    edit: (edit) => this.after(() => this.followed.edit((text) => edited(text, edit))),
+    edit: (edit) => this.after(() => this.followed.edit((text) => applyEdit(text, edit))),
     size: () => this.after(() => this.followed.edit(withSizes)),
     whatBreaks: () => this.after(() => this.findBreaks()),
     // Not awaited, so the panel can do other things while the list is open.

@@ -40,7 +40,7 @@ const FIRST_DESIGN = `flowchart LR
  * @param first what a blank drawing begins with
  * @throws UserError with a message for people
  */
-export function edited(written: string, edit: Edit, first = FIRST_DESIGN): string {
+export function applyEdit(written: string, edit: Edit, first = FIRST_DESIGN): string {
   if (edit.action === 'restore') {
     if (written !== edit.from) throw new UserError('The text has just changed.', 'Try again.');
     return edit.to;

@@ -18,7 +18,7 @@ import type { ProjectContract, ProjectState } from '../../../shared/contract/exp
 import { UserError } from '../../../shared/util/user-error.ts';
 import { usualFolder } from '../computer.ts';
 import { viewOfDrawing } from '../../../simulation/designs/board/view.ts';
-import { edited } from '../designs/edits.ts';
+import { applyEdit } from '../designs/edits.ts';
 import { Replay } from '../designs/findings.ts';
 import { Job } from '../designs/job.ts';
 import { openReplay } from '../designs/tryouts.ts';
@@ -166,7 +166,7 @@ export class ProjectContent implements PanelContent<ProjectContract> {
 
   private draw(edit: Edit): Promise<ProjectState> {
     this.store.change(PROJECTS, this.at, ({ texts }) => ({
-      texts: { ...texts, drawing: edited(texts['drawing'] ?? '', edit, FIRST_SKETCH) },
+      texts: { ...texts, drawing: applyEdit(texts['drawing'] ?? '', edit, FIRST_SKETCH) },
     }));
     return this.state();
   }

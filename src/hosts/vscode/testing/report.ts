@@ -38,7 +38,7 @@ export class Report {
     this.isPart = isPart;
   }
 
-  hear(event: GradeEvent): void {
+  handleEvent(event: GradeEvent): void {
     switch (event.kind) {
       case 'case-started':
         this.running = this.items.get(event.id);

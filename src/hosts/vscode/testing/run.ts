@@ -115,16 +115,16 @@ async function grade(
       : { ...ordinary, more, limits: { ...ordinary.limits, seconds: ordinary.limits.seconds * PATIENCE_WITH_MORE } };
   const byId = new Map(cases.map((item) => [item.id, item]));
   const report = new Report(vscode, run, copy, wording, byId, ended, only !== undefined);
-  const hear = (event: GradeEvent): void => {
+  const handleEvent = (event: GradeEvent): void => {
     if (event.kind === 'case-ended' && !only) failingRuns.ended(copy, request, event.result);
-    report.hear(event);
+    report.handleEvent(event);
   };
   if (!only) status.begin(exercise.title);
   const stop = new AbortController();
   const disposables = new Disposables();
   disposables.add(run.token.onCancellationRequested(() => stop.abort()));
   try {
-    const options: GradeOptions = { signal: stop.signal, onEvent: hear };
+    const options: GradeOptions = { signal: stop.signal, onEvent: handleEvent };
     const verdict = await grader.grade(
       { ...request, ...only },
       debugging ? { ...options, debug: await debugging(run, copy, request.language, stop) } : options,

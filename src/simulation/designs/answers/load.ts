@@ -102,7 +102,7 @@ export function testLoad(design: Design, load: number, pace: number): LoadTest {
   const trial = trialAt(design, load, Math.max(PACE.coarse, affordable));
   const sample = SAMPLE * Math.min(1, MANY_CALLS / callsPerRequest(trial.plan));
   const length = Math.min(LONGEST, Math.max(SHORTEST, Math.ceil((sample * trial.scale) / load)));
-  return judged(load, trial, [warmUp, warmUp + length]);
+  return judgeLoad(load, trial, [warmUp, warmUp + length]);
 }
 
 /** Goes on while a line grows that users wait for, or that has a deadline, and a goal may be missed yet. */
@@ -110,7 +110,7 @@ export function testPatiently(design: Design, load: number, pace: number): LoadT
   let test = testLoad(design, load, pace);
   const end = test.trial.now + PATIENCE;
   while (test.isMet && isOverloaded(test) && test.trial.now < end)
-    test = judged(load, test.trial, [test.span[0] + SHORTEST, test.span[1] + SHORTEST]);
+    test = judgeLoad(load, test.trial, [test.span[0] + SHORTEST, test.span[1] + SHORTEST]);
   return test;
 }
 
@@ -178,7 +178,7 @@ export function tellScale({ scale }: Trial): string {
     : ` One simulated request stands for ${about(scale, 6)}, so waits near a limit come out too long.`;
 }
 
-export function judged(load: number, trial: Trial, span: Span): LoadTest {
+export function judgeLoad(load: number, trial: Trial, span: Span): LoadTest {
   const levels = levelsOf(trial.runUntil(span[1]), span);
   return { load, trial, span, levels, isMet: levels.every(({ isMet }) => isMet) };
 }

@@ -1,7 +1,7 @@
 /** What a short run can't show: waits near saturation, which build up slowly, and a backlog that never stops growing. */
 import { reachOf, type Part } from '../../../engine/designs/plan.ts';
 import { capacityAt } from '../capacity/capacity.ts';
-import { backlogGrowth, busyShare, judged, levelsOf, ownLoad, type Level, type LoadTest } from './load.ts';
+import { backlogGrowth, busyShare, judgeLoad, levelsOf, ownLoad, type Level, type LoadTest } from './load.ts';
 
 /** The utilization from which a queue takes longer to reach its usual length than a short run lasts. */
 const NEAR_SATURATION = 0.85;
@@ -24,7 +24,7 @@ export function settle(short: LoadTest): LoadTest {
   if (boxes.every(({ utilization }) => utilization < NEAR_SATURATION)) return short;
   let test = withRanges(short);
   while (test.levels.some(({ range }) => range) && test.trial.work < MAX_WORK)
-    test = withRanges(judged(test.load, test.trial, [test.span[0], 2 * test.span[1]]));
+    test = withRanges(judgeLoad(test.load, test.trial, [test.span[0], 2 * test.span[1]]));
   return test;
 }
 

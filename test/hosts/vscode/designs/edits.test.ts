@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import type { Edit } from '../../../../src/shared/contract/design.ts';
 import { readDesign } from '../../../../src/simulation/designs/reading/read-design.ts';
-import { edited } from '../../../../src/hosts/vscode/designs/edits.ts';
+import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { viewOfReading } from '../../../../src/simulation/designs/board/view.ts';
 
 const SHOP = 'flowchart LR\n  users --> api[Service]\n';
 
 describe('the design panel', () => {
   it('begins only a blank drawing, and numbers boxes of the same kind', () => {
-    assert.equal(edited(SHOP, { action: 'begin' }), SHOP);
+    assert.equal(applyEdit(SHOP, { action: 'begin' }), SHOP);
     const add: Edit = { action: 'add', kind: 'service' };
-    const { boxes } = readDesign(edited(edited(SHOP, add), add));
+    const { boxes } = readDesign(applyEdit(applyEdit(SHOP, add), add));
     assert.deepEqual(
       boxes.map(({ label }) => label),
       ['users', 'Service', 'Service 2', 'Service 3'],
@@ -24,7 +24,7 @@ describe('the design panel', () => {
       rateLimit: 'Enter a number of at least 1, or "unlimited".',
       toString: 'There is no setting "toString".',
     }))
-      assert.throws(() => edited(SHOP, { action: 'set', target: 'api', name, value: 'some' }), { message });
+      assert.throws(() => applyEdit(SHOP, { action: 'set', target: 'api', name, value: 'some' }), { message });
   });
 
   it('names distances only if the design has them, and says which requests were stated', () => {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { edited } from '../../../../src/hosts/vscode/designs/edits.ts';
+import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { Edit } from '../../../../src/shared/contract/design.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
 import { boardOf } from '../../../../src/simulation/designs/board/board.ts';
@@ -12,7 +12,7 @@ examples(new URL('./examples/whiteboard.txt', import.meta.url), async (input) =>
   const [drawing, ...edits] = input.split(/^(?=\{)/m);
   let text = drawing;
   try {
-    for (const edit of edits) text = edited(text, v.parse(Edit, JSON.parse(edit)));
+    for (const edit of edits) text = applyEdit(text, v.parse(Edit, JSON.parse(edit)));
   } catch (error) {
     if (!(error instanceof UserError)) throw error;
     return `refused: ${error.message}`;

@@ -3,7 +3,7 @@ import { consequenceOf } from '../../../../src/simulation/designs/answers/answer
 import { failuresOf } from '../../../../src/simulation/designs/answers/failures.ts';
 import { hasErrors, isSlow } from '../../../../src/simulation/designs/answers/incident.ts';
 import { bottleneckOf } from '../../../../src/simulation/designs/answers/limit.ts';
-import { isOverloaded, judged } from '../../../../src/simulation/designs/answers/load.ts';
+import { isOverloaded, judgeLoad } from '../../../../src/simulation/designs/answers/load.ts';
 import { tellCheckup } from '../../../../src/simulation/designs/answers/overview.ts';
 import { Trial, type Span } from '../../../../src/simulation/designs/answers/trial.ts';
 import { tellIncident } from '../../../../src/simulation/designs/answers/what-breaks.ts';
@@ -45,7 +45,7 @@ examples(new URL('./incidents.txt', import.meta.url), (input) => {
   const [key, ...facts] = input.split('\n');
   const trial = madeUp(facts);
   const failure = failuresOf(trial.plan).find((each) => each.key === key)!;
-  const usual = { ...judged(100, trial, [0, 5]), p99: [100_000, 100_000], errors: 0 };
+  const usual = { ...judgeLoad(100, trial, [0, 5]), p99: [100_000, 100_000], errors: 0 };
   const [start, repair] = [10, 10 + failure.lasts];
   trial.now = repair + 60;
   const when = (is: typeof isSlow) => range([start, trial.now]).filter((at) => is(usual, trial, [at, at + 1]));
@@ -62,7 +62,7 @@ examples(new URL('./incidents.txt', import.meta.url), (input) => {
 });
 
 examples(new URL('./steady-load.txt', import.meta.url), (input) => {
-  const test = judged(1, madeUp(input.split('\n')), [0, 5]);
+  const test = judgeLoad(1, madeUp(input.split('\n')), [0, 5]);
   const { summary, waits } = tellCheckup({ test, breaches: new Map() });
   return [
     summary,

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readDesign } from '../../../../src/simulation/designs/reading/read-design.ts';
 import { DICTIONARY } from '../../../../src/simulation/designs/reading/vocabulary.ts';
-import { edited } from '../../../../src/hosts/vscode/designs/edits.ts';
+import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { chart } from '../drawings.ts';
 
 describe('Reading a design', () => {
@@ -59,7 +59,7 @@ describe('Reading a design', () => {
       [],
       { rate: 5 },
     ]);
-    assert.match(edited(text, { action: 'rename', id: 'users', label: 'Fans' }), /\n {2}users\[Fans\] --> lb\n$/);
+    assert.match(applyEdit(text, { action: 'rename', id: 'users', label: 'Fans' }), /\n {2}users\[Fans\] --> lb\n$/);
   });
 
   it('knows each word in one way only', () => {
