@@ -69,7 +69,7 @@ export class Node<Message> {
   private readonly simulator: Simulator<Message>;
   private readonly spec: NodeSpec<Message>;
   private readonly random: Random;
-  private chanceOfDisk: Random | undefined;
+  private lazyDiskRandom: Random | undefined;
   private readonly timerByName = new Map<string, Timer>();
   private backlog: SetAside<Message>[] = [];
   /** The syncs that it waits for on a slow disk, in order. */
@@ -177,7 +177,7 @@ export class Node<Message> {
   }
 
   private randomOfDisk(): Random {
-    return (this.chanceOfDisk ??= this.random.split('disk'));
+    return (this.lazyDiskRandom ??= this.random.split('disk'));
   }
 
   /** Those of the process. */
@@ -259,7 +259,7 @@ export class Node<Message> {
       busyUntil: this.busyUntil,
       syncs: this.syncs,
       random: this.random.capture(),
-      diskRandom: this.chanceOfDisk?.capture() ?? null,
+      diskRandom: this.lazyDiskRandom?.capture() ?? null,
       process: this.process && { state: this.process.capture?.() },
     };
   }
@@ -280,7 +280,7 @@ export class Node<Message> {
     this.syncs = state.syncs as readonly Outbox<Message>[];
     this.random.restore(state.random);
     if (state.diskRandom) this.randomOfDisk().restore(state.diskRandom);
-    else this.chanceOfDisk = undefined;
+    else this.lazyDiskRandom = undefined;
     this.process = state.process && this.spec.create(new LifeContext(this, this.simulator, this.random), this.lives);
     if (state.process) this.process?.restore?.(state.process.state);
   }

@@ -14,7 +14,7 @@ describe("a learner's value", () => {
     ];
     const equal = (program: object) => pairs.map(([one, other]) => comparison(program)(one, other));
     assert.deepEqual(equal({}), [false, false, false]);
-    assert.deepEqual(equal({ hasOneNothing: true }), [true, false, false]);
+    assert.deepEqual(equal({ nullEqualsUndefined: true }), [true, false, false]);
   });
 
   it('is described where JSON has no form for it', () => {

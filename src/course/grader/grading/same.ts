@@ -3,9 +3,9 @@ import { isDeepStrictEqual } from 'node:util';
 
 export type IsSame = (actual: unknown, expected: unknown) => boolean;
 
-/** @param hasOneNothing for languages that can't tell null, undefined and a missing field apart */
-export function comparison({ hasOneNothing = false }: { readonly hasOneNothing?: boolean }): IsSame {
-  if (!hasOneNothing) return isDeepStrictEqual;
+/** @param nullEqualsUndefined for languages that can't tell null, undefined and a missing field apart */
+export function comparison({ nullEqualsUndefined = false }: { readonly nullEqualsUndefined?: boolean }): IsSame {
+  if (!nullEqualsUndefined) return isDeepStrictEqual;
   return (actual, expected) =>
     isDeepStrictEqual(actual, expected) || isDeepStrictEqual(withOneNothing(actual), withOneNothing(expected));
 }

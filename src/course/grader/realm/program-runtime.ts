@@ -69,7 +69,7 @@ interface Lives {
 /** @param files the learner's files by the names that the program gives them */
 export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): Program {
   const all: Lives = { last: 0, ended: [] };
-  return { entry, files, hasOneNothing: true, start: (host) => startProgram(exchange, host, all) };
+  return { entry, files, nullEqualsUndefined: true, start: (host) => startProgram(exchange, host, all) };
 }
 
 function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime {

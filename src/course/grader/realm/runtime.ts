@@ -8,7 +8,7 @@ export interface Program {
   /** The path of each of the learner's files, by its name in stack traces. */
   readonly files: ReadonlyMap<string, string>;
   /** Whether null, undefined and a missing field are the same to it. */
-  readonly hasOneNothing?: boolean;
+  readonly nullEqualsUndefined?: boolean;
   /** Corrects the frames of a stack, if the code that runs differs from the modules. */
   locate?(frames: readonly Frame[]): readonly Frame[];
   /** Starts the program again, with fresh module state. */

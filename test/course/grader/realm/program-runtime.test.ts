@@ -108,6 +108,6 @@ describe('a program in another language', () => {
     const answers = ['{"ask":"callback","values":[]}', '{"error":{"name":"E","message":"no"},"waits":true}'];
     const { guest, log } = talking(answers, { callback: 'v' });
     assert.deepEqual([guest.call(5, 'f', '[]')[0], log.at(-1)], ['t', '{"value":null}']);
-    assert.equal(processProgram(String, 'a.py', new Map()).hasOneNothing, true);
+    assert.equal(processProgram(String, 'a.py', new Map()).nullEqualsUndefined, true);
   });
 });
