@@ -7,8 +7,9 @@ import path from 'node:path';
 import { zipSync } from 'fflate';
 import { inProject, root } from '../../scripts/lib/project.ts';
 
-const page = (name: string): string => readFileSync(inProject('docs', name), 'utf8');
-const pages = globSync('*.md', { cwd: inProject('docs') }).sort();
+const pageFiles = new Map(globSync('docs/*/*.md', { cwd: root }).map((file) => [path.basename(file), file]));
+const page = (name: string): string => readFileSync(inProject(pageFiles.get(name)!), 'utf8');
+const pages = [...pageFiles.keys()].sort();
 const blocksOf = (name: string, language: string): string[] =>
   [...page(name).matchAll(new RegExp(`^\`\`\`${language}\\n(.*?)^\`\`\`$`, 'gms'))].map(([, text]) => text!);
 
@@ -102,7 +103,7 @@ for (const name of pages) {
   );
   if (commands.length + scenarios.length === 0) continue;
 
-  describe(`the examples of docs/${name}`, () => {
+  describe(`the examples of ${name}`, () => {
     let folder: string;
     before(() => layOut((folder = mkdtempSync(path.join(tmpdir(), 'examples-')))));
     after(() => rmSync(folder, { recursive: true }));

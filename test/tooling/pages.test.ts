@@ -9,7 +9,7 @@ const root = path.resolve(import.meta.dirname, '../..');
 const read = (file: string): string => readFileSync(path.join(root, file), 'utf8');
 
 describe('the pages', () => {
-  const pages = globSync(['*.md', 'docs/*.md'], { cwd: root });
+  const pages = globSync(['*.md', 'docs/**/*.md'], { cwd: root });
   const shown = pages.flatMap((page) =>
     [...read(page).matchAll(/(?:\]\(|src(?:set)?=")([^)"]+\.(?:png|gif))/g)].map((match) =>
       path.join(path.dirname(page), match[1]!),

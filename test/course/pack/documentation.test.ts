@@ -4,7 +4,7 @@ import path from 'node:path';
 import { shipped } from '../../../scripts/build/shipped.ts';
 import { inProject, root } from '../../../scripts/lib/project.ts';
 import { loadPack } from '../../../src/course/pack/load-pack.ts';
-import { AUTHORS_GUIDE, pageFor } from '../../../src/hosts/vscode/course/documentation.ts';
+import { AUTHORS_GUIDE, pageFor, pagePath } from '../../../src/hosts/vscode/course/documentation.ts';
 import { sourceGrader } from '../grader/support.ts';
 import { BUILT_IN, ENVIRONMENT, memoryFiles } from './packs.ts';
 
@@ -13,7 +13,7 @@ const page = (file: string): string => readFileSync(inProject(file), 'utf8');
 describe('the documentation of the pack format', () => {
   it('has an example that loads', async () => {
     const section = (name: string) => {
-      const text = page('docs/pack-format.md').split(`## ${name}\n`)[1] ?? '';
+      const text = page('docs/reference/pack-format.md').split(`## ${name}\n`)[1] ?? '';
       return /```(?:json|yaml)\n(.*?)```/s.exec(text)?.[1] ?? '';
     };
     const exercise = 'topics/backlog/exercises/bounded-queue';
@@ -41,7 +41,9 @@ describe('the documentation of the pack format', () => {
 });
 
 describe('the documentation of exercises’ tests', () => {
-  const examples = [...page('docs/exercise-tests.md').matchAll(/^```ts\n(.*?)^```$/gms)].map(([, text = '']) => text);
+  const examples = [...page('docs/teaching/exercise-tests.md').matchAll(/^```ts\n(.*?)^```$/gms)].map(
+    ([, text = '']) => text,
+  );
   const [first = ''] = examples;
   const nodes = examples.find((text) => text.includes("'everybody-hears'")) ?? '';
 
@@ -93,12 +95,15 @@ describe('the documentation of exercises’ tests', () => {
 describe('the documentation of simulations', () => {
   it('shows the files of a new simulation', () => {
     for (const file of ['node.ts', 'simulation.json'])
-      assert.ok(page('docs/simulations.md').includes(page(`samples/pack/simulations/my-simulation/${file}`)), file);
+      assert.ok(
+        page('docs/teaching/simulations.md').includes(page(`samples/pack/simulations/my-simulation/${file}`)),
+        file,
+      );
   });
 });
 
 describe('the documentation', () => {
-  const pages = globSync('{*.md,docs/*.md,{src,webviews}/**/README.md}', { cwd: root }).map((file) =>
+  const pages = globSync('{*.md,docs/**/*.md,{src,webviews}/**/README.md}', { cwd: root }).map((file) =>
     file.replaceAll('\\', '/'),
   );
 
@@ -146,7 +151,7 @@ describe('the documentation', () => {
     ]) {
       const [name = '', heading] = pageFor(file).split('#');
       assert.notEqual(name, AUTHORS_GUIDE, file);
-      assert.ok(heading === undefined || headingsOf(page(`docs/${name}`)).includes(heading), file);
+      assert.ok(heading === undefined || headingsOf(page(pagePath(name))).includes(heading), file);
     }
   });
 });

@@ -28,10 +28,24 @@ export function pageFor(file: string): string {
   return PAGES.find(([pattern]) => pattern.test(file))?.[1] ?? AUTHORS_GUIDE;
 }
 
-/** @param page a file in docs/, optionally with a heading after `#` */
+/** The pages in each folder of docs/. Links name a page without its folder, so they keep working when it moves. */
+const FOLDERS: Readonly<Record<string, readonly string[]>> = {
+  learning: ['behavioral', 'designs', 'flows', 'interviews', 'languages'],
+  teaching: ['authors', 'class', 'exercise-tests', 'pages', 'simulations'],
+  testing: ['dsim', 'histories', 'maelstrom', 'services', 'your-system'],
+};
+
+/** The path of a page, such as `class.md`, within the extension. A page that isn't listed above is a reference page. */
+export function pagePath(file: string): string {
+  const name = file.replace(/\.md$/, '');
+  const [folder] = Object.entries(FOLDERS).find(([, names]) => names.includes(name)) ?? ['reference'];
+  return `docs/${folder}/${file}`;
+}
+
+/** The address of a page, given its file name and optionally a heading after `#`. */
 export function documentationPage({ Uri }: VsCode, extensionUri: vscode.Uri, page: string): vscode.Uri {
   const [file = AUTHORS_GUIDE, fragment = ''] = page.split('#');
-  return Uri.joinPath(extensionUri, 'docs', file).with({ fragment });
+  return Uri.joinPath(extensionUri, pagePath(file)).with({ fragment });
 }
 
 /** A link that opens the rendered page. */
