@@ -1,7 +1,7 @@
 /**
  * Generates from the grammar of the scenario language: the parser's data, the types of the syntax tree, the grammar for
  * syntax highlighting, and the reference of the language. Also updates the course's counts in README.md and
- * MARKETPLACE.md, the numbers in docs/designs-reference.md, and the descriptions of the tools for assistants in
+ * MARKETPLACE.md, the numbers in docs/reference/designs-reference.md, and the descriptions of the tools for assistants in
  * package.json, and hands the course's figures about AWS to the engine. The results are committed.
  */
 import { readFile, writeFile } from 'node:fs/promises';
@@ -18,11 +18,11 @@ process.exitCode = await run(process.execPath, [langium, 'generate', '--file', `
 if (process.exitCode === 0) {
   // Imported late, because the reference needs the newly generated grammar.
   const { referencePage } = await import('./lib/reference.ts');
-  await writeFile(inProject('docs/dsim-reference.md'), referencePage());
+  await writeFile(inProject('docs/reference/dsim-reference.md'), referencePage());
   const { withAssumedNumbers } = await import('./lib/assumed-numbers.ts');
   await writeFile(
-    inProject('docs/designs-reference.md'),
-    withAssumedNumbers(await readFile(inProject('docs/designs-reference.md'), 'utf8')),
+    inProject('docs/reference/designs-reference.md'),
+    withAssumedNumbers(await readFile(inProject('docs/reference/designs-reference.md'), 'utf8')),
   );
   const { withTools } = await import('./lib/tool-contributions.ts');
   await writeFile(inProject('package.json'), withTools(await readFile(inProject('package.json'), 'utf8')));

@@ -1,6 +1,6 @@
 /**
  * Mutation testing: changes one place of a source file at a time, and lists the changes that no test notices.
- * docs/test-strength.md explains it.
+ * docs/contributing/test-strength.md explains it.
  *
  *   node scripts/mutants.ts [--each N [--seed N] | --sample N] [--seconds N] [--tests GLOB] [FOLDER|FILE …]
  *   node scripts/mutants.ts --gaps [--tests GLOB] [FOLDER|FILE …]

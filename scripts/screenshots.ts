@@ -18,7 +18,7 @@ const chosen = screenshotScenarios.filter(({ name }) => wanted.length === 0 || w
 if (chosen.length === 0) throw new Error(`test/screenshots/scenarios.ts has no picture named ${wanted.join(' or ')}.`);
 
 const pages = await Promise.all(
-  (await glob(['*.md', 'docs/*.md'], { cwd: root, absolute: true })).map((file) => readFile(file, 'utf8')),
+  (await glob(['*.md', 'docs/**/*.md'], { cwd: root, absolute: true })).map((file) => readFile(file, 'utf8')),
 );
 const isShown = (file: string): boolean => pages.some((text) => text.includes(`media/screenshots/${file}`));
 

@@ -6,7 +6,7 @@
  *
  * A section is a number such as `1` or `1.2`, or the name of a model such as `raft`. `--quick` uses smaller samples.
  * Otherwise the results go to src/simulation/experiments/published/results.json, which ships with the extension, and to
- * docs/published-numbers.md. Apart from the date, they don't depend on when and where they are written. The exit code
+ * docs/reference/published-numbers.md. Apart from the date, they don't depend on when and where they are written. The exit code
  * is 1 if a figure is out of tolerance or a solution fails. Naming a section skips the solutions.
  */
 import { readFile, writeFile } from 'node:fs/promises';
@@ -39,7 +39,7 @@ import { measureAll } from './validate/pool.ts';
 import { scenariosIn, validateSolutions } from './validate/solutions.ts';
 
 const resultsFile = inProject('src/simulation/experiments/published/results.json');
-const reportFile = inProject('docs/published-numbers.md');
+const reportFile = inProject('docs/reference/published-numbers.md');
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
@@ -111,7 +111,7 @@ async function write(compared: readonly ResultTable[], measured: readonly Experi
   };
   await writeFile(resultsFile, writeCompactly(results));
   await writeFile(reportFile, reportOf(results));
-  console.log(`\nWritten: src/simulation/experiments/published/results.json and docs/published-numbers.md`);
+  console.log(`\nWritten: src/simulation/experiments/published/results.json and docs/reference/published-numbers.md`);
 }
 
 async function extensionVersion(): Promise<string> {

@@ -1,4 +1,4 @@
-/** The last section of docs/designs-reference.md: every number that a design assumes, with its source. */
+/** The last section of docs/reference/designs-reference.md: every number that a design assumes, with its source. */
 import { assumedNumbers } from '../../src/simulation/designs/reading/numbers.ts';
 import { formatPhrase, formatValue } from '../../src/simulation/designs/reading/values.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';

@@ -22,7 +22,7 @@ export async function countCourse(): Promise<Counts> {
   const { modules } = result.pack;
   const topics = modules.flatMap((module) => module.topics);
   const figures = /^Measured with .*: (\d+) figures/m.exec(
-    readFileSync(inProject('docs/published-numbers.md'), 'utf8'),
+    readFileSync(inProject('docs/reference/published-numbers.md'), 'utf8'),
   );
   return {
     topics: topics.length,

@@ -1,4 +1,4 @@
-/** Installs `dsim` outside the checkout, with the commands of docs/command-line.md. */
+/** Installs `dsim` outside the checkout, with the commands of docs/reference/command-line.md. */
 import { mkdirSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { pathToFileURL } from 'node:url';

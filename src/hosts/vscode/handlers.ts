@@ -32,7 +32,7 @@ import type { GradableCopy } from './testing/items.ts';
 import { TOPICS_VIEW } from './tree/view.ts';
 
 /** Written by `npm run validate`, relative to the extension's folder. */
-const PUBLISHED_NUMBERS = 'docs/published-numbers.md';
+const PUBLISHED_NUMBERS = 'docs/reference/published-numbers.md';
 
 export interface HandlerServices {
   readonly vscode: VsCode;

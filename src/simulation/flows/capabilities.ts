@@ -1,4 +1,4 @@
-/** What each kind of box can do in a flow. The sources are in docs/flows.md. */
+/** What each kind of box can do in a flow. The sources are in docs/learning/flows.md. */
 import type { Box } from '../../engine/designs/design.ts';
 import { KINDS, settingsOf, type Kind } from '../../engine/designs/kinds.ts';
 import { affirms, clausesOf } from '../designs/model/mentions.ts';

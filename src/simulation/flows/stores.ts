@@ -1,4 +1,4 @@
-/** How the product behind a box behaves, going by its kind and its label. The sources are in docs/flows.md. */
+/** How the product behind a box behaves, going by its kind and its label. The sources are in docs/learning/flows.md. */
 import type { Level, Store } from '../../engine/check/flows/program.ts';
 import type { Box } from '../../engine/designs/design.ts';
 import { LEVELS } from '../../engine/protocols/isolation/levels.ts';

@@ -53,9 +53,12 @@ describe('commands', () => {
   });
 
   it('are all documented, by their titles', () => {
-    const page = text('docs/commands.md');
+    const page = text('docs/reference/commands.md');
     for (const name of names)
-      assert.ok(page.includes(`**${texts[`command.${name}.title`]}**`), `docs/commands.md says nothing of "${name}".`);
+      assert.ok(
+        page.includes(`**${texts[`command.${name}.title`]}**`),
+        `docs/reference/commands.md says nothing of "${name}".`,
+      );
   });
 
   it('are hidden from the palette if they make no sense there', () => {
@@ -138,10 +141,10 @@ describe('settings', () => {
   });
 
   it('have a scope, an order and a description, and are documented', () => {
-    const page = text('docs/commands.md');
+    const page = text('docs/reference/commands.md');
     for (const [id, { scope, order, markdownDescription }] of Object.entries(properties)) {
       assert.ok(scope !== undefined && order !== undefined && markdownDescription !== undefined, id);
-      assert.ok(page.includes(`\`${id}\``), `docs/commands.md says nothing of ${id}.`);
+      assert.ok(page.includes(`\`${id}\``), `docs/reference/commands.md says nothing of ${id}.`);
     }
   });
 

@@ -6,7 +6,7 @@ import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
 import { VirtualClock } from '../maelstrom/virtual.ts';
 import { storeIn } from './virtual.ts';
 
-const page = readFileSync(inProject('docs/services.md'), 'utf8');
+const page = readFileSync(inProject('docs/testing/services.md'), 'utf8');
 
 /** Runs a scenario on a correct store, in virtual time. */
 async function perform(text: string) {

@@ -230,7 +230,7 @@ describe('a flow of statements', () => {
 
   it("in the manual's first example loses the race with the expiry", () => {
     const [, example] = /```text\n([^`]+)```/.exec(
-      readFileSync(new URL('../../../docs/flows.md', import.meta.url), 'utf8'),
+      readFileSync(new URL('../../../docs/learning/flows.md', import.meta.url), 'utf8'),
     );
     assert.match(examineTask(example).summary, /^This run breaks "charged only if/);
   });

@@ -1,4 +1,4 @@
-/** Keeps docs/histories.md true. */
+/** Keeps docs/testing/histories.md true. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import { WORKLOADS } from '../../../src/engine/check/import/workloads.ts';
 import { go, java, python } from '../../../src/course/grader/languages/language.ts';
 import { needs } from '../../course/grader/languages/needs.ts';
 
-const page = readFileSync(new URL('../../../docs/histories.md', import.meta.url), 'utf8');
+const page = readFileSync(new URL('../../../docs/testing/histories.md', import.meta.url), 'utf8');
 
 const blockOf = (language: string): string => page.split(`\`\`\`${language}\n`)[1]!.split('```')[0]!;
 const namesIn = (cell: string): string[] => [...cell.matchAll(/`(.+?)`/g)].map(([, name]) => name!);

@@ -7,7 +7,9 @@ import { DISTRIBUTIONS } from '../../../src/simulation/scenario/compile/quality.
 import { dsim, keywords } from '../../../src/simulation/scenario/language/services.ts';
 import { failuresOf } from './playing.ts';
 
-const page = ['docs/dsim.md', 'docs/dsim-language.md'].map((file) => readFileSync(inProject(file), 'utf8')).join('\n');
+const page = ['docs/testing/dsim.md', 'docs/reference/dsim-language.md']
+  .map((file) => readFileSync(inProject(file), 'utf8'))
+  .join('\n');
 const examples = [...page.matchAll(/^```dsim\n(.*?)^```$/gms)].map(([, text]) => text!);
 
 describe('the reference of the scenario language', () => {
@@ -17,7 +19,7 @@ describe('the reference of the scenario language', () => {
   }
 
   it('has an up-to-date list of all words (else: npm run generate)', () => {
-    assert.equal(readFileSync(inProject('docs/dsim-reference.md'), 'utf8'), referencePage());
+    assert.equal(readFileSync(inProject('docs/reference/dsim-reference.md'), 'utf8'), referencePage());
   });
 
   it('lists only choices that a scenario can spell that way', () => {

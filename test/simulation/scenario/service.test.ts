@@ -17,7 +17,7 @@ function complaintsOf(text: string): readonly string[] {
 
 describe('the text of a scenario with a service', () => {
   it('is printed so that it means the same', () => {
-    const [, example] = /```text\n(.*?)```/s.exec(readFileSync(inProject('docs/services.md'), 'utf8'))!;
+    const [, example] = /```text\n(.*?)```/s.exec(readFileSync(inProject('docs/testing/services.md'), 'utf8'))!;
     for (const text of [
       example!,
       `scenario "A" ${SYSTEM} client HTTP { Read: post "/" with "{\\"k\\": \\"{key:base64}\\"}" from "a.0" ${WRITE} }`,
@@ -27,7 +27,7 @@ describe('the text of a scenario with a service', () => {
   });
 
   it('may have every statement and condition that its page shows', () => {
-    const page = readFileSync(inProject('docs/services.md'), 'utf8');
+    const page = readFileSync(inProject('docs/testing/services.md'), 'utf8');
     const shown = (pattern: RegExp): string => new RegExp(`\`(${pattern.source})\``).exec(page)![1]!;
     const actions = [/crash [^`]+/, /n1 does [^`]+/, /link n0 [^`]+/].map(shown).join(' ');
     const parts = [shown(/client "[^`]+/), shown(/faults \w+/), `always: ${shown(/at most [^`]+/)}`].join(' ');

@@ -1,4 +1,4 @@
-/** Where each kind of the user's data lives. docs/workspaces.md has the table. */
+/** Where each kind of the user's data lives. docs/learning/workspaces.md has the table. */
 import type * as vscode from 'vscode';
 import { fileJournal } from '../../../course/progress/journal-files.ts';
 import type { Journal } from '../../../course/progress/progress-journal.ts';

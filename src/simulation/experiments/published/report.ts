@@ -1,4 +1,4 @@
-/** Writes the results as a page for readers: docs/published-numbers.md. */
+/** Writes the results as a page for readers: docs/reference/published-numbers.md. */
 import { formatClaim, formatDeviation, formatQuantity, formatTolerance } from './claim.ts';
 import {
   countMisses,

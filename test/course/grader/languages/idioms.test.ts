@@ -65,7 +65,11 @@ describe('the texts of all exercises', () => {
             return found === undefined ? [] : [`${exercise.id}: "${found}" in: ${line}`];
           });
       });
-      assert.deepEqual(left, [], `Reword these, or give them a variant (docs/authors.md):\n${left.join('\n')}`);
+      assert.deepEqual(
+        left,
+        [],
+        `Reword these, or give them a variant (docs/teaching/authors.md):\n${left.join('\n')}`,
+      );
     });
   }
 });

@@ -1,11 +1,11 @@
-/** A language that the product doesn't know, as docs/languages.md describes it. */
+/** A language that the product doesn't know, as docs/learning/languages.md describes it. */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import type { Language } from '../../../../src/course/grader/languages/language.ts';
 import { file, request, resultOf, sourceGrader } from '../support.ts';
 
-const page = readFileSync(inProject('docs/languages.md'), 'utf8');
+const page = readFileSync(inProject('docs/learning/languages.md'), 'utf8');
 const [, example = ''] = /```js\n([\s\S]+?)```/.exec(page) ?? [];
 
 const javascript: Language = {

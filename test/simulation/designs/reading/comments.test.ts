@@ -51,14 +51,16 @@ describe('The comments of a design', () => {
 });
 
 describe('the documentation of designs', () => {
-  const page = readFileSync(inProject('docs/designs-reference.md'), 'utf8');
+  const page = readFileSync(inProject('docs/reference/designs-reference.md'), 'utf8');
 
   it('has the numbers that we assume today (else: npm run generate)', () => {
     assert.equal(page, withAssumedNumbers(page));
   });
 
   it('has examples that are designs', () => {
-    const drawings = [readFileSync(inProject('docs/designs.md'), 'utf8'), page].flatMap((text) => flowchartsIn(text));
+    const drawings = [readFileSync(inProject('docs/learning/designs.md'), 'utf8'), page].flatMap((text) =>
+      flowchartsIn(text),
+    );
     assert.ok(drawings.length >= 3);
     for (const { text } of drawings) designOf(text);
   });

@@ -87,7 +87,7 @@ describe('the stored results', () => {
   }
 
   it('are on the page for readers', () => {
-    assert.equal(readFileSync(inProject('docs/published-numbers.md'), 'utf8'), reportOf(results), REMEDY);
+    assert.equal(readFileSync(inProject('docs/reference/published-numbers.md'), 'utf8'), reportOf(results), REMEDY);
   });
 
   it('have a title for each section of that page', () => {

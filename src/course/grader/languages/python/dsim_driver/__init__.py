@@ -1,1 +1,1 @@
-"""Runs a solution for the tests. docs/languages.md describes how they talk to each other."""
+"""Runs a solution for the tests. docs/learning/languages.md describes how they talk to each other."""
