@@ -4,6 +4,7 @@ import type { Level, Said } from '../../shared/contract/questions.ts';
 import { withoutReplaced } from '../../simulation/designs/judge/verdict.ts';
 import { conditionsOf } from '../pack/design-questions.ts';
 import { Answers, type Asked } from './answers.ts';
+import type { ChallengeRecord } from './challenges/record.ts';
 import { answerOf, designOf } from './conversation.ts';
 import { isWritten } from './material.ts';
 import { Stages } from './stages/stages.ts';
@@ -59,6 +60,16 @@ export class Interview {
   /** The steps with which the scenario can test a finished design. */
   get depth(): Step[] {
     return this.set.dives.length > 0 || conditionsOf(this.scenario.question)?.flow ? [{ kind: 'probing' }] : [];
+  }
+
+  /** Those that have ended, in order. */
+  get challenges(): readonly ChallengeRecord[] {
+    return this.state.challenges;
+  }
+
+  /** The latest drawing; empty if there is none. */
+  get design(): string {
+    return this.state.probing?.design ?? this.entries.at(-1)?.design ?? '';
   }
 
   get said(): Said[] {

@@ -4,6 +4,7 @@ import { Decision, type Level } from '../../shared/contract/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { TopicQuestion } from '../practice/choose.ts';
 import { SavedAnswers, type Outcomes } from './answers.ts';
+import { ChallengeRecord } from './challenges/record.ts';
 import { SavedConversation } from './conversation.ts';
 import type { Mistakes } from './mistakes.ts';
 import { SavedReview } from './model-review.ts';
@@ -26,6 +27,8 @@ export const State = v.object({
   conversation: v.optional(SavedConversation),
   walkthroughs: v.optional(SavedWalkthroughs, {}),
   probing: v.optional(SavedProbing),
+  /** Those that have ended, in order. */
+  challenges: v.optional(v.array(ChallengeRecord), []),
   review: v.optional(SavedReview),
   decision: v.optional(Decision),
 });
