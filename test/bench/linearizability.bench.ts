@@ -7,7 +7,8 @@
 import { createRequire } from 'node:module';
 import { eventsOf, type Operation } from '../../src/engine/check/history.ts';
 import { checkLinearizability } from '../../src/engine/check/linearizability/check.ts';
-import { keyValue, type KeyValueInput } from '../../src/engine/check/linearizability/models.ts';
+import type { KeyValueInput } from '../../src/engine/check/linearizability/model-types.ts';
+import { keyValue } from '../../src/engine/check/linearizability/models.ts';
 import { Random } from '../../src/engine/sim/random.ts';
 import { realStore, runOf } from '../engine/check/linearizability/runs.ts';
 import { median, rateRow, secondsOf, type Row } from './lib/rows.ts';

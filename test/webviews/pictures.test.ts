@@ -1,6 +1,7 @@
 /** Whole drawings that need no browser. `npm run transcripts -- pictures` rewrites them. */
 import { signal } from '@preact/signals';
-import { layOut, leastHeight, type Group, type Member } from '../../webviews/simulation/layout.ts';
+import type { Group, Member } from '../../webviews/simulation/layout-types.ts';
+import { layOut, leastHeight } from '../../webviews/simulation/layout.ts';
 import { CanvasPen } from '../../webviews/simulation/space-time/canvas-pen.ts';
 import { paint } from '../../webviews/simulation/space-time/painter.ts';
 import { INKS, type Palette } from '../../webviews/simulation/space-time/pen.ts';

@@ -1,8 +1,9 @@
 /** The insets of a figure. It has no room for the panel's cards, so the few that matter are drawn small among them. */
 import type { OperationView } from '../../src/shared/contract/elements.ts';
 import type { Cell, DrawnInset, InsetView, Tone } from '../../src/shared/contract/insets.ts';
+import { NAMES } from '../simulation/elements/describe-operation.ts';
 import { Lanes } from '../simulation/elements/lanes.tsx';
-import { NAMES, SIGNS } from '../simulation/elements/operations.tsx';
+import { SIGNS } from '../simulation/elements/operations.tsx';
 import { Charts } from '../simulation/elements/series.tsx';
 import { Inset } from '../simulation/insets/insets.tsx';
 import type { SimulationModel } from '../simulation/model.ts';

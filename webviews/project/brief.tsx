@@ -2,7 +2,7 @@
 import { Whiteboard } from '../drawing/whiteboard.tsx';
 import { ModelFeedback, WITH_DIALOG } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
-import type { StepProps } from './project.tsx';
+import type { StepProps } from './step-props.ts';
 
 export function Brief({ panel, state: { brief, drawing, feedback } }: StepProps) {
   const { sections, verdict, spots, open } = brief;

@@ -1,21 +1,16 @@
 /** The steps of the deep dive, which the candidate takes in any order. */
 import { useSignal } from '@preact/signals';
 import type { Edit } from '../../src/shared/contract/design.ts';
-import type { ProjectContract, ProjectState } from '../../src/shared/contract/experience.ts';
+import type { ProjectState } from '../../src/shared/contract/experience.ts';
 import { Notice } from '../drawing/notice.tsx';
 import { Whiteboard } from '../drawing/whiteboard.tsx';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { Privacy } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
-import type { Panel } from '../kit/panel.tsx';
 import { Tabs } from '../kit/tabs.tsx';
 import { Brief } from './brief.tsx';
+import type { StepProps } from './step-props.ts';
 import { WeakSpots } from './weak-spots.tsx';
-
-export interface StepProps {
-  readonly panel: Panel<ProjectContract>;
-  readonly state: ProjectState;
-}
 
 const STEPS = [
   { id: 'story', label: 'Story', Step: Story },

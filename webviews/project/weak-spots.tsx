@@ -4,7 +4,7 @@ import { Notice } from '../drawing/notice.tsx';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { LONGEST_RUN_MS } from '../kit/bridge.ts';
 import { Button } from '../kit/button.tsx';
-import type { StepProps } from './project.tsx';
+import type { StepProps } from './step-props.ts';
 
 export function WeakSpots({ panel, state }: StepProps) {
   const { load, goals, progress, complaint, probed } = state;

@@ -1,58 +1,9 @@
 /** The positions of everything on the stage: pure geometry, in the units of the picture's view box. */
-import type { GroupView } from '../../src/shared/contract/elements.ts';
 import type { MessageView, NodeView, SimulationView } from '../../src/shared/contract/simulation.ts';
+import type { Captions, Frame, Group, Layout, Member, Place, Point, Room } from './layout-types.ts';
 import { freeRooms } from './stage/free-rooms.ts';
-import { arrangeInGroups, heightOfGroups, TITLE, type Frame } from './stage/grouping.ts';
+import { arrangeInGroups, heightOfGroups, TITLE } from './stage/grouping.ts';
 import { arrangeInRing } from './stage/ring.ts';
-
-export type { Frame } from './stage/grouping.ts';
-
-export interface Point {
-  readonly x: number;
-  readonly y: number;
-}
-
-export interface Place extends Point {
-  /** Labels are outside the ring, so messages don't cross them. */
-  readonly labels: 'above' | 'below';
-}
-
-/** The captions that fit next to a node: its summary and log, only its status if it isn't up, or nothing. */
-type Captions = 'full' | 'status' | 'none';
-
-/** The space for a node's captions: half the width, and the height. */
-export interface CaptionRoom {
-  readonly halfWidth: number;
-  readonly height: number;
-}
-
-/** The space that a node needs: from its center to its labels, half their width, and their height. */
-export interface Room {
-  readonly edge: number;
-  readonly halfWidth: number;
-  readonly labelHeight: number;
-}
-
-export interface Area {
-  readonly width: number;
-  readonly height: number;
-}
-
-export interface Layout extends Area {
-  /** Pixels per unit. */
-  readonly scale: number;
-  readonly radius: number;
-  /** More than one only for dozens of nodes, between which no way could bend. */
-  readonly rings: number;
-  readonly captions: Captions;
-  /** The room that every node has at least. */
-  readonly captionRoom: CaptionRoom;
-  /** The room of each node if no traffic rate is written there. */
-  readonly freeRooms: readonly CaptionRoom[];
-  readonly places: readonly Place[];
-  /** The frames around the nodes of each group. */
-  readonly frames: readonly Frame[];
-}
 
 interface Size {
   /** Radius of a node. */
@@ -94,9 +45,6 @@ const SMALL = 17;
 const SHORTEST_LINK = 40;
 /** Between groups, a third line of text gives way to the links as well. */
 const TWO_LINES = 28;
-
-export type Member = Pick<NodeView, 'id' | 'kind'>;
-export type Group = Pick<GroupView, 'kind' | 'name' | 'nodes'>;
 
 /** In pixels. On a lower stage, the picture would lose its shape or its captions. */
 export function leastHeight(nodes: readonly Member[], groups: readonly Group[]): number {

@@ -1,7 +1,7 @@
 /** All stories and rounds, and the principles that still have no story. */
 import type { BankView } from '../../src/shared/contract/experience.ts';
 import { Button } from '../kit/button.tsx';
-import type { StoriesPanel } from './stories.tsx';
+import type { StoriesPanel } from './panel.ts';
 
 export function Bank({ panel, view }: { readonly panel: StoriesPanel; readonly view: BankView }) {
   const { stories, rounds, heading, principles, fullRound } = view;

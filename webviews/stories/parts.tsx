@@ -2,7 +2,7 @@
 import type { QuestionView } from '../../src/shared/contract/experience.ts';
 import { WITH_DIALOG } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
-import type { StoriesPanel } from './stories.tsx';
+import type { StoriesPanel } from './panel.ts';
 
 export function Transcript({ said }: Pick<QuestionView, 'said'>) {
   return (

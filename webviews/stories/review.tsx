@@ -3,8 +3,8 @@ import type { ReviewView } from '../../src/shared/contract/experience.ts';
 import { ModelFeedback } from '../experience/feedback.tsx';
 import { Button } from '../kit/button.tsx';
 import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';
+import type { StoriesPanel } from './panel.ts';
 import { Exits, Tick, Transcript } from './parts.tsx';
-import type { StoriesPanel } from './stories.tsx';
 
 const OUTCOMES = { told: 'In your story', 'when-asked': 'Only when asked', missing: 'Not found' } as const;
 

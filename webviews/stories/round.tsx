@@ -3,8 +3,8 @@ import type { QuestionView } from '../../src/shared/contract/experience.ts';
 import { Answer } from '../experience/answer.tsx';
 import { Button } from '../kit/button.tsx';
 import { TimeLeft } from '../interview/time-left.tsx';
+import type { StoriesPanel } from './panel.ts';
 import { Exits, Transcript } from './parts.tsx';
-import type { StoriesPanel } from './stories.tsx';
 
 export function Question({ panel, view }: { readonly panel: StoriesPanel; readonly view: QuestionView }) {
   const { title, step, position, endsAt, question, said, fields, stories } = view;

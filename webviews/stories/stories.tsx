@@ -1,14 +1,12 @@
 /** Chooses the page. Each new one begins at its top, with the focus on its heading or on the one field to fill in. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { StoriesContract, StoriesState } from '../../src/shared/contract/experience.ts';
+import type { StoriesState } from '../../src/shared/contract/experience.ts';
 import { Privacy } from '../experience/feedback.tsx';
-import type { Panel } from '../kit/panel.tsx';
 import { Bank } from './bank.tsx';
+import type { StoriesPanel } from './panel.ts';
 import { Review } from './review.tsx';
 import { Handover, Question } from './round.tsx';
 import { Story } from './story.tsx';
-
-export type StoriesPanel = Panel<StoriesContract>;
 
 export function Stories({ panel }: { readonly panel: StoriesPanel }) {
   const state = panel.state.value;

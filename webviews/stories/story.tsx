@@ -3,8 +3,8 @@ import type { StoryView } from '../../src/shared/contract/experience.ts';
 import { spokenLength } from '../../src/shared/util/spoken.ts';
 import { Answer, Entry } from '../experience/answer.tsx';
 import { ModelFeedback } from '../experience/feedback.tsx';
+import type { StoriesPanel } from './panel.ts';
 import { Exits, Tick } from './parts.tsx';
-import type { StoriesPanel } from './stories.tsx';
 
 export function Story({ panel, view }: { readonly panel: StoriesPanel; readonly view: StoryView }) {
   const { title, fields, principles, probes, feedback } = view;

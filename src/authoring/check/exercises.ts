@@ -1,13 +1,14 @@
 /** Grades the graders: the solution passes, the starter fails, and each mutant fails the case that it names. */
 import { parseJson } from '../../course/pack/json-document.ts';
 import { FILE_START, type DataPath, type Position } from '../../course/pack/document.ts';
-import { joinPath, readText, type PackFiles } from '../../course/pack/files.ts';
+import { joinPath, readText } from '../../course/pack/files.ts';
 import { ALTERNATIVE } from '../../course/pack/exercise-folders.ts';
 import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { exerciseToGrade, LARGEST_FILE, type ExerciseToGrade } from '../../course/grader/exercise-files.ts';
 import { failsCheck } from '../../course/grader/story.ts';
-import type { CaseResult, Grader, GradeRequest, SourceFile, Verdict } from '../../course/grader/verdict.ts';
+import type { CaseResult, GradeRequest, SourceFile, Verdict } from '../../course/grader/verdict.ts';
 import { checkMarks } from './gaps/harmless.ts';
+import type { Grading } from './grading.ts';
 import type { Translation } from './language-files.ts';
 import { CheckedLanguage } from './languages.ts';
 import { readSources, replacesFile, sourcesOfMutant, sourcesOfVariant } from './mutants.ts';
@@ -15,14 +16,6 @@ import { PatchFault } from './patch.ts';
 import type { Report } from './report.ts';
 import { triedInVain } from './toothless.ts';
 import { checkVariants } from './variants.ts';
-
-export interface Grading {
-  readonly files: PackFiles;
-  readonly grader: Grader;
-  /** Multiplies the time limits of exercises. */
-  readonly timeLimitFactor: number;
-  readonly signal: AbortSignal;
-}
 
 /** Grades one program, and reports its problems. */
 export type ExerciseCheck = () => Promise<void>;

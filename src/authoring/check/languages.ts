@@ -6,7 +6,7 @@ import type { Exercise, Mutant } from '../../course/pack/model.ts';
 import { readLanguageSources } from '../../course/grader/exercise-files.ts';
 import { toolchainProblem } from '../../course/grader/languages/toolchain.ts';
 import type { GradeRequest, Location, Verdict } from '../../course/grader/verdict.ts';
-import type { Grading } from './exercises.ts';
+import type { Grading } from './grading.ts';
 import type { Translation } from './language-files.ts';
 import { isThere, sourcesOfMutant, sourcesOfVariant } from './mutants.ts';
 import { PatchFault } from './patch.ts';

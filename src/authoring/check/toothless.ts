@@ -4,9 +4,9 @@
  */
 import type { ExerciseToGrade } from '../../course/grader/exercise-files.ts';
 import type { SourceFile } from '../../course/grader/verdict.ts';
-import type { Grading } from './exercises.ts';
 import { changesOf, withFile } from './gaps/changes.ts';
 import { Trial } from './gaps/trial.ts';
+import type { Grading } from './grading.ts';
 
 /**
  * Tries the author's mutants on a case, and then changes to the solution.

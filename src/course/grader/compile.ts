@@ -1,15 +1,10 @@
 /** Turns TypeScript into JavaScript with the same lines, and imports into calls of `require`. */
-import { brokenImport, importsOf } from './imports.ts';
+import { brokenImport, importsOf, type CompileFailure } from './imports.ts';
 import { resolveImport, type CompiledModule } from './realm/program.ts';
 import { withSeparateExports } from './separate-exports.ts';
 import { droppedNamespace, syntaxProblem, treeOrProblem } from './syntax-errors.ts';
-import type { Location, SourceFile } from './verdict.ts';
+import type { SourceFile } from './verdict.ts';
 
-export interface CompileFailure {
-  readonly kind: 'failed';
-  readonly message: string;
-  readonly location: Location;
-}
 export type Compilation = { readonly kind: 'compiled'; readonly modules: readonly CompiledModule[] } | CompileFailure;
 
 /** The latest compiled files, by their text. Tests stay the same from run to run, and so do most files of a program. */

@@ -1,8 +1,14 @@
 /** Checks the imports of compiled modules before anything runs. At run time, a missing name would just be `undefined`. */
 import { resolveImport, type CompiledModule } from './realm/program.ts';
-import type { CompileFailure } from './compile.ts';
 import { escapeRegExp } from './patterns.ts';
-import type { SourceFile } from './verdict.ts';
+import type { Location, SourceFile } from './verdict.ts';
+
+/** Why code can't be compiled, and where. */
+export interface CompileFailure {
+  readonly kind: 'failed';
+  readonly message: string;
+  readonly location: Location;
+}
 
 interface Import {
   /** The text in quotes. */

@@ -9,13 +9,13 @@ import {
 } from '../../shared/contract/questions.ts';
 import { memoized } from '../../shared/util/memoized.ts';
 import { checkEstimates, type Quantity } from '../practice/estimates.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
 import { isOnTopic, type Marks } from './coverage.ts';
 import type { ScoredPoint } from './verdict/performance.ts';
 import type { Entry } from './walkthrough/walkthroughs.ts';
 import { isWritten, pointsOf, type Answered } from './material.ts';
 import type { Question } from '../pack/model.ts';
 import { stepsOf } from '../practice/interview.ts';
-import type { TopicQuestion } from '../practice/choose.ts';
 import { coveredBy, feedbackOn, isCovered } from '../practice/questions.ts';
 import { entryFor } from './walkthrough/entry.ts';
 

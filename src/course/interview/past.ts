@@ -4,7 +4,7 @@
  */
 import * as v from 'valibot';
 import { Grade } from '../../shared/contract/scorecard.ts';
-import type { TopicQuestion } from '../practice/choose.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
 
 const PREFIX = 'interview/';
 

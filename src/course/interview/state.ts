@@ -2,7 +2,7 @@
 import * as v from 'valibot';
 import { Decision, type Level } from '../../shared/contract/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
-import type { TopicQuestion } from '../practice/choose.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
 import { SavedAnswers, type Outcomes } from './answers.ts';
 import { ChallengeRecord } from './challenges/record.ts';
 import { SavedConversation } from './conversation.ts';

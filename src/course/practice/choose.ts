@@ -15,11 +15,7 @@ import {
 import { daysUntil, FRESH_IN_MIND, noonOf, startOfDay } from './days.ts';
 import { distanceFrom } from './interview.ts';
 import { dueAt, inTimeFor } from './schedule.ts';
-
-export interface TopicQuestion {
-  readonly topic: DistributedSystemsTopic;
-  readonly question: Question;
-}
+import type { TopicQuestion } from './topic-question.ts';
 
 export const SET_SIZE = 10;
 /** Before an interview. */

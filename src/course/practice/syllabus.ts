@@ -2,8 +2,8 @@
 import { latestResults } from '../progress/assessment.ts';
 import type { Difficulty, DistributedSystemsTopic, InterviewTopic, Pack } from '../pack/model.ts';
 import { questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
-import type { TopicQuestion } from './choose.ts';
 import { interviewGoal, type Goal } from './goal.ts';
+import type { TopicQuestion } from './topic-question.ts';
 
 export interface Syllabus {
   /** Whether the learner has shown that they know the fundamentals. Until the check, their level decides. */

@@ -4,9 +4,10 @@ import { asPrefix, hasTerm } from '../../shared/util/words.ts';
 import type { PastInterview } from '../interview/past.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { idOf, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
-import { isPracticed, type TopicQuestion } from './choose.ts';
+import { isPracticed } from './choose.ts';
 import { stepsOf } from './interview.ts';
 import { recommended, topicsOf } from './syllabus.ts';
+import type { TopicQuestion } from './topic-question.ts';
 
 const MAX_TOPICS = 3;
 

@@ -1,6 +1,6 @@
 /** What can be done to a box beyond the engine's faults, which hit all of its servers at once. */
 import { KINDS } from './kinds.ts';
-import type { Part } from './plan.ts';
+import type { Part } from './part.ts';
 import { SETTINGS } from './settings.ts';
 
 export type Command =

@@ -1,11 +1,5 @@
 /** Where the connections end that users hold open. */
-import type { Part } from './plan.ts';
-
-export interface Clients {
-  readonly count: number;
-  /** The mean time that they wait before they connect again. 0 is at once. */
-  readonly backoff: number;
-}
+import type { Clients, Part } from './part.ts';
 
 /** By node. Connections pass through proxies to the first servers, and among those to the connection servers. */
 export function clientsOf(parts: readonly Pick<Part, 'node' | 'box' | 'settings' | 'callees'>[]): readonly Clients[] {

@@ -21,9 +21,8 @@ import {
   UNLIMITED,
   type Assumptions,
 } from './assumptions.ts';
-import type { Arrow, Box } from './design.ts';
 import { completed } from './implied.ts';
-import { SERVICES } from './services.ts';
+import { SERVICES, type ServiceName } from './services.ts';
 import { SETTINGS, type CallSettings, type SettingName, type Settings } from './settings.ts';
 
 export type Behavior = 'users' | 'server' | 'cache' | 'store' | 'queue';
@@ -532,8 +531,15 @@ const ASSUMED = new Map(
   }),
 );
 
+/** What a design states about a box. Its other settings follow from that. */
+interface StatedBox {
+  readonly kind: Kind;
+  readonly service?: ServiceName | undefined;
+  readonly settings: Partial<Settings>;
+}
+
 /** What the design states, then what follows from that, then what we assume for the kind. */
-export function settingsOf({ kind, service, settings }: Pick<Box, 'kind' | 'service' | 'settings'>): Settings {
+export function settingsOf({ kind, service, settings }: StatedBox): Settings {
   const ofService = Object.entries((service && SERVICES[service].assumes) ?? {}).map(([name, { value }]) => [
     name,
     value,
@@ -543,16 +549,16 @@ export function settingsOf({ kind, service, settings }: Pick<Box, 'kind' | 'serv
 }
 
 /** What we assume for a kind, unless the provider of its service documents something else. */
-export function assumptionsOf(kind: Kind, service: Box['service']): Assumptions {
+export function assumptionsOf(kind: Kind, service: StatedBox['service']): Assumptions {
   return { ...KINDS[kind].assumes, ...(service && SERVICES[service].assumes) };
 }
 
 /** Whether it is a log in which each partition has one reader. */
-export function isPartitionedLog({ kind, service }: Box): boolean {
+export function isPartitionedLog({ kind, service }: StatedBox): boolean {
   return kind === 'log' && !(service && SERVICES[service].isUnpartitioned);
 }
 
 /** A box's own size is that of what it serves, so its arrows don't inherit it. */
-export function callSettingsOf(caller: Box, arrow: Arrow): CallSettings {
+export function callSettingsOf(caller: StatedBox, arrow: { readonly settings: Partial<CallSettings> }): CallSettings {
   return { ...settingsOf(caller), size: 0, ...arrow.settings };
 }

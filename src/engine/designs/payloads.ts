@@ -2,7 +2,7 @@
 import type { NodeId } from '../sim/process.ts';
 import type { RequestKind } from './design.ts';
 import { KINDS } from './kinds.ts';
-import type { Part } from './plan.ts';
+import type { Part } from './part.ts';
 import { SERVICES } from './services.ts';
 
 type Routed = Pick<Part, 'node' | 'box' | 'behavior' | 'settings' | 'routes' | 'callees'>;

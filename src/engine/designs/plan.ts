@@ -3,12 +3,13 @@ import { memoized } from '../../shared/util/memoized.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from '../sim/process.ts';
 import { SECOND } from '../sim/time.ts';
-import { clientsOf, type Clients } from './connections.ts';
-import { requestsOf, type Box, type Design, type RequestKind } from './design.ts';
+import { clientsOf } from './connections.ts';
+import { requestsOf, type Design, type RequestKind } from './design.ts';
 import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
 import { lockTimeOf } from './latency.ts';
+import type { Inflow, Part } from './part.ts';
 import { bytesOf, oversizedOf } from './payloads.ts';
-import { replicasOf, routesOf, type Routes, type Step } from './routes.ts';
+import { replicasOf, routesOf, type Routes } from './routes.ts';
 import { SETTINGS, type CallSettings, type SettingName, type Settings } from './settings.ts';
 import { withTimeForSlowWork } from './slow-work.ts';
 
@@ -19,41 +20,7 @@ export interface Plan {
   readonly requests: readonly RequestKind[];
 }
 
-export interface Part {
-  readonly node: NodeId;
-  readonly box: Box;
-  readonly behavior: Behavior;
-  readonly settings: Settings;
-  /** By kind of request: the calls that it makes. A cache makes them on a miss, and a queue to its consumers. */
-  readonly routes: readonly (readonly Step[])[];
-  /** By kind of request: whether the card is charged here. */
-  readonly charges: readonly boolean[];
-  /** By kind of request: what the boxes before this one have made of it. */
-  readonly inflow: readonly Inflow[];
-  /** By kind of request: the bytes that one of them moves through this box. */
-  readonly bytes: readonly number[];
-  /** By kind of request: its payload if that is more than the box accepts, or else 0. */
-  readonly oversized: readonly number[];
-  /** The users who hold a connection to it. */
-  readonly clients: Clients;
-  /** How it calls each of the nodes on its routes. */
-  readonly callees: ReadonlyMap<NodeId, CallSettings>;
-  /** The boxes that it sends its writes to as their primary. */
-  readonly replicas: readonly NodeId[];
-  /** The boxes that it relays its changes to. */
-  readonly outboxes: readonly NodeId[];
-  /** By kind of request: its part of the requests that these users make. All 0 for other boxes. */
-  readonly shares: readonly number[];
-}
-
 type Routed = Omit<Part, 'inflow' | 'bytes' | 'oversized' | 'clients'>;
-
-export interface Inflow {
-  /** How many calls one that arrives stands for, after all fan-outs on its way. If ways differ, the most. */
-  readonly weight: number;
-  /** Whether it has an idempotency key, on every way here. */
-  readonly hasKey: boolean;
-}
 
 /** How long the relay of an outbox waits for an acknowledgment. */
 const RELAY_TIMEOUT = 5 * SECOND;

@@ -3,7 +3,7 @@ import type { NodeId } from '../sim/process.ts';
 import { SECOND, type Micros } from '../sim/time.ts';
 import type { Arrow } from './design.ts';
 import { KINDS } from './kinds.ts';
-import type { Part } from './plan.ts';
+import type { Part } from './part.ts';
 import { SETTINGS } from './settings.ts';
 
 /** In mean times of the slow work. Hardly any request takes longer. */

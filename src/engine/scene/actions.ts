@@ -4,8 +4,9 @@ import type { NodeId } from '../sim/process.ts';
 import type { Action } from '../sim/schedule.ts';
 import type { Envelope, EventId } from '../sim/trace.ts';
 import { describeSet } from './describe.ts';
-import { nodesIn, type SceneState, type Scope } from './nodes.ts';
+import { nodesIn } from './expressions.ts';
 import type { MessagePattern, NodeSet, SceneAction } from './scene.ts';
+import type { SceneState, Scope } from './state.ts';
 
 /** @param inFlight all messages in flight, in the order in which they were sent */
 export interface Circumstances<Message> extends SceneState<Message> {

@@ -1,10 +1,10 @@
 /** The values behind the verdict on a condition, to show why it doesn't hold. */
 import { describeTerm } from './describe.ts';
+import { isTrueOf, nodesIn, valueOf } from './expressions.ts';
 import { ask, type Moment } from './moment.ts';
-import { nodesIn, type SceneState, type Scope } from './nodes.ts';
 import type { Condition, Predicate, Term, Value } from './scene.ts';
 import type { Node } from '../sim/node.ts';
-import { isTrueOf, valueOf } from './values.ts';
+import type { SceneState, Scope } from './state.ts';
 
 /** If there are more nodes than this, only their number is given. */
 const MAX_NODES = 7;

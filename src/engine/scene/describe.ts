@@ -1,6 +1,6 @@
 /** Describes parts of a scene in words, for messages. */
+import type { SceneFailure } from './failure.ts';
 import type { FieldTest, NodeSet, Predicate, Term } from './scene.ts';
-import type { SceneFailure } from './scene-run.ts';
 
 /** Why something failed, and what was observed. */
 export function reasonFor({ why, seen }: Pick<SceneFailure, 'why' | 'seen'>): string {

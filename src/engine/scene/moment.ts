@@ -6,11 +6,11 @@ import type { Node } from '../sim/node.ts';
 import { hasYetToStart } from '../sim/objections.ts';
 import type { NodeId } from '../sim/process.ts';
 import type { TraceEvent } from '../sim/trace.ts';
+import { compare, isTrueOf, nodesIn, placesIn, valueOf } from './expressions.ts';
+import type { SceneState, Scope } from './state.ts';
 import { tooEarly, vacuousCondition, roleIn, type VacuousCondition } from './vacuous.ts';
-import { nodesIn, placesIn, type SceneState, type Scope } from './nodes.ts';
 import type { Condition, FieldTest, Quantity, Value } from './scene.ts';
 import { conjunction, disjunction, negation, type Truth } from './truth.ts';
-import { compare, isTrueOf, valueOf } from './values.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 export interface Moment<Message> extends SceneState<Message> {

@@ -2,7 +2,6 @@
 import { labelOf } from '../../shared/contract/presentation.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { missedBy } from '../check/liveness.ts';
-import type { CodePlace } from '../check/monitor.ts';
 import { chaosOf, onlyAt, onlyOf, randomSchedule } from '../sim/chaos.ts';
 import { harms } from '../sim/faults.ts';
 import type { NodeId } from '../sim/process.ts';
@@ -17,13 +16,14 @@ import { conditionOf, watchOf, type ClaimWatch } from './claims.ts';
 import { RunningClients } from './clients.ts';
 import { contains, lackOfOperations, missingFaults, openGoal, type Coverage, type Untested } from './coverage.ts';
 import { withReason } from './describe.ts';
+import { nodesIn, valueOf } from './expressions.ts';
+import type { SceneFailure } from './failure.ts';
 import { ask, nameOf, type Answer as Asked, type Moment } from './moment.ts';
-import { nodesIn, type SceneState, type Scope } from './nodes.ts';
 import type { Answer, Claim, Condition, NodeSet, Plot, Scene, SceneAction, Statement, Value } from './scene.ts';
 import { actualValues } from './actual-values.ts';
+import type { SceneState, Scope } from './state.ts';
 import { Progressing, type Director } from './strands.ts';
 import { RunningTallies } from './tallies.ts';
-import { valueOf } from './values.ts';
 import type { Command, Stage } from './vocabulary.ts';
 
 /** Something the scene told the reader, and when. */
@@ -36,25 +36,6 @@ export type Remark = { readonly step: number; readonly time: Micros } & (
       readonly explanation: string;
     }
 );
-
-/** A way in which the run differs from what the scene says. */
-export interface SceneFailure {
-  readonly step: number;
-  readonly time: Micros;
-  /** A claim that doesn't hold, a violated property of the system, or a statement that couldn't be executed. */
-  readonly kind: 'claim' | 'property' | 'statement';
-  /** The claim's text or the property's id; empty for a statement. */
-  readonly what: string;
-  readonly why: string;
-  /** For a property: what happened, such as "A confirmed write was lost"; missing if it has no such sentence. */
-  readonly headline?: string;
-  /** The values behind the verdict on a claim, in a sentence; missing if there are none. */
-  readonly seen?: string;
-  /** The claim's position in the scene; null if the failure isn't about a claim. */
-  readonly claim: number | null;
-  /** The place in a node's code that threw an error. */
-  readonly place?: CodePlace;
-}
 
 /**
  * A run may have this many steps, statements and actions. More would fill the memory, and nobody would look at them

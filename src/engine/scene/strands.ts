@@ -3,9 +3,9 @@ import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from '../sim/process.ts';
 import type { Micros } from '../sim/time.ts';
 import type { Answer as Asked } from './moment.ts';
-import type { Scope } from './nodes.ts';
 import { RisingEdge } from './rising-edge.ts';
 import type { Condition, NodeSet, SceneAction, Statement, Strand } from './scene.ts';
+import type { Scope } from './state.ts';
 
 type Question = Extract<Statement, { readonly kind: 'ask' }>;
 

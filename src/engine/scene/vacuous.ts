@@ -1,6 +1,6 @@
 /** Conditions whose answer would mean nothing, such as those on "every node" with a role that no node has. */
-import type { SceneState } from './nodes.ts';
 import type { NodeSet, Predicate } from './scene.ts';
+import type { SceneState } from './state.ts';
 
 export interface VacuousCondition {
   /** Explains why, and may suggest what to write instead. */

@@ -4,13 +4,14 @@
  */
 import { Clock, type ClockState } from './clock.ts';
 import { SLOWDOWN_KINDS, type SlowdownKind } from '../../shared/contract/slowdowns.ts';
+import type { Pending } from './pending.ts';
 import type { Alarms, Context, NodeId, Process } from './process.ts';
 import type { Random, RandomState } from './random.ts';
-import type { Pending, Simulator } from './simulator.ts';
 import { Disk, type DiskRecord, type DiskState } from './storage.ts';
-import type { NodeSpec } from './system.ts';
+import type { NodeSpec, System } from './system.ts';
 import type { Micros } from './time.ts';
-import { captureTimer, DISK_TIMER, isSyncTimer, restoreTimer, Timer, type TimerState } from './timer.ts';
+import { captureTimer, DISK_TIMER, isSyncTimer, restoreTimer, Timer, type Alarm, type TimerState } from './timer.ts';
+import type { EventId } from './trace.ts';
 
 export type NodeStatus = 'up' | 'crashed' | 'paused';
 
@@ -52,6 +53,19 @@ export interface NodeState {
   readonly process: { readonly state: unknown } | undefined;
 }
 
+/** What a node needs from the simulator that runs it. */
+interface NodeEnvironment<Message> {
+  readonly system: System<Message>;
+  readonly now: Micros;
+  readonly currentEvent: EventId;
+  send(from: NodeId, to: NodeId, message: Message): void;
+  sync(node: Node<Message>): void;
+  note(node: NodeId, note: unknown): void;
+  pushTimer(node: NodeId, timer: Timer): void;
+  pushAlarm(node: NodeId, at: Micros, alarm: Alarm): void;
+  nextPlace(): number;
+}
+
 export class Node<Message> {
   readonly id: NodeId;
   readonly name: string;
@@ -66,7 +80,7 @@ export class Node<Message> {
   /** Until when it is busy with the last input. */
   busyUntil: Micros = 0;
 
-  private readonly simulator: Simulator<Message>;
+  private readonly simulator: NodeEnvironment<Message>;
   private readonly spec: NodeSpec<Message>;
   private readonly random: Random;
   private lazyDiskRandom: Random | undefined;
@@ -76,7 +90,7 @@ export class Node<Message> {
   private syncs: readonly Outbox<Message>[] = [];
   private process: Process<Message> | undefined;
 
-  constructor(simulator: Simulator<Message>, id: NodeId, spec: NodeSpec<Message>, random: Random) {
+  constructor(simulator: NodeEnvironment<Message>, id: NodeId, spec: NodeSpec<Message>, random: Random) {
     this.simulator = simulator;
     this.id = id;
     this.name = spec.name;
@@ -293,9 +307,9 @@ class LifeContext<Message> implements Context<Message, unknown>, Alarms {
   readonly random: Random;
   readonly store: Disk;
   private readonly host: Node<Message>;
-  private readonly simulator: Simulator<Message>;
+  private readonly simulator: NodeEnvironment<Message>;
 
-  constructor(host: Node<Message>, simulator: Simulator<Message>, random: Random) {
+  constructor(host: Node<Message>, simulator: NodeEnvironment<Message>, random: Random) {
     this.node = host.id;
     this.size = simulator.system.nodes.length;
     this.random = random;

@@ -6,6 +6,7 @@ import { EventQueue, type QueueState } from './event-queue.ts';
 import { timeOf } from '../../shared/contract/slowdowns.ts';
 import { Network, type Link, type NetworkState } from './network.ts';
 import { Node, type NodeState } from './node.ts';
+import type { Input, Pending } from './pending.ts';
 import type { NodeId } from './process.ts';
 import { Random } from './random.ts';
 import { objectionTo, waitsAtNode } from './objections.ts';
@@ -15,15 +16,6 @@ import { ALARM, arrived, INPUT, kindOf, MESSAGE, nodeOf, tagOf, TIMER } from './
 import type { Micros } from './time.ts';
 import { DISK_TIMER, isSyncTimer, Timer, type Alarm } from './timer.ts';
 import { EVENT_CODES, type Envelope, type EventId, type Recorder } from './trace.ts';
-
-/** An input from outside that hasn't been taken yet. */
-interface Input {
-  readonly command: string;
-  readonly cause: EventId;
-}
-
-/** An item in the queue. Its tag says which type it has. */
-export type Pending<Message> = Envelope<Message> | Timer | Alarm | Input;
 
 export interface SimulatorOptions<Message> {
   readonly system: System<Message>;

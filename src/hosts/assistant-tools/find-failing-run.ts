@@ -1,8 +1,8 @@
 /** Looks for a seed with which a scenario fails, and tells the shortest run that fails in the same way. */
 import * as v from 'valibot';
+import type { SceneFailure } from '../../engine/scene/failure.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { reasonFor, withReason } from '../../engine/scene/describe.ts';
-import type { SceneFailure } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { batchesOf, joined, sharesOf, WHOLE, type BatchResult, type Seeds } from '../../simulation/scenario/batch.ts';
 import type { Trial } from '../../simulation/scenario/trial.ts';

@@ -2,12 +2,12 @@
  * `check-history FILE`: reads a recorded history in any format that the engine knows, and says whether it satisfies a
  * consistency model.
  */
+import type { Content } from '../../engine/check/linearizability/model-types.ts';
 import { messageOf } from '../../shared/contract/errors.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { IN_PARTS, MAX_EVENTS } from '../../engine/check/import/events.ts';
 import { HISTORY_FORMATS } from '../../engine/check/import/formats.ts';
 import { WORKLOADS } from '../../engine/check/import/workloads.ts';
-import type { Content } from '../../engine/check/linearizability/models.ts';
 import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
 import type { Verdict } from '../../simulation/histories/finding.ts';
 import type { Hint } from '../../simulation/histories/hints.ts';

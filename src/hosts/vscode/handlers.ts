@@ -23,7 +23,7 @@ import type { Exercises } from './exercises/lazy-actions.ts';
 import type { VsCode } from './host.ts';
 import { WALKTHROUGH } from './milestones.ts';
 import type { Panels } from './panels/panels.ts';
-import type { SimulationSubject } from './panels/simulation.ts';
+import type { SimulationSubject } from './panels/simulation/subject.ts';
 import { isScenario } from './scenario/files.ts';
 import type { ScenarioTesting } from './scenario/testing.ts';
 import type { ExerciseTesting } from './testing/controller.ts';

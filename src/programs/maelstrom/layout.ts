@@ -1,6 +1,5 @@
 /** The participants of a run: the program's nodes, then the clients, then those of Maelstrom's services that it uses. */
 import type { NodeId } from '../../engine/sim/process.ts';
-import type { Order } from './order.ts';
 import type { Service } from './services/service.ts';
 import { SERVICES } from './services/services.ts';
 
@@ -18,7 +17,7 @@ export class Layout {
   private readonly services = new Map<NodeId, Service>();
   readonly names: string[];
 
-  constructor({ nodes, clients }: Pick<Order, 'nodes' | 'clients'>) {
+  constructor({ nodes, clients }: { readonly nodes: number; readonly clients: number }) {
     this.programs = range(0, nodes);
     this.clients = range(nodes, clients);
     this.seats = range(nodes + clients, Object.keys(SERVICES).length);

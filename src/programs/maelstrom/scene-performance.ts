@@ -1,6 +1,7 @@
 /** Performs a scene with real programs, and saves the run as a file. */
 import { reasonFor } from '../../engine/scene/describe.ts';
-import type { SceneFailure, SceneRun } from '../../engine/scene/scene-run.ts';
+import type { SceneFailure } from '../../engine/scene/failure.ts';
+import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { WORKLOAD } from '../../simulation/catalog/maelstrom/choices.ts';
 import type { StoredRun } from '../../simulation/sessions/stored-run.ts';

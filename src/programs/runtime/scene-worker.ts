@@ -1,7 +1,8 @@
 /** Performs scenarios whose nodes are real programs. */
+import type { SceneFailure } from '../../engine/scene/failure.ts';
 import { UserError, serializeError } from '../../shared/util/user-error.ts';
 import type { Coverage } from '../../engine/scene/coverage.ts';
-import type { SceneFailure, SceneRun } from '../../engine/scene/scene-run.ts';
+import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { typeOfMessage } from '../../engine/sim/plain-message.ts';
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';

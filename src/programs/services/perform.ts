@@ -2,7 +2,8 @@
 import { conditionOf } from '../../engine/scene/claims.ts';
 import { isAboutHistory, missingFaults } from '../../engine/scene/coverage.ts';
 import { reasonFor } from '../../engine/scene/describe.ts';
-import type { SceneFailure, SceneRun } from '../../engine/scene/scene-run.ts';
+import type { SceneFailure } from '../../engine/scene/failure.ts';
+import type { SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { RunRecord } from '../../engine/sim/recorded-process.ts';
 import type { Clock } from '../runtime/program.ts';

@@ -1,8 +1,8 @@
 /** Measured numbers as people in a hurry read them, rounded to what a short run can know. */
+import type { Part } from '../../engine/designs/part.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import type { Design } from '../../engine/designs/design.ts';
 import type { Kind } from '../../engine/designs/kinds.ts';
-import type { Part } from '../../engine/designs/plan.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../engine/sim/time.ts';
 
 const COUNT = /\s*[([]?(?:(?<![\p{L}\d])[x×] ?\d+|\b\d+ ?[x×])(?![\p{L}\d])[)\]]?/giu;

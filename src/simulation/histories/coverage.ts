@@ -1,7 +1,7 @@
 /** What a history has put to the test. One in which no result depends on a write satisfies every model. */
 import type { RawOperation, Value } from '../../engine/check/import/events.ts';
 import type { Workload } from '../../engine/check/import/workloads.ts';
-import type { Content } from '../../engine/check/linearizability/models.ts';
+import type { Content } from '../../engine/check/linearizability/model-types.ts';
 import type { Finding } from './finding.ts';
 
 /** The number of operations whose result shows the effect of another. */

@@ -15,7 +15,7 @@ import type { Workload } from '../../engine/check/import/workloads.ts';
 import { checkLinearizability, type Budget, type Conflict } from '../../engine/check/linearizability/check.ts';
 import type { Anomaly } from '../../engine/check/linearizability/direct/timeline.ts';
 import type { History } from '../../engine/check/history.ts';
-import type { Content } from '../../engine/check/linearizability/models.ts';
+import type { Content } from '../../engine/check/linearizability/model-types.ts';
 import type { Finding } from './finding.ts';
 import { dataOf, tableOf } from './words.ts';
 

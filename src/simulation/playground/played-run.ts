@@ -1,7 +1,7 @@
 /** A scene's run that the reader has a hand in. */
-import type { Scope } from '../../engine/scene/nodes.ts';
 import { EndlessScene, SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene, SceneAction } from '../../engine/scene/scene.ts';
+import type { Scope } from '../../engine/scene/state.ts';
 import type { Action } from '../../engine/sim/schedule.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { Frame } from '../../shared/contract/playground.ts';

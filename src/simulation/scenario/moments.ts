@@ -2,9 +2,10 @@
  * Converts a scenario's run to a guided run for the panel. It stops where the scenario says or asks something, and
  * where it fails.
  */
+import type { SceneFailure } from '../../engine/scene/failure.ts';
 import type { Moment, SceneView, Told } from '../../shared/contract/simulation.ts';
 import { reasonFor } from '../../engine/scene/describe.ts';
-import type { Remark, SceneFailure, SceneRun } from '../../engine/scene/scene-run.ts';
+import type { Remark, SceneRun } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';

@@ -1,6 +1,7 @@
 /** Runs a scene with a seed. */
 import type { Coverage } from '../../engine/scene/coverage.ts';
-import { SceneRun, type SceneDoubt, type SceneFailure } from '../../engine/scene/scene-run.ts';
+import type { SceneFailure } from '../../engine/scene/failure.ts';
+import { SceneRun, type SceneDoubt } from '../../engine/scene/scene-run.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
 import { stageFor } from '../catalog/stage.ts';
 

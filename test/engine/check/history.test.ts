@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { eventsOf, validateHistory } from '../../../src/engine/check/history.ts';
 import { checkLinearizability } from '../../../src/engine/check/linearizability/check.ts';
-import { register, type RegisterInput } from '../../../src/engine/check/linearizability/models.ts';
+import type { RegisterInput } from '../../../src/engine/check/linearizability/model-types.ts';
+import { register } from '../../../src/engine/check/linearizability/models.ts';
 
 const operation = (process: number, invoked: number, returned: number) => ({
   process,

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { plotsPanel } from '../../../src/hosts/vscode/panels/plots.ts';
-import type { PlayedScenario } from '../../../src/hosts/vscode/panels/simulation.ts';
+import type { PlayedScenario } from '../../../src/hosts/vscode/panels/simulation/subject.ts';
 import { until } from '../../harness/until.ts';
 import { runServiceFor } from './run-service.ts';
 import { createFake, FakeUri } from './fake.ts';

@@ -24,7 +24,7 @@ import type { LinkQuality } from '../../../src/engine/sim/network.ts';
 import type { Action, Schedule } from '../../../src/engine/sim/schedule.ts';
 import { RAFT_PARAMETERS } from '../../../src/simulation/catalog/raft/parameters.ts';
 import { writeClaim } from '../../../src/simulation/scenario/print/claims.ts';
-import { writeTerm } from '../../../src/simulation/scenario/print/values.ts';
+import { writeTerm } from '../../../src/simulation/scenario/print/expressions.ts';
 import { eventsOf, settingOf } from '../../../src/simulation/scenario/setting.ts';
 
 const SETTING = settingOf({ type: 'raft', parameters: {} });

@@ -1,10 +1,14 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { sceneOf } from '../../../src/simulation/scenario/compile/compile.ts';
+import {
+  SINGULAR,
+  writeInnerSet,
+  writePredicate,
+  writeSingle,
+} from '../../../src/simulation/scenario/print/expressions.ts';
 import { print } from '../../../src/simulation/scenario/print/print.ts';
 import { writeCondition } from '../../../src/simulation/scenario/print/conditions.ts';
-import { writeInnerSet, writeSingle } from '../../../src/simulation/scenario/print/sets.ts';
-import { SINGULAR, writePredicate } from '../../../src/simulation/scenario/print/values.ts';
 import { settingOf } from '../../../src/simulation/scenario/setting.ts';
 import * as s from '../../engine/scene/scenes.ts';
 import { examples } from '../../harness/expected.ts';

@@ -3,7 +3,7 @@
  * effect, and arrows between those that no order explains.
  */
 import type { ArrowView, OperationView } from '../../../src/shared/contract/elements.ts';
-import { describeOperation } from './operations.tsx';
+import { describeOperation } from './describe-operation.ts';
 
 const SHOWN = 12;
 /** In pixels, as in the style sheet. */

@@ -6,6 +6,7 @@ import { useState } from 'preact/hooks';
 import type { OperationView, VerdictView } from '../../../src/shared/contract/elements.ts';
 import type { SimulationModel } from '../model.ts';
 import { formatMoment } from '../time.ts';
+import { describeOperation, NAMES } from './describe-operation.ts';
 import { Interleaving } from './interleaving.tsx';
 import { decisiveIn, Verdict } from './verdict.tsx';
 
@@ -14,13 +15,6 @@ const SHOWN = 8;
 const SHOWN_PROBLEMS = 3;
 
 export const SIGNS = { wrong: '✗', weak: '≈', refused: '⊘', unknown: '?', lost: '✗' } as const;
-export const NAMES = {
-  wrong: 'Wrong',
-  weak: 'Weakly consistent',
-  refused: 'Refused',
-  unknown: 'Outcome unknown',
-  lost: 'Lost',
-} as const;
 
 interface OperationsProps {
   readonly model: SimulationModel;
@@ -114,14 +108,4 @@ export function marksOf(verdict: VerdictView | null, rung: string | null): Reado
   const { standing, operations } = verdict.rungs.find(({ name }) => name === rung) ?? decisiveIn(verdict.rungs);
   if (standing === 'broken') return new Map(operations.map((id) => [id, '']));
   return new Map(rung === null ? [] : operations.map((id, place) => [id, String(place + 1)]));
-}
-
-function outcomeOf({ label, result }: OperationView): string {
-  return result === null ? label : `${label} → ${result}`;
-}
-
-export function describeOperation(operation: OperationView): string {
-  const { from, to, problem } = operation;
-  const span = to === null ? `open since ${formatMoment(from)}` : `${formatMoment(from)} to ${formatMoment(to)}`;
-  return `${outcomeOf(operation)} (${span})${problem === null ? '' : `. ${NAMES[problem.kind]}: ${problem.why}`}`;
 }

@@ -2,7 +2,7 @@
 import type { ElementsView } from '../../../src/shared/contract/elements.ts';
 import type { DrawnInset } from '../../../src/shared/contract/insets.ts';
 import { linesOf } from '../insets/words.ts';
-import { describeOperation } from './operations.tsx';
+import { describeOperation } from './describe-operation.ts';
 import { describeRange } from './ranges.tsx';
 import { formatValue, latestOf } from './values.ts';
 import { describeRung } from './verdict.tsx';

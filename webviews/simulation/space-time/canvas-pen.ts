@@ -1,6 +1,5 @@
 /** Draws on a canvas. */
-import type { Shape } from './marks.ts';
-import { TEXT_SIZE, type Fill, type Palette, type Pen, type Stroke, type TextStyle } from './pen.ts';
+import { TEXT_SIZE, type Fill, type Palette, type Pen, type Shape, type Stroke, type TextStyle } from './pen.ts';
 import { OUTLINE_WIDTH, OUTLINES } from './shapes.ts';
 
 type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;

@@ -1,19 +1,5 @@
 /** The marks for kinds of events. The shape identifies the kind; color only helps. */
-import type { Ink } from './pen.ts';
-
-export type Shape =
-  | 'dot'
-  | 'triangle'
-  | 'triangle-hollow'
-  | 'cross'
-  | 'bars'
-  | 'play'
-  | 'clock'
-  | 'diamond'
-  | 'square'
-  | 'bolt'
-  | 'disk'
-  | 'ring';
+import type { Ink, Shape } from './pen.ts';
 
 export interface EventMark {
   /** Its name in the legend. */

@@ -2,7 +2,21 @@
  * The interface for drawing the diagram. One implementation draws on the canvas, another writes SVG. Lengths are in CSS
  * pixels.
  */
-import type { Shape } from './marks.ts';
+
+/** A symbol that a pen can draw for an event. */
+export type Shape =
+  | 'dot'
+  | 'triangle'
+  | 'triangle-hollow'
+  | 'cross'
+  | 'bars'
+  | 'play'
+  | 'clock'
+  | 'diamond'
+  | 'square'
+  | 'bolt'
+  | 'disk'
+  | 'ring';
 
 export const INKS = [
   'surface',

@@ -1,5 +1,5 @@
 /** The outlines of marks around the origin, as SVG paths, which canvases accept as well. */
-import type { Shape } from './marks.ts';
+import type { Shape } from './pen.ts';
 
 export interface Outline {
   readonly path: string;

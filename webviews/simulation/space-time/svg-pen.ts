@@ -1,7 +1,6 @@
 /** Draws a picture as SVG text. */
 import { escapeXml } from '../../../src/shared/util/xml.ts';
-import type { Shape } from './marks.ts';
-import { TEXT_SIZE, type Fill, type Palette, type Pen, type Stroke, type TextStyle } from './pen.ts';
+import { TEXT_SIZE, type Fill, type Palette, type Pen, type Shape, type Stroke, type TextStyle } from './pen.ts';
 import { OUTLINE_WIDTH, OUTLINES } from './shapes.ts';
 
 export class SvgPen implements Pen {

@@ -4,7 +4,7 @@
  */
 import { render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Point } from '../layout.ts';
+import type { Point } from '../layout-types.ts';
 import { describeFields, describeMessage, type SimulationModel } from '../model.ts';
 import { useClock } from './clock.ts';
 import { MarkShapePath } from './mark.tsx';

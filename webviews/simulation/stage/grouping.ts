@@ -2,13 +2,7 @@
  * Arranges nodes that belong to groups. Groups are columns from left to right, or rows if one of them is too long for a
  * column. Either way, a line can be drawn between any two.
  */
-import type { Area, Group, Layout, Member, Place, Room } from '../layout.ts';
-
-export interface Frame extends Area {
-  readonly name: string;
-  readonly x: number;
-  readonly y: number;
-}
+import type { Area, Frame, Group, Layout, Member, Place, Room } from '../layout-types.ts';
 
 const GAP = 8;
 /** The height of a group's name. */

@@ -8,7 +8,8 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import type { NodeView } from '../../../src/shared/contract/simulation.ts';
 import { Menu, type MenuEnd, type MenuItem } from '../../kit/menu.tsx';
 import { focusByKey, setTabStop } from '../../kit/roving.ts';
-import { inPixels, layOut, leastHeight, sidesOf, type Layout, type Point } from '../layout.ts';
+import type { Layout, Point } from '../layout-types.ts';
+import { inPixels, layOut, leastHeight, sidesOf } from '../layout.ts';
 import type { SimulationModel } from '../model.ts';
 import { markedNodes } from '../story.tsx';
 import { useSize } from '../views/size.ts';

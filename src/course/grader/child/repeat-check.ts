@@ -1,11 +1,11 @@
 import type { Cases } from '../grading/api.ts';
 import { simulate } from '../grading/simulation.ts';
 import { Tester } from '../grading/tester.ts';
+import type { RunContext } from '../job/sandbox.ts';
 import { Realm } from '../realm/realm.ts';
 import type { Program } from '../realm/runtime.ts';
 import { SILENT } from '../job/output.ts';
 import { describeDifference, type Repeated } from './repeatable.ts';
-import type { RunContext } from '../job/run-context.ts';
 import { isEnd, Unfit, unfitAfter } from '../job/unfit.ts';
 
 /** Runs a case twice with the same seed. @throws Unfit if the runs differ, or if one of them never ends */

@@ -3,9 +3,9 @@ import { Misuse } from '../realm/judgment.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode, encode } from '../realm/wire.ts';
 import type { SimulatedNode, SimulationOptions } from './api.ts';
+import type { EndingProcess } from './ending-process.ts';
 import { createLearner } from './learner.ts';
 import { machineOf } from './node-machine.ts';
-import type { EndingProcess } from './simulation.ts';
 
 type CreateBehavior<Message> = Exclude<SimulationOptions<Message>['process'], string>;
 

@@ -1,8 +1,8 @@
 import type { Context } from '../../../engine/sim/process.ts';
 import { decode, encode } from '../realm/wire.ts';
 import type { SimulatedClients } from './api.ts';
+import type { EndingProcess } from './ending-process.ts';
 import type { ReplyMessage } from './learner-process.ts';
-import type { EndingProcess } from './simulation.ts';
 
 /** A node on which the test plays a client of the learner's processes. Messages are wire text, as theirs are. */
 export function createClientProcess(context: Context<unknown, unknown>, { create }: SimulatedClients): EndingProcess {

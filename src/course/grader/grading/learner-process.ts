@@ -3,8 +3,8 @@ import type { Realm } from '../realm/realm.ts';
 import { encode, MachineRef } from '../realm/wire.ts';
 import type { SimulationOptions } from './api.ts';
 import { textOf } from './calls.ts';
+import type { EndingProcess } from './ending-process.ts';
 import { machineOf, type NodeContext } from './node-machine.ts';
-import type { EndingProcess } from './simulation.ts';
 
 /** What a client gets back. It has the request, because a client may have sent several. */
 export interface ReplyMessage {

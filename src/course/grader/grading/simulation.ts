@@ -4,27 +4,18 @@ import type { NetworkSpec } from '../../../engine/sim/network.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { Simulator } from '../../../engine/sim/simulator.ts';
 import type { NodeSpec } from '../../../engine/sim/system.ts';
-import type { UnsyncedWrite } from '../realm/life.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode, encode } from '../realm/wire.ts';
 import type { Fault, SimulationOptions, SimulationView } from './api.ts';
 import { createBehaviorProcess } from './behavior.ts';
 import { createClientProcess } from './client-process.ts';
 import type { CrashPointFinder } from './crash-points.ts';
+import type { EndingProcess } from './ending-process.ts';
 import { StepEvents } from './events.ts';
 import { scheduled } from './faults.ts';
 import { LearnerProcess } from './learner-process.ts';
 import { StormWatch } from './storm.ts';
 import { nodeNames } from './words.ts';
-
-/** A process that runs learner code. It has to be ended with the run. */
-export interface EndingProcess extends Process<unknown> {
-  end(): void;
-  /** @returns wire text */
-  show?(): string | undefined;
-  /** The writes that a crash would undo, or has undone. */
-  unsynced?(): readonly UnsyncedWrite[];
-}
 
 /** A run that a search has found, with the checks of that search. */
 export interface FoundRun {

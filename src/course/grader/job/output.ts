@@ -1,6 +1,6 @@
 import { format } from 'node:util';
 import { restoreClassNames } from '../inspect.ts';
-import type { RealmOutput } from '../realm/realm.ts';
+import type { RealmOutput } from '../realm/host-bridge.ts';
 import type { Frame, GradeEvent } from '../verdict.ts';
 
 /** For runs whose output nobody reads. */

@@ -19,9 +19,8 @@ import { describeFailure, describeSecondPromise } from './case-result.ts';
 import { Output, SILENT } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
 import { recordCase, tellCase } from './record.ts';
-import type { Sandbox } from './sandbox.ts';
+import type { RunContext, Sandbox } from './sandbox.ts';
 import { Sources } from './sources.ts';
-import type { RunContext } from './run-context.ts';
 import { loadTests } from './test-modules.ts';
 import { describeEnd, isEnd, Unfit, unfitAfter } from './unfit.ts';
 

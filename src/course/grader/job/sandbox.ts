@@ -1,7 +1,18 @@
 import type { Cases } from '../grading/api.ts';
+import type { Job } from '../messages.ts';
+import type { RealmOutput } from '../realm/host-bridge.ts';
 import type { CompiledModule } from '../realm/program.ts';
-import type { Realm, RealmOutput } from '../realm/realm.ts';
-import type { RunContext } from './run-context.ts';
+import type { Realm } from '../realm/realm.ts';
+import type { GradeEvent } from '../verdict.ts';
+import type { Sources } from './sources.ts';
+
+/** The job and the means to run it, which every step of a run receives. */
+export interface RunContext {
+  readonly job: Job;
+  readonly sources: Sources;
+  readonly sandbox: Sandbox;
+  readonly emit: (event: GradeEvent) => void;
+}
 
 /** Runs the code of one job. This is all that differs between a child process and a browser's worker. */
 export interface Sandbox {

@@ -7,7 +7,7 @@ import { TimeUp } from '../realm/time-up.ts';
 import type { Outcome } from '../verdict.ts';
 import { counted } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
-import type { RunContext } from './run-context.ts';
+import type { RunContext } from './sandbox.ts';
 
 /** The learner's code can't be judged, or not any further. */
 export class Unfit extends Error {

@@ -1,9 +1,40 @@
+import type { Frame } from '../verdict.ts';
 import type { HostBridge, Outcome, WireError } from './bridge.ts';
 import { Judgment } from './judgment.ts';
+import type { LearnerError } from './learner-error.ts';
+import type { Life } from './life.ts';
 import { deterministicMath } from './math.ts';
 import { resolveImport } from './program.ts';
-import type { Realm } from './realm.ts';
+import type { Program } from './runtime.ts';
 import { decode, encode } from './wire.ts';
+
+/** Receives a realm's output. */
+export interface RealmOutput {
+  /** Begins the output of another run, for example with another seed. */
+  begin(run: string): void;
+  print(values: readonly unknown[], frame: Frame | undefined, label: string): void;
+}
+
+/** A function of the test that learner code can call. It must not call learner code itself. */
+export type Callback = (...values: unknown[]) => unknown;
+
+/** The part of a realm that the guest's calls reach. */
+interface BridgeHost {
+  readonly program: Program;
+  readonly output: RealmOutput;
+  readonly present: Life;
+  readonly prints: boolean;
+  printed: number;
+  clockReads: number;
+  called: (...values: never[]) => unknown;
+  callbackAt(id: number): Callback | undefined;
+  framesOf(stack: string): readonly Frame[];
+  errorOf(error: WireError, where?: string): LearnerError;
+  taskEnded(life: number, task: number, outcome: Outcome): void;
+  throwLater(error: LearnerError): void;
+  notice(mistake: LearnerError): void;
+  fail(error: unknown): void;
+}
 
 /** The value of `Date` at virtual time 0: 2030-01-01, in milliseconds. */
 const EPOCH = 1_893_456_000_000;
@@ -12,7 +43,7 @@ const EPOCH = 1_893_456_000_000;
  * The functions that a realm's guest may call. If one fails, it returns a fallback, and the error is thrown at the end of
  * the event.
  */
-export function hostBridge(realm: Realm): HostBridge {
+export function hostBridge(realm: BridgeHost): HostBridge {
   const safe = <Values extends unknown[], Result>(work: (...values: Values) => Result, fallback: Result) => {
     const call = (...values: Values): Result => {
       realm.called = call;
@@ -94,7 +125,7 @@ export function hostBridge(realm: Realm): HostBridge {
   };
 }
 
-function callBack(realm: Realm, id: number, values: string): Outcome {
+function callBack(realm: BridgeHost, id: number, values: string): Outcome {
   const callback = realm.callbackAt(id);
   if (!callback) throw new Error(`There is no callback ${id}.`);
   try {

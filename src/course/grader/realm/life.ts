@@ -2,8 +2,7 @@ import { isSyncTimer, SYNC_TIMER } from '../../../engine/sim/timer.ts';
 import type { GuestBridge, Outcome } from './bridge.ts';
 import { Misuse } from './judgment.ts';
 import type { Machine } from './machine.ts';
-import type { Realm } from './realm.ts';
-import { Task } from './task.ts';
+import { Task, type Settled } from './task.ts';
 import { encode } from './wire.ts';
 
 /** Separates the guest's own timers from those that learner code names. */
@@ -24,6 +23,19 @@ export interface UnsyncedWrite {
   readonly isSyncing: boolean;
 }
 
+/** What a life needs from the realm that runs its code. */
+interface LifeHost {
+  entered: string | undefined;
+  readonly watchCall: ((name: string, begin: () => Task) => Task) | undefined;
+  event<Result extends Outcome | void>(
+    life: Life,
+    call: (guest: GuestBridge) => Result,
+    onOutcome?: (outcome: Result) => void,
+  ): Result;
+  settledBy(outcome: Outcome): Settled;
+  end(life: Life): void;
+}
+
 /**
  * One life of a node's code, from a start to the next crash, with module state, timers and promises of its own. After it
  * has ended, its code never runs again. Promises that it awaits stay pending, because a crash runs no `finally`.
@@ -31,7 +43,7 @@ export interface UnsyncedWrite {
 export class Life {
   readonly id: number;
   readonly machine: Machine;
-  private readonly realm: Realm;
+  private readonly realm: LifeHost;
   private readonly tasks = new Map<number, Task>();
   /** The class of each object, by its handle. */
   private readonly classes = new Map<number, string>();
@@ -44,7 +56,7 @@ export class Life {
   private readonly waiting = new Map<number | string, string | undefined>();
   private over = false;
 
-  constructor(id: number, machine: Machine, realm: Realm) {
+  constructor(id: number, machine: Machine, realm: LifeHost) {
     this.id = id;
     this.machine = machine;
     this.realm = realm;

@@ -4,7 +4,7 @@
  */
 import type { Frame } from '../verdict.ts';
 import type { GuestBridge, Outcome, WireError } from './bridge.ts';
-import { hostBridge } from './host-bridge.ts';
+import { hostBridge, type Callback, type RealmOutput } from './host-bridge.ts';
 import { Misuse } from './judgment.ts';
 import { LearnerError } from './learner-error.ts';
 import { Life } from './life.ts';
@@ -14,16 +14,6 @@ import { framesOf } from './stack.ts';
 import type { Settled, Task } from './task.ts';
 import { TimeUp } from './time-up.ts';
 import { decode, encode, ErrorValue } from './wire.ts';
-
-/** Receives a realm's output. */
-export interface RealmOutput {
-  /** Begins the output of another run, for example with another seed. */
-  begin(run: string): void;
-  print(values: readonly unknown[], frame: Frame | undefined, label: string): void;
-}
-
-/** A function of the test that learner code can call. It must not call learner code itself. */
-export type Callback = (...values: unknown[]) => unknown;
 
 export class Realm {
   readonly program: Program;

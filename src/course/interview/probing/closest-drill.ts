@@ -5,7 +5,7 @@ import { flowBlocksIn, withSteps } from '../../../simulation/designs/reading/flo
 import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
 import { Boxes } from '../../../simulation/flows/boxes.ts';
 import { readFlow } from '../../../simulation/flows/flow-text.ts';
-import type { TopicQuestion } from '../../practice/choose.ts';
+import type { TopicQuestion } from '../../practice/topic-question.ts';
 import type { SavedProbing } from './probing.ts';
 
 const QUALIFIERS = ['ordered', 'closes', 'copied', 'mayOvercount'] as const;

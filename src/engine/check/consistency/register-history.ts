@@ -1,8 +1,9 @@
 /** Histories of registers by key, the input of all models weaker than linearizability. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { History, Operation } from '../history.ts';
+import type { CasInput, Content, KeyValueInput, RegisterInput } from '../linearizability/model-types.ts';
 import type { Model } from '../linearizability/model.ts';
-import type { CasInput, Content, Keyed, KeyValueInput, RegisterInput } from '../linearizability/models.ts';
+import type { Keyed } from '../linearizability/models.ts';
 
 export type Value = Content;
 

@@ -1,5 +1,6 @@
 /** Interprets the operations of a history file for objects with a known specification. */
 import type { History, Operation } from '../history.ts';
+import type { Content, ReadableSetInput } from '../linearizability/model-types.ts';
 import type { Model } from '../linearizability/model.ts';
 import {
   casRegister,
@@ -12,8 +13,6 @@ import {
   queue,
   readableSet,
   unorderedQueue,
-  type Content,
-  type ReadableSetInput,
 } from '../linearizability/models.ts';
 import { expandDrains, expandDrainsWithLosses, MISS } from './drains.ts';
 import { HistoryFormatError, TextError, type Place } from './errors.ts';

@@ -5,8 +5,16 @@
 import type { History } from '../history.ts';
 import { firstWhere } from './bisect.ts';
 import { Arrays, Pairs } from './interned.ts';
+import type {
+  Content,
+  KeyValueInput,
+  ListInput,
+  QueueInput,
+  ReadableSetInput,
+  SetOutput,
+  Value,
+} from './model-types.ts';
 import type { CompactModel } from './model.ts';
-import type { Content, KeyValueInput, ListInput, QueueInput, ReadableSetInput, SetOutput, Value } from './models.ts';
 
 /** Numbers values from 1, in the order in which they are asked for. */
 function numbering(): (value: Content) => number {

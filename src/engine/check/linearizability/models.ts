@@ -7,14 +7,24 @@ import { decideQueue } from './direct/queue.ts';
 import { decideSet } from './direct/set.ts';
 import type { Decision } from './direct/timeline.ts';
 import { orderOfList, orderOfQueue, orderOfSet, orderOfText, splitterFor } from './inference.ts';
+import type {
+  CasInput,
+  Content,
+  CounterInput,
+  KeyValueInput,
+  ListInput,
+  LockInput,
+  MutexInput,
+  QueueInput,
+  ReadableSetInput,
+  RegisterInput,
+  SetInput,
+  SetOutput,
+  UnorderedQueueInput,
+  Value,
+} from './model-types.ts';
 import type { CompactModel, Model, Values } from './model.ts';
 import { PrecedenceBuilder } from './precedence.ts';
-
-export type Value = string | number | boolean;
-/** The content of a register; null before the first write. */
-export type Content = Value | null;
-
-export type RegisterInput = { readonly op: 'read' } | { readonly op: 'write'; readonly value: Value };
 
 /** A read returns the last value written. The output of a write is ignored. */
 export const register: Model<Content, RegisterInput, Content> = {
@@ -26,8 +36,6 @@ export const register: Model<Content, RegisterInput, Content> = {
   observes: ({ op }) => op === 'read',
   overwrites: ({ op }) => op === 'write',
 };
-
-export type CasInput = RegisterInput | { readonly op: 'cas'; readonly expected: Content; readonly value: Value };
 
 /** A compare-and-set returns whether the register held the expected value; if so, it sets the new one. */
 export const casRegister: Model<Content, CasInput, Content> = {
@@ -50,10 +58,6 @@ function valuesOf(input: CasInput, output: Content | undefined): Values {
   if (input.op === 'write') return { put: keyOf(input.value) };
   return { put: keyOf(input.value), ...(output === true && { shown: keyOf(input.expected) }) };
 }
-
-export type KeyValueInput =
-  | { readonly op: 'get'; readonly key: string }
-  | { readonly op: 'put' | 'append'; readonly key: string; readonly value: string };
 
 /** A store of strings, which are empty before the first write. Each key is an independent part. */
 export const keyValue: Model<string, KeyValueInput, string> = {
@@ -86,8 +90,6 @@ function decideText(history: History<KeyValueInput, string>): Decision | undefin
   return shown && decideAppends(history, { written: writtenText, replaces: ({ op }) => op === 'put', shown });
 }
 
-export type QueueInput = { readonly op: 'enqueue'; readonly value: Value } | { readonly op: 'dequeue' };
-
 /** First in, first out. Dequeuing from an empty queue returns null. */
 export const queue: Model<readonly Value[], QueueInput, Content> = {
   name: 'first-in-first-out queue',
@@ -106,13 +108,6 @@ export const queue: Model<readonly Value[], QueueInput, Content> = {
 
 function enqueuedValue(input: QueueInput): Value | undefined {
   return input.op === 'enqueue' ? input.value : undefined;
-}
-
-export interface UnorderedQueueInput {
-  /** A drain misses a value if it empties the queue without finding it. */
-  readonly op: 'enqueue' | 'dequeue' | 'miss';
-  /** For a dequeue, the element it returned. */
-  readonly value: Content;
 }
 
 /**
@@ -136,8 +131,6 @@ function queuedValues(input: QueueInput, output: Content | undefined): Values {
   return output === undefined || output === null ? {} : { shown: keyOf(output) };
 }
 
-export type SetInput = { readonly op: 'add' | 'remove' | 'contains'; readonly value: Value };
-
 /** Adding and removing return whether they changed the set. Each value is an independent part. */
 export const set: Model<boolean, SetInput, boolean> = {
   name: 'set',
@@ -151,8 +144,6 @@ export const set: Model<boolean, SetInput, boolean> = {
   observes: ({ op }, output) => op === 'contains' || output === false,
   partOf: ({ value }) => keyOf(value),
 };
-
-export type LockInput = { readonly op: 'acquire' | 'release'; readonly holder: Value };
 
 /** Acquiring returns whether the lock was free, releasing whether the caller held it. */
 export const lock: Model<Content, LockInput, boolean> = {
@@ -168,8 +159,6 @@ export const lock: Model<Content, LockInput, boolean> = {
   observes: (_, output) => output === false,
 };
 
-export type CounterInput = { readonly op: 'read' } | { readonly op: 'add'; readonly amount: number };
-
 /** Adding returns the new value. An output of null isn't checked. */
 export const counter: Model<number, CounterInput, number | null> = {
   name: 'counter',
@@ -182,10 +171,6 @@ export const counter: Model<number, CounterInput, number | null> = {
   observes: ({ op }) => op === 'read',
   refute: refuteCounter,
 };
-
-export type ListInput =
-  | { readonly op: 'read'; readonly key: string }
-  | { readonly op: 'append'; readonly key: string; readonly value: Value };
 
 /** Lists by key, each an independent part. A read returns everything appended, in order. */
 export const listAppend: Model<readonly Value[], ListInput, readonly Value[]> = {
@@ -206,12 +191,6 @@ export const listAppend: Model<readonly Value[], ListInput, readonly Value[]> = 
 function appendedValue(input: ListInput): Value | undefined {
   return input.op === 'append' ? input.value : undefined;
 }
-
-export type ReadableSetInput =
-  | { readonly op: 'add' | 'remove' | 'contains'; readonly value: Content }
-  | { readonly op: 'read' };
-
-export type SetOutput = boolean | readonly Content[] | null;
 
 /**
  * A set that is read as a whole: a read returns its elements in any order. Otherwise like `set`, but an output of null
@@ -253,8 +232,6 @@ function addedElement(input: ReadableSetInput): string | undefined {
 function shownElements(output: SetOutput): readonly string[] {
   return typeof output === 'object' && output !== null ? output.map(keyOf) : [];
 }
-
-export type MutexInput = { readonly op: 'acquire' | 'release' };
 
 /** A lock that anybody may release: acquiring returns whether it was free, releasing whether it was held. */
 export const mutex: Model<boolean, MutexInput, boolean> = {

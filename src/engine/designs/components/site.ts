@@ -1,6 +1,7 @@
 import type { Alarms, Context } from '../../sim/process.ts';
 import type { DesignMessage, DesignNote } from '../messages.ts';
-import type { Part, Plan } from '../plan.ts';
+import type { Part } from '../part.ts';
+import type { Plan } from '../plan.ts';
 
 /** Where a component runs. */
 export interface Site {

@@ -4,8 +4,8 @@
  */
 import { Stateful } from '../../sim/stateful.ts';
 import { excluding, including, type Decision, type TransactionId } from '../atomic-commitment/transaction.ts';
-import type { GroupMember } from './member.ts';
 import type { GroupId, GroupTransaction } from './messages.ts';
+import type { Member } from './parts.ts';
 import type { TransactionState } from './transaction-table.ts';
 
 /** A transaction that this leader has begun and not decided. */
@@ -24,9 +24,9 @@ interface CoordinatorState {
 export class Coordinator extends Stateful {
   state: CoordinatorState = { voting: new Map(), unacknowledged: new Map() };
 
-  private readonly member: GroupMember;
+  private readonly member: Member;
 
-  constructor(member: GroupMember) {
+  constructor(member: Member) {
     super();
     this.member = member;
   }

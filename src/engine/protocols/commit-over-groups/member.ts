@@ -12,10 +12,8 @@ import { Actor } from '../../sim/actor.ts';
 import { withOverrides } from '../../sim/context.ts';
 import type { Context, NodeId, Plain } from '../../sim/process.ts';
 import type { Parts } from '../../sim/stateful.ts';
-import type { Micros } from '../../sim/time.ts';
 import { parseTransaction, type TransactionId } from '../atomic-commitment/transaction.ts';
 import type { Index, RaftMessage, RaftNote } from '../raft/messages.ts';
-import type { RaftOptions } from '../raft/options.ts';
 import { RaftServer } from '../raft/server.ts';
 import { Coordinator } from './coordinator.ts';
 import { firstOf, groupName, groupOf, groupsOf, membersOf, type Layout } from './layout.ts';
@@ -29,16 +27,8 @@ import {
   type LogMessage,
 } from './messages.ts';
 import { Participant } from './participant.ts';
+import type { Member, MemberOptions } from './parts.ts';
 import { TransactionTable, type TransactionState } from './transaction-table.ts';
-
-export interface MemberOptions extends Layout {
-  /** How a group replicates its log. */
-  readonly raft: RaftOptions;
-  /** How long a coordinator waits for votes before it aborts. */
-  readonly voteTimeout: Micros;
-  /** How long a leader waits for a decision or for acknowledgements before it repeats its message. */
-  readonly repeatTimeout: Micros;
-}
 
 /** What searches read of a captured member. */
 export interface CapturedMember {
@@ -46,7 +36,7 @@ export interface CapturedMember {
   readonly table: TransactionTable['state'];
 }
 
-export class GroupMember extends Actor<GroupMessage, GroupNote, MemberOptions> {
+export class GroupMember extends Actor<GroupMessage, GroupNote, MemberOptions> implements Member {
   state: { executed: Index; leads: boolean } = { executed: 0, leads: false };
   readonly group: GroupId;
   readonly raft: RaftServer;

@@ -1,13 +1,13 @@
 /** The participant's part of a group's leader. The group has one resource, and keeps no state outside the log. */
 import type { Decision, TransactionId } from '../atomic-commitment/transaction.ts';
-import type { GroupMember } from './member.ts';
 import type { GroupRecord, GroupTransaction } from './messages.ts';
+import type { Member } from './parts.ts';
 import type { TransactionState } from './transaction-table.ts';
 
 export class Participant {
-  private readonly member: GroupMember;
+  private readonly member: Member;
 
-  constructor(member: GroupMember) {
+  constructor(member: Member) {
     this.member = member;
   }
 

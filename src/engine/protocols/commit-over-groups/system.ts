@@ -6,8 +6,9 @@ import type { NodeSpec, System } from '../../sim/system.ts';
 import type { Micros } from '../../sim/time.ts';
 import { DEFAULT_RAFT } from '../raft/system.ts';
 import { groupName, groupsOf, membersOf, type Layout } from './layout.ts';
-import { GroupMember, type MemberOptions } from './member.ts';
+import { GroupMember } from './member.ts';
 import type { GroupMessage, GroupNote } from './messages.ts';
+import type { MemberOptions } from './parts.ts';
 
 export interface GroupParameters extends Layout, Pick<MemberOptions, 'voteTimeout' | 'repeatTimeout'> {
   /**

@@ -25,13 +25,6 @@ export function concurrencyLeft(
   );
 }
 
-/** How much shared concurrency a function's latest requests wanted, and how much they got. */
-export interface Demand {
-  readonly wanted: number;
-  readonly got: number;
-  readonly at: Micros;
-}
-
 /**
  * How much of the remaining concurrency a function gets. Requests arrive in groups but stand for evenly spread ones. So
  * if functions together want too much, each gets the same fraction of what it wants.

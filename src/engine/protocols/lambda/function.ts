@@ -2,8 +2,14 @@
 import { Stateful, type Parts } from '../../sim/stateful.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Past } from '../past.ts';
-import type { Demand } from './concurrency.ts';
 import { Environments } from './environments.ts';
+
+/** How much shared concurrency a function's latest requests wanted, and how much they got. */
+export interface Demand {
+  readonly wanted: number;
+  readonly got: number;
+  readonly at: Micros;
+}
 
 /** The same metrics that CloudWatch shows for a function. */
 export interface Second {

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { Ballot, MultiPaxosMessage, Slot, Value } from './messages.ts';
-import type { MultiPaxosServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 type Prepare = MultiPaxosMessage & { readonly type: 'Prepare' };
 type Accept = MultiPaxosMessage & { readonly type: 'Accept' };
@@ -11,9 +11,9 @@ export class Acceptor extends Stateful {
   /** The highest ballot that it has seen. It takes no part in lower ones, in any slot. */
   state: { promised: Ballot } = { promised: 0 };
 
-  private readonly server: MultiPaxosServer;
+  private readonly server: Server;
 
-  constructor(server: MultiPaxosServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import { nextBallot } from '../paxos/ballots.ts';
 import type { Ballot, Entry, MultiPaxosMessage, Report, Slot } from './messages.ts';
-import type { MultiPaxosServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 type PromiseMessage = MultiPaxosMessage & { readonly type: 'Promise' };
 
@@ -20,9 +20,9 @@ interface CandidacyState {
 export class Candidacy extends Stateful {
   state: CandidacyState = { promises: [], accepted: new Map() };
 
-  private readonly server: MultiPaxosServer;
+  private readonly server: Server;
 
-  constructor(server: MultiPaxosServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

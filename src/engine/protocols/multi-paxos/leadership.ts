@@ -7,7 +7,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { KeyValueCommand, Request } from '../key-value/commands.ts';
 import type { Entry, MultiPaxosMessage, Slot, Value } from './messages.ts';
-import type { MultiPaxosServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 interface Proposal {
   readonly value: Value;
@@ -41,9 +41,9 @@ const NO_OP: Value = { kind: 'no-op' };
 export class Leadership extends Stateful {
   state: LeadershipState = { adopted: new Map(), horizon: 0, next: 1, proposals: new Map(), queue: [], executedBy: [] };
 
-  private readonly server: MultiPaxosServer;
+  private readonly server: Server;
 
-  constructor(server: MultiPaxosServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

@@ -7,7 +7,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful, type Parts } from '../../sim/stateful.ts';
 import { StateMachine, type StateRecord } from '../key-value/state-machine.ts';
 import type { Entry, MultiPaxosMessage, Report, Slot, Snapshot } from './messages.ts';
-import type { MultiPaxosServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 type Heartbeat = MultiPaxosMessage & { readonly type: 'Heartbeat' };
 type Decided = MultiPaxosMessage & { readonly type: 'Decided' };
@@ -23,9 +23,9 @@ export class Replica extends Stateful {
   state: ReplicaState = { executed: 0, executedByAll: 0 };
   readonly machine = new StateMachine();
 
-  private readonly server: MultiPaxosServer;
+  private readonly server: Server;
 
-  constructor(server: MultiPaxosServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

@@ -2,7 +2,7 @@
  * A Multi-Paxos server: an acceptor, a replica, and sometimes the leader (Lamport, "Paxos Made Simple", 2001, section
  * 3). What an implementation needs beyond that comes from van Renesse and Altinbuken, "Paxos Made Moderately Complex",
  * ACM Computing Surveys 2015, and from Chandra, Griesemer and Redstone, "Paxos Made Live", PODC 2007.
- * This file has the state that everything shares, roles, and restarts. Each file beside it covers one topic.
+ * This file has ballots, roles and restarts. Each file beside it covers one topic.
  */
 import { Actor } from '../../sim/actor.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
@@ -13,18 +13,10 @@ import { Acceptor } from './acceptor.ts';
 import { Candidacy } from './candidacy.ts';
 import { Leadership } from './leadership.ts';
 import { SlotLog } from './log.ts';
-import type { Ballot, MultiPaxosMessage, MultiPaxosNote, Role } from './messages.ts';
+import type { Ballot, MultiPaxosMessage, MultiPaxosNote } from './messages.ts';
 import type { MultiPaxosOptions } from './options.ts';
+import type { Server, ServerState } from './parts.ts';
 import { Replica } from './replica.ts';
-
-/** Everything in memory: what a crash loses, and copies of what is on disk. */
-interface ServerState {
-  role: Role;
-  /** The leader of the promised ballot, if this server knows it. */
-  leader: NodeId | null;
-  /** The part of the disk that can't be read, in words. A server that has lost something no longer takes part. */
-  damage: string | null;
-}
 
 /** What searches read of a captured server. */
 export interface CapturedServer extends ServerState {
@@ -33,7 +25,7 @@ export interface CapturedServer extends ServerState {
   readonly replica: Replica['state'] & { readonly machine: Replica['machine']['state'] };
 }
 
-export class MultiPaxosServer extends Actor<MultiPaxosMessage, MultiPaxosNote, MultiPaxosOptions> {
+export class MultiPaxosServer extends Actor<MultiPaxosMessage, MultiPaxosNote, MultiPaxosOptions> implements Server {
   state: ServerState = { role: 'follower', leader: null, damage: null };
 
   readonly log: SlotLog;

@@ -5,12 +5,10 @@
 import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { Micros } from '../../sim/time.ts';
-import type { Administration, Refusal } from './commands.ts';
+import type { ChangeRequest, Refusal } from './commands.ts';
 import type { Index } from './messages.ts';
+import type { Server } from './parts.ts';
 import { difference, isJoint, sameGroup, sorted, type Group } from './quorum.ts';
-import type { RaftServer } from './server.ts';
-
-type ChangeRequest = Extract<Administration, { op: 'members' | 'add-server' | 'remove-server' }>;
 
 interface Change {
   readonly target: Group;
@@ -42,9 +40,9 @@ const NOBODY: Group = [];
 export class Changes extends Stateful {
   state: { pending: Change | null } = { pending: null };
 
-  private readonly server: RaftServer;
+  private readonly server: Server;
 
-  constructor(server: RaftServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

@@ -11,6 +11,9 @@ import {
 } from '../key-value/commands.ts';
 import { sorted, type Group } from './quorum.ts';
 
+/** A command that changes which servers are members. */
+export type ChangeRequest = Extract<Administration, { op: 'members' | 'add-server' | 'remove-server' }>;
+
 /** Commands about the cluster itself. The leader carries them out; they don't change the key-value store. */
 export type Administration =
   /** Makes these servers the members. */

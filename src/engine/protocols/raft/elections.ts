@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { PreVote, PreVoteReply, RaftMessage, RequestVote, RequestVoteReply, VoteReason } from './messages.ts';
-import type { RaftServer } from './server.ts';
+import type { Server } from './parts.ts';
 import { hasVoteFor, isUpToDate } from './votes.ts';
 
 interface ElectionState {
@@ -19,12 +19,12 @@ interface ElectionState {
 export class Elections extends Stateful {
   state: ElectionState = { votes: [], heardAt: null };
 
-  private readonly server: RaftServer;
+  private readonly server: Server;
   /** Whether to refuse candidates while there is a leader. Lease reads rely on it. */
   private readonly isSticky: boolean;
   private readonly remembersLeader: boolean;
 
-  constructor(server: RaftServer) {
+  constructor(server: Server) {
     super();
     const { leaderStickiness, reads, preVote } = server.options;
     this.server = server;

@@ -7,8 +7,8 @@ import type { Invariant, NodeView } from '../../check/search/model.ts';
 import { entriesIn } from '../../sim/storage.ts';
 import { sameEntry } from './log.ts';
 import type { Entry, Index, RaftMessage, Snapshot, Term } from './messages.ts';
+import type { ServerState } from './parts.ts';
 import { RAFT_PROPERTIES, type RaftPropertyId } from './safety.ts';
-import type { ServerState } from './server.ts';
 
 /** A server's log and, if the server is up, what it has in memory. */
 export interface ServerView {

@@ -1,17 +1,24 @@
 /** The configuration that a server uses (extended paper, section 6), and its effect on the server's role. */
 import type { NodeId } from '../../sim/process.ts';
-import type { PlacedConfiguration } from './log.ts';
+import type { PlacedConfiguration, RaftLog } from './log.ts';
+import type { Index } from './messages.ts';
 import { isMember, isQuorum, membersOf, quorumValue, type Configuration, type Group } from './quorum.ts';
-import type { RaftServer } from './server.ts';
+
+/** What the membership reads of its server. */
+interface Member {
+  readonly context: { readonly node: NodeId };
+  readonly state: { readonly commitIndex: Index };
+  readonly log: RaftLog;
+}
 
 export class Membership {
-  private readonly server: RaftServer;
+  private readonly server: Member;
   /** The configuration for which the values below were computed. */
   private known: Configuration | null = null;
   private othersOfKnown: Group = [];
   private isMemberOfKnown = false;
 
-  constructor(server: RaftServer) {
+  constructor(server: Member) {
     this.server = server;
   }
 

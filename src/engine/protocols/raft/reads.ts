@@ -4,7 +4,7 @@ import { Stateful } from '../../sim/stateful.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Index } from './messages.ts';
 import type { RaftOptions } from './options.ts';
-import type { RaftServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 /** A read that waits until the leader knows that it is still leader. */
 interface WaitingRead {
@@ -23,9 +23,9 @@ interface WaitingRead {
 export class Reads extends Stateful {
   state: { waiting: WaitingRead[] } = { waiting: [] };
 
-  private readonly server: RaftServer;
+  private readonly server: Server;
 
-  constructor(server: RaftServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

@@ -2,9 +2,9 @@
 import type { NodeId } from '../../sim/process.ts';
 import { Stateful, type Parts } from '../../sim/stateful.ts';
 import type { AppendEntries, AppendEntriesReply, Entry, Index } from './messages.ts';
+import type { Server } from './parts.ts';
 import type { Group } from './quorum.ts';
 import { Rounds } from './rounds.ts';
-import type { RaftServer } from './server.ts';
 
 interface ReplicationState {
   /**
@@ -22,9 +22,9 @@ export class Replication extends Stateful {
   state: ReplicationState = { nextIndex: NOTHING, matchIndex: NOTHING };
   readonly rounds = new Rounds();
 
-  private readonly server: RaftServer;
+  private readonly server: Server;
 
-  constructor(server: RaftServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

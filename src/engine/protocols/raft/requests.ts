@@ -2,9 +2,9 @@
 import type { NodeId } from '../../sim/process.ts';
 import { isAdministration, type Administration } from './commands.ts';
 import type { ClientRequest } from './messages.ts';
-import type { RaftServer } from './server.ts';
+import type { Server } from './parts.ts';
 
-export function onClientRequest(server: RaftServer, client: NodeId, { session, serial, command }: ClientRequest): void {
+export function onClientRequest(server: Server, client: NodeId, { session, serial, command }: ClientRequest): void {
   const { context } = server;
   if (server.state.role !== 'leader') {
     context.send(client, { type: 'ClientReply', serial, result: null, leader: server.state.leader });
@@ -33,7 +33,7 @@ export function onClientRequest(server: RaftServer, client: NodeId, { session, s
   });
 }
 
-function administer(server: RaftServer, client: NodeId, serial: number, command: Administration): void {
+function administer(server: Server, client: NodeId, serial: number, command: Administration): void {
   if (command.op === 'transfer') server.transfer.request(client, serial, command.server);
   else server.changes.request(client, serial, command);
 }

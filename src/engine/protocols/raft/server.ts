@@ -3,7 +3,7 @@
  * Ousterhout, 2014. What goes beyond the paper comes from Ongaro's dissertation, "Consensus: Bridging Theory and
  * Practice", 2014. Comments name the section that explains a rule, by default of the paper, and variables have the
  * paper's names.
- * This file has the state that everything shares, terms, and restarts. Each file beside it covers one topic.
+ * This file has terms, commitment and restarts. Each file beside it covers one topic.
  */
 import { Actor } from '../../sim/actor.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
@@ -16,6 +16,7 @@ import { RaftLog } from './log.ts';
 import { Membership } from './membership.ts';
 import type { Index, RaftMessage, RaftNote, Term } from './messages.ts';
 import type { RaftOptions } from './options.ts';
+import type { Server, ServerState } from './parts.ts';
 import { isJoint, type Configuration } from './quorum.ts';
 import { Reads } from './reads.ts';
 import { Replication } from './replication.ts';
@@ -23,28 +24,7 @@ import { onClientRequest } from './requests.ts';
 import { Snapshots } from './snapshots.ts';
 import { LeadershipTransfer } from './transfer.ts';
 
-export type Role = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
-
-/** Everything in memory: what a crash loses, and copies of what is on disk. */
-export interface ServerState {
-  // Figure 2, "Persistent state on all servers". These are copies for reading; `persistTermAndVote` writes them to
-  // disk.
-  currentTerm: Term;
-  votedFor: NodeId | null;
-  // "Volatile state on all servers"
-  role: Role;
-  /** The leader of the current term, if this server knows it. */
-  leader: NodeId | null;
-  commitIndex: Index;
-  lastApplied: Index;
-  /** The part of the disk that can't be read, in words. A server that has lost something no longer takes part. */
-  damage: string | null;
-  /** The term and the vote as they are on disk. */
-  savedTerm: Term;
-  savedVote: NodeId | null;
-}
-
-export class RaftServer extends Actor<RaftMessage, RaftNote, RaftOptions> {
+export class RaftServer extends Actor<RaftMessage, RaftNote, RaftOptions> implements Server {
   state: ServerState;
   readonly log: RaftLog;
   readonly machine: StateMachine;

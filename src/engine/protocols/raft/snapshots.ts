@@ -5,7 +5,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { StateRecord } from '../key-value/state-machine.ts';
 import type { InstallSnapshot, InstallSnapshotReply, Snapshot, Term } from './messages.ts';
-import type { RaftServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 /** A snapshot that is being sent. The follower has the records before the offset. */
 interface Outgoing {
@@ -28,9 +28,9 @@ interface Transfers {
 export class Snapshots extends Stateful {
   state: Transfers = { outgoing: [], incoming: null };
 
-  private readonly server: RaftServer;
+  private readonly server: Server;
 
-  constructor(server: RaftServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../sim/process.ts';
 import { Stateful } from '../../sim/stateful.ts';
 import type { TimeoutNow } from './messages.ts';
-import type { RaftServer } from './server.ts';
+import type { Server } from './parts.ts';
 
 interface Handover {
   readonly target: NodeId;
@@ -23,9 +23,9 @@ interface TransferState {
 export class LeadershipTransfer extends Stateful {
   state: TransferState = { pending: null, hasHandedOver: false };
 
-  private readonly server: RaftServer;
+  private readonly server: Server;
 
-  constructor(server: RaftServer) {
+  constructor(server: Server) {
     super();
     this.server = server;
   }

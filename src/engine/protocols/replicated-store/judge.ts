@@ -3,19 +3,10 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import type { RegisterHistory } from '../../check/consistency/register-history.ts';
 import { staleReads } from '../../check/consistency/stale-reads.ts';
 import { firstViolation } from '../../check/linearizability/first-violation.ts';
+import type { Anomaly } from './anomaly.ts';
 import { missedUpdates } from './missed-updates.ts';
 import { historyOf, type StoreOperation } from './operations.ts';
 import { singleCopy } from './single-copy.ts';
-
-export interface Anomaly {
-  /** The read that no order of the operations explains, as a position. */
-  readonly read: number;
-  /**
-   * An operation that the read contradicts although it had ended before the read began; undefined if it takes several
-   * operations to show the violation.
-   */
-  readonly missed: number | undefined;
-}
 
 /**
  * Sets aside each violating read, so the next one is judged on its own.

@@ -4,8 +4,8 @@
  */
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { timesOf } from '../../check/consistency/stale-reads.ts';
+import type { Anomaly } from './anomaly.ts';
 import { elementsOf, type Value } from './commands.ts';
-import type { Anomaly } from './judge.ts';
 import { historyOf, type StoreOperation } from './operations.ts';
 
 interface Update {

@@ -2,8 +2,9 @@
 import type { Monitor, Property, Violation } from '../../check/monitor.ts';
 import type { Simulator } from '../../sim/simulator.ts';
 import { Stateful } from '../../sim/stateful.ts';
+import type { Anomaly } from './anomaly.ts';
 import { formatStoreCommand, type StoreCommand } from './commands.ts';
-import { anomaliesIn, type Anomaly } from './judge.ts';
+import { anomaliesIn } from './judge.ts';
 import type { Failure, LoggedWrite, OperationId, StoreMessage, StoreNote } from './messages.ts';
 import { withNote, type StoreOperation } from './operations.ts';
 

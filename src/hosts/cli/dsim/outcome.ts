@@ -1,6 +1,6 @@
 /** The results of scenario files. */
 import { nameViolation, reasonFor } from '../../../engine/scene/describe.ts';
-import type { SceneFailure } from '../../../engine/scene/scene-run.ts';
+import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { countOf, type Seeds, type Shard, type Stretch, type Tally } from '../../../simulation/scenario/batch.ts';
 import type { StoryLine } from '../../../simulation/scenario/failing/story.ts';
 import type { Position } from '../../../simulation/scenario/problem.ts';

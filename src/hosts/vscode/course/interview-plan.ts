@@ -3,18 +3,8 @@ import type * as vscode from 'vscode';
 import { interviewDate } from '../../../course/progress/progress.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { PlanDay } from '../home/plan.ts';
-import type { VsCode } from '../host.ts';
-import type { CourseService } from './course-service.ts';
 import type { PlannedSteps } from './next-step.ts';
-import type { ProgressService } from './progress-service.ts';
-import type { WrittenAnswers } from './written-answers.ts';
-
-export interface PlanServices {
-  readonly vscode: VsCode;
-  readonly course: CourseService;
-  readonly progress: ProgressService;
-  readonly written: Pick<WrittenAnswers, 'all'>;
-}
+import type { PlanServices } from './plan-services.ts';
 
 export class InterviewPlan implements Disposable {
   /** Fires after `refresh`. The course and the progress have events of their own. */

@@ -6,7 +6,7 @@ import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
 import type { VsCode } from '../host.ts';
 import { drawingsIn, type Drawing } from './drawings.ts';
 import { isMermaid, mayHaveDesign, type TextFile } from './files.ts';
-import type { DesignSubject } from './panel.ts';
+import type { DesignSubject } from './subject.ts';
 
 /** The search of the workspace reads no more files than this, besides the open ones. */
 const MAX_FILES = 1_000;

@@ -39,10 +39,11 @@ import {
 import { FlowCheck } from './flow-check.ts';
 import { FollowedDrawing, Place } from './followed.ts';
 import { Job } from './job.ts';
-import type { DesignServices, DesignSubject } from './panel.ts';
 import { Player } from './player.ts';
 import { saveAsPage } from './save-as-page.ts';
 import { savePicture } from './save-picture.ts';
+import type { DesignServices } from './services.ts';
+import type { DesignSubject } from './subject.ts';
 
 /** The shortest time between two progress reports. */
 const PROGRESS_MS = 200;

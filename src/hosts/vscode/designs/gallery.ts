@@ -6,7 +6,7 @@ import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../simulation/designs/conditions.ts';
 import { parseFlowchart } from '../../../simulation/designs/reading/parser.ts';
 import type { VsCode } from '../host.ts';
-import type { DesignSubject } from './panel.ts';
+import type { DesignSubject } from './subject.ts';
 import { unsavedDesign } from './unsaved.ts';
 
 interface Start extends vscode.QuickPickItem {

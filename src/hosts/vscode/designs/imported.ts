@@ -5,7 +5,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { importDrawing } from '../../../simulation/designs/import/import.ts';
 import { checkSize } from '../../../simulation/designs/import/sketch.ts';
 import type { VsCode } from '../host.ts';
-import type { DesignSubject } from './panel.ts';
+import type { DesignSubject } from './subject.ts';
 import { unsavedDesign } from './unsaved.ts';
 
 /**

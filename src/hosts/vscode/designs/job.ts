@@ -2,7 +2,7 @@
 import { userMessageOf } from '../../../shared/contract/errors.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { Disposable } from '../disposables.ts';
-import type { DesignServices } from './panel.ts';
+import type { DesignServices } from './services.ts';
 
 export class Job implements Disposable {
   /** Why the latest work failed. */

@@ -6,7 +6,7 @@ import { scenarioName } from '../../../course/practice/interview.ts';
 import { underConditions } from '../../../simulation/designs/conditions.ts';
 import { withEffect } from '../../../simulation/flows/flow-edit.ts';
 import type { VsCode } from '../host.ts';
-import type { DesignSubject } from './panel.ts';
+import type { DesignSubject } from './subject.ts';
 
 /**
  * All of them are in one document, so that *Compare with…* finds the others.

@@ -5,7 +5,7 @@ import { designIn } from '../../../simulation/designs/conditions.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { Disposable } from '../disposables.ts';
 import type { RowRun } from './findings.ts';
-import type { DesignServices } from './panel.ts';
+import type { DesignServices } from './services.ts';
 
 export class Player implements Disposable {
   latest: RowRun | undefined;

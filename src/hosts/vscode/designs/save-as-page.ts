@@ -1,6 +1,6 @@
 /** Saves a design as a page. It runs again for that, because the panel's answers may be missing or outdated. */
 import { pageOfDesign } from '../../../simulation/html-export/design-page.ts';
-import type { DesignServices } from './panel.ts';
+import type { DesignServices } from './services.ts';
 
 export async function saveAsPage(
   { vscode, runService, savePage }: DesignServices,

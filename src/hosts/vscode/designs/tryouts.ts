@@ -7,7 +7,7 @@ import type { Entry } from '../../../course/interview/walkthrough/walkthroughs.t
 import type { Progress, Replay } from '../../../simulation/designs/answers/answers.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { Job } from './job.ts';
-import type { DesignServices } from './panel.ts';
+import type { DesignServices } from './services.ts';
 import { tried, Tried } from './tried.ts';
 
 /** By the id of the entry. */

@@ -1,7 +1,7 @@
 /** Opens a new flowchart in an unsaved document. */
 import type * as vscode from 'vscode';
 import type { VsCode } from '../host.ts';
-import type { DesignSubject } from './panel.ts';
+import type { DesignSubject } from './subject.ts';
 
 /** @param stem where *Save* puts it, without the extension */
 export async function unsavedDesign(vscode: VsCode, stem: vscode.Uri, text: string): Promise<DesignSubject> {

@@ -1,8 +1,6 @@
 /** Loads the actions for exercises when the first one is used, to keep activation small. */
 import type { ActionServices, ExerciseActions } from './actions.ts';
-
-/** The key in the global state of an exercise that waits for a folder to open. */
-export const PENDING_START = 'pendingExercise';
+import { PENDING_START } from './state-keys.ts';
 
 export type Exercises = Pick<ExerciseActions, keyof ExerciseActions>;
 

@@ -3,8 +3,8 @@ import * as v from 'valibot';
 import { IN_BROWSER } from '../../../shared/os/platform.ts';
 import type { ItemRef } from '../course/refs.ts';
 import { OPEN_FOLDER } from '../new-files.ts';
-import { PENDING_START } from './lazy-actions.ts';
 import { EXERCISES_FOLDER, writeMarker, type StartServices } from './start.ts';
+import { PENDING_START } from './state-keys.ts';
 
 /** After that, the learner has opened the folder for another reason. */
 const PATIENCE_MS = 10 * 60_000;

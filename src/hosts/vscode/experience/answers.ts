@@ -9,7 +9,7 @@ import { inBackground } from '../errors.ts';
 import { Reader } from '../language-model/reader.ts';
 import { AnswerEditor } from '../panels/answer-editor.ts';
 import type { Autosave } from './autosave.ts';
-import type { ExperienceServices } from './panels.ts';
+import type { ExperienceServices } from './services.ts';
 
 /** The work that a panel shows now. */
 export interface Shown {

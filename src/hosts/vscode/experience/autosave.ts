@@ -4,7 +4,7 @@ import { messageOf } from '../../../shared/contract/errors.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
 import { SAVE_EVERY_MS } from '../course/save-interval.ts';
 import type { Disposable } from '../disposables.ts';
-import type { ExperienceServices } from './panels.ts';
+import type { ExperienceServices } from './services.ts';
 
 type Services = Pick<ExperienceServices, 'vscode' | 'written' | 'progress'>;
 

@@ -27,7 +27,7 @@ import { saveFile } from '../files.ts';
 import type { PanelContent } from '../panels/content.ts';
 import { Answers, fieldOf, type Shown } from './answers.ts';
 import { Autosave } from './autosave.ts';
-import type { ExperienceServices } from './panels.ts';
+import type { ExperienceServices } from './services.ts';
 
 const FIRST_SKETCH = 'flowchart LR\n  users[Users] --> api[API]\n  api --> db[(Database)]\n';
 

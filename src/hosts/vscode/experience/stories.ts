@@ -14,7 +14,7 @@ import type { PanelContent } from '../panels/content.ts';
 import { Answers, type Shown } from './answers.ts';
 import { Autosave } from './autosave.ts';
 import { fullRoundName } from './choices.ts';
-import type { ExperienceServices } from './panels.ts';
+import type { ExperienceServices } from './services.ts';
 import * as views from './story-views.ts';
 
 const Place = v.fallback(v.object({ page: v.picklist(['bank', 'story', 'round']), at: v.number() }), {

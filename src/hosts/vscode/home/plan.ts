@@ -6,8 +6,8 @@ import { planUntil } from '../../../course/practice/plan.ts';
 import { minutesOf, type Task } from '../../../course/practice/tasks.ts';
 import { itemsOf, type ItemKey } from '../../../course/progress/progress.ts';
 import { commandOf } from '../commands.ts';
-import type { PlanServices } from '../course/interview-plan.ts';
 import { commandTo } from '../course/next-step.ts';
+import type { PlanServices } from '../course/plan-services.ts';
 import type { VsCode } from '../host.ts';
 import type { Line } from './actions.ts';
 

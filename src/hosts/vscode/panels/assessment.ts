@@ -12,7 +12,7 @@ import { Disposables } from '../disposables.ts';
 import type { PanelContent } from './content.ts';
 import { judge, type Judgment } from './judge.ts';
 import { questionAt } from './question-sets.ts';
-import type { QuestionsPanelServices } from './questions.ts';
+import type { QuestionsPanelServices } from './questions-services.ts';
 
 /** The state that survives a window reload. */
 const Saved = v.object({ round: v.number(), current: v.number() });

@@ -15,7 +15,7 @@ import type { ItemRef, TopicRef } from '../course/refs.ts';
 import type { VsCode } from '../host.ts';
 import type { PanelContent } from './content.ts';
 import type { Previewable } from './previews.ts';
-import type { SimulationSubject } from './simulation.ts';
+import type { SimulationSubject } from './simulation/subject.ts';
 
 interface SimulationPanels {
   readonly opened: readonly {

@@ -31,7 +31,7 @@ import { hostFigures } from './figures/methods.ts';
 import type { FindFigure } from './figures/runs.ts';
 import { judge, type Judgment } from './judge.ts';
 import { isFinished, questionAt, SavedSet, stateIn, type AskedQuestion, type QuestionSet } from './question-sets.ts';
-import type { QuestionsPanelServices } from './questions.ts';
+import type { QuestionsPanelServices } from './questions-services.ts';
 import { servePicture } from './solution-picture.ts';
 
 /** The state that survives a window reload: the current question, its answer, and the set to which it belongs. */

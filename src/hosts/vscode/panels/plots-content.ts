@@ -12,7 +12,7 @@ import { Disposables } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { compileScenario } from '../scenario/open.ts';
 import type { PanelContent } from './content.ts';
-import type { PlotsPanelServices } from './plots.ts';
+import type { PlotsPanelServices } from './plots-services.ts';
 import { nameOf, savePicture } from './run-files.ts';
 
 /** The shortest time between two progress reports. */

@@ -1,14 +1,13 @@
 /** Shows run files wherever files are opened: by a double click, by *Open File…*, or from a link in a terminal. */
 import type * as vscode from 'vscode';
 import type { VsCode } from '../host.ts';
-import type { Panels } from './panels.ts';
 
 /** As in the manifest. */
 const RUN_EDITOR = 'distributedSystemsMastery.run';
 
 export function registerRunEditor(
   { window }: VsCode,
-  simulation: Pick<Panels['simulation'], 'adopt'>,
+  simulation: { adopt(panel: vscode.WebviewPanel, subject: { run: string }): Promise<void> },
 ): vscode.Disposable {
   return window.registerCustomEditorProvider(RUN_EDITOR, {
     openCustomDocument: (uri) => ({ uri, dispose: () => undefined }),

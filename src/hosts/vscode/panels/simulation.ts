@@ -9,7 +9,6 @@ import type { SimulationPanelServices } from './simulation/services.ts';
 import { SavedPanel, SimulationSubject } from './simulation/subject.ts';
 
 export type { SimulationPanelServices } from './simulation/services.ts';
-export type { PlayedScenario, SimulationSubject } from './simulation/subject.ts';
 
 export function simulationPanel(services: SimulationPanelServices): PanelKind<SimulationContract, SimulationSubject> {
   const { vscode, choose } = services;

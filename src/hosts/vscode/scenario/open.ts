@@ -10,7 +10,7 @@ import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { runsInRealTime } from '../../../simulation/catalog/service/real-time.ts';
 import { requirePrograms } from '../computer.ts';
 import type { VsCode } from '../host.ts';
-import type { PlayedScenario } from '../panels/simulation.ts';
+import type { PlayedScenario } from '../panels/simulation/subject.ts';
 import { readBeside, unsavedText } from './beside.ts';
 import type { RunService } from './run-service.ts';
 import { LANGUAGE } from './files.ts';

@@ -1,7 +1,7 @@
 /** The results of the latest runs of scenarios, shown at their claims until the text changes. */
 import type * as vscode from 'vscode';
+import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { commandLink } from '../command-link.ts';
-import type { SceneFailure } from '../../../engine/scene/scene-run.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import type { Span } from '../../../simulation/scenario/problem.ts';
 import { Disposables, type Disposable } from '../disposables.ts';

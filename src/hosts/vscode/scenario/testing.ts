@@ -9,7 +9,7 @@ import { Debounce } from '../debounce.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { runsInRealTime } from '../../../simulation/catalog/service/real-time.ts';
 import type { VsCode } from '../host.ts';
-import type { SimulationSubject } from '../panels/simulation.ts';
+import type { SimulationSubject } from '../panels/simulation/subject.ts';
 import type { RunService } from './run-service.ts';
 import type { ResultStatus } from '../testing/result-status.ts';
 import { isScenario, ScenarioFiles, textOf } from './files.ts';

@@ -3,7 +3,7 @@ import type * as vscode from 'vscode';
 import { userMessageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { VsCode } from '../host.ts';
-import type { SimulationSubject } from '../panels/simulation.ts';
+import type { SimulationSubject } from '../panels/simulation/subject.ts';
 
 const MAX_CHARACTERS_SHOWN = 400;
 

@@ -1,12 +1,8 @@
 /** The panel with the calls of a failed test. Its content is loaded when it first opens, to keep activation small. */
-import * as v from 'valibot';
 import type { CallsContract } from '../../../shared/contract/calls.ts';
 import type { VsCode } from '../host.ts';
 import type { PanelKind } from '../panels/content.ts';
-
-/** The learner's folder, and all that the panel shows, so that it outlasts a window reload. */
-const CallsSubject = v.object({ folder: v.string(), shown: v.unknown() });
-export type CallsSubject = v.InferOutput<typeof CallsSubject>;
+import { CallsSubject } from './calls-subject.ts';
 
 export function callsPanel(vscode: VsCode): PanelKind<CallsContract, CallsSubject> {
   return {

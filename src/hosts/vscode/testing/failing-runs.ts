@@ -15,7 +15,7 @@ import type { CourseService } from '../course/course-service.ts';
 import { inLanguage } from '../exercises/languages.ts';
 import { wordingFor } from '../exercises/pack-content.ts';
 import type { VsCode } from '../host.ts';
-import type { CallsSubject } from './calls-panel.ts';
+import type { CallsSubject } from './calls-subject.ts';
 import type { CodeMarks } from './code-marks.ts';
 import type { GradableCopy } from './items.ts';
 import { gradeRequest } from './request.ts';

@@ -1,5 +1,6 @@
 /** What the remedies of two- and three-phase commit have in common: their textbook, and Paxos Commit as the way out. */
-import { whereDisksWereLost, type Beyond, type BrokenRun } from '../kit/remedies.ts';
+import type { Beyond, BrokenRun } from '../kit/definition.ts';
+import { whereDisksWereLost } from '../kit/remedies.ts';
 
 export const TEXTBOOK = 'Bernstein, Hadzilacos and Goodman 1987';
 

@@ -1,6 +1,6 @@
 /** Finds what could have kept a stale value out of the cache, or prevented the loss of a write. */
 import { CACHING_PROPERTIES } from '../../../engine/models/caching/properties.ts';
-import type { Prevention, Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
 
 const LEASES: Remedy = {
   changes: { leases: 1 },

@@ -3,8 +3,8 @@ import type { Decision, TransactionId } from '../../../engine/protocols/atomic-c
 import { groupName } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import type { GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
-import { noted, type Outcome, type Prediction } from '../kit/predictions.ts';
+import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 import { groupIn } from './view.ts';
 
 export function predictCommitOverGroups(event: TraceEvent, nameOf: NameOf): Prediction | undefined {

@@ -1,4 +1,5 @@
 /** A moment of a design's run on the design's own whiteboard. */
+import type { Part } from '../../../engine/designs/part.ts';
 import type { DesignView } from '../../../shared/contract/elements.ts';
 import { commandsOf, parseCommand } from '../../../engine/designs/commands.ts';
 import { Cache } from '../../../engine/designs/components/cache.ts';
@@ -6,7 +7,7 @@ import { Server } from '../../../engine/designs/components/server.ts';
 import { Station } from '../../../engine/designs/components/station.ts';
 import { Store } from '../../../engine/designs/components/store.ts';
 import { measuredOn } from '../../../engine/designs/measurements.ts';
-import type { Part, Plan } from '../../../engine/designs/plan.ts';
+import type { Plan } from '../../../engine/designs/plan.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Simulator } from '../../../engine/sim/simulator.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';

@@ -2,7 +2,7 @@
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import type { Design } from '../../../engine/designs/design.ts';
 import { SETTINGS } from '../../../engine/designs/settings.ts';
-import type { Beyond, Prevention, Remedy } from '../kit/remedies.ts';
+import type { Beyond, Prevention, Remedy } from '../kit/definition.ts';
 import { knobsOf } from './parameters.ts';
 
 const CASCADES: Reference = { source: 'Beyer et al. 2016', section: 'chapter 22, Addressing Cascading Failures' };

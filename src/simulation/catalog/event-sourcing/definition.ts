@@ -5,9 +5,9 @@ import { ALL_ANSWERED, BANK_PROPERTIES, BankSafety } from '../../../engine/proto
 import { parseRebuild, REBUILD } from '../../../engine/protocols/event-sourcing/read-model.ts';
 import { bankSystem, FIRST_CLIENT, READ_MODEL } from '../../../engine/protocols/event-sourcing/system.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
-import { defineSimulation } from '../kit/definition.ts';
+import { defineSimulation, type Remedy } from '../kit/definition.ts';
 import { watchedFor } from '../kit/watching.ts';
-import { preventionByRules, type Remedy } from '../kit/remedies.ts';
+import { preventionByRules } from '../kit/remedies.ts';
 import { bankElements } from './elements.ts';
 import { insetsOfBank } from './insets.ts';
 import { readSideOf } from './read-side.ts';

@@ -1,7 +1,7 @@
 /** Finds the isolation level that would have prevented an anomaly. */
 import { LEVEL_NAMES, type LevelName } from '../../../engine/protocols/isolation/levels.ts';
 import { ISOLATION_PROPERTIES } from '../../../engine/protocols/isolation/properties.ts';
-import type { Prevention, Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
 import { LEVEL_MEANINGS } from './parameters.ts';
 
 const remedy = (level: LevelName, label: string, why: string, reference: Remedy['reference']): Remedy => ({

@@ -1,5 +1,5 @@
 /** Finds the setting that could have kept a record from being lost or stored twice. */
-import type { Prevention, Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
 import { DELIVERY, DURABILITY, UNCLEAN } from './words.ts';
 
 const REMEDIES: readonly Remedy[] = [

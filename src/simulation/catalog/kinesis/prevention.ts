@@ -1,6 +1,7 @@
 /** The remedy for records that are handled out of order. */
 import { KINESIS_PROPERTIES } from '../../../engine/protocols/kinesis/properties.ts';
-import { referenceOf, type Prevention, type Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
+import { referenceOf } from '../kit/remedies.ts';
 
 const { order } = KINESIS_PROPERTIES;
 

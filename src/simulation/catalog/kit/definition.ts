@@ -30,8 +30,6 @@ import type { Simulator } from '../../../engine/sim/simulator.ts';
 import type { System } from '../../../engine/sim/system.ts';
 import { MILLISECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { TraceEvent, TraceView } from '../../../engine/sim/trace.ts';
-import type { Predict } from './predictions.ts';
-import type { Prevention } from './remedies.ts';
 
 export type ParameterDefinition = (Omit<NumberParameterView, 'value'> | Omit<ChoiceParameterView, 'value'>) & {
   readonly initial: number;
@@ -117,6 +115,54 @@ export interface Size {
   readonly servers: number;
   readonly clients: number;
 }
+
+/** A run in which something went wrong. */
+export interface BrokenRun {
+  readonly values: Values;
+  /** The id of the violated property; null if the run can't make progress. */
+  readonly property: string | null;
+  /** All actions up to that point. */
+  readonly schedule: Schedule;
+}
+
+/** Parameter values that may keep the run from failing. The run is repeated with them to find out. */
+export interface Remedy {
+  readonly changes: Values;
+  /** The change, in a few words and in a sentence. */
+  readonly label: string;
+  readonly what: string;
+  readonly why: string;
+  readonly reference: Reference;
+}
+
+/** Something that would prevent the failure, although no setting does. */
+export interface Beyond {
+  readonly text: string;
+  readonly reference: Reference;
+  /** The title of a simulation that demonstrates it. */
+  readonly simulation?: string;
+}
+
+export interface Prevention {
+  /** The most important first. May include settings that the run already has: `remediesFor` leaves them out. */
+  remedies(broken: BrokenRun): readonly Remedy[];
+  /** Undefined if there is nothing to add. */
+  beyond?(broken: BrokenRun): Beyond | undefined;
+}
+
+/** The possible outcomes of an event. The first later event that matches one of them settles the question. */
+export interface Prediction {
+  readonly question: string;
+  readonly outcomes: readonly Outcome[];
+}
+
+export interface Outcome {
+  readonly text: string;
+  decides(event: TraceEvent): boolean;
+}
+
+/** Undefined if the event raises no question. */
+export type Predict = (event: TraceEvent, nameOf: NameOf) => Prediction | undefined;
 
 export interface SimulationDefinition<Message> {
   readonly type: string;

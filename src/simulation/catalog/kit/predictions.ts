@@ -5,21 +5,7 @@
 import type { PredictionView } from '../../../shared/contract/simulation.ts';
 import type { Run } from '../../../engine/sim/run.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf, Narration } from './definition.ts';
-
-/** The possible outcomes of an event. The first later event that matches one of them settles the question. */
-export interface Prediction {
-  readonly question: string;
-  readonly outcomes: readonly Outcome[];
-}
-
-export interface Outcome {
-  readonly text: string;
-  decides(event: TraceEvent): boolean;
-}
-
-/** Undefined if the event raises no question. */
-export type Predict = (event: TraceEvent, nameOf: NameOf) => Prediction | undefined;
+import type { NameOf, Narration, Predict, Prediction } from './definition.ts';
 
 /** A run that can be extended. `reach` extends it to a step and says whether it got there. */
 export interface Foresight {

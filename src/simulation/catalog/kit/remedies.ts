@@ -3,41 +3,24 @@
  * that only another protocol would have prevented.
  */
 import type { Reference } from '../../../shared/contract/simulation.ts';
-import type { Schedule } from '../../../engine/sim/schedule.ts';
-import type { Values } from './definition.ts';
+import type { Beyond, BrokenRun, Prevention, Remedy, Values } from './definition.ts';
 
-/** A run in which something went wrong. */
-export interface BrokenRun {
-  readonly values: Values;
-  /** The id of the violated property; null if the run can't make progress. */
-  readonly property: string | null;
-  /** All actions up to that point. */
-  readonly schedule: Schedule;
+/** A rule that nodes can be made to break. */
+export interface Flaw {
+  readonly title: string;
+  readonly rule: string;
+  /** Includes the section, as in `Gray and Lamport 2006, section 4`, unless that is given separately. */
+  readonly source?: string;
+  readonly section?: string;
 }
 
-/** Parameter values that may keep the run from failing. The run is repeated with them to find out. */
-export interface Remedy {
-  readonly changes: Values;
-  /** The change, in a few words and in a sentence. */
-  readonly label: string;
-  readonly what: string;
-  readonly why: string;
-  readonly reference: Reference;
-}
-
-/** Something that would prevent the failure, although no setting does. */
-export interface Beyond {
-  readonly text: string;
-  readonly reference: Reference;
-  /** The title of a simulation that demonstrates it. */
-  readonly simulation?: string;
-}
-
-export interface Prevention {
-  /** The most important first. May include settings that the run already has: `remediesFor` leaves them out. */
-  remedies(broken: BrokenRun): readonly Remedy[];
-  /** Undefined if there is nothing to add. */
-  beyond?(broken: BrokenRun): Beyond | undefined;
+export interface Advice extends Pick<Prevention, 'beyond'> {
+  /** The rule that nodes break with these values, if any. */
+  flawOf(values: Values): Flaw | undefined;
+  /** The source of rules that only name a section. */
+  readonly paper?: string;
+  /** Other remedies, the most important first. */
+  readonly remedies?: readonly Prevention['remedies'][];
 }
 
 /** The remedies that are worth trying, because they change something about the run. */
@@ -46,24 +29,6 @@ export function remediesFor(prevention: Prevention | undefined, broken: BrokenRu
   return remedies.filter(({ changes }) =>
     Object.entries(changes).some(([name, value]) => broken.values[name] !== value),
   );
-}
-
-/** A rule that nodes can be made to break. */
-interface Flaw {
-  readonly title: string;
-  readonly rule: string;
-  /** Includes the section, as in `Gray and Lamport 2006, section 4`, unless that is given separately. */
-  readonly source?: string;
-  readonly section?: string;
-}
-
-interface Advice extends Pick<Prevention, 'beyond'> {
-  /** The rule that nodes break with these values, if any. */
-  flawOf(values: Values): Flaw | undefined;
-  /** The source of rules that only name a section. */
-  readonly paper?: string;
-  /** Other remedies, the most important first. */
-  readonly remedies?: readonly Prevention['remedies'][];
 }
 
 /** For protocols whose nodes can break a rule. The first remedy is to keep it. */

@@ -1,6 +1,7 @@
 /** Questions for learners about runs of a lock: how will the holder's work end? */
 import type { LeaseNote } from '../../../engine/protocols/lease/messages.ts';
-import { noted, type Predict } from '../kit/predictions.ts';
+import type { Predict } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 
 export const predictLease: Predict = ({ kind, node, payload }, nameOf) => {
   const note = payload as LeaseNote;

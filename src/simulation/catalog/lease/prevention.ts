@@ -1,7 +1,8 @@
 /** Remedies for a lock that fails to protect the store. */
 import { NO_FENCING } from '../../../engine/protocols/lease/flaws.ts';
 import { LEASE_PROPERTIES } from '../../../engine/protocols/lease/properties.ts';
-import { preventionByRules, type Remedy } from '../kit/remedies.ts';
+import type { Remedy } from '../kit/definition.ts';
+import { preventionByRules } from '../kit/remedies.ts';
 import { leaseFlaw } from './parameters.ts';
 
 const { source, section } = NO_FENCING;

@@ -1,5 +1,5 @@
 /** Finds the setting that could have kept an order from being lost, duplicated or overtaken. */
-import type { Prevention, Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
 
 /** For each setting that can break a rule, the value that follows it, which is the first choice. */
 const REMEDIES: readonly Remedy[] = [

@@ -1,6 +1,7 @@
 /** Remedies that could have kept customers from seeing old data. */
 import { MIGRATION_PROPERTIES } from '../../../engine/models/migration/properties.ts';
-import { referenceOf, type Prevention, type Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
+import { referenceOf } from '../kit/remedies.ts';
 
 const COMPARE_VERSIONS: Remedy = {
   changes: { copies: 1 },

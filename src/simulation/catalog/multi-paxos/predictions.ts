@@ -5,8 +5,8 @@ import type { Ballot, MultiPaxosNote, Slot, Value } from '../../../engine/protoc
 import { sameValue } from '../../../engine/protocols/multi-paxos/properties.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
-import { noted, type Outcome, type Prediction } from '../kit/predictions.ts';
+import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 import { formatValue } from './format.ts';
 
 type TakesOver = Extract<MultiPaxosNote, { readonly note: 'took-over' }>;

@@ -1,6 +1,7 @@
 /** Remedies for failures in runs of Multi-Paxos. */
 import { MULTI_PAXOS_PROPERTIES } from '../../../engine/protocols/multi-paxos/properties.ts';
-import { beyondMajorities, preventionByRules, widerTimeouts, type BrokenRun, type Remedy } from '../kit/remedies.ts';
+import type { BrokenRun, Remedy } from '../kit/definition.ts';
+import { beyondMajorities, preventionByRules, widerTimeouts } from '../kit/remedies.ts';
 import { multiPaxosFlaw } from './parameters.ts';
 
 export const MULTI_PAXOS_PREVENTION = preventionByRules({

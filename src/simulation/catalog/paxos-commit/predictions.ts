@@ -4,8 +4,8 @@ import type { Ballot } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosCommitNote } from '../../../engine/protocols/paxos-commit/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
-import { noted, type Outcome, type Prediction } from '../kit/predictions.ts';
+import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 
 export function predictPaxosCommit(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
   if (event.kind !== 'note' || event.node === null) return undefined;

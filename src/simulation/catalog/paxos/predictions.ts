@@ -1,8 +1,8 @@
 /** Questions for learners about runs of Paxos: what will be the result of a ballot, and of a proposal? */
 import type { PaxosNote } from '../../../engine/protocols/paxos/messages.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
-import { noted, type Prediction } from '../kit/predictions.ts';
+import type { NameOf, Prediction } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 
 export function predictPaxos(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
   if (event.kind !== 'note' || event.node === null) return undefined;

@@ -1,6 +1,7 @@
 /** Remedies for failures in runs of Paxos. */
 import { PAXOS_PROPERTIES } from '../../../engine/protocols/paxos/properties.ts';
-import { beyondMajorities, preventionByRules, type BrokenRun, type Remedy } from '../kit/remedies.ts';
+import type { BrokenRun, Remedy } from '../kit/definition.ts';
+import { beyondMajorities, preventionByRules } from '../kit/remedies.ts';
 import { paxosFlaw, paxosParameters } from './parameters.ts';
 
 const SOURCE = 'Lamport 2001';

@@ -2,8 +2,8 @@
 import type { RaftNote } from '../../../engine/protocols/raft/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
-import { noted, type Prediction } from '../kit/predictions.ts';
+import type { NameOf, Prediction } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 
 export function predictRaft(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
   if (event.kind !== 'note' || event.node === null) return undefined;

@@ -1,7 +1,8 @@
 /** Remedies for failures in runs of Raft. */
 import { READ_MODES } from '../../../engine/protocols/raft/options.ts';
 import { RAFT_PROGRESS } from '../../../engine/protocols/raft/progress.ts';
-import { beyondMajorities, preventionByRules, widerTimeouts, type BrokenRun, type Remedy } from '../kit/remedies.ts';
+import type { BrokenRun, Remedy } from '../kit/definition.ts';
+import { beyondMajorities, preventionByRules, widerTimeouts } from '../kit/remedies.ts';
 import { raftFlaw, raftParameters, RAFT_PARAMETERS } from './parameters.ts';
 
 const PAPER = 'Raft (extended paper)';

@@ -1,10 +1,11 @@
 /** Describes Raft's servers and clients. */
+import type { Role } from '../../../engine/protocols/raft/parts.ts';
 import type { LogEntryView } from '../../../shared/contract/simulation.ts';
 import { valueIn } from '../../../engine/protocols/key-value/commands.ts';
 import { RaftClient } from '../../../engine/protocols/raft/client.ts';
 import { formatCommand, serverName } from '../../../engine/protocols/raft/commands.ts';
 import type { Entry, RaftMessage, Snapshot } from '../../../engine/protocols/raft/messages.ts';
-import { RaftServer, type Role } from '../../../engine/protocols/raft/server.ts';
+import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Disk } from '../../../engine/sim/storage.ts';
 import type { NameOf, NodeDescription } from '../kit/definition.ts';

@@ -1,4 +1,5 @@
 /** The dictionary of Raft: one entry for each message, note, timer and role. */
+import type { Role } from '../../../engine/protocols/raft/parts.ts';
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import type { Command } from '../../../engine/protocols/key-value/commands.ts';
 import { historyOf, isOfCommands, keyValueStore } from '../../../engine/protocols/key-value/history.ts';
@@ -10,7 +11,7 @@ import {
 } from '../../../engine/protocols/raft/commands.ts';
 import type { RaftMessage, RaftNote, Term, VoteReason } from '../../../engine/protocols/raft/messages.ts';
 import { isJoint } from '../../../engine/protocols/raft/quorum.ts';
-import { RaftServer, type Role } from '../../../engine/protocols/raft/server.ts';
+import { RaftServer } from '../../../engine/protocols/raft/server.ts';
 import { clientHistory } from '../../../engine/scene/client-history.ts';
 import { contentOf, wordsFrom, type Entries } from '../kit/dictionary.ts';
 import { explainCompleted } from '../kit/commands.ts';

@@ -1,8 +1,8 @@
 /** Shows each operation of a client: what the client was told, and what really became of it. */
+import type { Anomaly } from '../../../engine/protocols/replicated-store/anomaly.ts';
 import type { OperationView } from '../../../shared/contract/elements.ts';
 import { AsynchronousReplica } from '../../../engine/protocols/replicated-store/asynchronous-leader.ts';
 import { formatStoreCommand } from '../../../engine/protocols/replicated-store/commands.ts';
-import type { Anomaly } from '../../../engine/protocols/replicated-store/judge.ts';
 import type { OperationId, StoreMessage } from '../../../engine/protocols/replicated-store/messages.ts';
 import type { StoreOperation } from '../../../engine/protocols/replicated-store/operations.ts';
 import { sayAnomaly, sayFailure } from '../../../engine/protocols/replicated-store/properties.ts';

@@ -16,8 +16,8 @@ import {
   VERSION_VECTORS,
   type StoreKind,
 } from '../../../engine/protocols/replicated-store/stores.ts';
-import type { Values } from '../kit/definition.ts';
-import { referenceOf, type Prevention, type Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy, Values } from '../kit/definition.ts';
+import { referenceOf } from '../kit/remedies.ts';
 import { HANDOFFS, storeOf } from './parameters.ts';
 
 const { consistency, availability, durability } = STORE_PROPERTIES;

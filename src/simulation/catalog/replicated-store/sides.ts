@@ -1,9 +1,9 @@
 /** Compares what clients on each side of the latest partition experienced: CAP in numbers. */
+import type { Anomaly } from '../../../engine/protocols/replicated-store/anomaly.ts';
 import { quantile } from '../../../shared/util/numbers.ts';
 import type { TableView } from '../../../shared/contract/elements.ts';
 import { ascending } from '../../../engine/models/numbers.ts';
 import { elementsOf } from '../../../engine/protocols/replicated-store/commands.ts';
-import type { Anomaly } from '../../../engine/protocols/replicated-store/judge.ts';
 import type { StoreNote } from '../../../engine/protocols/replicated-store/messages.ts';
 import type { StoreOperation } from '../../../engine/protocols/replicated-store/operations.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';

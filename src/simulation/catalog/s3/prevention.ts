@@ -1,6 +1,7 @@
 /** Remedies for stale reads and lost objects. */
 import { S3_PROPERTIES } from '../../../engine/protocols/s3/properties.ts';
-import { referenceOf, type Prevention, type Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
+import { referenceOf } from '../kit/remedies.ts';
 
 const { reads, durability } = S3_PROPERTIES;
 

@@ -1,5 +1,5 @@
 /** Remedies that could have preserved a confirmed write. */
-import type { Prevention, Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
 
 const SYNC: Remedy = {
   changes: { sync: 0 },

@@ -1,7 +1,7 @@
 /** Finds the setting that could have kept the bill correct. */
 import { STREAM_PROPERTIES } from '../../../engine/models/stream-processing/properties.ts';
 import { MINUTE } from '../../../engine/sim/time.ts';
-import type { Prevention, Remedy } from '../kit/remedies.ts';
+import type { Prevention, Remedy } from '../kit/definition.ts';
 
 const FLINK = 'Apache Flink documentation';
 const CONNECTOR = { source: 'Flink Kafka connector documentation', section: '“Fault Tolerance”' };

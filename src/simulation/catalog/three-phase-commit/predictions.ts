@@ -3,9 +3,9 @@ import type { Decision, TransactionId } from '../../../engine/protocols/atomic-c
 import type { ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
+import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
-import { noted, type Outcome, type Prediction } from '../kit/predictions.ts';
+import { noted } from '../kit/predictions.ts';
 
 export function predictThreePhase(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
   if (event.kind !== 'note' || event.node === null) return undefined;

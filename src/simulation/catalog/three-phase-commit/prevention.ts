@@ -1,8 +1,9 @@
 /** Remedies for failures in runs of three-phase commit. */
 import { ATOMIC_COMMITMENT } from '../../../engine/protocols/atomic-commitment/properties.ts';
 import { TEXTBOOK, towardPaxosCommit } from '../atomic-commitment/prevention.ts';
+import type { BrokenRun, Remedy } from '../kit/definition.ts';
 import { formatDuration } from '../kit/format.ts';
-import { preventionByRules, type BrokenRun, type Remedy } from '../kit/remedies.ts';
+import { preventionByRules } from '../kit/remedies.ts';
 import { threePhaseFlaw } from './parameters.ts';
 
 export const THREE_PHASE_PREVENTION = preventionByRules({

@@ -1,8 +1,8 @@
 /** Questions for learners about runs of two-phase commit. */
 import type { TwoPhaseNote } from '../../../engine/protocols/two-phase-commit/messages.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf } from '../kit/definition.ts';
-import { noted, type Prediction } from '../kit/predictions.ts';
+import type { NameOf, Prediction } from '../kit/definition.ts';
+import { noted } from '../kit/predictions.ts';
 
 export function predictTwoPhase(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
   if (event.kind !== 'note' || event.node === null) return undefined;

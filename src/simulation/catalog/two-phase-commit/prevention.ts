@@ -1,7 +1,8 @@
 /** Remedies for runs of two-phase commit that fail or block. */
 import { ATOMIC_COMMITMENT } from '../../../engine/protocols/atomic-commitment/properties.ts';
 import { TEXTBOOK, towardPaxosCommit } from '../atomic-commitment/prevention.ts';
-import { preventionByRules, type BrokenRun, type Remedy } from '../kit/remedies.ts';
+import type { BrokenRun, Remedy } from '../kit/definition.ts';
+import { preventionByRules } from '../kit/remedies.ts';
 import { twoPhaseFlaw } from './parameters.ts';
 
 export const TWO_PHASE_PREVENTION = preventionByRules({

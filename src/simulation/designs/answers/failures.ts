@@ -1,9 +1,10 @@
 /** The ways in which the parts of a design can fail: crashed, slow, emptied, their zone gone. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { formatNumber } from '../../../shared/util/numbers.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { KINDS } from '../../../engine/designs/kinds.ts';
-import { reachOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import { reachOf, type Plan } from '../../../engine/designs/plan.ts';
 import type { Action, Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { loadOf, trafficOf } from '../capacity/traffic.ts';

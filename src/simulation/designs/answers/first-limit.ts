@@ -1,7 +1,7 @@
 /** A run that shows the first limit of a design as it is drawn. The limit itself is calculated. */
 import { propertyOf } from '../../../engine/designs/goals.ts';
 import { goalsOf } from '../../../engine/designs/design.ts';
-import type { Part } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
 import { SETTINGS } from '../../../engine/designs/settings.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { horizonOf } from '../capacity/ceilings.ts';

@@ -1,8 +1,8 @@
 /** Lets a failure strike a running design, and watches until it is over. */
 import type { Design } from '../../../engine/designs/design.ts';
+import type { Part } from '../../../engine/designs/part.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { experienceOf } from '../../../engine/designs/measurements.ts';
-import type { Part } from '../../../engine/designs/plan.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { scheduleOf, type Failure } from './failures.ts';
 import { backlogGrowth, loadFrom, PACE, testLoad, trialAt, warmUpOf, wayOf, type LoadTest } from './load.ts';

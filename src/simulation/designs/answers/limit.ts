@@ -1,7 +1,7 @@
 /** Raises the load on a design as it is, until a goal is missed. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { listed } from '../../../shared/util/text.ts';
-import type { Part } from '../../../engine/designs/plan.ts';
 import type { Harm, Row } from './answers.ts';
 import {
   awaitedParts,

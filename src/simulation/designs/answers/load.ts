@@ -1,8 +1,9 @@
 /** Puts a steady load on a design, and judges its service levels. Loads are in requests a second. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { DEFAULT_GOALS, goalsOf, type Design } from '../../../engine/designs/design.ts';
 import { isServiceLevel, judge, type ServiceLevel } from '../../../engine/designs/goals.ts';
-import { planOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import { planOf, type Plan } from '../../../engine/designs/plan.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
 import { loadOf, trafficOf } from '../capacity/traffic.ts';

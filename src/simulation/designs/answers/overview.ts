@@ -1,8 +1,9 @@
 /** A design with nothing broken: its goals, where requests wait, and the cost. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import { goalsOf, type Design } from '../../../engine/designs/design.ts';
 import { propertyOf, WINDOW } from '../../../engine/designs/goals.ts';
-import type { Part, Plan } from '../../../engine/designs/plan.ts';
+import type { Plan } from '../../../engine/designs/plan.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';
 import type { GoalResult, Overview } from './answers.ts';
 import { costOf } from '../capacity/cost.ts';

@@ -1,6 +1,7 @@
 /** How a failure travels through a design: what reaches which part, compared with the usual. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
-import { reachOf, type Part } from '../../../engine/designs/plan.ts';
+import { reachOf } from '../../../engine/designs/plan.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Incident } from './incident.ts';
 import { awaitedParts } from './load.ts';

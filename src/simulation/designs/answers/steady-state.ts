@@ -1,5 +1,6 @@
 /** What a short run can't show: waits near saturation, which build up slowly, and a backlog that never stops growing. */
-import { reachOf, type Part } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { reachOf } from '../../../engine/designs/plan.ts';
 import { capacityAt } from '../capacity/capacity.ts';
 import { backlogGrowth, busyShare, judgeLoad, levelsOf, ownLoad, type Level, type LoadTest } from './load.ts';
 

@@ -10,7 +10,8 @@ import {
   type Second,
 } from '../../../engine/designs/measurements.ts';
 import type { DesignMessage, DesignNote } from '../../../engine/designs/messages.ts';
-import { planOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { planOf, type Plan } from '../../../engine/designs/plan.ts';
 import { RequestMonitor } from '../../../engine/designs/request-monitor.ts';
 import { designSystem } from '../../../engine/designs/system.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';

@@ -1,11 +1,12 @@
 /** Tries a design with the conditions of a question: first its load, and then each of its failures. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { capitalized } from '../../../shared/util/text.ts';
 import { RECOVERY, type Conditions, type FailureName } from '../../../shared/contract/conditions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Goal } from '../../../engine/designs/design.ts';
 import { isServiceLevel, judge } from '../../../engine/designs/goals.ts';
 import { KINDS } from '../../../engine/designs/kinds.ts';
-import { planOf, reachOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import { planOf, reachOf, type Plan } from '../../../engine/designs/plan.ts';
 import { autoscaled } from '../capacity/sizing.ts';
 import { withConditions } from '../conditions.ts';
 import { runnable } from '../model/model.ts';

@@ -1,6 +1,7 @@
 /** Boxes that differ only in their names, such as API 1 to API 9. The failure of one tells that of all. */
 import { KINDS } from '../../../engine/designs/kinds.ts';
-import type { Part, Plan } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import type { Plan } from '../../../engine/designs/plan.ts';
 import type { Hop } from '../../../engine/designs/routes.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 

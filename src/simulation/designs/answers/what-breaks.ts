@@ -1,6 +1,7 @@
 /** "What breaks first?": runs a design as it is drawn past its first limit, and lets each part fail in turn. */
 import type { Design } from '../../../engine/designs/design.ts';
-import { planOf, type Part } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { planOf } from '../../../engine/designs/plan.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { autoscaled, countsFor } from '../capacity/sizing.ts';
 import { about, firstOf, requestRate, withPlainLabels } from '../words.ts';

@@ -1,6 +1,7 @@
 /** The load and the utilization of every box, calculated without a run. */
 import type { Design } from '../../../engine/designs/design.ts';
-import { planOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { planOf, type Plan } from '../../../engine/designs/plan.ts';
 import { withPlainLabels } from '../words.ts';
 import { hasPrimary, limitsOf, type Limit, type Loaded } from './limits.ts';
 import { trafficOf } from './traffic.ts';

@@ -1,6 +1,7 @@
 /** The limits of a design that more servers don't lift: what an interviewer means by "what breaks first". */
 import type { Design } from '../../../engine/designs/design.ts';
-import { planOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { planOf, type Plan } from '../../../engine/designs/plan.ts';
 import { about, duration, requestRate } from '../words.ts';
 import { capacityAt } from './capacity.ts';
 import type { Ceiling } from './ceiling.ts';

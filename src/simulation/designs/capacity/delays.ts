@@ -1,7 +1,8 @@
 /** The goals for latency that requests miss even if they never queue. */
 import { goalsOf, type Design } from '../../../engine/designs/design.ts';
 import { propertyOf } from '../../../engine/designs/goals.ts';
-import { perBehavior, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { perBehavior, type Plan } from '../../../engine/designs/plan.ts';
 import { exp, ln } from '../../../engine/sim/math.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { greatest } from '../../../shared/util/greatest.ts';

@@ -1,7 +1,8 @@
 /** Some kinds of data are known for one key that gets much of the load. This finds them among a drawing's labels. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { positionsOf, wordsOf } from '../../../shared/util/words.ts';
 import type { Kind } from '../../../engine/designs/kinds.ts';
-import type { Part, Plan } from '../../../engine/designs/plan.ts';
+import type { Plan } from '../../../engine/designs/plan.ts';
 import known from './hot-spots.json' with { type: 'json' };
 
 export interface HotSpot {

@@ -1,7 +1,7 @@
 /** The resources of a box that can run out, and what lifts each limit. */
 import { isPartitionedLog, KINDS } from '../../../engine/designs/kinds.ts';
+import type { Part } from '../../../engine/designs/part.ts';
 import { unitsOf } from '../../../engine/designs/payloads.ts';
-import type { Part } from '../../../engine/designs/plan.ts';
 import { FIFO } from '../../../engine/designs/services.ts';
 import { SETTINGS } from '../../../engine/designs/settings.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';

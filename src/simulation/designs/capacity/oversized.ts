@@ -1,5 +1,5 @@
 /** Payloads that a managed service refuses at any load. */
-import type { Part } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
 import { SERVICES } from '../../../engine/designs/services.ts';
 import { volume } from '../words.ts';
 

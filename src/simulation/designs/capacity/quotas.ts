@@ -1,6 +1,6 @@
 /** A provider's default limits, which it lifts on request or as the load grows. A run doesn't enforce them. */
 import type { Box } from '../../../engine/designs/design.ts';
-import type { Part } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
 import * as AWS from '../../../engine/protocols/aws-facts.ts';
 import { unitsPerCall, type Traffic } from './traffic.ts';
 

@@ -1,6 +1,7 @@
 /** What can be told about a design without a run, with every sentence that people read. */
 import type { Design } from '../../../engine/designs/design.ts';
-import { planOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import type { Part } from '../../../engine/designs/part.ts';
+import { planOf, type Plan } from '../../../engine/designs/plan.ts';
 import { about, percent, rateAt, requestRate, volume, withPlainLabels } from '../words.ts';
 import { capacityAt, countOf, RECORD_BYTES, type BoxCapacity } from './capacity.ts';
 import type { Ceiling } from './ceiling.ts';

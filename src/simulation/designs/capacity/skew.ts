@@ -1,7 +1,8 @@
 /** Where a hot key ranks among the limits. Few drawings state its share of the load, so we name the share that decides. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { KINDS } from '../../../engine/designs/kinds.ts';
-import type { Part, Plan } from '../../../engine/designs/plan.ts';
+import type { Plan } from '../../../engine/designs/plan.ts';
 import { about, percent } from '../words.ts';
 import { capacityAt } from './capacity.ts';
 import type { Ceiling } from './ceiling.ts';

@@ -1,7 +1,8 @@
 /** What reaches each box while nothing fails and nobody queues, calculated along the routes. */
+import type { Part } from '../../../engine/designs/part.ts';
 import { groupBy } from '../../../shared/util/group-by.ts';
 import { KINDS, NETWORK } from '../../../engine/designs/kinds.ts';
-import { behaviorOf, otherKeysOf, type Part, type Plan } from '../../../engine/designs/plan.ts';
+import { behaviorOf, otherKeysOf, type Plan } from '../../../engine/designs/plan.ts';
 import { includesLot, type Hop, type Step } from '../../../engine/designs/routes.ts';
 import { latencyBetween } from '../../../engine/designs/latency.ts';
 import { ln } from '../../../engine/sim/math.ts';

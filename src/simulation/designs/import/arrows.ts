@@ -5,14 +5,7 @@
 import { Ends, hasHeadAt, type Contact, type Side } from './ends.ts';
 import { distance, nearest, type Point } from './geometry.ts';
 import { connectedGroups } from './partition.ts';
-import type { Connector, Figure, Sketch } from './sketch.ts';
-
-export interface Arrow extends Pick<Connector, 'heads' | 'isDashed' | 'label' | 'isLabelGuessed' | 'isRelation'> {
-  readonly from: Figure;
-  readonly to: Figure;
-  /** Whether an end may mean another figure. */
-  readonly isGuess: boolean;
-}
+import type { Arrow, Connector, Figure, Sketch } from './sketch.ts';
 
 /** An arrow with one end at a figure, and the other in the open. */
 export interface Stray {

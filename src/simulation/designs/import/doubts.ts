@@ -1,8 +1,7 @@
 /** What people should check in an import. */
 import type { Check } from '../../../shared/contract/board.ts';
-import type { Arrow } from './arrows.ts';
 import { nameOf, UNNAMED, type Graph } from './graph.ts';
-import type { Figure } from './sketch.ts';
+import type { Arrow, Figure } from './sketch.ts';
 import { isRequest, meaningOf } from './texts.ts';
 
 const MAX_CHARACTERS = 40;

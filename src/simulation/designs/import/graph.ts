@@ -1,10 +1,10 @@
 /** The components, arrows and notes of a sketch. */
 import type { Shape } from '../reading/flowchart.ts';
-import { arrowsOf, type Arrow, type Stray } from './arrows.ts';
+import { arrowsOf, type Stray } from './arrows.ts';
 import { holderOf } from './containers.ts';
 import { gapBetween, nearest, rectAt } from './geometry.ts';
 import { isSchema, rolesOf } from './roles.ts';
-import type { Figure, Sketch } from './sketch.ts';
+import type { Arrow, Figure, Sketch } from './sketch.ts';
 import { hasColumns, isVersionTitle, titleOf } from './texts.ts';
 
 export interface Graph {

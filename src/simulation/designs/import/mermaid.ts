@@ -4,13 +4,12 @@ import { noteComment } from '../board/notes.ts';
 import { checkComment } from '../reading/checks.ts';
 import type { Shape } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
-import type { Arrow } from './arrows.ts';
 import { holderOf } from './containers.ts';
 import { checksOf } from './doubts.ts';
 import { around, gapBetween } from './geometry.ts';
 import { hasSchemaInside, nameOf, shapeOf, type Graph } from './graph.ts';
 import { placesOf } from './places.ts';
-import { IMPORT_LIMITS, type Figure } from './sketch.ts';
+import { IMPORT_LIMITS, type Arrow, type Figure } from './sketch.ts';
 import { meaningOf } from './texts.ts';
 
 const BRACKETS: Readonly<Record<Shape, (label: string) => string>> = {

@@ -1,7 +1,6 @@
 /** Decides which figures are components. The others are notes: lists, headings, remarks, schemas and legends. */
-import type { Arrow } from './arrows.ts';
 import { shareWithin } from './geometry.ts';
-import { isPicture, isText, type Figure } from './sketch.ts';
+import { isPicture, isText, type Arrow, type Figure } from './sketch.ts';
 import { areColumns, beginsWithName, hasColumns, isNoteTitle, isProse, isVersionTitle, meaningOf } from './texts.ts';
 import { namesComponent, namesStore, namesUsers } from './texts.ts';
 

@@ -4,6 +4,14 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Shape } from '../reading/flowchart.ts';
 import { around, rectAt, type Point, type Rect } from './geometry.ts';
 
+/** A connector whose two ends have been matched with figures. */
+export interface Arrow extends Pick<Connector, 'heads' | 'isDashed' | 'label' | 'isLabelGuessed' | 'isRelation'> {
+  readonly from: Figure;
+  readonly to: Figure;
+  /** Whether an end may mean another figure. */
+  readonly isGuess: boolean;
+}
+
 export interface Sketch {
   /** Of its page. Empty if it has none. */
   readonly title: string;

@@ -1,7 +1,8 @@
 /** What the boxes of a running design have measured in one second, as the whiteboard shows it. */
+import type { Part } from '../../../engine/designs/part.ts';
 import type { Snapshot } from '../../../shared/contract/live.ts';
 import { experienceOf, type Second } from '../../../engine/designs/measurements.ts';
-import type { Part, Plan } from '../../../engine/designs/plan.ts';
+import type { Plan } from '../../../engine/designs/plan.ts';
 import { about, duration, percent, rateAt } from '../words.ts';
 import { compact, loadText } from './words.ts';
 

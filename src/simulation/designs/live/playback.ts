@@ -1,9 +1,10 @@
 /** A run as a series of snapshots: that of a row of "What breaks first?", or that of a fault which somebody chose. */
+import type { Part } from '../../../engine/designs/part.ts';
 import type { Fault, Playback, Snapshot } from '../../../shared/contract/live.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Design } from '../../../engine/designs/design.ts';
-import { planOf, type Part } from '../../../engine/designs/plan.ts';
+import { planOf } from '../../../engine/designs/plan.ts';
 import type { Schedule } from '../../../engine/sim/schedule.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { Row } from '../answers/answers.ts';

@@ -7,9 +7,10 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { readAmount } from '../quantities.ts';
 import { namesOf, findTimer } from '../setting.ts';
+import { compileSet } from './expressions.ts';
+import { compileGroups } from './partitions.ts';
 import { count, duration, shownWord, type Place } from './place.ts';
 import { compileQuality } from './quality.ts';
-import { compileGroups, compileSet } from './sets.ts';
 import { commandTargets } from './command-targets.ts';
 
 /** Events count from 0; -1 stands for the time before the first one. */

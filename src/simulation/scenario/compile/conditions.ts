@@ -2,10 +2,10 @@
 import type { Condition, Quantity } from '../../../engine/scene/scene.ts';
 import type * as ast from '../language/generated/ast.ts';
 import { eventsOf } from '../setting.ts';
+import { compilePredicate, compileSet, compileTerm, compileTests, compileWhere } from './expressions.ts';
 import { compileHistory } from './history.ts';
 import { count, giveName, known, type Place } from './place.ts';
-import { compileSet } from './sets.ts';
-import { checkComparison, compilePredicate, compileTerm, compileTests, compileWhere } from './values.ts';
+import { checkComparison } from './value-types.ts';
 
 /** States in which a node has no role. */
 const AWAY: ReadonlySet<string> = new Set(['crashed', 'paused']);

@@ -7,9 +7,9 @@ import type { Micros } from '../../../engine/sim/time.ts';
 import * as ast from '../language/generated/ast.ts';
 import { objectionToFaults } from '../limits.ts';
 import { members, type Groups } from './exact.ts';
+import { compileSet } from './expressions.ts';
 import { duration, known, type Place } from './place.ts';
 import { onlyOne } from './problems.ts';
-import { compileSet } from './sets.ts';
 
 /** Without times, faults leave the last quarter of the run for recovery. */
 const SHARE_WITH_FAULTS = 3 / 4;

@@ -2,8 +2,8 @@
 import type { NodeSet } from '../../../engine/scene/scene.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type * as ast from '../language/generated/ast.ts';
+import { compileSet } from './expressions.ts';
 import type { Place } from './place.ts';
-import { compileSet } from './sets.ts';
 
 export function compileNamedNodes(set: ast.NodeSet, place: Place): NodeId[] {
   const { problems, setting } = place;

@@ -4,9 +4,9 @@ import * as ast from '../language/generated/ast.ts';
 import { readAmount } from '../quantities.ts';
 import { compileAction } from './actions.ts';
 import { compileCondition } from './conditions.ts';
+import { compileSet } from './expressions.ts';
 import { compileNamedNodes } from './named-nodes.ts';
 import { count, duration, giveName, type Place } from './place.ts';
-import { compileSet } from './sets.ts';
 
 /** A loop with more rounds than this is no different from an endless one to somebody who reads the run. */
 const MAX_ROUNDS = 10_000;

@@ -4,15 +4,15 @@ import type { Plot, Sweep } from '../../../engine/scene/scene.ts';
 import type { ParameterDefinition } from '../../catalog/kit/definition.ts';
 import { valuesOf } from '../../catalog/parameters.ts';
 import type * as ast from '../language/generated/ast.ts';
+import { writeTerm } from '../print/expressions.ts';
 import { writeValues } from '../print/parameters.ts';
-import { writeTerm } from '../print/values.ts';
 import { readAmount } from '../quantities.ts';
 import { settingOf, type Setting } from '../setting.ts';
 import { combinationsOf, valuesBetween } from '../variation.ts';
+import { compileTerm } from './expressions.ts';
 import type { Place } from './place.ts';
 import type { Problems } from './problems.ts';
 import { amountOf, isOfUnit, findParameter, UNITS, valueOf, type CompiledSystem } from './system.ts';
-import { compileTerm } from './values.ts';
 
 const MAX_SWEEPS = 2;
 /** The most points in a line, and the most lines. Larger plots would be unreadable. */

@@ -1,10 +1,11 @@
 /** Runs a variant of a failing scene and checks whether it fails in the same way. */
+import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { RunFailure } from '../../../engine/check/shrinking/failing-run.ts';
 import type { MessageNames } from '../../../engine/check/shrinking/script.ts';
 import { settled } from '../../../engine/check/shrinking/script.ts';
 import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
-import { EndlessScene, SceneRun, type SceneFailure } from '../../../engine/scene/scene-run.ts';
+import { EndlessScene, SceneRun } from '../../../engine/scene/scene-run.ts';
 import type { Scene } from '../../../engine/scene/scene.ts';
 import type { Stage } from '../../../engine/scene/vocabulary.ts';
 import { EVENT_CODES } from '../../../engine/sim/trace.ts';

@@ -1,6 +1,7 @@
 /** A run that violates a scenario, prepared for viewing. */
+import type { SceneFailure } from '../../../engine/scene/failure.ts';
 import { capitalized } from '../../../shared/util/text.ts';
-import type { SceneFailure, SceneRun } from '../../../engine/scene/scene-run.ts';
+import type { SceneRun } from '../../../engine/scene/scene-run.ts';
 import type { SceneView, Told } from '../../../shared/contract/simulation.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Claim, Scene } from '../../../engine/scene/scene.ts';

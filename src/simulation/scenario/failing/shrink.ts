@@ -16,7 +16,8 @@ import { RunShrinker, type RunSize } from '../../../engine/check/shrinking/run-s
 import { MessageNames, scheduleFor } from '../../../engine/check/shrinking/script.ts';
 import { Shrinker, type Judge, type Pass, type Sliced } from '../../../engine/check/shrinking/shrinker.ts';
 import { reduce } from '../../../engine/check/shrink.ts';
-import { drawnFaults, inOrder, type SceneFailure, type SceneRun } from '../../../engine/scene/scene-run.ts';
+import type { SceneFailure } from '../../../engine/scene/failure.ts';
+import { drawnFaults, inOrder, type SceneRun } from '../../../engine/scene/scene-run.ts';
 import type { Claim, Scene } from '../../../engine/scene/scene.ts';
 import type { Schedule, ScheduledAction } from '../../../engine/sim/schedule.ts';
 import type { Micros } from '../../../engine/sim/time.ts';

@@ -7,8 +7,8 @@ import type { EventId } from '../../../engine/sim/trace.ts';
 import { writeDuration, writeText } from '../quantities.ts';
 import type { Setting } from '../setting.ts';
 import { writeWord } from '../spelling.ts';
+import { writeGroups, writeSet } from './expressions.ts';
 import { writeQuality } from './quality.ts';
-import { writeGroups, writeSet } from './sets.ts';
 
 const AS_AT_FIRST = 'as at first';
 

@@ -2,17 +2,18 @@
 import type { Condition } from '../../../engine/scene/scene.ts';
 import type { Setting } from '../setting.ts';
 import { writeName, writeWord } from '../spelling.ts';
-import { writeInnerSet, writeQuantified, writeSet } from './sets.ts';
+import { bracketed, isJoined } from './brackets.ts';
 import {
-  bracketed,
-  isJoined,
   PLURAL,
   SINGULAR,
+  writeInnerSet,
   writeOperand,
   writePredicate,
+  writeQuantified,
+  writeSet,
   writeTests,
   writeWhere,
-} from './values.ts';
+} from './expressions.ts';
 
 export function writeCondition(condition: Condition, setting: Setting): string {
   switch (condition.kind) {

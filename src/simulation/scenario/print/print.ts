@@ -8,11 +8,10 @@ import { SEED, settingOf, type Setting } from '../setting.ts';
 import { writeName, writeWord } from '../spelling.ts';
 import { writeEntry } from './actions.ts';
 import { writeTitledClaim } from './claims.ts';
+import { writeSet, writeTerm } from './expressions.ts';
 import { writeFigure, writePuzzle } from './figure.ts';
 import { writeParameter, writeSweep } from './parameters.ts';
-import { writeSet } from './sets.ts';
 import { block, writeNodes, writeStrand } from './statements.ts';
-import { writeTerm } from './values.ts';
 
 /** @throws UserError for an unknown system or parameter */
 export function print(scene: Scene): string {

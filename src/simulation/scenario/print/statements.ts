@@ -5,7 +5,7 @@ import type { Setting } from '../setting.ts';
 import { writeName } from '../spelling.ts';
 import { writeAction } from './actions.ts';
 import { writeCondition } from './conditions.ts';
-import { writeSet } from './sets.ts';
+import { writeSet } from './expressions.ts';
 
 /** The lines of a block in braces. */
 export function block(head: string, lines: readonly string[]): readonly string[] {

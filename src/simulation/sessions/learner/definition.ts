@@ -10,19 +10,10 @@ import { SEED_PARAMETER } from '../../catalog/kit/common-parameters.ts';
 import { defineSimulation, type SimulationDefinition } from '../../catalog/kit/definition.ts';
 import { describeMessage, describeNode, narrateTimer } from '../../catalog/program/appearance.ts';
 import type { RecordedSystem } from './in-file.ts';
-import { LEARNER, type ClientRequest } from './record.ts';
+import { LEARNER } from './record.ts';
 import { narratePrinted, requestsAt } from './requests.ts';
 import { drawFailingRun } from './sequence.ts';
-
-/** The task that the learner's processes were written for. */
-export interface Task {
-  readonly exercise: string;
-  /** The title of the failing test case. */
-  readonly title: string;
-  readonly description: string;
-  /** The clients' requests to a program that ran on its own; left out for an exercise, whose tests are the client. */
-  readonly requests?: readonly ClientRequest[] | undefined;
-}
+import type { Task } from './task.ts';
 
 /** Runs the learner's code under another schedule. */
 export type RecordAgain = (schedule: Schedule) => Promise<RunRecord>;

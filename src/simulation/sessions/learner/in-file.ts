@@ -2,7 +2,7 @@
 import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { System } from '../../../engine/sim/system.ts';
 import type { StoredRun } from '../stored-run.ts';
-import type { Task } from './definition.ts';
+import type { Task } from './task.ts';
 
 export interface RecordedSystem extends System<unknown> {
   readonly task: Task;

@@ -4,8 +4,9 @@ import type { RunRecord } from '../../../engine/sim/recorded-process.ts';
 import type { SimulationDefinition } from '../../catalog/kit/definition.ts';
 import { sessionOf } from '../session.ts';
 import type { StoredRun } from '../stored-run.ts';
-import { learnerSimulation, type Task } from './definition.ts';
+import { learnerSimulation } from './definition.ts';
 import { inFile, type InFile } from './in-file.ts';
+import type { Task } from './task.ts';
 
 /** The run opens at the moment at which it fails. */
 export async function storedLearnerRun(task: Task, record: RunRecord): Promise<StoredRun> {

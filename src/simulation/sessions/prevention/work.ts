@@ -7,12 +7,12 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { PastAction, PastActions } from '../../../engine/check/counterfactual/actions.ts';
 import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
 import { harms } from '../../../engine/sim/faults.ts';
-import type { NameOf } from '../../catalog/kit/definition.ts';
+import type { Beyond, BrokenRun, NameOf, Remedy } from '../../catalog/kit/definition.ts';
 import type { JobProgress, Work } from '../job.ts';
 import { namesOf } from '../picture.ts';
 import { changedRun, pastActions, type Builder, type Change, type ChangedRun } from './counterfactuals.ts';
 import type { Failing } from './failing.ts';
-import { remediesFor, type Beyond, type BrokenRun, type Remedy } from '../../catalog/kit/remedies.ts';
+import { remediesFor } from '../../catalog/kit/remedies.ts';
 import { nameScheduledAction, summarize, tellTried, verdictOf } from './report-text.ts';
 
 /** Slices of the engine in one slice of the job, which take a few milliseconds together. */

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { SeededFailure } from '../../../../src/course/grader/grading/failures.ts';
-import type { RunContext } from '../../../../src/course/grader/job/run-context.ts';
+import type { RunContext } from '../../../../src/course/grader/job/sandbox.ts';
 import { unfitAfter } from '../../../../src/course/grader/job/unfit.ts';
 import { ProgramEnded } from '../../../../src/course/grader/realm/program-runtime.ts';
 import type { Realm } from '../../../../src/course/grader/realm/realm.ts';

@@ -1,11 +1,7 @@
 import assert from 'node:assert/strict';
 import type { History } from '../../../../src/engine/check/history.ts';
-import {
-  counter,
-  readableSet,
-  type CounterInput,
-  type ReadableSetInput,
-} from '../../../../src/engine/check/linearizability/models.ts';
+import type { CounterInput, ReadableSetInput } from '../../../../src/engine/check/linearizability/model-types.ts';
+import { counter, readableSet } from '../../../../src/engine/check/linearizability/models.ts';
 import { Random } from '../../../../src/engine/sim/random.ts';
 import { seeds } from '../../../harness/seeds.ts';
 import { operationsOf, verdictOf, type AnyModel } from './notation.ts';

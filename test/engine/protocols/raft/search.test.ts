@@ -3,8 +3,8 @@ import { BreadthFirst } from '../../../../src/engine/check/search/breadth-first.
 import type { WorldView } from '../../../../src/engine/check/search/model.ts';
 import { Walk } from '../../../../src/engine/check/search/walk.ts';
 import type { RaftMessage } from '../../../../src/engine/protocols/raft/messages.ts';
+import type { ServerState } from '../../../../src/engine/protocols/raft/parts.ts';
 import { raftProblem, type RaftBounds } from '../../../../src/engine/protocols/raft/search.ts';
-import type { ServerState } from '../../../../src/engine/protocols/raft/server.ts';
 
 const hasCommitted = ({ nodes }: WorldView<RaftMessage>) =>
   nodes.some(({ state }) => (state as Partial<ServerState> | null)?.commitIndex === 1);

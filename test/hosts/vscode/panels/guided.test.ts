@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { ProgressService } from '../../../../src/hosts/vscode/course/progress-service.ts';
-import { simulationPanel, type SimulationSubject } from '../../../../src/hosts/vscode/panels/simulation.ts';
+import { simulationPanel } from '../../../../src/hosts/vscode/panels/simulation.ts';
+import type { SimulationSubject } from '../../../../src/hosts/vscode/panels/simulation/subject.ts';
 import { registerPacks, registerPacksAround } from '../../../../src/programs/own-code/packs.ts';
 import { inProject } from '../../../../scripts/lib/project.ts';
 import { runServiceFor } from '../run-service.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type * as vscode from 'vscode';
+import type { SimulationSubject } from '../../../../src/hosts/vscode/panels/simulation/subject.ts';
 import { createSession } from '../../../harness/sessions.ts';
-import type { SimulationSubject } from '../../../../src/hosts/vscode/panels/simulation.ts';
 import { linkOf } from '../../../../src/simulation/workers/run-link.ts';
 import { uriHandler } from '../../../../src/hosts/vscode/sharing/uri-handler.ts';
 import { createFake } from '../fake.ts';

@@ -1,4 +1,5 @@
 /** What we make of measurements. They are made up here, so each threshold can be tried from both sides. */
+import type { Part } from '../../../../src/engine/designs/part.ts';
 import { consequenceOf } from '../../../../src/simulation/designs/answers/answers.ts';
 import { failuresOf } from '../../../../src/simulation/designs/answers/failures.ts';
 import { hasErrors, isSlow } from '../../../../src/simulation/designs/answers/incident.ts';
@@ -8,7 +9,6 @@ import { tellCheckup } from '../../../../src/simulation/designs/answers/overview
 import { Trial, type Span } from '../../../../src/simulation/designs/answers/trial.ts';
 import { tellIncident } from '../../../../src/simulation/designs/answers/what-breaks.ts';
 import { bucketOf } from '../../../../src/engine/designs/histogram.ts';
-import type { Part } from '../../../../src/engine/designs/plan.ts';
 import { examples } from '../../../harness/expected.ts';
 import { chart, designOf } from '../drawings.ts';
 

@@ -1,7 +1,7 @@
 /** `t.compare`: random calls to a learner's object and to a model. */
-import type { Call, CompareOptions, Draw, LearnerObject } from '../api.ts';
+import type { Call, CompareOptions, Draw, Grading, LearnerObject } from '../api.ts';
 import { show } from '../failures.ts';
-import type { Tester } from '../tester.ts';
+import type { IsSame } from '../same.ts';
 import { Explanations, type Effect, type Outcome } from './explanations.ts';
 
 type Move =
@@ -15,14 +15,20 @@ const CRASH_WITHIN = 12;
 /** Times of crashes in milliseconds: before, during and after each of three syncs. */
 const CRASHES = [0, 0.5, 1.5, 2.5, 3.5] as const;
 
-export function compare<State extends object>(tester: Tester, options: CompareOptions<State>): void {
+/** What a comparison needs from a tester, beyond the API of tests. */
+interface ComparingTester extends Grading {
+  readonly isSame: IsSame;
+  readonly lastCalled: string | undefined;
+}
+
+export function compare<State extends object>(tester: Grading, options: CompareOptions<State>): void {
   const { runs, steps, every } = options;
   tester.steps({
     ...(runs !== undefined && { runs }),
     ...(steps !== undefined && { steps }),
     ...(every !== undefined && { every }),
     step: (random) => drawMove(random, options),
-    run: (t, moves) => new Comparison(t as Tester, options).run(moves),
+    run: (t, moves) => new Comparison(t as ComparingTester, options).run(moves),
   });
 }
 
@@ -52,7 +58,7 @@ interface OpenCall {
 }
 
 class Comparison<State extends object> {
-  private readonly t: Tester;
+  private readonly t: ComparingTester;
   private readonly options: CompareOptions<State>;
   private explanations: Explanations<State>;
   /** The same, but without the calls that may return unsynced data. They say nothing about what survives a crash. */
@@ -61,7 +67,7 @@ class Comparison<State extends object> {
   private open: readonly OpenCall[] = [];
   private calls = 0;
 
-  constructor(t: Tester, options: CompareOptions<State>) {
+  constructor(t: ComparingTester, options: CompareOptions<State>) {
     this.t = t;
     this.options = options;
     this.explanations = new Explanations([options.state], t.isSame);

@@ -3,7 +3,7 @@
  * lost writes in one pass, where a search would have to try every order. It never proves a history right.
  */
 import type { History } from '../../history.ts';
-import type { Content, CounterInput, ReadableSetInput, SetOutput } from '../models.ts';
+import type { Content, CounterInput, ReadableSetInput, SetOutput } from '../model-types.ts';
 import { contradiction, Timeline, type Contradiction } from './timeline.ts';
 
 export function refuteCounter(history: History<CounterInput, number | null>): Contradiction | undefined {

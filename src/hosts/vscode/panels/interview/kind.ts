@@ -1,17 +1,8 @@
 /** The interview panel, for a design round or a technical round. */
 import type { InterviewContract } from '../../../../shared/contract/interview.ts';
-import type { TopicRef } from '../../course/refs.ts';
-import type { Experiments } from '../../language-model/experiments.ts';
 import type { PanelKind } from '../content.ts';
 import { InterviewSubject } from '../question-sets.ts';
-import type { QuestionsPanelServices } from '../questions.ts';
-
-export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' | 'openMoment'> {
-  readonly experiments: Pick<Experiments, 'tools' | 'carryOut'>;
-  openLesson(topic: TopicRef): Promise<void>;
-  openQuestion(topic: TopicRef, questionId: string): Promise<void>;
-  openInterview(subject: InterviewSubject): Promise<void>;
-}
+import type { InterviewServices } from './services.ts';
 
 export function interviewPanel(services: InterviewServices): PanelKind<InterviewContract, InterviewSubject> {
   return {

@@ -22,8 +22,8 @@ import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../edited-field.ts';
 import { questionAt, questionSet, SavedSet, type InterviewSubject } from '../question-sets.ts';
 import { servePicture } from '../solution-picture.ts';
-import type { InterviewServices } from './kind.ts';
 import { openExercise } from './practice.ts';
+import type { InterviewServices } from './services.ts';
 import { Session } from './session.ts';
 
 /** What the panel stores beside the state of the interview. */

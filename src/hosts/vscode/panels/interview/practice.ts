@@ -5,7 +5,7 @@ import type { DistributedSystemsTopic } from '../../../../course/pack/model.ts';
 import { isPracticed } from '../../../../course/practice/choose.ts';
 import { itemState, questionKey, started, type Progress } from '../../../../course/progress/progress.ts';
 import type { SavedSet } from '../question-sets.ts';
-import type { InterviewServices } from './kind.ts';
+import type { InterviewServices } from './services.ts';
 
 type Services = Pick<InterviewServices, 'course' | 'progress'>;
 

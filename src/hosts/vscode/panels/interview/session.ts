@@ -28,8 +28,8 @@ import { Conversation, type Runs } from '../../language-model/conversation.ts';
 import { Reader } from '../../language-model/reader.ts';
 import { judgmentWith } from '../judge.ts';
 import type { SavedSet } from '../question-sets.ts';
-import type { InterviewServices } from './kind.ts';
 import { practicedTopics, practiceLater } from './practice.ts';
+import type { InterviewServices } from './services.ts';
 
 export class Session implements Disposable {
   readonly tryouts: Tryouts;

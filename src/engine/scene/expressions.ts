@@ -1,11 +1,71 @@
-/** Evaluates predicates on nodes, and the values in comparisons. */
+/** Evaluates sets of nodes, predicates and terms, each of which can contain the others. */
 import { UserError } from '../../shared/util/user-error.ts';
 import type { Node } from '../sim/node.ts';
+import type { NodeId } from '../sim/process.ts';
 import { describeSet } from './describe.ts';
-import { nodesIn, placesIn, type SceneState, type Scope } from './nodes.ts';
 import type { Comparison, NodeSet, Operator, Predicate, Term, Value } from './scene.ts';
+import type { SceneState, Scope } from './state.ts';
 
-/** @throws UserError for an unknown name, field or role */
+/**
+ * The nodes of a set, in ascending order and without duplicates.
+ * @throws UserError with the alternatives, for an unknown name or if there are too few nodes to pick from
+ */
+export function nodesIn<Message>(set: NodeSet, state: SceneState<Message>, scope: Scope): readonly NodeId[] {
+  const { nodes, vocabulary } = state;
+  const those = (holds: (node: Node<Message>) => boolean) =>
+    nodes.filter((node) => !node.isExternal && holds(node)).map(({ id }) => id);
+  switch (set.kind) {
+    case 'all':
+      return those(({ kind }) => set.of === 'nodes' || `${kind}s` === set.of);
+    case 'role':
+      return those((node) => node.status === 'up' && vocabulary.roleOf(node) === set.role);
+    case 'name':
+      return named(set.name, state, scope);
+    case 'union': {
+      const members = new Set(set.of.flatMap((part) => nodesIn(part, state, scope)));
+      return those(({ id }) => members.has(id));
+    }
+    case 'except': {
+      const without = nodesIn(set.without, state, scope);
+      return nodesIn(set.of, state, scope).filter((id) => !without.includes(id));
+    }
+    case 'where':
+      return nodesIn(set.of, state, scope).filter((id) => isTrueOf(set.are, nodes[id]!, state, scope));
+    case 'pick': {
+      const from = nodesIn(set.of, state, scope);
+      if (from.length < set.count)
+        throw new UserError(
+          `${set.count} of ${describeSet(set.of)} are asked for, and there ${from.length === 1 ? 'is' : 'are'} ${from.length}.`,
+        );
+      return from.slice(0, set.count);
+    }
+  }
+}
+
+/** The nodes of a set; undefined, meaning everywhere, if there is no set. */
+export function placesIn<Message>(
+  set: NodeSet | null,
+  state: SceneState<Message>,
+  scope: Scope,
+): readonly NodeId[] | undefined {
+  return set ? nodesIn(set, state, scope) : undefined;
+}
+
+function named<Message>(name: string, state: SceneState<Message>, scope: Scope): readonly NodeId[] {
+  const given = scope.get(name);
+  if (given) return given;
+  const group = state.groups.get(name);
+  if (group) return nodesIn(group, state, scope);
+  const node = state.nodes.find((each) => each.name === name);
+  if (node) return [node.id];
+  const known = [...state.nodes.map((each) => each.name), ...state.groups.keys(), ...scope.keys()];
+  throw new UserError(`Nobody is called "${name}" here; there are ${known.join(', ')}.`);
+}
+
+/**
+ * Whether a node satisfies a predicate.
+ * @throws UserError for an unknown name, field or role
+ */
 export function isTrueOf<Message>(
   predicate: Predicate,
   node: Node<Message>,
@@ -33,7 +93,7 @@ export function isTrueOf<Message>(
 }
 
 /**
- * Undefined if there is no such value now, because the set is empty or nothing has happened yet.
+ * The value of a term now; undefined if its set is empty or nothing has happened yet.
  * @throws UserError for a field of several nodes
  */
 export function valueOf<Message>(term: Term, state: SceneState<Message>, scope: Scope): Value | undefined {
@@ -87,7 +147,7 @@ function only<Message>(set: NodeSet, state: SceneState<Message>, scope: Scope): 
   return id === undefined ? undefined : state.nodes[id];
 }
 
-/** A missing value matches no comparison. */
+/** Compares two values. A missing value matches no comparison. */
 export function compare(left: Value | undefined, by: Comparison, right: Value | undefined): boolean {
   if (left === undefined || right === undefined) return false;
   switch (by) {

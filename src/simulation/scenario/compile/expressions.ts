@@ -1,20 +1,15 @@
-/** Compiles tests of nodes, and values in comparisons. */
-import type { AstNode } from 'langium';
-import type { Comparison, FieldTest, NodeSet, Predicate, Term } from '../../../engine/scene/scene.ts';
+/** Compiles sets of nodes, predicates and terms, each of which can contain the others. */
+import type { FieldTest, NodeSet, Predicate, Term } from '../../../engine/scene/scene.ts';
 import type { FieldWord } from '../../../engine/scene/vocabulary.ts';
 import type * as ast from '../language/generated/ast.ts';
+import type { All, NodeSet as NodeSetNode } from '../language/generated/ast.ts';
 import { readAmount } from '../quantities.ts';
-import { eventsOf, namesOf, findRole, STATUSES } from '../setting.ts';
+import { eventsOf, findRole, namesOf, STATUSES } from '../setting.ts';
 import { writeField } from '../spelling.ts';
+import { compileName } from './compile-name.ts';
 import { checkHistory } from './history.ts';
-import { duration, known, shownWord, type Place } from './place.ts';
-import { compileSet } from './sets.ts';
-
-/**
- * Durations are kept apart from numbers where they are known to be durations. In the fields of events, they are numbers
- * of microseconds.
- */
-export type ValueType = Exclude<FieldWord['type'], 'any value'> | 'duration';
+import { count, duration, known, shownWord, type Place } from './place.ts';
+import { checkComparison, takenAs, typeOf, type ValueType } from './value-types.ts';
 
 /** Undefined if its problem has already been reported. */
 interface Typed {
@@ -89,39 +84,6 @@ export function compileTests(
     checkComparison(test, typeOf(field), test.by, type, place);
     return { field: word, by: test.by, value: term };
   });
-}
-
-/** Undefined if the field can be compared with anything. */
-function typeOf(field: Partial<FieldWord> | undefined): ValueType | undefined {
-  return field?.type === 'any value' ? undefined : field?.type;
-}
-
-export function checkComparison(
-  node: AstNode,
-  one: ValueType | undefined,
-  by: Comparison,
-  other: ValueType | undefined,
-  { problems }: Place,
-): void {
-  if (one === undefined || other === undefined) return;
-  const [left, right] = [takenAs(one, other), takenAs(other, one)];
-  const describe = (type: ValueType) =>
-    ({
-      number: 'a number',
-      'number or text': 'a number or text',
-      duration: 'a time such as 150ms',
-      text: 'text, as in "n1" with its quotes',
-      flag: 'true or false',
-    })[type];
-  if (left !== right)
-    problems.add(node, `This compares ${describe(left)} with ${describe(right)}. Both sides must have the same type.`);
-  else if (left !== 'number' && left !== 'duration' && by !== '=' && by !== '!=')
-    problems.add(node, `Only numbers and times can be ordered. Compare these with = or !=.`, 'by');
-}
-
-/** A value that may be a number or text takes the type of the other side. */
-function takenAs(type: ValueType, other: ValueType): ValueType {
-  return type === 'number or text' && (other === 'number' || other === 'text') ? other : type;
 }
 
 export function compileTerm(term: ast.Term, place: Place): Typed {
@@ -223,4 +185,51 @@ function compileLiteral(literal: ast.Literal, place: Place): Typed {
   const { value } = readAmount(literal.number ?? literal.share ?? '0');
   if (!Number.isFinite(value)) problems.add(literal, 'This number is too large.');
   return { term: { kind: 'literal', value }, type: 'number' };
+}
+
+export const NOBODY: NodeSet = { kind: 'union', of: [] };
+
+export function compileSet(set: NodeSetNode, place: Place): NodeSet {
+  switch (set.$type) {
+    case 'All':
+      return { kind: 'all', of: plural(set.of) };
+    case 'Named':
+      return compileName(set, place);
+    case 'ByRole':
+      return {
+        kind: 'role',
+        role: shownWord(set, 'role', set.role, 'role', place.setting.vocabulary.roles, place)?.name ?? '',
+      };
+    case 'Nobody':
+      return NOBODY;
+    case 'TheRest':
+      place.problems.add(set, '"the rest" is only allowed in a partition. Write "all nodes except …" here.');
+      return NOBODY;
+    case 'Pick':
+      return {
+        kind: 'pick',
+        count: set.count === undefined ? 1 : count(set, 'count', set.count, place, { least: 1 }),
+        of: compileSet(set.of, place),
+      };
+    case 'Except':
+      return { kind: 'except', of: compileSet(set.of, place), without: compileSet(set.without, place) };
+    case 'Where':
+      return { kind: 'where', of: compileSet(set.of, place), are: compilePredicate(set.are, place) };
+    case 'Union':
+      return { kind: 'union', of: set.of.map((part) => compileSet(part, place)) };
+  }
+}
+
+function plural(of: All['of']): 'nodes' | 'servers' | 'clients' {
+  switch (of) {
+    case 'node':
+    case 'nodes':
+      return 'nodes';
+    case 'server':
+    case 'servers':
+      return 'servers';
+    case 'client':
+    case 'clients':
+      return 'clients';
+  }
 }

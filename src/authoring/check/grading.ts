@@ -1,0 +1,11 @@
+import type { Grader } from '../../course/grader/verdict.ts';
+import type { PackFiles } from '../../course/pack/files.ts';
+
+/** What the checks need to grade an exercise's code. */
+export interface Grading {
+  readonly files: PackFiles;
+  readonly grader: Grader;
+  /** Multiplies the time limits of exercises. */
+  readonly timeLimitFactor: number;
+  readonly signal: AbortSignal;
+}

@@ -1,0 +1,7 @@
+import type { DistributedSystemsTopic, Question } from '../pack/model.ts';
+
+/** A question together with the topic that it belongs to. */
+export interface TopicQuestion {
+  readonly topic: DistributedSystemsTopic;
+  readonly question: Question;
+}

@@ -1,0 +1,21 @@
+import type { CourseService } from '../course/course-service.ts';
+import type { ProgressService } from '../course/progress-service.ts';
+import type { WrittenAnswers } from '../course/written-answers.ts';
+import type { VsCode } from '../host.ts';
+import type { LanguageModels } from '../language-model/language-models.ts';
+import type { Found } from '../panels/simulation/subject.ts';
+import type { RunService } from '../scenario/run-service.ts';
+
+/** What the panels for stories and projects need from the rest of the extension. */
+export interface ExperienceServices {
+  readonly vscode: VsCode;
+  readonly course: Pick<CourseService, 'catalog'>;
+  readonly progress: Pick<ProgressService, 'current' | 'clock'>;
+  readonly written: WrittenAnswers;
+  readonly models: LanguageModels;
+  readonly runService: Pick<RunService, 'create'>;
+  /** Opens a design round as a mock interview. */
+  openDesignRound(minutes: 35): Promise<void>;
+  openRun(run: Found): Promise<void>;
+  choose(): Promise<void>;
+}

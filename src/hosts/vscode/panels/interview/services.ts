@@ -1,0 +1,12 @@
+import type { TopicRef } from '../../course/refs.ts';
+import type { Experiments } from '../../language-model/experiments.ts';
+import { InterviewSubject } from '../question-sets.ts';
+import type { QuestionsPanelServices } from '../questions-services.ts';
+
+/** What an interview panel needs from the rest of the extension. */
+export interface InterviewServices extends Omit<QuestionsPanelServices, 'next' | 'openMoment'> {
+  readonly experiments: Pick<Experiments, 'tools' | 'carryOut'>;
+  openLesson(topic: TopicRef): Promise<void>;
+  openQuestion(topic: TopicRef, questionId: string): Promise<void>;
+  openInterview(subject: InterviewSubject): Promise<void>;
+}

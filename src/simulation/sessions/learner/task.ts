@@ -1,0 +1,11 @@
+import type { ClientRequest } from './record.ts';
+
+/** The task that the learner's processes were written for. */
+export interface Task {
+  readonly exercise: string;
+  /** The title of the failing test case. */
+  readonly title: string;
+  readonly description: string;
+  /** The clients' requests to a program that ran on its own; left out for an exercise, whose tests are the client. */
+  readonly requests?: readonly ClientRequest[] | undefined;
+}

@@ -1,0 +1,8 @@
+import type { ProjectContract, ProjectState } from '../../src/shared/contract/experience.ts';
+import type { Panel } from '../kit/panel.tsx';
+
+/** The props of each step of the project panel. */
+export interface StepProps {
+  readonly panel: Panel<ProjectContract>;
+  readonly state: ProjectState;
+}

@@ -1,0 +1,5 @@
+import type { StoriesContract } from '../../src/shared/contract/experience.ts';
+import type { Panel } from '../kit/panel.tsx';
+
+/** The connection to the extension that all pages of the stories panel share. */
+export type StoriesPanel = Panel<StoriesContract>;
