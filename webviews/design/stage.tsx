@@ -2,17 +2,17 @@
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { DesignState } from '../../src/shared/contract/design.ts';
 import type { Fault, Snapshot } from '../../src/shared/contract/live.ts';
+import { PlaybackBar, usePlayer } from '../drawing/playback-bar.tsx';
 import { Whiteboard, type Action, type WhiteboardProps } from '../drawing/whiteboard.tsx';
 import { LoadBar, useLoad, useOperation } from './load-bar.tsx';
 import type { Model } from './model.ts';
-import { PlaybackBar, usePlayer } from './playback-bar.tsx';
 
 export function Stage({ model }: { readonly model: Model }) {
   const state = model.state.value;
   const stage = useRef<HTMLElement>(null);
   const load = useLoad(model);
   const operation = useOperation(model);
-  const player = usePlayer(model);
+  const player = usePlayer(model.playback.value === 'running' ? null : model.playback.value);
   const isPlaying = model.playback.value !== null;
   useLayoutEffect(
     () => void (isPlaying && stage.current!.scrollIntoView({ block: 'nearest' })),
@@ -47,7 +47,7 @@ export function Stage({ model }: { readonly model: Model }) {
         reveal={model.revealed.value}
       />
       {isPlaying ? (
-        <PlaybackBar model={model} player={player} />
+        <PlaybackBar player={player} takesFocus onClose={() => (model.playback.value = null)} onOpen={() => void model.openRun({ of: 'playback', row: 0 })} />
       ) : (
         <LoadBar model={model} load={load} operation={operation} />
       )}

@@ -1,5 +1,6 @@
 /** The whiteboard inside a panel. Its bundle is larger than the panel's own, so it is fetched when first needed. */
-import { useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { createContext } from 'preact';
+import { useContext, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { fetchBundle } from '../kit/bundles.ts';
 import type { Mounted, WhiteboardProps } from '../whiteboard/api.ts';
 
@@ -7,7 +8,11 @@ export type { Action, Dot, Highlight, Hop, WhiteboardProps } from '../whiteboard
 
 let loading: Promise<unknown> | undefined;
 
-export function Whiteboard(props: WhiteboardProps) {
+/** What all whiteboards inside have in common, so that a drawing looks the same on each. */
+export const BoardDefaults = createContext<Pick<WhiteboardProps, 'layoutRoom' | 'loads'>>({});
+
+export function Whiteboard(own: WhiteboardProps) {
+  const props = { ...useContext(BoardDefaults), ...own };
   const holder = useRef<HTMLDivElement>(null);
   const mounted = useRef<Mounted | null>(null);
   // A saved page brings it along.

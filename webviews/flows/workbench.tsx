@@ -13,6 +13,8 @@ interface WorkbenchProps {
   readonly drawing: DrawingView;
   /** Without it, the flow can only be read. @throws Error with a message for users */
   readonly apply?: ((edit: Edit) => Promise<DrawingView>) | undefined;
+  /** Whether `apply` may change the boxes, too. */
+  readonly canDraw?: boolean;
   /** Null shows no result. */
   readonly report: FlowReport | 'searching' | null;
   /** Takes the place of the result. */
@@ -21,7 +23,7 @@ interface WorkbenchProps {
   readonly children?: ComponentChildren;
 }
 
-export function FlowWorkbench({ drawing, apply, report, below, children }: WorkbenchProps) {
+export function FlowWorkbench({ drawing, apply, canDraw, report, below, children }: WorkbenchProps) {
   const editor = useFlowEditor(drawing.flow, apply);
   /** The row of the counterexample that is playing. */
   const moment = useSignal<StoryRow | null>(null);
@@ -43,7 +45,7 @@ export function FlowWorkbench({ drawing, apply, report, below, children }: Workb
   return (
     <div class="flow-workbench">
       <div class={story || below ? 'flow-scene flow-scene-split' : 'flow-scene'}>
-        <Whiteboard drawing={drawing} highlight={highlight} />
+        <Whiteboard drawing={drawing} apply={canDraw ? apply : undefined} highlight={highlight} />
         {result}
       </div>
       <section class="flow-side" aria-label="Flow">

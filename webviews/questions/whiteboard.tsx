@@ -2,15 +2,15 @@
 import { useSignal, useSignalEffect, type Signal } from '@preact/signals';
 import type { DrawingView, Edit } from '../../src/shared/contract/design.ts';
 import { Notice } from '../drawing/notice.tsx';
-import { Whiteboard as Board } from '../drawing/whiteboard.tsx';
+import { Whiteboard as Board, type WhiteboardProps as BoardProps } from '../drawing/whiteboard.tsx';
 import type { AnsweringPanel } from './answering.ts';
 
-interface WhiteboardProps {
+interface WhiteboardProps extends Pick<BoardProps, 'loads' | 'flows' | 'highlight' | 'onPick'> {
   readonly panel: AnsweringPanel;
   readonly design: Signal<string>;
 }
 
-export function Whiteboard({ panel, design }: WhiteboardProps) {
+export function Whiteboard({ panel, design, ...overlay }: WhiteboardProps) {
   const drawing = useSignal<DrawingView | null>(null);
   const showsText = useSignal(false);
   useSignalEffect(() => {
@@ -33,7 +33,7 @@ export function Whiteboard({ panel, design }: WhiteboardProps) {
     <section class="whiteboard" aria-label="Your design">
       <span class="written-label">Your design</span>
       {drawing.value ? (
-        <Board drawing={drawing.value} apply={apply} showText={() => (showsText.value = !showsText.value)} />
+        <Board {...overlay} drawing={drawing.value} apply={apply} showText={() => (showsText.value = !showsText.value)} />
       ) : (
         <div class="whiteboard-frame" />
       )}

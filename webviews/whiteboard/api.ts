@@ -38,6 +38,8 @@ export interface WhiteboardProps {
   readonly apply?: ((edit: Edit) => Promise<DrawingView>) | undefined;
   /** Names its undo history, which a later page of the panel then continues even if the text has changed since. */
   readonly historyKey?: string | undefined;
+  /** The canvas that an automatic layout is chosen for, in place of the real one. It then stays as the board resizes. */
+  readonly layoutRoom?: { readonly width: number; readonly height: number } | undefined;
   /** With these, every box has room for its load. */
   readonly loads?: readonly BoxLoad[] | undefined;
   readonly flows?: Readonly<Snapshot['flows']> | undefined;

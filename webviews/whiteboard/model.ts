@@ -32,6 +32,7 @@ const PROPS = Object.keys({
   label: 0,
   apply: 0,
   historyKey: 0,
+  layoutRoom: 0,
   loads: 0,
   flows: 0,
   dots: 0,
@@ -57,6 +58,7 @@ export function createModel(first: WhiteboardProps) {
     drawing,
     computed(() => props.value.loads !== undefined),
     rulerFor(getComputedStyle(document.body).fontFamily),
+    first.layoutRoom,
   );
   const view = createView(scene);
   const history = createHistory(first.drawing.board.text, first.historyKey);

@@ -1,16 +1,15 @@
 /** Below the whiteboard during a run: its time, and the chain of causes, which points at the boxes. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import type { Playback } from '../../src/shared/contract/live.ts';
 import { CloseIcon, PauseIcon, PlayIcon } from '../kit/icons.tsx';
 import { reducedMotion } from '../kit/motion.ts';
-import type { Model } from './model.ts';
 
 /** A run takes about this long on the screen, but a second never more than the second number. */
 const PLAYING_MS = 14_000;
 const SLOWEST_MS = 500;
 
-export function usePlayer(model: Model) {
-  const playback = model.playback.value === 'running' ? null : model.playback.value;
+export function usePlayer(playback: Playback | null) {
   const second = useSignal(0);
   const isMoving = useSignal(false);
   /** The link of the chain that somebody has clicked. */
@@ -19,7 +18,7 @@ export function usePlayer(model: Model) {
   const last = (playback?.seconds.length ?? 1) - 1;
   useLayoutEffect(() => {
     const isStill = prefersStillness.value;
-    second.value = isStill ? (playback?.chain.at(-1)!.second ?? 0) : 0;
+    second.value = isStill ? (playback?.chain.at(-1)?.second ?? 0) : 0;
     [isMoving.value, chosen.value] = [playback !== null && !isStill, null];
   }, [playback]);
   useEffect(() => {
@@ -56,18 +55,20 @@ export function usePlayer(model: Model) {
   };
 }
 
-export function PlaybackBar({
-  model,
-  player,
-}: {
-  readonly model: Model;
+interface PlaybackBarProps {
   readonly player: ReturnType<typeof usePlayer>;
-}) {
+  readonly takesFocus?: boolean;
+  readonly onClose: () => void;
+  /** Opens the run in the simulation panel. */
+  readonly onOpen?: () => void;
+}
+
+export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBarProps) {
   const { playback, second, last, isMoving, link, snapshot } = player;
   const first = useRef<HTMLButtonElement>(null);
-  useLayoutEffect(() => first.current?.focus({ preventScroll: true }), [playback]);
+  useLayoutEffect(() => void (takesFocus && first.current?.focus({ preventScroll: true })), [playback]);
   const close = (): void => {
-    model.playback.value = null;
+    onClose();
     document.querySelector<HTMLElement>('[role=application]')?.focus();
   };
   return (
@@ -93,9 +94,7 @@ export function PlaybackBar({
           />
           <span class="factor">{second} s</span>
           <span class="caption">{snapshot!.caption}</span>
-          <button type="button" class="link" onClick={() => void model.openRun({ of: 'playback', row: 0 })}>
-            Open the full run
-          </button>
+          {onOpen && <button type="button" class="link" onClick={onOpen}>Open the full run</button>}
         </>
       ) : (
         <span class="caption" role="status">
