@@ -15,7 +15,7 @@ import { ExerciseItems } from './items.ts';
 import { FailingRuns } from './failing-runs.ts';
 import { ResultStatus } from './result-status.ts';
 import { ResultsArea } from './results-area.ts';
-import { runTests, type RunOptions } from './run.ts';
+import type { RunOptions } from './run.ts';
 
 const CONTROLLER_ID = 'distributedSystemsMastery.exercises';
 
@@ -101,7 +101,8 @@ export class ExerciseTesting implements Disposable {
   }
 
   /** Runs tests like the Testing view does. Settles when all have ended. */
-  run(request: vscode.TestRunRequest, options?: RunOptions): Promise<void> {
+  async run(request: vscode.TestRunRequest, options?: RunOptions): Promise<void> {
+    const { runTests } = await import('./run.ts');
     const run = this.controller.createTestRun(request);
     if (!request.preserveFocus) void this.results.open();
     const { items, failingRuns, status } = this;
