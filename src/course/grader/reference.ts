@@ -16,13 +16,13 @@ interface Syntax {
   readonly start: number;
   readonly end: number;
   readonly leadingComments?: readonly { readonly start: number; readonly value: string }[];
-  readonly id?: { readonly name?: string };
+  readonly id?: { readonly name?: string; readonly value?: string };
   readonly key?: { readonly name?: string };
   readonly declaration?: Syntax | null;
   readonly body?: { readonly body?: readonly Syntax[] };
 }
 
-/** What a file exports, itself or in a `declare module`. */
+/** What a file exports, itself or in `declare module 'dsim'`. */
 export function declarationsIn(text: string): readonly Declaration[] {
   const { body } = parse(text, { sourceType: 'module', plugins: ['typescript'], errorRecovery: true }).program;
   const describe = (node: Syntax): Declaration => {
@@ -44,7 +44,9 @@ export function declarationsIn(text: string): readonly Declaration[] {
     };
   };
   return (body as readonly unknown[] as readonly Syntax[])
-    .flatMap((node) => (node.type === 'TSModuleDeclaration' ? (node.body?.body ?? []) : [node]))
+    .flatMap((node) =>
+      node.type === 'TSModuleDeclaration' && node.id?.value === 'dsim' ? (node.body?.body ?? []) : [node],
+    )
     .filter(({ declaration }) => declaration)
     .map(describe);
 }
