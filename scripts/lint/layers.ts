@@ -73,7 +73,12 @@ export const restrictions: readonly Restriction[] = [
   ),
   webview('drawing', ['webviews/whiteboard/api.ts']),
   webview('experience'),
-  webview('stories', ['webviews/drawing/drawing.css', 'webviews/experience', 'webviews/interview/time-left.tsx']),
+  webview('stories', [
+    'webviews/drawing/drawing.css',
+    'webviews/experience',
+    'webviews/interview/time-left.tsx',
+    'webviews/questions/copy-for-assistant.tsx',
+  ]),
   webview('project', ['webviews/drawing', 'webviews/experience']),
   webview('home', []),
   webview('flows', ['webviews/drawing']),

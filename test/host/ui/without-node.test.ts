@@ -93,9 +93,11 @@ describe('the extension in a browser, without Node', () => {
     const design = await drawn(window, 'Design: shop.mmd');
     await design.getByText('At 100 req/s, the design meets both goals.').waitFor();
     await design.getByRole('tab', { name: 'Flow' }).click();
-    for (const name of ['One buyer per seat', 'read', 'check', 'write', 'reply'])
-      await design.getByRole('button', { name, exact: true }).click();
-    await design.getByText('Ana and Ben both hold seat 14C.').waitFor();
+    await design.getByRole('button', { name: 'One buyer per seat', exact: true }).click();
+    await design
+      .getByRole('textbox', { name: 'Statements' })
+      .fill('select holder from seat\nif holder is not null return 409\nupdate seat set holder = :user');
+    await design.getByText('Unsafe. Ana and Ben both hold seat 14C.').waitFor();
   });
 
   it('checks a scenario against its design, and runs it', async () => {

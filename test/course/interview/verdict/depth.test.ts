@@ -133,7 +133,7 @@ describe('the evidence of a deep dive', () => {
     ['hinted', ['Wrong', 'Right'], '“Wrong”'],
     ['hinted', ['Right'], 'unaided.'],
     ['missed', [], 'unaided.'],
-  ])
+  ] as const)
     it(`quotes no right answer of a weak dive: ${result} after ${said.length} attempts`, () => {
       const answers = [
         { result, said },
