@@ -47,7 +47,12 @@ export function Stage({ model }: { readonly model: Model }) {
         reveal={model.revealed.value}
       />
       {isPlaying ? (
-        <PlaybackBar player={player} takesFocus onClose={() => (model.playback.value = null)} onOpen={() => void model.openRun({ of: 'playback', row: 0 })} />
+        <PlaybackBar
+          player={player}
+          takesFocus
+          onClose={() => (model.playback.value = null)}
+          onOpen={() => void model.openRun({ of: 'playback', row: 0 })}
+        />
       ) : (
         <LoadBar model={model} load={load} operation={operation} />
       )}

@@ -94,7 +94,11 @@ export function PlaybackBar({ player, takesFocus, onClose, onOpen }: PlaybackBar
           />
           <span class="factor">{second} s</span>
           <span class="caption">{snapshot!.caption}</span>
-          {onOpen && <button type="button" class="link" onClick={onOpen}>Open the full run</button>}
+          {onOpen && (
+            <button type="button" class="link" onClick={onOpen}>
+              Open the full run
+            </button>
+          )}
         </>
       ) : (
         <span class="caption" role="status">

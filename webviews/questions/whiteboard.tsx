@@ -33,7 +33,12 @@ export function Whiteboard({ panel, design, ...overlay }: WhiteboardProps) {
     <section class="whiteboard" aria-label="Your design">
       <span class="written-label">Your design</span>
       {drawing.value ? (
-        <Board {...overlay} drawing={drawing.value} apply={apply} showText={() => (showsText.value = !showsText.value)} />
+        <Board
+          {...overlay}
+          drawing={drawing.value}
+          apply={apply}
+          showText={() => (showsText.value = !showsText.value)}
+        />
       ) : (
         <div class="whiteboard-frame" />
       )}

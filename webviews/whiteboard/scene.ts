@@ -11,7 +11,12 @@ import type { Ruler } from '../kit/paragraphs.ts';
 
 export type Scene = ReturnType<typeof createScene>;
 
-export function createScene(drawing: ReadonlySignal<DrawingView>, showsLoads: ReadonlySignal<boolean>, ruler: Ruler, layoutRoom?: Size) {
+export function createScene(
+  drawing: ReadonlySignal<DrawingView>,
+  showsLoads: ReadonlySignal<boolean>,
+  ruler: Ruler,
+  layoutRoom?: Size,
+) {
   /** The size of the canvas. */
   const room = signal<Size>({ width: 900, height: 500 });
   /** What is being dragged, or has been and isn't in the text yet. */
@@ -20,7 +25,9 @@ export function createScene(drawing: ReadonlySignal<DrawingView>, showsLoads: Re
   const places = derived(() => drawing.value.board.places);
   const isPinned = computed(() => places.value.length > 0);
   const layouts = STYLES.map((style) => computed(() => tidied(drawn.value, style))).map((layout) => () => layout.value);
-  const settled = computed(() => (isPinned.value ? placed(drawn.value, places.value) : bestFit(layouts, layoutRoom ?? room.value)));
+  const settled = computed(() =>
+    isPinned.value ? placed(drawn.value, places.value) : bestFit(layouts, layoutRoom ?? room.value),
+  );
   const rects = computed((): Rects => new Map([...settled.value, ...moved.value]));
   const figures = computed(() => drawn.value.figures);
   const solid = (all: Rects): Rects =>
