@@ -104,7 +104,7 @@ describe('the file of a page', () => {
       const page = (await pageWith({}))!;
       const html = await htmlOf({ title: '', words: '' }, { ...page, runs }, folder);
       assert.deepEqual(html.match(/^<(li|p|tr).*$/gm), [
-        '<p><a href="#run-0">A &#38; B</a></p>',
+        '<p><a href="#run-0">A &#38; B The load is our assumption.</a></p>',
         '<li>✓ Met: Fast. 9 ms</li>',
         '<li>✗ Missed: <a href="#run-1">Nothing &#60;lost&#62;</a>. 1 lost</li>',
         '<p>Sized &#60;up&#62;.</p>',
