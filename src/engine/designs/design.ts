@@ -30,6 +30,18 @@ export interface Box {
   readonly region?: string;
   /** What a store or a log is partitioned by, in the design's own words. */
   readonly shardKey?: string;
+  /** The calls a second that one key takes, and over how many keys the hottest one is split. */
+  readonly keyLimit?: { readonly rate: number; readonly parts: number };
+  /** Whether waiting calls and messages are served by their kind of request, the first kind first. */
+  readonly prioritizes?: boolean;
+}
+
+/** What contains the failure of a callee. */
+export interface Containment {
+  /** The most calls in flight from all servers together. Further ones fail at once. */
+  readonly bulkhead?: number;
+  /** Whether the request goes on with a default if the call fails. */
+  readonly hasFallback?: boolean;
 }
 
 /** Points the way that requests travel, so an arrow leads from a queue to its consumer. */
@@ -50,6 +62,7 @@ export interface Arrow {
   readonly job?: string;
   /** Overrides the settings of the box that calls. */
   readonly settings: Partial<CallSettings>;
+  readonly containment?: Containment;
 }
 
 export interface RequestKind {
@@ -63,9 +76,12 @@ export interface RequestKind {
   readonly size?: number;
   /**
    * The arrows that it takes, in order. A box that none of them leaves passes it on toward the nearest box that one of
-   * them does leave; past that, its way ends. Empty for the way that the kinds of the boxes suggest.
+   * them does leave; past that, its way ends. Empty for the way that the kinds of the boxes suggest. With a
+   * `share`, only that part of the requests makes the call.
    */
-  readonly way: readonly { readonly from: string; readonly to: string }[];
+  readonly way: readonly { readonly from: string; readonly to: string; readonly share?: number }[];
+  /** By box: how many calls' worth of work one of these requests is there. */
+  readonly work?: ReadonlyMap<string, number>;
   /** Without a `way`: the arrows that it leaves to other kinds of requests. */
   readonly skips?: RequestKind['way'];
 }

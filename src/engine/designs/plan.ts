@@ -4,7 +4,7 @@ import { UserError } from '../../shared/util/user-error.ts';
 import type { NodeId } from '../sim/process.ts';
 import { SECOND } from '../sim/time.ts';
 import { clientsOf } from './connections.ts';
-import { requestsOf, type Design, type RequestKind } from './design.ts';
+import { requestsOf, type Containment, type Design, type RequestKind } from './design.ts';
 import { callSettingsOf, KINDS, settingsOf, type Behavior } from './kinds.ts';
 import { lockTimeOf } from './latency.ts';
 import type { Inflow, Part } from './part.ts';
@@ -43,9 +43,9 @@ function newPlanOf(design: Design): Plan {
     const targets = [...new Set(hops.map(({ to }) => to))];
     const outboxes = targets.filter((to) => hops.some((hop) => hop.to === to && hop.isOutbox));
     const leaving = arrows.filter(({ from }) => from === box.id);
-    const callee = (to: NodeId): CallSettings => {
+    const callee = (to: NodeId): CallSettings & Containment => {
       const arrow = leaving.find((each) => each.to === boxes[to]!.id);
-      const settings = arrow ? callSettingsOf(box, arrow) : settingsOf(box);
+      const settings = arrow ? { ...callSettingsOf(box, arrow), ...arrow.containment } : settingsOf(box);
       return outboxes.includes(to) ? { ...settings, timeout: RELAY_TIMEOUT } : settings;
     };
     const replicas = targets.filter((to) => replicasOf(design, box).includes(boxes[to]!.id));
@@ -71,7 +71,7 @@ function newPlanOf(design: Design): Plan {
   const clients = clientsOf(parts);
   const loaded = parts.map((part, node) => ({
     ...part,
-    inflow: inflows.map((each) => each.get(node) ?? FROM_USERS),
+    inflow: inflows.map((each, kind) => withWork(each.get(node) ?? FROM_USERS, requests[kind]!.work?.get(part.box.id))),
     bytes: bytes.map((each) => each[node]!),
     oversized: oversized.map((each) => each[node]!),
     clients: clients[node]!,
@@ -100,6 +100,10 @@ export function perBehavior<Result>(
 const FROM_USERS: Inflow = { weight: 1, hasKey: false };
 /** Fan-outs multiply, and times must stay whole numbers that are exact. */
 const MAX_WEIGHT = 1_000_000;
+
+function withWork(inflow: Inflow, work = 1): Inflow {
+  return work === 1 ? inflow : { ...inflow, weight: inflow.weight * work };
+}
 
 function inflowOf(parts: readonly Routed[], kind: number): ReadonlyMap<NodeId, Inflow> {
   const inflows = new Map<NodeId, Inflow>();

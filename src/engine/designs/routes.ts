@@ -237,7 +237,10 @@ class Router {
     const leaving = this.leaving(id);
     const named = way
       .filter(({ from }) => from === id)
-      .map(({ to }) => leaving.find((arrow) => arrow.to === to) ?? { from: id, to, waits: true, settings: {} });
+      .map(({ to, share }): Arrow => {
+        const arrow = leaving.find((each) => each.to === to) ?? { from: id, to, waits: true, settings: {} };
+        return share === undefined ? arrow : { ...arrow, settings: { ...arrow.settings, callShare: share } };
+      });
     const replication = leaving.filter(
       (arrow) => writes && this.replicasOf(id).includes(arrow.to) && !named.includes(arrow),
     );
@@ -300,7 +303,7 @@ class Router {
       options: arrows.map((arrow, place) => this.hop(arrow, shares[place]!)),
       standbys: standbys.map((to) => this.hop({ ...first, to }, 0)),
       onMiss: false,
-      isOptional: false,
+      isOptional: first.containment?.hasFallback ?? false,
     };
   }
 

@@ -16,8 +16,13 @@ export class FifoQueue<Item> extends Stateful {
     return this.state.items.slice(this.state.head);
   }
 
-  push(item: Item): void {
-    this.state.items.push(item);
+  /** @param overtakes whether the item goes ahead of one that is already waiting */
+  push(item: Item, overtakes?: (waiting: Item) => boolean): void {
+    const { items, head } = this.state;
+    if (!overtakes) return void items.push(item);
+    let place = items.length;
+    while (place > head && overtakes(items[place - 1]!)) place--;
+    items.splice(place, 0, item);
   }
 
   shift(): Item | undefined {

@@ -73,8 +73,8 @@ export class Pool<Item> extends Stateful {
     this.admit();
   }
 
-  enter(item: Item): void {
-    if (this.isFull) this.waiting.push(item);
+  enter(item: Item, overtakes?: (waiting: Item) => boolean): void {
+    if (this.isFull) this.waiting.push(item, overtakes);
     else this.take(item);
   }
 

@@ -4,6 +4,7 @@ import { RetryBudget } from '../../queueing/retry-budget.ts';
 import type { NodeId } from '../../sim/process.ts';
 import { Stateful, type Parts } from '../../sim/stateful.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
+import type { Containment } from '../design.ts';
 import { KINDS } from '../kinds.ts';
 import type { ArrowSecond } from '../measurements.ts';
 import { NO_DATA, type Call, type Outcome, type Reply } from '../messages.ts';
@@ -45,7 +46,7 @@ export class Callee extends Stateful {
     timeouts: 0,
   };
   readonly node: NodeId;
-  readonly settings: CallSettings;
+  readonly settings: CallSettings & Containment;
   readonly pool: Pool<number> | undefined;
   private readonly site: Site;
   private readonly breaker: Breaker;
@@ -85,10 +86,11 @@ export class Callee extends Stateful {
     this.site.context.send(this.node, call);
   }
 
-  /** @returns false if the breaker is open. Otherwise `onEnd` follows. */
+  /** @returns false if the bulkhead is full or the breaker is open. Otherwise `onEnd` follows. */
   ask(call: Call, progress: Progress, isInDoubt: boolean): boolean {
     const { state, pool, settings } = this;
     const now = this.site.context.now();
+    if (state.attempts.size * this.site.scale >= (settings.bulkhead ?? Infinity)) return false;
     const generation = settings.breaker ? this.breaker.admit(now) : 0;
     if (generation === null) return false;
     if (call.attempt > 1) state.retries++;

@@ -11,19 +11,22 @@ export class Hardware extends Stateful {
   /** By pool, or empty where there is no limit. */
   private readonly processors: readonly FluidQueue[];
   private readonly links: readonly FluidQueue[];
+  /** One for whatever serves the hottest key, or none. */
+  private readonly keys: readonly FluidQueue[];
 
   constructor(site: Site, servers: readonly number[]) {
     super();
-    const { settings, bytes } = site.part;
+    const { box, settings, bytes } = site.part;
     const queues = (isLimited: boolean) => (isLimited ? servers.map(() => new FluidQueue(site.context.now())) : []);
     this.site = site;
     this.state = { servers: [...servers] };
     this.processors = queues(settings.cores < Infinity);
     this.links = queues(settings.bandwidth < Infinity && bytes.some((size) => size > 0));
+    this.keys = box.keyLimit ? [new FluidQueue(site.context.now())] : [];
   }
 
   protected override get parts(): Parts {
-    return { processors: this.processors, links: this.links };
+    return { processors: this.processors, links: this.links, keys: this.keys };
   }
 
   /** @returns how long these calls wait for a core */
@@ -40,12 +43,21 @@ export class Hardware extends Stateful {
     return link.add(now, time / this.state.servers[pool]!, calls) + time;
   }
 
+  /** @returns how long these calls for the hottest key wait for their turn */
+  useHotKey(now: Micros, calls: number): Micros {
+    const { keyLimit } = this.site.part.box;
+    return keyLimit ? this.keys[0]!.add(now, SECOND / (keyLimit.rate * keyLimit.parts), calls) : 0;
+  }
+
   waitForCore(pool: number, now: Micros): Micros {
     return this.processors[pool]?.waitAt(now) ?? 0;
   }
 
   /** Of the busiest, since the last call. */
   readBusy(now: Micros): number {
-    return [...this.processors, ...this.links].reduce((most, queue) => Math.max(most, queue.readBusy(now)), 0);
+    return [...this.processors, ...this.links, ...this.keys].reduce(
+      (most, queue) => Math.max(most, queue.readBusy(now)),
+      0,
+    );
   }
 }

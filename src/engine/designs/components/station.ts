@@ -123,7 +123,8 @@ export abstract class Station extends Component {
     const calls = this.weightOf(request) * this.site.scale;
     const forCore = this.hardware.compute(job.pool, now, this.cpuTime(job) * this.state.slowdown, calls);
     const bytes = request.herd ? 0 : this.site.part.bytes[request.kind]!;
-    return Math.max(forCore, this.hardware.transfer(job.pool, now, bytes, calls));
+    const forKey = request.key === 0 ? this.hardware.useHotKey(now, calls) : 0;
+    return Math.max(forCore, forKey, this.hardware.transfer(job.pool, now, bytes, calls));
   }
 
   /** The share of its tightest resource that was in use since the last call. */
@@ -163,6 +164,7 @@ export abstract class Station extends Component {
     else if (this.site.part.oversized[call.request.kind]) this.refuse(job, 'too large');
     else if (!this.limits.admit(job, weight)) this.refuse(job, 'rate limit');
     else if (pool.isFull && pool.waiting.length * this.site.scale >= this.queueLimit) this.refuse(job, 'queue full');
+    else if (this.site.part.box.prioritizes) pool.enter(job, (other) => call.request.kind < other.call.request.kind);
     else pool.enter(job);
   }
 
