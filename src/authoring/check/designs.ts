@@ -9,11 +9,14 @@ import { checkGoals } from '../../simulation/designs/answers/tryout.ts';
 import { underConditions } from '../../simulation/designs/conditions.ts';
 import { readDesign } from '../../simulation/designs/reading/read-design.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
+import { challengesIn, checkChallenge, type PackChallenge } from './challenges.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 
 export interface PackDesign extends QuestionDesign, Place {
   readonly conditions: Conditions;
+  /** Those of its question, if it is the solution. */
+  readonly challenges?: readonly PackChallenge[];
 }
 
 /** Reports and leaves out those that can't be read, or whose conditions can't. */
@@ -45,7 +48,8 @@ export function designsIn({ question, placeOf }: QuestionSource, report: Report)
         `The solution is flawed. ${statement}`,
         'Improve the design, or the "words" of the responsibility.',
       );
-  return [solution, ...mistakes.filter((mistake) => isReadable(mistake.text, conditions, mistake))];
+  const challenges = challengesIn({ question, placeOf });
+  return [{ ...solution, challenges }, ...mistakes.filter((mistake) => isReadable(mistake.text, conditions, mistake))];
 }
 
 /** What is wrong with this one under some conditions is wrong with the conditions. */
@@ -62,10 +66,11 @@ function flawsOf(text: string, conditions: Conditions): readonly string[] {
 }
 
 export async function checkDesign(
-  { text, conditions, mistake, file, at }: PackDesign,
+  { text, conditions, mistake, challenges = [], file, at }: PackDesign,
   pool: DesignPool,
   report: Report,
 ): Promise<void> {
+  for (const challenge of challenges) await checkChallenge(challenge, pool, report);
   const failures = conditions.failures.filter(({ when }) => !mistake || when === mistake.when);
   const tryout = await pool.tryOut(text, { ...conditions, failures });
   if (!tryout) return;

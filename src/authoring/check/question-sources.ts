@@ -30,8 +30,10 @@ export async function designSourcesOf(
     const paths = designPaths(folder, question.questionId);
     const own = await read(paths.question).then(parseYaml, () => null);
     const document = own ?? (list ??= parseYaml(await read(listFile)));
+    const challenges = question.challenges && parseYaml(await read(paths.challenges));
     const placeOf = (...path: DataPath): Place => {
       if (!own) return { file: listFile, at: document.locate(['questions', index, ...path]) };
+      if (path[0] === 'challenges' && challenges) return { file: paths.challenges, at: challenges.locate(path) };
       if (path[0] === 'design') return { file: paths.diagram, at: FILE_START };
       if (path[0] === 'solution') return { file: paths.solution, at: FILE_START };
       return { file: paths.question, at: document.locate(path) };

@@ -62,7 +62,15 @@ function withholdInFolder(files: Files, file: string): readonly Giveaway[] {
   write(files, file, stringify(withoutAnswers(question)));
   write(files, joinPath(folder, DESIGN_FILES.solution), `${WITHHELD}\n`);
   files.delete(joinPath(folder, DESIGN_FILES.diagram));
+  withholdProofs(files, joinPath(folder, DESIGN_FILES.challenges));
   return [{ file: folder, message: whatRemains(question) }];
+}
+
+function withholdProofs(files: Files, file: string): void {
+  if (!files.has(file)) return;
+  const { challenges } = read(files, file, v.looseObject({ challenges: v.array(v.looseObject({})) }));
+  const edited = challenges.map((each) => ({ ...each, proofs: undefined, cost: each['cost'] && WITHHELD }));
+  write(files, file, stringify({ challenges: edited }));
 }
 
 function whatRemains({ id }: Question): string {

@@ -7,6 +7,7 @@ export const DESIGN_FILES = {
   solution: 'solution.md',
   diagram: 'diagram.mmd',
   deepDives: 'deep-dives.yaml',
+  challenges: 'challenges.yaml',
 } as const;
 
 export type DesignPaths = Readonly<Record<'folder' | keyof typeof DESIGN_FILES, string>>;
@@ -19,5 +20,6 @@ export function designPaths(topicFolder: string, questionId: string): DesignPath
     solution: `${folder}/${DESIGN_FILES.solution}`,
     diagram: `${folder}/${DESIGN_FILES.diagram}`,
     deepDives: `${folder}/${DESIGN_FILES.deepDives}`,
+    challenges: `${folder}/${DESIGN_FILES.challenges}`,
   };
 }

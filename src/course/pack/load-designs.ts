@@ -1,4 +1,5 @@
 /** Loads the design questions of a topic that each have a folder. */
+import { loadChallenges } from './challenges/load.ts';
 import { loadDeepDiveUses } from './deep-dives/uses.ts';
 import { DESIGN_FILES, designPaths, DESIGNS, type DesignPaths } from './design-folders.ts';
 import { FILE_START } from './document.ts';
@@ -87,7 +88,8 @@ async function loadDesign(loading: Loading, paths: DesignPaths, questionId: stri
         `Add it, or write "${member}" under "interview" in ${DESIGN_FILES.question}.`,
       );
   const deepDives = await loadDeepDiveUses(loading, paths.deepDives, question);
-  return { questionId, ...question, ...(deepDives && { deepDives }) };
+  const challenges = await loadChallenges(loading, paths.challenges, { ...question, deepDives });
+  return { questionId, ...question, ...(deepDives && { deepDives }), ...(challenges && { challenges }) };
 }
 
 /** Takes those that the guide leaves out from the solution, so that authors write them once. */

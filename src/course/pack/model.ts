@@ -2,6 +2,7 @@
  * The course as the rest of the project sees it: loaded and validated packs. What authors write is declared and
  * described in schema.ts; this file only says what the loader adds or renames.
  */
+import type { Challenge } from '../../simulation/designs/challenges/challenge.ts';
 import type { DeepDiveFile } from './deep-dives/schema.ts';
 import type {
   AssessmentFile,
@@ -144,7 +145,10 @@ type WrittenQuestion = QuestionsFile['questions'][number];
 /** Renames the id of each kind of question separately, so that `kind` still tells them apart. */
 type Loaded<Kind> = Kind extends WrittenQuestion ? Written<Kind> & { readonly questionId: string } : never;
 
-export type Question = Loaded<WrittenQuestion>;
+export type Question = Loaded<WrittenQuestion> & {
+  /** Only a design in a folder of its own has them. */
+  readonly challenges?: readonly Challenge[];
+};
 
 type OpenQuestion = Extract<Question, { rubric: unknown }>;
 

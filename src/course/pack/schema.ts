@@ -11,6 +11,7 @@ import { Card } from '../../shared/contract/cards.ts';
 import { AREAS, FAILURES, ROLES } from '../../shared/contract/conditions.ts';
 import { REVIEW_AREAS } from '../../shared/contract/scorecard.ts';
 import { SUBJECTS, type Subject } from '../interview/stages/subjects.ts';
+import { ChallengesFile } from './challenges/schema.ts';
 import { DeepDiveFile, DeepDiveUses, DeepDiveUsesFile } from './deep-dives/schema.ts';
 import { FlowTask, IntendedEffect, MistakeFlow, steps } from './flow-schema.ts';
 import { list, markdown, relativePath, slug, text, wholeNumber } from './schema-parts.ts';
@@ -1022,6 +1023,7 @@ export const fileSchemas = {
   design: DesignFile,
   'deep-dive': DeepDiveFile,
   'design-deep-dives': DeepDiveUsesFile,
+  'design-challenges': ChallengesFile,
   assessment: AssessmentFile,
   simulation: SimulationFile,
 } as const;

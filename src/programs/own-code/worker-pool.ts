@@ -53,6 +53,7 @@ export function createPoolFor(options: PoolOptions, programs: () => Programs): W
     whatBreaks: (design, onProgress) => threads().whatBreaks(design, onProgress),
     compare: (one, other, onProgress) => threads().compare(one, other, onProgress),
     tryOut: (text, conditions, onProgress) => threads().tryOut(text, conditions, onProgress),
+    playChallenge: (input) => threads().playChallenge(input),
     playback: (design, of) => threads().playback(design, of),
     replay: (text, replay) => threads().replay(text, replay),
     stop: () => pools.forEach((pool) => pool.stop()),

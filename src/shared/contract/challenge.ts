@@ -16,7 +16,6 @@ export const MECHANISM_IDS = [
   'bulkhead',
   'fallback',
   'non-blocking',
-  'standby',
 ] as const;
 export type MechanismId = (typeof MECHANISM_IDS)[number];
 

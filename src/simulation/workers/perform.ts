@@ -2,6 +2,7 @@
 import { serializeError } from '../../shared/util/user-error.ts';
 import { compare } from '../designs/answers/comparison.ts';
 import { overviewOf } from '../designs/answers/overview.ts';
+import { playChallenge } from '../designs/challenges/play.ts';
 import { tryOut } from '../designs/answers/tryout.ts';
 import { whatBreaks } from '../designs/answers/what-breaks.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
@@ -47,6 +48,8 @@ export function perform(task: Task, scenes: readonly Scene[], onProgress?: OnPro
         return { kind: 'breaks', breaks: whatBreaks(task.design, onProgress) };
       case 'comparison':
         return { kind: 'comparison', comparison: compare(...task.designs, onProgress) };
+      case 'challenge':
+        return { kind: 'challenge', result: playChallenge(task.input) };
       case 'tryout':
         return { kind: 'tryout', tryout: tryOut(task.text, task.conditions, onProgress) };
       case 'playback': {

@@ -5,6 +5,8 @@ import type { IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Playback } from '../../shared/contract/live.ts';
 import type { SceneView } from '../../shared/contract/simulation.ts';
 import type { SerializedError } from '../../shared/util/user-error.ts';
+import type { ChallengeResult } from '../../shared/contract/challenge.ts';
+import type { ChallengeInput } from '../designs/challenges/challenge.ts';
 import type { Breaks, Comparison, Overview, Progress, Replay, Tryout } from '../designs/answers/answers.ts';
 import type { Experiment, Story } from '../designs/live/playback.ts';
 import type { Design } from '../../engine/designs/design.ts';
@@ -32,6 +34,7 @@ export type Task =
   | { readonly kind: 'flow'; readonly text: string; readonly effect: IntendedEffect | undefined }
   | { readonly kind: 'overview' | 'breaks'; readonly design: Design }
   | { readonly kind: 'comparison'; readonly designs: readonly [Design, Design] }
+  | { readonly kind: 'challenge'; readonly input: ChallengeInput }
   | { readonly kind: 'tryout'; readonly text: string; readonly conditions: Conditions }
   | { readonly kind: 'playback'; readonly design: Design; readonly of: Story | Experiment }
   | { readonly kind: 'replay'; readonly text: string; readonly replay: Replay };
@@ -69,6 +72,7 @@ export type Reply =
   | { readonly kind: 'overview'; readonly overview: Overview }
   | { readonly kind: 'breaks'; readonly breaks: Breaks }
   | { readonly kind: 'comparison'; readonly comparison: Comparison }
+  | { readonly kind: 'challenge'; readonly result: ChallengeResult }
   | { readonly kind: 'tryout'; readonly tryout: Tryout }
   | ({ readonly kind: 'playback' } & PlayedDesign)
   | { readonly kind: 'replay'; readonly session: SavedSession }

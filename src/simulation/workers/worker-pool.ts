@@ -2,6 +2,8 @@
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import type { FlowReport } from '../../shared/contract/flow-report.ts';
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { ChallengeResult } from '../../shared/contract/challenge.ts';
+import type { ChallengeInput } from '../designs/challenges/challenge.ts';
 import type { Breaks, Comparison, Overview, Replay, Tryout } from '../designs/answers/answers.ts';
 import type { Experiment, Story } from '../designs/live/playback.ts';
 import { IN_PARTS } from '../../engine/check/import/events.ts';
@@ -32,6 +34,7 @@ export interface DesignPool {
   compare(one: Design, other: Design, onProgress?: OnProgress): Promise<Comparison | undefined>;
   /** @param text of any flowchart */
   tryOut(text: string, conditions: Conditions, onProgress?: OnProgress): Promise<Tryout | undefined>;
+  playChallenge(input: ChallengeInput): Promise<ChallengeResult | undefined>;
   playback(design: Design, of: Story | Experiment): Promise<PlayedDesign | undefined>;
   /** The run behind an answer, to open in a panel. @param text of the design */
   replay(text: string, replay: Replay): Promise<SavedSession | undefined>;
@@ -164,6 +167,11 @@ class Pool implements WorkerPool {
     return reply?.kind === 'comparison' ? reply.comparison : undefined;
   }
 
+  async playChallenge(input: ChallengeInput): Promise<ChallengeResult | undefined> {
+    const reply = await this.do({ kind: 'challenge', input });
+    return reply?.kind === 'challenge' ? reply.result : undefined;
+  }
+
   async tryOut(text: string, conditions: Conditions, onProgress?: OnProgress): Promise<Tryout | undefined> {
     const reply = await this.do({ kind: 'tryout', text, conditions }, onProgress);
     return reply?.kind === 'tryout' ? reply.tryout : undefined;
@@ -263,6 +271,7 @@ function describeTask(task: Task): string {
     case 'breaks':
     case 'comparison':
     case 'tryout':
+    case 'challenge':
     case 'playback':
     case 'replay':
       return 'The design';

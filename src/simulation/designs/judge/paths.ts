@@ -27,12 +27,13 @@ export class PathFinder {
   /** For each box that it can reach, the cost and the box before. */
   private readonly reached = new Map<string, { readonly cost: number; readonly from?: string }>();
 
-  constructor(model: DesignModel, operation: Operation, all: readonly Operation[]) {
+  /** @param start where it begins, if not at the clients */
+  constructor(model: DesignModel, operation: Operation, all: readonly Operation[], start?: Component) {
     this.model = model;
     this.operation = operation;
     this.others = all.filter((other) => other !== operation);
     this.steps = model.connections.flatMap((arrow) => this.stepsAlong(arrow));
-    const sources = sourcesOf(model);
+    const sources = start ? [start] : sourcesOf(model);
     this.starts = this.likeliest(sources);
     this.explore(sources);
   }
@@ -59,6 +60,12 @@ export class PathFinder {
   /** Whether the box's label names another operation, and not this one. */
   isForeign({ words }: Component): boolean {
     return this.costBy(words) === COSTS.foreign;
+  }
+
+  /** The ids of the boxes on the cheapest way there, including both ends. Empty if there is none. */
+  chainTo(id: string | undefined): readonly string[] {
+    const step = id === undefined ? undefined : this.reached.get(id);
+    return step ? [...this.chainTo(step.from), id!] : [];
   }
 
   /** The boxes on the way to these, with their twins and the caches beside them, in the order of the walk. */
@@ -109,7 +116,7 @@ export class PathFinder {
   private stepsAlong({ from, to, words, carries }: Connection): readonly Step[] {
     const [caller, callee] = [this.model.components.get(from)!, this.model.components.get(to)!];
     const isOtherKind = carries === (this.operation.does === 'reads' ? 'writes' : 'reads');
-    const byName = holdsData(callee.role) ? undefined : this.costBy(callee.words);
+    const byName = holdsData(callee.role) && callee.role !== 'queue' ? undefined : this.costBy(callee.words);
     const named = [this.costBy(words), byName].filter((cost) => cost !== undefined);
     // "get a key" on the way to a key generator names two operations, and so neither.
     const byWords = new Set(named).size > 1 ? COSTS.neutral : named[0];

@@ -108,7 +108,7 @@ mistakes:
     why: It's fast, but there are now two sources of truth. If the cache loses its last second of writes in a crash, those consoles are sold again.
     design:
       changes: |
-        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire")]
+        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 20 rows")]
         + shop -.-> counter[Stock in memory x2] --> stock[(Stock table)]
         + %% counter: service, 1 s, 8,000 at a time
       misses: no accepted order lost

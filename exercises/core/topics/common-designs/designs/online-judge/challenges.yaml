@@ -1,0 +1,31 @@
+challenges:
+  - { id: sandbox, kind: dive, defining: true, title: A submission attacks the judge, subject: Security, dive: sandbox }
+
+  - id: contest
+    kind: load
+    title: The contest begins
+    subject: Capacity
+    dive: backpressure
+    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s. New machines take five minutes to start, so you have only those that are already running.
+    numbers: { submissions: [200, 160, 350], cpu: [2, 3, 1.5] }
+    seconds: 120
+    boxes:
+      - { id: runner, ask: Which box runs the submitted code?, by: [server], words: [runner, sandbox, executor, worker], takes: { concurrency: 16, seconds: cpu } }
+    traffic:
+      - { name: submission, does: writes, rate: submissions, reaches: [runner], words: [submit], goals: { errors: 0.01, done: 10 } }
+    because:
+      batch: Each submission needs its own CPU time.
+    hint: A queue adds no cores. By Little's law, how many submissions are running at any moment?
+    cost: You start the fleet before the contest from a forecast, and pay for idle machines if fewer people come.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Users] --> api[API] --> queue[[SQS]] --> runner[Runner worker x10, autoscaling]
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Users] --> api[API] --> db[(MySQL)]
+            runner[Sandbox worker x36] -- polls --> db
+
+  - { id: lost-runner, kind: dive, title: A runner dies mid-job, subject: Leases, dive: leases }

@@ -1,0 +1,41 @@
+challenges:
+  - id: bad-day
+    kind: incident
+    defining: true
+    title: The provider has a bad day
+    subject: Slow dependencies
+    dive: slow-dependency
+    situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Payments may wait or fail, but customers who are only browsing mustn't notice.
+    numbers: { payments: [300, 500, 400], slow: [20, 15, 10] }
+    seconds: 45
+    threads: 2000
+    boxes:
+      - { id: provider, ask: Which box is the payment provider?, by: [outside service], words: [payment, stripe, psp, adyen], takes: { seconds: 0.4 } }
+      - { id: pages, ask: Which box serves the product pages?, by: [server], words: [catalog, product, shop, store, web, api] }
+    traffic:
+      - { name: browse, does: reads, rate: 2700, reaches: [pages], words: [catalog, product], goals: { errors: 0.01, p99: 0.5 } }
+      - { name: pay, does: writes, rate: payments, mayWait: true, reaches: [provider], words: [checkout, order, charge] }
+    incident: { box: provider, fault: slow, seconds: slow }
+    because:
+      fallback: No default can stand in for a charge.
+    hint: Multiply the payments a second by the time that each one holds a thread.
+    cost: With a queue, the customer sees "pending", and may hear about a declined card later. With a timeout or a bulkhead, you lose sales, and a charge that timed out may still go through.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Users] --> shop[Shop service] -- timeout 30 s, circuit breaker --> stripe[Stripe]
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Users] --> shop[Shop service] -- timeout 30 s, bulkhead of 500 --> stripe[Stripe]
+
+  - id: pay-again
+    kind: race
+    defining: true
+    title: The customer presses Pay again
+    subject: Idempotency
+    hint: After a crash, only the provider knows whether the card was charged. How can it recognize the second call?
+    cost: The client has to reuse its key, you store each key with its result, and the provider only remembers keys for a limited time.
+
+  - { id: unknown-outcome, kind: dive, title: A charge with an unknown outcome, subject: Idempotency, dive: side-effects }

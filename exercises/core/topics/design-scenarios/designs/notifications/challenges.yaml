@@ -1,0 +1,45 @@
+challenges:
+  - id: campaign
+    kind: load
+    defining: true
+    title: Sign-in codes during a campaign
+    subject: Overload
+    dive: urgent-notifications
+    situation: Marketing starts a campaign, and hands you {campaign} emails a second. Meanwhile, {codes} customers a second are waiting for a sign-in code by email. Both use one account at the provider.
+    numbers: { campaign: [4000, 5000, 6000], codes: [200, 300, 400], quota: [2000, 2200, 2500] }
+    seconds: 40
+    boxes:
+      - id: provider
+        ask: Which box is the email provider?
+        by: [outside service]
+        words: [email, ses, sendgrid, mailgun, provider]
+        takes: { unit: emails, quota: quota, seconds: 0.2 }
+    traffic:
+      - { name: sign-in code, does: writes, rate: codes, reaches: [provider], words: [otp, urgent, high, transactional, code, critical], goals: { errors: 0.01, done: 10 } }
+      - { name: campaign, does: writes, rate: campaign, mayWait: true, reaches: [provider], words: [marketing, bulk, low], goals: { rate: 1000 } }
+    because:
+      servers: The quota is for your account, however many workers send.
+      batch: The quota counts emails, not calls.
+      fallback: A code that isn't sent locks the customer out.
+    hint: Codes compete with the campaign in two places, in your own backlog and for the provider's quota.
+    cost: The campaign takes longer, and quota that you reserve for codes is wasted while nobody signs in. Every team will also claim that its messages are urgent.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            teams[Clients] --> api[API] --> urgent[[Urgent queue]] & bulk[[Bulk queue]] --> sender[Worker] --> mail[SendGrid]
+        answers: { rate-limit bulk: none }
+      alternative:
+        drawing: |
+          flowchart LR
+            teams[Clients] --> api[API] --> queue[[RabbitMQ, strict priority]] --> sender[Worker] --> mail[SendGrid]
+        answers: { rate-limit queue: "1,900" }
+
+  - id: crash
+    kind: race
+    title: A worker crashes while sending
+    subject: Idempotency
+    hint: What happens to the message if the worker dies just before the call, and what if it dies just after?
+    cost: The provider takes no idempotency key, so sending at least once means that a customer occasionally gets the same email twice.
+
+  - { id: unknown-outcome, kind: dive, title: The provider doesn't answer, subject: Idempotency, dive: side-effects }

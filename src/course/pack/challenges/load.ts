@@ -1,0 +1,152 @@
+/** Loads the challenges of a design question, and checks the names and numbers in them. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import {
+  isRunChallenge,
+  variantsOf,
+  type Challenge,
+  type RunChallenge,
+} from '../../../simulation/designs/challenges/challenge.ts';
+import { Numbers } from '../../../simulation/designs/challenges/numbers.ts';
+import type { Loading } from '../loading.ts';
+import { parseYaml } from '../yaml-document.ts';
+import { ChallengesFile } from './schema.ts';
+
+interface Scenario {
+  readonly deepDives?: readonly { readonly dive: string }[] | undefined;
+  readonly conditions?: { readonly flow?: unknown };
+}
+
+type Problem = readonly [message: string, remedy: string];
+
+const MAX_RATE = 1_000_000;
+const MAX_SLOWDOWN = 1_000;
+/** Seconds that a run needs beyond an outage, to see whether the design recovers. */
+const AFTERMATH = 25;
+
+/** Reports problems, and leaves out the challenges that have one. Undefined if none is left. */
+export async function loadChallenges(
+  loading: Loading,
+  path: string,
+  scenario: Scenario,
+): Promise<readonly Challenge[] | undefined> {
+  const file = loading.inventory.has(path) ? await loading.data(path, parseYaml, ChallengesFile) : null;
+  if (!file) return undefined;
+  const challenges: readonly Challenge[] = file.value.challenges;
+  loading.unique(
+    file,
+    'challenge',
+    challenges.map(({ id }) => id),
+    (index) => ['challenges', index, 'id'],
+  );
+  const usable = challenges.filter((challenge, index) => {
+    const problem = problemOf(challenge, scenario);
+    if (problem) loading.reportAt(file, ['challenges', index], ...problem);
+    return !problem;
+  });
+  return usable.length > 0 ? usable : undefined;
+}
+
+function problemOf(challenge: Challenge, { conditions, deepDives = [] }: Scenario): Problem | undefined {
+  if (challenge.kind === 'race')
+    return conditions?.flow ? undefined : ['A race needs a flow.', 'Add "flow" to the conditions in question.yaml.'];
+  if (challenge.dive !== undefined && !deepDives.some(({ dive }) => dive === challenge.dive))
+    return [`The scenario has no deep dive "${challenge.dive}".`, 'Add it to deep-dives.yaml, or correct the id.'];
+  if (!isRunChallenge(challenge)) return undefined;
+  if (!conditions) return ['The question has no "conditions".', 'Add them to question.yaml.'];
+  try {
+    return (
+      problemWithNames(challenge) ??
+      allNumbersOf(challenge)
+        .map((numbers) => problemWithNumbers(challenge, numbers))
+        .find(Boolean)
+    );
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    return [error.message, 'Add it to "numbers", or to every option of a choice.'];
+  }
+}
+
+function problemWithNames({ kind, boxes, choices, traffic, incident }: RunChallenge): Problem | undefined {
+  const named = traffic.flatMap(({ from = [], reaches, work = {} }) => [from, reaches, Object.keys(work)].flat());
+  const unknown = named.find((name) => !boxes.some(({ id }) => id === name));
+  if (unknown !== undefined) return [`There is no box "${unknown}".`, 'Add it to "boxes", or correct the id.'];
+  const repeated = [[...boxes, ...choices].map(({ id }) => id), traffic.map(({ name }) => name)].flatMap((names) =>
+    names.filter((name, at) => names.indexOf(name) < at),
+  );
+  if (repeated.length > 0) return [`"${repeated[0]}" is used twice.`, 'Rename one of the two.'];
+  if ((kind === 'incident') !== (incident !== undefined))
+    return ['An incident has an "incident", and a load has none.', 'Correct "kind".'];
+  if (incident && !traffic.some(({ reaches }) => reaches.includes(incident.box)))
+    return [`No operation reaches "${incident.box}".`, 'Add it to "reaches".'];
+  if (traffic.every(({ goals }) => !Object.values(goals).some(Boolean)))
+    return ['Nothing can fail.', 'Give an operation "goals".'];
+  return undefined;
+}
+
+/** For each variant and each combination of choices. @throws UserError for an unknown name */
+function allNumbersOf(challenge: RunChallenge): readonly Numbers[] {
+  let combinations: (readonly RunChallenge['choices'][number]['options'][number][])[] = [[]];
+  for (const { options } of challenge.choices)
+    combinations = combinations.flatMap((chosen) => options.map((option) => [...chosen, option]));
+  return combinations.flatMap((chosen) =>
+    Array.from({ length: variantsOf(challenge) }, (_, variant) => {
+      const numbers = new Numbers(challenge, variant);
+      // Candidates see these before they choose.
+      numbers.fill(challenge.situation);
+      evaluate(numbers, [
+        { threads: challenge.threads ?? 0 },
+        ...challenge.traffic.map(({ goals }) => ({ ...goals, kept: 0 })),
+      ]);
+      for (const option of chosen) {
+        numbers.define(option.numbers);
+        numbers.fill(option.means);
+      }
+      return numbers;
+    }),
+  );
+}
+
+function evaluate(numbers: Numbers, groups: readonly Parameters<Numbers['define']>[0][]): readonly number[] {
+  return groups.flatMap((group) => Object.values(group).map((amount) => numbers.of(amount)));
+}
+
+/** @throws UserError for an unknown name */
+function problemWithNumbers(
+  { boxes, traffic, incident, seconds, because }: RunChallenge,
+  numbers: Numbers,
+): Problem | undefined {
+  for (const reason of Object.values(because)) numbers.fill(reason);
+  const limits = boxes.flatMap(({ takes, inMemory }) => [
+    { ...takes, unit: 1 },
+    { ...inMemory, unit: 1 },
+  ]);
+  evaluate(numbers, [
+    ...boxes.map(({ allows }) => ({ ...allows, fallback: 0 })),
+    ...traffic.map(({ work = {} }) => work),
+  ]);
+  if (evaluate(numbers, limits).some((limit) => !(limit > 0 && limit < Infinity)))
+    return ['A limit is 0 or infinite.', 'Correct or remove it.'];
+  for (const { name, rate, hot = 0, hitRate = 0, seconds: burst = 0, goals } of traffic) {
+    if (!(numbers.of(rate) > 0 && numbers.of(rate) <= MAX_RATE))
+      return [
+        `The rate of "${name}" is out of range.`,
+        'Keep it above 0 and within a million, and use "work" for more.',
+      ];
+    if (Math.max(numbers.of(hot), numbers.of(hitRate), numbers.of(goals.errors ?? 0)) > 1)
+      return [`A share of "${name}" is above 1.`, 'Write 0.25 for 25%.'];
+    if (Math.max(numbers.of(goals.done ?? 0), numbers.of(burst)) >= seconds)
+      return [`The run ends before "${name}" can miss its goal.`, 'Raise "seconds".'];
+  }
+  if (!incident) return undefined;
+  const length = numbers.of(incident.seconds);
+  if (length + AFTERMATH > seconds)
+    return ['The run ends too soon after the incident.', `Raise "seconds" to ${Math.ceil(length + AFTERMATH)}.`];
+  const { takes, inMemory = takes } = boxes.find(({ id }) => id === incident.box)!;
+  const normal = Math.min(numbers.of(takes.seconds ?? 0), numbers.of(inMemory.seconds ?? 0));
+  if (incident.fault === 'slow' && length > MAX_SLOWDOWN * normal)
+    return [
+      `A box can be at most ${MAX_SLOWDOWN} times slower than normal.`,
+      'State its normal "seconds" under "takes".',
+    ];
+  return undefined;
+}

@@ -1,0 +1,160 @@
+/** The format of designs/<id>/challenges.yaml. */
+import * as v from 'valibot';
+import { MECHANISM_IDS } from '../../../shared/contract/challenge.ts';
+import { ROLES } from '../../../shared/contract/conditions.ts';
+import { list, slug, text, wholeNumber } from '../schema-parts.ts';
+
+function optional<Schema extends v.GenericSchema>(schema: Schema, description: string) {
+  return v.exactOptional(v.pipe(schema, v.description(description)));
+}
+
+function described<Schema extends v.GenericSchema>(schema: Schema, description: string) {
+  return v.pipe(schema, v.description(description));
+}
+
+const Factor = v.union([v.pipe(v.number(), v.minValue(0, 'Write 0 or more.')), v.string()]);
+const Amount = v.union([
+  Factor,
+  v.strictObject({ times: list(Factor, 'Multiplied.', 1, 6), over: v.exactOptional(list(Factor, 'Divisors.', 1, 6)) }),
+]);
+const Amounts = v.record(v.string(), Amount);
+
+const words = (description: string) => v.optional(list(text('A term.', 60), description, 0, 40), []);
+const kind = <const Kinds extends readonly [string, ...string[]]>(...kinds: Kinds) =>
+  described(v.picklist(kinds), 'The kind of challenge.');
+
+const Capacity = v.strictObject({
+  unit: v.exactOptional(text('What the rates count, such as "updates". By default, requests.', 40)),
+  servers: optional(Amount, 'A fixed count. Without it, the candidate says how many.'),
+  rate: optional(Amount, 'What one server or shard handles in a second. The rest waits.'),
+  concurrency: optional(Amount, 'What one server works on at a time.'),
+  seconds: optional(Amount, 'How long a call normally takes.'),
+  keyRate: optional(Amount, 'What one key takes in a second. The rest waits.'),
+  quota: optional(Amount, 'What the box accepts in a second. The rest is rejected.'),
+});
+
+const Allowed = v.strictObject({
+  servers: optional(Amount, 'The most servers or shards. By default, any number.'),
+  split: optional(Amount, 'The most keys that the hot one can be split into.'),
+  batch: optional(Amount, 'The most requests that cost as much as one when batched.'),
+  fallback: optional(v.boolean(), 'Whether a request can do without its answer.'),
+});
+
+const Stake = v.strictObject({
+  id: slug('Names the box within the challenge.'),
+  ask: text('Such as "Which box holds the stock count?"', 150),
+  by: list(v.picklist(ROLES), 'The kinds of boxes that it can be.', 1, ROLES.length),
+  words: words('Terms on its label, the most telling first. They only propose an answer.'),
+  takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
+  inMemory: optional(Capacity, 'Its limits instead, if it is a cache.'),
+  allows: v.optional(described(Allowed, 'Splitting, batching and fallbacks only apply where they are listed.'), {}),
+});
+
+const Option = v.strictObject({
+  id: slug('Names the option.'),
+  label: text('As a candidate would say it.', 120),
+  words: words('Terms in a drawing that propose it.'),
+  numbers: described(Amounts, 'The numbers that follow from it.'),
+  means: text('Says after the run what follows from it. {name} stands for a number.'),
+});
+
+const Choice = v.strictObject({
+  id: slug('Names the question.'),
+  ask: text('Such as "What is the partition key?"', 150),
+  options: list(Option, '"Something else" is always added.', 2, 6),
+});
+
+const Goals = v.strictObject({
+  errors: optional(Amount, 'The share of requests that may fail, such as 0.01.'),
+  p99: optional(Amount, 'Seconds until the user has an answer.'),
+  done: optional(Amount, 'Seconds until the work is finished, also behind a queue.'),
+  rate: optional(Amount, 'The requests a second that have to succeed.'),
+  kept: optional(v.boolean(), 'Whether every confirmed write has to survive.'),
+});
+
+const Traffic = v.strictObject({
+  name: text('Names the operation.', 40),
+  does: described(v.picklist(['reads', 'writes']), 'Only writes can wait in a queue.'),
+  words: words('Terms on the boxes and arrows of its path.'),
+  rate: described(Amount, 'Requests a second, at most a million.'),
+  seconds: optional(Amount, 'For a burst: when it ends.'),
+  hot: optional(Amount, 'The share that is for one key.'),
+  from: v.exactOptional(slug('The box where it starts, if not at a client.')),
+  reaches: list(slug('The id of a box.'), 'The boxes that it has to reach, in order.', 1, 3),
+  work: optional(Amounts, 'By box: the units of work that one request causes there. By default, 1.'),
+  hitRate: optional(Amount, 'The share that a cache on its path can answer. By default, none.'),
+  cachedBy: v.exactOptional(
+    list(v.picklist(['cdn', 'cache', 'local copy']), 'Which caches can. By default, all.', 1, 3),
+  ),
+  mayWait: optional(v.boolean(), 'Whether rate limits are meant for this operation.'),
+  goals: v.optional(described(Goals, 'What it has to achieve.'), {}),
+});
+
+const Incident = v.strictObject({
+  box: slug('The id of the box that it strikes.'),
+  fault: described(v.picklist(['down', 'slow', 'failover']), 'What happens to it after 5 s.'),
+  seconds: described(Amount, 'How long the outage, each slow call, or the failover takes.'),
+});
+
+const Mechanism = v.strictObject({
+  mechanism: described(v.picklist(MECHANISM_IDS), 'Which one.'),
+  box: text('The id of a box in the drawing.'),
+  value: v.exactOptional(text('Its number, in quotes.')),
+});
+
+const Proof = v.strictObject({
+  drawing: text('A Mermaid flowchart.', 5_000),
+  answers: v.optional(described(v.record(v.string(), v.string()), 'By question: the answer.'), {}),
+  paths: v.optional(described(v.record(v.string(), v.array(v.string())), 'By operation: its boxes.'), {}),
+  mechanisms: v.optional(list(Mechanism, 'What the candidate adds.', 0, 10), []),
+});
+
+const heading = {
+  id: slug('Names the challenge; unique in the scenario.'),
+  title: text('Names the situation, without giving the answer away.', 70),
+  subject: text('What it tests, such as "Hot keys". Progress is summed by subject.', 40),
+  defining: v.optional(described(v.boolean(), 'Whether this is what the scenario is about.'), false),
+};
+
+const coaching = {
+  hint: text('Points toward the fix.', 400),
+  cost: text('The model answer to "What does the fix cost?"', 600),
+};
+
+const Run = v.strictObject({
+  kind: kind('load', 'incident'),
+  ...heading,
+  ...coaching,
+  situation: text('What the interviewer says. {name} stands for a number.', 600),
+  dive: v.exactOptional(text('The deep dive that "Something else" leads to.', 80)),
+  numbers: v.optional(
+    described(v.record(v.string(), v.union([v.number(), list(v.number(), 'One for each attempt.', 2, 5)])), 'By name.'),
+    {},
+  ),
+  seconds: v.optional(wholeNumber(20, 300, 'How long the run lasts.'), 60),
+  threads: optional(Amount, 'Of each service that users wait for. By default, unlimited.'),
+  boxes: list(Stake, 'The boxes at stake, which the candidate names.', 1, 3),
+  choices: v.optional(list(Choice, 'Decisions that a drawing may not show, such as a key.', 0, 2), []),
+  traffic: list(Traffic, 'The operations, the most urgent first.', 1, 3),
+  incident: optional(Incident, 'What fails.'),
+  because: v.optional(
+    described(v.record(v.picklist(MECHANISM_IDS), text('A reason.')), 'Why a mechanism is capped or left out.'),
+    {},
+  ),
+  proofs: optional(
+    v.strictObject({
+      tempting: described(Proof, 'A tempting design, which has to break.'),
+      alternative: described(Proof, 'A right design that differs from the solution, which has to hold.'),
+    }),
+    'For the pack check.',
+  ),
+});
+
+const Race = v.strictObject({ kind: kind('race'), ...heading, ...coaching });
+const Dive = v.strictObject({ kind: kind('dive'), ...heading, dive: text("One of the scenario's deep dives.", 80) });
+
+export const ChallengesFile = v.pipe(
+  v.strictObject({ challenges: list(v.variant('kind', [Run, Race, Dive]), 'The defining one first.', 1, 4) }),
+  v.title('Challenges of a design question'),
+  v.description("designs/<id>/challenges.yaml: what a mock interview tries on the candidate's design."),
+);

@@ -1,0 +1,150 @@
+/** A scenario's challenges as data. src/course/pack/challenges/schema.ts describes each member to authors. */
+import type { Approach, MechanismId } from '../../../shared/contract/challenge.ts';
+import type { Role } from '../../../shared/contract/conditions.ts';
+
+export type Challenge = RunChallenge | RaceChallenge | DiveChallenge;
+
+interface Heading {
+  readonly id: string;
+  readonly title: string;
+  /** Shared by scenarios, such as "Hot keys". */
+  readonly subject: string;
+  readonly defining: boolean;
+}
+
+interface Coaching {
+  readonly hint: string;
+  /** The model answer to "What does it cost?" */
+  readonly cost: string;
+}
+
+/** The scenario's flow. */
+export interface RaceChallenge extends Heading, Coaching {
+  readonly kind: 'race';
+}
+
+export interface DiveChallenge extends Heading {
+  readonly kind: 'dive';
+  readonly dive: string;
+}
+
+/** A number, the name of one of the challenge's numbers, or a product of those. */
+export type Amount = Factor | { readonly times: readonly Factor[]; readonly over?: readonly Factor[] };
+type Factor = number | string;
+
+export interface RunChallenge extends Heading, Coaching {
+  readonly kind: 'load' | 'incident';
+  readonly situation: string;
+  /** Where "Something else" leads. */
+  readonly dive?: string;
+  /** A list has one value for each variant. */
+  readonly numbers: Readonly<Record<string, number | readonly number[]>>;
+  readonly seconds: number;
+  /** Of each service that users wait for. */
+  readonly threads?: Amount;
+  readonly boxes: readonly Stake[];
+  readonly choices: readonly Choice[];
+  /** The most urgent first. */
+  readonly traffic: readonly Traffic[];
+  readonly incident?: Incident;
+  /** Why a mechanism is capped or left out. */
+  readonly because: Readonly<Partial<Record<MechanismId, string>>>;
+  readonly proofs?: { readonly tempting: Proof; readonly alternative: Proof };
+}
+
+/** A box at stake, which the candidate names in their drawing. */
+export interface Stake {
+  readonly id: string;
+  readonly ask: string;
+  readonly by: readonly Role[];
+  readonly words: readonly string[];
+  /** The id in the drawing, for a challenge that was made from it. */
+  readonly box?: string;
+  readonly takes: Capacity;
+  readonly inMemory?: Capacity;
+  readonly allows: {
+    readonly servers?: Amount;
+    readonly split?: Amount;
+    readonly batch?: Amount;
+    readonly fallback?: boolean;
+  };
+}
+
+/** What is left out has no limit. */
+export interface Capacity<Value = Amount> {
+  /** What its rates count. */
+  readonly unit?: string;
+  readonly servers?: Value;
+  readonly rate?: Value;
+  readonly concurrency?: Value;
+  readonly seconds?: Value;
+  readonly keyRate?: Value;
+  readonly quota?: Value;
+}
+
+export interface Choice {
+  readonly id: string;
+  readonly ask: string;
+  readonly options: readonly {
+    readonly id: string;
+    readonly label: string;
+    readonly words: readonly string[];
+    readonly numbers: Readonly<Record<string, Amount>>;
+    /** What follows from it. The result says so. */
+    readonly means: string;
+  }[];
+}
+
+export interface Traffic {
+  readonly name: string;
+  readonly does: 'reads' | 'writes';
+  readonly words: readonly string[];
+  readonly rate: Amount;
+  /** The length of a burst. */
+  readonly seconds?: Amount;
+  readonly hot?: Amount;
+  readonly from?: string;
+  readonly reaches: readonly string[];
+  readonly work?: Readonly<Record<string, Amount>>;
+  readonly hitRate?: Amount;
+  readonly cachedBy?: readonly ('cdn' | 'cache' | 'local copy')[];
+  readonly mayWait?: boolean;
+  readonly goals: Goals;
+}
+
+/** Times are in seconds. */
+export interface Goals {
+  readonly errors?: Amount;
+  readonly p99?: Amount;
+  readonly done?: Amount;
+  readonly rate?: Amount;
+  readonly kept?: boolean;
+}
+
+export interface Incident {
+  readonly box: string;
+  readonly fault: 'down' | 'slow' | 'failover';
+  /** How long the outage, a slow call or the failover takes. */
+  readonly seconds: Amount;
+}
+
+export interface Proof extends Approach {
+  readonly drawing: string;
+}
+
+export interface ChallengeInput {
+  readonly text: string;
+  readonly challenge: RunChallenge;
+  /** Any whole number. 0 has the numbers of the prompt. */
+  readonly variant: number;
+  readonly approach: Approach;
+}
+
+export function isRunChallenge(challenge: Challenge): challenge is RunChallenge {
+  return challenge.kind === 'load' || challenge.kind === 'incident';
+}
+
+/** How many sets of numbers it has. */
+export function variantsOf({ numbers }: RunChallenge): number {
+  return Math.max(1, ...Object.values(numbers).map((values) => [values].flat().length));
+}

@@ -1,0 +1,36 @@
+/** The numbers of a challenge, in one variant and after the candidate's choices. */
+import { formatNumber } from '../../../shared/util/numbers.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { variantsOf, type Amount, type RunChallenge } from './challenge.ts';
+
+export class Numbers {
+  private readonly values = new Map<string, number>();
+
+  constructor(challenge: RunChallenge, variant: number) {
+    const place = Math.abs(variant) % variantsOf(challenge);
+    for (const [name, values] of Object.entries(challenge.numbers))
+      this.values.set(name, typeof values === 'number' ? values : values[place % values.length]!);
+  }
+
+  define(amounts: Readonly<Record<string, Amount>>): void {
+    for (const [name, amount] of Object.entries(amounts)) this.values.set(name, this.of(amount));
+  }
+
+  /** @throws UserError for an unknown name */
+  of(amount: Amount): number {
+    if (typeof amount === 'number') return amount;
+    if (typeof amount === 'object') return this.product(amount.times) / this.product(amount.over ?? []);
+    const value = this.values.get(amount);
+    if (value === undefined) throw new UserError(`There is no number "${amount}".`);
+    return value;
+  }
+
+  /** The text with a value for each `{name}`. */
+  fill(text: string): string {
+    return text.replaceAll(/\{(\w+)\}/g, (_, name: string) => formatNumber(this.of(name), 3));
+  }
+
+  private product(factors: readonly Amount[]): number {
+    return factors.reduce<number>((product, factor) => product * this.of(factor), 1);
+  }
+}
