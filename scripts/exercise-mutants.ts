@@ -1,25 +1,27 @@
 /**
- * Grades the wrong solutions of the built-in exercises, and writes docs/exercise-mutants.md:
+ * Grades the wrong solutions of the built-in exercises, and writes .vscode-test/exercise-mutants.md:
  *
- *   node scripts/exercise-mutants.ts [EXERCISE …]     only these, such as raft-log; the rest of the page stays
+ *   node scripts/exercise-mutants.ts [EXERCISE …]     only these, such as raft-log
  */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
 import { packExercises } from '../test/course/grader/pack-exercises.ts';
 import { sourceGrader } from '../test/course/grader/support.ts';
-import { exerciseMutantsPage, keyOf, seedsIn } from './lib/exercise-mutants.ts';
-import { inProject } from './lib/project.ts';
+import { exerciseMutantsPage, keyOf } from './lib/exercise-mutants.ts';
+import { cacheFolder } from './lib/project.ts';
 
-const pageFile = inProject('docs/exercise-mutants.md');
+const pageFile = path.join(cacheFolder, 'exercise-mutants.md');
 
 const names = process.argv.slice(2);
 const unknown = names.find((name) => !packExercises.some(({ id }) => id === name));
 if (unknown !== undefined)
   throw new Error(`There is no exercise "${unknown}"; there are ${packExercises.map(({ id }) => id).join(', ')}.`);
 
-const seeds = new Map(existsSync(pageFile) ? seedsIn(readFileSync(pageFile, 'utf8')) : []);
+const chosen = packExercises.filter(({ id }) => names.length === 0 || names.includes(id));
+const seeds = new Map<string, string>();
 const grader = sourceGrader({ warm: true });
 try {
-  for (const exercise of packExercises.filter(({ id }) => names.length === 0 || names.includes(id))) {
+  for (const exercise of chosen) {
     const failing = (await exercise.grade(grader, 'solution')).cases.find(({ state }) => state !== 'passed');
     if (failing) throw new Error(`The solution of ${exercise.id} fails ${failing.id}: ${failing.message}`);
     const reasons = new Map<string, string>();
@@ -40,4 +42,6 @@ try {
 } finally {
   grader.dispose();
 }
-writeFileSync(pageFile, exerciseMutantsPage(packExercises, seeds));
+mkdirSync(cacheFolder, { recursive: true });
+writeFileSync(pageFile, exerciseMutantsPage(chosen, seeds));
+console.log(`The report is in ${pageFile}`);

@@ -31,14 +31,9 @@ export function exerciseMutantsPage(exercises: readonly Exercise[], seeds: Seeds
       '| --- | --- | --- | ---: |',
       ...mutants.map(
         ({ name, bug, failsCase }) =>
-          `| \`${keyOf(id, name)}\` | ${bug} | ${cases.find((one) => one.id === failsCase)?.title} | ${seeds.get(keyOf(id, name)) ?? 'unknown'} |`,
+          `| \`${keyOf(id, name)}\` | ${bug} | ${cases.find((one) => one.id === failsCase)?.title} | ${seeds.get(keyOf(id, name))} |`,
       ),
     ]),
     '',
   ].join('\n');
-}
-
-/** Reads the numbers from an existing page. */
-export function seedsIn(page: string): Seeds {
-  return new Map([...page.matchAll(/^\| `(.+?)` \|.*\| (\S+) \|$/gm)].map(([, key = '', seeds = '']) => [key, seeds]));
 }

@@ -51,6 +51,36 @@ describe('the documentation of exercises’ tests', () => {
     assert.equal(first, page('samples/pack/topics/my-topic/exercises/durable-counter/tests/index.ts'));
   });
 
+  it('has an example of t.histories that passes the new exercise’s solution and fails its mutant', async () => {
+    const example = examples.find((text) => text.includes('t.histories'));
+    const grader = sourceGrader();
+    const grade = async (folder: string) => {
+      const verdict = await grader.grade({
+        exerciseId: 'counter',
+        entry: 'index.ts',
+        exports: ['Counter'],
+        limits: { seconds: 100, memory: 128 },
+        cases: ['keeps-confirmed-adds'],
+        sources: [
+          {
+            path: 'index.ts',
+            text: page(`samples/pack/topics/my-topic/exercises/durable-counter/${folder}/counter.ts`),
+          },
+        ],
+        tests: [
+          { path: 'tests/index.ts', text: `import { cases } from 'dsim/grading'; export default cases({${example}});` },
+        ],
+      });
+      return verdict.cases.map(({ state, message }) => `${state} ${message ?? ''}`).join();
+    };
+    try {
+      assert.match(await grade('solution'), /^passed/);
+      assert.match(await grade('mutants/never-syncs'), /^failed.*is part of the sum/s);
+    } finally {
+      grader.dispose();
+    }
+  });
+
   it('has an example with several nodes that accepts right solutions and rejects wrong ones', async () => {
     const learner = (resends: boolean) => `
       import type { Context, NodeId } from 'dsim';
@@ -128,6 +158,36 @@ describe('the documentation', () => {
             `${file} links to ${target}, and there is no such heading.`,
           );
       }
+    }
+  });
+
+  it('lists every page in its index', () => {
+    const index = page('docs/README.md');
+    const inFolders = pages.filter((file) => /^docs\/.+\//.test(file));
+    assert.deepEqual(
+      inFolders.filter((file) => !index.includes(`(${file.slice('docs/'.length)})`)),
+      [],
+    );
+  });
+
+  it('opens each page that released versions shipped, by its file name', () => {
+    const names = `authors behavioral class command-line designs designs-reference dsim dsim-language dsim-reference
+      exercise-tests flows histories interviews languages maelstrom pack-format pages published-numbers safety services
+      simulations your-system`;
+    for (const name of names.split(/\s+/)) assert.ok(shipped.includes(pagePath(`${name}.md`)), name);
+  });
+
+  it('keeps the headings that released versions link to', () => {
+    const linked = `a-mutant-as-a-patch assessments deep-dives designs exercisejson glossaryyaml harmlessyaml lessonmd
+      packjson questionsyaml topicjson`;
+    const headings = headingsOf(page(pagePath('pack-format.md')));
+    for (const heading of linked.split(/\s+/)) assert.ok(headings.includes(heading), heading);
+  });
+
+  it('forwards from the paths that released versions of dsim print', () => {
+    for (const file of ['class.md', 'dsim.md']) {
+      assert.ok(shipped.includes(`docs/${file}`), file);
+      assert.ok(page(`docs/${file}`).includes(`(${path.posix.relative('docs', pagePath(file))})`), file);
     }
   });
 
