@@ -1,10 +1,10 @@
 /**
  * Runs all suites of CI, the host tests on the oldest VS Code as well, the tests under Wine, and the long
- * campaigns in test/full. Writes .vscode-test/full-report.md, and docs/mutants.md if it searched for planted bugs. Takes as long as the
+ * campaigns in test/full. Writes .vscode-test/full-report.md, and mutants.md beside it if it searched for planted bugs. Takes as long as the
  * campaigns.
  *
  *   node scripts/test-full.ts [SUITE …]   only these, such as `campaigns` or `"host, oldest"`
- *   node scripts/test-full.ts mutants     only the campaign for planted bugs (minutes); writes only docs/mutants.md
+ *   node scripts/test-full.ts mutants     only the campaign for planted bugs (minutes); writes only mutants.md
  *
  * For suites that don't run, the report keeps their last result in this checkout.
  */
@@ -13,7 +13,7 @@ import { existsSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { campaignSeed, readCampaigns, readMutants, type CampaignRecord } from '../test/harness/campaign.ts';
-import { cacheFolder, inProject, root } from './lib/project.ts';
+import { cacheFolder, root } from './lib/project.ts';
 import { mutantsDocument } from './test/mutants-document.ts';
 import { runSuites, type Suite, type Outcome } from './test/run-suites.ts';
 import { integrationSuites, quickSuites, suiteOf } from './test/suites.ts';
@@ -23,7 +23,7 @@ const outcomesFile = path.join(cacheFolder, 'full-outcomes.json');
 const recordsFile = path.join(cacheFolder, 'campaigns.jsonl');
 const mutantRecordsFile = path.join(cacheFolder, 'mutants.jsonl');
 const reportFile = path.join(cacheFolder, 'full-report.md');
-const mutantsFile = inProject('docs/mutants.md');
+const mutantsFile = path.join(cacheFolder, 'mutants.md');
 
 function git(...args: readonly string[]): string {
   return execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();

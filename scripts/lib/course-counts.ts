@@ -1,4 +1,4 @@
-/** Counts the content of the course for README.md and MARKETPLACE.md. */
+/** Counts the content of the course for the pages that state its size. */
 import { readFileSync } from 'node:fs';
 import { loadPack } from '../../src/course/pack/load-pack.ts';
 import { nodeFiles } from '../../src/course/pack/node-files.ts';
@@ -7,7 +7,7 @@ import { parameterChecks } from '../../src/simulation/catalog/parameter-checks.t
 import { simulations } from '../../src/simulation/catalog/registry.ts';
 import { inProject } from './project.ts';
 
-export const PAGES_WITH_COUNTS = ['README.md', 'MARKETPLACE.md'];
+export const PAGES_WITH_COUNTS = ['README.md', 'MARKETPLACE.md', 'docs/reference/accuracy.md'];
 
 /** By the words that follow the number. */
 export type Counts = Readonly<Record<string, number>>;

@@ -1,4 +1,4 @@
-/** Hunts every planted bug of every protocol in all ways, and writes the effort into docs/mutants.md. */
+/** Hunts every planted bug of every protocol in all ways, and writes the effort into .vscode-test/mutants.md. */
 import assert from 'node:assert/strict';
 import type { Catch, Way } from '../engine/protocols/hunts.ts';
 import { campaignSeed, recordCampaign, recordMutant, type MutantHunt } from '../harness/campaign.ts';
@@ -59,7 +59,7 @@ for (const protocol of protocols) {
 
     after(() =>
       recordCampaign({
-        campaign: `${protocol.name}: planted bugs, as in docs/mutants.md`,
+        campaign: `${protocol.name}: planted bugs, as in .vscode-test/mutants.md`,
         count: protocol.mutants.length,
         unit: 'planted bugs',
         seeds: [campaignSeed, campaignSeed + PATIENCE.campaigns * PATIENCE.seeds - 1],

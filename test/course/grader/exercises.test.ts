@@ -1,11 +1,10 @@
 /**
- * Checks that only the built-in exercises have to pass: enough mutants, a page that lists them, and more correct
+ * Checks that only the built-in exercises have to pass: enough mutants, and more correct
  * solutions (test/fixtures/lab/alternatives), only for the tests. Those for the exercises of any pack are in
  * test/authoring/check/core-pack.test.ts.
  */
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
-import { exerciseMutantsPage, seedsIn } from '../../../scripts/lib/exercise-mutants.ts';
 import { inProject } from '../../../scripts/lib/project.ts';
 import { carriedOver } from '../../../src/course/grader/carried-over.ts';
 import type { Verdict } from '../../../src/course/grader/verdict.ts';
@@ -26,16 +25,6 @@ describe('the exercises of the built-in packs', () => {
   after(() => grader.dispose());
 
   it('are found', () => assert.ok(packExercises.length >= 2));
-
-  it('are listed in docs/exercise-mutants.md with all of their mutants', () => {
-    const page = readFileSync(inProject('docs/exercise-mutants.md'), 'utf8');
-    assert.equal(
-      page,
-      exerciseMutantsPage(packExercises, seedsIn(page)),
-      'Run `node scripts/exercise-mutants.ts EXERCISE` for the exercise that has changed.',
-    );
-    assert.doesNotMatch(page, /unknown \|$/m);
-  });
 
   it('name the smallest load that a capacity plan is wrong for', async () => {
     const calculator = packExercises.find(({ id }) => id === 'capacity-calculator')!;
