@@ -15,7 +15,7 @@ import { listedIn, lists } from './mutants/no-difference.ts';
 import { recordingOf, recordingsFolder, type Recording } from './mutants/recordings.ts';
 import { scoreOf } from './mutants/score.ts';
 import { stepsFor } from './mutants/selection.ts';
-import { Trials, type Verdict } from './mutants/trials.ts';
+import { Trials, type NoticedBy } from './mutants/trials.ts';
 import { dependenciesOf } from './test/dependencies.ts';
 import { nodeTests, testFiles } from './test/files.ts';
 
@@ -61,7 +61,7 @@ function listGaps(place: string, recorded: readonly Recording[]): void {
 }
 
 async function measure(place: string, recorded: readonly Recording[]): Promise<void> {
-  const verdicts: Verdict[] = [];
+  const verdicts: NoticedBy[] = [];
   results.set(place, verdicts);
   for (const change of sampleOf(place)) {
     if (verdicts.length === Number(values.each)) break;
@@ -80,7 +80,7 @@ async function measure(place: string, recorded: readonly Recording[]): Promise<v
 mkdirSync(recordingsFolder, { recursive: true });
 const copy = new Copy();
 const trials = new Trials(copy, path.join(recordingsFolder, '../journal.txt'));
-const results = new Map<string, readonly Verdict[]>();
+const results = new Map<string, readonly NoticedBy[]>();
 const leftOut = new Map<string, number>();
 const makesNoDifference = listedIn(lists());
 // Ctrl+C also prints the scores so far.

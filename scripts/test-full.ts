@@ -15,7 +15,7 @@ import path from 'node:path';
 import { campaignSeed, readCampaigns, readMutants, type CampaignRecord } from '../test/harness/campaign.ts';
 import { cacheFolder, root } from './lib/project.ts';
 import { mutantsDocument } from './test/mutants-document.ts';
-import { runSuites, type Suite, type Outcome } from './test/run-suites.ts';
+import { runSuites, type JobResult, type Suite } from './test/run-suites.ts';
 import { integrationSuites, quickSuites, suiteOf } from './test/suites.ts';
 import { oldestServer } from './vscode-server/install.ts';
 
@@ -35,7 +35,7 @@ interface Occasion {
   readonly commit: string;
 }
 
-interface DatedOutcome extends Outcome, Occasion {}
+interface DatedOutcome extends JobResult, Occasion {}
 
 function now(): Occasion {
   const changed = git('status', '--porcelain') === '' ? '' : ', with changes that were not committed';
@@ -52,7 +52,7 @@ const circumstances = [
  * Merges the results with those of earlier runs. After a fix, a single suite can then run again without an hour for the
  * rest.
  */
-async function remember(outcomes: readonly Outcome[], occasion: Occasion): Promise<readonly DatedOutcome[]> {
+async function remember(outcomes: readonly JobResult[], occasion: Occasion): Promise<readonly DatedOutcome[]> {
   const earlier = existsSync(outcomesFile)
     ? (JSON.parse(await readFile(outcomesFile, 'utf8')) as readonly DatedOutcome[])
     : [];
@@ -123,7 +123,7 @@ if (runs('campaigns', 'mutants')) {
   process.env['DSM_MUTANT_RECORDS'] = mutantRecordsFile;
 }
 const occasion = now();
-const outcomes: Outcome[] = [];
+const outcomes: JobResult[] = [];
 // One after another, because the suite `oldest` replaces the build.
 for (const suite of chosen) outcomes.push(...(await runSuites([suite])).suites);
 await mkdir(path.dirname(reportFile), { recursive: true });

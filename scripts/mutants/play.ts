@@ -17,7 +17,8 @@ export interface Plan {
   readonly outdated: readonly string[];
 }
 
-export interface Outcome {
+/** How a run of some test files has ended. */
+export interface TestRunResult {
   readonly hasPassed: boolean;
   /** Whether the tests have left nothing running that could disturb later ones. */
   readonly isTidy: boolean;
@@ -75,7 +76,7 @@ async function passes({ file, titles, seconds }: Step): Promise<boolean> {
   return !hasFailed;
 }
 
-async function play({ steps, outdated }: Plan): Promise<Outcome> {
+async function play({ steps, outdated }: Plan): Promise<TestRunResult> {
   reload(outdated);
   const before = process.getActiveResourcesInfo().length;
   const watch = setInterval(() => hangs() && process.exit(1), 1_000).unref();

@@ -3,7 +3,7 @@ import { fork, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Outcome, Plan, Progress } from './play.ts';
+import type { Plan, Progress, TestRunResult } from './play.ts';
 
 /** Node never frees a module, so a process grows with each plan. */
 const MAX_PLANS = 50;
@@ -30,7 +30,7 @@ export class Player {
     const [outcome] = (await Promise.race([
       once(this.child, 'message', done),
       once(this.child, 'exit', done).then(() => []),
-    ])) as [Outcome?];
+    ])) as [TestRunResult?];
     done.abort();
     if (!outcome?.isTidy) this.stop();
     return outcome?.hasPassed ? undefined : (JSON.parse(readFileSync(progress, 'utf8')) as Progress);

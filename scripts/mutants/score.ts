@@ -1,9 +1,9 @@
 /** The mutation score: the share of valid mutants that the tests kill. A mutant that doesn't compile isn't valid. */
-import type { Verdict } from './trials.ts';
+import type { NoticedBy } from './trials.ts';
 
 /** @param equivalent how many mutants were skipped because they are listed as making no difference */
-export function scoreOf(verdicts: readonly Verdict[], equivalent: number): string {
-  const count = (wanted: Verdict): number => verdicts.filter((verdict) => verdict === wanted).length;
+export function scoreOf(verdicts: readonly NoticedBy[], equivalent: number): string {
+  const count = (wanted: NoticedBy): number => verdicts.filter((verdict) => verdict === wanted).length;
   const killed = count('tests');
   const valid = killed + count('nobody');
   const score =

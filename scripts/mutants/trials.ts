@@ -6,7 +6,8 @@ import type { Copy } from './copy.ts';
 import type { Step } from './selection.ts';
 import type { Scope } from './type-checker.ts';
 
-export type Verdict = 'tests' | 'compiler' | 'nobody';
+/** What has noticed a change to the code. */
+export type NoticedBy = 'tests' | 'compiler' | 'nobody';
 
 export class Trials {
   private readonly copy: Pick<Copy, 'with' | 'firstFailure' | 'startOver' | 'compiles'>;
@@ -20,7 +21,7 @@ export class Trials {
     this.facts = new Set(existsSync(journal) ? readFileSync(journal, 'utf8').split('\n') : []);
   }
 
-  async verdictOn(change: Change, steps: readonly Step[]): Promise<Verdict> {
+  async verdictOn(change: Change, steps: readonly Step[]): Promise<NoticedBy> {
     if (this.isRejected(change, 'file')) return 'compiler';
     if (await this.isNoticed(change, steps)) return 'tests';
     // Outside of functions, a change can alter a type that other files use, as it does in a schema.

@@ -17,15 +17,15 @@ export interface Suite {
   readonly mayBeEmpty?: boolean;
 }
 
-/** Of a job, or the sums over the jobs of a suite. */
-export interface Outcome extends Counts {
+/** The counts and the time of a job, or their sums over the jobs of a suite. */
+export interface JobResult extends Counts {
   readonly name: string;
   readonly seconds: number;
 }
 
 export interface Results {
-  readonly jobs: readonly Outcome[];
-  readonly suites: readonly Outcome[];
+  readonly jobs: readonly JobResult[];
+  readonly suites: readonly JobResult[];
   readonly total: Counts;
 }
 
@@ -34,7 +34,7 @@ export async function runSuites(suites: readonly Suite[]): Promise<Results> {
   const started = performance.now();
   const jobs = [...new Set(suites.flatMap((suite) => suite.jobs))];
   const times = savedTimes();
-  const ended = new Map<Job, Outcome>();
+  const ended = new Map<Job, JobResult>();
   await schedule(jobs, { lanes: availableParallelism(), secondsOf: ({ name }) => times[name] ?? 0 }, async (job) => {
     const outcome = await runJob(job);
     ended.set(job, outcome);
@@ -48,21 +48,21 @@ export async function runSuites(suites: readonly Suite[]): Promise<Results> {
   return { jobs: [...ended.values()], suites: outcomes, total };
 }
 
-async function runJob({ name, run }: Job): Promise<Outcome> {
+async function runJob({ name, run }: Job): Promise<JobResult> {
   const started = performance.now();
   const counts = await run().catch((error: unknown) => console.error(error instanceof Error ? error.message : error));
   const crash = { passed: 0, failed: 1, failures: [`${name} ended without a result. Its error is further up.`] };
   return { ...(counts ?? crash), name, seconds: secondsSince(started) };
 }
 
-function outcomeOf({ name, jobs, mayBeEmpty }: Suite, ended: ReadonlyMap<Job, Outcome>): Outcome {
+function outcomeOf({ name, jobs, mayBeEmpty }: Suite, ended: ReadonlyMap<Job, JobResult>): JobResult {
   const own = jobs.map((job) => ended.get(job)!);
   const seconds = own.reduce((total, job) => total + job.seconds, 0);
   return { ...(mayBeEmpty ? sum(own) : orFailed(sum(own))), name, seconds };
 }
 
 /** Repeats the failures, because the output before it is long. */
-function printSummary(suites: readonly Outcome[]): void {
+function printSummary(suites: readonly JobResult[]): void {
   console.log(`\n${suites.map(lineOf).join('\n')}`);
   for (const { name, flaky = [], failures = [] } of suites) {
     for (const failure of flaky) console.log(`\n⚠ flaky, ${name}: ${failure.replaceAll('\n', '\n    ')}`);
@@ -70,7 +70,7 @@ function printSummary(suites: readonly Outcome[]): void {
   }
 }
 
-function lineOf({ name, passed, failed, seconds }: Outcome): string {
+function lineOf({ name, passed, failed, seconds }: JobResult): string {
   const column = (value: number): string => value.toFixed(0).padStart(5);
   return `${failed === 0 ? '✔' : '✖'} ${column(passed)} passed ${column(failed)} failed ${column(seconds)} s  ${name}`;
 }

@@ -1,9 +1,9 @@
 /** A case that ends the process, by a limit or a crash, fails alone. The cases after it run in a new process. */
 import type { EventSink } from './two-processes.ts';
 import { VerdictBuilder } from './verdict-builder.ts';
-import type { GradeRequest, Interruption, Outcome } from './verdict.ts';
+import type { GradeRequest, GradingOutcome, Interruption } from './verdict.ts';
 
-type Run = (request: GradeRequest, sink: EventSink) => Promise<Outcome>;
+type Run = (request: GradeRequest, sink: EventSink) => Promise<GradingOutcome>;
 
 /**
  * A method that hangs in one case usually hangs in the next one, too. This share of the limit is enough to see that, and
@@ -19,10 +19,10 @@ const MIN_SECONDS = 1;
 export async function runIsolated(
   { cases, untilFailure }: GradeRequest,
   sink: EventSink,
-  run: (id: string, sink: EventSink) => Promise<Outcome>,
-): Promise<Outcome> {
+  run: (id: string, sink: EventSink) => Promise<GradingOutcome>,
+): Promise<GradingOutcome> {
   const progress = new Progress(sink);
-  let first: Outcome | undefined;
+  let first: GradingOutcome | undefined;
   for (const id of cases) {
     const { handleEvent } = progress.ofNextProcess();
     const builder = new VerdictBuilder([id], handleEvent);
@@ -41,7 +41,7 @@ export async function runIsolated(
  * Runs the cases in as few processes as possible, for a learner who waits.
  * @returns the first interruption, or else how the last process ended
  */
-export async function runEveryCase(request: GradeRequest, sink: EventSink, run: Run): Promise<Outcome> {
+export async function runEveryCase(request: GradeRequest, sink: EventSink, run: Run): Promise<GradingOutcome> {
   const { limits } = request;
   const brief = Math.min(limits.seconds, Math.max(MIN_SECONDS, limits.seconds * SHARE_AFTER_HANG));
   let { cases } = request;
@@ -72,7 +72,7 @@ export async function runEveryCase(request: GradeRequest, sink: EventSink, run: 
   return first ?? { kind: 'completed' };
 }
 
-function isInterruption(outcome: Outcome): outcome is Interruption {
+function isInterruption(outcome: GradingOutcome): outcome is Interruption {
   return outcome.kind === 'timed-out' || outcome.kind === 'out-of-memory' || outcome.kind === 'crashed';
 }
 

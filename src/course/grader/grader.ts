@@ -12,7 +12,7 @@ import { prepare } from './prepare.ts';
 import { longestRun } from './time-limit.ts';
 import { unlessAborted } from './unless-aborted.ts';
 import { VerdictBuilder } from './verdict-builder.ts';
-import type { DebugOptions, GradeOptions, Grader, GradeRequest, Outcome, Verdict } from './verdict.ts';
+import type { DebugOptions, GradeOptions, Grader, GradeRequest, GradingOutcome, Verdict } from './verdict.ts';
 
 export interface GraderOptions {
   /** The child's program: `dist/lab-child.cjs`. Beside it is `languages`, with the files of other languages. */
@@ -100,7 +100,7 @@ class ProcessGrader implements Grader {
     void this.programBuilder.dispose();
   }
 
-  private async run(request: GradeRequest, options: GradeOptions, builder: EventSink): Promise<Outcome> {
+  private async run(request: GradeRequest, options: GradeOptions, builder: EventSink): Promise<GradingOutcome> {
     const { signal, debug } = options;
     if (this.disposed || signal?.aborted) return { kind: 'cancelled' };
     const preparing = prepare(request, {
@@ -133,7 +133,7 @@ class ProcessGrader implements Grader {
     request: GradeRequest,
     { signal, debug }: GradeOptions,
     builder: EventSink,
-  ): Promise<Outcome> {
+  ): Promise<GradingOutcome> {
     const limits = debug ? undefined : request.limits;
     if (this.disposed || signal?.aborted) return { kind: 'cancelled' };
     const kind: ChildKind = { memory: limits?.memory ?? null, startsPrograms: job.program !== null };
@@ -159,12 +159,12 @@ class ProcessGrader implements Grader {
     job: Job,
     { limits, signal, debug }: Supervision,
     builder: EventSink,
-  ): Promise<Outcome> {
+  ): Promise<GradingOutcome> {
     return new Promise((resolve) => {
       let timer: NodeJS.Timeout | undefined;
       const watches: (() => void)[] = [];
       let exceededMemory: number | undefined;
-      const end = (outcome: Outcome): void => {
+      const end = (outcome: GradingOutcome): void => {
         clearTimeout(timer);
         for (const stop of watches) stop();
         signal?.removeEventListener('abort', cancel);
@@ -174,7 +174,7 @@ class ProcessGrader implements Grader {
         );
       };
       const cancel = (): void => end({ kind: 'cancelled' });
-      const endAfter = (seconds: number, outcome: Outcome): void => {
+      const endAfter = (seconds: number, outcome: GradingOutcome): void => {
         clearTimeout(timer);
         timer = setTimeout(() => end(outcome), seconds * 1_000);
       };
@@ -272,7 +272,7 @@ function isSame(one: ChildKind, other: ChildKind): boolean {
 }
 
 /** Whether the child finished by itself. */
-function isOver({ kind }: Outcome): boolean {
+function isOver({ kind }: GradingOutcome): boolean {
   return kind === 'completed' || kind === 'compile-error' || kind === 'missing-export';
 }
 
@@ -282,7 +282,7 @@ async function withReason(
   child: LabChild,
   folder: string,
   { limits, language }: GradeRequest,
-): Promise<Outcome> {
+): Promise<GradingOutcome> {
   const stderr = await child.errorOutput();
   const error = errorIn(stderr);
   if (error !== undefined && /out of memory|OutOfMemoryError|MemoryError/.test(error))
@@ -293,7 +293,7 @@ async function withReason(
   return written === '' ? crash : { ...crash, message: `${crash.message} It wrote:\n${written}` };
 }
 
-function outcomeOf({ code, signal, stderr, failure }: Exit, limits: Supervision['limits']): Outcome {
+function outcomeOf({ code, signal, stderr, failure }: Exit, limits: Supervision['limits']): GradingOutcome {
   if (failure !== undefined)
     return { kind: 'crashed', message: `The process that runs your code could not be started: ${failure}.` };
   if (/heap out of memory|Allocation failed/i.test(stderr)) return outOfMemory(limits?.memory);

@@ -1,12 +1,12 @@
 /** The outcomes of runs that a grader has to end from outside. */
-import type { Outcome } from './verdict.ts';
+import type { GradingOutcome } from './verdict.ts';
 
-export type Crash = Extract<Outcome, { kind: 'crashed' }>;
+export type Crash = Extract<GradingOutcome, { kind: 'crashed' }>;
 
 /** The editor's advice for users whose machine is too slow for the time limit. */
 export const ON_SLOW_MACHINE = 'raise the setting distributedSystemsMastery.timeLimitFactor';
 
-export function timedOut(seconds: number): Outcome {
+export function timedOut(seconds: number): GradingOutcome {
   return {
     kind: 'timed-out',
     message: `Your code did not finish within ${seconds} s: is there an infinite loop?`,
@@ -16,7 +16,7 @@ export function timedOut(seconds: number): Outcome {
 export function outOfMemory(
   memory: number | undefined,
   { method = 'Your code', location }: Partial<Crash> = {},
-): Outcome {
+): GradingOutcome {
   return {
     kind: 'out-of-memory',
     message: `${method} exceeded its memory limit of ${memory ?? '?'} MB: does something grow in an infinite loop?`,

@@ -1,7 +1,7 @@
 /** Messages between the grader and its child process. They use Node's IPC channel, which learner code can't reach. */
 import type { Language } from './languages/language.ts';
 import type { CompiledModule } from './realm/program.ts';
-import type { GradeEvent, GradeRequest, Outcome, RecordOrder, SourceFile } from './verdict.ts';
+import type { GradeEvent, GradeRequest, GradingOutcome, RecordOrder, SourceFile } from './verdict.ts';
 
 /** Path of the tests' entry, relative to the exercise folder. */
 export const TESTS_ENTRY = 'tests/index.ts';
@@ -56,4 +56,4 @@ export type ChildMessage =
       /** The port on which it waits for a debugger. */ readonly debugPort: number | undefined;
     }
   | { readonly kind: 'event'; readonly event: GradeEvent }
-  | { readonly kind: 'ended'; readonly outcome: Outcome };
+  | { readonly kind: 'ended'; readonly outcome: GradingOutcome };

@@ -2,7 +2,7 @@
 import { compile } from './compile.ts';
 import type { ProgramBuilder } from './languages/program-builder.ts';
 import { TESTS_ENTRY, type Job } from './messages.ts';
-import type { DebugOptions, GradeRequest, Outcome } from './verdict.ts';
+import type { DebugOptions, GradeRequest, GradingOutcome } from './verdict.ts';
 
 export interface Preparation {
   /** Only solutions in other languages need one. */
@@ -16,7 +16,7 @@ export interface Preparation {
 export async function prepare(
   request: GradeRequest,
   { programBuilder, onSlowMachine, debug }: Preparation,
-): Promise<{ readonly job: Job } | { readonly outcome: Outcome }> {
+): Promise<{ readonly job: Job } | { readonly outcome: GradingOutcome }> {
   const { language } = request;
   if (debug && language && !language.debug)
     return { outcome: { kind: 'crashed', message: `Solutions in ${language.title} can't be debugged here.` } };

@@ -3,12 +3,12 @@
  * each event, and the grader for it, so one pair keeps only one core busy.
  */
 import type { VerdictBuilder } from './verdict-builder.ts';
-import type { GradeEvent, GradeOptions, GradeRequest, Outcome } from './verdict.ts';
+import type { GradeEvent, GradeOptions, GradeRequest, GradingOutcome } from './verdict.ts';
 
 /** Receives the events of a run. */
 export type EventSink = Pick<VerdictBuilder, 'handleEvent'>;
 
-type Run = (request: GradeRequest, options: GradeOptions, sink: EventSink) => Promise<Outcome>;
+type Run = (request: GradeRequest, options: GradeOptions, sink: EventSink) => Promise<GradingOutcome>;
 
 /** Later cases usually take longer, so the second process gets fewer of them. */
 const FIRST_SHARE = 2 / 3;
@@ -24,7 +24,7 @@ export async function runInTwoProcesses(
   options: GradeOptions,
   sink: EventSink,
   run: Run,
-): Promise<Outcome> {
+): Promise<GradingOutcome> {
   const count = Math.ceil(request.cases.length * FIRST_SHARE);
   const later: GradeEvent[] = [];
   const stopping = new AbortController();

@@ -1,4 +1,4 @@
-import type { CaseResult, GradeEvent, Outcome, Verdict } from './verdict.ts';
+import type { CaseResult, GradeEvent, GradingOutcome, Verdict } from './verdict.ts';
 
 /** Collects the results of the cases, and gives every case a result in the end. */
 export class VerdictBuilder {
@@ -28,7 +28,7 @@ export class VerdictBuilder {
   }
 
   /** Makes the verdict after the run. Cases without a result get one that says how the run ended. */
-  finish(outcome: Outcome): Verdict {
+  finish(outcome: GradingOutcome): Verdict {
     for (const id of this.cases) {
       if (!this.isOpen(id)) continue;
       const result = this.unfinished(id, outcome);
@@ -42,7 +42,7 @@ export class VerdictBuilder {
     return this.cases.includes(id) && !this.results.has(id);
   }
 
-  private unfinished(id: string, outcome: Outcome): CaseResult {
+  private unfinished(id: string, outcome: GradingOutcome): CaseResult {
     const durationMs = this.running === id ? performance.now() - this.startedAt : 0;
     switch (outcome.kind) {
       case 'completed':

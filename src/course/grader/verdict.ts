@@ -63,7 +63,8 @@ export interface CaseResult {
   readonly durationMs: number;
 }
 
-export type Outcome =
+/** Whether grading ran to its end, or else what stopped it. */
+export type GradingOutcome =
   | { readonly kind: 'completed' }
   | { readonly kind: 'compile-error'; readonly message: string; readonly location: Location }
   | { readonly kind: 'missing-export'; readonly message: string; readonly location: Location }
@@ -90,7 +91,7 @@ export type Interruption = {
 );
 
 export interface Verdict {
-  readonly outcome: Outcome;
+  readonly outcome: GradingOutcome;
   /** One per requested case, in the exercise's order. */
   readonly cases: readonly CaseResult[];
 }

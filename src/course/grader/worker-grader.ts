@@ -3,7 +3,7 @@ import { runEveryCase } from './carry-on.ts';
 import { ON_SLOW_MACHINE, timedOut } from './limits.ts';
 import type { EventSink } from './two-processes.ts';
 import { VerdictBuilder } from './verdict-builder.ts';
-import type { GradeOptions, Grader, GradeRequest, Outcome, Verdict } from './verdict.ts';
+import type { GradeOptions, Grader, GradeRequest, GradingOutcome, Verdict } from './verdict.ts';
 import { SLOWDOWN, type WorkerMessage, type WorkerOrder } from './worker/protocol.ts';
 
 /** The part of a Web Worker that the grader uses. */
@@ -35,7 +35,7 @@ export function createWorkerGrader(options: WorkerGraderOptions): Grader {
 interface Started {
   readonly worker: GradingWorker;
   /** Settles if its script can't be loaded, or throws. */
-  readonly crashed: Promise<Outcome>;
+  readonly crashed: Promise<GradingOutcome>;
 }
 
 class WorkerGrader implements Grader {
@@ -59,7 +59,7 @@ class WorkerGrader implements Grader {
     this.spare = undefined;
   }
 
-  private async run(request: GradeRequest, signal: AbortSignal, sink: EventSink): Promise<Outcome> {
+  private async run(request: GradeRequest, signal: AbortSignal, sink: EventSink): Promise<GradingOutcome> {
     if (signal.aborted) return { kind: 'cancelled' };
     const started = this.spare ?? this.start();
     this.spare = undefined;
@@ -71,7 +71,7 @@ class WorkerGrader implements Grader {
 
   private start(): Started {
     const worker = this.options.start();
-    const crashed = new Promise<Outcome>((resolve) => {
+    const crashed = new Promise<GradingOutcome>((resolve) => {
       worker.addEventListener('error', ({ message }) => {
         // The next run tries a new one, because the network may be back by then.
         if (this.spare?.worker === worker) this.spare = undefined;
@@ -92,11 +92,11 @@ function supervise(
   order: WorkerOrder,
   signal: AbortSignal,
   sink: EventSink,
-): Promise<Outcome> {
+): Promise<GradingOutcome> {
   return new Promise((resolve) => {
     let timer: ReturnType<typeof setTimeout> | undefined;
     let hasEnded = false;
-    const end = (outcome: Outcome): void => {
+    const end = (outcome: GradingOutcome): void => {
       hasEnded = true;
       clearTimeout(timer);
       signal.removeEventListener('abort', cancel);
@@ -104,7 +104,7 @@ function supervise(
       resolve(outcome);
     };
     const cancel = (): void => end({ kind: 'cancelled' });
-    const endAfter = (seconds: number, outcome: Outcome): void => {
+    const endAfter = (seconds: number, outcome: GradingOutcome): void => {
       clearTimeout(timer);
       timer = setTimeout(() => end(outcome), seconds * 1_000);
     };

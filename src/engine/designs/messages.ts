@@ -39,15 +39,15 @@ export interface Call {
   readonly version: number;
 }
 
-/** After `no`, nothing has happened. After `unknown`, something may have. */
-export type Outcome = 'yes' | 'no' | 'unknown';
+/** Whether a request has succeeded. After `no`, nothing has happened. After `unknown`, something may have. */
+export type ReplyStatus = 'yes' | 'no' | 'unknown';
 
 export interface Reply {
   readonly type: 'reply';
   /** Of the call. */
   readonly id: number;
   readonly request: Request;
-  readonly outcome: Outcome;
+  readonly outcome: ReplyStatus;
   /** What a read has found. A lookup that misses has `NO_DATA`. */
   readonly version: number;
   /** How many servers the box has, if that has changed. A queue then hands it more messages at a time. */

@@ -9,7 +9,7 @@ import { IN_PARTS, MAX_EVENTS } from '../../engine/check/import/events.ts';
 import { HISTORY_FORMATS } from '../../engine/check/import/formats.ts';
 import { WORKLOADS } from '../../engine/check/import/workloads.ts';
 import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
-import type { Verdict } from '../../simulation/histories/finding.ts';
+import type { HistoryVerdict } from '../../simulation/histories/finding.ts';
 import type { Hint } from '../../simulation/histories/hints.ts';
 import { CONSISTENCIES, judgeHistory, type JudgeOptions } from '../../simulation/histories/judge.ts';
 import { OBJECT_CONSISTENCIES } from '../../simulation/histories/objects.ts';
@@ -46,7 +46,7 @@ export interface CommandResult {
   readonly output: string;
 }
 
-const EXIT_CODES: Readonly<Record<Verdict, number>> = { holds: 0, violated: 1, undecided: 3 };
+const EXIT_CODES: Readonly<Record<HistoryVerdict, number>> = { holds: 0, violated: 1, undecided: 3 };
 export const BAD_INPUT = 2;
 
 /** @param readText returns the text of a file, or throws */

@@ -4,7 +4,7 @@ import type { CodeActionProvider } from 'langium/lsp';
 import { CodeActionKind, type CodeAction, type CodeActionParams, type Range } from 'vscode-languageserver';
 import type { TextDocument } from 'vscode-languageserver-textdocument';
 import type { Fix } from '../../simulation/scenario/problem.ts';
-import { diagnosticOf, findingsIn, rangeOf, type Finding } from './validation.ts';
+import { diagnosticOf, findingsIn, rangeOf, type RatedProblem } from './validation.ts';
 
 export class QuickFixes implements CodeActionProvider {
   getCodeActions(document: LangiumDocument, { range, context }: CodeActionParams): CodeAction[] {
@@ -15,7 +15,7 @@ export class QuickFixes implements CodeActionProvider {
   }
 }
 
-function actionsFor(problem: Finding, document: TextDocument): readonly CodeAction[] {
+function actionsFor(problem: RatedProblem, document: TextDocument): readonly CodeAction[] {
   return (problem.fixes ?? []).map((fix) => ({
     title: titleOf(fix),
     kind: CodeActionKind.QuickFix,

@@ -18,11 +18,12 @@ export class Validator implements DocumentValidator {
   }
 }
 
-export interface Finding extends Problem {
+/** A problem in a scenario, with the severity that an editor shows. */
+export interface RatedProblem extends Problem {
   readonly severity: DiagnosticSeverity;
 }
 
-export function findingsIn(document: LangiumDocument): readonly Finding[] {
+export function findingsIn(document: LangiumDocument): readonly RatedProblem[] {
   const { problems, doubts, setting } = analysisOf(document);
   const missing = missingProgram(parsedOf(document), setting, document.uri);
   return [
@@ -31,7 +32,7 @@ export function findingsIn(document: LangiumDocument): readonly Finding[] {
   ];
 }
 
-export function diagnosticOf({ severity, message, ...span }: Finding, document: TextDocument): Diagnostic {
+export function diagnosticOf({ severity, message, ...span }: RatedProblem, document: TextDocument): Diagnostic {
   return { range: rangeOf(span, document), message, severity, source: 'Distributed Systems Mastery' };
 }
 

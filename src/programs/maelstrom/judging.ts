@@ -6,15 +6,15 @@ import { isSuccess, type Operation } from './operation.ts';
 import type { Order } from './order.ts';
 import { describeError, quoted } from './protocol.ts';
 import { malformed, MalformedAnswer, refusal } from './workloads/answers.ts';
-import type { Judgment } from './workloads/workload.ts';
+import type { WorkloadJudgment } from './workloads/workload.ts';
 
-const NO_REQUESTS: Judgment = {
+const NO_REQUESTS: WorkloadJudgment = {
   verdict: 'undecided',
   message: 'No client made a request, so there is nothing to judge. Raise the rate, or let the run last longer.',
   operations: [],
 };
 
-const NO_EVIDENCE: Judgment = {
+const NO_EVIDENCE: WorkloadJudgment = {
   verdict: 'undecided',
   message:
     'No answer shows the effect of a write, so the run proves nothing. Check that reads return what was written, or let the run last longer.',
@@ -22,7 +22,7 @@ const NO_EVIDENCE: Judgment = {
 };
 
 /** @param operations in the order of their invocation */
-export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): Judgment {
+export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): WorkloadJudgment {
   if (operations.length === 0) return NO_REQUESTS;
   const nameOf = (node: number): string => names[node]!;
   try {
@@ -41,7 +41,7 @@ function unavailability(
   { availability = 0 }: Order,
   operations: readonly Operation[],
   nameOf: (node: number) => string,
-): Judgment | undefined {
+): WorkloadJudgment | undefined {
   const failed = operations.filter((operation) => !isSuccess(operation));
   if (!failed[0] || operations.length - failed.length >= availability * operations.length) return undefined;
   const wanted = availability === 1 ? 'all' : `${Number((100 * availability).toFixed(4))}%`;
@@ -54,7 +54,7 @@ function unavailability(
 
 /** The failure is at the step that completed the last of the contradicting operations. */
 export function failureOf(
-  { verdict, message, operations, names: called }: Judgment,
+  { verdict, message, operations, names: called }: WorkloadJudgment,
   { names }: Layout,
   steps: number,
 ): NonNullable<RunRecord['failure']> | null {

@@ -19,7 +19,7 @@ import type { Order } from './order.ts';
 import { Pacer, type Driver } from '../runtime/pacer.ts';
 import { ProgramError, type Clock, type Launch } from '../runtime/program.ts';
 import type { Body } from './protocol.ts';
-import type { Judgment } from './workloads/workload.ts';
+import type { WorkloadJudgment } from './workloads/workload.ts';
 
 /** How long the requests at the end may take. */
 export const LAST_QUESTIONS: Micros = 10 * SECOND;
@@ -30,7 +30,7 @@ const MAX_EVENTS = 3_000_000;
 export interface Recorded {
   /** The whole run, with its failure where the judgment puts it. */
   readonly record: RunRecord;
-  readonly judgment: Judgment;
+  readonly judgment: WorkloadJudgment;
   /** The clients' requests, in the order of their invocation. */
   readonly operations: readonly Operation[];
   /** Messages between nodes and services, without clients. Maelstrom counts them the same way. */
@@ -48,7 +48,7 @@ export class LiveRun {
   private readonly lives: readonly Turn[][][];
   private readonly operations: Operation[] = [];
   private busyClients: number;
-  private judgment: Judgment | undefined;
+  private judgment: WorkloadJudgment | undefined;
 
   constructor(order: Order, launch: Launch, clock: Clock, begin: StartDriver = driveBySchedule) {
     const layout = new Layout(order);
@@ -113,7 +113,7 @@ export class LiveRun {
     return failure ? [{ property: WORKLOAD, ...failure }] : [];
   }
 
-  private judge(): Judgment {
+  private judge(): WorkloadJudgment {
     const { order, layout, operations, instances } = this;
     operations.sort((one, other) => one.invoked.step - other.invoked.step);
     return (this.judgment ??= instances.error
@@ -122,7 +122,7 @@ export class LiveRun {
   }
 
   /** If a client was stopped before it had finished, a history without a violation so far is undecided. */
-  private whole(judgment: Judgment): Judgment {
+  private whole(judgment: WorkloadJudgment): WorkloadJudgment {
     return this.busyClients === 0 || judgment.verdict !== 'holds'
       ? judgment
       : { verdict: 'undecided', message: 'The run ended before all clients were done.', operations: [] };

@@ -8,7 +8,8 @@ import type { Order } from './order.ts';
 import type { Clock, Launch } from '../runtime/program.ts';
 import { statisticsOf, type Statistics } from './statistics.ts';
 
-export interface Outcome extends Recorded {
+/** A recorded run of a program, with its statistics and coverage. */
+export interface MaelstromResult extends Recorded {
   readonly statistics: Statistics;
   readonly coverage: Coverage;
 }
@@ -28,7 +29,7 @@ export async function runProgram(
   launch: Launch,
   clock: Clock,
   { signal, progress, begin }: RunOptions = {},
-): Promise<Outcome> {
+): Promise<MaelstromResult> {
   const recorded = await new LiveRun(order, launch, clock, begin).run(signal, progress);
   return {
     ...recorded,

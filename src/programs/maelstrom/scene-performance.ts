@@ -9,7 +9,7 @@ import { commandIn, launcher } from '../runtime/launch.ts';
 import type { Clock, Launch } from '../runtime/program.ts';
 import { realClock } from '../runtime/real-clock.ts';
 import type { Perform, Performance } from '../runtime/scene-worker.ts';
-import { runProgram, type Outcome } from './run.ts';
+import { runProgram, type MaelstromResult } from './run.ts';
 import { driveByScene, orderFor } from './scene-driver.ts';
 import { storedProgramRun } from './stored.ts';
 
@@ -42,7 +42,7 @@ export async function performScene(
 /** The scene's run knows about violated workloads, but not about programs that ended early or open verdicts. */
 function failuresOf(
   { run, failures, time }: SceneRun<unknown>,
-  { judgment, record }: Outcome,
+  { judgment, record }: MaelstromResult,
 ): readonly SceneFailure[] {
   if (judgment.verdict === 'holds' || run.violations.length > 0) return failures;
   const step = record.failure?.step ?? record.steps;
@@ -52,7 +52,7 @@ function failuresOf(
 function storedPerformance(
   scene: Scene,
   seed: number,
-  outcome: Outcome,
+  outcome: MaelstromResult,
   failure: SceneFailure | undefined,
 ): Promise<StoredRun> {
   const { record } = outcome;

@@ -3,8 +3,8 @@
  * as the grading process, because the program belongs to a learner or came with a pack.
  */
 import { format } from 'node:util';
+import { GradingError } from '../../course/grader/realm/grading-error.ts';
 import { UserError, serializeError, deserializeError } from '../../shared/util/user-error.ts';
-import { Judgment } from '../../course/grader/realm/judgment.ts';
 import { withDeadline } from '../../course/grader/child/deadline.ts';
 import { openProgram } from '../../course/grader/child/open-program.ts';
 import type { Program } from '../../course/grader/realm/runtime.ts';
@@ -151,7 +151,7 @@ function blamed(error: unknown): unknown {
   if (error instanceof TimeUp)
     return new UserError(`${realm.entered ?? 'Your code'} doesn't return: is there a loop that never ends?`);
   if (error instanceof LearnerError) return new UserError(messageWithPlace(error));
-  return error instanceof Judgment ? new UserError(error.message) : error;
+  return error instanceof GradingError ? new UserError(error.message) : error;
 }
 
 function tell(answer: ProgramAnswer): void {

@@ -18,7 +18,12 @@ import {
   writes,
   type Operation,
 } from '../../simulation/catalog/service/operations.ts';
-import { judgeIsolation, judgeRegisters, type Breach, type Verdict } from '../../simulation/catalog/service/verdict.ts';
+import {
+  judgeIsolation,
+  judgeRegisters,
+  type Breach,
+  type ServiceVerdict,
+} from '../../simulation/catalog/service/verdict.ts';
 import { coverageOf, type Coverage, type Read } from './coverage.ts';
 import type { AuditFindings } from './fault-audit.ts';
 
@@ -34,7 +39,7 @@ const FEW_OPERATIONS = 4;
 
 export class Account {
   /** Exactly one of these two is defined. */
-  readonly verdict: Verdict | undefined;
+  readonly verdict: ServiceVerdict | undefined;
   readonly whyNoVerdict: string | undefined;
   private readonly coverage: Coverage;
   private readonly observed: Observed;
@@ -53,7 +58,7 @@ export class Account {
     this.coverage = coverageOf(operations);
     this.observed = observed;
     const objection = observed.evaded[0] ?? this.objection;
-    const judge = (): Verdict =>
+    const judge = (): ServiceVerdict =>
       hasTransactions ? judgeIsolation(operations) : judgeRegisters(operations, (node) => names[node]!);
     const verdict = objection === undefined ? judge() : undefined;
     // An anomaly is real even if a fault had no part in it.

@@ -1,6 +1,6 @@
 /** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
 import type { IntendedEffect } from '../../shared/contract/flow.ts';
-import type { Finding, Judge, Moment } from '../../engine/check/flows/check.ts';
+import type { DamageFinding, Judge, Moment } from '../../engine/check/flows/check.ts';
 import { Evaluator } from '../../engine/check/flows/evaluate.ts';
 import { Scene } from '../../engine/check/flows/events.ts';
 import { dueSweeps, isWaitingForResult, unsent } from '../../engine/check/flows/moves.ts';
@@ -15,9 +15,9 @@ import {
   wrongAnswerIn,
   type Answer,
   type Damage,
+  type FlowOutcome,
   type Holdings,
   type Kept,
-  type Outcome,
 } from './rules/oracle.ts';
 import { countOf, INITIAL, MISSING, withCount } from './rules/values.ts';
 
@@ -30,7 +30,7 @@ const isQuiet = ({ world }: Scene): boolean => world.attempts.length === 0 && !h
 
 const isOver = (scene: Scene): boolean => isQuiet(scene) && unsent(scene).length === 0;
 
-function blockageAt({ scene: { world }, isStuck }: Moment): Finding<Flaw> | undefined {
+function blockageAt({ scene: { world }, isStuck }: Moment): DamageFinding<Flaw> | undefined {
   if (world.victim >= 0) return { damage: { kind: 'stuck', request: world.victim, why: 'lock order' } };
   return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
 }
@@ -135,7 +135,7 @@ function surprisesIn({ records }: Holdings, answers: readonly Answer[]): number 
     .length;
 }
 
-function findingIn(outcome: Outcome, { hadFault, isSequential }: Moment): Finding<Flaw> | undefined {
+function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: Moment): DamageFinding<Flaw> | undefined {
   const damage =
     damageIn(outcome, hadFault) ??
     skippedRowIn(outcome) ??

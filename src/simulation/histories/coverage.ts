@@ -2,7 +2,7 @@
 import type { RawOperation, Value } from '../../engine/check/import/events.ts';
 import type { Workload } from '../../engine/check/import/workloads.ts';
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
-import type { Finding } from './finding.ts';
+import type { HistoryFinding } from './finding.ts';
 
 /** The number of operations whose result shows the effect of another. */
 export function observationsIn({ name, history, sources }: Workload, initial: Content = null): number {
@@ -47,7 +47,7 @@ function isWritten(output: unknown, initial: Content): boolean {
 }
 
 /** A violation needs no more evidence than itself. */
-export function unlessVacuous(finding: Finding, observations: number): Finding {
+export function unlessVacuous(finding: HistoryFinding, observations: number): HistoryFinding {
   if (finding.verdict !== 'holds' || observations > 0) return finding;
   return {
     verdict: 'undecided',

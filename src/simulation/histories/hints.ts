@@ -2,7 +2,7 @@
 import { TRANSACTION, type RawOperation, type Value } from '../../engine/check/import/events.ts';
 import type { WorkloadName, WorkloadOptions } from '../../engine/check/import/workloads.ts';
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
-import type { Verdict } from './finding.ts';
+import type { HistoryVerdict } from './finding.ts';
 import { show } from './words.ts';
 
 export interface Reading extends WorkloadOptions {
@@ -24,7 +24,7 @@ export interface Hint {
 export function hintFor(
   operations: readonly RawOperation[],
   told: Reading,
-  judge: (reading: Reading) => Verdict,
+  judge: (reading: Reading) => HistoryVerdict,
 ): Hint | undefined {
   return readingsOf(operations, told).find(({ reading }) => judge(reading) === 'holds')?.hint;
 }

@@ -10,7 +10,7 @@ import { interpret, workloadOf, type WorkloadName, type WorkloadOptions } from '
 import type { Budget } from '../../engine/check/linearizability/check.ts';
 import { LEVEL_NAMES } from '../../engine/check/transactions/levels.ts';
 import { observationsIn, observationsInTransactions, unlessVacuous } from './coverage.ts';
-import type { Finding } from './finding.ts';
+import type { HistoryFinding } from './finding.ts';
 import { hintFor, type Hint } from './hints.ts';
 import { OBJECT_CONSISTENCIES, type Limits } from './objects.ts';
 import { checkIsolation, isLevel } from './transactions.ts';
@@ -28,7 +28,7 @@ export interface JudgeOptions extends Limits, WorkloadOptions {
 }
 
 export interface Judged {
-  readonly finding: Finding;
+  readonly finding: HistoryFinding;
   readonly about: About;
   /** Suggests an option under which the history would hold. */
   readonly hint: Hint | undefined;

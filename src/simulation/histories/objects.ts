@@ -16,7 +16,7 @@ import { checkLinearizability, type Budget, type Conflict } from '../../engine/c
 import type { Anomaly } from '../../engine/check/linearizability/direct/timeline.ts';
 import type { History } from '../../engine/check/history.ts';
 import type { Content } from '../../engine/check/linearizability/model-types.ts';
-import type { Finding } from './finding.ts';
+import type { HistoryFinding } from './finding.ts';
 import { dataOf, tableOf } from './words.ts';
 
 export interface Limits {
@@ -27,7 +27,7 @@ export interface Limits {
   readonly toSeeAll?: string;
 }
 
-type Check = (workload: Workload, limits: Limits) => Finding;
+type Check = (workload: Workload, limits: Limits) => HistoryFinding;
 
 /** By name, the strongest first. */
 export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
@@ -62,7 +62,7 @@ export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
   ),
 };
 
-function linearizable(workload: Workload, limits: Limits): Finding {
+function linearizable(workload: Workload, limits: Limits): HistoryFinding {
   const { budget } = limits;
   const result = checkLinearizability(workload.model, workload.history, budget);
   if (result.kind === 'linearizable') return holds(workload, 'linearizable', result.orders, limits);
@@ -82,7 +82,7 @@ function holds(
   what: string,
   orders: Iterable<readonly [part: string, order: readonly number[]]>,
   { listed, toSeeAll = '' }: Limits,
-): Finding {
+): HistoryFinding {
   const lines = [`HOLDS: the history is ${what}.`];
   let left = 0;
   let room = listed;
@@ -110,7 +110,7 @@ function holds(
 function conflict(
   { model, sources, history }: Workload,
   { part, from, operations, culprit, anomaly }: Conflict,
-): Finding {
+): HistoryFinding {
   const isFromBeginning = history.every(
     ({ input, invoked }) => invoked >= from || (model.partOf?.(input) ?? '') !== part,
   );
@@ -148,7 +148,7 @@ const ANOMALIES: Readonly<Record<Anomaly, readonly [sentence: string, mark: stri
   'not-empty': ['The queue was found empty while a confirmed value had to be in it', '◄ finds nothing'],
 };
 
-function findingOf(workload: Workload, what: string, result: Consistency, limits: Limits): Finding {
+function findingOf(workload: Workload, what: string, result: Consistency, limits: Limits): HistoryFinding {
   // The checkers know processes by number, and the reader knows them by their names in the file.
   const names = new Map(workload.sources.map(({ process, client }) => [String(process), client]));
   if (result.kind === 'holds') {

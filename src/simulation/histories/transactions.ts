@@ -1,12 +1,12 @@
 /** The isolation levels for histories of transactions. */
 import type { TransactionVerdict } from '../../engine/check/transactions/check.ts';
 import type { Value } from '../../engine/check/transactions/history.ts';
-import { judgeTransactions, type Judgment } from '../../engine/check/transactions/judge.ts';
+import { judgeTransactions, type TransactionJudgment } from '../../engine/check/transactions/judge.ts';
 import { LEVEL_NAMES, type Level } from '../../engine/check/transactions/levels.ts';
 import type { RawOperation } from '../../engine/check/import/events.ts';
 import { transactionsOf } from '../../engine/check/import/transactions.ts';
 import { TextError } from '../../engine/check/import/errors.ts';
-import type { Finding } from './finding.ts';
+import type { HistoryFinding } from './finding.ts';
 import { dataOf, show, tableOf } from './words.ts';
 
 export function isLevel(name: string): name is Level {
@@ -17,7 +17,11 @@ export function isLevel(name: string): name is Level {
 export const MAX_TRANSACTIONS = 250_000;
 
 /** @throws UserError for an invalid history, TextError at an invalid transaction or the first one beyond the limit */
-export function checkIsolation(operations: readonly RawOperation[], level: Level, initial: Value | undefined): Finding {
+export function checkIsolation(
+  operations: readonly RawOperation[],
+  level: Level,
+  initial: Value | undefined,
+): HistoryFinding {
   const excess = operations[MAX_TRANSACTIONS];
   if (excess)
     throw new TextError(
@@ -52,7 +56,7 @@ export function checkIsolation(operations: readonly RawOperation[], level: Level
   };
 }
 
-const VERDICTS: Readonly<Record<Finding['verdict'], (level: Level, result: Judgment) => string>> = {
+const VERDICTS: Readonly<Record<HistoryFinding['verdict'], (level: Level, result: TransactionJudgment) => string>> = {
   holds: (level) => `HOLDS: nothing in the history violates ${level}.`,
   violated: (level) => `VIOLATED: the history is not ${level}.`,
   undecided: (level, { repeated }) =>
@@ -71,7 +75,7 @@ function levelsOf({ strongest, undecided }: TransactionVerdict): string {
   return undecided.length === 0 ? allowed : `${allowed} Undecided: ${undecided.join(', ')}.`;
 }
 
-function unexplainedOf({ unexplained }: Judgment, operations: readonly RawOperation[]): string[] {
+function unexplainedOf({ unexplained }: TransactionJudgment, operations: readonly RawOperation[]): string[] {
   return unexplained.length === 0
     ? []
     : [

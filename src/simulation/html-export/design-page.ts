@@ -7,7 +7,7 @@ import { designIn } from '../designs/conditions.ts';
 import type { OnProgress } from '../workers/tasks.ts';
 import type { DesignPool } from '../workers/worker-pool.ts';
 import type { SavedSession } from '../catalog/saved.ts';
-import type { Finding, PageContent, PageRun } from './page.ts';
+import type { PageContent, PageFinding, PageRun } from './page.ts';
 
 /** Late enough for every box to show its load. The scale 0 fits itself to the load. */
 const AT_WORK: Replay = { scale: 0, seed: 1, schedule: [], at: 2.5 * SECOND };
@@ -31,7 +31,7 @@ export async function pageOfDesign(
     runOf(first, 'At its own load', 'Press Play. Select a box to crash it, slow it down or raise its load.'),
   ];
   let isStopped = false;
-  const finding = async (headline: string, details: string, replay: Replay | undefined): Promise<Finding> => {
+  const finding = async (headline: string, details: string, replay: Replay | undefined): Promise<PageFinding> => {
     const session = replay && (await pool.replay(text, replay));
     isStopped ||= replay !== undefined && !session;
     return { headline, details, ...(session && { run: runs.push(runOf(session, headline, details)) - 1 }) };

@@ -8,7 +8,7 @@ import { escapeXml as escaped } from '../../shared/util/xml.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { DESIGN } from '../catalog/saved.ts';
 import { HOST, modulesFor } from './modules.ts';
-import type { Finding, Heading, PageContent } from './page.ts';
+import type { Heading, PageContent, PageFinding } from './page.ts';
 
 /** A page should fit into a chat message or an email. */
 const LARGEST = 2_000_000;
@@ -103,7 +103,7 @@ function paragraph(text: string): string {
   return text === '' ? '' : `<p>${escaped(text)}</p>\n`;
 }
 
-function findingHtml({ headline, details, check, run }: Finding, between: string): string {
+function findingHtml({ headline, details, check, run }: PageFinding, between: string): string {
   const head = run === undefined ? escaped(headline) : `<a href="#run-${run}">${escaped(headline)}</a>`;
   return `${head}${between}${escaped(details)}${check ? ` <small>${escaped(check)}</small>` : ''}`;
 }

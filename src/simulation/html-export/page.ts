@@ -18,7 +18,7 @@ export interface PageRun extends Pick<StoredRun, 'session' | 'learner'> {
 }
 
 /** A line about a design, with the position of the run that shows it, if there is one. */
-export interface Finding {
+export interface PageFinding {
   readonly headline: string;
   readonly details: string;
   /** Why an estimate should be read with care. */
@@ -31,11 +31,11 @@ export interface PageContent {
   readonly runs: readonly PageRun[];
   readonly design?: {
     readonly summary: string;
-    readonly goals: readonly (Finding & { readonly isMet: boolean })[];
+    readonly goals: readonly (PageFinding & { readonly isMet: boolean })[];
     readonly capacity: Pick<CapacityReport, 'sizing' | 'limits'>;
     /** Says which boxes got more servers for the failures. */
     readonly sizing: string;
-    readonly breaks: readonly Finding[];
+    readonly breaks: readonly PageFinding[];
     readonly notes: readonly string[];
   };
 }

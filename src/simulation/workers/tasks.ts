@@ -11,7 +11,7 @@ import type { Breaks, Comparison, Overview, Progress, Replay, Tryout } from '../
 import type { Experiment, Story } from '../designs/live/playback.ts';
 import type { Design } from '../../engine/designs/design.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import type { Verdict } from '../histories/finding.ts';
+import type { HistoryVerdict } from '../histories/finding.ts';
 import type { Judged, JudgeOptions } from '../histories/judge.ts';
 import type { Account } from '../scenario/account.ts';
 import type { Batch, BatchResult } from '../scenario/batch.ts';
@@ -41,7 +41,7 @@ export type Task =
 
 /** The verdict on a history, in words. */
 export interface JudgedHistory extends Pick<Judged, 'hint'> {
-  readonly verdict: Verdict;
+  readonly verdict: HistoryVerdict;
   readonly lines: readonly string[];
 }
 

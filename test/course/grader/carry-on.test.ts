@@ -1,13 +1,13 @@
 import { mock } from 'node:test';
 import { runEveryCase } from '../../../src/course/grader/carry-on.ts';
-import type { CaseResult, GradeRequest, Outcome } from '../../../src/course/grader/verdict.ts';
+import type { CaseResult, GradeRequest, GradingOutcome } from '../../../src/course/grader/verdict.ts';
 import { examples } from '../../harness/expected.ts';
 import { request } from './support.ts';
 
 /** The seconds that a case needs, the method in which it hangs, or how it ends the process. */
-type Needs = number | string | Outcome;
+type Needs = number | string | GradingOutcome;
 
-const ENDINGS: Record<string, Outcome> = {
+const ENDINGS: Record<string, GradingOutcome> = {
   crashes: { kind: 'crashed', message: 'Gone.', location: { file: 'a.ts', line: 1, column: 1 } },
   'is canceled': { kind: 'cancelled' },
   'runs out of memory': { kind: 'out-of-memory', message: '' },

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
+import { Misuse } from '../../../src/course/grader/realm/grading-error.ts';
 import { Random } from '../../../src/engine/sim/random.ts';
 import type { Draw, Grading } from '../../../src/course/grader/grading/api.ts';
 import type { SeededFailure } from '../../../src/course/grader/grading/failures.ts';
 import { Choices } from '../../../src/course/grader/grading/steps/choices.ts';
 import { everyPlan } from '../../../src/course/grader/grading/steps/every.ts';
-import { Misuse } from '../../../src/course/grader/realm/judgment.ts';
 import { sandbox } from './realm-support.ts';
 
 /** Forgets its count after it has been idle for an hour and a second. */

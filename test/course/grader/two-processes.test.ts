@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { canSplit, runInTwoProcesses } from '../../../src/course/grader/two-processes.ts';
 import { python } from '../../../src/course/grader/languages/language.ts';
-import type { GradeEvent, GradeRequest, Outcome } from '../../../src/course/grader/verdict.ts';
+import type { GradeEvent, GradeRequest, GradingOutcome } from '../../../src/course/grader/verdict.ts';
 import { request } from './support.ts';
 
 const ASKED: GradeRequest = { ...request('', ''), language: python, cases: ['a', 'b', 'c', 'd'] };
 const PRINTED: GradeEvent = { kind: 'output', text: 'loaded' };
 
 /** Prints while it loads, and runs its cases. The later part is done first. */
-function running(first: Outcome, second: Outcome) {
+function running(first: GradingOutcome, second: GradingOutcome) {
   const signals: (AbortSignal | undefined)[] = [];
   const heard: string[] = [];
   const outcome = runInTwoProcesses(
@@ -27,7 +27,7 @@ function running(first: Outcome, second: Outcome) {
 }
 
 describe('cases in two processes', () => {
-  const COMPLETED: Outcome = { kind: 'completed' };
+  const COMPLETED: GradingOutcome = { kind: 'completed' };
 
   it('are reported in their order, with earlier output once, and end as the second part does', async () => {
     for (const second of [COMPLETED, { kind: 'crashed', message: 'gone' }, { kind: 'cancelled' }] as const) {
@@ -37,7 +37,7 @@ describe('cases in two processes', () => {
   });
 
   it('end with the first part if that fails', async () => {
-    const wrong: Outcome = { kind: 'timed-out', message: 'too long' };
+    const wrong: GradingOutcome = { kind: 'timed-out', message: 'too long' };
     const { outcome, heard, signals } = running(wrong, COMPLETED);
     assert.deepEqual([await outcome, heard], [wrong, ['output', 'a', 'b', 'c']]);
     assert.deepEqual([signals.length, signals[0]?.aborted, signals[1]], [2, true, undefined]);

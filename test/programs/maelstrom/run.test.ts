@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import type { MaelstromResult } from '../../../src/programs/maelstrom/run.ts';
 import { storedProgramRun } from '../../../src/programs/maelstrom/stored.ts';
 import type { Packet } from '../../../src/programs/maelstrom/protocol.ts';
-import type { Outcome } from '../../../src/programs/maelstrom/run.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 import { replayRun } from '../../../src/simulation/sessions/opening.ts';
 import { readStoredRun } from '../../../src/simulation/sessions/stored-run.ts';
@@ -12,7 +12,7 @@ import { play, replyTo, type Instance } from './virtual.ts';
 const CUT = scheduleOf('300000 partition 0 1+2, 600000 heal');
 const CRASHES = scheduleOf('200000 crash 1, 200100 restart 1, 500000 crash 1, 500100 restart 1');
 
-async function replayed(outcome: Outcome) {
+async function replayed(outcome: MaelstromResult) {
   const stored = JSON.stringify(await storedProgramRun('./gossip', WORKLOADS.broadcast, outcome));
   const { session, deviation } = await replayRun(readStoredRun(JSON.parse(stored)));
   assert.equal(deviation, null);

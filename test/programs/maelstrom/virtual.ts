@@ -3,7 +3,7 @@ import type { Micros } from '../../../src/engine/sim/time.ts';
 import type { Order } from '../../../src/programs/maelstrom/order.ts';
 import type { Clock, Launch, ProgramEvents } from '../../../src/programs/runtime/program.ts';
 import type { Body, Packet } from '../../../src/programs/maelstrom/protocol.ts';
-import { runProgram, type Outcome, type RunOptions } from '../../../src/programs/maelstrom/run.ts';
+import { runProgram, type MaelstromResult, type RunOptions } from '../../../src/programs/maelstrom/run.ts';
 import type { WorkloadName } from '../../../src/simulation/catalog/maelstrom/choices.ts';
 import { WORKLOADS } from '../../../src/programs/maelstrom/workloads/workloads.ts';
 
@@ -98,7 +98,7 @@ export function play(
   start: (name: string) => Instance,
   changes: Partial<Order> = {},
   options: RunOptions = {},
-): Promise<Outcome> {
+): Promise<MaelstromResult> {
   const clock = new VirtualClock();
   const order = { ...ORDER, workload: WORKLOADS[workload], ...changes };
   return runProgram(order, launchIn(clock, start), clock, options);

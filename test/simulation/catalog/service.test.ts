@@ -7,7 +7,11 @@ import {
   type Content,
   type Request,
 } from '../../../src/simulation/catalog/service/operations.ts';
-import { judgeIsolation, judgeRegisters, type Verdict } from '../../../src/simulation/catalog/service/verdict.ts';
+import {
+  judgeIsolation,
+  judgeRegisters,
+  type ServiceVerdict,
+} from '../../../src/simulation/catalog/service/verdict.ts';
 
 type Step = readonly [client: number, id: number, message: Request | Answer];
 
@@ -24,7 +28,10 @@ function eventsOf(...steps: readonly Step[]): readonly TraceEvent[] {
 const read = (key: string) => ({ type: 'read', key }) as const;
 const write = (key: string, value: number) => ({ type: 'write', key, value }) as const;
 const ok = (...values: Content[]): Answer => ({ type: 'ok', values });
-const told = ({ summary, breaches }: Verdict) => [summary, ...breaches.map(({ model, why }) => `${model}: ${why}`)];
+const told = ({ summary, breaches }: ServiceVerdict) => [
+  summary,
+  ...breaches.map(({ model, why }) => `${model}: ${why}`),
+];
 const registers = (...steps: Step[]) => told(judgeRegisters(operationsIn(eventsOf(...steps)), (node) => `c${node}`));
 
 describe('the history of a service', () => {

@@ -1,5 +1,5 @@
 import type { Context } from '../../../engine/sim/process.ts';
-import { Misuse } from '../realm/judgment.ts';
+import { Misuse } from '../realm/grading-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import { decode, encode } from '../realm/wire.ts';
 import type { SimulatedNode, SimulationOptions } from './api.ts';

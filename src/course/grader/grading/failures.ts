@@ -1,9 +1,9 @@
 import { inspectValue } from '../inspect.ts';
-import { Judgment } from '../realm/judgment.ts';
+import { GradingError } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 
 /** The learner's code doesn't do what the case asks. */
-export class ExpectationError extends Judgment {
+export class ExpectationError extends GradingError {
   readonly expected: string | undefined;
   readonly actual: string | undefined;
   /** The export or method at fault. */
@@ -32,7 +32,7 @@ export class ExpectationError extends Judgment {
 }
 
 /** A failure with its seed. */
-export class SeededFailure extends Judgment {
+export class SeededFailure extends GradingError {
   readonly seed: number;
   override readonly cause: unknown;
 

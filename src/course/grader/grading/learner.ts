@@ -11,7 +11,7 @@ import type { Journal } from './journal.ts';
 export interface Place {
   /** The life in which calls are made. */
   readonly life: Life;
-  /** Lets time pass until the task settles. @throws Judgment if it never does, or if time can't pass here */
+  /** Lets time pass until the task settles. @throws GradingError if it never does, or if time can't pass here */
   wait(task: Task, name: string): void;
   /** Remembers the called function, for failures without a place of their own. */
   called(name: string): void;

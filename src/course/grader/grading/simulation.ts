@@ -34,7 +34,7 @@ export interface Simulated<Message> extends SimulationOptions<Message> {
 /**
  * Runs nodes under faults, in the engine.
  * @param called receives each export and method that a node's behavior calls
- * @throws Judgment if learner code throws on a node, and whatever the behavior and `check` throw
+ * @throws GradingError if learner code throws on a node, and whatever the behavior and `check` throw
  */
 export function simulate<Message>(
   realm: Realm,

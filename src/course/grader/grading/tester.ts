@@ -1,5 +1,5 @@
 import { Random } from '../../../engine/sim/random.ts';
-import { Misuse } from '../realm/judgment.ts';
+import { Misuse } from '../realm/grading-error.ts';
 import type { LearnerError } from '../realm/learner-error.ts';
 import type { Realm } from '../realm/realm.ts';
 import type { Task } from '../realm/task.ts';

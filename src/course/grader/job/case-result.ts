@@ -1,5 +1,5 @@
 import { ExpectationError, SeededFailure } from '../grading/failures.ts';
-import { Misuse } from '../realm/judgment.ts';
+import { Misuse } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 import type { CaseResult, Location } from '../verdict.ts';
 import type { Sources } from './sources.ts';

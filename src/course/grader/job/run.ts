@@ -12,7 +12,7 @@ import { TimeUp } from '../realm/time-up.ts';
 import { decode } from '../realm/wire.ts';
 import type { Realm } from '../realm/realm.ts';
 import { LearnerError } from '../realm/learner-error.ts';
-import type { CaseResult, GradeEvent, Outcome } from '../verdict.ts';
+import type { CaseResult, GradeEvent, GradingOutcome } from '../verdict.ts';
 import { Bench } from '../grading/bench.ts';
 import { MAX_TOLD } from '../grading/chronicle.ts';
 import { describeFailure, describeSecondPromise } from './case-result.ts';
@@ -29,7 +29,7 @@ export async function runJob(
   job: Job,
   open: () => Sandbox | Promise<Sandbox>,
   emit: (event: GradeEvent) => void,
-): Promise<Outcome> {
+): Promise<GradingOutcome> {
   const sources = new Sources(job.sources, job.modules, job.entry, job.language);
   const wording = job.language ? wordingOf(job.language, job.sources) : <Text>(text: Text): Text => text;
   let hasFailed = false;

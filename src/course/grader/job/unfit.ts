@@ -4,15 +4,15 @@ import { nameIn } from '../languages/language.ts';
 import type { Job } from '../messages.ts';
 import type { Realm } from '../realm/realm.ts';
 import { TimeUp } from '../realm/time-up.ts';
-import type { Outcome } from '../verdict.ts';
+import type { GradingOutcome } from '../verdict.ts';
 import { counted } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
 import type { RunContext } from './sandbox.ts';
 
 /** The learner's code can't be judged, or not any further. */
 export class Unfit extends Error {
-  readonly outcome: Outcome;
-  constructor(outcome: Outcome) {
+  readonly outcome: GradingOutcome;
+  constructor(outcome: GradingOutcome) {
     super(outcome.kind);
     this.outcome = outcome;
   }
@@ -59,7 +59,7 @@ const MANY_CLOCK_READS = 1_000;
 const MANY_LINES = 1_000;
 
 /** Explains a timeout: either one call doesn't return, or all of them together take too long. */
-function overdue(realm: Realm, { job, sources, sandbox }: RunContext): Outcome {
+function overdue(realm: Realm, { job, sources, sandbox }: RunContext): GradingOutcome {
   const { entered = '', begun, clockReads, printed } = realm.stopped ?? realm;
   const seconds = job.seconds ?? 0;
   const location = sources.declarationOf(entered);

@@ -1,6 +1,6 @@
 /** Texts of a verdict in the words of the learner's language. */
 import { escapeRegExp } from '../patterns.ts';
-import type { CaseResult, Outcome, SourceFile } from '../verdict.ts';
+import type { CaseResult, GradingOutcome, SourceFile } from '../verdict.ts';
 import { dialects, type Dialect } from './dialects.ts';
 import { nameIn, type Language } from './language.ts';
 import { literalAt } from './literals.ts';
@@ -110,6 +110,6 @@ export function reword(result: CaseResult, wording: Wording): CaseResult {
   };
 }
 
-export function rewordOutcome(outcome: Outcome, wording: Wording): Outcome {
+export function rewordOutcome(outcome: GradingOutcome, wording: Wording): GradingOutcome {
   return 'message' in outcome ? { ...outcome, message: wording(outcome.message) } : outcome;
 }

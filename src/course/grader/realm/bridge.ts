@@ -21,9 +21,9 @@ export interface HostBridge {
   uncaught(thrown: string): void;
   /** Reports a mistake that stops nothing, but may be the reason of a failure. @param described wire text of an error */
   mistake(described: string): void;
-  settled(life: number, task: number, outcome: Outcome): void;
+  settled(life: number, task: number, outcome: WireOutcome): void;
   /** Calls one of the test's functions. @param values wire text of the arguments */
-  callback(callback: number, values: string): Outcome;
+  callback(callback: number, values: string): WireOutcome;
   /** The path of an imported module, or `dsim`. Empty if the import is not allowed. */
   resolve(from: string, specifier: string): string;
   /** A deterministic function of `Math`, by name. */
@@ -51,24 +51,24 @@ export interface GuestBridge {
   /** Ends a life. Its code never runs again. */
   end(life: number): void;
   /** Loads the entry, which exports what the tests call. */
-  load(life: number): Outcome;
-  construct(life: number, name: string, values: string): Outcome;
-  call(life: number, name: string, values: string): Outcome;
+  load(life: number): WireOutcome;
+  construct(life: number, name: string, values: string): WireOutcome;
+  call(life: number, name: string, values: string): WireOutcome;
   /** Calls a method. If it is optional and missing, the result is undefined. */
-  invoke(life: number, handle: number, method: string, values: string, optional: boolean): Outcome;
-  get(life: number, handle: number, property: string): Outcome;
+  invoke(life: number, handle: number, method: string, values: string, optional: boolean): WireOutcome;
+  get(life: number, handle: number, property: string): WireOutcome;
   /** Keeps a value for as long as the life lasts. @param value wire text @returns its handle, as wire text */
-  hold(life: number, value: string): Outcome;
+  hold(life: number, value: string): WireOutcome;
   /** Calls a method and keeps the result. @returns its handle, as wire text */
-  invokeAndHold(life: number, handle: number, method: string, values: string): Outcome;
+  invokeAndHold(life: number, handle: number, method: string, values: string): WireOutcome;
   /** The current state of a kept value. */
-  held(life: number, handle: number): Outcome;
+  held(life: number, handle: number): WireOutcome;
   /** The result of an object's `inspect()`, or its enumerable fields if there is none or it returns undefined. */
-  show(life: number, handle: number): Outcome;
+  show(life: number, handle: number): WireOutcome;
   /** Describes the reason of an unhandled rejection, as wire text. */
   describe(reason: unknown): string;
   fire(life: number, timer: number): void;
-  settle(life: number, deferred: number, outcome: Outcome): void;
+  settle(life: number, deferred: number, outcome: WireOutcome): void;
 }
 
 /** A guest in a context, which is handed its modules. */
@@ -84,7 +84,7 @@ export interface ContextGuest extends GuestBridge {
  * - `p`, the number of a promise. `settled` reports the end of a guest's promise, `settle` that of a host's
  * - `t`, wire text of what was thrown: a `WireError` from the guest, an error from the host
  */
-export type Outcome = string;
+export type WireOutcome = string;
 
 export interface WireError {
   readonly name: string;

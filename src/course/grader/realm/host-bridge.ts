@@ -1,6 +1,6 @@
 import type { Frame } from '../verdict.ts';
-import type { HostBridge, Outcome, WireError } from './bridge.ts';
-import { Judgment } from './judgment.ts';
+import type { HostBridge, WireError, WireOutcome } from './bridge.ts';
+import { GradingError } from './grading-error.ts';
 import type { LearnerError } from './learner-error.ts';
 import type { Life } from './life.ts';
 import { deterministicMath } from './math.ts';
@@ -30,7 +30,7 @@ interface BridgeHost {
   callbackAt(id: number): Callback | undefined;
   framesOf(stack: string): readonly Frame[];
   errorOf(error: WireError, where?: string): LearnerError;
-  taskEnded(life: number, task: number, outcome: Outcome): void;
+  taskEnded(life: number, task: number, outcome: WireOutcome): void;
   throwLater(error: LearnerError): void;
   notice(mistake: LearnerError): void;
   fail(error: unknown): void;
@@ -125,14 +125,14 @@ export function hostBridge(realm: BridgeHost): HostBridge {
   };
 }
 
-function callBack(realm: BridgeHost, id: number, values: string): Outcome {
+function callBack(realm: BridgeHost, id: number, values: string): WireOutcome {
   const callback = realm.callbackAt(id);
   if (!callback) throw new Error(`There is no callback ${id}.`);
   try {
     return `v${encode(callback(...(decode(values) as unknown[])))}`;
   } catch (error) {
     // Errors of a callback are thrown in the learner's code. A verdict isn't, because nobody may catch it.
-    if (error instanceof Judgment || !(error instanceof Error)) throw error;
+    if (error instanceof GradingError || !(error instanceof Error)) throw error;
     return `t${encode(error)}`;
   }
 }

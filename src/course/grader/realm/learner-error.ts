@@ -1,9 +1,9 @@
 import type { Frame } from '../verdict.ts';
-import { Judgment } from './judgment.ts';
+import { GradingError } from './grading-error.ts';
 import type { ErrorValue } from './wire.ts';
 
 /** The learner's code threw, and nothing in it or in the test caught it. */
-export class LearnerError extends Judgment {
+export class LearnerError extends GradingError {
   readonly thrown: ErrorValue;
   /** Frames in the learner's files, innermost first. */
   readonly frames: readonly Frame[];

@@ -1,6 +1,6 @@
 import { isSyncTimer, SYNC_TIMER } from '../../../engine/sim/timer.ts';
-import type { GuestBridge, Outcome } from './bridge.ts';
-import { Misuse } from './judgment.ts';
+import type { GuestBridge, WireOutcome } from './bridge.ts';
+import { Misuse } from './grading-error.ts';
 import type { Machine } from './machine.ts';
 import { Task, type Settled } from './task.ts';
 import { encode } from './wire.ts';
@@ -27,12 +27,12 @@ export interface UnsyncedWrite {
 interface LifeHost {
   entered: string | undefined;
   readonly watchCall: ((name: string, begin: () => Task) => Task) | undefined;
-  event<Result extends Outcome | void>(
+  event<Result extends WireOutcome | void>(
     life: Life,
     call: (guest: GuestBridge) => Result,
     onOutcome?: (outcome: Result) => void,
   ): Result;
-  settledBy(outcome: Outcome): Settled;
+  settledBy(outcome: WireOutcome): Settled;
   end(life: Life): void;
 }
 
@@ -134,7 +134,7 @@ export class Life {
     return this.lastPromise;
   }
 
-  settlePromise(promise: number, outcome: Outcome): void {
+  settlePromise(promise: number, outcome: WireOutcome): void {
     if (!this.over) this.resume(promise, (guest) => guest.settle(this.id, promise, outcome));
   }
 
@@ -183,7 +183,7 @@ export class Life {
   }
 
   /** Settles a task of this life. */
-  settleTask(id: number, outcome: Outcome): void {
+  settleTask(id: number, outcome: WireOutcome): void {
     this.tasks.get(id)?.settle(this.realm.settledBy(outcome));
     this.tasks.delete(id);
   }
@@ -203,7 +203,7 @@ export class Life {
     for (const [other, count] of this.syncs) this.syncs.set(other, Math.max(0, count - synced));
   }
 
-  private enter(name: string, call: (guest: GuestBridge) => Outcome): Task {
+  private enter(name: string, call: (guest: GuestBridge) => WireOutcome): Task {
     this.realm.entered = name;
     return this.realm.watchCall?.(name, () => this.task(call)) ?? this.task(call);
   }
@@ -216,7 +216,7 @@ export class Life {
   }
 
   /** Reads an object. That only counts as a call while it runs. */
-  private look(handle: number, member: string, call: (guest: GuestBridge) => Outcome): Task {
+  private look(handle: number, member: string, call: (guest: GuestBridge) => WireOutcome): Task {
     const { entered } = this.realm;
     this.realm.entered = `${this.classes.get(handle)}.${member}`;
     const task = this.task(call);
@@ -224,7 +224,7 @@ export class Life {
     return task;
   }
 
-  private task(call: (guest: GuestBridge) => Outcome): Task {
+  private task(call: (guest: GuestBridge) => WireOutcome): Task {
     const task = new Task();
     this.event(call, (outcome) => {
       task.isAwaited = outcome.startsWith('p');
@@ -234,7 +234,7 @@ export class Life {
     return task;
   }
 
-  private event<Result extends Outcome | void>(
+  private event<Result extends WireOutcome | void>(
     call: (guest: GuestBridge) => Result,
     onOutcome?: (outcome: Result) => void,
   ): Result {

@@ -2,7 +2,7 @@
  * Runs a program in any language, as a process of its own. It gets one event on a line of JSON, and answers with
  * all of the event's effects. docs/learning/languages.md describes the protocol.
  */
-import type { GuestBridge, HostBridge, Outcome, WireError } from './bridge.ts';
+import type { GuestBridge, HostBridge, WireError, WireOutcome } from './bridge.ts';
 import type { Program, Runtime } from './runtime.ts';
 
 /** A line to the program, and the line that it answers. */
@@ -154,10 +154,10 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
     return `,"begin":{"seed":${Math.floor(host.random() * SEEDS)},${network}"store":${host.storeAll()}}`;
   };
 
-  const outcomeOf = ({ error, waits, value }: Reply, call: number): Outcome =>
+  const outcomeOf = ({ error, waits, value }: Reply, call: number): WireOutcome =>
     error ? threw(error) : waits ? `p${call}` : returned(value);
 
-  const ask = (life: number, what: string, rest: string): Outcome => {
+  const ask = (life: number, what: string, rest: string): WireOutcome => {
     const id = ++lastId;
     return outcomeOf(send(life, what, `,"id":${id}${rest}`), id);
   };
@@ -203,11 +203,11 @@ function startProgram(exchange: Exchange, host: HostBridge, all: Lives): Runtime
   };
 }
 
-function returned(value: unknown): Outcome {
+function returned(value: unknown): WireOutcome {
   return value === undefined ? 'v' : `v${JSON.stringify(value)}`;
 }
 
-function threw(error: ReportedError): Outcome {
+function threw(error: ReportedError): WireOutcome {
   return `t${JSON.stringify(wireError(error))}`;
 }
 

@@ -3,9 +3,9 @@
  * returns.
  */
 import type { Frame } from '../verdict.ts';
-import type { GuestBridge, Outcome, WireError } from './bridge.ts';
+import type { GuestBridge, WireError, WireOutcome } from './bridge.ts';
+import { Misuse } from './grading-error.ts';
 import { hostBridge, type Callback, type RealmOutput } from './host-bridge.ts';
-import { Misuse } from './judgment.ts';
 import { LearnerError } from './learner-error.ts';
 import { Life } from './life.ts';
 import type { Machine } from './machine.ts';
@@ -44,7 +44,7 @@ export class Realm {
   private lastLife = 0;
   private running: Life | undefined;
   private delivering = false;
-  private readonly ended: { readonly life: Life; readonly task: number; readonly outcome: Outcome }[] = [];
+  private readonly ended: { readonly life: Life; readonly task: number; readonly outcome: WireOutcome }[] = [];
   private uncaught: LearnerError | undefined;
   private fault: Error | undefined;
 
@@ -108,7 +108,7 @@ export class Realm {
    * @throws LearnerError for an exception that nobody could catch, such as one in a timer
    * @throws Misuse if learner code is already running
    */
-  event<Result extends Outcome | void>(
+  event<Result extends WireOutcome | void>(
     life: Life,
     call: (guest: GuestBridge) => Result,
     onOutcome?: (outcome: Result) => void,
@@ -136,7 +136,7 @@ export class Realm {
     return outcome as Result;
   }
 
-  settledBy(outcome: Outcome): Settled {
+  settledBy(outcome: WireOutcome): Settled {
     if (outcome === 'v') return NOTHING;
     if (outcome.startsWith('v')) return { kind: 'returned', text: outcome.slice(1) };
     if (outcome.startsWith('t')) return { kind: 'threw', error: this.errorOf(decode(outcome.slice(1)) as WireError) };
@@ -167,7 +167,7 @@ export class Realm {
   }
 
   /** Notes that a task has ended during this event. */
-  taskEnded(life: number, task: number, outcome: Outcome): void {
+  taskEnded(life: number, task: number, outcome: WireOutcome): void {
     const owner = this.lives.get(life);
     if (owner) this.ended.push({ life: owner, task, outcome });
   }

@@ -4,7 +4,7 @@
  */
 import { inspect } from 'node:util';
 import type { WireError } from './bridge.ts';
-import { Misuse } from './judgment.ts';
+import { Misuse } from './grading-error.ts';
 
 /** A function of the test that learner code can call. */
 export class CallbackRef {

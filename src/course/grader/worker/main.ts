@@ -2,7 +2,7 @@
 import { runJob } from '../job/run.ts';
 import { outOfMemory } from '../limits.ts';
 import { prepare } from '../prepare.ts';
-import type { Outcome } from '../verdict.ts';
+import type { GradingOutcome } from '../verdict.ts';
 import type { WorkerMessage, WorkerOrder } from './protocol.ts';
 import { openSandbox } from './sandbox.ts';
 
@@ -12,7 +12,7 @@ declare function reportError(error: unknown): void;
 
 addEventListener('message', ({ data }) => void grade(data).then(end).catch(reportError));
 
-async function grade({ request, onSlowMachine }: WorkerOrder): Promise<Outcome> {
+async function grade({ request, onSlowMachine }: WorkerOrder): Promise<GradingOutcome> {
   const prepared = await prepare(request, { onSlowMachine });
   if ('outcome' in prepared) return prepared.outcome;
   const { job } = prepared;
@@ -26,6 +26,6 @@ async function grade({ request, onSlowMachine }: WorkerOrder): Promise<Outcome> 
 }
 
 /** The grader terminates the worker, and ignores whatever it says until then. */
-function end(outcome: Outcome): void {
+function end(outcome: GradingOutcome): void {
   postMessage({ kind: 'ended', outcome });
 }

@@ -1,5 +1,5 @@
 /** What the grader and its worker say to each other. Learner code can't reach these messages. */
-import type { GradeEvent, GradeRequest, Outcome } from '../verdict.ts';
+import type { GradeEvent, GradeRequest, GradingOutcome } from '../verdict.ts';
 
 /**
  * All cases together get this many times the exercise's time limit. QuickJS is an interpreter: most built-in solutions
@@ -18,4 +18,4 @@ export type WorkerMessage =
   /** The code is compiled, and the time limit begins. */
   | { readonly kind: 'begun' }
   | { readonly kind: 'event'; readonly event: GradeEvent }
-  | { readonly kind: 'ended'; readonly outcome: Outcome };
+  | { readonly kind: 'ended'; readonly outcome: GradingOutcome };

@@ -20,7 +20,7 @@ import { conflictOf, reasonOf, wayOf } from './reasons.ts';
 import { nameOfRegister, type RegisterHistory } from './register-history.ts';
 import { INITIAL, OPEN, readsOf, registersOf, type Registers, type Sources } from './registers.ts';
 import { Relation, type Arrow } from './relation.ts';
-import { decideSources, type Judge, type Judgment } from './sources.ts';
+import { decideSources, type Judge, type SourcesJudgment } from './sources.ts';
 import { thinAirRead } from './thin-air.ts';
 import type { Consistency, Reason } from './verdict.ts';
 import { cycleOf, drawAll, drawOnce, initialConflict } from './versions.ts';
@@ -117,7 +117,7 @@ class CausalQuestion {
    * The arbitration order must contain causal order. Also, of all writes of a key that a read sees, the one it returns
    * must come last.
    */
-  private judgeConvergence(causal: Relation, sources: Sources, meter: Meter): Judgment {
+  private judgeConvergence(causal: Relation, sources: Sources, meter: Meter): SourcesJudgment {
     const contradiction = drawOnce({ reads: this.reads, sources }, causal, this.pasts, this.applied, meter);
     if (!contradiction) return { orders: new Map([['', wholeOrder(this.registers, causal, sources)]]) };
     return {
@@ -130,7 +130,7 @@ class CausalQuestion {
     };
   }
 
-  private judgeMemory(causal: Relation, sources: Sources, meter: Meter): Judgment {
+  private judgeMemory(causal: Relation, sources: Sources, meter: Meter): SourcesJudgment {
     const { registers, pasts, applied } = this;
     const orders = new Map<string, readonly number[]>();
     for (const session of registers.sessions) {

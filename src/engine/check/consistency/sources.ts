@@ -11,13 +11,14 @@ import { narrow } from './narrow.ts';
 import { OPEN, type Registers, type Sources } from './registers.ts';
 import type { Consistency, Edge, Orders, Reason } from './verdict.ts';
 
-export type Judgment = { readonly reason: Reason } | { readonly orders: Orders };
+/** Why a matching of reads with writes is impossible, or the orders that explain it. */
+export type SourcesJudgment = { readonly reason: Reason } | { readonly orders: Orders };
 
 /**
  * Judges a history in which some reads are matched with writes. A reason holds no matter how the reads outside it are
  * matched.
  */
-export type Judge = (sources: Sources, meter: Meter) => Judgment;
+export type Judge = (sources: Sources, meter: Meter) => SourcesJudgment;
 
 /** The most moves for collecting a reason against each choice. */
 const REASON_MOVES = 1_000_000;
@@ -121,7 +122,7 @@ class SourceSearch {
     return this.reasons.flatMap(({ operations }) => operations);
   }
 
-  private look(): Judgment {
+  private look(): SourcesJudgment {
     this.meter.states++;
     this.meter.spend(this.registers.events.length);
     return this.judge(this.sources, this.meter);

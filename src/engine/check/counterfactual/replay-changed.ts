@@ -19,7 +19,8 @@ export interface Counterfactual<Message> {
   judge?(simulator: Simulator<Message>): string | undefined;
 }
 
-export interface Outcome {
+/** The result of repeating a run with a change. */
+export interface ReplayResult {
   /** Undefined if nothing went wrong in time. */
   readonly failure: { readonly message: string; readonly step: number; readonly at: Micros } | undefined;
   /** Replays this run. Actions that were impossible in it are left out. */
@@ -34,11 +35,11 @@ export function* replayChanged<Message>({
   until,
   watch,
   judge,
-}: Counterfactual<Message>): Sliced<Outcome> {
+}: Counterfactual<Message>): Sliced<ReplayResult> {
   const names = actions.some(({ action }) => isOnMessage(action)) ? new MessageNames() : undefined;
   const schedule: ScheduledAction[] = [];
   const simulator = new Simulator({ system, seed, schedule, ...(names && { trace: names }) });
-  let failure: Outcome['failure'];
+  let failure: ReplayResult['failure'];
   const fail = (message: string | undefined): void => {
     if (message !== undefined) failure = { message, step: simulator.step, at: simulator.now };
   };

@@ -23,7 +23,8 @@ export interface Moment {
   readonly isSequential: boolean;
 }
 
-export interface Finding<Damage> {
+/** Damage that the search has found in a run of a flow. */
+export interface DamageFinding<Damage> {
   /** Missing if a refund has already undone it. */
   readonly damage: Damage | undefined;
   /** What puts it right later, if anything does. */
@@ -32,13 +33,13 @@ export interface Finding<Damage> {
 
 /** What has to hold. */
 export interface Judge<Damage> {
-  readonly findingAt: (moment: Moment) => Finding<Damage> | undefined;
+  readonly findingAt: (moment: Moment) => DamageFinding<Damage> | undefined;
   readonly allowsRepairs: boolean;
   /** What some run has to reach, so that doing nothing doesn't pass. */
   readonly goals: readonly { readonly isReached: (scene: Scene) => boolean; readonly otherwise: Damage }[];
 }
 
-export interface Counterexample<Damage> extends Finding<Damage> {
+export interface Counterexample<Damage> extends DamageFinding<Damage> {
   readonly events: readonly FlowEvent[];
   readonly end: World;
   /** Whether it needs two things to happen at once. */
@@ -146,7 +147,7 @@ export function after(program: Program, before: World, move: Move, events?: Flow
 
 function counterexampleAt<Damage>(
   { reached, scene: { program }, isSequential }: Visit,
-  finding: Finding<Damage>,
+  finding: DamageFinding<Damage>,
 ): Counterexample<Damage> {
   const events: FlowEvent[] = [];
   const end = movesTo(reached).reduce((world, move) => after(program, world, move, events)!, firstWorld(program));

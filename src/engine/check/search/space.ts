@@ -22,7 +22,8 @@ const DISK = 7;
 
 const MAX_COMMANDS = 30;
 
-export type Outcome =
+/** What taking a choice does to the state of a search. */
+export type ChoiceEffect =
   /** Nothing changed, or the choice is impossible. */
   | 'same'
   | 'changed'
@@ -124,7 +125,7 @@ export class Space<Message> {
   }
 
   /** Takes a step. @param into receives the resulting world */
-  apply(world: Int32Array, code: number, into: Int32Array): Outcome {
+  apply(world: Int32Array, code: number, into: Int32Array): ChoiceEffect {
     const argument = code >> 3;
     for (let i = 0; i < this.width; i++) into[i] = world[i]!;
     switch (code & 7) {
@@ -266,7 +267,7 @@ export class Space<Message> {
     return this.messages.at(number);
   }
 
-  private step(node: number, transition: Transition, world: Int32Array, into: Int32Array): Outcome {
+  private step(node: number, transition: Transition, world: Int32Array, into: Int32Array): ChoiceEffect {
     if (transition.thrown !== undefined) {
       this.thrown = transition.thrown.message;
       this.error = transition.thrown.error;

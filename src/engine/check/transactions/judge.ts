@@ -11,7 +11,8 @@ import { checkTransactions, type TransactionCheckOptions, type TransactionVerdic
 import type { Key, MicroOperation, Transaction, TransactionHistory, Value } from './history.ts';
 import { isAtLeast, RULED_OUT_BY, strongestOf, type Level } from './levels.ts';
 
-export interface Judgment extends TransactionVerdict {
+/** A verdict on a history of transactions, with what searches have added to it. */
+export interface TransactionJudgment extends TransactionVerdict {
   /** Transactions that no order explains, if a search found that. */
   readonly unexplained: readonly number[];
   /** A value that was read and that several transactions wrote, if it leaves levels undecided. */
@@ -35,7 +36,7 @@ const BUDGET: Budget = { moves: 300_000, bytes: 200_000_000 };
  * @param initial the initial value of each register; empty by default
  * @throws UserError for an invalid history
  */
-export function judgeTransactions(history: TransactionHistory, initial?: Value): Judgment {
+export function judgeTransactions(history: TransactionHistory, initial?: Value): TransactionJudgment {
   const keys = new Set(history.flatMap(({ operations }) => operations.map(({ key }) => key)));
   const initialValues = new Map(initial === undefined ? [] : [...keys].map((key) => [key, initial]));
   const inferred = checkTransactions(history, { initialValues });
@@ -74,7 +75,7 @@ function search(
   verdict: TransactionVerdict,
   history: TransactionHistory,
   initialValues: ReadonlyMap<Key, Value>,
-): Judgment {
+): TransactionJudgment {
   const repeated = repeatedIn(history, initialValues);
   const isOpen = (level: Level) => !verdict.ruledOut.includes(level);
   const strict = isOpen('strict-serializable') ? findOrder(history, initialValues, true) : undefined;

@@ -6,7 +6,7 @@
 import type { NodeId } from '../../sim/process.ts';
 import { MILLISECOND, type Micros } from '../../sim/time.ts';
 import type { Command } from '../commands.ts';
-import { NO_DATA, type Call, type Outcome, type Request } from '../messages.ts';
+import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
 import type { Reading } from './component.ts';
 import type { Job, Progress } from './job.ts';
 import type { Site } from './site.ts';
@@ -96,7 +96,7 @@ export class Cache extends Station {
     else this.load(progress, []);
   }
 
-  protected override finish(progress: Progress, outcome: Outcome): void {
+  protected override finish(progress: Progress, outcome: ReplyStatus): void {
     const { request, purpose } = progress.job.call;
     if (outcome === 'yes' && purpose === 'call') this.put(this.keyOf(request), Math.max(0, progress.version));
     if (outcome !== 'yes' && this.settings.writeBehind && this.writes(request)) this.keep(progress.job);

@@ -7,7 +7,7 @@ import { SECOND, type Micros } from '../../sim/time.ts';
 import type { Containment } from '../design.ts';
 import { KINDS } from '../kinds.ts';
 import type { ArrowSecond } from '../measurements.ts';
-import { NO_DATA, type Call, type Outcome, type Reply } from '../messages.ts';
+import { NO_DATA, type Call, type Reply, type ReplyStatus } from '../messages.ts';
 import type { CallSettings } from '../settings.ts';
 import { Gauge } from '../../queueing/gauge.ts';
 import type { Progress } from './job.ts';
@@ -25,7 +25,7 @@ export interface Attempt {
   readonly generation: Generation;
 }
 
-export type OnEnd = (callee: Callee, attempt: Attempt, outcome: Outcome, version: number) => void;
+export type OnEnd = (callee: Callee, attempt: Attempt, outcome: ReplyStatus, version: number) => void;
 
 /** How long a callee must be silent before its caller checks on it, and how often it does. */
 const PROBE_INTERVAL: Micros = SECOND;
@@ -176,7 +176,7 @@ export class Callee extends Stateful {
     return true;
   }
 
-  private end(attempt: Attempt, outcome: Outcome, version: number): void {
+  private end(attempt: Attempt, outcome: ReplyStatus, version: number): void {
     const { state, settings } = this;
     const now = this.site.context.now();
     state.attempts.delete(attempt.call.id);

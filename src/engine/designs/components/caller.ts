@@ -4,21 +4,21 @@ import type { NodeId } from '../../sim/process.ts';
 import { Stateful, type Parts } from '../../sim/stateful.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import type { Kind } from '../kinds.ts';
-import { NO_DATA, type Call, type Outcome, type Request } from '../messages.ts';
+import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
 import type { Hop, Step } from '../routes.ts';
 import { Callee, type Attempt } from './callee.ts';
 import type { Progress } from './job.ts';
 import { Relay } from './relay.ts';
 import type { Site } from './site.ts';
 
-export type OnResult = (progress: Progress, outcome: Outcome, version: number) => void;
+export type OnResult = (progress: Progress, outcome: ReplyStatus, version: number) => void;
 
 /** Calls that are made in parallel, and what those that have ended have brought. */
 interface Batch {
   /** At the last of its steps. */
   readonly progress: Progress;
   readonly open: number;
-  readonly outcome: Outcome;
+  readonly outcome: ReplyStatus;
   readonly version: number;
 }
 
@@ -126,7 +126,7 @@ export class Caller extends Stateful {
     }
   }
 
-  private onResult(progress: Progress, outcome: Outcome, version: number): void {
+  private onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
     if (progress.batch === undefined) return this.onStepDone(progress, outcome, version);
     const { batches } = this.state;
     const before = batches.get(progress.batch)!;
@@ -158,7 +158,7 @@ export class Caller extends Stateful {
     return alive.find(({ share }) => (left -= share) < 0) ?? alive[0]!;
   }
 
-  private onEnd(callee: Callee, attempt: Attempt, outcome: Outcome, version: number): void {
+  private onEnd(callee: Callee, attempt: Attempt, outcome: ReplyStatus, version: number): void {
     const { progress, call } = attempt;
     if (this.site.part.outboxes.includes(callee.node)) return this.relays.get(callee.node)!.onEnd(attempt, outcome);
     if (outcome === 'yes') return this.onResult(progress, outcome, version);

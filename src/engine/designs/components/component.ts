@@ -5,7 +5,14 @@ import type { Parts } from '../../sim/stateful.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import { commandsOf, readCommand, type Command } from '../commands.ts';
 import { recordSecond, type Second } from '../measurements.ts';
-import { NO_DATA, type Call, type DesignMessage, type DesignNote, type Outcome, type Request } from '../messages.ts';
+import {
+  NO_DATA,
+  type Call,
+  type DesignMessage,
+  type DesignNote,
+  type ReplyStatus,
+  type Request,
+} from '../messages.ts';
 import { isTaken, type Step } from '../routes.ts';
 import type { Settings } from '../settings.ts';
 import { Caller } from './caller.ts';
@@ -89,7 +96,7 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
 
   protected abstract onCall(from: NodeId, call: Call): void;
   /** The job has come to the end of its route, or has failed on it. */
-  protected abstract finish(progress: Progress, outcome: Outcome): void;
+  protected abstract finish(progress: Progress, outcome: ReplyStatus): void;
   protected abstract obey(command: Command): void;
   /** What has happened since the last call. */
   protected abstract read(): Reading;
@@ -113,7 +120,7 @@ export abstract class Component extends Actor<DesignMessage, DesignNote> {
     else this.caller.call(progress);
   }
 
-  protected onResult(progress: Progress, outcome: Outcome, version: number): void {
+  protected onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
     const { call } = progress.job;
     const { purpose, isOptional } = this.routeOf(call)[progress.step]!;
     if (outcome === 'yes' || isOptional)

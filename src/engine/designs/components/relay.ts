@@ -5,7 +5,7 @@
 import { FifoQueue } from '../../queueing/fifo-queue.ts';
 import { Stateful, type Parts } from '../../sim/stateful.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
-import type { Call, Outcome, Request } from '../messages.ts';
+import type { Call, ReplyStatus, Request } from '../messages.ts';
 import type { Callee } from './callee.ts';
 import type { Progress } from './job.ts';
 import type { Site } from './site.ts';
@@ -48,7 +48,7 @@ export class Relay extends Stateful {
     this.send();
   }
 
-  onEnd({ call, progress }: Change, outcome: Outcome): void {
+  onEnd({ call, progress }: Change, outcome: ReplyStatus): void {
     const { state } = this;
     if (outcome === 'yes') {
       this.record(call, null);

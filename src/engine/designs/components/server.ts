@@ -7,7 +7,7 @@ import type { Parts } from '../../sim/stateful.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../sim/time.ts';
 import type { Command } from '../commands.ts';
 import { KINDS } from '../kinds.ts';
-import { NO_DATA, type Call, type Outcome } from '../messages.ts';
+import { NO_DATA, type Call, type ReplyStatus } from '../messages.ts';
 import { SETTINGS } from '../settings.ts';
 import type { Reading } from './component.ts';
 import { Connections, HERD_INTERVAL } from './connections.ts';
@@ -111,7 +111,7 @@ export class Server extends Station {
     this.proceed(progress);
   }
 
-  protected override reply(job: Job, outcome: Outcome, found: number): void {
+  protected override reply(job: Job, outcome: ReplyStatus, found: number): void {
     const { servers } = this.state;
     if (this.isHerd(job)) this.connections.end(this.clientsIn(job), outcome === 'yes');
     else super.reply(job, outcome, found, servers === this.settings.servers ? undefined : servers);

@@ -3,7 +3,7 @@ import type { NodeId } from '../../sim/process.ts';
 import type { Parts } from '../../sim/stateful.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Command } from '../commands.ts';
-import { NO_DATA, type Call, type Outcome, type Refusal, type Reply, type Request } from '../messages.ts';
+import { NO_DATA, type Call, type Refusal, type Reply, type ReplyStatus, type Request } from '../messages.ts';
 import { showsWrites } from '../plan.ts';
 import { Component, type Reading } from './component.ts';
 import { Hardware } from './hardware.ts';
@@ -176,12 +176,12 @@ export abstract class Station extends Component {
   /** The job ends without an answer. */
   protected onLost(_job: Job): void {}
 
-  protected override onResult(progress: Progress, outcome: Outcome, version: number): void {
+  protected override onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
     if (this.isLost(progress.job)) this.drop(progress);
     else super.onResult(progress, outcome, version);
   }
 
-  protected finish(progress: Progress, outcome: Outcome): void {
+  protected finish(progress: Progress, outcome: ReplyStatus): void {
     this.reply(progress.job, outcome, progress.version);
     this.release(progress);
   }
@@ -205,7 +205,7 @@ export abstract class Station extends Component {
     return reading;
   }
 
-  protected reply({ call, from, straggle = 0 }: Job, outcome: Outcome, found: number, servers?: number): void {
+  protected reply({ call, from, straggle = 0 }: Job, outcome: ReplyStatus, found: number, servers?: number): void {
     const { id, request, deadline, purpose } = call;
     const version = this.showsWrites || purpose === 'lookup' ? found : NO_DATA;
     if (deadline === null) return;

@@ -6,7 +6,7 @@ import { SECOND } from '../../sim/time.ts';
 import type { Command } from '../commands.ts';
 import { bucketOf } from '../histogram.ts';
 import type { Endings } from '../measurements.ts';
-import { NO_DATA, type Call, type Outcome, type Request } from '../messages.ts';
+import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
 import { storesOf } from '../plan.ts';
 import { Component, type Reading } from './component.ts';
 import type { Progress } from './job.ts';
@@ -58,7 +58,7 @@ export class Users extends Component {
     if (deadline !== null) this.context.send(from, { type: 'reply', id, request, outcome: 'yes', version: NO_DATA });
   }
 
-  protected finish({ job, version }: Progress, outcome: Outcome): void {
+  protected finish({ job, version }: Progress, outcome: ReplyStatus): void {
     const { state, context } = this;
     const { request } = job.call;
     this.tallies[request.kind]!.count(outcome, Math.max(0, context.now() - request.at));
@@ -138,7 +138,7 @@ export class Users extends Component {
 class Tally extends Stateful {
   state = emptyTally();
 
-  count(outcome: Outcome, duration: number): void {
+  count(outcome: ReplyStatus, duration: number): void {
     const { state } = this;
     state[outcome]++;
     if (outcome === 'no') return;

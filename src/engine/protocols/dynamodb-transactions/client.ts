@@ -3,7 +3,7 @@ import { Actor } from '../../sim/actor.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
 import { BATCH, TRANSACTION_ACTIONS } from '../dynamodb/limits.ts';
 import { nameOf, parseCall, type Call } from './commands.ts';
-import type { Outcome, TransactionMessage, TransactionNote } from './messages.ts';
+import type { ItemResult, TransactionMessage, TransactionNote } from './messages.ts';
 
 interface VolatileState {
   /** Unanswered requests by number. */
@@ -62,7 +62,7 @@ export class Application extends Actor<TransactionMessage, TransactionNote> {
 }
 
 /** For example `seat anna, payment nothing`, `done`, or the exception that the application gets. */
-function resultOf({ mode, actions }: Call, outcomes: readonly Outcome[]): string {
+function resultOf({ mode, actions }: Call, outcomes: readonly ItemResult[]): string {
   const failed = outcomes.find(({ reason }) => reason !== 'None');
   const isProcessed = (place: number): boolean => outcomes[place]?.reason === 'None';
   if (failed && mode === 'transaction')

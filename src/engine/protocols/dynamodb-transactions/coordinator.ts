@@ -12,7 +12,7 @@ import { budgetOf, unitsOf, type Budget, type Operation } from '../dynamodb/capa
 import { BURST_SECONDS } from '../dynamodb/limits.ts';
 import { TokenBucket } from '../dynamodb/token-bucket.ts';
 import type { Call } from './commands.ts';
-import { leaderOf, type Outcome, type Reason, type TransactionMessage, type TransactionNote } from './messages.ts';
+import { leaderOf, type ItemResult, type Reason, type TransactionMessage, type TransactionNote } from './messages.ts';
 
 export interface CoordinatorOptions {
   readonly leaders: readonly NodeId[];
@@ -35,10 +35,10 @@ export interface Task {
   readonly askedAt: Micros;
   readonly phase: 'carrying-out' | 'preparing' | 'committing' | 'cancelling';
   /** The results of a read transaction's first round; null during that round. */
-  readonly found: readonly Outcome[] | null;
+  readonly found: readonly ItemResult[] | null;
   /** The leaders that haven't answered yet. */
   readonly waitsFor: readonly NodeId[];
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly ItemResult[];
 }
 
 type Tasks = Readonly<Record<number, Task>>;
@@ -281,6 +281,6 @@ function isDecided({ phase }: Task): boolean {
   return phase === 'committing' || phase === 'cancelling';
 }
 
-function refused(place: number, reason: Reason): Outcome {
+function refused(place: number, reason: Reason): ItemResult {
   return { place, reason, value: null, version: 0 };
 }

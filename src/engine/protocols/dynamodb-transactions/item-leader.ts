@@ -7,7 +7,7 @@ import { Actor } from '../../sim/actor.ts';
 import type { NodeId } from '../../sim/process.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import type { Put } from './commands.ts';
-import type { Outcome, Reason, TransactionMessage, TransactionNote } from './messages.ts';
+import type { ItemResult, Reason, TransactionMessage, TransactionNote } from './messages.ts';
 
 export interface Item {
   readonly value: string;
@@ -45,7 +45,7 @@ export class ItemLeader extends Actor<TransactionMessage, TransactionNote> {
   }
 
   private onCarryOut(coordinator: NodeId, { task, round, isTransaction, actions }: MessageOf<'carry-out'>): void {
-    const outcomes = actions.map((action): Outcome => {
+    const outcomes = actions.map((action): ItemResult => {
       const { key, place } = action;
       // Nothing delays a single read. It returns the last committed value.
       const reason =
@@ -71,7 +71,7 @@ export class ItemLeader extends Actor<TransactionMessage, TransactionNote> {
   private onPrepare(coordinator: NodeId, { task, at, actions }: MessageOf<'prepare'>): void {
     const { context } = this;
     const accepted: [key: string, pending: Pending][] = [];
-    const outcomes = actions.map((put): Outcome => {
+    const outcomes = actions.map((put): ItemResult => {
       const isLate = at <= this.versionOf(put.key);
       const reason = isLate ? 'TransactionConflict' : this.refusalOf(coordinator, put, task);
       if (reason === 'None') accepted.push([put.key, { task, at, put }]);

@@ -14,7 +14,8 @@ export type Reason =
 /** Its position in the request. */
 type Placed<Kind> = Kind & { readonly place: number };
 
-export interface Outcome {
+/** The result of one action on an item. */
+export interface ItemResult {
   readonly place: number;
   readonly reason: Reason;
   /** The value that a read found; null if there is no item, and for writes. */
@@ -25,7 +26,7 @@ export interface Outcome {
 
 export type TransactionMessage =
   | { readonly type: 'request'; readonly serial: number; readonly call: Call }
-  | { readonly type: 'response'; readonly serial: number; readonly outcomes: readonly Outcome[] }
+  | { readonly type: 'response'; readonly serial: number; readonly outcomes: readonly ItemResult[] }
   /** Single actions, and the reads of a transaction, which take two rounds. */
   | {
       readonly type: 'carry-out';
@@ -38,11 +39,11 @@ export type TransactionMessage =
       readonly type: 'carried-out';
       readonly task: number;
       readonly round: number;
-      readonly outcomes: readonly Outcome[];
+      readonly outcomes: readonly ItemResult[];
     }
   /** The two phases of a write transaction. */
   | { readonly type: 'prepare'; readonly task: number; readonly at: Micros; readonly actions: readonly Placed<Put>[] }
-  | { readonly type: 'prepared'; readonly task: number; readonly outcomes: readonly Outcome[] }
+  | { readonly type: 'prepared'; readonly task: number; readonly outcomes: readonly ItemResult[] }
   | { readonly type: 'finish'; readonly task: number; readonly commits: boolean }
   | { readonly type: 'finished'; readonly task: number }
   /** A transaction has been pending on a leader for a long time, and the leader asks for its outcome. */

@@ -4,7 +4,7 @@ import type { Context, NodeId } from '../../sim/process.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import { budgetOf, unitsOf, type Operation } from './capacity.ts';
 import { total } from './key-space.ts';
-import type { DynamoMessage, DynamoNote, Outcome, Reason } from './messages.ts';
+import type { BatchResult, DynamoMessage, DynamoNote, Reason } from './messages.ts';
 import type { Past } from '../past.ts';
 import { changedBy, flowsOf, type Workload } from './workload.ts';
 
@@ -111,7 +111,7 @@ export class DynamoClient extends Actor<DynamoMessage, DynamoNote, ClientOptions
   }
 }
 
-function withOutcome(second: Second, { served, throttled, reason, sample }: Outcome, now: Micros): Second {
+function withOutcome(second: Second, { served, throttled, reason, sample }: BatchResult, now: Micros): Second {
   return {
     ...second,
     served: second.served + served,

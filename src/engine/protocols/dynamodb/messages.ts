@@ -25,7 +25,7 @@ export interface Batch {
 }
 
 /** The result of a batch, or of a part of it. */
-export interface Outcome {
+export interface BatchResult {
   readonly client: NodeId;
   readonly second: number;
   readonly budget: Budget;
@@ -39,7 +39,7 @@ export interface Outcome {
 
 export type DynamoMessage =
   | ({ readonly type: 'requests' } & Batch)
-  | ({ readonly type: 'responses' } & Outcome)
+  | ({ readonly type: 'responses' } & BatchResult)
   /** A router asks admission control for the units of a batch. */
   | {
       readonly type: 'unit-request';

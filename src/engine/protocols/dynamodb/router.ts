@@ -7,7 +7,7 @@ import type { Context, NodeId } from '../../sim/process.ts';
 import { exp } from '../../sim/math.ts';
 import type { Budget } from './capacity.ts';
 import { includes, scaled, total, within, type Span } from './key-space.ts';
-import type { Batch, DynamoMessage, DynamoNote, Outcome } from './messages.ts';
+import type { Batch, BatchResult, DynamoMessage, DynamoNote } from './messages.ts';
 
 interface Placement extends Span {
   readonly node: NodeId;
@@ -172,14 +172,14 @@ export class RequestRouter extends Actor<DynamoMessage, DynamoNote, RouterOption
     }
   }
 
-  private onResponses(outcome: Outcome): void {
+  private onResponses(outcome: BatchResult): void {
     const { budget, units, throttled } = outcome;
     if (this.options.admissionControl !== null)
       this.state.spare = { ...this.state.spare, [budget]: this.state.spare[budget] + throttled * units };
     this.respond(outcome);
   }
 
-  private respond({ client, second, budget, units, served, throttled, reason, sample }: Outcome): void {
+  private respond({ client, second, budget, units, served, throttled, reason, sample }: BatchResult): void {
     this.context.send(client, { type: 'responses', client, second, budget, units, served, throttled, reason, sample });
   }
 }

@@ -8,7 +8,7 @@ import type { Parts } from '../../sim/stateful.ts';
 import { MINUTE } from '../../sim/time.ts';
 import type { Budget } from './capacity.ts';
 import { includes, scaled, total, within } from './key-space.ts';
-import type { Batch, DynamoMessage, DynamoNote, Outcome, Reason } from './messages.ts';
+import type { Batch, BatchResult, DynamoMessage, DynamoNote, Reason } from './messages.ts';
 import { Partition, type PartitionOptions, type Range } from './partition.ts';
 
 export interface StorageOptions extends PartitionOptions {
@@ -71,7 +71,7 @@ export class StorageNode extends Actor<DynamoMessage, DynamoNote, StorageOptions
     let served = 0;
     let throttled = 0;
     let reason: Reason | null = null;
-    let sample: Outcome['sample'] = null;
+    let sample: BatchResult['sample'] = null;
     for (const partition of this.partitions) {
       const flows = scaled(within(batch.flows, partition.range), units);
       if (flows.length === 0) continue;

@@ -15,7 +15,8 @@ export interface Arrow {
   readonly meaning: string;
 }
 
-export interface Finding {
+/** An anomaly, and the transactions that take part in it. */
+export interface IsolationAnomaly {
   readonly phenomenon: Phenomenon;
   readonly transactions: readonly TransactionId[];
   /** The cycle, or the part of it that matters. */
@@ -25,8 +26,9 @@ export interface Finding {
   readonly rulesOut: readonly Level[];
 }
 
-export interface Verdict {
-  readonly findings: readonly Finding[];
+/** The anomalies of a run, and the isolation levels that it rules out. */
+export interface IsolationVerdict {
+  readonly findings: readonly IsolationAnomaly[];
   /** The isolation levels that can't explain what the transactions read. */
   readonly ruledOut: readonly Level[];
 }
@@ -42,18 +44,18 @@ const NAMES: Readonly<Partial<Record<AnomalyName, Phenomenon>>> = {
 };
 
 /** Caches the latest verdict: the panel and the monitor ask after every step, but few steps change anything. */
-let latest: { readonly steps: string; readonly verdict: Verdict } | undefined;
+let latest: { readonly steps: string; readonly verdict: IsolationVerdict } | undefined;
 
-export function judge(steps: Steps, firstRows: Readonly<Record<Key, number>>): Verdict {
+export function judge(steps: Steps, firstRows: Readonly<Record<Key, number>>): IsolationVerdict {
   const text = JSON.stringify([firstRows, steps]);
   if (latest?.steps !== text) latest = { steps: text, verdict: examine(steps, firstRows) };
   return latest.verdict;
 }
 
-function examine(steps: Steps, firstRows: Readonly<Record<Key, number>>): Verdict {
+function examine(steps: Steps, firstRows: Readonly<Record<Key, number>>): IsolationVerdict {
   const { history, stepOf } = historyOf(steps, firstRows);
   const { anomalies, ruledOut, unexplained } = judgeTransactions(history);
-  const findings = anomalies.flatMap((anomaly): readonly Finding[] => {
+  const findings = anomalies.flatMap((anomaly): readonly IsolationAnomaly[] => {
     const phenomenon = phenomenonOf(anomaly);
     if (!phenomenon) return [];
     const arrows = anomaly.dependencies.flatMap(({ from, to, evidence, meaning }): readonly Arrow[] =>

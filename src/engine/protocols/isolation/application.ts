@@ -23,13 +23,14 @@ interface VolatileState {
   /** The latest result of a read; null before the first. */
   latest: number | null;
   /** How the last transaction ended. */
-  outcome: Outcome;
+  outcome: TransactionOutcome;
   /** The statements that the current transaction has executed. */
   done: readonly Statement[];
   results: ReadonlyMap<Range, number>;
 }
 
-export type Outcome = 'none' | 'committed' | 'refused' | 'rolled back' | 'unknown';
+/** How a transaction has ended, as far as the application knows. */
+export type TransactionOutcome = 'none' | 'committed' | 'refused' | 'rolled back' | 'unknown';
 
 export class Application extends Actor<IsolationMessage, IsolationNote> {
   state: VolatileState = {
@@ -113,7 +114,7 @@ export class Application extends Actor<IsolationMessage, IsolationNote> {
     this.proceed();
   }
 
-  private leave(outcome: Outcome): void {
+  private leave(outcome: TransactionOutcome): void {
     const { state } = this;
     state.done = [];
     state.results = new Map();

@@ -4,7 +4,7 @@
  * read was sent.
  */
 import type { NodeId } from '../../sim/process.ts';
-import { formatKeyValue, isKeyValue, type Outcome, type Reply, type Request } from './commands.ts';
+import { formatKeyValue, isKeyValue, type CommandResult, type Reply, type Request } from './commands.ts';
 import { StateMachine } from './state-machine.ts';
 
 /** The part of a client's state that is checked. */
@@ -29,7 +29,7 @@ interface Content {
 /** The result of a command when it was first executed, and its index in the log. */
 interface Executed {
   readonly index: number;
-  readonly result: Outcome;
+  readonly result: CommandResult;
 }
 
 /** The state of a client at its last check. */

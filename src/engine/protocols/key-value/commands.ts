@@ -28,12 +28,12 @@ export interface Request {
 }
 
 /** The result of executing a command. */
-export type Outcome =
+export type CommandResult =
   /** The key's value after the command; null if it was never written. */
   { readonly value: number | null } | { readonly session: SessionId } | { readonly refused: 'session-expired' };
 
 /** The answers to clients. Protocols may refuse requests for reasons of their own. */
-export type Reply = Outcome | { readonly done: true } | { readonly refused: string };
+export type Reply = CommandResult | { readonly done: true } | { readonly refused: string };
 
 /** The value that a command returned, if any. */
 export function valueIn(reply: Reply | undefined): number | undefined {

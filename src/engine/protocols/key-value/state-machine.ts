@@ -3,18 +3,18 @@
  * paper, section 8).
  */
 import { Stateful } from '../../sim/stateful.ts';
-import type { KeyValueCommand, Outcome, Request, SessionId } from './commands.ts';
+import type { CommandResult, KeyValueCommand, Request, SessionId } from './commands.ts';
 
 /** The memory of a client's session: the number and result of its latest command. */
 interface Session {
   readonly serial: number;
-  readonly result: Outcome;
+  readonly result: CommandResult;
 }
 
 /** A single value, or the memory of a single session. */
 export type StateRecord =
   | { readonly key: string; readonly value: number }
-  | { readonly session: SessionId; readonly serial: number; readonly result: Outcome };
+  | { readonly session: SessionId; readonly serial: number; readonly result: CommandResult };
 
 export interface StateMachineState {
   values: Map<string, number>;
@@ -22,7 +22,7 @@ export interface StateMachineState {
   sessions: Map<SessionId, Session>;
 }
 
-const SESSION_EXPIRED: Outcome = { refused: 'session-expired' };
+const SESSION_EXPIRED: CommandResult = { refused: 'session-expired' };
 
 export class StateMachine extends Stateful {
   state: StateMachineState = { values: new Map(), sessions: new Map() };
@@ -41,7 +41,7 @@ export class StateMachine extends Stateful {
    * Executes a committed request once. For a request that the session has seen before, it returns the earlier result.
    * @param index the request's index in the log
    */
-  apply({ session: id, serial, command }: Request, index: number): Outcome {
+  apply({ session: id, serial, command }: Request, index: number): CommandResult {
     if (command.op === 'register') return this.register(index);
     const session = this.state.sessions.get(id);
     if (!session && this.sessionLimit > 0) return SESSION_EXPIRED;
@@ -52,13 +52,13 @@ export class StateMachine extends Stateful {
   }
 
   /** The result of a request; undefined if it wasn't executed, or if the client has moved on since. */
-  resultOf(id: SessionId, serial: number): Outcome | undefined {
+  resultOf(id: SessionId, serial: number): CommandResult | undefined {
     const session = this.state.sessions.get(id);
     return session?.serial === serial ? session.result : undefined;
   }
 
   /** A key's value, for reads that aren't in the log. */
-  read(key: string): Outcome {
+  read(key: string): CommandResult {
     return { value: this.state.values.get(key) ?? null };
   }
 
@@ -89,8 +89,8 @@ export class StateMachine extends Stateful {
     }
   }
 
-  private register(index: number): Outcome {
-    const result: Outcome = { session: index };
+  private register(index: number): CommandResult {
+    const result: CommandResult = { session: index };
     this.remember(index, { serial: 0, result });
     return result;
   }
@@ -107,7 +107,7 @@ export class StateMachine extends Stateful {
     if (oldest !== undefined) this.state.sessions.delete(oldest);
   }
 
-  private execute(command: KeyValueCommand): Outcome {
+  private execute(command: KeyValueCommand): CommandResult {
     const { state } = this;
     const { op, key } = command;
     if (op === 'set') state.values.set(key, command.value);

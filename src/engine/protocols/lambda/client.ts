@@ -5,7 +5,7 @@ import type { Context, NodeId } from '../../sim/process.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import { amountIn } from '../amounts.ts';
 import { TICK } from './limits.ts';
-import type { LambdaMessage, LambdaNote, Outcome } from './messages.ts';
+import type { InvocationResults, LambdaMessage, LambdaNote } from './messages.ts';
 
 export interface ClientOptions {
   /** Requests per second. */
@@ -18,7 +18,7 @@ export interface ClientOptions {
   readonly offset: Micros;
 }
 
-interface VolatileState extends Omit<Outcome, 'batch'> {
+interface VolatileState extends Omit<InvocationResults, 'batch'> {
   readonly rate: number;
   readonly ticks: number;
   readonly batches: number;

@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { MINUTE, SECOND, type Micros } from '../../sim/time.ts';
 import { EventSource, type SourceOptions } from './event-source.ts';
 import { RETRY_DELAYS, THROTTLED_EVENT } from './limits.ts';
-import type { Group, LambdaMessage, Outcome } from './messages.ts';
+import type { Group, InvocationResults, LambdaMessage } from './messages.ts';
 
 export interface QueueOptions extends SourceOptions {
   /** How often to retry an event on which the function failed, at most twice. */
@@ -87,7 +87,7 @@ export class EventQueue extends EventSource<DurableState, QueueOptions> {
   }
 
   /** Failed and throttled events wait as new entries. The rest of the old entry is still in progress. */
-  private settle({ batch, succeeded, failed, throttled }: Outcome): void {
+  private settle({ batch, succeeded, failed, throttled }: InvocationResults): void {
     const entry = this.stored.entries.find((each) => each.batch === batch);
     if (!entry) return;
     const now = this.context.now();

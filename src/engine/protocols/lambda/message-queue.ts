@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { MINUTE, type Micros } from '../../sim/time.ts';
 import { EventSource, type SourceOptions } from './event-source.ts';
 import { MESSAGES_PER_BATCH, POLLED_BATCHES, THROTTLED_RETRY, TICK } from './limits.ts';
-import type { LambdaMessage, Outcome } from './messages.ts';
+import type { InvocationResults, LambdaMessage } from './messages.ts';
 
 export interface MessageQueueOptions extends SourceOptions {
   /** How long a received message stays hidden. */
@@ -211,7 +211,7 @@ export class MessageQueue extends EventSource<DurableState, MessageQueueOptions>
    * Deletes only successful messages. Failed ones stay hidden until their time is over, throttled ones are tried again.
    * Either way, Lambda backs off and works on fewer batches at the same time.
    */
-  private settle({ batch, succeeded, failed, throttled }: Outcome): void {
+  private settle({ batch, succeeded, failed, throttled }: InvocationResults): void {
     const { deliveries, handled, polling } = this.stored;
     const delivery = deliveries.find(
       ({ call, batches, retryAt }) => call === batch && batches > 0 && retryAt === undefined,

@@ -24,7 +24,7 @@ export interface Invocations extends Group {
 }
 
 /** The results of part of a batch. */
-export interface Outcome {
+export interface InvocationResults {
   readonly batch: number;
   readonly succeeded: number;
   readonly failed: number;
@@ -35,7 +35,7 @@ export type LambdaMessage =
   /** To a queue or a stream, which is responsible for the events from then on. */
   | ({ readonly type: 'events' } & Group)
   | ({ readonly type: 'invocations' } & Invocations)
-  | ({ readonly type: 'responses' } & Outcome)
+  | ({ readonly type: 'responses' } & InvocationResults)
   /** One for each invocation of a run. */
   | { readonly type: 'queries'; readonly run: number; readonly count: number }
   /** How long each query takes. */

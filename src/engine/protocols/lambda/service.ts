@@ -11,7 +11,7 @@ import { concurrencyLeft, environmentsFor, fairPart, place } from './concurrency
 import type { Run } from './environments.ts';
 import { LambdaFunction } from './function.ts';
 import { SYNCHRONOUS_REQUEST, UNRESERVED } from './limits.ts';
-import type { Invocations, LambdaMessage, LambdaNote, Outcome } from './messages.ts';
+import type { InvocationResults, Invocations, LambdaMessage, LambdaNote } from './messages.ts';
 
 interface FunctionOptions {
   /** How long an invocation takes, not counting its query. */
@@ -212,7 +212,7 @@ export class LambdaService extends Actor<LambdaMessage, LambdaNote, ServiceOptio
     this.answer(caller, { batch, succeeded, failed, throttled: 0 });
   }
 
-  private answer(caller: NodeId, outcome: Outcome): void {
+  private answer(caller: NodeId, outcome: InvocationResults): void {
     this.context.send(caller, { type: 'responses', ...outcome });
   }
 

@@ -6,7 +6,7 @@ import type { NodeId } from '../../sim/process.ts';
 import { SECOND, type Micros } from '../../sim/time.ts';
 import { EventSource, type SourceOptions } from './event-source.ts';
 import { RECORDS_PER_BATCH } from './limits.ts';
-import type { LambdaMessage, Outcome } from './messages.ts';
+import type { InvocationResults, LambdaMessage } from './messages.ts';
 
 /**
  * How to handle a batch on which the function fails: retry it until its records expire, retry it a few times, or split
@@ -180,7 +180,7 @@ export class Stream extends EventSource<DurableState, StreamOptions> {
     this.call(made, 1, badShard.parts[0]!.bad !== null);
   }
 
-  private settle({ batch, succeeded, failed, throttled }: Outcome): void {
+  private settle({ batch, succeeded, failed, throttled }: InvocationResults): void {
     const { badShard, calls } = this.stored;
     if (badShard?.call === batch)
       return throttled > 0

@@ -2,7 +2,7 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
 import { RetryingClient, type ClientOptions } from '../key-value/client.ts';
-import { inventCommand, readKeyValue, type KeyValueCommand, type Outcome } from '../key-value/commands.ts';
+import { inventCommand, readKeyValue, type CommandResult, type KeyValueCommand } from '../key-value/commands.ts';
 import type { MultiPaxosMessage, MultiPaxosNote } from './messages.ts';
 
 /** The commands that users may type, in words. */
@@ -13,7 +13,7 @@ export class MultiPaxosClient extends RetryingClient<
   MultiPaxosNote,
   ClientOptions,
   KeyValueCommand,
-  Outcome
+  CommandResult
 > {
   /** Clients start with different servers. */
   constructor(context: Context<MultiPaxosMessage, MultiPaxosNote>, options: ClientOptions) {

@@ -6,7 +6,13 @@ import type { Invariant, NodeView, WorldView } from '../../check/search/model.ts
 import { entriesIn } from '../../sim/storage.ts';
 import type { MultiPaxosClient } from './client.ts';
 import type { Entry, MultiPaxosMessage } from './messages.ts';
-import { Chosen, findingIn, MULTI_PAXOS_PROPERTIES, type Finding, type MultiPaxosPropertyId } from './properties.ts';
+import {
+  Chosen,
+  findingIn,
+  MULTI_PAXOS_PROPERTIES,
+  type MultiPaxosPropertyId,
+  type PropertyViolation,
+} from './properties.ts';
 import type { CapturedServer } from './server.ts';
 
 type World = WorldView<MultiPaxosMessage>;
@@ -14,7 +20,7 @@ type World = WorldView<MultiPaxosMessage>;
 /** The combined evidence from all disks. */
 interface Evidence {
   readonly chosen: Chosen;
-  readonly conflict: Finding | undefined;
+  readonly conflict: PropertyViolation | undefined;
 }
 
 /** A cache, by what is chosen at each node. A search asks for the same few combinations again and again. */
@@ -44,7 +50,7 @@ function chosenBy({ disk }: NodeView): readonly Entry[] {
 
 function gather(nodes: readonly NodeView[]): Evidence {
   const chosen = new Chosen();
-  let conflict: Finding | undefined;
+  let conflict: PropertyViolation | undefined;
   for (const node of nodes)
     for (const { slot, value } of chosenBy(node)) conflict ??= chosen.add(node.name, slot, value);
   return { chosen, conflict };
@@ -68,7 +74,7 @@ function isPartial(nodes: readonly NodeView[], chosen: Chosen): boolean {
   });
 }
 
-function checkServers(world: World): Finding | undefined {
+function checkServers(world: World): PropertyViolation | undefined {
   const { chosen } = evidenceOf(world);
   const partial = isPartial(world.nodes, chosen);
   for (const node of world.nodes) {
@@ -98,7 +104,7 @@ function recordsOf({ replica }: CapturedServer) {
   ];
 }
 
-function checkPromises({ nodes, messages }: World): Finding | undefined {
+function checkPromises({ nodes, messages }: World): PropertyViolation | undefined {
   for (const { from, message } of messages) {
     if (message.type !== 'Promise' && message.type !== 'Accepted') continue;
     const node = nodes[from];
@@ -121,7 +127,7 @@ function checkPromises({ nodes, messages }: World): Finding | undefined {
   return undefined;
 }
 
-function checkAnswers(world: World): Finding | undefined {
+function checkAnswers(world: World): PropertyViolation | undefined {
   const { chosen } = evidenceOf(world);
   for (const node of world.nodes) {
     const answered = clientIn(node)?.answered;
@@ -147,7 +153,7 @@ function checkAnswers(world: World): Finding | undefined {
   return undefined;
 }
 
-const CHECKS: readonly (readonly [MultiPaxosPropertyId, (world: World) => Finding | undefined])[] = [
+const CHECKS: readonly (readonly [MultiPaxosPropertyId, (world: World) => PropertyViolation | undefined])[] = [
   ['promises', checkPromises],
   ['agreement', (world) => evidenceOf(world).conflict],
   ['garbage', checkServers],

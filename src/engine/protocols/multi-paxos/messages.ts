@@ -4,7 +4,7 @@
  * Complex", ACM Computing Surveys 2015.
  */
 import type { NodeId } from '../../sim/process.ts';
-import type { KeyValueCommand, Outcome, Request } from '../key-value/commands.ts';
+import type { CommandResult, KeyValueCommand, Request } from '../key-value/commands.ts';
 import type { StateRecord } from '../key-value/state-machine.ts';
 
 /** Ballots count from 1, and each belongs to one server; 0 is before the first. */
@@ -75,7 +75,7 @@ export type MultiPaxosMessage =
   | {
       readonly type: 'ClientReply';
       readonly serial: number;
-      readonly result: Outcome | null;
+      readonly result: CommandResult | null;
       readonly leader: NodeId | null;
     };
 
@@ -128,5 +128,5 @@ export type MultiPaxosNote =
       readonly note: 'completed';
       readonly serial: number;
       readonly command: KeyValueCommand;
-      readonly result: Outcome;
+      readonly result: CommandResult;
     };

@@ -1,6 +1,6 @@
 /** What the parts of a Multi-Paxos server share, and what each may ask of the others. */
 import type { Context, NodeId } from '../../sim/process.ts';
-import type { Outcome } from '../key-value/commands.ts';
+import type { CommandResult } from '../key-value/commands.ts';
 import type { StateMachine } from '../key-value/state-machine.ts';
 import type { SlotLog } from './log.ts';
 import type { Ballot, Entry, MultiPaxosMessage, MultiPaxosNote, Report, Role, Slot, Value } from './messages.ts';
@@ -33,7 +33,7 @@ export interface Server {
   follow(leader: NodeId, ballot: Ballot): void;
   preempt(server: NodeId): void;
   force(): void;
-  answer(client: NodeId, serial: number, result: Outcome): void;
+  answer(client: NodeId, serial: number, result: CommandResult): void;
 }
 
 interface AcceptorPart {

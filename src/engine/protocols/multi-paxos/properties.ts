@@ -75,7 +75,8 @@ export const MULTI_PAXOS_PROPERTIES = {
 
 export type MultiPaxosPropertyId = keyof typeof MULTI_PAXOS_PROPERTIES;
 
-export interface Finding {
+/** A violated property of Multi-Paxos, and how it was violated. */
+export interface PropertyViolation {
   readonly property: MultiPaxosPropertyId;
   readonly message: string;
 }
@@ -106,7 +107,7 @@ export class Chosen {
   private readonly executed = new Map<string, Executed>();
 
   /** @returns what is wrong if another value was chosen in this slot before */
-  add(name: string, slot: Slot, value: Value): Finding | undefined {
+  add(name: string, slot: Slot, value: Value): PropertyViolation | undefined {
     const known = this.values.get(slot);
     if (known)
       return sameValue(known, value)
@@ -162,7 +163,7 @@ export class Chosen {
 export function findingIn(
   { name, executed, records, collected, covered }: Standing,
   chosen: Chosen,
-): Finding | undefined {
+): PropertyViolation | undefined {
   if (collected > covered)
     return {
       property: 'garbage',

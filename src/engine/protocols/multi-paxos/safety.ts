@@ -10,7 +10,7 @@ import { Answers, type AnswersState } from '../key-value/answers.ts';
 import { majority } from '../paxos/ballots.ts';
 import { MultiPaxosClient } from './client.ts';
 import type { Ballot, Entry, MultiPaxosMessage, Slot, Value } from './messages.ts';
-import { Chosen, describe, describeApart, findingIn, sameValue, type Finding } from './properties.ts';
+import { Chosen, describe, describeApart, findingIn, sameValue, type PropertyViolation } from './properties.ts';
 import { MultiPaxosServer } from './server.ts';
 
 /** A server's state when it was last checked. */
@@ -71,7 +71,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     return finding ? [{ ...finding, step: simulator.step }] : [];
   }
 
-  private find(node: Node<MultiPaxosMessage>, life: unknown): Finding | undefined {
+  private find(node: Node<MultiPaxosMessage>, life: unknown): PropertyViolation | undefined {
     if (life instanceof MultiPaxosServer) return life.state.damage === null ? this.check(node, life) : undefined;
     if (life instanceof MultiPaxosClient) {
       const [wrong] = this.answers.check(node.id, life.state);
@@ -80,7 +80,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     throw new TypeError(`${node.name} is no MultiPaxosServer: its state can't be checked.`);
   }
 
-  private check(node: Node<MultiPaxosMessage>, server: MultiPaxosServer): Finding | undefined {
+  private check(node: Node<MultiPaxosMessage>, server: MultiPaxosServer): PropertyViolation | undefined {
     const seen = this.seen[node.id] ?? NOTHING_SEEN;
     const { log } = node.disk;
     const { collected } = server.log.state;
@@ -96,7 +96,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
       collected,
     };
 
-    let finding: Finding | undefined;
+    let finding: PropertyViolation | undefined;
     // Go through all records even after a violation, because a worse one may follow from them.
     for (
       let position = seen.truncations === log.truncations ? Math.max(seen.length, log.start) : log.start;
@@ -126,7 +126,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     { ballot, log }: MultiPaxosServer,
     promised: Ballot,
     isNewLife: boolean,
-  ): Finding | undefined {
+  ): PropertyViolation | undefined {
     if (ballot < promised)
       return {
         property: 'promises',
@@ -150,7 +150,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     node: Node<MultiPaxosMessage>,
     { slot, ballot, value, chosen }: Entry,
     promised: Ballot,
-  ): Finding | undefined {
+  ): PropertyViolation | undefined {
     if (chosen) return this.learn({ name: node.name, slot, value });
     const conflict = this.vote({ node: node.id, slot, ballot, value });
     if (conflict || ballot >= promised) return conflict;
@@ -160,7 +160,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     };
   }
 
-  private vote(vote: Vote): Finding | undefined {
+  private vote(vote: Vote): PropertyViolation | undefined {
     const { node, slot, ballot, value } = vote;
     const request = value.kind === 'no-op' ? '' : `${value.request.client}/${value.request.serial}`;
     const key = `${slot}/${ballot}/${request}/${describe(value)}`;
@@ -179,7 +179,7 @@ export class MultiPaxosSafety implements Monitor<MultiPaxosMessage> {
     return undefined;
   }
 
-  private learn(learned: Learned): Finding | undefined {
+  private learn(learned: Learned): PropertyViolation | undefined {
     const { name, slot, value } = learned;
     const isNew = this.chosen.valueAt(slot) === undefined;
     const conflict = this.chosen.add(name, slot, value);

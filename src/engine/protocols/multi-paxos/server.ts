@@ -7,7 +7,7 @@
 import { Actor } from '../../sim/actor.ts';
 import type { Context, NodeId } from '../../sim/process.ts';
 import type { Parts } from '../../sim/stateful.ts';
-import type { Outcome } from '../key-value/commands.ts';
+import type { CommandResult } from '../key-value/commands.ts';
 import { majority } from '../paxos/ballots.ts';
 import { Acceptor } from './acceptor.ts';
 import { Candidacy } from './candidacy.ts';
@@ -165,7 +165,7 @@ export class MultiPaxosServer extends Actor<MultiPaxosMessage, MultiPaxosNote, M
     this.context.store.sync();
   }
 
-  answer(client: NodeId, serial: number, result: Outcome): void {
+  answer(client: NodeId, serial: number, result: CommandResult): void {
     this.context.send(client, { type: 'ClientReply', serial, result, leader: this.context.node });
   }
 }

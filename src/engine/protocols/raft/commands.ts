@@ -6,8 +6,8 @@ import {
   isKeyValue,
   readKeyValue,
   type Command,
+  type CommandResult,
   type KeyValueCommand,
-  type Outcome,
 } from '../key-value/commands.ts';
 import { sorted, type Group } from './quorum.ts';
 
@@ -30,7 +30,7 @@ interface SnapshotOrder {
 
 export type UserCommand = KeyValueCommand | Administration | SnapshotOrder;
 
-export type Result = Outcome | { readonly done: true } | { readonly refused: Refusal };
+export type Result = CommandResult | { readonly done: true } | { readonly refused: Refusal };
 
 export type Refusal =
   | 'session-expired'

@@ -3,7 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { Actor } from '../../sim/actor.ts';
 import type { NodeId } from '../../sim/process.ts';
 import type { Micros } from '../../sim/time.ts';
-import type { Details, OrderId, Outcome, SagaMessage, SagaNote } from './messages.ts';
+import type { Details, OrderId, SagaMessage, SagaNote, SagaOutcome } from './messages.ts';
 
 export interface CustomerOptions {
   /** The prefix of the customer's order names. */
@@ -15,7 +15,7 @@ export interface CustomerOptions {
 
 export interface Placed extends Details {
   readonly order: OrderId;
-  readonly standing: 'sent' | 'accepted' | Outcome;
+  readonly standing: 'sent' | 'accepted' | SagaOutcome;
 }
 
 export const BUY = 'buy';

@@ -16,13 +16,14 @@ export interface Details {
 export type Action = 'charge' | 'refund' | 'reserve' | 'release' | 'ship' | 'deduct';
 
 export type Refusal = 'card-declined' | 'out-of-stock' | 'unknown-address' | 'timeout';
-export type Outcome = 'completed' | 'cancelled';
+/** How a saga has ended. */
+export type SagaOutcome = 'completed' | 'cancelled';
 
 export type SagaMessage =
   // Between customers and the orchestrator.
   | ({ readonly type: 'order'; readonly order: OrderId } & Details)
   | { readonly type: 'accepted'; readonly order: OrderId }
-  | { readonly type: 'outcome'; readonly order: OrderId; readonly outcome: Outcome }
+  | { readonly type: 'outcome'; readonly order: OrderId; readonly outcome: SagaOutcome }
   // Between the orchestrator and the services.
   | Command
   | { readonly type: 'done'; readonly order: OrderId; readonly action: Action }
@@ -34,7 +35,7 @@ export type Command = { readonly [Type in Action]: { readonly type: Type; readon
 export type SagaRecord =
   | ({ readonly record: 'accepted'; readonly order: OrderId; readonly customer: NodeId } & Details)
   | { readonly record: 'done' | 'refused'; readonly order: OrderId; readonly action: Action }
-  | { readonly record: 'ended'; readonly order: OrderId; readonly outcome: Outcome };
+  | { readonly record: 'ended'; readonly order: OrderId; readonly outcome: SagaOutcome };
 
 /** An entry of a service's ledger: the action it took for an order, or why it refused. */
 export interface LedgerEntry {
@@ -45,10 +46,10 @@ export interface LedgerEntry {
 
 export type SagaNote =
   | { readonly note: 'ordered'; readonly order: OrderId }
-  | { readonly note: 'heard'; readonly order: OrderId; readonly outcome: Outcome }
+  | { readonly note: 'heard'; readonly order: OrderId; readonly outcome: SagaOutcome }
   | { readonly note: 'accepted'; readonly order: OrderId }
   | { readonly note: 'compensating'; readonly order: OrderId; readonly failed: Action; readonly why: Refusal }
-  | { readonly note: 'ended'; readonly order: OrderId; readonly outcome: Outcome }
+  | { readonly note: 'ended'; readonly order: OrderId; readonly outcome: SagaOutcome }
   | { readonly note: 'recovered'; readonly unfinished: number }
   /** By a service: it carried out a command, or refused it. */
   | { readonly note: 'did'; readonly order: OrderId; readonly action: Action }

@@ -7,7 +7,7 @@ import { Actor } from '../../sim/actor.ts';
 import type { NodeId } from '../../sim/process.ts';
 import type { Micros } from '../../sim/time.ts';
 import { readable } from './ledger.ts';
-import type { Action, Details, OrderId, Outcome, Refusal, SagaMessage, SagaNote, SagaRecord } from './messages.ts';
+import type { Action, Details, OrderId, Refusal, SagaMessage, SagaNote, SagaOutcome, SagaRecord } from './messages.ts';
 import { afterAction, nextAction, STEPS, type Saga, type Step } from './steps.ts';
 
 export interface OrchestratorOptions {
@@ -90,7 +90,7 @@ export class Orchestrator extends Actor<SagaMessage, SagaNote, OrchestratorOptio
     this.context.setTimer(`answer ${order}`, this.options.retryTimeout);
   }
 
-  private end(order: OrderId, customer: NodeId, outcome: Outcome): void {
+  private end(order: OrderId, customer: NodeId, outcome: SagaOutcome): void {
     this.write({ record: 'ended', order, outcome });
     this.context.cancelTimer(`answer ${order}`);
     this.context.note({ note: 'ended', order, outcome });

@@ -4,7 +4,7 @@ import { ENGINE_VERSION } from '../../../engine/sim/version.ts';
 import { countOf, sharesOf, WHOLE } from '../../../simulation/scenario/batch.ts';
 import { countOfPoints, type SweepResult } from '../../../simulation/scenario/sweep.ts';
 import type { Trial } from '../../../simulation/scenario/trial.ts';
-import { resultsOf, type Outcome, type Report, type ReportedSweep } from './outcome.ts';
+import { resultsOf, type Report, type ReportedSweep, type ScenarioOutcome } from './outcome.ts';
 import { UsageError } from '../usage-error.ts';
 
 const REPORT_FORMAT = 'distributed-systems-mastery/dsim-report';
@@ -163,7 +163,7 @@ function storedOutcome({
   story,
   words,
   shown,
-}: Outcome): StoredReport['scenarios'][number] {
+}: ScenarioOutcome): StoredReport['scenarios'][number] {
   return {
     file,
     title,
@@ -243,7 +243,7 @@ export function readReport(text: string, name: string): Report {
     scenarios.map(({ seeds }) => seeds),
     shard ?? WHOLE,
   );
-  const outcomes = scenarios.map(({ passed, ...scenario }, position): Outcome => {
+  const outcomes = scenarios.map(({ passed, ...scenario }, position): ScenarioOutcome => {
     const share = shares[position]!;
     const done = passed + scenario.failed.length;
     const told = [...scenario.failed, ...scenario.noted];

@@ -1,7 +1,7 @@
 /** The results of scenarios as JUnit XML, which continuous integration services can show. */
 import { countOf, seedsIn } from '../../../simulation/scenario/batch.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
-import { describeFailure, partsOf, type Outcome, type Part, type Report } from './outcome.ts';
+import { describeFailure, partsOf, type Part, type Report, type ScenarioOutcome } from './outcome.ts';
 
 /** One suite per scenario, one case per seed. */
 export function junitOf(report: Report): string {
@@ -37,12 +37,12 @@ function wordSuite({ outcomes, unshown }: Part): readonly string[] {
 }
 
 /** Two files may have the same title, and build servers would merge cases with the same name. */
-function nameAmong(outcomes: readonly Outcome[], { file, title, point }: Outcome): string {
+function nameAmong(outcomes: readonly ScenarioOutcome[], { file, title, point }: ScenarioOutcome): string {
   const isShared = outcomes.some((other) => other.title === title && other.file !== file);
   return [isShared ? `${title} in ${file}` : title, ...(point === '' ? [] : [`(${point})`])].join(' ');
 }
 
-function suiteOf({ file, share, failed, noted }: Outcome, name: string): readonly string[] {
+function suiteOf({ file, share, failed, noted }: ScenarioOutcome, name: string): readonly string[] {
   const reasons = new Map(failed.map(({ seed, failures }) => [seed, failures.map(describeFailure)]));
   const undecided = new Map(
     noted.filter(({ doubts }) => doubts.length > 0).map(({ seed, doubts }) => [seed, doubts.map(({ what }) => what)]),

@@ -3,7 +3,7 @@ import { messageOf } from '../../../shared/contract/errors.ts';
 import { joined, seedsIn, sharesOf, WHOLE } from '../../../simulation/scenario/batch.ts';
 import { readReport } from './json.ts';
 import type { MergeOptions } from './options.ts';
-import type { Outcome, Report } from './outcome.ts';
+import type { Report, ScenarioOutcome } from './outcome.ts';
 import { checkPlot, writeReports } from './reports.ts';
 import type { CommandContext } from '../command-context.ts';
 import { UsageError } from '../usage-error.ts';
@@ -53,7 +53,7 @@ function merged(reports: readonly NamedReport[]): Report {
   );
   const tallies = joined(first.outcomes.length, results);
   const firstFailed = tallies.findIndex(({ failed }) => failed.length > 0);
-  const outcomes = first.outcomes.map(({ file, title, point, digest, seeds, words }, position): Outcome => {
+  const outcomes = first.outcomes.map(({ file, title, point, digest, seeds, words }, position): ScenarioOutcome => {
     const tally = tallies[position]!;
     // A complete run keeps only its first failure, which is also the first one in its shard.
     const { run = null, story } =

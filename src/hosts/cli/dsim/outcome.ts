@@ -22,8 +22,8 @@ export interface Subject {
 
 export type PlacedWord = Pick<UsedWord, 'kind' | 'name'> & Position;
 
-/** `done` is smaller than the share if the run was stopped. */
-export interface Outcome extends Subject, Tally {
+/** The result of running a scenario with its seeds. `done` is smaller than the share if the run was stopped. */
+export interface ScenarioOutcome extends Subject, Tally {
   /** The seeds that belong to this shard. */
   readonly share: Stretch;
   /** The file with the first failing run; null if none was written. */
@@ -54,13 +54,13 @@ export interface ReportedSweep extends SweepSubject {
 
 export interface Report {
   readonly shard: Shard;
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly ScenarioOutcome[];
   readonly sweeps: readonly ReportedSweep[];
 }
 
 /** A scenario with the outcomes of all its points. */
 export interface Part {
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly ScenarioOutcome[];
   readonly result: SweepResult | undefined;
   /** Words that no run has shown. */
   readonly unshown: readonly (PlacedWord & Unshown)[];
@@ -79,7 +79,7 @@ export function partsOf(report: Report): readonly Part[] {
 }
 
 /** Empty until all runs are over, because the missing ones may still show these words. */
-function unshownAfter(outcomes: readonly Outcome[]): Part['unshown'] {
+function unshownAfter(outcomes: readonly ScenarioOutcome[]): Part['unshown'] {
   const areOver = outcomes.every(({ seeds, done }) => done === countOf(seeds));
   return areOver ? unshownOf(outcomes[0]?.words ?? [], outcomes) : [];
 }
@@ -88,7 +88,7 @@ export function hasPartFailed({ outcomes, unshown }: Part): boolean {
   return outcomes.some(({ failed }) => failed.length > 0) || unshown.some(({ isFailure }) => isFailure);
 }
 
-function outcomesOf(sweep: ReportedSweep, outcomes: readonly Outcome[]): readonly Outcome[] {
+function outcomesOf(sweep: ReportedSweep, outcomes: readonly ScenarioOutcome[]): readonly ScenarioOutcome[] {
   return outcomes.slice(sweep.first, sweep.first + countOfPoints(sweep));
 }
 

@@ -3,7 +3,7 @@ import { formatCount, formatTime } from '../../../simulation/catalog/kit/format.
 import { countOf, verdictIn, WHOLE, type Seeds, type Shard } from '../../../simulation/scenario/batch.ts';
 import { coverageLines, gapsIn, totalOf } from '../../../simulation/scenario/coverage.ts';
 import { tableLines, tablesOf } from '../../../simulation/scenario/plot/table.ts';
-import { describeFailure, hasPartFailed, partsOf, type Outcome, type Part, type Report } from './outcome.ts';
+import { describeFailure, hasPartFailed, partsOf, type Part, type Report, type ScenarioOutcome } from './outcome.ts';
 
 /** The most seeds, reasons and points to list per scenario. */
 const MAX_LISTED = 10;
@@ -25,15 +25,15 @@ function summaryOf(parts: readonly Part[]): string {
   return failed === 0 ? `${scenarios} passed.` : `${formatCount(failed)} of ${scenarios} failed.`;
 }
 
-function hasGaps(outcomes: readonly Outcome[]): boolean {
+function hasGaps(outcomes: readonly ScenarioOutcome[]): boolean {
   return gapsIn(totalOf(outcomes)).length > 0;
 }
 
-function hasFailures({ failed }: Outcome): boolean {
+function hasFailures({ failed }: ScenarioOutcome): boolean {
   return failed.length > 0;
 }
 
-function stoppedAfter(outcomes: readonly Outcome[]): string {
+function stoppedAfter(outcomes: readonly ScenarioOutcome[]): string {
   const done = outcomes.reduce((sum, outcome) => sum + outcome.done, 0);
   const all = outcomes.reduce((sum, { share }) => sum + countOf(share), 0);
   return `Interrupted after ${formatCount(done)} of ${counted(all, 'run')}; no files were written.`;
@@ -61,7 +61,7 @@ function sectionOf({ outcomes, result, unshown }: Part, shard: Shard): string {
   ].join('\n');
 }
 
-function linesOfPoints(outcomes: readonly Outcome[], shard: Shard, success: string): readonly string[] {
+function linesOfPoints(outcomes: readonly ScenarioOutcome[], shard: Shard, success: string): readonly string[] {
   const told = outcomes.filter(
     (outcome) => hasFailures(outcome) || isUndecided(outcome) || outcome.done < countOf(outcome.share),
   );
@@ -79,7 +79,7 @@ function linesOfPoints(outcomes: readonly Outcome[], shard: Shard, success: stri
 }
 
 /** @param success the text if nothing has failed */
-function linesOf(outcome: Outcome, shard: Shard, success: string): readonly string[] {
+function linesOf(outcome: ScenarioOutcome, shard: Shard, success: string): readonly string[] {
   const { seeds, share, done, failed, run } = outcome;
   const own = countOf(share);
   const isWhole = shard.of === WHOLE.of;
@@ -113,7 +113,7 @@ function linesOf(outcome: Outcome, shard: Shard, success: string): readonly stri
   ];
 }
 
-function storyLines({ story }: Outcome): readonly string[] {
+function storyLines({ story }: ScenarioOutcome): readonly string[] {
   if (!story) return [];
   const times = story.events.map(({ time }) => formatTime(time));
   const width = Math.max(...times.map(({ length }) => length));
@@ -123,12 +123,12 @@ function storyLines({ story }: Outcome): readonly string[] {
   ];
 }
 
-function isUndecided({ noted }: Outcome): boolean {
+function isUndecided({ noted }: ScenarioOutcome): boolean {
   return noted.some(({ doubts }) => doubts.length > 0);
 }
 
 /** An undecided claim isn't a failure, but must be mentioned. */
-function undecidedLines({ noted }: Outcome): readonly string[] {
+function undecidedLines({ noted }: ScenarioOutcome): readonly string[] {
   const undecided = noted.filter(({ doubts }) => doubts.length > 0);
   if (undecided.length === 0) return [];
   const claims = new Set(undecided.flatMap(({ doubts }) => doubts.map(({ what }) => what)));
@@ -147,7 +147,7 @@ function listOf(trials: readonly { readonly seed: number }[]): string {
 }
 
 /** Each reason once, with its first seed. */
-function reasonsOf(failed: Outcome['failed']): readonly string[] {
+function reasonsOf(failed: ScenarioOutcome['failed']): readonly string[] {
   const reasons = new Map<string, { readonly example: string; seeds: number }>();
   for (const { seed, failures } of failed) {
     const first = failures[0]!;

@@ -14,7 +14,7 @@ import { pointsOf, sweepSubjectOf } from '../../../simulation/scenario/sweep.ts'
 import { withProgramFrom } from '../../../programs/own-code/worker-pool.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import type { RunOptions } from './options.ts';
-import type { Outcome, PlacedWord, Report, ReportedSweep, Subject } from './outcome.ts';
+import type { PlacedWord, Report, ReportedSweep, ScenarioOutcome, Subject } from './outcome.ts';
 import { checkPlot, writeReports } from './reports.ts';
 import { reportOf } from './report.ts';
 import { INTERRUPTED, type CommandContext } from '../command-context.ts';
@@ -114,7 +114,7 @@ async function carryOut(
   jobs: number,
   pool: WorkerPool,
   { progress, isWatched }: CommandContext,
-): Promise<readonly Outcome[]> {
+): Promise<readonly ScenarioOutcome[]> {
   const shares = sharesOf(
     subjects.map(({ seeds }) => seeds),
     options.shard,
@@ -149,11 +149,11 @@ function digestOf({ seeds: _, ...scene }: Scene): string {
 /** Finds the story of the first failing run, and writes that run if it is wanted. Nothing, if shrinking was stopped. */
 async function explain(
   scene: number,
-  { file, title, failed }: Outcome,
+  { file, title, failed }: ScenarioOutcome,
   options: RunOptions,
   pool: WorkerPool,
   context: CommandContext,
-): Promise<Partial<Pick<Outcome, 'run' | 'story'>>> {
+): Promise<Partial<Pick<ScenarioOutcome, 'run' | 'story'>>> {
   const { seed } = failed[0]!;
   if (options.isShrunk && (options.progress ?? context.isWatched))
     context.progress(`${title}: shrinking the run with seed ${seed}`, 0, 0, '');

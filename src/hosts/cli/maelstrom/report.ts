@@ -1,7 +1,7 @@
 /** What `dsim maelstrom` says about a run, to people and to programs. */
 import type { Order } from '../../../programs/maelstrom/order.ts';
-import type { Outcome } from '../../../programs/maelstrom/run.ts';
-import type { Judgment } from '../../../programs/maelstrom/workloads/workload.ts';
+import type { MaelstromResult } from '../../../programs/maelstrom/run.ts';
+import type { WorkloadJudgment } from '../../../programs/maelstrom/workloads/workload.ts';
 import { counted } from '../../../simulation/catalog/kit/format.ts';
 import { coveredLine } from '../../../simulation/scenario/coverage.ts';
 
@@ -11,7 +11,7 @@ const MAX_LOST = 15;
 
 const VERDICTS = { holds: 'HOLDS', violated: 'VIOLATED', undecided: 'UNDECIDED' } as const;
 
-export function reportOf({ judgment, statistics, record, coverage }: Outcome): string {
+export function reportOf({ judgment, statistics, record, coverage }: MaelstromResult): string {
   const { operations, refused, unknown, messages, messagesPerOperation, latency } = statistics;
   const numbers = [
     [
@@ -33,7 +33,7 @@ export function reportOf({ judgment, statistics, record, coverage }: Outcome): s
   ].join('\n');
 }
 
-function lostRows(lost: Judgment['lost'] = {}): readonly (readonly [name: string, value: string])[] {
+function lostRows(lost: WorkloadJudgment['lost'] = {}): readonly (readonly [name: string, value: string])[] {
   const all = Object.entries(lost);
   const rows = all.slice(0, MAX_NODES).map(([node, values]) => {
     const rest = values.length > MAX_LOST ? ` and ${values.length - MAX_LOST} more` : '';
@@ -43,7 +43,7 @@ function lostRows(lost: Judgment['lost'] = {}): readonly (readonly [name: string
   return isCut ? [...rows, ['', `--json has all that was lost, on ${counted(all.length, 'node')}`]] : rows;
 }
 
-export function dataOf({ workload, seed }: Order, { judgment, statistics, record }: Outcome): unknown {
+export function dataOf({ workload, seed }: Order, { judgment, statistics, record }: MaelstromResult): unknown {
   const { verdict, message, lost, numbers = [] } = judgment;
   return {
     workload: workload.name,

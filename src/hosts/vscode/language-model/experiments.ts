@@ -14,7 +14,8 @@ const OFFERED = new Map([
   ],
 ]);
 
-export interface Outcome {
+/** The result of an experiment that a language model has asked for. */
+export interface ExperimentResult {
   readonly text: string;
   /** Whether a run has opened. */
   readonly isRun: boolean;
@@ -59,7 +60,7 @@ export class Experiments {
       }));
   }
 
-  async carryOut({ name, input }: vscode.LanguageModelToolCallPart, signal: AbortSignal): Promise<Outcome> {
+  async carryOut({ name, input }: vscode.LanguageModelToolCallPart, signal: AbortSignal): Promise<ExperimentResult> {
     const { tools } = await import('../../assistant-tools/tools.ts');
     const tool = OFFERED.has(name) && tools.find((other) => other.name === name);
     if (!tool) return { text: `There is no tool "${name}".`, isRun: false };

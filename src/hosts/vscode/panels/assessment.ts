@@ -10,7 +10,7 @@ import type { Assessment, ItemState, Question } from '../../../course/pack/model
 import { idOf, questionKey, type Progress } from '../../../course/progress/progress.ts';
 import { Disposables } from '../disposables.ts';
 import type { PanelContent } from './content.ts';
-import { judge, type Judgment } from './judge.ts';
+import { judge, type QuestionJudge } from './judge.ts';
 import { questionAt } from './question-sets.ts';
 import type { QuestionsPanelServices } from './questions-services.ts';
 
@@ -51,14 +51,14 @@ export class AssessmentContent implements PanelContent<QuestionsContract> {
     openDesign: async () => null,
   };
   private readonly services: QuestionsPanelServices;
-  private readonly judgment: Judgment;
+  private readonly judgment: QuestionJudge;
   private readonly assessment: Assessment;
   private readonly disposables = new Disposables();
   private round: number;
   private current: number;
 
   /** Continues the unfinished round, or begins a new one. @param before the result of `restoreData` */
-  constructor(services: QuestionsPanelServices, judgment: Judgment, assessment: Assessment, before: unknown) {
+  constructor(services: QuestionsPanelServices, judgment: QuestionJudge, assessment: Assessment, before: unknown) {
     const { vscode, progress } = services;
     this.services = services;
     this.judgment = judgment;

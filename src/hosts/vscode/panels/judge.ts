@@ -2,14 +2,14 @@ import type { Answer, Feedback } from '../../../shared/contract/questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import type { RunService } from '../scenario/run-service.ts';
 
-/** The Markdown renderer and the grading code are imported with the first question. */
-export type Judgment = typeof import('../../../course/practice/questions.ts') & {
+/** The functions that show and grade questions. They are imported with the first question, because they are large. */
+export type QuestionJudge = typeof import('../../../course/practice/questions.ts') & {
   /** For each claim, whether it comes true in the run. @param packId of the pack that has the scenario */
   evaluateClaims(scenario: string, claims: readonly string[], packId: string): Promise<readonly boolean[]>;
 };
 
 /** @param runService runs the programs of packs */
-export async function judgmentWith(runService: Pick<RunService, 'create'>): Promise<Judgment> {
+export async function judgmentWith(runService: Pick<RunService, 'create'>): Promise<QuestionJudge> {
   return {
     ...(await import('../../../course/practice/questions.ts')),
     async evaluateClaims(scenario, claims, packId) {
@@ -40,7 +40,12 @@ export async function judgmentWith(runService: Pick<RunService, 'create'>): Prom
  * @param packId of the pack that has the question
  * @throws UserError if the answer doesn't fit the question
  */
-export async function judge(judgment: Judgment, question: Question, answer: Answer, packId: string): Promise<Feedback> {
+export async function judge(
+  judgment: QuestionJudge,
+  question: Question,
+  answer: Answer,
+  packId: string,
+): Promise<Feedback> {
   if (question.kind !== 'what-happens-next') return judgment.feedbackOn(question, answer);
   const claims = question.outcomes.map(({ claim }) => claim);
   return judgment.feedbackOn(question, answer, await judgment.evaluateClaims(question.scenario, claims, packId));

@@ -29,7 +29,7 @@ import { checkedDrill } from './drill.ts';
 import { FieldEditor } from './edited-field.ts';
 import { hostFigures } from './figures/methods.ts';
 import type { FindFigure } from './figures/runs.ts';
-import { judge, type Judgment } from './judge.ts';
+import { judge, type QuestionJudge } from './judge.ts';
 import { isFinished, questionAt, SavedSet, stateIn, type AskedQuestion, type QuestionSet } from './question-sets.ts';
 import type { QuestionsPanelServices } from './questions-services.ts';
 import { servePicture } from './solution-picture.ts';
@@ -48,7 +48,7 @@ type Saved = v.InferOutput<typeof Saved>;
 /** @param compose creates a set, or recreates a saved one */
 export async function questionSetPanel(
   services: QuestionsPanelServices,
-  judgment: Judgment,
+  judgment: QuestionJudge,
   compose: (saved?: SavedSet) => Promise<QuestionSet>,
   before: unknown,
 ): Promise<PanelContent<QuestionsContract>> {
@@ -116,7 +116,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   };
   private readonly services: QuestionsPanelServices;
   private readonly compose: () => Promise<QuestionSet>;
-  private readonly judgment: Judgment;
+  private readonly judgment: QuestionJudge;
   private readonly disposables = new Disposables();
   private readonly changed: vscode.EventEmitter<void>;
   private set: QuestionSet;
@@ -137,7 +137,7 @@ class QuestionsContent implements PanelContent<QuestionsContract> {
   constructor(
     services: QuestionsPanelServices,
     compose: () => Promise<QuestionSet>,
-    judgment: Judgment,
+    judgment: QuestionJudge,
     set: QuestionSet,
     saved: Saved | undefined,
   ) {

@@ -1,7 +1,7 @@
 /** Reads answers. An answer of the wrong form is a violation by itself. */
 import { type Operation, isSuccess, type Success } from '../operation.ts';
 import { describeError, quoted } from '../protocol.ts';
-import type { Judgment, Workload } from './workload.ts';
+import type { Workload, WorkloadJudgment } from './workload.ts';
 
 /** An answer that the workload doesn't define. */
 export class MalformedAnswer extends Error {
@@ -56,7 +56,7 @@ export function refusal(
   operations: readonly Operation[],
   { ordinaryErrors = [] }: Workload,
   nameOf: (node: number) => string,
-): Judgment | undefined {
+): WorkloadJudgment | undefined {
   const isServed = (operation: Operation): boolean =>
     isSuccess(operation) || ordinaryErrors.includes(Number(operation.response?.['code']));
   const types = new Set(operations.map(({ request }) => String(request['type'])));
@@ -74,7 +74,7 @@ export function refusal(
   return undefined;
 }
 
-export function malformed({ operation, message }: MalformedAnswer, nameOf: (node: number) => string): Judgment {
+export function malformed({ operation, message }: MalformedAnswer, nameOf: (node: number) => string): WorkloadJudgment {
   return {
     verdict: 'violated',
     message: `${nameOf(operation.node)} answered “${String(operation.request['type'])}” with ${quoted(JSON.stringify(operation.response))}: ${message}.`,

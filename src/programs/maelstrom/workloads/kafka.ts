@@ -3,7 +3,7 @@ import { canonical } from '../json.ts';
 import type { Operation, Success } from '../operation.ts';
 import type { Body } from '../protocol.ts';
 import { integerIn, MalformedAnswer, objectIn, successesOf } from './answers.ts';
-import type { Judgment, Script, Workload } from './workload.ts';
+import type { Script, Workload, WorkloadJudgment } from './workload.ts';
 
 const KEYS = ['0', '1', '2', '3', '4'];
 
@@ -93,7 +93,7 @@ class LogChecker {
     this.nameOf = nameOf;
   }
 
-  judge(): Judgment {
+  judge(): WorkloadJudgment {
     const polls = successesOf(this.operations, 'poll').map((poll) => ({ poll, logs: messagesOf(poll) }));
     for (const send of successesOf(this.operations, 'send')) {
       const { key, msg } = send.request;
@@ -128,7 +128,7 @@ class LogChecker {
     message: string,
     source: Operation,
     isPolled: boolean,
-  ): Judgment | undefined {
+  ): WorkloadJudgment | undefined {
     const log = this.logs.get(key) ?? new Map<number, Entry>();
     this.logs.set(key, log);
     const entry = log.get(offset);
@@ -154,7 +154,7 @@ class LogChecker {
     poll: Success,
     logs: ReturnType<typeof messagesOf>,
     known: ReadonlyMap<string, readonly number[]>,
-  ): Judgment | undefined {
+  ): WorkloadJudgment | undefined {
     const asked = poll.request['offsets'] as Offsets;
     const who = this.nameOf(poll.node);
     for (const [key, pairs] of logs) {
@@ -204,6 +204,6 @@ function messagesOf(poll: Success): readonly (readonly [key: string, pairs: read
   ]);
 }
 
-function violated(message: string, operations: readonly Operation[]): Judgment {
+function violated(message: string, operations: readonly Operation[]): WorkloadJudgment {
   return { verdict: 'violated', message, operations };
 }

@@ -7,7 +7,7 @@ import { ERROR, type Body } from '../protocol.ts';
 import { MalformedAnswer, successesOf } from './answers.ts';
 import { keyAt } from './keys.ts';
 import { processesOf } from './processes.ts';
-import type { Judgment, Workload } from './workload.ts';
+import type { Workload, WorkloadJudgment } from './workload.ts';
 
 const VALUES = 5;
 
@@ -66,7 +66,7 @@ export const linKv: Workload = {
 };
 
 /** In a short run, every compare-and-set may fail by chance. A broken one would look the same. */
-function unproven(operations: readonly Operation[]): Judgment | undefined {
+function unproven(operations: readonly Operation[]): WorkloadJudgment | undefined {
   const types = new Set(operations.map(({ request }) => String(request['type'])));
   const type = [...types].find((each) => successesOf(operations, each).length === 0);
   if (type === undefined) return undefined;

@@ -5,7 +5,7 @@ import { canonical } from '../json.ts';
 import type { Operation, Success } from '../operation.ts';
 import { distribution } from '../quantiles.ts';
 import { hasEntries, listIn, successesOf } from './answers.ts';
-import type { Judgment, Workload } from './workload.ts';
+import type { Workload, WorkloadJudgment } from './workload.ts';
 
 interface Words {
   /** The type of the request that adds a value, and its past participle. */
@@ -49,7 +49,7 @@ function growingSet(words: Words): Omit<Workload, 'name'> {
   };
 }
 
-function judge(words: Words, operations: readonly Operation[], nameOf: (node: number) => string): Judgment {
+function judge(words: Words, operations: readonly Operation[], nameOf: (node: number) => string): WorkloadJudgment {
   const valueOf = ({ request }: Operation): string => canonical(request[words.value]);
   const reads = successesOf(operations, 'read').map((read): Read => ({
     read,

@@ -25,7 +25,8 @@ export interface Setting {
   readonly consistency: string;
 }
 
-export interface Judgment {
+/** Whether a history keeps the promise of its workload. */
+export interface WorkloadJudgment {
   readonly verdict: 'holds' | 'violated' | 'undecided';
   /** The verdict in a sentence, including the violation. */
   readonly message: string;
@@ -54,5 +55,5 @@ export interface Workload {
   readonly showsWrite?: (operation: Success) => boolean;
   /** @param client its position among the clients */
   script(client: number, setting: Setting): Script;
-  judge(operations: readonly Operation[], setting: Setting, nameOf: (node: number) => string): Judgment;
+  judge(operations: readonly Operation[], setting: Setting, nameOf: (node: number) => string): WorkloadJudgment;
 }

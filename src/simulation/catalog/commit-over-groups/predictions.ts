@@ -3,7 +3,7 @@ import type { Decision, TransactionId } from '../../../engine/protocols/atomic-c
 import { groupName } from '../../../engine/protocols/commit-over-groups/layout.ts';
 import type { GroupNote } from '../../../engine/protocols/commit-over-groups/messages.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import type { NameOf, PossibleOutcome, Prediction } from '../kit/definition.ts';
 import { noted } from '../kit/predictions.ts';
 import { groupIn } from './view.ts';
 
@@ -33,7 +33,7 @@ export function predictCommitOverGroups(event: TraceEvent, nameOf: NameOf): Pred
 function decisionOf(question: string, transaction: TransactionId, group: string, nameOf: NameOf): Prediction {
   const isIn = (later: TraceEvent) => groupIn(nameOf(later.node)) === group;
   const decides =
-    (decision: Decision): Outcome['decides'] =>
+    (decision: Decision): PossibleOutcome['decides'] =>
     (later) =>
       isIn(later) &&
       noted<GroupNote, 'decided'>(
@@ -41,7 +41,7 @@ function decisionOf(question: string, transaction: TransactionId, group: string,
         'decided',
         (each) => each.transaction === transaction && each.decision === decision,
       );
-  const refuses: Outcome['decides'] = (later) =>
+  const refuses: PossibleOutcome['decides'] = (later) =>
     isIn(later) && noted<GroupNote, 'refused'>(later, 'refused', (each) => each.transaction === transaction);
   return {
     question,

@@ -2,7 +2,7 @@
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import { nameOf } from '../../../engine/protocols/dynamodb-transactions/commands.ts';
 import type {
-  Outcome,
+  ItemResult,
   Reason,
   TransactionMessage,
   TransactionNote,
@@ -34,7 +34,7 @@ const WHYS: Readonly<Record<Reason, string>> = {
 };
 
 const transactionOf = ({ task }: { readonly task: number }): string => `T${task}`;
-const verdictOf = (outcomes: readonly Outcome[]): string =>
+const verdictOf = (outcomes: readonly ItemResult[]): string =>
   outcomes.find(({ reason }) => reason !== 'None')?.reason ?? 'yes';
 
 export const TRANSACTION_WORDS = wordsFrom<TransactionMessage, TransactionNote>({

@@ -1,7 +1,7 @@
 /** The dictionary of a DynamoDB table: the meaning of its messages and events, for readers and for scenarios. */
 import type { Reference } from '../../../shared/contract/simulation.ts';
 import { keyName, total } from '../../../engine/protocols/dynamodb/key-space.ts';
-import type { Batch, DynamoMessage, DynamoNote, Outcome } from '../../../engine/protocols/dynamodb/messages.ts';
+import type { Batch, BatchResult, DynamoMessage, DynamoNote } from '../../../engine/protocols/dynamodb/messages.ts';
 import { SPLIT } from '../../../engine/protocols/dynamodb/partition.ts';
 import type { Field } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';
@@ -27,7 +27,7 @@ function contentOf(batch: Batch): readonly Field[] {
   ];
 }
 
-function resultOf({ served, throttled, reason, sample }: Outcome): readonly Field[] {
+function resultOf({ served, throttled, reason, sample }: BatchResult): readonly Field[] {
   return [
     { label: 'served', value: whole(served) },
     { label: 'throttled', value: whole(throttled) },

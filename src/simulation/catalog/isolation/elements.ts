@@ -6,7 +6,7 @@ import type {
   RungView,
   VerdictView,
 } from '../../../shared/contract/elements.ts';
-import { judge, type Finding, type Verdict } from '../../../engine/protocols/isolation/anomalies.ts';
+import { judge, type IsolationAnomaly, type IsolationVerdict } from '../../../engine/protocols/isolation/anomalies.ts';
 import { Database, rowsOn, type OpenTransaction } from '../../../engine/protocols/isolation/database.ts';
 import { withNote, type Step, type Steps } from '../../../engine/protocols/isolation/history.ts';
 import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
@@ -115,7 +115,7 @@ const RUNGS = [
   ['read-committed', 'Read committed', 'No transaction reads uncommitted data (no dirty reads).'],
 ] as const;
 
-function verdictOf({ findings, ruledOut }: Verdict, present: number): VerdictView {
+function verdictOf({ findings, ruledOut }: IsolationVerdict, present: number): VerdictView {
   const [worst] = findings;
   return {
     summary: worst ? summaryOf(worst, present) : 'Serializable so far',
@@ -128,12 +128,12 @@ function verdictOf({ findings, ruledOut }: Verdict, present: number): VerdictVie
   };
 }
 
-function summaryOf({ phenomenon, transactions, arrows }: Finding, present: number): string {
+function summaryOf({ phenomenon, transactions, arrows }: IsolationAnomaly, present: number): string {
   const isOver = arrows.every(({ from, to }) => from < present && to < present);
   return `${titleOf(phenomenon)} ${isOver ? 'earlier, ' : ''}between ${namesOf(transactions)}`;
 }
 
-function circleOf({ arrows }: Finding): Pick<RungView, 'operations' | 'arrows'> {
+function circleOf({ arrows }: IsolationAnomaly): Pick<RungView, 'operations' | 'arrows'> {
   return { operations: [...new Set(arrows.flatMap(({ from, to }) => [from, to]))], arrows: [...arrows] };
 }
 

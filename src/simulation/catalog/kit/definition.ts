@@ -153,10 +153,11 @@ export interface Prevention {
 /** The possible outcomes of an event. The first later event that matches one of them settles the question. */
 export interface Prediction {
   readonly question: string;
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: readonly PossibleOutcome[];
 }
 
-export interface Outcome {
+/** One answer to a prediction, and the events that make it the right one. */
+export interface PossibleOutcome {
   readonly text: string;
   decides(event: TraceEvent): boolean;
 }

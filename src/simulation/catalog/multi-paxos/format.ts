@@ -1,5 +1,5 @@
 /** Formats slots, their values and results for people. */
-import { formatKeyValue, isKeyValue, type Outcome } from '../../../engine/protocols/key-value/commands.ts';
+import { formatKeyValue, isKeyValue, type CommandResult } from '../../../engine/protocols/key-value/commands.ts';
 import type { Slot, Value } from '../../../engine/protocols/multi-paxos/messages.ts';
 import { inWords } from '../kit/format.ts';
 
@@ -10,7 +10,7 @@ export function formatValue(value: Value): string {
   return isKeyValue(command) ? formatKeyValue(command) : command.op;
 }
 
-export function formatOutcome(outcome: Outcome): string {
+export function formatOutcome(outcome: CommandResult): string {
   if ('value' in outcome) return String(outcome.value ?? 'nothing');
   return 'session' in outcome ? `session ${outcome.session}` : 'refused';
 }

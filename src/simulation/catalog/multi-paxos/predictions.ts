@@ -5,7 +5,7 @@ import type { Ballot, MultiPaxosNote, Slot, Value } from '../../../engine/protoc
 import { sameValue } from '../../../engine/protocols/multi-paxos/properties.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import type { NameOf, PossibleOutcome, Prediction } from '../kit/definition.ts';
 import { noted } from '../kit/predictions.ts';
 import { formatValue } from './format.ts';
 
@@ -24,7 +24,7 @@ export function predictMultiPaxos(event: TraceEvent, nameOf: NameOf): Prediction
 
 function candidacyOf(node: NodeId, name: string, ballot: Ballot, from: Slot): Prediction {
   const leads =
-    (holds: (note: TakesOver) => boolean): Outcome['decides'] =>
+    (holds: (note: TakesOver) => boolean): PossibleOutcome['decides'] =>
     (later) =>
       later.node === node &&
       noted<MultiPaxosNote, 'took-over'>(later, 'took-over', (each) => each.ballot === ballot && holds(each));
@@ -58,7 +58,7 @@ function candidacyOf(node: NodeId, name: string, ballot: Ballot, from: Slot): Pr
  */
 function choiceOf(name: string, slot: Slot, ballot: Ballot, value: Value): Prediction {
   const chosen =
-    (holds: (value: Value) => boolean): Outcome['decides'] =>
+    (holds: (value: Value) => boolean): PossibleOutcome['decides'] =>
     (later) =>
       noted<MultiPaxosNote, 'chosen'>(later, 'chosen', (each) => each.slot === slot && holds(each.value));
   return {

@@ -4,7 +4,7 @@ import type { Ballot } from '../../../engine/protocols/paxos/ballots.ts';
 import type { PaxosCommitNote } from '../../../engine/protocols/paxos-commit/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import type { NameOf, PossibleOutcome, Prediction } from '../kit/definition.ts';
 import { noted } from '../kit/predictions.ts';
 
 export function predictPaxosCommit(event: TraceEvent, nameOf: NameOf): Prediction | undefined {
@@ -34,7 +34,7 @@ function firstOf(name: string, transaction: TransactionId): Prediction {
 
 function answerTo(node: NodeId, name: string, transaction: TransactionId, asked: string): Prediction {
   const decides =
-    (decision: Decision): Outcome['decides'] =>
+    (decision: Decision): PossibleOutcome['decides'] =>
     (later) =>
       later.node === node &&
       noted<PaxosCommitNote, 'decided'>(
@@ -54,7 +54,7 @@ function answerTo(node: NodeId, name: string, transaction: TransactionId, asked:
 
 function ballotOf(node: NodeId, name: string, transaction: TransactionId, ballot: Ballot): Prediction {
   const decides =
-    (decision: Decision): Outcome['decides'] =>
+    (decision: Decision): PossibleOutcome['decides'] =>
     (later) =>
       later.node === node &&
       noted<PaxosCommitNote, 'chosen'>(
@@ -82,7 +82,7 @@ function ballotOf(node: NodeId, name: string, transaction: TransactionId, ballot
 }
 
 /** The outcome is known when a leader learns it, or a resource manager refuses or learns it. */
-function isKnown(transaction: TransactionId, decision: Decision): Outcome['decides'] {
+function isKnown(transaction: TransactionId, decision: Decision): PossibleOutcome['decides'] {
   const isIt = (each: { readonly transaction: TransactionId; readonly decision: Decision }) =>
     each.transaction === transaction && each.decision === decision;
   return (later) =>

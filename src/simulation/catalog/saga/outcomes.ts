@@ -1,4 +1,4 @@
-import type { Outcome } from '../../../engine/protocols/saga/messages.ts';
+import type { SagaOutcome } from '../../../engine/protocols/saga/messages.ts';
 
 /** Outcomes as learners read them. Traces and scenarios have to keep the British spelling. */
-export const OUTCOMES: Readonly<Record<Outcome, string>> = { completed: 'completed', cancelled: 'canceled' };
+export const OUTCOMES: Readonly<Record<SagaOutcome, string>> = { completed: 'completed', cancelled: 'canceled' };

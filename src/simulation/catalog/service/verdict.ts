@@ -19,7 +19,8 @@ export interface Breach {
   readonly names?: readonly string[];
 }
 
-export interface Verdict {
+/** What holds in a run of a service, and what doesn't. */
+export interface ServiceVerdict {
   /** What holds, in a sentence. */
   readonly summary: string;
   /** The most telling one first. */
@@ -29,7 +30,7 @@ export interface Verdict {
 /** The first rungs of the ladder. Each implies the next. */
 const CHAIN = ['linearizable', 'sequentially consistent', 'causally consistent'] as const;
 
-export function judgeRegisters(all: readonly Operation[], nameOf: (node: NodeId) => string): Verdict {
+export function judgeRegisters(all: readonly Operation[], nameOf: (node: NodeId) => string): ServiceVerdict {
   const operations = telling(all);
   const rungs = verdictOf(registersOf(operations), (id) => nameOf(operations[id]!.client))?.rungs ?? [];
   const chain = rungs.slice(0, CHAIN.length);
@@ -64,7 +65,7 @@ function undecidedIn(models: readonly string[]): readonly string[] {
   return models.length === 0 ? [] : [`It is too long to tell whether it is ${inWords(models, 'or')}.`];
 }
 
-export function judgeIsolation(operations: readonly Operation[]): Verdict {
+export function judgeIsolation(operations: readonly Operation[]): ServiceVerdict {
   const { ruledOut, undecided, strongest, anomalies } = judgeTransactions(transactionsOf(operations));
   const summary = [
     strongest.length === 0

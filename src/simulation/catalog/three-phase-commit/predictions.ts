@@ -3,7 +3,7 @@ import type { Decision, TransactionId } from '../../../engine/protocols/atomic-c
 import type { ThreePhaseNote } from '../../../engine/protocols/three-phase-commit/messages.ts';
 import type { NodeId } from '../../../engine/sim/process.ts';
 import type { TraceEvent } from '../../../engine/sim/trace.ts';
-import type { NameOf, Outcome, Prediction } from '../kit/definition.ts';
+import type { NameOf, PossibleOutcome, Prediction } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 import { noted } from '../kit/predictions.ts';
 
@@ -50,12 +50,12 @@ function recovery(node: NodeId, name: string, transactions: readonly Transaction
   };
 }
 
-function crashOf(node: NodeId, name: string): Outcome {
+function crashOf(node: NodeId, name: string): PossibleOutcome {
   return { text: `Nothing: ${name} crashes first.`, decides: (later) => later.node === node && later.kind === 'crash' };
 }
 
 /** @param node any node if left out */
-function decided(transaction: TransactionId, decision: Decision, node?: NodeId): Outcome['decides'] {
+function decided(transaction: TransactionId, decision: Decision, node?: NodeId): PossibleOutcome['decides'] {
   return (later) =>
     (node === undefined || later.node === node) &&
     noted<ThreePhaseNote, 'decided'>(

@@ -18,7 +18,7 @@ import { baselineOf } from './incident.ts';
 import { limitOf, type Limit } from './limit.ts';
 import { mostLoad, ownLoad } from './load.ts';
 import { checkUp, tellCheckup } from './overview.ts';
-import { announcer, bearableLoad, notesOn, outcomeOf, type Outcome } from './what-breaks.ts';
+import { announcer, bearableLoad, notesOn, outcomeOf, type FailureOutcome } from './what-breaks.ts';
 import { percent, requestRate, withPlainLabels } from '../words.ts';
 
 type Pair<Item> = readonly [Item, Item];
@@ -94,7 +94,7 @@ function limitRow(limits: Pair<Limit>): ComparedRow {
 }
 
 /** Worst first, without the failures that nobody notices in either design. */
-function failureRows(outcomes: Pair<readonly Outcome[]>): readonly ComparedRow[] {
+function failureRows(outcomes: Pair<readonly FailureOutcome[]>): readonly ComparedRow[] {
   const keys = new Set(outcomes.flat().map(({ failure }) => failure.key));
   return [...keys]
     .map((key) => each(outcomes, (list) => list.find(({ failure }) => failure.key === key)))
@@ -111,7 +111,7 @@ function failureRows(outcomes: Pair<readonly Outcome[]>): readonly ComparedRow[]
     }));
 }
 
-function cellOf(outcome: Outcome | undefined, rival: Outcome | undefined): ComparedCell {
+function cellOf(outcome: FailureOutcome | undefined, rival: FailureOutcome | undefined): ComparedCell {
   if (!outcome) return { text: 'It has no such part.' };
   const { row, effect } = outcome;
   // A share of one kind of request can't be compared with a share of all, or of another kind.

@@ -18,8 +18,8 @@ import { spreadOf } from './spread.ts';
 import { requestGoalsOf } from './trial.ts';
 import { twinsIn } from './twins.ts';
 
-/** It doesn't keep the run, which takes megabytes. */
-export interface Outcome {
+/** What a failure does to a design. It doesn't keep the run, which takes megabytes. */
+export interface FailureOutcome {
   readonly failure: Failure;
   readonly effect: Effect;
   readonly row: Row;
@@ -47,7 +47,7 @@ export function whatBreaks(drawn: Design, onProgress: OnProgress = () => undefin
   const limit = firstLimitOf(checkup);
   const usual = baselineOf(design, bearableLoad(checkup, limit.load));
 
-  const outcomes: (Outcome & { readonly claim: Claim | undefined })[] = [];
+  const outcomes: (FailureOutcome & { readonly claim: Claim | undefined })[] = [];
   for (const failure of byImportance(failures, plan)) {
     if (!budget.allowsEstimate) break;
     announce(failure.cause);
@@ -59,7 +59,7 @@ export function whatBreaks(drawn: Design, onProgress: OnProgress = () => undefin
       claim: dependsOnScale(incident, outcome.effect) ? claimOf(incident, outcome.effect) : undefined,
     });
   }
-  const place = ({ failure }: Outcome): number => failures.indexOf(failure);
+  const place = ({ failure }: FailureOutcome): number => failures.indexOf(failure);
   const rows = outcomes
     .toSorted((one, other) => compareEffects(other.effect, one.effect) || place(one) - place(other))
     .map(({ row, claim }) => {
@@ -123,11 +123,11 @@ export function bearableLoad({ test }: Checkup, limit: number): number {
   return isCarried || limit === 0 ? test.load : Number((SAFE_SHARE * limit).toPrecision(2));
 }
 
-export function outcomeOf(checkup: Checkup, usual: Baseline, failure: Failure): Outcome {
+export function outcomeOf(checkup: Checkup, usual: Baseline, failure: Failure): FailureOutcome {
   return tellIncident(checkup, incidentOf(usual, failure));
 }
 
-export function tellIncident(checkup: Checkup, whole: Incident): Outcome {
+export function tellIncident(checkup: Checkup, whole: Incident): FailureOutcome {
   const { failure } = whole;
   // What goes wrong without any failure isn't this one's doing.
   const incident = { ...whole, breaches: whole.breaches.filter(({ property }) => !checkup.breaches.has(property)) };

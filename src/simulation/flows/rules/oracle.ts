@@ -25,7 +25,7 @@ export interface Holdings {
 }
 
 /** How a run has ended. */
-export interface Outcome extends Holdings {
+export interface FlowOutcome extends Holdings {
   readonly effect: IntendedEffect;
   readonly units: number;
   readonly answers: readonly Answer[];
@@ -85,7 +85,7 @@ interface Mismatch {
 const isPromised = (answer: Answer | undefined): boolean => answer === 'accepted' || answer === 'pending';
 
 /** @param hadFault whether the run had one, which excuses the loss of a call that is made at most once */
-export function damageIn(outcome: Outcome, hadFault: boolean): Damage | undefined {
+export function damageIn(outcome: FlowOutcome, hadFault: boolean): Damage | undefined {
   const observations = observationsIn(outcome);
   const orders = ordersFor(outcome.answers);
   const allowed = orders.filter((order) => !ruleAgainst(outcome, order));
@@ -97,7 +97,7 @@ export function damageIn(outcome: Outcome, hadFault: boolean): Damage | undefine
   return mismatch && damageOf(mismatch, observations, outcome.answers[mismatch.request]!);
 }
 
-export function skippedRowIn({ effect, answers, skipped }: Outcome): Damage | undefined {
+export function skippedRowIn({ effect, answers, skipped }: FlowOutcome): Damage | undefined {
   const request = answers.findIndex((answer, each) => isPromised(answer) && skipped & (1 << each));
   const record = effect.records.find(({ ordered }) => ordered);
   return record && request >= 0
@@ -106,7 +106,7 @@ export function skippedRowIn({ effect, answers, skipped }: Outcome): Damage | un
 }
 
 /** @param expiring whether to look at the copies that have a TTL, or at the others */
-export function staleCopyIn(outcome: Outcome, expiring: boolean): Damage | undefined {
+export function staleCopyIn(outcome: FlowOutcome, expiring: boolean): Damage | undefined {
   for (const [position, record] of outcome.effect.records.entries()) {
     const { sources, copies } = outcome.records[position]!;
     const partAt = (place: Kept | undefined): Part & { kind: 'record' } => recordAt(record, place);
@@ -121,7 +121,7 @@ export function staleCopyIn(outcome: Outcome, expiring: boolean): Damage | undef
 }
 
 /** Without a fault, every client gets an answer. One at a time, each gets the answer that the rules call for. */
-export function wrongAnswerIn(outcome: Outcome, isSequential: boolean): Damage | undefined {
+export function wrongAnswerIn(outcome: FlowOutcome, isSequential: boolean): Damage | undefined {
   const { answers } = outcome;
   const waiting = answers.indexOf('waiting');
   if (waiting >= 0) return { kind: 'stuck', request: waiting, why: 'no answer' };
@@ -140,7 +140,7 @@ function ordersFor(answers: readonly Answer[]): readonly (readonly Request[])[] 
   );
 }
 
-function ruleAgainst({ effect, units }: Outcome, order: readonly Request[]): FlowRecord | undefined {
+function ruleAgainst({ effect, units }: FlowOutcome, order: readonly Request[]): FlowRecord | undefined {
   return effect.records.find(({ rule }) => {
     let value = INITIAL;
     for (const request of order) {
@@ -151,7 +151,7 @@ function ruleAgainst({ effect, units }: Outcome, order: readonly Request[]): Flo
   });
 }
 
-function observationsIn({ effect, records, calls, events, announced }: Outcome): readonly Observation[] {
+function observationsIn({ effect, records, calls, events, announced }: FlowOutcome): readonly Observation[] {
   const stored = effect.records.flatMap((record, position) => {
     const { sources } = records[position]!;
     const places = sources.length > 0 || record.optional ? sources : [undefined];

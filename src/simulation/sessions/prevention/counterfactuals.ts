@@ -3,7 +3,7 @@ import type { CounterfactualView, PreventionView } from '../../../shared/contrac
 import {
   replayChanged,
   type Counterfactual,
-  type Outcome,
+  type ReplayResult,
 } from '../../../engine/check/counterfactual/replay-changed.ts';
 import { actionsOf, type PastAction, type PastActions } from '../../../engine/check/counterfactual/actions.ts';
 import type { Sliced } from '../../../engine/check/shrinking/shrinker.ts';
@@ -37,7 +37,7 @@ export type Change = CounterfactualView['change'];
 export interface ChangedRun {
   readonly values: Values;
   readonly system: System<unknown>;
-  readonly outcome: Outcome;
+  readonly outcome: ReplayResult;
   /** The time up to which the run was checked. */
   readonly until: Micros;
   /** The last step that it has in common with the failed run. */

@@ -1,6 +1,6 @@
 /** Writes the text of a report on how a failure could have been prevented. */
+import type { ReplayResult } from '../../../engine/check/counterfactual/replay-changed.ts';
 import type { PreventionView } from '../../../shared/contract/simulation.ts';
-import type { Outcome } from '../../../engine/check/counterfactual/replay-changed.ts';
 import type { ScheduledAction } from '../../../engine/sim/schedule.ts';
 import type { Envelope, TraceView } from '../../../engine/sim/trace.ts';
 import type { NameOf, SimulationDefinition } from '../../catalog/kit/definition.ts';
@@ -24,7 +24,7 @@ export function nameScheduledAction(
   return `${nameMessageAction(action, `${label} from ${nameOf(from)} to ${nameOf(to)}`)} at ${formatTime(at)}`;
 }
 
-export function verdictOf({ failure }: Outcome, { property, title, headline, time, until }: Named): string {
+export function verdictOf({ failure }: ReplayResult, { property, title, headline, time, until }: Named): string {
   if (property === null)
     return failure
       ? `At ${formatTime(time)} it still can't continue: ${failure.message}`

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
+import { Misuse } from '../../../../src/course/grader/realm/grading-error.ts';
 import { Disk } from '../../../../src/engine/sim/storage.ts';
 import type { HostBridge } from '../../../../src/course/grader/realm/bridge.ts';
-import { Misuse } from '../../../../src/course/grader/realm/judgment.ts';
 import type { Machine } from '../../../../src/course/grader/realm/machine.ts';
 import { Realm } from '../../../../src/course/grader/realm/realm.ts';
 import type { Runtime } from '../../../../src/course/grader/realm/runtime.ts';

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
+import type { ExperimentResult } from '../../../../src/hosts/vscode/language-model/experiments.ts';
 import type { Said } from '../../../../src/shared/contract/questions.ts';
 import { conversationPrompt } from '../../../../src/course/interview/briefing.ts';
 import type { WrittenQuestion } from '../../../../src/course/interview/material.ts';
 import { Conversation } from '../../../../src/hosts/vscode/language-model/conversation.ts';
-import type { Outcome } from '../../../../src/hosts/vscode/language-model/experiments.ts';
 import { LanguageModels } from '../../../../src/hosts/vscode/language-model/language-models.ts';
 import { until } from '../../../harness/until.ts';
 import { createFake, createMemento, fakeModel, LanguageModelToolCallPart, type FakeMessage } from '../fake.ts';
@@ -29,7 +29,7 @@ const situation = { minutesLeft: 20, dives, findings: 'The design has one proble
  * @param replies the parts of the model's answers; after these it says "Go on."
  * @param outcomes those of its experiments
  */
-async function interview(said: Said[], replies: unknown[][], outcomes: Outcome[], maxInputTokens = 100_000) {
+async function interview(said: Said[], replies: unknown[][], outcomes: ExperimentResult[], maxInputTokens = 100_000) {
   const { vscode, models } = createFake();
   const sent: FakeMessage[][] = [];
   const tried: unknown[] = [];

@@ -8,7 +8,7 @@ import { baselineOf } from '../../../../src/simulation/designs/answers/incident.
 import { limitOf } from '../../../../src/simulation/designs/answers/limit.ts';
 import { ownLoad } from '../../../../src/simulation/designs/answers/load.ts';
 import { checkUp, overviewOf } from '../../../../src/simulation/designs/answers/overview.ts';
-import { outcomeOf, whatBreaks, type Outcome } from '../../../../src/simulation/designs/answers/what-breaks.ts';
+import { outcomeOf, whatBreaks, type FailureOutcome } from '../../../../src/simulation/designs/answers/what-breaks.ts';
 import { withPlainLabels } from '../../../../src/simulation/designs/words.ts';
 import { designMonitor } from '../../../../src/engine/designs/goals.ts';
 import { planOf } from '../../../../src/engine/designs/plan.ts';
@@ -20,7 +20,7 @@ import { assertBetween } from '../../../engine/designs/designs.ts';
 import { designOf } from '../drawings.ts';
 import { drawn } from './told.ts';
 
-function outcomeIn(text: string, key: string): Outcome {
+function outcomeIn(text: string, key: string): FailureOutcome {
   const design = designOf(text);
   const failure = failuresOf(planOf(design)).find((each) => each.key === key)!;
   return outcomeOf(checkUp(design, 10), baselineOf(design, ownLoad(design)), failure);

@@ -2,7 +2,7 @@
 import type { Call, CompareOptions, Draw, Grading, LearnerObject } from '../api.ts';
 import { show } from '../failures.ts';
 import type { IsSame } from '../same.ts';
-import { Explanations, type Effect, type Outcome } from './explanations.ts';
+import { Explanations, type CallResult, type Effect } from './explanations.ts';
 
 type Move =
   | { readonly kind: 'call'; readonly method: string; readonly values: readonly unknown[]; readonly waits: boolean }
@@ -140,7 +140,7 @@ class Comparison<State extends object> {
     this.open = this.open.filter((each) => !ended.includes(each));
     for (const { id, call, rule, isDirty, at } of ended) {
       const { error } = call;
-      const actual: Outcome = error ? { kind: 'threw', value: error } : { kind: 'returned', value: call.value };
+      const actual: CallResult = error ? { kind: 'threw', value: error } : { kind: 'returned', value: call.value };
       const right = this.explanations.end(id, actual);
       if (this.options.crashes && !isDirty) this.lasting.end(id, actual);
       if (right.length === 0) continue;
@@ -152,6 +152,6 @@ class Comparison<State extends object> {
   }
 }
 
-function wordsOf({ kind, value }: Outcome): string {
+function wordsOf({ kind, value }: CallResult): string {
   return kind === 'threw' ? `an exception: ${String(value)}` : show(value);
 }

@@ -6,7 +6,8 @@
 import { canonical } from '../../../../engine/check/search/canonical.ts';
 import type { IsSame } from '../same.ts';
 
-export interface Outcome {
+/** What a call has returned or thrown. */
+export interface CallResult {
   readonly kind: 'returned' | 'threw';
   readonly value: unknown;
 }
@@ -14,11 +15,11 @@ export interface Outcome {
 /** A possible state of the model, with the outcomes of open calls that have already taken effect. */
 interface Possible<State> {
   readonly state: State;
-  readonly ends: ReadonlyMap<number, Outcome>;
+  readonly ends: ReadonlyMap<number, CallResult>;
 }
 
 /** Applies a call to a state. */
-export type Effect<State> = (state: State) => Outcome;
+export type Effect<State> = (state: State) => CallResult;
 
 export class Explanations<State> {
   private possible: readonly Possible<State>[];
@@ -36,7 +37,7 @@ export class Explanations<State> {
   }
 
   /** @returns the outcomes that would have been right; empty if the actual one is */
-  end(call: number, actual: Outcome): readonly Outcome[] {
+  end(call: number, actual: CallResult): readonly CallResult[] {
     const all = this.explained(call);
     const right = all.filter(({ ends }) => this.explains(ends.get(call)!, actual));
     this.open.delete(call);
@@ -59,7 +60,7 @@ export class Explanations<State> {
   }
 
   /** Where the model throws, the learner's code only has to throw as well. Its message may be different. */
-  private explains(right: Outcome, actual: Outcome): boolean {
+  private explains(right: CallResult, actual: CallResult): boolean {
     return right.kind === actual.kind && (right.kind === 'threw' || this.isSame(actual.value, right.value));
   }
 
@@ -82,7 +83,7 @@ export class Explanations<State> {
   }
 }
 
-function without(ends: ReadonlyMap<number, Outcome>, call: number): ReadonlyMap<number, Outcome> {
+function without(ends: ReadonlyMap<number, CallResult>, call: number): ReadonlyMap<number, CallResult> {
   const rest = new Map(ends);
   rest.delete(call);
   return rest;

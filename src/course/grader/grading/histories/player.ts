@@ -1,4 +1,4 @@
-import { Misuse } from '../../realm/judgment.ts';
+import { Misuse } from '../../realm/grading-error.ts';
 import type { Call, Draw, History, PlayOptions } from '../api.ts';
 import type { Disturbed } from '../pairs/disturber.ts';
 import { Choices } from '../steps/choices.ts';

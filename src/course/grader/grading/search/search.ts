@@ -8,7 +8,7 @@ import { scheduleOf } from '../../../../engine/check/search/replay.ts';
 import { Walk } from '../../../../engine/check/search/walk.ts';
 import type { Schedule } from '../../../../engine/sim/schedule.ts';
 import { MILLISECOND } from '../../../../engine/sim/time.ts';
-import { Judgment } from '../../realm/judgment.ts';
+import { GradingError } from '../../realm/grading-error.ts';
 import { LearnerError } from '../../realm/learner-error.ts';
 import type { Realm } from '../../realm/realm.ts';
 import type { BreadthFirstOptions, SearchOptions, SearchReport, WalkOptions } from '../api.ts';
@@ -85,7 +85,7 @@ function repeat(options: SearchOptions, schedule: Schedule | undefined, simulate
   try {
     simulate({ nodes, process: name, until: last.at / MILLISECOND, found: { schedule, check } });
   } catch (error) {
-    if (!(error instanceof Judgment)) throw error;
+    if (!(error instanceof GradingError)) throw error;
   }
 }
 

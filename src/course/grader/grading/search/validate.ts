@@ -1,4 +1,4 @@
-import { Misuse } from '../../realm/judgment.ts';
+import { Misuse } from '../../realm/grading-error.ts';
 import type { SearchOptions } from '../api.ts';
 
 const BOUNDS = ['crashes', 'crashable', 'restarts', 'losses', 'duplications', 'timers', 'synchronous'];

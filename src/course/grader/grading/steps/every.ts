@@ -1,5 +1,5 @@
 /** Lists all runs of a few steps, for steps with few variants. */
-import { Misuse } from '../../realm/judgment.ts';
+import { Misuse } from '../../realm/grading-error.ts';
 import type { StepsOptions } from '../api.ts';
 import { Choices } from './choices.ts';
 import type { Drawn, Plan } from './plan.ts';

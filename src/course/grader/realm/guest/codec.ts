@@ -244,7 +244,7 @@ export function createCodec(intrinsics: Intrinsics, revive: Revivers, exportsOfE
     decode: (text: string): unknown => decodeNode(parse(text)),
     /** The arguments of a call. */
     decodeList: (text: string): unknown[] => decodeNode(parse(text)) as unknown[],
-    /** How a call ended, see `Outcome`. */
+    /** How a call ended, see `WireOutcome`. */
     threw: (thrown: unknown): string => `t${describe(thrown)}`,
     returned: (value: unknown): string => (value === undefined ? 'v' : `v${encode(value, true)}`),
     /** The value of the host's outcome, or the error if `isThrown`. */
