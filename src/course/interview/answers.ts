@@ -10,8 +10,7 @@ import {
 import { memoized } from '../../shared/util/memoized.ts';
 import { checkEstimates, type Quantity } from '../practice/estimates.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
-import { isOnTopic, type Marks } from './coverage.ts';
-import type { ScoredPoint } from './verdict/performance.ts';
+import type { Marks } from './coverage.ts';
 import type { Entry } from './walkthrough/walkthroughs.ts';
 import { isWritten, pointsOf, type Answered } from './material.ts';
 import type { Question } from '../pack/model.ts';
@@ -37,6 +36,13 @@ export interface Asked extends TopicQuestion {
   readonly id: string;
   /** A follow-up counts toward its question, not as a question of its own. */
   readonly isTurn: boolean;
+}
+
+/** A point of a rubric, as the learner or a language model has judged it. */
+export interface ScoredPoint {
+  readonly text: string;
+  readonly isEssential: boolean;
+  readonly verdict: ReviewedPoint['verdict'];
 }
 
 /** Grading renders the solution, and may search a flow. */
@@ -114,10 +120,10 @@ export class Answers {
       const marks = this.marksOf(asked);
       const covered = this.saved.marks[id] ? this.coveredBy(asked, marks) : this.saved.covered[id];
       return pointsOf(question).map((point, place): ScoredPoint => {
-        const { verdict, quote } = reviewed[id]?.[place] ?? {};
-        if (verdict !== undefined) return { ...point, verdict, quote, source: 'model' };
+        const { verdict } = reviewed[id]?.[place] ?? {};
+        if (verdict !== undefined) return { ...point, verdict };
         const marked = marks[place] === null ? null : covered?.includes(place) ? 'met' : 'missed';
-        return { ...point, verdict: marked, source: 'self' };
+        return { ...point, verdict: marked };
       });
     });
   }
@@ -129,16 +135,6 @@ export class Answers {
       (_, place) =>
         (this.saved.marks[id] ? this.saved.marks[id][place] : this.saved.covered[id]?.includes(place)) ?? null,
     );
-  }
-
-  get isOffTopic(): boolean {
-    const texts = this.asked
-      .map((asked) => this.to(asked))
-      .map((answer) => (answer?.kind === 'text' ? answer.text : ''));
-    const solutions = this.asked.flatMap(({ question }) =>
-      isWritten(question) ? [...question.rubric, question.solution] : [],
-    );
-    return !isOnTopic(texts.join('\n'), solutions.join('\n'));
   }
 
   /**

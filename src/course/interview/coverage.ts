@@ -1,5 +1,4 @@
 /** Decides which points of a rubric an answer covers. The candidate marks them, and the answer's length limits how many count. */
-import { stem } from '../pack/search-words.ts';
 
 /** A sentence of an answer, and how many points it can cover. */
 export interface Sentence {
@@ -36,17 +35,4 @@ export function mostPointsOf(answer: string): number {
 /** The points that count, in the order of the rubric. */
 export function coveredPoints(answer: string, marks: Marks): number[] {
   return marks.flatMap((isCovered, point) => (isCovered ? [point] : [])).slice(0, mostPointsOf(answer));
-}
-
-/** Two or three sentences about a design have this many words in common with its solution, unless that is very short. */
-const MIN_SHARED_WORDS = 8;
-
-/** Whether a text is about a scenario at all. It says nothing about whether the text is right. */
-export function isOnTopic(answer: string, solution: string): boolean {
-  const wordsIn = (text: string) => new Set((text.match(/\p{L}{4,}/gu) ?? []).flatMap((word) => stem(word) ?? []));
-  const known = wordsIn(solution);
-  return (
-    [...wordsIn(answer)].filter((word) => known.has(word)).length >=
-    Math.min(MIN_SHARED_WORDS, Math.floor(known.size / 20))
-  );
 }

@@ -105,8 +105,8 @@ export class Interview {
   }
 
   get level(): Level {
-    const { review, conversation, decision } = this.state;
-    return review?.level ?? conversation?.level ?? decision?.level ?? this.context.level;
+    const { review, conversation, level, decision } = this.state;
+    return review?.level ?? conversation?.level ?? level ?? decision?.level ?? this.context.level;
   }
 
   /** All that the candidate has said or written. */

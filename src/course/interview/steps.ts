@@ -22,8 +22,7 @@ export const Step = v.variant('kind', [
   v.object({ kind: v.literal('questions') }),
   /** The flow and the deep dives. */
   v.object({ kind: v.literal('probing') }),
-  /** A frozen review keeps its verdict when points are marked. */
-  v.object({ kind: v.literal('review'), isFrozen: v.optional(v.boolean()) }),
+  v.object({ kind: v.literal('review') }),
 ]);
 export type Step = v.InferOutput<typeof Step>;
 

@@ -2,7 +2,7 @@
 import { STAGE_TITLES, type StageFeedback, type StagesState } from '../../../src/shared/contract/stages.ts';
 import type { AnsweringPanel } from '../../questions/answering.ts';
 import { Illustrated } from '../../questions/illustrated.tsx';
-import { Evidence } from '../scorecard.tsx';
+import { Evidence } from '../review/evidence.tsx';
 import { Exchanges } from './clarifying.tsx';
 import { clockOf } from './stage-bar.tsx';
 
@@ -38,7 +38,7 @@ export function Feedback({ panel, feedback, stages }: FeedbackProps) {
       {points.length > 0 && (
         <div>
           <h3>What an interviewer listens for</h3>
-          <ul class="scorecard-lines">
+          <ul class="review-lines">
             {points.map((point) => (
               <li key={point}>{point}</li>
             ))}

@@ -7,7 +7,7 @@ import { Button } from '../../kit/button.tsx';
 import type { Panel } from '../../kit/panel.tsx';
 
 const MODES = [
-  ['mock', 'Mock', 'As in the room: the review and the verdict come at the end.'],
+  ['mock', 'Mock', 'As in the room: the review comes at the end.'],
   ['guided', 'Guided', 'Feedback and a model answer after each stage.'],
   ['drill', 'Drill', `One stage in ${DRILL_MINUTES} minutes, with feedback.`],
 ] as const;
