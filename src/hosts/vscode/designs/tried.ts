@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
 import type { Entry } from '../../../course/interview/walkthrough/walkthroughs.ts';
-import { Flaw } from '../../../course/interview/verdict/earlier-decision.ts';
+import { Flaw } from '../../../course/interview/earlier-decision.ts';
 import { harmsData } from '../../../course/interview/walkthrough/follow-ups.ts';
 import {
   consequenceOf,
