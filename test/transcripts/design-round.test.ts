@@ -1,7 +1,7 @@
 /** Design rounds in stages, as a candidate reads them, without a language model. */
 import { inProject } from '../../scripts/lib/project.ts';
 import { linesOf } from '../harness/expected.ts';
-import { coreDives, expertMove, toldScorecard, toldVerdict } from '../course/interview/interviewee.ts';
+import { coreDives, expertMove, toldReport } from '../course/interview/interviewee.ts';
 import { walkthrough } from './kit/candidates.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
 import { transcripts } from './kit/transcript.ts';
@@ -96,10 +96,9 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
       yield* walkthrough(editor);
     }
   }
-  const { interview, stages } = await state();
+  const { report, stages } = await state();
   yield '## review';
-  yield* toldVerdict(interview.decision);
-  yield* toldScorecard(interview.decision);
+  yield* toldReport(report);
   yield* stages.unasked.filter(({ isEssential }) => isEssential).map(({ question }) => `never asked: ${question}`);
 }
 

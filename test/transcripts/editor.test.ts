@@ -255,7 +255,6 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     for (const question of [0, 1]) yield* editor.asks('show', { question });
     yield* editor.asks('answer', words('More servers.', '1,000'));
     yield* walkthrough(editor, { fix: SHOP.replace('2 at a time', '200 at a time') });
-    yield* waitsFor(editor, 'runDesign', { isWanted: true });
     yield* editor.asks('judge', { marks: [true, false] });
     yield* editor.asks('show', { question: 1 });
     yield* editor.asks('judge', { marks: [true, false] });
@@ -265,7 +264,6 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.closes();
     yield* editor.runs('mockInterview', 'Past interviews', 'Design a shop');
     yield* editor.asks('copy');
-    yield* briefly(editor.asks('openRun', { tryout: 0, result: 2 }));
   },
 
   async *'own-system'(editor) {

@@ -1,7 +1,7 @@
-/** Whole mock interviews: the walkthrough, the follow-ups, and the verdict without a language model and with four kinds. */
+/** Whole mock interviews: the walkthrough, the follow-ups, and the review without a language model and with four kinds. */
 import assert from 'node:assert/strict';
 import type { InterviewState } from '../../src/shared/contract/interview.ts';
-import { toldScorecard, toldVerdict } from '../course/interview/interviewee.ts';
+import { toldReport } from '../course/interview/interviewee.ts';
 import { STAND_INS } from '../course/interview/stand-ins.ts';
 import { CANDIDATES, Interviews, type Candidate } from './kit/candidates.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
@@ -10,23 +10,21 @@ import { transcripts } from './kit/transcript.ts';
 async function* played(editor: Editor, candidate: Candidate): AsyncIterable<string> {
   const interviews = await Interviews.in(editor);
   yield* interviews.take(candidate);
-  const checked = decisionIn(await interviews.state());
-  yield* ['', ...toldVerdict(checked), '', ...toldScorecard(checked)];
-
-  const ticked = decisionIn(await interviews.tickEverything());
-  yield* ['', 'With every point ticked', ...toldVerdict(ticked)];
-  assert.ok(ticked.grade !== 'hire' || checked.grade === 'hire', 'Ticking points has earned an offer.');
+  const checked = reportIn(await interviews.state());
+  yield* ['', ...toldReport(checked), ''];
+  assert.deepEqual(reportIn(await interviews.tickEverything()), checked, 'Ticking points has changed the result.');
 
   for (const [kind, standIn] of Object.entries(candidate.points ? STAND_INS : {})) {
     const reply = (prompt: string) => JSON.stringify({ ...standIn(prompt, candidate.points), summary: 'So.' });
-    const reviewed = decisionIn(await interviews.review(reply));
-    yield* ['', `With a model (${kind}), ${reviewed.points} of ${reviewed.of} points`, ...toldVerdict(reviewed)];
+    const { challenges, opinion } = reportIn(await interviews.review(reply));
+    assert.deepEqual(challenges, checked.challenges, 'A language model has overruled a check.');
+    yield `With a model (${kind}): ${opinion}`;
   }
 }
 
-function decisionIn({ interview, reader }: InterviewState) {
+function reportIn({ report, reader }: InterviewState) {
   assert.equal(reader?.problem, null);
-  return interview?.decision ?? assert.fail('There is no verdict.');
+  return report ?? assert.fail('There is no review.');
 }
 
 const byName = new Map(CANDIDATES.map((candidate) => [candidate.name.replaceAll(' ', '-'), candidate]));

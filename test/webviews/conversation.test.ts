@@ -181,8 +181,9 @@ describe('an interview with a language model', () => {
     const points = [{ point: 1, verdict: 'met', quote: 'I ask who buys there.' }];
     replies.push([JSON.stringify({ points, hire: true, summary: 'You ask first.' })]);
     await button('Finish and get the review').click();
-    await page.getByText(/^Undecided \(Senior\)\. You drew no design/).waitFor();
+    await page.getByText(/^The language model's own opinion/).waitFor();
     await page.getByText('You ask first.').waitFor();
+    await page.getByRole('tab', { name: 'Solution and rubric' }).click();
     await page.getByText('And then?').waitFor();
   });
 });

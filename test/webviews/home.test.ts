@@ -50,8 +50,9 @@ const UNDER_WAY: HomeState = {
   solved: [link('Lamport clocks', 'Exercise')],
   targets: [{ ...link('Solve over 80% of exercises', '1 of 1 solved'), isMet: true }],
   readiness: [],
+  weakest: [link('Hot keys', '0 of 2 solved without a hint')],
   mockInterview: 'mockInterview',
-  interviews: [{ ...link('Design a URL shortener', 'Hire'), date: 'Jan 28' }],
+  interviews: [{ ...link('Design a URL shortener', '2 of 3 solved without a hint'), date: 'Jan 28' }],
 };
 
 describe('the Home panel', () => {

@@ -4,7 +4,7 @@ import type { Panel } from '../kit/panel.tsx';
 import type { Act } from './link.tsx';
 import { NextStep, Summary } from './next-step.tsx';
 import { Path } from './path.tsx';
-import { Interviews, Shortcuts, Solved, Targets, Today } from './sections.tsx';
+import { Interviews, Shortcuts, Solved, Targets, Today, Weakest } from './sections.tsx';
 
 export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
   const state = panel.state.value;
@@ -34,6 +34,7 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
         <Solved {...state} act={act} />
         <Targets title="Course targets" targets={state.targets} act={act} />
         <Targets title="Interview readiness" targets={state.readiness} act={act} />
+        <Weakest {...state} act={act} />
         <Interviews {...state} act={act} />
       </div>
     </main>

@@ -81,6 +81,16 @@ export function Targets({ title, targets, act }: Props<'targets'> & { readonly t
   );
 }
 
+export function Weakest({ weakest, act }: Props<'weakest'>) {
+  if (weakest.length === 0) return null;
+  return (
+    <section aria-labelledby="weakest">
+      <h2 id="weakest">Weakest subjects</h2>
+      <Links links={weakest} act={act} />
+    </section>
+  );
+}
+
 export function Interviews({ interviews, mockInterview, act }: Props<'interviews' | 'mockInterview'>) {
   const earlier = interviews.slice(LATEST_INTERVIEWS);
   return (

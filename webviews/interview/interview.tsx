@@ -11,14 +11,14 @@ import { Question } from '../questions/question.tsx';
 import { Conversation, PinnedQuestion, Transcript } from './conversation.tsx';
 import { Walkthrough } from './walkthrough/walkthrough.tsx';
 import { Probing } from './probing/probing.tsx';
-import { Review } from './review.tsx';
+import { Review } from './review/review.tsx';
 import { FormatChoice } from './stages/format-choice.tsx';
 import { StageBar } from './stages/stage-bar.tsx';
 import { CurrentStage } from './stages/stages.tsx';
 import { TimeLeft } from './time-left.tsx';
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, questions, interview, conversation, stages, walkthrough, probing, endsAt, current } =
+  const { title, questions, interview, conversation, stages, walkthrough, probing, report, endsAt, current } =
     panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
   const moves = useMoves(answeringPart(panel), walkthrough !== undefined || Boolean(stages?.stage));
@@ -38,7 +38,7 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
   return (
     <main class={`questions ${isWide ? 'questions-wide' : ''} ${talk ? 'questions-talk' : ''}`}>
       <header>
-        <h1 class={stages?.stage ? 'visually-hidden' : undefined}>{title}</h1>
+        <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>{title}</h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
         {conversation && !walkthrough && <PinnedQuestion said={conversation.said} />}
@@ -58,7 +58,7 @@ interface QuestionsProps {
   readonly moves: Moves;
 }
 
-/** One question at a time: while they are asked without stages, and below the review. */
+/** One question at a time: while they are asked without stages, and in the review. */
 function Questions({ panel, drafts, moves }: QuestionsProps) {
   const { questions, interview, current } = panel.state.value;
   const question = questions[current]!;
@@ -70,8 +70,7 @@ function Questions({ panel, drafts, moves }: QuestionsProps) {
     </details>
   );
   return (
-    <>
-      <Review panel={panel} section={moves.results} onShow={show} />
+    <Review panel={panel} section={moves.results} onShow={show}>
       {interview.isOver && questions.length > 1 && <Navigation questions={questions} current={current} onShow={show} />}
       <Question
         panel={answeringPart(panel)}
@@ -88,6 +87,6 @@ function Questions({ panel, drafts, moves }: QuestionsProps) {
           Next question
         </Button>
       </nav>
-    </>
+    </Review>
   );
 }

@@ -9,7 +9,7 @@ import './conversation.css';
 import './walkthrough/walkthrough.css';
 import './probing/probing.css';
 import './stages/stages.css';
-import './scorecard.css';
+import './review/review.css';
 import { interviewContract } from '../../src/shared/contract/interview.ts';
 import { mountPanel } from '../kit/panel.tsx';
 import { Interview } from './interview.tsx';

@@ -2,7 +2,7 @@
 import './illustrated.css';
 import { render } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import type { PictureName } from '../../src/shared/contract/solution-picture.ts';
+import type { PictureName, SolutionPicture } from '../../src/shared/contract/solution-picture.ts';
 import { fetchBundle } from '../kit/bundles.ts';
 import { Html } from '../kit/html.tsx';
 import type { MountPicture } from '../solution/api.ts';
@@ -21,8 +21,19 @@ export function Illustrated({ panel, html }: { readonly panel: AnsweringPanel; r
   return <Html class="prose" html={html} content={content} />;
 }
 
-/** A picture of the solution that is shown. Removing it stops its run. */
+/** A picture of the solution that is shown. */
 export function Picture({ panel, name }: { readonly panel: AnsweringPanel; readonly name: PictureName }) {
+  return <LazyPicture name={name} make={(options) => panel.request('picture', { name }, options)} />;
+}
+
+interface LazyPictureProps {
+  /** The picture is made again when this changes. */
+  readonly name: PictureName;
+  readonly make: (options: { signal: AbortSignal; timeout: number }) => Promise<SolutionPicture>;
+}
+
+/** A picture that is made when the reader comes near it. Removing it stops its run. */
+export function LazyPicture({ name, make }: LazyPictureProps) {
   const holder = useRef<HTMLDivElement>(null);
   const [status, setStatus] = useState<'waiting' | 'drawn' | Error>('waiting');
   const hasFailed = status instanceof Error;
@@ -32,7 +43,7 @@ export function Picture({ panel, name }: { readonly panel: AnsweringPanel; reado
     const { signal } = removal;
     const draw = async (): Promise<void> => {
       await whenNear(holder.current!, signal);
-      const made = panel.request('picture', { name }, { signal, timeout: RUN_TIMEOUT_MS });
+      const made = make({ signal, timeout: RUN_TIMEOUT_MS });
       const [mount, picture] = await Promise.all([loadBundle(), made]);
       if (signal.aborted) return;
       signal.addEventListener('abort', mount(holder.current!, picture));

@@ -5,7 +5,12 @@ import { Markdown } from '../kit/markdown.tsx';
 export function Summary({ review: { summary, practice } }: { readonly review: Reviewed }) {
   return (
     <>
-      {summary === '' ? null : <Markdown class="reviewed-summary" text={summary} />}
+      {summary === '' ? null : (
+        <>
+          <h3>What the language model says</h3>
+          <Markdown class="reviewed-summary" text={summary} />
+        </>
+      )}
       {practice.length === 0 ? null : <p>Your next practice begins with {practice.join(', ')}.</p>}
     </>
   );
@@ -26,7 +31,7 @@ interface PointsProps {
 export function ReviewedPoints({ rubric, points }: PointsProps) {
   return (
     <>
-      <h3>What a good answer contains, and what yours has</h3>
+      <h3>What a good answer contains, and what the language model found in yours</h3>
       <ul class="reviewed">
         {points.map(({ verdict, quote, note }, place) => (
           <li key={place} class={`reviewed-${verdict ?? 'unjudged'}`}>

@@ -3,7 +3,6 @@ import type { Feedback, QuestionView } from '../../src/shared/contract/questions
 import { Button } from '../kit/button.tsx';
 import type { AnsweringPanel } from './answering.ts';
 import type { Draft } from './drafts.ts';
-import { GRADES } from './grades.ts';
 import { describeJudgment, type Moves } from './moves.ts';
 
 interface RubricProps {
@@ -51,9 +50,6 @@ export function Rubric({ panel, question, feedback: { rubric, mostPoints = Infin
         <span class="muted">
           {!interview && draft.recorded.value === draft.marks.value ? describeJudgment(question) : count}
         </span>
-        {interview?.decision?.scorecard && (
-          <strong role="status">Verdict: {GRADES[interview.decision.grade].name}</strong>
-        )}
         {!interview && <Button onClick={() => void moves.judge(draft, marks)}>Record my judgment</Button>}
       </div>
     </section>

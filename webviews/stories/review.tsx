@@ -6,7 +6,7 @@ import { CopyForAssistant } from '../questions/copy-for-assistant.tsx';
 import type { StoriesPanel } from './panel.ts';
 import { Exits, Tick, Transcript } from './parts.tsx';
 
-const OUTCOMES = { told: 'In your story', 'when-asked': 'Only when asked', missing: 'Not found' } as const;
+const OUTCOMES = { told: 'Words found', 'when-asked': 'Only when asked', missing: 'Not found' } as const;
 
 export function Review({ panel, view }: { readonly panel: StoriesPanel; readonly view: ReviewView }) {
   return (

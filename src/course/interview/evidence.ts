@@ -22,10 +22,6 @@ const WANTS_NUMBER = /^(?:Estimates|Computes)\b|\b(?:as a number|in numbers)\b/u
 const NUMBER =
   /\d|\b(?:one|two|three|four|five|six|seven|eight|nine|ten|\w+teen|\w+nty|thirty|forty|fifty|half|hundred|thousand|\w+illion)s?\b/iu;
 
-export function hasQuestion(text: string): boolean {
-  return sentencesOf(text.normalize('NFKC')).some((sentence) => QUESTION.test(sentence.text));
-}
-
 /** Whether the text has these words, and they are enough to say something. */
 export function isQuoteFrom(text: string, quote: string): boolean {
   const [all, words] = [plain(text), plain(quote)];

@@ -2,14 +2,13 @@
 import * as v from 'valibot';
 import { Level, type Decision } from '../../shared/contract/questions.ts';
 import { Stage } from '../../shared/contract/stages.ts';
+import { earlierDecision, Flaw } from './earlier-decision.ts';
 import { Interview } from './interview.ts';
 import { SavedReview } from './model-review.ts';
 import { SavedStages } from './stages/stages.ts';
 import { turnsIn } from './stages/timetable.ts';
 import { INITIAL_STATE, State, VERSION, type Context } from './state.ts';
 import { conversationSteps, stagedSteps, writtenSteps, type Step } from './steps.ts';
-import { earlierDecision, Flaw } from './verdict/earlier-decision.ts';
-import { writtenPerformance } from './verdict/verdict.ts';
 import { SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
 
 /** The first versions with language models kept the verdict in the model's review. */
@@ -70,7 +69,7 @@ export function migrate(stored: unknown, context: Context): State {
   const isOpen = decision?.points === null && !decision.scorecard && !decision.grade.endsWith('no-hire');
   return {
     ...content,
-    steps: [{ kind: 'review', isFrozen: true }],
+    steps: [{ kind: 'review' }],
     decision: isOpen ? { ...decision, grade: 'undecided' } : decision,
   };
 }
@@ -99,11 +98,13 @@ function decisionOfModel({ review }: Earlier): Decision | undefined {
   return { ...counts, grade: hire ? 'hire' : 'no-hire', reasons: [] };
 }
 
-function decisionOfRuns({ tryouts }: Earlier, interview: Interview): Decision | undefined {
-  const { entries, set } = interview;
+function decisionOfRuns({ tryouts, review }: Earlier, interview: Interview): Decision | undefined {
+  const { entries, set, answers, level } = interview;
   const [scenario] = entries;
   if (!scenario) return undefined;
   const isRunNeeded = scenario.conditions !== undefined || set.own !== undefined || scenario.design !== '';
   const flaws = entries.map(({ id }) => tryouts[id]?.flaws);
-  return earlierDecision(writtenPerformance(interview), flaws, isRunNeeded);
+  const points = answers.points(review?.points ?? {});
+  const performance = { level, points, opinion: review?.opinion, ...answers.numbers(review?.estimates) };
+  return earlierDecision(performance, flaws, isRunNeeded);
 }

@@ -3,8 +3,8 @@
  * with them.
  */
 import * as v from 'valibot';
+import { STANDINGS } from '../../shared/contract/challenge.ts';
 import { Grade } from '../../shared/contract/scorecard.ts';
-import type { TopicQuestion } from '../practice/topic-question.ts';
 
 const PREFIX = 'interview/';
 
@@ -14,11 +14,24 @@ const EarlierPanel = v.object({
   review: v.object({ decision: v.object({ ...Score.entries, hire: v.optional(v.boolean()) }) }),
 });
 const ReviewedPanel = v.object({ review: v.object({}) });
-const ScenarioPanel = v.object({
-  set: v.object({
-    questions: v.tuple([v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() })]),
-  }),
+const ScenarioRef = v.object({ packId: v.string(), topicId: v.string(), questionId: v.string() });
+export type ScenarioRef = v.InferOutput<typeof ScenarioRef>;
+const ScenarioPanel = v.object({ set: v.object({ questions: v.tuple([ScenarioRef]), own: v.optional(v.never()) }) });
+const ProbedPanel = v.object({
+  probing: v.object({ done: v.array(v.object({ outcome: v.object({ dive: v.string() }) })) }),
 });
+
+const PastChallenge = v.object({
+  id: v.string(),
+  subject: v.string(),
+  variant: v.number(),
+  standing: v.picklist(STANDINGS),
+  /** The id of the topic whose lesson teaches it. */
+  topic: v.optional(v.string()),
+  /** The id of the deep dive, if it is one. */
+  dive: v.optional(v.string()),
+});
+export type PastChallenge = v.InferOutput<typeof PastChallenge>;
 
 const PastInterview = v.object({
   /** When it began. */
@@ -27,9 +40,11 @@ const PastInterview = v.object({
   title: v.string(),
   /** The share of the points that the answers got. */
   share: v.number(),
-  /** The same in numbers, as in its review. Earlier versions didn't keep them. */
+  /** The result of a design interview. */
+  challenges: v.optional(v.array(PastChallenge)),
+  isGuided: v.optional(v.boolean()),
+  /** In place of challenges, earlier versions kept the points and a verdict. */
   score: v.optional(Score),
-  /** The verdict of a design interview. Earlier versions didn't keep it. */
   grade: v.optional(Grade),
   /** The data from which the panel can show it again. */
   panel: v.unknown(),
@@ -54,13 +69,14 @@ export function isSelfAssessed({ panel }: PastInterview): boolean {
   return !v.is(ReviewedPanel, panel);
 }
 
-/** The verdict of the latest interview about a scenario, if it had one. @param past the oldest first */
-export function latestGrade(past: readonly PastInterview[], { topic, question }: TopicQuestion): Grade | undefined {
-  return past.findLast(({ kind, panel }) => {
-    if (kind !== 'design' || !v.is(ScenarioPanel, panel)) return false;
-    const [{ packId, topicId, questionId }] = panel.set.questions;
-    return packId === topic.packId && topicId === topic.topicId && questionId === question.questionId;
-  })?.grade;
+/** Undefined for a technical round, and for a question of the learner's own. */
+export function scenarioOf({ kind, panel }: PastInterview): ScenarioRef | undefined {
+  return kind === 'design' && v.is(ScenarioPanel, panel) ? panel.set.questions[0] : undefined;
+}
+
+/** The ids of the deep dives in an interview from before there were challenges. */
+export function earlierDivesOf({ panel }: PastInterview): string[] {
+  return v.is(ProbedPanel, panel) ? panel.probing.done.map(({ outcome }) => outcome.dive) : [];
 }
 
 /** Undefined if it's damaged or comes from a newer version. */

@@ -6,17 +6,19 @@ import { checkEstimates } from '../practice/estimates.ts';
 import { isCovered } from '../practice/questions.ts';
 import type { Asked } from './answers.ts';
 import { answerOf, designOf } from './conversation.ts';
+import { withPoints } from './earlier-decision.ts';
 import type { Effect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
 import { withoutStep } from './model-review.ts';
 import { agendaOf } from './probing/agenda.ts';
 import { afterMove, readingOf, startProbing, viewOfProbing } from './probing/probing.ts';
+import { recordsOf } from './report/from-probing.ts';
+import { isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
 import { conversationSteps, stagedSteps, writtenSteps, type Step } from './steps.ts';
-import { verdictOn } from './verdict/verdict.ts';
 import { idOfStep, noticeOn } from './walkthrough/view.ts';
 import { advance, withRound } from './walkthrough/walkthroughs.ts';
 
@@ -48,7 +50,10 @@ export function step(state: State, event: InterviewEvent, context: Context): { s
   if (!handled) return { state, effects };
   const after = settle(handled);
   const hasEnded = after.phase.kind === 'review' && before.phase.kind !== 'review';
-  return { state: (hasEnded ? beginReview(after, effects) : after).state, effects };
+  return {
+    state: (hasEnded ? beginReview(after.with({ challenges: [...recordsOf(after)] }), effects) : after).state,
+    effects,
+  };
 }
 
 /** Goes on to the first step that needs the candidate. That also skips what a changed pack no longer has. */
@@ -223,15 +228,17 @@ function inProbing(interview: Interview, event: InterviewEvent, effects: Effect[
 
 /** Results are recorded only now, because the tree shows them at once. */
 function beginReview(interview: Interview, effects: Effect[]): Interview {
-  const { answers, isSpoken, state } = interview;
+  const { answers, scenario, challenges, level, isGuided, isSpoken, state } = interview;
   for (const asked of answers.asked) {
     const isRight = answers.feedbackOn(asked)?.correct ?? null;
     if (isRight !== null) effects.push({ kind: 'record', asked, isRight });
   }
-  const decided = conclude(interview.with({ current: 0 }), effects);
+  if (scenario.question.kind === 'design' && !isGuided)
+    effects.push({ kind: 'record', asked: scenario, isRight: isCleared(challenges) });
+  const ended = conclude(interview.with({ current: 0, level }), effects);
   if (isSpoken && state.conversation)
     effects.push({ kind: 'review', model: state.conversation.model, level: state.conversation.level });
-  return decided;
+  return ended;
 }
 
 function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
@@ -262,12 +269,10 @@ function cover(interview: Interview, asked: Asked, covered: readonly number[], e
   return interview.with({ covered: { ...interview.state.covered, [id]: [...covered] } });
 }
 
-/** Updates the verdict. A scenario counts as answered right while that is an offer. */
+/** Stores the review. Neither the learner's marks nor a language model's change a result. */
 function conclude(interview: Interview, effects: Effect[]): Interview {
-  const decision = verdictOn(interview);
-  const [wasRight, isRight] = [interview.state.decision, decision].map((each) => each && each.grade === 'hire');
-  if (isRight !== undefined && isRight !== wasRight && !interview.isGuided)
-    effects.push({ kind: 'record', asked: interview.scenario, isRight });
+  const { decision, review } = interview.state;
   effects.push({ kind: 'keepInterview' });
-  return interview.with({ decision });
+  if (!decision) return interview;
+  return interview.with({ decision: withPoints(decision, interview.answers.points(review?.points ?? {})) });
 }

@@ -3,10 +3,8 @@ import type { Situation } from './briefing.ts';
 import { transcriptOf } from './conversation.ts';
 import { quoted, type Answered } from './material.ts';
 import { ownWordsIn } from './probing/probing.ts';
-import { depthEvidence } from './verdict/depth.ts';
 import { recordInWords } from './walkthrough/design-record.ts';
 import type { Interview } from './interview.ts';
-import { probedIn } from './verdict/verdict.ts';
 import { recordOf } from './walkthrough/walkthroughs.ts';
 
 const MINUTE = 60_000;
@@ -24,8 +22,7 @@ export function situationOf(interview: Interview): Situation {
 
 /** What our checks have shown so far. */
 export function findingsIn(interview: Interview): string {
-  const probed = probedIn(interview);
-  const depth = probed ? [...depthEvidence(probed)].map(({ text }) => text) : [];
+  const depth = interview.challenges.map(({ title, standing, fact }) => `${title}: ${standing}. ${fact}`);
   return [recordInWords(recordOf(interview.state.walkthroughs, interview.drawn)), ...depth].join('\n');
 }
 
@@ -38,7 +35,7 @@ export function writtenIn(interview: Interview): Answered[] {
   return interview.answers.written(spoken).map((step, place) => {
     const design = entries.find(({ id }) => id === step.id)?.design;
     const hasDives = inDives !== '' && (place === 0 || step.transcript !== undefined);
-    const isChecked = place === 0 && step.id in walkthroughs;
+    const isChecked = place === 0 && (step.id in walkthroughs || interview.challenges.length > 0);
     return {
       ...step,
       ...(hasDives && { answer: `${step.answer}\n\n${inDives}` }),

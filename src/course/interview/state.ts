@@ -1,6 +1,6 @@
 /** The state of an interview, which is stored, and its context, which isn't. */
 import * as v from 'valibot';
-import { Decision, type Level } from '../../shared/contract/questions.ts';
+import { Decision, Level } from '../../shared/contract/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 import { SavedAnswers, type Outcomes } from './answers.ts';
@@ -30,6 +30,9 @@ export const State = v.object({
   /** Those that have ended, in order. */
   challenges: v.optional(v.array(ChallengeRecord), []),
   review: v.optional(SavedReview),
+  /** The level that the learner was preparing for when it ended. */
+  level: v.optional(Level),
+  /** The frozen verdict of an interview that an earlier version has ended. */
   decision: v.optional(Decision),
 });
 export type State = v.InferOutput<typeof State>;

@@ -9,13 +9,16 @@ import type { Interview } from './interview.ts';
 import { viewOfReview } from './model-review.ts';
 import { agendaOf } from './probing/agenda.ts';
 import { viewOfProbing } from './probing/probing.ts';
+import { reportOn } from './report/report.ts';
+import { isCleared } from './report/standings.ts';
 import { viewOfStages } from './stages/view.ts';
 import { viewOfWalkthrough } from './walkthrough/view.ts';
 
 /** What only the host knows. */
 export interface Viewer {
   readonly conversation: ConversationState | undefined;
-  readonly runs: TryoutsState;
+  /** Those that an earlier version stored with its review. */
+  readonly runs: TryoutsState | undefined;
   /** Determines the order of options. */
   readonly learnerId: string;
   /** Null if the learner wants no language model. */
@@ -26,17 +29,19 @@ export function viewOfInterview(
   interview: Interview,
   { conversation, runs, learnerId, reader }: Viewer,
 ): InterviewState {
-  const { set, phase, answers, shown, entries, said, stages } = interview;
+  const { set, phase, answers, shown, entries, said, stages, challenges } = interview;
   const { current, review, decision, probing } = interview.state;
   const isOver = phase.kind === 'review';
   const told = isOver ? answers.feedback : [];
+  const report = isOver ? reportOn(interview) : undefined;
+  const isRight = report ? isCleared(challenges) : decision && decision.grade === 'hire';
   const walkthrough = viewOfWalkthrough(interview);
   const probe = phase.kind === 'probing' && probing && viewOfProbing(agendaOf(interview), probing);
   const { isReading, problem } = reader ?? {};
   const canRead = isOver ? answers.hasWritten : interview.openQuestions.length > 0;
   const questions = answers.asked.slice(0, answers.reached).map((asked, place): QuestionView => {
     const { id, topic, question } = asked;
-    const isMissed = isOver && (decision ? decision.grade !== 'hire' : !answers.isRight(asked, told[place] ?? null));
+    const isMissed = isOver && !(isRight ?? answers.isRight(asked, told[place] ?? null));
     const state = answers.to(asked) === null ? 'new' : isMissed ? 'in-progress' : 'done';
     // If a conversation has broken off, the candidate continues in writing with everything said so far.
     const written = place === 0 && !conversation ? answerOf(said) : '';
@@ -76,8 +81,9 @@ export function viewOfInterview(
     ...(conversation && interview.awaits('probing') && { isProbingAhead: true }),
     ...(probe && { probing: { ...probe, ...(isReading && { isReading }), ...(problem && { problem }) } }),
     ...(isOver && probing && { dives: probing.done.map(({ outcome }) => outcome) }),
+    ...(report && { report, dives: challenges.flatMap(({ dive }) => dive ?? []) }),
     ...(canRead && reader && { reader }),
-    ...(isOver && entries[0]?.design && { runs }),
-    ...(review && { review: viewOfReview(review, shown.id, decision) }),
+    ...(decision && runs && { runs }),
+    ...(review && { review: viewOfReview(review, shown.id, { challenges, decision }) }),
   };
 }

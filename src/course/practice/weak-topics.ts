@@ -2,6 +2,7 @@
 import * as v from 'valibot';
 import { asPrefix, hasTerm } from '../../shared/util/words.ts';
 import type { PastInterview } from '../interview/past.ts';
+import { needsPractice } from '../interview/report/standings.ts';
 import type { DistributedSystemsTopic, Pack } from '../pack/model.ts';
 import { idOf, questionKey, reviewsOf, type Progress } from '../progress/progress.ts';
 import { isPracticed } from './choose.ts';
@@ -20,11 +21,11 @@ const Stored = v.object({
 });
 type Stored = v.InferOutput<typeof Stored>;
 
-/** The weakest first. A wrong answer, a missed point and a reviewer's advice each count once against a topic. */
+/** The weakest first. A failed challenge, a wrong answer, a missed point and a reviewer's advice each count once. */
 export function weakTopics(
   progress: Progress,
   packs: readonly Pack[],
-  { at, panel }: PastInterview,
+  { at, panel, challenges = [] }: PastInterview,
 ): DistributedSystemsTopic[] {
   const stored = v.safeParse(Stored, panel);
   if (!stored.success) return [];
@@ -39,6 +40,7 @@ export function weakTopics(
     reviewsOf(progress, questionKey(topic, question)).find((answer) => answer.at >= at)?.right === false;
   const points = asked.flatMap((each) => missedPoints(each, at, covered));
   const signs = [
+    ...challenges.filter(needsPractice).flatMap(({ topic }) => topics.find(({ topicId }) => topicId === topic) ?? []),
     ...topics.filter(({ title }) => review?.practice.includes(title)),
     ...asked.filter((each) => isPracticed(each.question) && isWrong(each)).map(({ topic }) => topic),
     ...recommended(packs).flatMap(({ topic, cues = [] }) =>

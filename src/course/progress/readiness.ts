@@ -1,25 +1,91 @@
 /** How ready a candidate is for the design and behavioral rounds, going by their mock interviews. */
 import { isFullyAnswered } from '../experience/round.ts';
 import type { Round } from '../experience/work.ts';
-import { latestGrade, type PastInterview } from '../interview/past.ts';
+import {
+  earlierDivesOf,
+  scenarioOf,
+  type PastChallenge,
+  type PastInterview,
+  type ScenarioRef,
+} from '../interview/past.ts';
+import { isChecked, isSolved, needsPractice } from '../interview/report/standings.ts';
 import type { DistributedSystemsTopic } from '../pack/model.ts';
+import { daysUntil } from '../practice/days.ts';
 import { designScenarios } from '../practice/interview.ts';
 import type { Tally } from './mastery.ts';
 
 /** After so many scenarios, another one has few surprises. */
 const ENOUGH_DESIGNS = 8;
+const CHALLENGES_PER_DESIGN = 3;
 /** Four interviewers with two questions each. */
 const ENOUGH_STORIES = 8;
+/** An earlier repeat shows only that the candidate remembers the answer. */
+const MIN_DAYS_BETWEEN = 2;
+const MAX_WEAK_SUBJECTS = 3;
 
-/** For a design round, which asks for no code: in how many scenarios the latest interview ended with Hire. */
+interface Attempt extends PastChallenge {
+  readonly scenario: ScenarioRef;
+}
+
+export interface WeakSubject {
+  readonly subject: string;
+  /** How many of its challenges are solved. */
+  readonly solved: Tally;
+  /** Where one of them went wrong. */
+  readonly scenario: ScenarioRef;
+}
+
+/** How many challenges were solved at first sight, or days later with other numbers. @param past the oldest first */
 export function designReadiness(
   past: readonly PastInterview[],
   topics: readonly DistributedSystemsTopic[],
 ): Tally | undefined {
-  const scenarios = designScenarios(topics);
-  if (scenarios.length === 0) return undefined;
-  const done = scenarios.filter((scenario) => latestGrade(past, scenario) === 'hire').length;
-  return toward(done, Math.min(ENOUGH_DESIGNS, scenarios.length));
+  const scenarios = Math.min(ENOUGH_DESIGNS, designScenarios(topics).length);
+  if (scenarios === 0) return undefined;
+  return toward(countingAttempts(past).filter(isSolved).length, scenarios * CHALLENGES_PER_DESIGN);
+}
+
+/** The subjects with the most challenges that were unsolved or took a hint. @param past the oldest first */
+export function weakestSubjects(past: readonly PastInterview[]): WeakSubject[] {
+  const attempts = countingAttempts(past, true);
+  const troubled = new Map(attempts.filter(needsPractice).map(({ subject, scenario }) => [subject, scenario]));
+  const missed = ({ solved }: WeakSubject): number => solved.of - solved.done;
+  return [...troubled]
+    .map(([subject, scenario]) => {
+      const own = attempts.filter((each) => each.subject === subject);
+      return { subject, scenario, solved: { done: own.filter(isSolved).length, of: own.length } };
+    })
+    .toSorted((one, other) => missed(other) - missed(one) || one.solved.done - other.solved.done)
+    .slice(0, MAX_WEAK_SUBJECTS);
+}
+
+/**
+ * For each challenge, its latest attempt that counts. A failure always does, and a success unless it came from memory.
+ * @param takesSameNumbers lets a challenge that has no other numbers, such as a race, stop being a weakness
+ */
+function countingAttempts(past: readonly PastInterview[], takesSameNumbers = false): Attempt[] {
+  const counting = new Map<string, Attempt>();
+  const seen = new Map<string, { at: number; variant: number }>();
+  for (const interview of past) {
+    const { at, challenges = [], isGuided } = interview;
+    const scenario = scenarioOf(interview);
+    if (!scenario) continue;
+    const scenarioKey = [scenario.packId, scenario.topicId, scenario.questionId].join('/');
+    for (const challenge of challenges) {
+      // Scenarios share their deep dives.
+      const key = challenge.dive ?? `${scenarioKey}/${challenge.id}`;
+      const before = seen.get(key) ?? seen.get(scenarioKey);
+      const hasOtherNumbers = takesSameNumbers || before?.variant !== challenge.variant;
+      const isFresh = !before || (daysUntil(at, before.at) >= MIN_DAYS_BETWEEN && hasOtherNumbers);
+      if (needsPractice(challenge) || (isChecked(challenge) && isFresh && !isGuided))
+        counting.set(key, { ...challenge, scenario });
+      seen.set(key, { at, variant: challenge.variant });
+    }
+    // The review has shown the worked solution, which also answers the challenges that didn't come up.
+    seen.set(scenarioKey, { at, variant: 0 });
+    for (const dive of earlierDivesOf(interview)) seen.set(dive, { at, variant: 0 });
+  }
+  return [...counting.values()];
 }
 
 /** For how many principles the latest story in a round was fully answered. @param rounds finished, the oldest first */

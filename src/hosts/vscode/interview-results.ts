@@ -1,18 +1,28 @@
 /** How a past interview or an assessment went, in a few words. */
 import { isSelfAssessed, type PastInterview } from '../../course/interview/past.ts';
+import { isChecked, isSolved } from '../../course/interview/report/standings.ts';
 import type { VsCode } from './host.ts';
 
-/** The verdict if there is one, since an interview can fail with all of its points. */
+/** Its challenges, or else the verdict or the points that an earlier version gave it. */
 export function resultInWords({ l10n }: VsCode, interview: PastInterview): string {
-  const { kind, grade, score, share } = interview;
-  if (grade !== undefined)
-    return {
-      hire: l10n.t('Hire'),
+  const { kind, challenges, grade, score, share } = interview;
+  if (challenges) {
+    const checked = challenges.filter(isChecked);
+    if (checked.length === 0) return l10n.t('No challenge checked');
+    const solved = l10n.t('{0} of {1} solved without a hint', checked.filter(isSolved).length, challenges.length);
+    const unchecked = challenges.length - checked.length;
+    return unchecked === 0 ? solved : l10n.t('{0}, {1} not checked', solved, unchecked);
+  }
+  if (grade !== undefined) {
+    const verdict = {
+      hire: isSelfAssessed(interview) ? l10n.t('Passed') : l10n.t('Hire'),
       borderline: l10n.t('Borderline'),
       'no-hire': l10n.t('No hire'),
       'strong-no-hire': l10n.t('Strong no hire'),
       undecided: l10n.t('Undecided'),
     }[grade];
+    return l10n.t('{0}, by earlier rules', verdict);
+  }
   const points = score
     ? l10n.t('{0} of {1} points', score.points, score.of)
     : l10n.t('{0}% of the points', Math.round(share * 100));

@@ -67,8 +67,10 @@ export const HomeState = v.object({
   targets: v.array(Target),
   /** Empty unless the learner prepares for an interview. */
   readiness: v.array(Target),
+  /** The subjects of the challenges that went worst. Each leads to a scenario that has it. */
+  weakest: v.array(HomeLink),
   mockInterview: Action,
-  /** The latest first. The detail is the verdict. */
+  /** The latest first. The detail is the result. */
   interviews: v.array(v.object({ ...HomeLink.entries, date: v.string() })),
 });
 export type HomeState = v.InferOutput<typeof HomeState>;

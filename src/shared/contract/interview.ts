@@ -5,7 +5,9 @@ import { DiveOutcome } from './dives.ts';
 import { ProbingMove, ProbingState } from './probing.ts';
 import type { PanelContract } from './protocol.ts';
 import { answering, answeringMethods, ConversationState, InterviewReview, Level } from './questions.ts';
+import { Report } from './report.ts';
 import { Exercise } from './scorecard.ts';
+import { SolutionPicture } from './solution-picture.ts';
 import { ApiReading, Format, StagesState, StageWork } from './stages.ts';
 
 const MAX_CHARACTERS_OF_A_QUESTION = 500;
@@ -25,6 +27,8 @@ export const InterviewState = v.object({
   probing: v.exactOptional(ProbingState),
   /** Whether a flow or deep dives follow the conversation. */
   isProbingAhead: v.exactOptional(v.literal(true)),
+  /** Once a design interview is over. */
+  report: v.exactOptional(Report),
   /** In the review. */
   dives: v.exactOptional(v.array(DiveOutcome)),
 });
@@ -51,6 +55,8 @@ export const interviewContract = {
     probe: { params: v.object({ step: v.string(), move: ProbingMove, design: v.string() }), result: InterviewState },
     /** Opens what a "Practice" line of the review refers to. */
     practice: { params: Exercise, result: v.null() },
+    /** Repeats the last run of a challenge in the review. */
+    replay: { params: v.object({ id: v.string() }), result: SolutionPicture, isConcurrent: true },
     /** Begins the conversation. */
     converse: { params: v.object({ model: v.string(), level: Level }), result: InterviewState },
     /** Without a text and a sketch, asks the interviewer to answer once more. `model` replaces the interviewer. */

@@ -140,7 +140,7 @@ export { Grade, GRADES } from './scorecard.ts';
 /** For each point of a rubric, whether the answer covers it; null until it is marked. */
 const Marks = v.array(v.nullable(v.boolean()));
 
-/** Whether an interview leads to an offer. */
+/** The verdict with which an earlier version ended an interview. */
 export const Decision = v.object({
   level: Level,
   grade: Grade,
@@ -158,7 +158,7 @@ export type Decision = v.InferOutput<typeof Decision>;
 export const Reviewed = v.object({
   /** For each point of the current question's rubric. */
   points: v.array(ReviewedPoint),
-  /** A summary of what is right, missing and wrong. Empty if the model's reason contradicts the decision. */
+  /** A summary of what is right, missing and wrong. Empty if the model's reason contradicts a check. */
   summary: v.string(),
   /** Titles of the topics with which the next practice begins. */
   practice: v.optional(v.array(v.string()), []),
@@ -248,7 +248,7 @@ export const InterviewReview = v.object({
   toJudge: v.array(index),
   /** For the current question, as the learner has marked them so far. */
   marks: v.exactOptional(Marks),
-  /** Once an interview about a design is over. */
+  /** Only if an earlier version has ended the interview. */
   decision: v.exactOptional(Decision),
   /** All that was said, once a conversation is over. */
   record: v.exactOptional(v.array(Said)),

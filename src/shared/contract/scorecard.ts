@@ -1,4 +1,4 @@
-/** The review of a design interview, area by area. */
+/** The areas of a rubric, what a review points to, and the scorecard that earlier versions stored. */
 import * as v from 'valibot';
 
 export const REVIEW_AREAS = [
@@ -17,8 +17,6 @@ export const Observation = v.object({
   text: v.string(),
   /** `unchecked` rests on unread text or on an assumption, and counts neither way. */
   outcome: v.picklist(['met', 'partly', 'missed', 'unchecked']),
-  /** Who says so: our code, a language model, or the candidate. */
-  source: v.picklist(['checked', 'model', 'self']),
 });
 export type Observation = v.InferOutput<typeof Observation>;
 
@@ -30,16 +28,18 @@ export const Exercise = v.variant('kind', [
 ]);
 export type Exercise = v.InferOutput<typeof Exercise>;
 
-export const RatedArea = v.object({
+/** Who said so: our code, a language model, or the candidate. */
+const source = v.picklist(['checked', 'model', 'self']);
+
+const RatedArea = v.object({
   area: ReviewArea,
   /** Null without evidence. */
   rating: v.nullable(v.picklist(['strong', 'mixed', 'weak'])),
-  evidence: v.array(Observation),
+  evidence: v.array(v.object({ ...Observation.entries, source })),
   /** Names the weightiest mistake. Empty if there was none. */
   practice: v.string(),
   exercise: v.optional(Exercise),
 });
-export type RatedArea = v.InferOutput<typeof RatedArea>;
 
 export const Scorecard = v.object({
   /** Why the verdict is what it is, in one sentence. */

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
-import { questions } from '../../simulation/designs/judge/questions.ts';
-import { coveredPoints, isOnTopic, sentencesOf } from '../../../src/course/interview/coverage.ts';
+import { coveredPoints, sentencesOf } from '../../../src/course/interview/coverage.ts';
 
 const texts = (answer: string): string[] => sentencesOf(answer).map(({ text }) => text);
 
@@ -23,19 +22,5 @@ describe('the points that an answer covers', () => {
   it('are no more than its sentences have room for', () => {
     const answer = 'Use a token bucket in Redis. Refuse with 429.';
     assert.deepEqual(coveredPoints(answer, [null, true, false, true, true]), [1, 3]);
-  });
-});
-
-describe('whether a text is about its scenario', () => {
-  const { solution } = questions.get('url-shortener');
-
-  it('accepts two sentences about the design', () => {
-    const text =
-      'Each address gets a random code of seven characters. Addresses never change, so caches answer most redirects, and the store takes few writes.';
-    assert.ok(isOnTopic(text, solution));
-  });
-
-  it("doesn't accept any number of sentences about something else", () => {
-    assert.ok(!isOnTopic('Banana one. Banana two. Banana three. Banana seven. '.repeat(10), solution));
   });
 });

@@ -6,7 +6,7 @@ import type { PanelContent } from '../../../src/hosts/vscode/panels/content.ts';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
 import type { ProbingMove, ProbingState } from '../../../src/shared/contract/probing.ts';
 import type { WalkthroughState, Impact, Move } from '../../../src/shared/contract/walkthrough.ts';
-import type { Decision } from '../../../src/shared/contract/questions.ts';
+import type { Report } from '../../../src/shared/contract/report.ts';
 
 export interface Habits {
   /** By the id of a question. An open one that is missing here gets its last option, such as "Nothing does". */
@@ -66,20 +66,12 @@ export function* toldStep({ step, change, notice }: WalkthroughState, move: Move
   if (move.kind !== 'confirm') yield `  → ${move.kind}`;
 }
 
-export function* toldVerdict({ grade, reasons, scorecard }: Decision): Iterable<string> {
-  yield `${grade}: ${scorecard?.reason}`;
-  yield* reasons.map((reason) => `  ${reason}`);
-}
-
-export function* toldScorecard({ scorecard }: Decision): Iterable<string> {
-  const { areas, foreseen, helped, remarks } = scorecard!;
-  for (const { area, rating, evidence, practice, exercise } of areas) {
-    yield `${area}: ${rating ?? 'not assessed'}`;
-    yield* evidence.map(({ outcome, source, text }) => `  ${outcome}, ${source}: ${text}`);
-    if (exercise) yield `  practice: ${practice} [${Object.values(exercise).join(' ')}]`;
-  }
-  for (const [name, lines] of Object.entries({ foreseen, helped, remarks }))
-    yield* lines.map((line) => `${name}: ${line}`);
+export function* toldReport({ headline, caveat, challenges, estimates, miscalculations, next }: Report) {
+  yield* [headline, caveat];
+  yield* challenges.map(({ standing, title, fact }) => `  ${standing}: ${title}. ${fact}`);
+  yield* estimates.map(({ ask, given, right }) => `  ${right === null ? '–' : right ? '✓' : '✗'} ${ask}: ${given}`);
+  yield* miscalculations.map((text) => `  ✗ ${text}`);
+  yield `Practice next: ${next.text} [${Object.values(next.exercise ?? {}).join(' ')}]`;
 }
 
 /** Takes the first approach that fits, and answers each follow-up on it right. */

@@ -54,14 +54,14 @@ describe('the reducer of an interview', () => {
       if (phases.at(-1) !== mock.steps()[0]) phases.push(mock.steps()[0]);
       effects.push(...mock.effects.map(({ kind }) => kind));
     }
-    return { phases: phases.join(' '), effects, grade: mock.interview().state.decision?.grade };
+    return { phases: phases.join(' '), effects, result: mock.view().report?.headline };
   }
 
   it('runs a whole mock, and records it once', async () =>
     assert.deepEqual(await play(MOCK), {
       phases: 'estimates api data-model design walkthrough questions probing wrap-up review',
       effects: ['keepText', 'keepText', 'keepText', 'record', 'keepInterview'],
-      grade: 'hire',
+      result: '1 challenge: 1 held.',
     }));
 
   it('gives feedback after each stage of a guided round, and records no result', async () => {
@@ -77,7 +77,7 @@ describe('the reducer of an interview', () => {
     assert.deepEqual(await play({ mode: 'drill', stage: 'design' }), {
       phases: 'feedback',
       effects: [],
-      grade: undefined,
+      result: undefined,
     }));
 
   it('ignores a second click, and the events of other phases', () => {

@@ -7,7 +7,18 @@ describe('the result of a past interview', () => {
   const allPoints = { at: 1, kind: 'design', title: 'Shop', share: 1, score: { points: 15, of: 15 }, panel: {} };
   const resultWith = (changes: object) => resultInWords(vscode, { ...allPoints, ...changes });
 
-  it('is its verdict, whatever the points', () => assert.equal(resultWith({ grade: 'no-hire' }), 'No hire'));
+  const after = (...standings: string[]) => resultWith({ challenges: standings.map((standing) => ({ standing })) });
+
+  it('is its challenges, whatever the points', () => {
+    assert.equal(after('held', 'fixed with a hint', 'not checked'), '1 of 3 solved without a hint, 1 not checked');
+    assert.equal(after('not checked'), 'No challenge checked');
+  });
+
+  it("is an earlier version's verdict, but no Hire without a reader", () => {
+    assert.equal(resultWith({ grade: 'no-hire' }), 'No hire, by earlier rules');
+    assert.equal(resultWith({ grade: 'hire' }), 'Passed, by earlier rules');
+    assert.equal(resultWith({ grade: 'hire', panel: { review: {} } }), 'Hire, by earlier rules');
+  });
 
   it('is self-assessed without a verdict', () => assert.equal(resultWith({}), '15 of 15 points, self-assessed'));
 

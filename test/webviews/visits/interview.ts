@@ -107,6 +107,20 @@ const scorecard = {
   remarks: ['It is slow.'],
 };
 
+const report = {
+  headline: '2 challenges: 1 held and 1 unsolved.',
+  caveat: 'The rest is unread.',
+  challenges: [
+    { id: 'hot', title: 'The hot row', defining: true, standing: 'unsolved', fact: '94% failed.', hasRun: true },
+    { id: 'slow', title: 'The slow bank', defining: false, standing: 'held', fact: 'None failed.', hasRun: false },
+  ],
+  estimates: [{ ask: 'Writes', given: '7 /s', right: false, because: 'So.' }],
+  miscalculations: [],
+  expected: 'Splits the row.',
+  next: { text: 'Hot keys.', exercise: { kind: 'lesson', topicId: 'sharding' } },
+  comparisons: [{ title: 'API', own: 'GET /stuff', model: '<p>POST /orders</p>' }],
+};
+
 export const interview = script(
   {
     interview: going,
@@ -184,7 +198,9 @@ export const interview = script(
     ['then it is open', over({ grade: 'borderline' })],
     ['then it is judged', over({ grade: 'no-hire', points: 1.5 }, { record: said })],
     ['then it had no design', { interview: { ...going, isOver: true }, runs: undefined }],
-    ['then a model can talk', { interview: going, ...to(0), ...talk({ said: [] }) }],
+    ['then it had challenges', { report }],
+    'audit; click Open the lesson; click Compare answers; audit',
+    ['then a model can talk', { report: undefined, interview: going, ...to(0), ...talk({ said: [] }) }],
     ['click Talk with Ada', talk({ isAnswering: true })],
     ['click Stop', talk({ problem: 'No quota.' })],
     'click Try again',

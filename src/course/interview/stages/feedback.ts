@@ -1,17 +1,13 @@
-/** What we can say about a stage: after it in a guided round or a drill, and otherwise in the review. */
-import type { ReviewArea } from '../../../shared/contract/scorecard.ts';
+/** What we can say about a stage in a guided round or a drill. Only what was checked gets a tick. */
+import type { Observation, ReviewArea } from '../../../shared/contract/scorecard.ts';
 import type { Stage, StageFeedback } from '../../../shared/contract/stages.ts';
 import { counts } from '../../../shared/contract/judgment.ts';
-import { listed } from '../../../shared/util/text.ts';
 import { renderSolution, sectionOf } from '../../pack/markdown.ts';
 import { ARCHITECTURE_SECTION, DEEP_DIVES_SECTION } from '../../pack/solution-sections.ts';
 import { checkEstimates } from '../../practice/estimates.ts';
 import { wrongNumbers } from '../arithmetic.ts';
 import { judgeDrawing } from '../judged.ts';
 import { pointsOf } from '../material.ts';
-import type { Evidence } from '../verdict/performance.ts';
-import { tablesIn } from './data-model.ts';
-import { readApi } from './endpoints.ts';
 import type { Stages } from './stages.ts';
 
 const AREAS: Readonly<Record<Stage, readonly ReviewArea[]>> = {
@@ -25,30 +21,28 @@ const AREAS: Readonly<Record<Stage, readonly ReviewArea[]>> = {
   'wrap-up': [],
 };
 
-const source = 'checked';
-
 export function feedbackOnStage(stage: Stage, stages: Stages): StageFeedback {
   const { question, format } = stages;
-  // In a whole round, the walkthrough has said what there is to say about the drawing.
+  // In a whole round, the challenges test the drawing.
   const found = stage === 'design' && format.mode === 'drill' ? ofDrawing(stages) : (CHECKS[stage]?.(stages) ?? []);
   return {
-    observations: found.map(({ text, outcome }) => ({ text, outcome, source })),
+    observations: found,
     points: pointsOf(question).flatMap(({ text, area }) => (area && AREAS[stage].includes(area) ? text : [])),
-    model: renderSolution(modelAnswer(stage, stages)),
+    model: modelAnswerTo(stage, stages),
     ...(stage === 'design' && question.design !== undefined && { design: question.design }),
   };
 }
 
-/** For the review, which has the estimates already. */
-export function observedIn(stages: Stages): Evidence[] {
-  return [ofQuestions, ofApi, ofDataModel].flatMap((check) => check(stages));
+/** As sanitized HTML; empty if the pack has none. */
+export function modelAnswerTo(stage: Stage, stages: Stages): string {
+  return renderSolution(modelAnswer(stage, stages));
 }
 
-const CHECKS: Partial<Record<Stage, (stages: Stages) => Evidence[]>> = {
+const CHECKS: Partial<Record<Stage, (stages: Stages) => Observation[]>> = {
   requirements: ofQuestions,
   estimates: ofEstimates,
-  api: ofApi,
-  'data-model': ofDataModel,
+  api: (stages) => ofText(stages.workOf('api')?.text, 'API'),
+  'data-model': (stages) => ofText(stages.workOf('data-model')?.text, 'data model'),
 };
 
 function modelAnswer(stage: Stage, { question: { interview, solution, turns } }: Stages): string {
@@ -63,93 +57,46 @@ function modelAnswer(stage: Stage, { question: { interview, solution, turns } }:
 }
 
 /** Nobody asks everything in five minutes, so half of the essential questions are enough. */
-function ofQuestions({ question, unasked }: Stages): Evidence[] {
+function ofQuestions({ question, unasked }: Stages): Observation[] {
   const essential = (question.interview?.facts ?? []).filter((fact) => fact.essential);
   if (essential.length === 0) return [];
   const asked = essential.filter((fact) => !unasked.includes(fact)).length;
   return [
     {
-      area: 'requirements',
       text: `You asked ${asked} of the ${essential.length} questions whose answers change the design.`,
       outcome: 2 * asked >= essential.length ? 'met' : asked > 0 ? 'partly' : 'missed',
-      ...(unasked[0] && { practice: `You never asked: ${unasked[0].question}` }),
-      source,
     },
   ];
 }
 
-function ofEstimates(stages: Stages): Evidence[] {
+function ofEstimates(stages: Stages): Observation[] {
   const { text = '', numbers = [] } = stages.workOf('estimates') ?? {};
-  const common = { area: 'estimation', source } as const;
   return [
     ...checkEstimates(stages.question.estimates, numbers, new Map()).map(
-      ({ ask, given, right, because }): Evidence => ({
-        ...common,
+      ({ ask, given, right, because }): Observation => ({
         text: right ? `${ask}: ${given}` : `${ask}: you ${given ? `said ${given}` : 'left it empty'}. ${because}`,
         outcome: right ? 'met' : 'missed',
       }),
     ),
-    ...wrongNumbers(text).map((wrong): Evidence => ({ ...common, text: wrong, outcome: 'missed' })),
+    ...wrongNumbers(text).map((wrong): Observation => ({ text: wrong, outcome: 'missed' })),
   ];
 }
 
-/** An operation without an endpoint may be internal, so only an empty stage is a miss. */
-function ofApi(stages: Stages): Evidence[] {
-  const { text = '', endpoints = {} } = stages.workOf('api') ?? {};
-  const common = { area: 'api-and-data', source } as const;
-  if (text === '') return [{ ...common, text: 'You wrote no API.', outcome: 'missed' }];
-  const known = readApi(text, []).endpoints;
-  const served = Object.entries(endpoints).flatMap(([name, endpoint]) =>
-    known.includes(endpoint) ? `${endpoint} for “${name}”` : [],
-  );
-  return served.length === 0
-    ? []
-    : [{ ...common, text: `You named ${listed(served)}. We didn't check the API itself.`, outcome: 'unchecked' }];
-}
-
-function ofDataModel(stages: Stages): Evidence[] {
-  const { text = '' } = stages.workOf('data-model') ?? {};
-  const common = { area: 'api-and-data', source } as const;
-  if (text === '') return [{ ...common, text: 'You wrote no data model.', outcome: 'missed' }];
-  const keyed = tablesIn(text).flatMap(({ name, key }) => (key.length === 0 ? [] : `${name} by ${key.join(' and ')}`));
-  const { conditions, design } = stages.question;
-  const hot =
-    conditions &&
-    design &&
-    judgeDrawing(design, stages.applyTo(conditions)).judgment?.findings.find(({ id }) => id === 'partition key');
-  return [
-    ...(keyed.length === 0
-      ? []
-      : [
-          {
-            ...common,
-            text: `We read your keys as ${listed(keyed)}, and didn't check the rest.`,
-            outcome: hot ? 'partly' : 'unchecked',
-            earnsNothing: true,
-          } as const,
-        ]),
-    ...(hot && !stages.workOf('design')
-      ? [{ ...common, text: `In our solution's design: ${hot.statement}`, outcome: 'missed' } as const]
-      : []),
-  ];
+function ofText(text: string | undefined, name: string): Observation[] {
+  if (!text) return [{ text: `You wrote no ${name}.`, outcome: 'missed' }];
+  return [{ text: `We didn't read your ${name}, so judge it yourself.`, outcome: 'unchecked' }];
 }
 
 /** Nobody has confirmed our reading, so only what the drawing states is a miss. */
-function ofDrawing(stages: Stages): Evidence[] {
+function ofDrawing(stages: Stages): Observation[] {
   const result = judgeDrawing(stages.workOf('design')?.design ?? '', stages.question.conditions);
-  const common = { area: 'architecture', source } as const;
-  if (!result.judgment) return [{ ...common, text: result.why, outcome: 'partly' }];
-  const { outcome, reason, findings, questions } = result.judgment;
-  const open = questions.flatMap(({ text, answer }) => (answer ? [] : text));
-  if (outcome === 'sound')
-    return [
-      { ...common, text: "Each responsibility has a box. We didn't check how it does its job.", outcome: 'unchecked' },
-    ];
-  if (findings.filter(counts).length + open.length === 0) return [{ ...common, text: reason, outcome: 'partly' }];
+  if (!result.judgment) return [{ text: result.why, outcome: 'unchecked' }];
+  const { findings, questions } = result.judgment;
+  const flaws = findings.filter(counts).map(({ statement, remedy }) => `${statement} ${remedy}`);
+  const open = questions.flatMap(({ text, answer }) => (answer ? [] : `An interviewer would ask: ${text}`));
   return [
-    ...findings
-      .filter(counts)
-      .map(({ statement, remedy }): Evidence => ({ ...common, text: `${statement} ${remedy}`, outcome: 'missed' })),
-    ...open.map((text): Evidence => ({ ...common, text: `An interviewer would ask: ${text}`, outcome: 'partly' })),
+    ...flaws.map((text): Observation => ({ text, outcome: 'missed' })),
+    ...open.map((text): Observation => ({ text, outcome: 'unchecked' })),
+    { text: "A drill doesn't run your drawing. Take a mock to see whether it holds.", outcome: 'unchecked' },
   ];
 }

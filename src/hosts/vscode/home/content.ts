@@ -6,6 +6,7 @@ import { daysUntil } from '../../../course/practice/days.ts';
 import { nextStep } from '../../../course/progress/next-step.ts';
 import { skipped } from '../../../course/progress/path.ts';
 import { idOf, type ItemKey } from '../../../course/progress/progress.ts';
+import { weakestSubjects, type WeakSubject } from '../../../course/progress/readiness.ts';
 import type { HomeContract, HomeLink, HomeState } from '../../../shared/contract/home.ts';
 import { commandId, commandOf } from '../commands.ts';
 import type { Catalog } from '../course/catalog.ts';
@@ -94,6 +95,7 @@ async function homeState(
     solved: solvedLines(vscode, topics, current).map((line) => actions.link(line)),
     targets: targetLines(vscode, catalog, current, now).map(target),
     readiness: isCandidate ? readinessLines(vscode, catalog, past, rounds).map(target) : [],
+    weakest: weakestSubjects(past).map((subject) => weakLine(services, actions, subject)),
     mockInterview: actions.command(commandOf('mockInterview', '')),
     interviews: [
       ...unfinishedIn(services.work, catalog).map((interview) => unfinishedLine(services, actions, interview)),
@@ -153,6 +155,14 @@ function interviewDateLine({ l10n, env }: VsCode, interview: number | undefined,
           : l10n.t('Interview in {0} days', days),
     detail: new Date(interview).toLocaleDateString(env.language, { dateStyle: 'long' }),
     command,
+  };
+}
+
+function weakLine(services: HomeServices, actions: HomeActions, { subject, solved, scenario }: WeakSubject): HomeLink {
+  return {
+    label: subject,
+    detail: services.vscode.l10n.t('{0} of {1} solved without a hint', solved.done, solved.of),
+    action: actions.offer(`subject ${subject}`, () => services.openInterview({ interview: 'design', scenario })),
   };
 }
 

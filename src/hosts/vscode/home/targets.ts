@@ -89,7 +89,11 @@ export function readinessLines(
   return [
     designs && {
       label: l10n.t('Design round'),
-      detail: l10n.t('{0} of {1} scenarios rated Hire', designs.done, designs.of),
+      detail: l10n.t(
+        '{0} of {1} challenges solved at first sight, or days later with other numbers',
+        designs.done,
+        designs.of,
+      ),
       command: commandOf('mockInterview', ''),
       isMet: designs.done === designs.of,
     },

@@ -67,29 +67,28 @@ async function play(...flows: (string | null)[]) {
     shown.push(state.probing.report?.verdict);
   }
   await panel.methods.probe({ step: state.probing.id, move: { kind: 'next' }, design: '' }, signal);
-  const { decision } = (await panel.methods.endStage({ ...work, stage: 'wrap-up' }, signal)).interview;
-  return { shown, grade: decision.grade, reason: decision.scorecard.reason };
+  const { report } = await panel.methods.endStage({ ...work, stage: 'wrap-up' }, signal);
+  return { shown, panel, ...report.challenges.at(-1) };
 }
 
 describe('the flow in a mock interview', () => {
-  it('earns an offer if it is safe, and the verdict says so', async () => {
-    const { grade, reason } = await play(SAFE);
-    assert.equal(grade, 'hire');
-    assert.match(reason, /Your flow passed unprompted/);
+  it('holds if it is safe, and the review can show its search', async () => {
+    const { panel, id, standing } = await play(SAFE);
+    assert.deepEqual([standing, (await panel.methods.replay({ id })).report.verdict], ['held', 'safe']);
   });
 
   it('gets a question before the counterexample', async () => {
-    assert.match((await play(RACY, SAFE)).reason, /after the interviewer's question/);
-    const { shown, reason } = await play(RACY, null, SAFE);
+    assert.equal((await play(RACY, SAFE)).standing, 'fixed when asked');
+    const { shown, standing } = await play(RACY, null, SAFE);
     assert.deepEqual(shown, [undefined, 'unsafe', 'safe']);
-    assert.match(reason, /after you saw how it fails/);
+    assert.equal(standing, 'fixed with a hint');
   });
 
-  it('rules out an offer while it is unsafe or missing', async () => {
-    const { grade, reason } = await play(RACY, RACY, null);
-    assert.equal(grade, 'no-hire');
-    assert.match(reason, /still unsafe: .*seat 14C/);
-    assert.equal((await play(DESIGN, null)).grade, 'no-hire');
+  it('is unsolved while it is unsafe or missing', async () => {
+    const { standing, fact } = await play(RACY, RACY, null);
+    assert.equal(standing, 'unsolved');
+    assert.match(fact, /seat 14C/);
+    assert.equal((await play(DESIGN, null)).standing, 'unsolved');
   });
 });
 
@@ -102,7 +101,7 @@ describe('the flow after a conversation with a language model that would hire an
     summary: 'Great.',
   });
 
-  async function talk(design: string, text = `How many seats are there? ${SAID}`) {
+  async function talk(design: string) {
     const learner = await learnerWith({
       'topics/order/questions.yaml': SCENARIO,
       'topics/clocks/questions.yaml': `questions:\n${DRILLS.join('')}`,
@@ -116,7 +115,7 @@ describe('the flow after a conversation with a language model that would hire an
       }, 'the model has answered');
     await panel.methods.converse({ model: 'stand-in', level: 'senior' });
     await settled();
-    await panel.methods.say({ text, sketch: DESIGN });
+    await panel.methods.say({ text: SAID, sketch: DESIGN });
     await walkThrough(panel);
     await settled();
     await panel.methods.finish(null);
@@ -125,21 +124,17 @@ describe('the flow after a conversation with a language model that would hire an
       const kind = probing.step ? (probing.lines.length === 0 ? 'check' : 'pass') : 'next';
       await panel.methods.probe({ step: probing.id, move: { kind }, design });
     }
-    const { grade, scorecard } = (await settled()).interview.decision;
-    return { learner, panel, grade, areas: Object.fromEntries(scorecard.areas.map((each) => [each.area, each])) };
+    return { learner, panel, ...(await settled()).report };
   }
 
-  it('earns an offer if it is safe, with the estimates that were said', async () => {
-    const { grade, areas } = await talk(SAFE);
-    assert.deepEqual([grade, areas.estimation.evidence[0].text], ['hire', 'Bookings: 40 /s']);
+  it('holds if it is safe, and the review has the estimates that were said', async () => {
+    const { challenges, estimates } = await talk(SAFE);
+    assert.deepEqual([challenges.at(-1).standing, estimates[0].given], ['held', '40 /s']);
   });
 
-  it('rules out an offer with a race, and leads to the drill for that race', async () => {
-    const { learner, panel, grade, areas } = await talk(RACY);
-    await panel.methods.practice(areas.failures.exercise);
-    assert.deepEqual([grade, learner.opened], ['no-hire', ['check-then-act']]);
+  it('is unsolved with a race, and leads to the drill for that race', async () => {
+    const { learner, panel, challenges, next } = await talk(RACY);
+    await panel.methods.practice(next.exercise);
+    assert.deepEqual([challenges.at(-1).standing, learner.opened], ['unsolved', ['check-then-act']]);
   });
-
-  it('earns none without a clarifying question', async () =>
-    assert.equal((await talk(SAFE, SAID)).grade, 'borderline'));
 });

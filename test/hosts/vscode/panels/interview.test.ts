@@ -91,7 +91,7 @@ describe('a mock interview in its panel', () => {
     const judged = await panel.methods.judge({ marks: [true, false] }, signal);
     await panel.methods.again(null, signal);
     const [first] = pastInterviews(learner.written.all);
-    assert.deepEqual([first?.title, first?.score], ['Design a shop', { points: 1, of: 3 }]);
+    assert.deepEqual([first?.title, first?.share], ['Design a shop', 0.25]);
     const past = await open(undefined, { interview: 'design', past: first?.at ?? 0 });
     assert.deepEqual(await past.state(), judged);
     await past.askedAgain?.();
@@ -152,9 +152,9 @@ describe('a mock interview in its panel', () => {
     assert.equal((await panel.methods.read({ model: 'stand-in', level: 'mid' }, signal)).reader?.isReading, true);
     await read;
     assert.deepEqual(sent, [[{ role: 1, content: preview }]]);
-    const { review, interview } = await panel.state();
-    assert.deepEqual([review?.points[0], review?.summary, interview?.decision?.grade], [point, '', 'no-hire']);
-    assert.deepEqual([pastInterviews(learner.written.all)[0]?.share, reviews()], [0.5 / 3, [false]]);
+    const { review, report } = await panel.state();
+    assert.deepEqual([review?.points[0], reviews()], [point, [false]]);
+    assert.match(report.opinion, /^The language model's own opinion/);
     assert.deepEqual((await (await open(panel.restoreData())).state()).review, review);
   });
 
@@ -216,35 +216,13 @@ describe('a mock interview in its panel', () => {
     };
     beforeEach(() => prepare({ 'topics/order/questions.yaml': SCENARIO + CONDITIONS }));
 
-    it('stores an offer, and counts the scenario as answered right', async () => {
+    it("stores no verdict, and doesn't let marks record the scenario again", async () => {
       const panel = await open();
       await handIn(panel);
-      assert.equal((await finish(panel)).interview?.decision?.grade, 'hire');
-      assert.equal(pastInterviews(learner.written.all)[0]?.grade, 'hire');
-      assert.deepEqual(reviews(), [true]);
-    });
-
-    it('records the scenario again only when the marks change the verdict', async () => {
-      const panel = await open();
-      await handIn(panel);
-      await finish(panel);
-      for (const marks of [
-        [true, null],
-        [false, null],
-        [false, false],
-      ])
-        await panel.methods.judge({ marks }, signal);
-      assert.deepEqual(reviews(), [true, false]);
-      assert.equal(pastInterviews(learner.written.all)[0]?.grade, 'no-hire');
-    });
-
-    it('opens with its verdict, even if the question has changed since', async () => {
-      const panel = await open();
-      await handIn(panel);
-      const { interview } = await finish(panel);
-      await prepare({ 'topics/order/questions.yaml': SCENARIO.replace('[5000]', '[9]') + CONDITIONS });
-      const again = await (await open(JSON.parse(JSON.stringify(panel.restoreData())))).state();
-      assert.deepEqual(again.interview?.decision, interview?.decision);
+      const { report } = await finish(panel);
+      await panel.methods.judge({ marks: [true, true] }, signal);
+      const [{ grade, challenges }] = pastInterviews(learner.written.all);
+      assert.deepEqual([grade, challenges.length, reviews().length], [undefined, report.challenges.length, 1]);
     });
 
     it("doesn't print the new load beside the estimates that ask for it", async () => {

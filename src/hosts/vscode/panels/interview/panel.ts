@@ -24,6 +24,7 @@ import { questionAt, questionSet, SavedSet, type InterviewSubject } from '../que
 import { servePicture } from '../solution-picture.ts';
 import { openExercise } from './practice.ts';
 import type { InterviewServices } from './services.ts';
+import { replayChallenge } from './replay.ts';
 import { Session } from './session.ts';
 
 /** What the panel stores beside the state of the interview. */
@@ -98,13 +99,10 @@ class InterviewContent implements PanelContent<InterviewContract> {
     picture: ({ name }, signal) =>
       servePicture(this.services.runService, this.interview.scenario.question, name, signal),
     readApi: async ({ text }) => readApi(text, conditionsOf(this.interview.scenario.question)?.requests ?? []),
-    runDesign: ({ isWanted }) => {
-      const { session, services } = this;
-      const entries = isWanted && this.isInReview ? this.interview.entries : [];
-      session.tryouts.run(entries, () => inBackground(services.vscode, session.keep()));
-      return this.state();
-    },
-    openRun: (result) => this.session.tryouts.open(this.interview.entries, result),
+    // Only challenges run a design in an interview.
+    runDesign: () => this.state(),
+    openRun: (result) => this.session.tryouts.open(this.session.triedDesigns, result),
+    replay: ({ id }, signal) => replayChallenge(this.services, this.interview, id, signal),
     edit: (field) => this.after(this.editor.open(field)),
     typed: async (field) => (this.editor.typed(field), null),
     again: () => this.after(this.again()),

@@ -14,7 +14,7 @@ import { step } from '../../../../course/interview/reducer.ts';
 import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
 import { findingsIn, situationOf, writtenIn } from '../../../../course/interview/situation.ts';
 import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../../../../course/interview/state.ts';
-import { summaryOf } from '../../../../course/interview/verdict/verdict.ts';
+import { summaryOf } from '../../../../course/interview/report/summary.ts';
 import { viewOfInterview } from '../../../../course/interview/view.ts';
 import { pendingRun } from '../../../../course/interview/walkthrough/pending-run.ts';
 import { conditionsOf } from '../../../../course/pack/design-questions.ts';
@@ -69,12 +69,21 @@ export class Session implements Disposable {
   }
 
   get view(): InterviewState {
-    const { interview } = this;
+    const { interview, triedDesigns } = this;
     return viewOfInterview(interview, {
       conversation: this.conversation?.state,
-      runs: this.tryouts.state(interview.entries),
+      runs: triedDesigns.length > 0 ? this.tryouts.state(triedDesigns) : undefined,
       learnerId: this.services.vscode.env.machineId,
       reader: this.reader.state,
+    });
+  }
+
+  /** The drawings whose runs an earlier version stored with its review. */
+  get triedDesigns(): Parameters<Tryouts['state']>[0] {
+    return this.interview.answers.asked.flatMap(({ id, question, isTurn }) => {
+      const tried = this.tryouts.saved[id];
+      const change = isTurn ? question.prompt.trim() : '';
+      return tried ? { id, change, design: tried.design, conditions: undefined } : [];
     });
   }
 

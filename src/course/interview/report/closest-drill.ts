@@ -6,14 +6,14 @@ import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
 import { Boxes } from '../../../simulation/flows/boxes.ts';
 import { readFlow } from '../../../simulation/flows/flow-text.ts';
 import type { TopicQuestion } from '../../practice/topic-question.ts';
-import type { SavedProbing } from './probing.ts';
+import type { ChallengeRecord } from '../challenges/record.ts';
 
 const QUALIFIERS = ['ordered', 'closes', 'copied', 'mayOvercount'] as const;
 
 /** It has to achieve about the same, starts from about the same steps, and breaks in the same way. */
 export function closestDrill(
   questions: readonly TopicQuestion[],
-  unsafe: SavedProbing['unsafe'],
+  unsafe: ChallengeRecord['unsafe'],
   effect: IntendedEffect,
 ): TopicQuestion | undefined {
   const steps = stepsIn(unsafe?.design ?? '', effect);

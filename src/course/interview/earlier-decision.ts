@@ -3,10 +3,20 @@
  * points, and derived the verdict from them, so it takes their rules to show it as it was.
  */
 import * as v from 'valibot';
-import { GRADES, type Decision } from '../../../shared/contract/questions.ts';
-import { neededOf, scoreOf } from './decision.ts';
-import type { Performance } from './performance.ts';
+import { GRADES, type CheckedEstimate, type Decision, type Level } from '../../shared/contract/questions.ts';
+import type { ScoredPoint } from './answers.ts';
+import type { Opinion } from './review.ts';
 
+interface Performance {
+  readonly level: Level;
+  readonly points: readonly ScoredPoint[];
+  readonly estimates: readonly CheckedEstimate[];
+  readonly miscalculations: readonly string[];
+  readonly opinion: Opinion | undefined;
+}
+
+/** The share of all points that each level took. */
+const SHARES: Readonly<Record<Level, number>> = { mid: 0.5, senior: 0.65, principal: 0.8 };
 /** How many grades each kind of flaw took off the best one. */
 const COSTS = { loss: 3, damage: 2, overload: 2, anomaly: 1, outage: 1, untried: 1 } as const;
 
@@ -20,7 +30,7 @@ const [NO_HIRE, BORDERLINE, HIRE] = [1, 2, 3];
  * @param isRunNeeded whether something was drawn, or had to be
  */
 export function earlierDecision(
-  { level, points, estimates, miscalculations, opinion }: Omit<Performance, 'design' | 'hasConditions'>,
+  { level, points, estimates, miscalculations, opinion }: Performance,
   runs: readonly (readonly Flaw[] | undefined)[],
   isRunNeeded: boolean,
 ): Decision {
@@ -32,7 +42,7 @@ export function earlierDecision(
   ];
   const best = Math.max(0, HIRE - faults.reduce((sum, { cost }) => sum + cost, 0));
   const reasons = faults.map(({ reason }) => reason);
-  const needed = neededOf(points.length, level);
+  const needed = Math.ceil(points.length * SHARES[level]);
   const counts = { level, needed, of: points.length };
   if (points.some(({ verdict }) => verdict === null)) return { ...counts, grade: GRADES[best]!, points: null, reasons };
 
@@ -50,6 +60,16 @@ export function earlierDecision(
         ];
   const grade = GRADES[Math.min(best, earned, doubts.length > 0 ? BORDERLINE : HIRE)]!;
   return { ...counts, grade, points: score, reasons: [...reasons, ...doubts] };
+}
+
+/** A point that is partly met counts half. */
+export function scoreOf(points: readonly ScoredPoint[]): number {
+  return points.reduce((sum, { verdict }) => sum + { met: 1, partly: 0.5, missed: 0 }[verdict ?? 'missed'], 0);
+}
+
+/** The same verdict, with the points as they are marked now. */
+export function withPoints(decision: Decision, points: readonly ScoredPoint[]): Decision {
+  return { ...decision, points: points.some(({ verdict }) => verdict === null) ? null : scoreOf(points) };
 }
 
 /** Under a change, only harm to data counted. */

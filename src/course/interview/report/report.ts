@@ -1,0 +1,71 @@
+/** The review of a design interview. Code can find a flaw but can't certify a design, so there is no verdict. */
+import { STANDINGS } from '../../../shared/contract/challenge.ts';
+import type { Report, ReportedChallenge } from '../../../shared/contract/report.ts';
+import { STAGE_TITLES, STAGES } from '../../../shared/contract/stages.ts';
+import { listed } from '../../../shared/util/text.ts';
+import type { ChallengeRecord } from '../challenges/record.ts';
+import type { Interview } from '../interview.ts';
+import { opinionInWords } from '../model-review.ts';
+import { modelAnswerTo } from '../stages/feedback.ts';
+import { nextPractice } from './next-practice.ts';
+
+/** Undefined for a technical round, and for an interview that ended with the verdict of an earlier version. */
+export function reportOn(interview: Interview): Report | undefined {
+  const { scenario, challenges, answers, level } = interview;
+  const { review, decision } = interview.state;
+  if (scenario.question.kind !== 'design' || decision) return undefined;
+  const numbers = answers.numbers(review?.estimates);
+  return {
+    headline: headlineOf(challenges),
+    caveat: caveatOn(interview),
+    challenges: challenges.map(viewOfChallenge),
+    ...numbers,
+    expected: scenario.question.levels?.[level],
+    next: nextPractice(interview, numbers.estimates),
+    opinion: review && opinionInWords(review, challenges),
+    comparisons: comparisonsIn(interview),
+  };
+}
+
+function headlineOf(challenges: readonly ChallengeRecord[]): string {
+  if (challenges.length === 0) return 'No challenge tested your design.';
+  const counts = STANDINGS.flatMap((standing) => {
+    const { length } = challenges.filter((each) => each.standing === standing);
+    return length === 0 ? [] : `${length} ${standing}`;
+  });
+  return `${challenges.length === 1 ? '1 challenge' : `${challenges.length} challenges`}: ${listed(counts)}.`;
+}
+
+function caveatOn({ state, isGuided }: Interview): string {
+  const unread = state.review
+    ? 'Only a language model has read your API, data model and explanations.'
+    : "Your API, data model and explanations weren't read, so there is no hiring verdict.";
+  return isGuided ? `${unread} You saw model answers, so this doesn't count toward readiness.` : unread;
+}
+
+function viewOfChallenge(record: ChallengeRecord): ReportedChallenge {
+  const { id, title, defining, standing, fact, mistake, run, flow, dive } = record;
+  const isNews = mistake !== undefined && !fact.includes(mistake);
+  return {
+    id,
+    title,
+    defining,
+    standing,
+    fact,
+    ...(isNews && { mistake }),
+    hasRun: (run ?? flow) !== undefined,
+    ...(dive && { dive: dive.dive }),
+  };
+}
+
+/** Without stages, the answer is one text, which stands above the worked solution. */
+function comparisonsIn({ stages }: Interview): Report['comparisons'] {
+  if (!stages) return [];
+  return STAGES.filter((stage) => stage !== 'deep-dives')
+    .map((stage) => ({
+      title: STAGE_TITLES[stage],
+      own: stages.workOf(stage)?.text ?? '',
+      model: modelAnswerTo(stage, stages),
+    }))
+    .filter(({ own, model }) => own !== '' || model !== '');
+}

@@ -1,0 +1,23 @@
+/** What the standings of challenges add up to. */
+import type { ChallengeRecord } from '../challenges/record.ts';
+
+type Ended = Pick<ChallengeRecord, 'standing'>;
+
+/** Whether the candidate solved it without a hint. */
+export function isSolved({ standing }: Ended): boolean {
+  return standing === 'held' || standing === 'fixed when asked';
+}
+
+export function isChecked({ standing }: Ended): boolean {
+  return standing !== 'not checked';
+}
+
+export function needsPractice(challenge: Ended): boolean {
+  return isChecked(challenge) && !isSolved(challenge);
+}
+
+/** Whether a scenario counts as answered right: its defining challenge is solved, and so is every checked one. */
+export function isCleared(challenges: readonly Pick<ChallengeRecord, 'standing' | 'defining'>[]): boolean {
+  const counting = challenges.filter((each) => each.defining || isChecked(each));
+  return counting.length > 0 && counting.every(isSolved);
+}

@@ -1,0 +1,37 @@
+/** A deep dive in the review: its answers, and the candidate's approach beside the alternatives. */
+import type { DiveOutcome } from '../../../src/shared/contract/dives.ts';
+import { Evidence } from './evidence.tsx';
+import { ExerciseLink, type PanelProps } from './exercise-link.tsx';
+
+const OUTCOMES = { unaided: 'met', hinted: 'partly', missed: 'missed' } as const;
+
+export function DiveReview({ panel, dive }: PanelProps & { readonly dive: DiveOutcome }) {
+  const { topic, ownWords, mistake, answers, hints, comparison } = dive;
+  return (
+    <div class="review-dive">
+      {ownWords !== '' && <p>In your words, which weren't checked: “{ownWords}”</p>}
+      {answers.map(({ probe, question, said, quote = said[0], result, explanation }) => (
+        <div key={probe}>
+          <strong>{question}</strong>
+          <Evidence
+            outcome={OUTCOMES[result]}
+            text={`${quote ? `You said “${quote}”` : 'You passed'}${result === 'hinted' ? ' (solved with help)' : ''}`}
+          />
+          <p class="muted">{explanation}</p>
+        </div>
+      ))}
+      {hints.length > 0 && <p>The hints that you got: {hints.join(' ')}</p>}
+      <p>The approaches, and when each is right:</p>
+      <ul class="review-lines">
+        {comparison.map(({ name, when, unfit, isChosen }) => (
+          <li key={name}>
+            <strong>{isChosen ? `${name} (yours)` : name}:</strong> {unfit ?? when}
+          </li>
+        ))}
+      </ul>
+      <p>
+        {mistake} <ExerciseLink panel={panel} exercise={{ kind: 'lesson', topicId: topic }} />
+      </p>
+    </div>
+  );
+}

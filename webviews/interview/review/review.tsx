@@ -1,0 +1,93 @@
+/** Explains how a mock interview works. After its last answer, shows how it went. */
+import type { ComponentChildren, Ref } from 'preact';
+import { answeringPart } from '../../questions/answering.ts';
+import { ModelReading } from '../../questions/question.tsx';
+import { Runs } from '../../questions/runs.tsx';
+import { Again } from '../again.tsx';
+import { DiveReview } from './dives.tsx';
+import type { PanelProps } from './exercise-link.tsx';
+import { FrozenVerdict } from './frozen.tsx';
+import { ReportView, StageReview } from './report.tsx';
+
+interface ReviewProps extends PanelProps {
+  readonly section: Ref<HTMLElement>;
+  readonly onShow: (question: number) => void;
+  /** The questions. */
+  readonly children: ComponentChildren;
+}
+
+export function Review({ panel, section, onShow, children }: ReviewProps) {
+  const { interview, report } = panel.state.value;
+  return (
+    <>
+      <section class="set-review" ref={section} tabIndex={-1} aria-label="Review" data-first-focus={report && true}>
+        {interview.isOver ? (
+          <div class="review-heading">
+            <h2>Your review</h2>
+            <Again panel={panel} />
+          </div>
+        ) : (
+          <p>Answer as you would in the room. You see solutions after the last answer.</p>
+        )}
+        {report ? (
+          <ReportView panel={panel} report={report}>
+            {children}
+          </ReportView>
+        ) : (
+          <ByQuestion panel={panel} onShow={onShow} />
+        )}
+      </section>
+      {!report && children}
+    </>
+  );
+}
+
+/** The review of a technical round, or of an interview that an earlier version has ended. */
+function ByQuestion({ panel, onShow }: Pick<ReviewProps, 'panel' | 'onShow'>) {
+  const { interview, runs, dives } = panel.state.value;
+  const { isOver, missed, toJudge, decision } = interview;
+  const link = (question: number) => (
+    <button type="button" class="review-link" onClick={() => onShow(question)}>
+      Question {question + 1}
+    </button>
+  );
+  return (
+    <>
+      {decision && <FrozenVerdict panel={panel} decision={decision} />}
+      {dives?.map((dive) => (
+        <details key={dive.dive}>
+          <summary>Deep dive: {dive.title}</summary>
+          <DiveReview panel={panel} dive={dive} />
+        </details>
+      ))}
+      <StageReview panel={panel} />
+      {runs && <Runs panel={answeringPart(panel)} runs={runs} />}
+      {decision && <h3>What only your text can show</h3>}
+      <ModelReading panel={answeringPart(panel)} />
+      {!isOver || toJudge.length === 0 ? null : (
+        <p>
+          Compare your answers with the solutions, and mark each point:{' '}
+          {toJudge.map((question, place) => [place === 0 ? '' : ', ', link(question)])}.
+        </p>
+      )}
+      {missed.length === 0 || decision?.scorecard ? null : (
+        <>
+          <h3>Repeat this</h3>
+          <ul>
+            {missed.map(({ question, lines }) => (
+              <li key={question}>
+                {link(question)}
+                <ul>
+                  {lines.map((line) => (
+                    <li key={line}>{line}</li>
+                  ))}
+                </ul>
+              </li>
+            ))}
+          </ul>
+        </>
+      )}
+      {isOver && missed.length === 0 && toJudge.length === 0 ? <p>Nothing is marked as wrong or missing.</p> : null}
+    </>
+  );
+}
