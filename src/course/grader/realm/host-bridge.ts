@@ -6,7 +6,7 @@ import type { Life } from './life.ts';
 import { deterministicMath } from './math.ts';
 import { resolveImport } from './program.ts';
 import type { Program } from './runtime.ts';
-import { decode, encode } from './wire.ts';
+import { decode, encode, PromiseRef } from './wire.ts';
 
 /** Receives a realm's output. */
 export interface RealmOutput {
@@ -24,6 +24,7 @@ interface BridgeHost {
   readonly output: RealmOutput;
   readonly present: Life;
   readonly prints: boolean;
+  readonly hasFailed: boolean;
   printed: number;
   clockReads: number;
   called: (...values: never[]) => unknown;
@@ -38,6 +39,8 @@ interface BridgeHost {
 
 /** The value of `Date` at virtual time 0: 2030-01-01, in milliseconds. */
 const EPOCH = 1_893_456_000_000;
+/** A promise that is never settled: the tests number theirs from -1 down, and the guest from 1 up. */
+const NEVER = new PromiseRef(0);
 
 /**
  * The functions that a realm's guest may call. If one fails, it returns a fallback, and the error is thrown at the end of
@@ -131,6 +134,8 @@ function callBack(realm: BridgeHost, id: number, values: string): WireOutcome {
   try {
     return `v${encode(callback(...(decode(values) as unknown[])))}`;
   } catch (error) {
+    // A retry loop would repeat a failed check forever, and a timeout would hide the verdict.
+    if (error instanceof GradingError && realm.hasFailed) return `v${encode(NEVER)}`;
     // Errors of a callback are thrown in the learner's code. A verdict isn't, because nobody may catch it.
     if (error instanceof GradingError || !(error instanceof Error)) throw error;
     return `t${encode(error)}`;
