@@ -346,6 +346,27 @@ class Box:
     assert.equal(resultOf(await grade(counting, cases), 'forgets').state, 'passed');
   });
 
+  it("forgets a function's attributes in a crash, including a task that has failed", async () => {
+    const text = `import asyncio
+async def work(call):
+    await call()
+class Box:
+    def begin(self, call) -> bool:
+        is_first = not hasattr(work, "task")
+        work.task = asyncio.create_task(work(call))
+        return is_first
+`;
+    const cases = `
+  forgets: (t) => {
+    for (const life of ['first', 'after a crash']) {
+      t.expect.equal(t.learner.create('Box').call('begin', t.callback(() => t.failAfter(1, 'down'))), true, life);
+      t.advance(2);
+      t.crash();
+    }
+  },`;
+    assert.equal(resultOf(await grade(text, cases), 'forgets').message, '');
+  });
+
   it('has seeded generators, everyday values in its store, and waits that always advance time', async () => {
     const code = `import asyncio, datetime, decimal, random, time, uuid
 async def fails():

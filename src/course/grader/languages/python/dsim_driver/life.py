@@ -47,6 +47,8 @@ class Life:
         return promise
 
     def _failed(self, error: BaseException) -> None:
+        if self.is_over:  # Python reports a failed task when it deletes it, which may be in a later life.
+            return
         if isinstance(error, RemoteError):  # Python only logs this, and it's no mistake in the code.
             wire.did("print", f"Task exception was never retrieved: {error!r}")
         else:

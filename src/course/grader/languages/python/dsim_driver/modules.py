@@ -11,6 +11,7 @@ from importlib.machinery import ModuleSpec
 
 _CONSTANTS = (int, float, str, bytes, type(None), enum.Enum)
 _FIXED = (type, types.FunctionType, types.BuiltinFunctionType, types.ModuleType)
+_DEFINITIONS = (ast.ClassDef, ast.FunctionDef, ast.AsyncFunctionDef)
 
 
 class Program:
@@ -55,15 +56,18 @@ class Program:
 
 
 def _is_plain(tree: ast.AST) -> bool:
-    """Whether no function changes anything that outlives its call: globals, class attributes or default values."""
-    classes = {node.name for node in ast.walk(tree) if isinstance(node, ast.ClassDef)} | {"cls"}
+    """Whether no function changes what outlives its call: globals, defaults, attributes of classes or functions."""
+    defined = {node.name for node in ast.walk(tree) if isinstance(node, _DEFINITIONS)} | {"cls"}
     for node in ast.walk(tree):
         if isinstance(node, ast.Global) or (isinstance(node, ast.Name) and node.id in ("setattr", "globals", "vars")):
             return False
         if isinstance(node, ast.Attribute) and node.attr in ("__class__", "__dict__"):
             return False
         if isinstance(node, ast.Attribute) and not isinstance(node.ctx, ast.Load):
-            if isinstance(node.value, ast.Call) or (isinstance(node.value, ast.Name) and node.value.id in classes):
+            owner = node.value
+            while isinstance(owner, ast.Attribute):
+                owner = owner.value
+            if isinstance(node.value, ast.Call) or (isinstance(owner, ast.Name) and owner.id in defined):
                 return False
         if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
             defaults = [value for value in (*node.args.defaults, *node.args.kw_defaults) if value]
