@@ -46,6 +46,8 @@ function upcast({ type, format, cents, euros, town }: CardEvent, release: number
 export class Shop {
   /** How many events were applied to a state. */
   applied = 0;
+  /** The balance to which the first of them was applied. */
+  private startingBalance = 0;
   /** How much longer than usual the next decision takes. */
   delayOfDecision = (): number => 0;
   private readonly t: Grading;
@@ -60,12 +62,12 @@ export class Shop {
     const bonus = release === 2 ? 100 : 0;
     const model = {
       evolve: (state: Loaded['state'] | undefined, event: CardEvent) => {
-        this.applied++;
         if (typeof state?.cents !== 'number')
           return t.expect.fail('evolve() is given a state: the initial one, or what it has returned before.', {
             expected: { cents: 0 },
             actual: state,
           });
+        if (this.applied++ === 0) this.startingBalance = state.cents;
         if (event.format !== 3)
           return t.expect.fail('evolve() only gets events in today’s format.', { expected: 'format 3', actual: event });
         return { cents: state.cents + (event.type === 'sold' ? event.cents! + bonus : -event.cents!) };
@@ -113,6 +115,23 @@ export class Shop {
 
   expectBalance(store: LearnerObject, stream: string, version: number, cents: number, why: string): void {
     this.t.expect.equal(this.load(store, stream), { version, state: { cents } }, why, { at: 'EventStore.load' });
+  }
+
+  /**
+   * Checks a balance, and tells where the replay began if it is wrong.
+   * @param balances the stream's balance at each version, all different
+   */
+  expectReplay(store: LearnerObject, stream: string, balances: readonly number[]): void {
+    const version = balances.length - 1;
+    this.applied = 0;
+    const loaded = this.load(store, stream);
+    const snapshot = this.applied > 0 ? balances.indexOf(this.startingBalance) : -1;
+    const needed = version - snapshot;
+    const rule =
+      snapshot > 0 && this.applied !== needed
+        ? `load() starts from the snapshot of version ${snapshot} and ${this.applied > needed ? 'repeats' : 'skips'} events: it applies ${this.applied} instead of ${needed}. Save a snapshot with the stream’s version, and replay only the events after it.`
+        : `load() returns the same as if it had applied all ${version} events, with or without a snapshot.`;
+    this.t.expect.equal(loaded, { version, state: { cents: balances[version]! } }, rule, { at: 'EventStore.load' });
   }
 
   /** The stream was loaded just now: a snapshot spares most of its events. */

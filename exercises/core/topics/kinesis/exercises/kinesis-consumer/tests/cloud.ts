@@ -252,7 +252,9 @@ export class Cloud {
     for (const [name, { run }] of this.workers) {
       if (run.state === 'pending') continue;
       this.fail(
-        'A worker runs until its machine is switched off.',
+        run.error
+          ? 'An uncaught error ends run(). Any call to Kinesis or the lease table can fail, so handle the error and keep running.'
+          : 'A worker runs until its machine is switched off.',
         `${name} goes on`,
         run.error ? `it ended with ${run.error.message}` : 'run() has returned',
       );

@@ -237,10 +237,12 @@ export class Broker {
     const overtaking = this.arrived.find(
       (id) => id.startsWith(`${order.customer}-`) && places.indexOf(id) > places.indexOf(order.id),
     );
+    const isRecovered = places.indexOf(order.id) < this.beforeCrash;
+    const remedy = isRecovered ? ' After a restart, the outbox has to resume in its original order.' : '';
     if (overtaking !== undefined)
       this.fail(
         order,
-        `A customer's orders are published in the order in which they were placed. ${overtaking} has overtaken ${order.id}.`,
+        `A customer's orders are published in the order in which they were placed. ${overtaking} has overtaken ${order.id}.${remedy}`,
         START,
       );
     this.arrived.push(order.id);

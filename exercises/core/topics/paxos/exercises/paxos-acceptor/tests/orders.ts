@@ -42,9 +42,11 @@ function histories(length: number, gaps: readonly Gap[]): readonly History[] {
   );
 }
 
-/** Short ones first, since they are easier to understand. */
+/** The simplest first, so that a failure shows only what it needs: those without overlap, and short before long. */
 function upToThree(gaps: readonly Gap[]): readonly History[] {
-  return [1, 2, 3].flatMap((length) => histories(length, gaps));
+  const all = [1, 2, 3].flatMap((length) => histories(length, gaps));
+  const overlaps = (history: History): boolean => history.some(([, gap]) => gap === 'at once');
+  return [...all.filter((history) => !overlaps(history)), ...all.filter(overlaps)];
 }
 
 const WITHOUT_CRASHES = upToThree(['answer', 'at once']);
@@ -61,10 +63,18 @@ export function expectPromisesKept(t: Grading, histories: 'with crashes' | 'with
 /** A request, and what it was told. */
 interface Asked extends Request {
   readonly call: Call;
-  /** The highest ballot that had a promise when it began. */
-  readonly promised: number;
+  /** The granted request with the highest ballot when it began. */
+  readonly promised: Asked | undefined;
+  /** How many crashes came before it. */
+  readonly crashes: number;
+  /** The requests that were still waiting when it began. */
+  readonly during: readonly Asked[];
   /** How many proposals it had accepted by then. */
   readonly accepted: number;
+}
+
+function nameOf({ method, proposal }: Request): string {
+  return `${method}() for ballot ${proposal.ballot}`;
 }
 
 function replay(t: Grading, history: History): void {
@@ -88,10 +98,11 @@ export class Transcript {
   private readonly t: Grading;
   private readonly asked: Asked[] = [];
   private open: Asked[] = [];
-  private readonly accepted: Proposal[] = [];
+  private readonly accepted: Asked[] = [];
   /** The ballot of each promise, and that of the proposal that it has reported. */
   private readonly reports: (readonly [ballot: number, reported: number])[] = [];
-  private promised = 0;
+  private promised: Asked | undefined;
+  private crashes = 0;
 
   constructor(t: Grading) {
     this.t = t;
@@ -100,7 +111,8 @@ export class Transcript {
   ask(acceptor: LearnerObject, { method, proposal }: Request): Call {
     this.look();
     const call = acceptor.start(method, method === 'prepare' ? proposal.ballot : proposal);
-    const asked = { method, proposal, call, promised: this.promised, accepted: this.accepted.length };
+    const { promised, crashes } = this;
+    const asked = { method, proposal, call, promised, crashes, during: [...this.open], accepted: this.accepted.length };
     this.asked.push(asked);
     this.open.push(asked);
     return call;
@@ -110,6 +122,7 @@ export class Transcript {
   crash(): void {
     this.look();
     this.open = [];
+    this.crashes++;
     this.t.crash();
   }
 
@@ -131,7 +144,7 @@ export class Transcript {
 
   private judge(asked: Asked): void {
     const { t } = this;
-    const { method, proposal, call } = asked;
+    const { method, proposal, call, promised } = asked;
     const { ballot } = proposal;
     const at = `Acceptor.${method}`;
     const value = call.value;
@@ -150,30 +163,31 @@ export class Transcript {
       });
       return;
     }
-    t.expect.ok(
-      asked.promised <= ballot,
-      `An acceptor that has said yes to ballot ${asked.promised} refuses every lower one, also after a crash.`,
-      { expected: `no to ballot ${ballot}`, actual: 'yes', at },
-    );
-    this.promised = Math.max(this.promised, ballot);
-    if (method === 'accept') this.judgeAcceptance(proposal);
+    if (promised && promised.proposal.ballot > ballot)
+      t.expect.fail(
+        this.explainLoss(promised, 'promise') ??
+          `A yes from ${nameOf(promised)} is a promise to refuse every lower ballot.`,
+        { expected: `no to ballot ${ballot}`, actual: 'yes', at: this.blame(promised, at) },
+      );
+    if (ballot > (this.promised?.proposal.ballot ?? 0)) this.promised = asked;
+    if (method === 'accept') this.judgeAcceptance(asked);
     else this.judgeReport(asked, (value as Answer).accepted ?? null);
   }
 
   /** A request that began before a promise may be answered after it. Then the promise has to report it. */
-  private judgeAcceptance(proposal: Proposal): void {
-    const { ballot } = proposal;
+  private judgeAcceptance(asked: Asked): void {
+    const { ballot } = asked.proposal;
     const [promised] = this.reports.find(([higher, reported]) => higher > ballot && reported < ballot) ?? [];
     if (promised !== undefined)
       this.t.expect.fail(
-        `The promise to ballot ${promised} didn’t report ballot ${ballot}, so it forbids that ballot.`,
+        `${this.explainOverlap(asked) ?? ''} The promise to ballot ${promised} didn’t report ballot ${ballot}, so it forbids that ballot.`.trim(),
         {
           expected: false,
           actual: true,
           at: 'Acceptor.accept',
         },
       );
-    this.accepted.push(proposal);
+    this.accepted.push(asked);
   }
 
   private judgeReport({ proposal: { ballot }, accepted }: Asked, reported: Proposal | null): void {
@@ -197,12 +211,39 @@ export class Transcript {
     );
     this.reports.push([ballot, reported?.ballot ?? 0]);
     const missing = this.accepted.find(
-      (proposal, place) => (proposal.ballot < ballot || place < accepted) && proposal.ballot > (reported?.ballot ?? 0),
+      ({ proposal }, place) =>
+        (proposal.ballot < ballot || place < accepted) && proposal.ballot > (reported?.ballot ?? 0),
     );
     if (!missing) return;
     t.expect.fail(
-      `A promise reports what was accepted. Otherwise the proposer of ballot ${ballot} thinks that it is free to choose.`,
-      { expected: missing, actual: reported, at },
+      this.explainLoss(missing, 'proposal') ??
+        `A promise reports what was accepted. Otherwise the proposer of ballot ${ballot} thinks that it is free to choose.`,
+      { expected: missing.proposal, actual: reported, at: this.blame(missing, at) },
+    );
+  }
+
+  /** The method to mark: after a crash, the one that had to save its answer. */
+  private blame(granted: Asked, answering: string): string {
+    return granted.crashes < this.crashes ? `Acceptor.${granted.method}` : answering;
+  }
+
+  /** The crash or the overlap after which a granted request is forgotten, if there was one. */
+  private explainLoss(granted: Asked, lost: 'promise' | 'proposal'): string | undefined {
+    if (granted.crashes === this.crashes) {
+      const overlap = this.explainOverlap(granted);
+      return overlap && `${overlap} Here, the ${lost} of ballot ${granted.proposal.ballot} is lost.`;
+    }
+    const unfinished = granted.during.find(({ call }) => call.state !== 'returned');
+    return unfinished
+      ? `${nameOf(granted)} said yes while an earlier ${unfinished.method}() was still waiting, and a crash lost the ${lost}. Every yes has to wait for sync(), even if the request changes nothing.`
+      : `${nameOf(granted)} said yes, but its ${lost} is gone after a crash. Store and sync the ${lost} before ${granted.method}() returns, and load it after a restart.`;
+  }
+
+  private explainOverlap(asked: Asked): string | undefined {
+    const other = asked.during.at(-1) ?? this.asked.find(({ during }) => during.includes(asked));
+    return (
+      other &&
+      `${nameOf(asked)} overlapped with ${nameOf(other)}, and one worked with stale state. Check and update the state before you wait for sync(), or handle one request at a time.`
     );
   }
 }
