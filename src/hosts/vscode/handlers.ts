@@ -190,8 +190,11 @@ export function commandHandlers({
     openFailingRun: async (from) => {
       const found = await failingRun(typeof from === 'object' && 'caseId' in from ? caseOf(from) : from);
       if (!found) return;
-      if ('result' in found) await panels.calls.open(await testing.failingRuns.openCalls(found), besideText());
-      else await panels.simulation.open(found, besideText());
+      const column = besideText();
+      if ('result' in found) {
+        await panels.calls.open(await testing.failingRuns.openCalls(found), column);
+        await (await import('./testing/code-column.ts')).widenCodeBeside(vscode, column);
+      } else await panels.simulation.open(found, column);
     },
     playWithCode: async (file) => {
       const program = await exercises.programAt(file);
