@@ -69,6 +69,21 @@ export function ChoiceAnswer({ action, question, chosen, given, notes, onAnswer 
   );
 }
 
+/** The right options that an answer left out, for the verdict. The options themselves may have scrolled out of sight. */
+export function MissedOptions({ question, given, notes }: Pick<ChoiceProps, 'question' | 'given' | 'notes'>) {
+  const missed = question.shown.filter((option) => notes[option]?.right && !given?.includes(option));
+  return (
+    <>
+      {missed.map((option) => (
+        <div key={option} class="option-missed">
+          <strong>Missing:</strong>
+          <Html class="prose option-text" html={question.options[option] ?? ''} />
+        </div>
+      ))}
+    </>
+  );
+}
+
 interface NoteProps {
   readonly id: string;
   readonly note: Feedback['optionNotes'][number];

@@ -4,6 +4,7 @@ import type { QuestionView } from '../../src/shared/contract/questions.ts';
 import { Button } from '../kit/button.tsx';
 import { Html } from '../kit/html.tsx';
 import type { AnsweringPanel } from './answering.ts';
+import { MissedOptions } from './choice.tsx';
 import { AnswerForm } from './answer-form.tsx';
 import { BriefView } from './brief.tsx';
 import type { Draft } from './drafts.ts';
@@ -108,7 +109,11 @@ function Feedback({ panel, question, draft, moves, figure, children }: QuestionP
   };
   return (
     <section class="feedback" ref={moves.verdict} tabIndex={-1} aria-label="Feedback" onKeyDown={goOn}>
-      <Verdict feedback={feedback} />
+      <Verdict feedback={feedback}>
+        {feedback.missing && state.answer?.kind === 'choice' && (
+          <MissedOptions question={question} given={state.answer.chosen} notes={feedback.optionNotes} />
+        )}
+      </Verdict>
       {findings && <Findings findings={findings} />}
       {interview === undefined && runs ? <Runs panel={panel} runs={runs} /> : null}
       {interview === undefined ? <ModelReading panel={panel} /> : null}

@@ -9,11 +9,15 @@ import { Illustrated, Picture } from './illustrated.tsx';
 import { LEVELS } from './levels.ts';
 import { Sketch } from './sketch.tsx';
 
-export function Verdict({ feedback }: { readonly feedback: Feedback }) {
+export function Verdict({ feedback, children }: { readonly feedback: Feedback; readonly children: ComponentChildren }) {
   if (feedback.correct === null) return null;
   const { correct, missing, number } = feedback;
   const detail = number === null ? '' : `: you answered ${number.given}, and it is ${number.right}`;
-  return <Outcome isRight={correct} missing={missing} detail={detail} />;
+  return (
+    <Outcome isRight={correct} missing={missing} detail={detail}>
+      {children}
+    </Outcome>
+  );
 }
 
 interface SolutionProps {

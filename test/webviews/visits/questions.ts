@@ -110,7 +110,10 @@ export const questions = script(
       'click Ant; click Bee; click Cat; click Bee; enter Check answer',
       {
         answer: { kind: 'choice', chosen: [0, 2] },
-        feedback: feedback(false, notes(true, true, false)),
+        feedback: feedback(false, {
+          ...notes(true, true, false),
+          missing: 'you missed 1 of the 2 right answers, and chose a wrong one',
+        }),
         comingBack: { days: 0, choice: null },
       },
     ],
