@@ -9,7 +9,10 @@ describe('the code beside the calls of a failed test', () => {
         ? { orientation, groups: sizes.map((size) => ({ size })) }
         : changes.push(layout?.groups.map(({ size }) => size) ?? id);
     const visibleTextEditors = code.map((viewColumn) => ({ viewColumn }));
-    await widenCodeBeside({ commands: { executeCommand }, window: { visibleTextEditors } }, panel);
+    await widenCodeBeside(
+      { commands: { executeCommand }, window: { visibleTextEditors }, ViewColumn: { One: 1 } },
+      panel,
+    );
     return changes;
   }
 
