@@ -26,6 +26,14 @@ export function checkFlows({ question, placeOf }: QuestionSource, report: Report
     const message = `The mistake's flow should be unsafe, but is ${mistake.verdict}. ${mistake.summary}`;
     report(file, at, message, 'Correct its steps, or add the fault that breaks it to "conditions.flow".');
   }
+  for (const expected of ['fail', 'pass'] as const)
+    for (const [index, steps] of task.tests?.[expected].entries() ?? []) {
+      const result = examineTask(withSteps(design, steps), task);
+      if (expected === 'pass' ? passes(result) : result.verdict === 'unsafe') continue;
+      const { file, at } = placeOf('conditions', 'flow', 'tests', expected, index);
+      const message = `This flow should ${expected}, but is ${result.verdict}. ${result.summary}`;
+      report(file, at, message, 'Correct its steps, or the invariants and faults in "conditions.flow".');
+    }
 }
 
 function checkDrill(drill: Drill, placeOf: QuestionSource['placeOf'], report: Report): void {

@@ -46,6 +46,13 @@ export const IntendedEffect = v.strictObject({
   ),
 });
 
+export const steps = (description: string) => text(`${description} One step or heading on each line.`, 5_000);
+
+const FlowTests = v.strictObject({
+  fail: list(steps('A wrong flow.'), 'Flows that have to be unsafe, such as a stock answer and a tempting one.'),
+  pass: list(steps('A right flow.'), "Flows that differ from the solution's, and have to pass too."),
+});
+
 export const FlowTask = v.strictObject({
   ask: text('What the interviewer says, such as "Two people click the last seat. Walk me through the steps."', 400),
   operation: v.exactOptional(text('The name of the request.', 40)),
@@ -54,9 +61,8 @@ export const FlowTask = v.strictObject({
     [],
   ),
   ...IntendedEffect.entries,
+  tests: v.exactOptional(v.pipe(FlowTests, v.description("Flows that Check Pack tries on the solution's boxes."))),
 });
-
-export const steps = (description: string) => text(`${description} One step or heading on each line.`, 5_000);
 
 export const MistakeFlow = v.strictObject({
   steps: steps("Steps on the solution's boxes."),

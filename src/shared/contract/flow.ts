@@ -59,7 +59,7 @@ export interface IntendedEffect {
   readonly records: readonly FlowRecord[];
   readonly calls: readonly FlowCall[];
   readonly event?: string;
-  /** Tables, operations and invariants. They judge a flow of statements, and the rules above one of shorthand steps. */
+  /** Tables, operations and invariants. Only statements can meet them, though the rules above can fail shorthand steps. */
   readonly given?: string;
   /** The name of the request. */
   readonly operation?: string;
@@ -166,4 +166,6 @@ export interface FlowTask extends IntendedEffect {
   readonly ask: string;
   /** The ids of the responsibilities that the flow decides, so that no label does. */
   readonly replaces: readonly string[];
+  /** Wrong and right flows on the solution's boxes, which prove that the task tells them apart. */
+  readonly tests?: { readonly fail: readonly string[]; readonly pass: readonly string[] };
 }

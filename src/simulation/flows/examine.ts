@@ -32,6 +32,13 @@ const NOTHING = { details: [], problems: [], failure: null };
 
 const MISSING: FlowReport = { ...NOTHING, verdict: 'missing', summary: 'The flow has no steps yet.' };
 
+const NEEDS_STATEMENTS: FlowReport = {
+  ...NOTHING,
+  verdict: 'undecided',
+  summary:
+    "Undecided: shorthand steps can't be checked against this question's invariants. Write statements on its tables, such as select, update, if and return.",
+};
+
 const NO_GOAL =
   'The flow doesn\'t say what it has to achieve. Add a line such as "finally: count(booking) <= 1" or "record seat: one holder".';
 
@@ -184,15 +191,13 @@ function reportOn(result: FlowResult<Flaw>, runnable: Runnable): FlowReport {
   const { effect, program, notModeled, origins } = runnable;
   const { verdict } = result;
   if (verdict === 'unsafe') return reportOnFailure(result.counterexample, runnable);
+  if (effect.given !== undefined && origins.size > 0) return NEEDS_STATEMENTS;
   if (notModeled[0]) return beyondModel(notModeled[0]);
   const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
   const requests = Math.max(...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
   const bounds = { requests, faults: effect.faults };
   const covered = [
     `Searched ${tellStates(result.states)}, with these faults: ${tellFaults({ faults: effect.faults.filter((each) => result.applied.has(each)) })}.`,
-    ...(effect.given !== undefined && origins.size > 0
-      ? ["Shorthand steps cover one operation. Write statements to check it against the question's invariants."]
-      : []),
   ];
   const example = storyOf(plainRun(program), runnable);
   switch (verdict) {

@@ -24,18 +24,15 @@ export function viewOfFlow(text: string, reading: DesignReading, asked?: Intende
   const { effect } = readEffect(block, asked);
   const prepared = prepare(block, boxes, asked);
   const { assembly } = compileBlock(block, boxes, effect);
-  const isShorthand =
-    (effect.given === undefined && needsShorthand(effect)) ||
-    (hasRules(effect) &&
-      prepared.kind !== 'no steps' &&
-      codeOf(block).some((each) => !each.text.endsWith(':')) &&
-      !hasStatements(block, effect, boxes));
+  const hasSteps = prepared.kind !== 'no steps' && codeOf(block).some((each) => !each.text.endsWith(':'));
+  const usesRules = effect.given === undefined && hasRules(effect);
+  const isShorthand = usesRules && (needsShorthand(effect) || (hasSteps && !hasStatements(block, effect, boxes)));
   const given = givenOf(effect);
   const open = sectionsOf(linesOf(given)).operations.filter(({ body }) => body.length === 0);
   const service = boxes.serviceFor(effect.operation);
   const place = service && open.length === 1 ? ` on ${service}` : '';
   return {
-    effect: hasRules(effect) && (isShorthand || effect.given === undefined) ? [...tellEffect(effect)] : [],
+    effect: usesRules ? [...tellEffect(effect)] : [],
     given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),
     faults: effect.faults,
     goals: asked ? [] : Object.keys(GOALS),

@@ -36,6 +36,15 @@ describe("the check of a pack's flows", () => {
     ]);
   });
 
+  it("reports a task's test with another result, and takes no unreadable flow for a failure", () => {
+    const flow = { ...LAST_SEAT.effect, tests: { fail: [racy, safe, 'juggle'], pass: [safe, racy] } };
+    assert.deepEqual(complaintsAbout({ ...scenario(safe, racy), conditions: { flow } }), [
+      'conditions.flow.tests.fail.1: This flow should fail, but is safe',
+      'conditions.flow.tests.fail.2: This flow should fail, but is invalid',
+      'conditions.flow.tests.pass.1: This flow should pass, but is unsafe',
+    ]);
+  });
+
   it("reports a drill's solution that fails, and a broken flow that passes", () => {
     assert.deepEqual(complaintsAbout({ ...LAST_SEAT, steps: racy, broken: safe }), [
       "steps: The drill's solution is unsafe",

@@ -191,6 +191,22 @@ describe('a flow of statements', () => {
     assert.equal(examineTask(withEffect(drawingWith([], 'none', RACY), effect)).verdict, 'unsafe');
   });
 
+  it("is the only way to meet a question's invariants, though shorthand steps can still fail its rules", () => {
+    const task = { ...effectOf('record stock: limited stock', 'faults: race'), given: effect.given };
+    const verdictOf = (steps) => examineTask(drawingWith([], 'none', steps), task).verdict;
+    assert.equal(verdictOf('update stock with key\nreply'), 'undecided');
+    assert.equal(verdictOf('read stock\ncheck stock\nwrite stock\nreply'), 'unsafe');
+  });
+
+  it("moves a question's tables, and its transactions with them", () => {
+    const given = `${effect.given}\naudit:\n  begin\n  update stock set version = 1 where id = 1\n  commit`;
+    const steps = 'buy:\nUpdateItem stock {id: 1} set units = 0 if units > 0';
+    const summaryOf = (home) => examineTask(drawingWith([], 'none', `${home}\n${steps}`), { ...effect, given }).summary;
+    assert.match(summaryOf(''), /takes SQL/);
+    assert.match(summaryOf('tables in dynamo'), /^Safe/);
+    assert.match(summaryOf('tables in attic'), /^No box called "attic" can keep the tables/);
+  });
+
   it('breaks under a schedule in which both read first, and not under one in turn', () => {
     const text = drawingWith([], 'none', RACY);
     const played = (order) => {

@@ -1,5 +1,5 @@
 /** A program while it's being compiled. */
-import type { FlowFault } from '../../../shared/contract/flow.ts';
+import type { FlowCall, FlowFault } from '../../../shared/contract/flow.ts';
 import { listed } from '../../../shared/util/text.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { FunctionName, Value } from '../../../engine/check/flows/functions.ts';
@@ -45,8 +45,10 @@ export class Assembly {
   readonly queues = new Map<string, string>();
   /** The box of each side effect. */
   readonly calls = new Map<string, string>();
-  /** The side effects whose provider has no idempotency keys. */
-  readonly withoutKeys = new Set<string>();
+  /** The calls that the flow's rules name. */
+  readonly askedCalls: FlowCall[] = [];
+  /** The box of the tables that name none, if the flow has chosen one. */
+  home: string | undefined = undefined;
   readonly facts = new Set<Fact | 'published'>();
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled = new Set<string>();

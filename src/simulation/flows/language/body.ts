@@ -396,7 +396,9 @@ export class Body {
       'query' in each && !each.query.table.name.startsWith('_') ? each.query.table : [],
     );
     const box = assembly.boxes.get(step.box ?? tables[0]?.box ?? OUTSIDE);
-    if (!box || !hasInteractiveTransactions(box.kind))
+    // A question's own transaction has to run on whichever store the learner has drawn.
+    const isSupplied = step.line === undefined;
+    if (!box || !(isSupplied || hasInteractiveTransactions(box.kind)))
       throw new UserError(
         '"begin" needs a statement on a SQL database after it.',
         'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".',

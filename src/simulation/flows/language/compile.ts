@@ -16,7 +16,7 @@ import { Emitter } from './emitter.ts';
 import { readInvariant, type Invariant } from './invariants.ts';
 import { outlineOf, unquoted, type SourceLine } from './outline.ts';
 import { readRedisCommand, REDIS_COMMAND } from './redis.ts';
-import { addFirstRows, constantOf, declare } from './schema.ts';
+import { addFirstRows, constantOf, declare, storeFor } from './schema.ts';
 import { readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
 import { queueOf } from './services.ts';
 import { addTimer } from './timers.ts';
@@ -62,13 +62,14 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
     }
   };
   const assembly = new Assembly(boxes);
-  for (const { name, withoutKeys } of source.effect.calls) if (withoutKeys) assembly.withoutKeys.add(name);
+  assembly.askedCalls.push(...source.effect.calls);
   const top = new Emitter(assembly, source.service, []);
   const [given, own] = [sectionsOf(linesOf(source.given)), sectionsOf(source.lines)];
   const isHeadless =
     own.preamble.length > 0 &&
     (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
   const headless = isHeadless && given.operations.length > 0 ? own.preamble.splice(0) : [];
+  for (const { text, line } of own.homes) guard(line, () => (assembly.home = storeFor(top, 'the tables', text)));
   setUp(top, given, guard);
   setUp(top, own, guard);
 
@@ -266,7 +267,7 @@ function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft
     guard(line, () => {
       throw new UserError(
         `No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`,
-        'Draw one, or name another service in the heading, as in "pay on api:".',
+        'Draw one, name another service, as in "pay on api:", or move the tables, as in "tables in db".',
       );
     });
   return chosen;

@@ -46,7 +46,7 @@ export function readItemCall({ assembly }: Emitter, text: string): ItemCall {
   if (assembly.boxes.get(table.box)!.kind === 'database')
     throw new UserError(
       `${name} is in ${assembly.boxes.label(table.box)}, which takes SQL.`,
-      'End its declaration with "in" and the id of your DynamoDB box.',
+      'Write "tables in" and the id of your DynamoDB box, or end the declaration with "in" and that id.',
     );
   const [unconditional, stated] = splitAt(operands.replace(CONSISTENT, ''), CONDITION);
   const [before, change = ''] = splitAt(unconditional, /(?:^| )(?=(?:set|add) )/i);

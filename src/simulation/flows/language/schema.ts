@@ -51,21 +51,26 @@ function withoutPlace(written: string): readonly [text: string, place?: string] 
   return [before + columns, place];
 }
 
-function addTable({ assembly, service }: Emitter, name: string, place: string | undefined): Table {
-  const { boxes } = assembly;
+function addTable(out: Emitter, name: string, place: string | undefined): Table {
+  const { assembly } = out;
   if (assembly.findTable(name))
     throw new UserError(
       `The table ${name} already exists.`,
       `To extend it, write: alter table ${name} add version default 0`,
     );
+  return assembly.ensureTable(name, storeFor(out, `the table ${name}`, place ?? assembly.home));
+}
+
+/** The id of the box with this name, or else of the likeliest store. */
+export function storeFor({ assembly: { boxes }, service }: Emitter, contents: string, place: string | undefined): string {
   const stores = [...boxes.fitting('update', service), ...boxes.fitting('write', service)];
   const box = place === undefined ? stores[0] : boxes.named(place);
   if (!box || !can(box.kind, 'write') || boxes.primaryOf(box.id))
     throw new UserError(
-      `No box${place ? ` called "${place}"` : ''} can keep the table ${name}.`,
+      `No box${place ? ` called "${place}"` : ''} can keep ${contents}.`,
       'Draw a database, and an arrow to it.',
     );
-  return assembly.ensureTable(name, box.id);
+  return box.id;
 }
 
 function addPart(parser: Parser, table: Table, { assembly }: Emitter): void {

@@ -12,16 +12,19 @@ export interface Section extends SourceLine {
 
 export interface Sections {
   readonly declarations: SourceLine[];
+  /** The box of each "tables in db". */
+  readonly homes: SourceLine[];
   /** The statements above the first heading. */
   readonly preamble: SourceLine[];
   readonly operations: Section[];
   readonly invariants: SourceLine[];
 }
 
+const HOME = /^tables in /i;
 const NO_HEADING = /^(?:begin|for|while|loop|repeat)\b/i;
 
 export function sectionsOf(lines: readonly SourceLine[]): Sections {
-  const sections: Sections = { declarations: [], preamble: [], operations: [], invariants: [] };
+  const sections: Sections = { declarations: [], homes: [], preamble: [], operations: [], invariants: [] };
   let body = sections.preamble;
   /** A "finally:" whose conditions follow on lines of their own. */
   let list: SourceLine | undefined;
@@ -34,6 +37,7 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
     if (list) sections.invariants.push({ text: `${list.text.trim()} ${text}`, line });
     else if (INVARIANT.test(text) && inline === '') list = source;
     else if (INVARIANT.test(text)) sections.invariants.push({ text, line });
+    else if (HOME.test(text)) sections.homes.push({ text: text.replace(HOME, ''), line });
     else if (DECLARATION.test(text)) sections.declarations.push({ text, line });
     else if (isHeading && !OPENER.test(head) && !NO_HEADING.test(head)) {
       const isSetup = /^(?:setup|init|initially)$/i.test(head);

@@ -32,7 +32,7 @@ export function callsOf(assembly: Assembly): string {
 
 /** A provider remembers each key with its result, also a decline. A refund undoes one charge. */
 export function readCall(out: Emitter, text: string): { readonly box: string; readonly statements: readonly string[] } {
-  const { boxes, calls, withoutKeys } = out.assembly;
+  const { boxes, calls, askedCalls } = out.assembly;
   const [before, key] = withoutKey(text.replace(/^call /i, ''));
   if (/ (?:if|unless) /i.test(before))
     throw new UserError("A call can't have a condition after it.", 'Put the "if" first.');
@@ -46,15 +46,17 @@ export function readCall(out: Emitter, text: string): { readonly box: string; re
       'A call needs a provider and an action.',
       'Draw one, such as Stripe, and write: call Stripe charge',
     );
+  // In "call provider email", the action may also be a word of the box's label.
+  const asked = words.find((word) => askedCalls.some((call) => call.name === word));
   const name = (
-    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ?? words[0]!
+    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ?? asked ?? words[0]!
   ).replaceAll('-', '_');
   if (key === '')
     throw new UserError(
       'The idempotency key has no value.',
       'Say what stays the same in a retry: idempotency key :request_id',
     );
-  if (key && withoutKeys.has(name))
+  if (key && askedCalls.some((call) => call.name === name && call.withoutKeys))
     throw new UserError(`${boxes.label(box.id)} has no idempotency keys.`, 'Remove the key.');
   calls.set(name, box.id);
   const table = callsOf(out.assembly);

@@ -60,6 +60,25 @@ conditions:
     replaces: [never-overbook]
     records: [{ name: capacity, rule: limited stock, example: the capacity }]
     faults: [race, crash with retry, lock expiry, failover]
+    tests:
+      fail:
+        - |
+          # Stock: a conditional update, which refuses its own retry.
+          request:
+            update capacity set taken = taken + 1 where id = 1 and taken < allotment
+            if rows = 0 return 409
+      pass:
+        - |
+          # Locks the row.
+          table seen (id primary key)
+          request:
+            begin
+            insert into seen values (:request_id) on conflict do nothing
+            if rows = 0 return 200
+            select taken, allotment from capacity where id = 1 for update
+            if taken >= allotment return 409
+            update capacity set taken = taken + 1 where id = 1
+            commit
   responsibilities:
     - id: keep-reservations
       does: keeps the reservations durably

@@ -59,10 +59,44 @@ conditions:
     - { when: a store crashes }
     - { when: a zone is gone }
   flow:
-    ask: A phone and a laptop change the same cart at once, and both may retry. Walk me through one change.
+    ask: A phone and a laptop each add one unit of a product while a tablet removes it from the cart. Any of them may retry. Walk me through adding a unit.
     operation: change
     records: [{ name: item, rule: one per request }]
-    faults: [race, crash with retry, timeout, failover]
+    faults: [race, crash with retry, failover]
+    given: |
+      table item (id primary key, quantity, version, removed)
+      insert into item values (1, 1, 1, null)
+      # Each device adds one unit.
+      add x2:
+      # Removes the units that are in the cart at that moment.
+      remove:
+        update item set removed = quantity, quantity = 0, version = version + 1 where id = 1 and removed is null
+      finally: item.quantity + item.removed >= 1 + succeeded(add) else "A unit that the shopper added is lost."
+      finally: item.quantity + item.removed <= 1 + succeeded(add) else "The cart has a unit too many: an add counted twice, or a removed unit came back."
+      sometimes: succeeded(add) = 2 else "Only one device can ever add a unit."
+    tests:
+      fail:
+        - |
+          # Stock: an atomic increment, which a retry repeats.
+          add:
+            UpdateItem item {id: 1} set quantity = quantity + 1
+        - |
+          # Tempting: recognizes a retry, but writes back what it read.
+          alter table item add last_id default 0, add previous_id default 0
+          add on api:
+            old = GetItem item {id: 1} consistent
+            if :request_id in (old.last_id, old.previous_id) return 200
+            UpdateItem item {id: 1} set quantity = old.quantity + 1, version = old.version + 1, last_id = :request_id, previous_id = old.last_id
+            return 200
+      pass:
+        - |
+          # Increments and records the request in one transaction.
+          table seen (id primary key)
+          add:
+            TransactWriteItems:
+              PutItem seen {id: :request_id} if attribute_not_exists(id)
+              UpdateItem item {id: 1} set quantity = quantity + 1
+            if failed return 200
   responsibilities:
     - id: keep-carts
       does: keeps the carts durably

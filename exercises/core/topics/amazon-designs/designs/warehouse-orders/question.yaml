@@ -61,11 +61,75 @@ conditions:
     - { when: a store crashes }
     - { when: a queue is down }
   flow:
-    ask: Two orders want the last unit at once, and apps retry. Walk me through one reservation.
+    ask: An order spans two shards. One is sold out, so you cancel the order while its request to the other shard is still under way. A second order wants that shard's last unit. Walk me through reserving and canceling there.
     operation: order
     replaces: [reserve]
     records: [{ name: stock, rule: limited stock, example: the stock }]
-    faults: [race, crash with retry, timeout, lock expiry, failover]
+    faults: [race, crash with retry, lock expiry, failover]
+    given: |
+      # One shard. No transaction reaches the order or its other items.
+      table stock (id primary key, available)
+      insert into stock values (1, 1)
+      table reservation (order_id primary key, state)
+      # Take a unit, with a reservation that is 'held'.
+      reserve(order_id = 'o1' | 'o2'):
+      # Another shard has refused o1.
+      cancel(order_id = 'o1'):
+      always: stock.available >= 0 else "Both orders get the last unit."
+      finally: count(reservation where order_id = 'o1' and state = 'held') = 0 else "The canceled order holds a unit forever."
+      finally: stock.available + count(reservation where state = 'held') = 1 else "The stock doesn't match the reservations."
+      finally: stock.available = 0 only if succeeded(reserve) else "An order that was refused holds a unit."
+      finally: succeeded(reserve) = 2 only if stock.available = 0 else "An order is accepted, but holds no unit."
+      sometimes: succeeded(reserve) = 2 else "A released unit never goes to the other order."
+    tests:
+      fail:
+        - |
+          # Stock: a conditional update, and its reverse.
+          reserve:
+            update stock set available = available - 1 where id = 1 and available > 0
+            if rows = 0 return 409
+          cancel:
+            update stock set available = available + 1 where id = 1
+        - |
+          # Tempting: both are idempotent, but a cancellation that arrives first leaves no trace.
+          reserve on api:
+            begin
+            insert into reservation values (:order_id, 'held') on conflict do nothing
+            if rows = 0:
+              select state from reservation where order_id = :order_id
+              if state = 'held' return 200
+              return 409
+            update stock set available = available - 1 where id = 1 and available > 0
+            if rows = 0 return 409
+            commit
+            return 200
+          cancel:
+            begin
+            update reservation set state = 'canceled' where order_id = :order_id and state = 'held'
+            if rows = 1: update stock set available = available + 1 where id = 1
+            commit
+            return 200
+      pass:
+        - |
+          # Locks the stock row, and lists canceled orders separately.
+          table canceled (order_id primary key)
+          reserve:
+            begin
+            select available from stock where id = 1 for update
+            select 1 from canceled where order_id = :order_id
+            if found return 409
+            insert into reservation values (:order_id, 'held') on conflict do nothing
+            if rows = 0 return 200
+            update stock set available = available - 1 where id = 1 and available > 0
+            if rows = 0 return 409
+            commit
+          cancel:
+            begin
+            select available from stock where id = 1 for update
+            insert into canceled values (:order_id) on conflict do nothing
+            delete from reservation where order_id = :order_id
+            if rows = 1: update stock set available = available + 1 where id = 1
+            commit
   responsibilities:
     - id: keep-orders
       does: keeps the orders durably

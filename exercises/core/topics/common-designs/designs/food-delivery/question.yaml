@@ -89,13 +89,57 @@ conditions:
       remedy: Run a dispatcher that reserves a courier with a conditional update.
       words: [dispatch, assign, matching, matcher]
   flow:
-    ask: A customer taps Order, gets no answer, and taps it again. Any of your servers can crash along the way. Walk me through the steps, up to the call to the payment provider.
+    ask: A restaurant accepts an order just as its three minutes run out. Another customer taps Order twice, and any server can crash. Walk me through accepting an order and placing one.
     operation: order
     replaces: [charge-once]
     records: [{ name: order, rule: one per request }]
     calls: [{ name: authorization }]
-    faults: [crash with retry, timeout, redelivery, failover]
+    faults: [race, crash with retry, timeout, redelivery, failover]
     requests: 1
+    given: |
+      table orders (id primary key, state, voided default false)
+      insert into orders values ('o1', 'authorized', false)
+      # Mark o1 'accepted'. If this succeeds, the kitchen starts.
+      accept:
+      deadline:
+        update orders set state = 'canceled', voided = true where id = 'o1' and state = 'authorized'
+      # Store a new order, and make a call named 'authorization'.
+      place, separately:
+      finally: succeeded(accept) only if not orders['o1'].voided else "The kitchen cooks an order whose payment was voided."
+      finally: succeeded(accept) iff orders['o1'].state = 'accepted' else "The order doesn't match what the restaurant was told."
+      finally: count(orders) = 1 + succeeded(place) else "The orders don't match what the customer was told."
+      finally: calls(authorization) <= succeeded(place) else "The card has more authorizations than the customer has orders."
+      finally: calls(authorization) >= succeeded(place) else "An order is placed without a call named 'authorization'."
+    tests:
+      fail:
+        - |
+          # Stock: ignores the deadline.
+          place:
+            insert into orders (id, state) values (:request_id, 'placed') on conflict do nothing
+            call provider authorization, idempotency key :request_id
+          accept:
+            update orders set state = 'accepted' where id = 'o1'
+        - |
+          # Tempting: checks the state first.
+          place:
+            insert into orders (id, state) values (:request_id, 'placed') on conflict do nothing
+            call provider authorization, idempotency key :request_id
+          accept:
+            select state from orders where id = 'o1'
+            if state = 'canceled' return 409
+            update orders set state = 'accepted' where id = 'o1'
+      pass:
+        - |
+          # Locks the order.
+          place:
+            insert into orders (id, state) values (:request_id, 'placed') on conflict do nothing
+            call provider authorization, idempotency key :request_id
+          accept:
+            begin
+            select state from orders where id = 'o1' for update
+            if state = 'canceled' return 409
+            update orders set state = 'accepted' where id = 'o1'
+            commit
 mistakes:
   - answer: Deduplicate the customer's taps, and call the provider without an idempotency key.
     why: A worker that crashes after the call gets its message again, and puts a second hold on the card.

@@ -93,31 +93,83 @@ conditions:
       operations: [book]
       words: [idempotency key]
   flow:
-    ask: Two guests book the last room for the same night, and one of them retries. A third pays just as their hold expires. Walk me through booking and paying.
+    ask: Two stays overlap on a night with one room left, and one guest retries. A third guest pays just as their hold expires. Walk me through booking and paying.
     operation: book
     replaces: [last-room]
     records: [{ name: inventory, rule: limited stock }]
     faults: [race, crash with retry, timeout, failover]
     given: |
-      table inventory (id primary key, taken, allotment)
-      insert into inventory values (1, 1, 2)
+      table inventory (night primary key, taken, allotment)
+      insert into inventory values (1, 0, 2), (2, 1, 2), (3, 0, 2)
       table booking (id primary key, status)
       insert into booking values ('b1', 'held')
-      # Two guests want the last room.
-      book x2, separately:
-      # The guest with booking b1 pays as its hold ends.
+      # Each guest stays two nights: :arrival and :arrival + 1.
+      book(arrival = 1 | 2), separately:
+      # Charge the guest of b1, and mark it 'confirmed'.
       pay:
       expire:
         begin
         update booking set status = 'expired' where id = 'b1' and status = 'held'
-        if rows = 1: update inventory set taken = taken - 1 where id = 1
+        if rows = 1: update inventory set taken = taken - 1 where night = 2
         commit
       finally: count(booking where status != 'expired') <= 2 else "Ana and Ben both get the last room."
-      finally: inventory.taken = count(booking where status != 'expired') else "The inventory doesn't match the bookings."
+      finally: inventory[2].taken = count(booking where status != 'expired') else "The inventory doesn't match the bookings."
       finally: count(booking) = 1 + succeeded(book) else "The bookings don't match what the guests were told."
+      finally: inventory[1].taken + inventory[3].taken = succeeded(book) else "Only part of a stay is reserved."
       finally: charged <= 1 else "The guest is charged twice."
       finally: charged only if booking['b1'].status = 'confirmed' else "The guest is charged for a booking that isn't confirmed."
-      finally: charged = succeeded(pay) else "The charge doesn't match what the guest was told."
+      finally: booking['b1'].status = 'confirmed' only if charged else "The booking is confirmed without a payment."
+      finally: returned(pay, 202) or charged = succeeded(pay) else "The charge doesn't match what the guest was told."
+      sometimes: charged else "No payment ever goes through. Name the call 'charge'."
+    tests:
+      fail:
+        - |
+          # Stock: ignores the expiry.
+          book on booking:
+            begin
+            insert into booking values (:request_id, 'held') on conflict do nothing
+            if rows = 0 return 201
+            update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1) and taken < allotment
+            if rows < 2 return 409
+            commit
+            return 201
+          pay on worker:
+            call provider charge, idempotency key 'b1'
+            update booking set status = 'confirmed' where id = 'b1'
+        - |
+          # Tempting: accepts a stay if any of its nights is free.
+          book on booking:
+            begin
+            insert into booking values (:request_id, 'held') on conflict do nothing
+            if rows = 0 return 201
+            update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1) and taken < allotment
+            if rows = 0 return 409
+            commit
+            return 201
+          pay on worker:
+            update booking set status = 'paying' where id = 'b1' and status = 'held'
+            select status from booking where id = 'b1'
+            if status = 'expired' return 409
+            call provider charge, idempotency key 'b1'
+            update booking set status = 'confirmed' where id = 'b1'
+            return 200
+      pass:
+        - |
+          # A constraint guards the nights, and a late payment is refunded.
+          alter table inventory add check (taken <= allotment)
+          book on booking:
+            begin
+            insert into booking values (:request_id, 'held') on conflict do nothing
+            if rows = 0 return 201
+            update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1)
+            if failed return 409
+            commit
+          pay on worker:
+            call provider charge, idempotency key 'b1'
+            update booking set status = 'confirmed' where id = 'b1' and status != 'expired'
+            if rows = 1 return 200
+            call provider refund, idempotency key 'b1'
+            return 409
 mistakes:
   - answer: Check the availability and then book, inside one transaction.
     why: At read committed, a plain read locks nothing. Both guests see one room left, and both commit.
@@ -146,8 +198,8 @@ mistakes:
           begin
           insert into booking values (:request_id, 'held') on conflict do nothing
           if rows = 0 return 201
-          update inventory set taken = taken + 1 where id = 1 and taken < allotment
-          if rows = 0 return 409
+          update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1) and taken < allotment
+          if rows < 2 return 409
           commit
           return 201
         pay on worker:

@@ -85,6 +85,27 @@ conditions:
     replaces: [count-once]
     records: [{ name: score, rule: counter }]
     faults: [race, crash with retry, timeout, failover]
+    tests:
+      fail:
+        - |
+          # Stock: an atomic increment.
+          request:
+            update score set total = total + 1 where id = 1
+        - |
+          # Tempting: deduplicates outside the transaction.
+          table seen (id primary key)
+          request:
+            insert into seen values (:request_id) on conflict do nothing
+            if rows = 0 return 200
+            update score set total = total + 1 where id = 1
+      pass:
+        - |
+          # Stores each result, and recounts.
+          table seen (id primary key)
+          request:
+            insert into seen values (:request_id) on conflict do nothing
+            n = select count(*) from seen
+            update score set total = :n where id = 1 and total < :n
 mistakes:
   - answer: Increment the score atomically for each result that arrives.
     why: An atomic increment isn't idempotent. If only the response was lost, the retry adds the points again.

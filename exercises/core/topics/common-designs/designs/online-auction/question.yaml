@@ -86,11 +86,57 @@ conditions:
       remedy: Run a job that closes due auctions with a conditional write.
       words: [closer, closing, close, schedul, timer, cron, sweep, finaliz, settle, expir, delay queue, delayed, winner]
   flow:
-    ask: Two people bid on the same auction at the same instant, and an app retries if it gets no answer. Walk me through the steps of one bid.
+    ask: Two people bid just as the auction closes, and an app retries if it gets no answer. Walk me through the steps of one bid.
     operation: bid
     replaces: [decide-bids]
     records: [{ name: bid, rule: highest wins, example: the highest bid }]
     faults: [race, crash with retry, lock expiry, failover]
+    given: |
+      # There is no clock here, so "ended" says whether the deadline has passed.
+      table auction (id primary key, price, ended, announced)
+      insert into auction values (1, 100, false, null)
+      table bids (id primary key, amount)
+      # An accepted bid raises the price, and has a row in bids.
+      bid(amount = 110 | 120):
+      close:
+        update auction set ended = true, announced = price where id = 1 and not ended
+      finally: auction.price = auction.announced else "A bid is accepted after the winner was announced."
+      finally: count(bids) = succeeded(bid) else "The bid history doesn't match what the bidders were told."
+      finally: auction.price = coalesce(max(bids.amount), 100) else "The price isn't the highest accepted bid."
+      sometimes: succeeded(bid) = 2 else "A higher bid can never follow a lower one."
+    tests:
+      fail:
+        - |
+          # Stock: ignores the close.
+          bid:
+            begin
+            insert into bids values (:request_id, :amount) on conflict do nothing
+            if rows = 0 return 200
+            update auction set price = :amount where id = 1 and price < :amount
+            if rows = 0 return 409
+            commit
+        - |
+          # Tempting: checks the deadline first.
+          bid:
+            begin
+            insert into bids values (:request_id, :amount) on conflict do nothing
+            if rows = 0 return 200
+            select ended from auction where id = 1
+            if ended return 409
+            update auction set price = :amount where id = 1 and price < :amount
+            if rows = 0 return 409
+            commit
+      pass:
+        - |
+          # Locks the auction.
+          bid:
+            begin
+            insert into bids values (:request_id, :amount) on conflict do nothing
+            if rows = 0 return 200
+            select price, ended from auction where id = 1 for update
+            if ended or price >= :amount return 409
+            update auction set price = :amount where id = 1
+            commit
 mistakes:
   - answer: Read the highest bid, compare it in the service, and write the new one.
     why: Bids of $110 and $105 both beat $100. If the $105 write lands last, the lower bid wins.

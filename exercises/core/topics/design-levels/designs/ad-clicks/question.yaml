@@ -109,6 +109,45 @@ conditions:
     replaces: [count-once]
     records: [{ name: count, rule: counter, example: "the ad's count" }]
     faults: [race, crash with retry, redelivery, failover]
+    given: |
+      table ad (id primary key, total)
+      insert into ad values (1, 0)
+      # Two clicks on the ad. A click that is resent has the same :request_id.
+      click x2:
+      finally: ad.total <= succeeded(click) else "The advertiser pays for more clicks than were accepted."
+      finally: ad.total >= succeeded(click) else "A click is never counted."
+      sometimes: ad.total = 2 else "Only one of the clicks can ever count."
+    tests:
+      fail:
+        - |
+          # Stock: an atomic increment.
+          tables in state
+          click on api:
+            publish to clicks
+            return 202
+          consumer of clicks on counter:
+            update ad set total = total + 1 where id = 1
+        - |
+          # Tempting: remembers only the last click.
+          tables in state
+          alter table ad add last_id default 0
+          click on api:
+            publish to clicks
+            return 202
+          consumer of clicks on counter:
+            update ad set total = total + 1, last_id = :request_id where id = 1 and last_id != :request_id
+      pass:
+        - |
+          # Stores each click, and recounts.
+          tables in state
+          table seen (id primary key)
+          click on api:
+            publish to clicks
+            return 202
+          consumer of clicks on counter:
+            insert into seen values (:request_id) on conflict do nothing
+            n = select count(*) from seen consistent
+            update ad set total = :n where id = 1 and total < :n
 mistakes:
   - answer: Increment a database row for each click.
     why: A popular ad is a hot row, with thousands of updates a second contending for its lock. And when an advertiser disputes the total, there are no raw clicks to back it up.

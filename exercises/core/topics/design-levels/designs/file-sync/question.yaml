@@ -97,6 +97,45 @@ conditions:
       words: [persistent connection, notif, push]
       doubts: [short poll]
       within: 10
+  flow:
+    ask: Two laptops edited the same version of a file, and both commit at once. One of them gets no answer and retries. Walk me through one commit.
+    operation: save
+    faults: [race, crash with retry, timeout]
+    given: |
+      table file (id primary key, version, content)
+      insert into file values (1, 1, 'old')
+      # Both edited version :base. A laptop that gets a 409 keeps a conflicted copy.
+      save(edit = 'a' | 'b', base = 1):
+      finally: succeeded(save) <= 1 else "Both saves are confirmed, so one edit is silently lost."
+      finally: succeeded(save) iff file.content != 'old' else "The file doesn't match what the laptops were told."
+      finally: file.version = 1 + succeeded(save) else "The version doesn't go up by one for each save."
+    tests:
+      fail:
+        - |
+          # Stock: the last write wins.
+          save:
+            update file set content = :edit, version = version + 1 where id = 1
+        - |
+          # Tempting: compares the version, and then writes.
+          table change_log (id primary key)
+          save:
+            begin
+            insert into change_log values (:request_id) on conflict do nothing
+            if rows = 0 return 200
+            select version from file where id = 1
+            if version != :base return 409
+            update file set content = :edit, version = version + 1 where id = 1
+            commit
+      pass:
+        - |
+          # Locks the file, and recognizes a retry by its content.
+          save:
+            begin
+            select version, content from file where id = 1 for update
+            if content = :edit return 200
+            if version != :base return 409
+            update file set content = :edit, version = version + 1 where id = 1
+            commit
 mistakes:
   - answer: The version with the latest timestamp wins.
     why: The timestamp comes from a laptop's clock. Even if that's accurate, one person's work is silently lost.

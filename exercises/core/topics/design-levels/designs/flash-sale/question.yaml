@@ -96,11 +96,84 @@ conditions:
       words: [expiry, restock]
       unless: [never expir]
   flow:
-    ask: One console is left, and two buyers check out at the same instant. A buyer who gets no answer clicks again. Walk me through the steps that reserve it.
+    ask: Two buyers want the last console, and one of them clicks again. A third pays just as their reservation expires. Walk me through reserving and paying.
     operation: order
     replaces: [never-oversell]
     records: [{ name: stock, rule: limited stock, example: the last console }]
     faults: [race, crash with retry, lock expiry, failover]
+    given: |
+      table stock (id primary key, available)
+      insert into stock values (1, 1)
+      table reservation (id primary key, state)
+      insert into reservation values ('r1', 'held')
+      # Two buyers want the last console.
+      reserve x2, separately:
+      # Charge the buyer of r1, and mark it 'sold'.
+      pay:
+      expire:
+        begin
+        update reservation set state = 'expired' where id = 'r1' and state = 'held'
+        if rows = 1: update stock set available = available + 1 where id = 1
+        commit
+      finally: count(reservation where state != 'expired') <= 2 else "Ana and Ben both get the last console."
+      finally: stock.available + count(reservation where state != 'expired') = 2 else "The stock doesn't match the reservations."
+      finally: count(reservation) = 1 + succeeded(reserve) else "The reservations don't match what the buyers were told."
+      finally: charged <= 1 else "The buyer is charged twice."
+      finally: charged only if reservation['r1'].state = 'sold' else "The buyer is charged, but gets no console."
+      finally: reservation['r1'].state = 'sold' only if charged else "The console is sold without a payment."
+      finally: returned(pay, 202) or charged = succeeded(pay) else "The charge doesn't match what the buyer was told."
+      sometimes: charged else "No payment ever goes through. Name the call 'charge'."
+    tests:
+      fail:
+        - |
+          # Stock: ignores the expiry.
+          tables in stock
+          reserve on shop:
+            begin
+            insert into reservation values (:request_id, 'held') on conflict do nothing
+            if rows = 0 return 201
+            update stock set available = available - 1 where id = 1 and available > 0
+            if rows = 0 return 409
+            commit
+            return 201
+          pay on payer:
+            call provider charge, idempotency key 'r1'
+            update reservation set state = 'sold' where id = 'r1'
+        - |
+          # Tempting: checks the hold before the charge.
+          tables in stock
+          reserve on shop:
+            begin
+            insert into reservation values (:request_id, 'held') on conflict do nothing
+            if rows = 0 return 201
+            update stock set available = available - 1 where id = 1 and available > 0
+            if rows = 0 return 409
+            commit
+            return 201
+          pay on payer:
+            select state from reservation where id = 'r1'
+            if state = 'expired' return 409
+            call provider charge, idempotency key 'r1'
+            update reservation set state = 'sold' where id = 'r1' and state != 'expired'
+            if rows = 0 return 409
+      pass:
+        - |
+          # Refunds a late payment.
+          tables in stock
+          reserve on shop:
+            begin
+            insert into reservation values (:request_id, 'held') on conflict do nothing
+            if rows = 0 return 201
+            update stock set available = available - 1 where id = 1 and available > 0
+            if rows = 0 return 409
+            commit
+            return 201
+          pay on payer:
+            call provider charge, idempotency key 'r1'
+            update reservation set state = 'sold' where id = 'r1' and state != 'expired'
+            if rows = 1 return 200
+            call provider refund, idempotency key 'r1'
+            return 409
 mistakes:
   - answer: Reserve a console as soon as it's added to a cart.
     why: The stock is gone in six seconds. Many of those carts are abandoned, while customers who are ready to pay see "sold out".

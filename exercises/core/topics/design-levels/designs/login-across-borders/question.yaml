@@ -85,6 +85,22 @@ conditions:
     operation: login at home
     records: [{ name: code, rule: one holder, example: the one-time code }]
     faults: [race, crash with retry, lock expiry]
+    tests:
+      fail:
+        - |
+          # Stock: a conditional update, which refuses its own retry.
+          request:
+            update code set holder = :user where id = 1 and holder is null
+            if rows = 0 return 409
+      pass:
+        - |
+          # Locks the row.
+          request:
+            begin
+            select holder from code where id = 1 for update
+            if holder is not null and holder != :user return 409
+            update code set holder = :user where id = 1
+            commit
 mistakes:
   - answer: Replicate all accounts to all regions, encrypted.
     why: Each region needs the key to verify a login, so it can read everything. That still counts as storing personal data abroad.

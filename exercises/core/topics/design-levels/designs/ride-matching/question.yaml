@@ -104,6 +104,22 @@ conditions:
     replaces: [one-rider]
     records: [{ name: driver, rule: one holder, example: the nearest driver }]
     faults: [race, crash with retry, lock expiry]
+    tests:
+      fail:
+        - |
+          # Stock: a conditional update, which refuses its own retry.
+          request:
+            update driver set holder = :user where id = 1 and holder is null
+            if rows = 0 return 409
+      pass:
+        - |
+          # Locks the row.
+          request:
+            begin
+            select holder from driver where id = 1 for update
+            if holder is not null and holder != :user return 409
+            update driver set holder = :user where id = 1
+            commit
 mistakes:
   - answer: Write each location update to the database, and search there.
     why: That's 250,000 durable writes a second, for values that are obsolete after four seconds. Those writes dominate the cost, and we never need the old values.

@@ -116,6 +116,38 @@ conditions:
     calls: [{ name: charge }]
     faults: [crash with retry, timeout, redelivery, failover]
     requests: 1
+    given: |
+      table orders (id primary key)
+      # Store the order, and charge the card. A second press has the same :request_id.
+      pay:
+      finally: count(orders) = succeeded(pay) else "The orders don't match what the customer was told."
+      finally: charged <= 1 else "The customer is charged twice."
+      finally: charged only if succeeded(pay) else "The customer is charged for an order that was refused."
+      finally: succeeded(pay) only if charged else "The order is accepted, but no call named 'charge' takes effect."
+    tests:
+      fail:
+        - |
+          # Stock: charges for each delivery.
+          pay:
+            insert into orders values (:request_id) on conflict do nothing
+            return 202
+          consumer of orders on worker:
+            call provider charge
+        - |
+          # Tempting: a new key for each attempt.
+          pay:
+            insert into orders values (:request_id) on conflict do nothing
+            return 202
+          consumer of orders on worker:
+            call provider charge, idempotency key uuid()
+      pass:
+        - |
+          # A change stream instead of an outbox.
+          pay:
+            insert into orders values (:request_id) on conflict do nothing
+            return 202
+          consumer of orders on worker:
+            call provider charge, idempotency key message.id
 mistakes:
   - answer: Call the provider inline, with a 30-second timeout and three attempts.
     why: When the provider is unresponsive, each customer holds a request slot for 90 seconds. The retries may save a few payments, but they take down the whole site.

@@ -74,10 +74,25 @@ conditions:
     - { when: a zone is gone }
   fleet: 500
   flow:
-    ask: A phone sends a message, gets no response and sends it again. Walk me through one send.
+    ask: Two people write to one conversation at once, and one phone resends. A third fetches whatever follows the last message that it saw. Walk me through one send.
     operation: send
     records: [{ name: message, rule: one per request, ordered: true }]
     faults: [race, crash with retry, timeout, failover]
+    tests:
+      fail:
+        - |
+          # Stock: numbers outside the write, and ignores retries.
+          request on chat:
+          number message in store
+          write message to store
+          reply
+      pass:
+        - |
+          # One owner for each conversation.
+          request on chat, single writer:
+          number message in store
+          write message to store with key
+          reply
   responsibilities:
     - id: keep-messages
       does: keeps the messages durably

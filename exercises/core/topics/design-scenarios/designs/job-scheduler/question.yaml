@@ -62,11 +62,55 @@ conditions:
   failures: [{ when: a server crashes }]
   fleet: 10000
   flow:
-    ask: A worker can crash at any point. Walk me through one job, from accepting it to calling the customer.
+    ask: Two workers find the same due run. The one that gets it may crash, or pause until its lease expires and a third takes over. Walk me through a run, from the claim to the result.
     operation: job
     calls: [{ name: endpoint, atLeastOnce: true }]
-    faults: [crash with retry, redelivery]
+    faults: [race, crash with retry, redelivery]
     requests: 1
+    given: |
+      table run (id primary key, state, owner, attempt)
+      insert into run values (1, 'due', null, 0)
+      # Mark the run 'running', make a call named 'endpoint', and mark it 'done'. Return 409 if it isn't yours.
+      work x2:
+      # The lease expires, and Kim's worker claims the run.
+      takeover:
+        update run set owner = 'Kim', attempt = attempt + 1 where id = 1 and state = 'running'
+        if rows = 0 return 409
+      finally: succeeded(takeover) only if (run.state = 'running' and run.owner = 'Kim') else "A worker without the lease changes the run."
+      finally: succeeded(work) <= 1 else "Two workers finish the same run."
+      finally: run.state = 'done' only if calls(endpoint) else "The run is done, but the endpoint was never called."
+      sometimes: run.state = 'running' else "No worker ever takes a lease by marking the run 'running'."
+      sometimes: run.state = 'done' else "The run is never done."
+    tests:
+      fail:
+        - |
+          # Stock: claims the run, and trusts the lease.
+          work:
+            update run set state = 'running', attempt = attempt + 1 where id = 1 and state = 'due' returning attempt
+            if rows = 0 return 409
+            call targets endpoint, idempotency key 'run-1'
+            update run set state = 'done' where id = 1
+        - |
+          # Tempting: checks the lease, and then writes.
+          work:
+            update run set state = 'running', attempt = attempt + 1 where id = 1 and state = 'due' returning attempt
+            if rows = 0 return 409
+            call targets endpoint, idempotency key 'run-1'
+            latest = select attempt from run where id = 1
+            if latest != :attempt return 409
+            update run set state = 'done' where id = 1
+      pass:
+        - |
+          # Checks the owner under a row lock.
+          work:
+            update run set state = 'running', owner = :user where id = 1 and state = 'due'
+            if rows = 0 return 409
+            call targets endpoint, idempotency key 'run-1'
+            begin
+            select owner from run where id = 1 for update
+            if owner != :user return 409
+            update run set state = 'done' where id = 1
+            commit
   responsibilities:
     - id: keep-jobs
       does: keeps the jobs durably

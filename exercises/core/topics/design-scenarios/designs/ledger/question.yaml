@@ -72,6 +72,49 @@ conditions:
     replaces: [no-overdraft, move-once]
     records: [{ name: balance, rule: limited stock, example: the balance }]
     faults: [race, crash with retry, timeout, lock expiry, failover]
+    given: |
+      table account (id primary key, balance)
+      insert into account values (1, 100), (2, 0)
+      # Each moves 80 from account 1 to account 2.
+      transfer x2:
+      always: account.balance >= 0 else "The account is overdrawn."
+      finally: sum(account.balance) = 100 else "Money is created or lost."
+      finally: account[2].balance = 80 * succeeded(transfer) else "The balances don't match what the customers were told."
+    tests:
+      fail:
+        - |
+          # Stock: a conditional update, which takes a retry for a new transfer.
+          transfer:
+            begin
+            update account set balance = balance - 80 where id = 1 and balance >= 80
+            if rows = 0 return 409
+            update account set balance = balance + 80 where id = 2
+            commit
+        - |
+          # Tempting: checks the balance inside the transaction.
+          table transfers (id primary key)
+          transfer:
+            begin
+            insert into transfers values (:request_id) on conflict do nothing
+            if rows = 0 return 200
+            select balance from account where id = 1
+            if balance < 80 return 409
+            update account set balance = balance - 80 where id = 1
+            update account set balance = balance + 80 where id = 2
+            commit
+      pass:
+        - |
+          # A constraint guards the balance.
+          alter table account add check (balance >= 0)
+          table transfers (id primary key)
+          transfer:
+            begin
+            insert into transfers values (:request_id) on conflict do nothing
+            if rows = 0 return 200
+            update account set balance = balance - 80 where id = 1
+            if failed return 409
+            update account set balance = balance + 80 where id = 2
+            commit
   responsibilities:
     - id: keep-entries
       does: keeps the ledger durably

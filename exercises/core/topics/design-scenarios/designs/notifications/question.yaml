@@ -64,12 +64,48 @@ conditions:
   goals: ['"sign-in code" done within 10 s', errors below 1%, no accepted notification lost]
   failures: [{ when: a server crashes }]
   flow:
-    ask: A sign-in code must not get lost, and a worker can crash at any point. Walk me through sending one.
+    ask: A caller submits the same sign-in code twice, and a worker can crash at any point. A rare duplicate is fine, but a lost code is not. Walk me through sending it.
     operation: sign-in code
     records: [{ name: notification, rule: one per request, optional: true }]
     calls: [{ name: email, atLeastOnce: true, withoutKeys: true }]
     faults: [crash with retry, redelivery]
     requests: 1
+    given: |
+      table notification (id primary key, state)
+      # The same notification arrives twice. Send it with a call named 'email'.
+      notify(id = 'n1') x2:
+      finally: calls(email) >= 1 else "The sign-in code is never sent: no call named 'email' takes effect."
+      sometimes: calls(email) = 1 else "A notification that arrives twice is always sent twice."
+    tests:
+      fail:
+        - |
+          # Stock: sends whatever arrives.
+          notify on api:
+            insert into notification values (:id, 'queued') on conflict do nothing
+            publish to urgent
+            return 202
+          consumer of urgent on quick:
+            call provider email
+        - |
+          # Tempting: marks it as sent first.
+          notify on api:
+            insert into notification values (:id, 'queued') on conflict do nothing
+            publish to urgent
+            return 202
+          consumer of urgent on quick:
+            update notification set state = 'sent' where id = :id and state = 'queued'
+            if rows = 1: call provider email
+      pass:
+        - |
+          # Sends inline, under a row lock.
+          notify:
+            insert into notification values (:id, 'queued') on conflict do nothing
+            begin
+            select state from notification where id = :id for update
+            if state = 'sent' return
+            call provider email
+            update notification set state = 'sent' where id = :id
+            commit
   responsibilities:
     - id: buffer
       does: holds notifications durably until a provider takes them

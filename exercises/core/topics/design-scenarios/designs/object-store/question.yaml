@@ -106,6 +106,51 @@ conditions:
       area: failures
       by: [server]
       words: [repair, scrub, rebuild, re repl*, heal, reconstruct]
+  flow:
+    ask: One client replaces a file while another downloads it, and your server can crash halfway through. Walk me through the upload.
+    operation: upload
+    faults: [race, crash with retry, crash without retry]
+    given: |
+      table file (id primary key, version)
+      insert into file values (1, 'v1')
+      table part (version, position, bytes, primary key (version, position))
+      insert into part values ('v1', 1, 'old'), ('v1', 2, 'old')
+      # Replace the file with two parts whose bytes are 'new'.
+      upload:
+      download:
+        select version from file where id = 1 consistent
+        head = select bytes from part where version = :version and position = 1 consistent
+        tail = select bytes from part where version = :version and position = 2 consistent
+        if head is null or tail is null or head != tail return 500
+      finally: failed(download) = 0 else "The download gets a partial file, or a mix of two versions."
+      finally: succeeded(upload) only if count(part where bytes = 'new' and version = (select version from file)) = 2 else "The upload is confirmed, but the file doesn't have its contents."
+    tests:
+      fail:
+        - |
+          # Stock: overwrites in place.
+          upload:
+            update part set bytes = 'new' where version = 'v1'
+        - |
+          # Tempting: commits the metadata first.
+          upload:
+            update file set version = :request_id where id = 1
+            insert into part values (:request_id, 1, 'new') on conflict do nothing
+            insert into part values (:request_id, 2, 'new') on conflict do nothing
+        - |
+          # Tempting: frees the old parts at once.
+          upload:
+            insert into part values (:request_id, 1, 'new') on conflict do nothing
+            insert into part values (:request_id, 2, 'new') on conflict do nothing
+            update file set version = :request_id where id = 1
+            delete from part where version = 'v1'
+      pass:
+        - |
+          # Each attempt writes its own version, and the first commit wins.
+          upload:
+            fresh = uuid()
+            insert into part values (:fresh, 1, 'new') on conflict do nothing
+            insert into part values (:fresh, 2, 'new') on conflict do nothing
+            update file set version = :fresh where id = 1 and version = 'v1'
 mistakes:
   - answer: Commit the metadata first, then write the contents.
     why: A listing shows a file that can't be read yet. If the upload fails, the entry points to missing data forever.

@@ -57,12 +57,66 @@ conditions:
     - { when: a store crashes }
     - { when: an outside service is slow }
   flow:
-    ask: Two people click the last seat at once. Walk me through one purchase, from the hold to the payment.
+    ask: Two people click the same seat at once. A third pays for another seat just as their hold expires and the next fan takes it. Walk me through holding and paying.
     operation: pay
     replaces: [one-buyer, charge-once]
     records: [{ name: seat, rule: one holder, example: seat 14C }]
     calls: [{ name: charge }]
     faults: [race, crash with retry, lock expiry, failover]
+    given: |
+      table seat (id primary key, state, holder)
+      insert into seat values (1, 'free', null), (2, 'held', 'Kim')
+      # Two fans want seat 1.
+      hold x2, separately:
+      # Charge Kim for seat 2, and mark it 'sold'.
+      pay:
+      # Kim's hold expires, and Lee takes the seat.
+      takeover:
+        update seat set holder = 'Lee' where id = 2 and state = 'held'
+        if rows = 0 return 409
+      finally: succeeded(hold) <= 1 else "Ana and Ben both get the seat."
+      finally: succeeded(hold) = count(seat where id = 1 and holder is not null) else "The hold doesn't match what the fans were told."
+      finally: succeeded(takeover) only if (seat[2].holder = 'Lee' and seat[2].state = 'held') else "Kim's payment takes the seat that Lee now holds."
+      finally: charged <= 1 else "The buyer is charged twice."
+      finally: charged only if seat[2].state = 'sold' else "Kim is charged, but gets no seat."
+      finally: seat[2].state = 'sold' only if charged else "The seat is sold without a payment."
+      finally: returned(pay, 202) or charged = succeeded(pay) else "The charge doesn't match what the buyer was told."
+      sometimes: charged else "No payment ever goes through. Name the call 'charge'."
+    tests:
+      fail:
+        - |
+          # Stock: ignores the expiry.
+          hold on api:
+            update seat set state = 'held', holder = :user where id = 1 and (state = 'free' or holder = :user)
+            if rows = 0 return 409
+            return 201
+          pay:
+            call provider charge, idempotency key 'order-1'
+            update seat set state = 'sold' where id = 2
+        - |
+          # Tempting: checks the hold before the charge.
+          hold on api:
+            update seat set state = 'held', holder = :user where id = 1 and (state = 'free' or holder = :user)
+            if rows = 0 return 409
+            return 201
+          pay:
+            select holder from seat where id = 2
+            if holder != 'Kim' return 409
+            call provider charge, idempotency key 'order-1'
+            update seat set state = 'sold' where id = 2 and holder = 'Kim'
+            if rows = 0 return 409
+      pass:
+        - |
+          # Stops the expiry before the charge.
+          hold on api:
+            update seat set state = 'held', holder = :user where id = 1 and (state = 'free' or holder = :user)
+            if rows = 0 return 409
+            return 201
+          pay:
+            update seat set state = 'paying' where id = 2 and holder = 'Kim'
+            if rows = 0 return 409
+            call provider charge, idempotency key 'order-1'
+            update seat set state = 'sold' where id = 2
   responsibilities:
     - id: keep-seats
       does: keeps the seats and orders durably

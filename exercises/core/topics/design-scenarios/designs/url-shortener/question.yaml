@@ -86,6 +86,36 @@ conditions:
       unless: [single region, us only, only region]
       doubts: [one region]
       regions: 2
+  flow:
+    ask: Two people shorten different URLs at the same instant, and both servers come up with the same code. Walk me through the steps that give each a link of their own.
+    operation: create
+    faults: [race]
+    given: |
+      table link (code primary key, url)
+      # Both draw :code first, and :spare next. You may also make your own codes.
+      shorten(url = 'a.example' | 'b.example', code = 'x7', spare = 'k2' | 'p9'):
+      finally: count(distinct link.url) >= succeeded(shorten) else "A link that was handed out doesn't lead to its URL."
+      finally: succeeded(shorten) = 2 else "One of the two gets an error instead of a link."
+    tests:
+      fail:
+        - |
+          # Stock: a put under the key.
+          shorten:
+            insert into link values (:code, :url) on conflict (code) do update set url = :url
+        - |
+          # Tempting: checks that the code is free, and then puts.
+          shorten:
+            select 1 from link where code = :code
+            if found: insert into link values (:spare, :url)
+            else: insert into link values (:code, :url) on conflict (code) do update set url = :url
+      pass:
+        - |
+          # Takes codes from a counter.
+          table counter (id primary key, n)
+          insert into counter values (1, 0)
+          shorten:
+            update counter set n = n + 1 where id = 1 returning n
+            insert into link values (:n, :url)
 mistakes:
   - answer: Hash the long URL and keep the first seven characters.
     why: Two URLs can collide, and one link then redirects to the wrong page. Without a conditional write, you won't even notice.
