@@ -93,7 +93,7 @@ conditions:
     given: |
       table link (code primary key, url)
       # Both draw :code first, and :spare next. You may also make your own codes.
-      shorten(url = 'a.example' | 'b.example', code = 'x7', spare = 'k2' | 'p9'):
+      shorten(url = 'a.example' | 'b.example', code = 'x7', spare = 'k2'):
       finally: count(distinct link.url) >= succeeded(shorten) else "A link that was handed out doesn't lead to its URL."
       finally: succeeded(shorten) = 2 else "One of the two gets an error instead of a link."
     tests:
