@@ -9,7 +9,11 @@ import { transcripts } from './kit/transcript.ts';
 const DESIGN = `flowchart LR
   users[Users] --> cdn[CDN] --> api["Link service<br/>in both regions"]
   api -- "GET /{code}" --> cache[(Redis)]
-  api --> db[("DynamoDB global table<br/>random code, conditional write")]`;
+  api --> db[("DynamoDB global table<br/>random code, conditional write")]
+  %% flow
+  %%   shorten:
+  %%     PutItem link {code: uuid(), url: :url}
+  %% end flow`;
 
 const WORK = {
   requirements: {
