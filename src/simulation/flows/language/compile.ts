@@ -162,7 +162,8 @@ function draftsOf(
 
 function triggerOf({ assembly, service }: Emitter, { source, isLast, isSingleWriter }: Draft): Trigger {
   if (source === undefined) return isLast ? { kind: 'job', runs: 'last' } : { kind: 'request' };
-  const table = assembly.boxes.named(source) ? undefined : assembly.findTable(source.toLowerCase());
+  const box = assembly.boxes.named(source);
+  const table = box && can(box.kind, 'publish') ? undefined : assembly.findTable(source.toLowerCase());
   if (table) {
     table.feed = table.columns.map((column) => assembly.variable(`message.${column}`));
     for (const column of table.columns) assembly.carried.add(`message.${column}`);

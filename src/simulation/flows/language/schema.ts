@@ -62,7 +62,11 @@ function addTable(out: Emitter, name: string, place: string | undefined): Table 
 }
 
 /** The id of the box with this name, or else of the likeliest store. */
-export function storeFor({ assembly: { boxes }, service }: Emitter, contents: string, place: string | undefined): string {
+export function storeFor(
+  { assembly: { boxes }, service }: Emitter,
+  contents: string,
+  place: string | undefined,
+): string {
   const stores = [...boxes.fitting('update', service), ...boxes.fitting('write', service)];
   const box = place === undefined ? stores[0] : boxes.named(place);
   if (!box || !can(box.kind, 'write') || boxes.primaryOf(box.id))

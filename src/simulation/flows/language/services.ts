@@ -49,7 +49,9 @@ export function readCall(out: Emitter, text: string): { readonly box: string; re
   // In "call provider email", the action may also be a word of the box's label.
   const asked = words.find((word) => askedCalls.some((call) => call.name === word));
   const name = (
-    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ?? asked ?? words[0]!
+    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ??
+    asked ??
+    words[0]!
   ).replaceAll('-', '_');
   if (key === '')
     throw new UserError(
