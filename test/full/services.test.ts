@@ -6,10 +6,10 @@ import { createServer, type Socket } from 'node:net';
 import { installPackages, mayInstallPackages } from '../../scripts/lib/debian.ts';
 import { inProject } from '../../scripts/lib/project.ts';
 import { ProcessGroup } from '../../src/shared/os/process-group.ts';
-import { runToEnd } from '../../src/shared/os/run-to-end.ts';
 import { connectionsByLsof } from '../../src/programs/services/owner.ts';
 import { listen } from '../../src/programs/services/ports.ts';
 import { perform, reasonsOf } from '../programs/services/running.ts';
+import { installServer } from './install-server.ts';
 
 const PACK = inProject('exercises/core');
 
@@ -38,13 +38,8 @@ async function verdictOf(text: string | undefined): Promise<string> {
 describe('real services', () => {
   before(async () => {
     const missing = PACKAGES.filter(({ file }) => !existsSync(file));
-    if (missing.length === 0 || !mayInstallPackages()) return;
-    await installPackages(...missing.map(({ name }) => name));
-    // Debian starts the servers that it installs. Without systemd, the first command does nothing.
-    for (const service of missing.flatMap((each) => each.service ?? [])) {
-      await runToEnd(['systemctl', 'disable', '--now', service], { timeout: 60_000 });
-      await runToEnd(['service', service, 'stop'], { timeout: 60_000 });
-    }
+    if (!mayInstallPackages()) return;
+    for (const { name, service } of missing) await (service ? installServer(name, service) : installPackages(name));
   });
 
   it('etcd stays linearizable when its leader is cut off or killed', async () => {

@@ -1,43 +1,26 @@
-/** Starts PostgreSQL or MySQL on loopback, in a folder of its own. Their programs have to be on the PATH. */
+/** Starts PostgreSQL or MySQL on loopback, in a folder of its own. */
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, existsSync, globSync, mkdtempSync, rmSync } from 'node:fs';
+import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import mysql from 'mysql2/promise';
 import pg from 'pg';
+import { requireProgram } from './programs.ts';
 
 const HOST = '127.0.0.1';
 
 /** Neither server runs as root. */
 const USER = process.getuid?.() === 0 ? { uid: 65_534, gid: 65_534 } : {};
 
-function program(name) {
-  const folders = [...process.env['PATH'].split(path.delimiter), ...globSync('/usr/lib/postgresql/*/bin'), '/usr/sbin'];
-  const file = folders.map((folder) => path.join(folder, name)).find((each) => existsSync(each));
-  if (!file) throw new Error(`${name} isn't on the PATH. Install postgresql and mysql-server, as from conda-forge.`);
-  return file;
-}
-
 const PRODUCTS = {
   PostgreSQL: {
-    create: (data) => ['initdb', '-D', data, '-U', 'test', '-A', 'trust', '--no-sync'],
-    run: (data, port) => [
-      'postgres',
-      '-D',
-      data,
-      '-h',
-      HOST,
-      '-p',
-      port,
-      '-k',
-      data,
-      '-F',
-      '-c',
-      'deadlock_timeout=20ms',
-    ],
+    creator: 'initdb',
+    runner: 'postgres',
+    create: (data) => ['-D', data, '-U', 'test', '-A', 'trust', '--no-sync'],
+    run: (data, port) => ['-D', data, '-h', HOST, '-p', port, '-k', data, '-F', '-c', 'deadlock_timeout=20ms'],
     begin: (level) => [`begin isolation level ${level}`],
     waiting: 'select count(*) from pg_stat_activity where cardinality(pg_blocking_pids(pid)) > 0',
     isExpected: ({ code }) => ['23505', '40001', '40P01'].includes(code),
@@ -48,9 +31,10 @@ const PRODUCTS = {
     },
   },
   MySQL: {
-    create: (data) => ['mysqld', '--no-defaults', '--initialize-insecure', `--datadir=${data}`],
+    creator: 'mysqld',
+    runner: 'mysqld',
+    create: (data) => ['--no-defaults', '--initialize-insecure', `--datadir=${data}`],
     run: (data, port) => [
-      'mysqld',
       '--no-defaults',
       `--datadir=${data}`,
       `--bind-address=${HOST}`,
@@ -91,12 +75,13 @@ async function freePort() {
 /** Runs the work with three connections, and stops the server afterward. */
 export async function withServer(name, work) {
   const product = PRODUCTS[name];
+  const creator = await requireProgram(name, product.creator);
+  const runner = await requireProgram(name, product.runner);
   const folder = mkdtempSync(path.join(tmpdir(), 'flows-'));
   chmodSync(folder, 0o777);
   const [data, port] = [path.join(folder, 'data'), await freePort()];
-  const [[creator, ...creation], [runner, ...options]] = [product.create(data), product.run(data, String(port))];
-  execFileSync(program(creator), creation, { ...USER, cwd: folder, stdio: 'pipe' });
-  const child = spawn(program(runner), options, { ...USER, cwd: folder, stdio: 'ignore' });
+  execFileSync(creator, product.create(data), { ...USER, cwd: folder, stdio: 'pipe' });
+  const child = spawn(runner, product.run(data, String(port)), { ...USER, cwd: folder, stdio: 'ignore' });
   const exited = once(child, 'exit');
   const clients = [];
   try {
