@@ -80,7 +80,7 @@ if (isWhole(names)) await rm(inProject('dist'), { recursive: true, force: true }
 try {
   await (flags.watch ? watch(names) : buildOnce(names));
 } catch (error) {
-  // esbuild has already printed its own errors with their positions.
-  if (!(error instanceof Error && 'errors' in error)) console.error(error instanceof Error ? error.message : error);
+  // Also for esbuild's errors: it doesn't print those that a plugin throws at the end of a build.
+  console.error(error instanceof Error ? error.message : error);
   process.exit(1);
 }

@@ -138,7 +138,10 @@ const Run = v.strictObject({
   traffic: list(Traffic, 'The operations, the most urgent first.', 1, 3),
   incident: optional(Incident, 'What fails.'),
   because: v.optional(
-    described(v.record(v.picklist(MECHANISM_IDS), text('A reason.')), 'Why a mechanism is capped or left out.'),
+    described(
+      v.strictObject(v.entriesFromList(MECHANISM_IDS, v.exactOptional(text('A reason.')))),
+      'Why a mechanism is capped or left out.',
+    ),
     {},
   ),
   proofs: optional(
