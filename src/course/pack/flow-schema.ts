@@ -49,8 +49,8 @@ export const IntendedEffect = v.strictObject({
 export const steps = (description: string) => text(`${description} One step or heading on each line.`, 5_000);
 
 const FlowTests = v.strictObject({
-  fail: list(steps('A wrong flow.'), 'Flows that have to be unsafe, such as a stock answer and a tempting one.'),
-  pass: list(steps('A right flow.'), "Flows that differ from the solution's, and have to pass too."),
+  fail: list(steps('A wrong flow.'), 'Flows that have to be unsafe, such as a stock answer and a tempting one.', 1),
+  pass: list(steps('A right flow.'), "Flows that differ from the solution's, and have to pass too.", 1),
 });
 
 export const FlowTask = v.strictObject({
