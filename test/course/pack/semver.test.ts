@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { UserError } from '../../../src/shared/util/user-error.ts';
 import { FORMAT_VERSION } from '../../../src/course/pack/schema.ts';
 import { compareVersions, satisfies } from '../../../src/course/pack/semver.ts';
+import { load, spoiled } from './packs.ts';
 
 describe('versions', () => {
   it('are compared number by number', () => {
@@ -14,6 +14,7 @@ describe('versions', () => {
     ['^1.2.3', ['1.2.3', '1.9.0'], ['1.2.2', '2.0.0', '0.9.0']],
     ['^0.1.2', ['0.1.2', '0.1.9'], ['0.1.1', '0.2.0', '1.0.0']],
     ['^0.0.3', ['0.0.3'], ['0.0.2', '0.0.4', '0.1.0']],
+    ['^0.01.0', ['0.1.5'], ['0.2.0']],
     ['>=0.1.0', ['0.1.0', '7.0.0'], ['0.0.9']],
     ['>=0.1.0 <0.3.0', ['0.1.0', '0.2.9'], ['0.3.0', '0.0.1']],
   ];
@@ -28,8 +29,10 @@ describe('versions', () => {
     assert.ok(satisfies(FORMAT_VERSION, '^0.1.0'));
   });
 
-  it('and ranges in other forms are refused', () => {
-    for (const range of ['1.x', '*', '~1.2.3', '>=1.0.0 <2', ''])
-      assert.throws(() => satisfies('1.0.0', range), UserError);
+  it('and ranges in other forms are refused', async () => {
+    for (const range of ['1.x', '*', '~1.2.3', '>=1.0.0 <2', '']) {
+      const { problems } = await load(spoiled('pack.json', '^0.1.0', range));
+      assert.match(JSON.stringify(problems), />=0\.1\.0 <0\.3\.0/, range);
+    }
   });
 });
