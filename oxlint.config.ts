@@ -19,11 +19,16 @@ export default defineConfig({
     '/src/engine/protocols/aws-facts.ts',
   ],
   options: { typeAware: true, reportUnusedDisableDirectives: 'error' },
-  plugins: ['typescript'],
+  plugins: ['typescript', 'import'],
   jsPlugins: ['./scripts/lint/plugin.ts'],
   categories: { correctness: 'error' },
   rules: {
     'house/imports': 'error',
+    'house/no-lazy-cycle': 'error',
+    'import/no-cycle': ['error', { ignoreTypes: false }],
+    // The type checker reports these.
+    'import/default': 'off',
+    'import/namespace': 'off',
     eqeqeq: 'error',
     'no-console': 'error',
     'no-self-compare': 'error',

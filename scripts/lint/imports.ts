@@ -2,7 +2,7 @@
 import path from 'node:path';
 import { root } from '../lib/project.ts';
 import { LAYERS, restrictions, type Restriction } from './layers.ts';
-import type { Node, Rule } from './rule.ts';
+import type { ImportingNode, Node, Rule } from './rule.ts';
 
 function isBelow(file: string, folder: string): boolean {
   return file === folder || file.startsWith(`${folder}/`);
@@ -47,11 +47,6 @@ function problem(file: string, specifier: string): string | null {
   const [own, other] = [layerOf(from), layerOf(target)];
   if (own < 0 || (other >= 0 && other <= own)) return null;
   return `The layer "${LAYERS[own]}" may not import ${target}; it may import ${LAYERS.slice(0, own + 1).join(', ')}.`;
-}
-
-/** An import or a re-export, including those of types. */
-interface ImportingNode extends Node {
-  readonly source?: { readonly value?: unknown } | null;
 }
 
 export const imports: Rule = {

@@ -1,5 +1,10 @@
 /** The parts of the linter's interface and of the syntax tree that our rules use. */
 
+/** An import or a re-export, including those of types. */
+export interface ImportingNode extends Node {
+  readonly source?: { readonly value?: unknown } | null;
+}
+
 export interface Node {
   readonly type: string;
   readonly parent: Node | null;

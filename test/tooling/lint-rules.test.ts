@@ -134,4 +134,18 @@ describe('lint rules', () => {
   refuses('src/course/grader/x.ts', 'export const x: any = 1;', 'typescript(no-explicit-any)');
   refuses('src/course/grader/x.ts', 'const x = 1;', 'eslint(no-unused-vars)');
   refuses('src/course/grader/x.ts', 'Promise.resolve(1);', 'typescript(no-floating-promises)');
+
+  lint('src/course/tree.ts', "import type { Forest } from './forest.ts'; export type Tree = { below: Forest };");
+  refuses(
+    'src/course/forest.ts',
+    "import type { Tree } from './tree.ts'; export type Forest = Tree[];",
+    'import(no-cycle)',
+  );
+  lint('src/course/content.ts', "export type { Id } from './panel.ts';");
+  refuses(
+    'src/course/panel.ts',
+    "export type Id = 1; export const x = import('./content.ts');",
+    'house(no-lazy-cycle)',
+  );
+  allows('src/course/x.ts', "export const x = import('./content.ts');");
 });
