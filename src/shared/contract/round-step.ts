@@ -2,7 +2,7 @@
 
 /**
  * The distance between an axis' ticks: the smallest round number that is at least `least`, from 1, 2, 5, 10, 20 … and
- * their tenths, hundredths and so on. It is 1 if `least` is 0.
+ * their tenths, hundredths and so on. It is 1 if `least` is 0. D3's `tickStep` may round down, which crowds labels.
  */
 export function roundStep(least: number): number {
   if (!(least > 0)) return 1;

@@ -7,6 +7,9 @@ import { can, traitsOf } from './capabilities.ts';
 import { withLockServices } from './lock-services.ts';
 import { VOCABULARY } from './vocabulary.ts';
 
+/** What makes a box a less likely place for a step, from the strongest reason to a tiebreaker. */
+const PENALTIES = { unreached: 8, callToItself: 6, internalCall: 4, wrongDurability: 2, onlyCopies: 1 };
+
 export class Boxes {
   readonly all: readonly Box[];
   private readonly design: Design;
@@ -85,11 +88,17 @@ export class Boxes {
   fitting(action: Action, service?: string): readonly Box[] {
     const { needs, group } = VOCABULARY[action];
     const prefersVolatile = group === 'Caches' || needs === 'lock';
-    const rank = (box: Box): number =>
-      (service !== undefined && this.get(service) && this.reaches(service, box.id) ? 0 : 8) +
-      (needs === 'call' ? (box.kind === 'outside-service' ? 0 : box.id === service ? 6 : 4) : 0) +
-      ((traitsOf(box).isDurable && box.kind !== 'search-index') === prefersVolatile ? 2 : 0) +
-      (this.primaryOf(box.id) || box.kind === 'cdn' ? 1 : 0);
+    const rank = (box: Box): number => {
+      const isReached = service !== undefined && this.get(service) && this.reaches(service, box.id);
+      const isInternalCall = needs === 'call' && box.kind !== 'outside-service';
+      const isDurable = traitsOf(box).isDurable && box.kind !== 'search-index';
+      let penalty = 0;
+      if (!isReached) penalty += PENALTIES.unreached;
+      if (isInternalCall) penalty += box.id === service ? PENALTIES.callToItself : PENALTIES.internalCall;
+      if (isDurable === prefersVolatile) penalty += PENALTIES.wrongDurability;
+      if (this.primaryOf(box.id) || box.kind === 'cdn') penalty += PENALTIES.onlyCopies;
+      return penalty;
+    };
     return this.all.filter(({ kind }) => needs && can(kind, needs)).toSorted((one, other) => rank(one) - rank(other));
   }
 

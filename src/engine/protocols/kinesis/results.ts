@@ -43,13 +43,14 @@ export class Results extends Actor<KinesisMessage, KinesisNote> {
   private add({ application, shard, from, to, after, until, flows }: Reading): void {
     const { progress, handled, repeated, outOfOrder } = this.stored;
     const own = progress.find((each) => each.application === application && each.shard === shard);
-    const isNew = (until - Math.max(after, Math.min(until, own?.until ?? 0))) / (until - after);
-    const again = (until - after) * (1 - isNew);
+    const newAfter = Math.max(after, Math.min(until, own?.until ?? 0));
+    const newShare = (until - newAfter) / (until - after);
+    const again = (until - after) * (1 - newShare);
     // A younger shard with the same keys is a descendant.
     const younger = progress.filter((each) => each.application === application && each.shard > shard);
     const late = Math.min(
-      (until - after) * isNew,
-      younger.reduce((sum, child) => sum + total(within(scaled(flows, isNew), child)), 0),
+      (until - after) * newShare,
+      younger.reduce((sum, child) => sum + total(within(scaled(flows, newShare), child)), 0),
     );
     if (again >= 1) this.context.note({ note: 'repeated', records: Math.round(again) });
     if (late >= 1) this.context.note({ note: 'out-of-order', records: Math.round(late) });
