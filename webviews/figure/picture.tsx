@@ -13,7 +13,10 @@ const STAGE_HEIGHT = 350;
 
 const LABEL = 'The scene’s nodes and messages. “As text” describes them.';
 
-/** Only to look at: faults and menus belong to the simulator. Cards that matter more than the nodes replace them. */
+/**
+ * The picture of a figure, without the simulator's faults and menus. Cards that matter more than the nodes replace
+ * them.
+ */
 export function Picture({ model }: { readonly model: SimulationModel }) {
   const { main, elements, insets = [] } = model.view.value;
   if (main)

@@ -13,7 +13,10 @@ export type Ruler = (line: string, font: Font) => number;
 
 const MAX_REMEMBERED = 5000;
 
-/** It remembers its results, because a picture that plays asks for the same lines in every frame. */
+/**
+ * Creates a function that measures lines of text. It remembers its results, because a picture that plays asks for the
+ * same lines in every frame.
+ */
 export function rulerFor(family: string): Ruler {
   const pen = document.createElement('canvas').getContext('2d')!;
   const widths = new Map<string, number>();
@@ -35,7 +38,10 @@ export interface Paragraph {
   readonly height: number;
 }
 
-/** Nothing is cut off. A word may stick out of `room`, and is only broken if it is wider than `maxWord`. */
+/**
+ * Wraps a text into lines. Nothing is cut off. A word may stick out of `room`, and is only broken if it is wider than
+ * `maxWord`.
+ */
 export function wrapped(text: string, font: Font, room: number, ruler: Ruler, maxWord = 2 * room): Paragraph {
   const fits = (line: string, width = room): boolean => ruler(line.trimEnd(), font) <= width;
   const lines = (text === '' ? [] : text.split('\n')).flatMap((paragraph) => {

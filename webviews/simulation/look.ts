@@ -50,7 +50,7 @@ const Look = v.object({
 });
 export type Look = v.InferOutput<typeof Look>;
 
-/** Each part as a separate signal. */
+/** The look of a panel, with each part as a separate signal. */
 export type LookSignals = MemorySignals<Look>;
 
 export function lookOf(memory: Memory): LookSignals {

@@ -44,7 +44,7 @@ export interface FigureArt {
   readonly tag?: string | undefined;
 }
 
-/** With its top left corner at the origin. */
+/** Draws a figure with its top left corner at the origin. */
 export function FigureShape({ figure, load, step, tag, width, height }: FigureArt & Size) {
   if (figure.type === 'box') return <Box box={figure} load={load} step={step} tag={tag} />;
   if (figure.type === 'note')

@@ -30,7 +30,7 @@ export interface NoteFigure extends Common {
   readonly words: Paragraph;
 }
 
-/** Its size is the least that its title needs. */
+/** A frame around other figures. Its size is the least that its title needs. */
 export interface FrameFigure extends Common {
   readonly type: 'frame';
   readonly role: FrameRole;

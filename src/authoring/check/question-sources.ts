@@ -16,7 +16,7 @@ export interface QuestionSource {
   readonly placeOf: (...path: DataPath) => Place;
 }
 
-/** Of the topic's questions that have conditions, and of its drills. */
+/** The sources of a topic's drills, and of its questions that have conditions. */
 export async function designSourcesOf(
   { topicId, questions }: DistributedSystemsTopic,
   read: (file: string) => Promise<string>,

@@ -42,7 +42,10 @@ export interface Edition {
   readonly placeholders: readonly Placeholder[];
 }
 
-/** @throws UserError with a message for the instructor */
+/**
+ * Makes the students' edition of a pack.
+ * @throws UserError with a message for the instructor
+ */
 export async function studentsEdition(files: PackFiles): Promise<Edition> {
   const inventory = await takeInventory(files);
   const pack = await read(files, 'pack.json', PackFile);

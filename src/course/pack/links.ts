@@ -23,7 +23,7 @@ const TOPIC = `(?:${BUILT_IN_ID}/)?${ID}`;
 const TOPIC_LINK = new RegExp(`^(topic|questions):(${TOPIC})?$`);
 const ITEM_LINK = new RegExp(`^(simulation|exercise):(?:(${TOPIC})/)?(${ID})$`);
 
-/** Null if it isn't a link into the pack. */
+/** Parses a link into the pack; null for any other link. */
 export function parsePackLink(href: string): PackLink | null {
   const toTopic = TOPIC_LINK.exec(href);
   if (toTopic?.[1] === 'questions') return { kind: 'questions', topicId: toTopic[2] ?? null, itemId: null };

@@ -5,7 +5,10 @@ import type { Loading, ValidFile } from './loading.ts';
 import type { Exercise } from './model.ts';
 import { ExerciseFile } from './schema.ts';
 
-/** Null if a file is missing that is needed to offer and grade the exercise. Other problems are only reported. */
+/**
+ * Loads an exercise. Null if a file is missing that is needed to offer and grade the exercise. Other problems are only
+ * reported.
+ */
 export async function loadExercise(
   loading: Loading,
   packId: string,

@@ -26,7 +26,7 @@ const CONTENT = [
   'README.md',
 ];
 
-/** Null if topic.json itself is unusable. Other problems are only reported. */
+/** Loads a topic. Null if topic.json itself is unusable. Other problems are only reported. */
 export async function loadTopic(
   loading: Loading,
   packId: string,

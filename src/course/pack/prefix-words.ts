@@ -3,7 +3,7 @@ import { asPrefix } from '../../shared/util/words.ts';
 import type { Question } from './model.ts';
 import { satisfies } from './semver.ts';
 
-/** From how many letters on a word is a prefix: in questions.yaml, and in the folder of a design. */
+/** The length from which a word matches as a prefix: in questions.yaml, and in the folder of a design. */
 export function prefixLengthsFor(engine: string): { readonly questions: number; readonly designs: number } {
   if (satisfies('0.1.9', engine)) return { questions: 4, designs: 6 };
   const length = satisfies('0.1.10', engine) || satisfies('0.1.11', engine) ? 6 : Infinity;

@@ -1009,10 +1009,7 @@ export const GlossaryFile = v.pipe(
 );
 export type GlossaryFile = v.InferOutput<typeof GlossaryFile>;
 
-/**
- * By kind of file: pack.json, glossary.yaml, topic.json, exercise.json, questions.yaml, designs/<id>/question.yaml,
- * assessments/<module>.yaml and simulation.json.
- */
+/** The schema of each kind of file in a pack. */
 export const fileSchemas = {
   pack: PackFile,
   glossary: GlossaryFile,

@@ -39,7 +39,7 @@ interface Candidate extends TopicQuestion {
 /** The share of right answers in the latest assessment of a topic's module; undefined if there is none. */
 export type Assessed = (topic: DistributedSystemsTopic) => number | undefined;
 
-/** At most SET_SIZE questions. Empty only if the topics have none. */
+/** Chooses at most `SET_SIZE` questions to practice. Empty only if the topics have none. */
 export function choosePractice(
   progress: Progress,
   topics: readonly DistributedSystemsTopic[],

@@ -10,7 +10,7 @@ export function skipped(progress: Progress, keys: readonly ItemKey[], now: numbe
   return { ...progress, items: { ...progress.items, ...Object.fromEntries(skips) } };
 }
 
-/** Undefined if the item was never skipped. */
+/** When an item was skipped; undefined if it never was. */
 export function skippedAt(progress: Progress, key: ItemKey): number | undefined {
   return progress.items[skipId(key)]?.changedAt;
 }

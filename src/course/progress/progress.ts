@@ -157,7 +157,10 @@ export function interviewDate({ items }: Progress): string | undefined {
   return latest?.[1].state === 'in-progress' ? latest[0].slice(INTERVIEW.length) : undefined;
 }
 
-/** @param date undefined if the interview is over or cancelled */
+/**
+ * The progress with a new date for the learner's interview.
+ * @param date undefined if the interview is over or cancelled
+ */
 export function withInterview(progress: Progress, date: string | undefined, now: number): Progress {
   const others = Object.entries(progress.items).filter(([id]) => !id.startsWith(INTERVIEW));
   const before = interviewDate(progress);
@@ -170,7 +173,10 @@ export function lessonKey({ packId, topicId }: TopicName) {
   return { kind: 'lesson', packId, topicId, itemId: 'lesson' } as const satisfies ItemKey;
 }
 
-/** @param topic or something else with questions, such as an assessment */
+/**
+ * The key under which the progress on a question is stored.
+ * @param topic or something else with questions, such as an assessment
+ */
 export function questionKey({ packId, topicId }: TopicName, { questionId }: Question) {
   return { kind: 'question', packId, topicId, itemId: questionId } as const satisfies ItemKey;
 }
@@ -237,7 +243,7 @@ function mergedItem(id: string, one: ItemProgress, other: ItemProgress): ItemPro
     : { ...newer, state };
 }
 
-/** In order of time. If both have an answer with the same time, the later record wins. */
+/** Merges two lists of answers in order of time. If both have one with the same time, the later record wins. */
 export function joinedReviews<Answer extends { readonly at: number }>(
   earlier: readonly Answer[],
   later: readonly Answer[],

@@ -82,7 +82,10 @@ function inRounds(history: History<unknown, unknown>, events: Int32Array): Int32
   return Int32Array.from(ordered);
 }
 
-/** @throws UserError that names the invalid operation and the reason */
+/**
+ * Checks that a history is well formed.
+ * @throws UserError that names the invalid operation and the reason
+ */
 export function validateHistory(history: History<unknown, unknown>): void {
   const busyUntil = new Map<number, number>();
   const order = [...history.keys()].sort((a, b) => history[a]!.invoked - history[b]!.invoked || a - b);

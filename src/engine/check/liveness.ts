@@ -77,7 +77,7 @@ export function missed({ id, meaning }: Property, within: Micros, step: number):
   };
 }
 
-/** For a run that takes no step after the deadline, so that no monitor gets to report it. */
+/** The message for a missed goal in a run that takes no step after the deadline, where no monitor can report it. */
 export function missedBy({ meaning }: Property, due: Micros): string {
   return `The system came to a standstill, and this goal wasn't reached by its deadline at ${formatDuration(due)}: ${meaning}`;
 }

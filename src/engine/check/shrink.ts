@@ -10,6 +10,7 @@ export interface Shrunk<Item> {
 }
 
 /**
+ * Removes the items that a failure doesn't need.
  * @param items an input that fails
  * @param fails whether a subset, in the same order, still fails for the same reason
  * @param budget the most tries

@@ -8,7 +8,10 @@ import { nodesIn } from './expressions.ts';
 import type { MessagePattern, NodeSet, SceneAction } from './scene.ts';
 import type { SceneState, Scope } from './state.ts';
 
-/** @param inFlight all messages in flight, in the order in which they were sent */
+/**
+ * The state on which an action of a scene works.
+ * @param inFlight all messages in flight, in the order in which they were sent
+ */
 export interface Circumstances<Message> extends SceneState<Message> {
   inFlight(): readonly Envelope<Message>[];
 }
@@ -19,7 +22,10 @@ export interface Meaning {
   messages(pattern: MessagePattern): readonly EventId[];
 }
 
-/** @throws UserError if the action refers to no node or message */
+/**
+ * Turns an action of a scene into those of the simulator.
+ * @throws UserError if the action refers to no node or message
+ */
 export function actionsOf<Message>(
   action: SceneAction,
   circumstances: Circumstances<Message>,

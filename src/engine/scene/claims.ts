@@ -28,7 +28,9 @@ export function conditionOf({ claim }: Claim): Condition | undefined {
   return claim.kind === 'leads to' ? claim.effect : claim.condition;
 }
 
-/** Undefined for a claim about a property; the run's monitor checks those. */
+/**
+ * Creates what watches a claim during a run. Undefined for a claim about a property; the run's monitor checks those.
+ */
 export function watchOf({ claim }: Claim): ClaimWatch | undefined {
   switch (claim.kind) {
     case 'always':

@@ -32,7 +32,7 @@ interface Reading<Input, Output> extends Pick<ClientHistory, 'isOfHistory'> {
   registersOf?(history: History<Input, Output>): RegisterHistory | undefined;
 }
 
-/** For an object with a known sequential specification. */
+/** The clients' history for an object with a known sequential specification. */
 export function clientHistory<State, Input, Output>(
   model: Model<State, Input, Output>,
   { isOfHistory, historyOf, registersOf }: Reading<Input, Output>,

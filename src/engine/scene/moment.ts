@@ -34,7 +34,10 @@ export interface Answer {
   readonly vacuous?: VacuousCondition | undefined;
 }
 
-/** @throws UserError for an unknown name, field or role */
+/**
+ * Evaluates a condition at a moment.
+ * @throws UserError for an unknown name, field or role
+ */
 export function ask<Message>(condition: Condition, moment: Moment<Message>, scope: Scope): Answer {
   const answer = judge(condition, moment, scope);
   return answer.vacuous ? { holds: false, stays: false, nodes: [], vacuous: answer.vacuous } : answer;

@@ -219,7 +219,7 @@ export type NodeSet =
   | { readonly kind: 'union'; readonly of: readonly NodeSet[] }
   | { readonly kind: 'except'; readonly of: NodeSet; readonly without: NodeSet };
 
-/** Like an action of a schedule (`sim/schedule.ts`), but on sets of nodes: it applies to each node. */
+/** An action like those of a schedule (`sim/schedule.ts`), but on a set of nodes: it applies to each of them. */
 export type SceneAction =
   | { readonly kind: 'restart' | 'pause' | 'resume' | 'lose-disk' | 'corrupt-disk'; readonly nodes: NodeSet }
   | { readonly kind: 'crash'; readonly nodes: NodeSet; readonly torn: boolean }
@@ -262,7 +262,7 @@ export type Condition =
   | { readonly kind: 'history'; readonly model: HistoryModel };
 
 export const HISTORY_MODELS = ['linearizable', 'sequentially consistent', 'causally consistent', 'convergent'] as const;
-/** For histories of transactions. Like those above, the strongest comes first. */
+/** The models for histories of transactions, the strongest first. */
 export const ISOLATION_MODELS = [
   'strict-serializable',
   'serializable',

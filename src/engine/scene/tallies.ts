@@ -7,7 +7,10 @@ import type { MessageFate, Term } from './scene.ts';
 
 type Measured = Pick<Extract<Term, { readonly kind: 'messages' }>, 'what' | 'type' | 'unit'>;
 
-/** @param nodes undefined for everywhere, including events that belong to no node */
+/**
+ * The counts and times of a run's events so far.
+ * @param nodes undefined for everywhere, including events that belong to no node
+ */
 export interface Tallies {
   /** @param name of an event or a note */
   occurrences(name: string, nodes: readonly NodeId[] | undefined): number;

@@ -66,7 +66,10 @@ export function readingOf({ setting: { offset, drift }, setAt }: ClockState, now
   return drift === 0 ? now + offset : now + offset + Math.floor(((now - setAt) * drift) / MILLION);
 }
 
-/** @throws UserError that says what is allowed */
+/**
+ * Checks the offset and drift of a clock.
+ * @throws UserError that says what is allowed
+ */
 export function validateClock({ offset, drift }: ClockSetting): void {
   if (!Number.isSafeInteger(offset))
     throw new UserError(`A clock is off by a whole number of microseconds, not by ${offset}.`);

@@ -22,6 +22,7 @@ interface PresentMoment extends Moment {
 }
 
 /**
+ * Why an action is impossible.
  * @param at when to do it, no later than the next step
  * @returns the reason as a sentence; undefined if the action is possible
  */

@@ -32,7 +32,10 @@ export interface Deviation {
 
 const INTERVAL = 1_000;
 
-/** @param steps how many steps of the trace to cover */
+/**
+ * The hashes by which a repeated run is compared with this trace.
+ * @param steps how many steps of the trace to cover
+ */
 export function fingerprintOf(trace: TraceView, steps: number = trace.steps, interval: number = INTERVAL): Fingerprint {
   const events = trace.eventsUntil(steps);
   const hash = new TraceHash(trace);

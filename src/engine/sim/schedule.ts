@@ -58,7 +58,10 @@ export interface ScheduledAction {
 /** Actions in the order in which they happen. */
 export type Schedule = readonly ScheduledAction[];
 
-/** @throws UserError that says which entry is invalid, and why */
+/**
+ * Checks every entry of a schedule.
+ * @throws UserError that says which entry is invalid, and why
+ */
 export function validateSchedule(schedule: Schedule, nodes: number): void {
   schedule.forEach(({ at, action }, index) => {
     const where = `Action ${index + 1} of the schedule (${action.kind})`;
@@ -84,7 +87,10 @@ export function validateSchedule(schedule: Schedule, nodes: number): void {
   });
 }
 
-/** @throws UserError for an action that could never happen */
+/**
+ * Checks the numbers in an action.
+ * @throws UserError for an action that could never happen
+ */
 export function validateAction(action: Action): void {
   if (action.kind === 'clock') validateClock(action);
   if ((action.kind === 'link' || action.kind === 'network') && action.quality) validateQuality(action.quality);

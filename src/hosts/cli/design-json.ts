@@ -13,7 +13,10 @@ interface Named {
   readonly reading: DesignReading;
 }
 
-/** @param breaks missing with `--quick` */
+/**
+ * The report on a design, as JSON.
+ * @param breaks missing with `--quick`
+ */
 export function reportAsJson(found: Named, capacity: CapacityReport, overview: Overview, breaks?: Breaks): string {
   const { meetsGoals, summary, goals, waits, cost } = overview;
   return asJson({

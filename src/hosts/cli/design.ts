@@ -229,7 +229,10 @@ function versionOf(file: string, text: string, digits: string | undefined, conte
   return { ...chart, name: shown.name, text };
 }
 
-/** @throws UsageError that says why there is no design */
+/**
+ * Reads the design that an argument names.
+ * @throws UsageError that says why there is no design
+ */
 export function designIn(argument: string, context: CommandContext): Found {
   const readings = chartsIn(argument, context).map((chart) => ({ ...chart, reading: readDesign(chart.text) }));
   const [first, ...others] = readings.flatMap(({ reading, ...rest }) => (reading.isDesign ? { ...rest, reading } : []));

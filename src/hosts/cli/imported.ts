@@ -6,7 +6,7 @@ import { importDrawing } from '../../simulation/designs/import/import.ts';
 import { checkSize } from '../../simulation/designs/import/sketch.ts';
 import type { CommandContext } from './command-context.ts';
 
-/** In this context, such a drawing reads as a Mermaid flowchart, and can't be overwritten. */
+/** A context in which another tool's drawing reads as a Mermaid flowchart, and can't be overwritten. */
 export function withImports(context: CommandContext): CommandContext {
   const imported = new Set<string>();
   return {

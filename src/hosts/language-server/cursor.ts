@@ -23,7 +23,7 @@ export interface Cursor {
   readonly names: readonly string[];
 }
 
-/** Undefined inside comments and quoted text. */
+/** Describes the place of the cursor in a scenario; undefined inside comments and quoted text. */
 export function cursorAt(text: string, offset: number, origin: Origin = {}): Cursor | undefined {
   const { tokens, hidden, errors } = dsim.parser.Lexer.tokenize(text);
   const isInside = ({ startOffset, image }: Token) => startOffset < offset && offset < startOffset + image.length;

@@ -89,12 +89,18 @@ const RULES: Readonly<Record<string, string>> = {
   Delay: 'Messages',
 };
 
-/** @param part the rule of the surrounding part */
+/**
+ * The parameters that a part of a scenario can set.
+ * @param part the rule of the surrounding part
+ */
 export function parametersIn(part: string, setting: Setting | undefined): readonly ParameterDefinition[] {
   return (part === 'Searched' ? setting?.definition.search?.bounds : setting?.definition.parameters) ?? [];
 }
 
-/** @param type a rule or a node type */
+/**
+ * The known words that a property in the grammar can hold.
+ * @param type a rule or a node type
+ */
 export function wordsAt(type: string, property: string, context: WordContext): readonly KnownWord[] {
   return SLOTS[`${RULES[type] ?? type}.${property}`]?.(context) ?? [];
 }

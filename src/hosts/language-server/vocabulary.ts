@@ -44,7 +44,7 @@ function subjectOf(node: AstNode): string | undefined {
   return undefined;
 }
 
-/** Without quotes, if it has any. */
+/** The name that a word spells, without its quotes. */
 export function nameIn(text: string): string {
   try {
     return readWord(text);

@@ -45,7 +45,10 @@ export function changeOf(before: unknown, after: unknown): Change | null {
   return { to: after };
 }
 
-/** @param before isn't modified */
+/**
+ * Applies a change to a value.
+ * @param before isn't modified
+ */
 export function changed(before: unknown, change: Change | null): unknown {
   if (change === null) return before;
   if ('to' in change) return change.to;

@@ -27,7 +27,7 @@ export function narrationOf(moments: readonly Moment[]): string {
   return moments.flatMap(({ told }) => told.flatMap((each) => (each.kind === 'say' ? [each.text] : []))).join(' ');
 }
 
-/** In the order of the run. */
+/** The questions of a scene, in the order of the run. */
 export function askedIn(moments: readonly Moment[], { answers }: Notebook): readonly Asked[] {
   return moments.flatMap(({ told }, moment) =>
     told.flatMap((question, place): Asked[] => {

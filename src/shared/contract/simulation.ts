@@ -334,7 +334,7 @@ export const EventSought = v.object({
 });
 export type EventSought = v.InferOutput<typeof EventSought>;
 
-/** If there is none, says how far the search went. */
+/** The result of a search for an event: its place, or else how far the search went. */
 export const EventFound = v.union([
   v.object({ event: index, step: index, time: micros }),
   v.object({ none: v.string() }),

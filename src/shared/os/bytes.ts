@@ -19,12 +19,18 @@ export function gzip(bytes: Uint8Array): Promise<Uint8Array> {
   return promisify(zlib.gzip)(bytes);
 }
 
-/** As small as possible, and without a header. @param dictionary what the bytes probably repeat */
+/**
+ * Compresses bytes as far as possible, without a header.
+ * @param dictionary what the bytes probably repeat
+ */
 export function deflate(bytes: Uint8Array, dictionary?: Uint8Array): Uint8Array {
   return zlib.deflateRawSync(bytes, { level: 9, ...(dictionary && { dictionary }) });
 }
 
-/** @throws RangeError if the result has more than `most` bytes; Error if the bytes are damaged */
+/**
+ * Decompresses what `deflate` has written.
+ * @throws RangeError if the result has more than `most` bytes; Error if the bytes are damaged
+ */
 export function inflate(bytes: Uint8Array, most: number, dictionary?: Uint8Array): Uint8Array {
   return zlib.inflateRawSync(bytes, { maxOutputLength: most, ...(dictionary && { dictionary }) });
 }

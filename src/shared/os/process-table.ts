@@ -8,7 +8,7 @@ export interface ProcessEntry {
   readonly group: number;
 }
 
-/** Empty if the system doesn't say. */
+/** The running processes; empty if the system doesn't say. */
 export function processTable(): readonly ProcessEntry[] {
   return (process.platform === 'linux' ? rowsInProc() : rowsByPs()).flatMap((row) => {
     const [pid, parent, group] = row.trim().split(/\s+/).map(Number);

@@ -19,7 +19,10 @@ export function prepareReaper(): void {
   pipe ??= startReaper();
 }
 
-/** Not for Windows. @returns call it once the group has ended, because the system will reuse its id */
+/**
+ * Has a process group killed when our process ends. Not for Windows.
+ * @returns call it once the group has ended, because the system will reuse its id
+ */
 export function reapAfterUs(group: number): () => void {
   groups.add(group);
   tell();

@@ -20,7 +20,7 @@ export interface RunOptions extends Pick<SpawnOptions, 'cwd' | 'env' | 'signal'>
 /** The characters that are kept of each stream. */
 const KEPT = 1_000_000;
 
-/** Nothing that the tool has started outlives it. Never rejects. */
+/** Runs a tool until it ends. Nothing that the tool has started outlives it. Never rejects. */
 export async function runToEnd(command: readonly string[], options: RunOptions): Promise<Ending> {
   try {
     return await run(command, options);

@@ -29,7 +29,7 @@ interface Start {
   readonly input: unknown;
 }
 
-/** For those who talk to a worker themselves. */
+/** Starts a worker, for callers that talk to it themselves. */
 export function startWorker(script: string | URL, input?: unknown): WebWorker {
   const [bundle = '', name = ''] = String(script).split('#');
   const worker = new Worker(bundle);

@@ -5,7 +5,7 @@ interface Ends {
   readonly to: string;
 }
 
-/** Each box with the one that follows it. */
+/** The hops of some chains: each box with the one that follows it. */
 export function hopsAlong(chains: readonly (readonly string[])[]): readonly Ends[] {
   return chains.flatMap((chain) => chain.slice(1).map((to, place) => ({ from: chain[place]!, to })));
 }

@@ -111,7 +111,10 @@ export function parseNumeral(numeral: string): number {
   return Number(`${withoutSeparators(digits)}e${exponent}`);
 }
 
-/** @param power such as `^6` or `⁶` */
+/**
+ * The value of a written exponent.
+ * @param power such as `^6` or `⁶`
+ */
 export function exponentOf(power = '1'): number {
   return Number(power.normalize('NFKC').replace('−', '-').replace('^', ''));
 }

@@ -4,7 +4,7 @@
  * asterisk also matches as a prefix.
  */
 
-/** In lower case, with one space between words: `orderDB_2` is `order db 2`. */
+/** The words of a text in lower case, with one space between them: `orderDB_2` is `order db 2`. */
 export function wordsOf(text: string): string {
   return text
     .replace(/(\p{Ll})(\p{Lu})/gu, '$1 $2')

@@ -82,7 +82,7 @@ export interface SimulationName {
   readonly design?: string | undefined;
 }
 
-/** Only the name, of a definition, a scene's system or a run. */
+/** The fields that name a simulation, taken from a definition, a scene's system or a run. */
 export function simulationName({ type, design }: SimulationName): Pick<SavedSession, 'type' | 'design'> {
   return { type, ...(design !== undefined && { design }) };
 }

@@ -30,7 +30,9 @@ import { outOfRange, type Value } from './reading/values.ts';
 import { without } from './removing.ts';
 import { applied, breakBeforeStatement, withLines, type TextEdit } from './text-edits.ts';
 
-/** Without a kind, the box is left out. Settings that the new kind doesn't have are removed. */
+/**
+ * Changes the kind of a box. Without a kind, the box is left out. Settings that the new kind doesn't have are removed.
+ */
 export function withKind(text: string, id: string, kind: Kind | undefined): string {
   const source = parseSource(text);
   nodeOf(source.chart, id);
@@ -40,7 +42,7 @@ export function withKind(text: string, id: string, kind: Kind | undefined): stri
   return box?.kind === kind && !box?.isGuess ? plain : withItems(source, [id], [replacement]);
 }
 
-/** Without a value, we assume the setting again. */
+/** Changes a setting in the text of a design. Without a value, we assume the setting again. */
 export function withSetting(text: string, target: Target, name: SettingName, value: Value | undefined): string {
   const mistake = value === undefined ? undefined : outOfRange(name, value);
   if (mistake) throw new UserError(mistake);
@@ -55,7 +57,7 @@ export function withSetting(text: string, target: Target, name: SettingName, val
   return withItems(source, [target], replacements, edits);
 }
 
-/** Without a key, the comment goes away. */
+/** Changes the shard key of a box. Without a key, the comment goes away. */
 export function withShardKey(text: string, id: string, key: string): string {
   const source = parseSource(text);
   nodeOf(source.chart, id);
@@ -82,7 +84,10 @@ const BRACKETS: Partial<Record<Kind, readonly [string, string]>> = {
 const RESERVED =
   /^(?:end|graph|flowchart|subgraph|style|class|click|call|href|default|direction|interpolate|goals?|slo|[xov]|\d.*|)$/;
 
-/** @param from the box from which an arrow leads to it */
+/**
+ * Adds a box, and returns the new text and the box's id.
+ * @param from the box from which an arrow leads to it
+ */
 export function withBox(text: string, label: string, kind: Kind, from?: string): { text: string; id: string } {
   const drawing = text.trim() === '' ? 'flowchart LR\n' : text;
   const chart = parseFlowchart(drawing);

@@ -3,7 +3,7 @@ import type { Box } from '../../engine/designs/design.ts';
 import { KINDS, settingsOf, type Kind } from '../../engine/designs/kinds.ts';
 import { affirms, clausesOf } from '../designs/model/mentions.ts';
 
-/** Each completes "It can't …". */
+/** What a box may be able to do. Each completes "It can't …". */
 export const CAPABILITIES = {
   read: 'serve a stored value',
   copy: 'hold a copy of a record',

@@ -19,7 +19,10 @@ export interface Completion {
 
 type Phrase = Omit<Completion, 'replaces'>;
 
-/** @param line and `column` are the cursor's, from 0 */
+/**
+ * The completions at a position in a flow.
+ * @param line and `column` are the cursor's, from 0
+ */
 export function completionsAt(text: string, line: number, column: number): readonly Completion[] {
   const lines = text.split('\n');
   const lineOf = (offset: number): number => text.slice(0, offset).split('\n').length - 1;

@@ -41,7 +41,10 @@ const RECORD_FLAGS = {
 
 export const FLAG_NAMES = Object.keys(RECORD_FLAGS) as readonly (keyof typeof RECORD_FLAGS)[];
 
-/** @throws UserError if the line's value can't be read */
+/**
+ * Adds what one line states to an intended effect.
+ * @throws UserError if the line's value can't be read
+ */
 export function withEffectLine(effect: IntendedEffect, line: string): IntendedEffect {
   const [, named, written = '', plain, rest = ''] = STATEMENT.exec(line)!;
   const name = written.trim();

@@ -8,7 +8,10 @@ import { GOALS } from './goals.ts';
 import { dedented } from './language/outline.ts';
 import { codeOf } from './runnable.ts';
 
-/** @throws UserError if there is no such goal */
+/**
+ * Applies an edit of the flow to the text of a design.
+ * @throws UserError if there is no such goal
+ */
 export function withFlowEdit(text: string, { code, goal, faults }: FlowEdit): string {
   if (goal !== undefined && !Object.hasOwn(GOALS, goal)) throw new UserError(`There is no goal "${goal}".`);
   const written = linesIn(text);

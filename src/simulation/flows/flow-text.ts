@@ -32,7 +32,10 @@ function attempt<Result>(problems: FlowProblem[], line: number, read: () => Resu
 const tidied = (text: string): string =>
   text.startsWith('given:') ? text : text.replace(/[“”]/g, '"').replace(/\s+/g, ' ');
 
-/** @param asked a question's effect, which replaces any that the block states */
+/**
+ * Reads the intended effect of a flow.
+ * @param asked a question's effect, which replaces any that the block states
+ */
 export function readEffect(
   block: FlowBlock,
   asked?: IntendedEffect,

@@ -35,7 +35,10 @@ function blockageAt({ scene: { world }, isStuck }: Moment): DamageFinding<Flaw> 
   return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
 }
 
-/** @param rules the judge of the records' rules, if the flow has any */
+/**
+ * A judge that checks the invariants of a flow.
+ * @param rules the judge of the records' rules, if the flow has any
+ */
 export function invariantJudge(
   program: Program,
   invariants: readonly Invariant[],
@@ -87,7 +90,10 @@ const ANSWERS: Readonly<Record<number, Answer>> = {
   [PENDING]: 'pending',
 };
 
-/** @param observe the ways to read what is stored, of which one has to be right */
+/**
+ * A judge that checks the rules of the intended effect.
+ * @param observe the ways to read what is stored, of which one has to be right
+ */
 export function ruleJudge(
   effect: IntendedEffect,
   units: number,

@@ -74,7 +74,10 @@ export function compileBlock(block: FlowBlock, boxes: Boxes, effect: IntendedEff
   );
 }
 
-/** @param asked a question's effect, which replaces any that the block states */
+/**
+ * Makes a flow ready for the search, or says why it can't run.
+ * @param asked a question's effect, which replaces any that the block states
+ */
 export function prepare(block: FlowBlock, boxes: Boxes, asked?: IntendedEffect): Preparation {
   const { effect, problems } = readEffect(block, asked);
   if (problems.length > 0) return { kind: 'invalid', problems };

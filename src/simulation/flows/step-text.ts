@@ -35,7 +35,10 @@ const OPTION_SYNONYMS: Readonly<Partial<Record<StepOption, readonly string[]>>> 
 
 const PREPOSITION = /(?:^| )(?:from|to|into|in|at|on) /i;
 
-/** @throws UserError if no step begins like that */
+/**
+ * Parses one step of a flow.
+ * @throws UserError if no step begins like that
+ */
 export function parseStep(written: string, service: string, names: Names): Step {
   let rest = ` ${tidied(written)} `;
   const taken = (phrase: string): boolean => {
@@ -107,7 +110,10 @@ const HEADING = new RegExp(
   'i',
 );
 
-/** Undefined if the text is no heading. What it leaves out is filled in from the arrows. */
+/**
+ * Parses the heading of a handler. Undefined if the text is no heading. What it leaves out is filled in from the
+ * arrows.
+ */
 export function parseHeading(written: string, boxes: Boxes): Heading | undefined {
   const [, word, source, service, singleWriter] = HEADING.exec(tidied(written)) ?? [];
   const trigger = TRIGGERS.find((each) => each === word?.toLowerCase());

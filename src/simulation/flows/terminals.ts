@@ -8,7 +8,7 @@ import { isMySql, levelOf } from './stores.ts';
 const literalOf = (value: Value): string =>
   typeof value === 'string' ? `'${value.replaceAll("'", "''")}'` : String(value);
 
-/** Undefined unless the run is plain SQL on one database. */
+/** A run as commands to type into SQL terminals; undefined unless it is plain SQL on one database. */
 export function terminalsOf(events: readonly FlowEvent[], { program, boxes, origins }: Runnable): string | undefined {
   const tables = program.tables.filter(({ name }) => !name.startsWith('_'));
   const box = boxes.get(tables[0]?.box);

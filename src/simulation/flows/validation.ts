@@ -40,7 +40,7 @@ interface StepContext extends Context {
 
 type Rule<Of> = (context: Of) => string | false | undefined;
 
-/** At most one problem for each step, the most basic one. */
+/** The problems of a flow: at most one for each step, the most basic one. */
 export function problemsOf(
   flow: Flow,
   effect: IntendedEffect,

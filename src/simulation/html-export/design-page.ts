@@ -13,6 +13,7 @@ import type { PageContent, PageFinding, PageRun } from './page.ts';
 const AT_WORK: Replay = { scale: 0, seed: 1, schedule: [], at: 2.5 * SECOND };
 
 /**
+ * Runs a design, and collects the content of its saved page.
  * @param text of the design
  * @returns undefined if the pool was stopped
  * @throws Error that says why the text is no design

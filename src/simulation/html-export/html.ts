@@ -14,6 +14,7 @@ import type { Heading, PageContent, PageFinding } from './page.ts';
 const LARGEST = 2_000_000;
 
 /**
+ * The HTML of a saved page.
  * @param folder `dist`
  * @throws UserError if the page would be too large
  */

@@ -20,6 +20,7 @@ export interface Attempt {
 }
 
 /**
+ * Plays a puzzle's moves from the start.
  * @param choices positions among the puzzle's moves
  * @param fix the fixed system to play them on
  * @throws UserError for a move that the puzzle doesn't have

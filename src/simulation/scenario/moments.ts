@@ -11,7 +11,10 @@ import type { Micros } from '../../engine/sim/time.ts';
 import type { TraceView } from '../../engine/sim/trace.ts';
 import { hasVariations } from './controls.ts';
 
-/** @param run the finished run of the scene */
+/**
+ * What a panel shows of a scene.
+ * @param run the finished run of the scene
+ */
 export function sceneView(scene: Scene, { remarks, failures, doubts, run: { trace } }: SceneRun<unknown>): SceneView {
   const { goal, claims, puzzle } = scene;
   const moments: Moment[] = [];
@@ -36,8 +39,9 @@ export function sceneView(scene: Scene, { remarks, failures, doubts, run: { trac
 }
 
 /**
- * If a remark and another event happen at the same time, the remark is about the state before the event, so the panel
- * stops just before it. Only the nodes' starts don't count as such events: a remark at time 0 is about nodes that run.
+ * The moment at which a panel shows a remark or a failure. If a remark and another event happen at the same time, the
+ * remark is about the state before the event, so the panel stops just before it. Only the nodes' starts don't count as
+ * such events: a remark at time 0 is about nodes that run.
  */
 export function whereToShow(
   told: Remark | SceneFailure,

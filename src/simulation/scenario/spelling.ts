@@ -30,7 +30,10 @@ export function isQuoted(text: string): boolean {
   return text.startsWith("'");
 }
 
-/** @throws UserError for an unknown escape sequence */
+/**
+ * Reads a word, which may be in quotes.
+ * @throws UserError for an unknown escape sequence
+ */
 export function readWord(text: string): string {
   return isQuoted(text) ? readText(text) : text;
 }

@@ -172,7 +172,10 @@ export function messageWords({ vocabulary }: Setting): readonly KnownWord[] {
   }));
 }
 
-/** If there is one timer per transaction, for example, its name includes that and is in quotes: `'votes T1'`. */
+/**
+ * The names of a system's timers. If there is one timer per transaction, for example, its name includes that and is in
+ * quotes: `'votes T1'`.
+ */
 export function timerWords({ vocabulary }: Setting): readonly KnownWord[] {
   return vocabulary.timers.map((timer) => ({
     ...said('timer', timer, timer.of === undefined ? 'timer' : `timer of each ${timer.of}`),
@@ -253,7 +256,10 @@ export function distributionWords(): readonly KnownWord[] {
   }));
 }
 
-/** @param distribution its name, which may be unknown */
+/**
+ * The names of a distribution's arguments.
+ * @param distribution its name, which may be unknown
+ */
 export function argumentWords(distribution: string): readonly KnownWord[] {
   const wanted = Object.entries(DISTRIBUTIONS).find(([name]) => name === distribution)?.[1] ?? {};
   return Object.entries(wanted).map(([name, unit]) => ({

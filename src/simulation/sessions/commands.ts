@@ -11,6 +11,7 @@ export function commandsIn(schedule: Schedule): Command[] {
 }
 
 /**
+ * Checks that a node can take a command.
  * @param told the commands before this one
  * @throws UserError that says why the node can't take the command
  */

@@ -55,7 +55,10 @@ export interface Replay {
   readonly deviation: string | null;
 }
 
-/** @throws UserError for values that `configure` refuses */
+/**
+ * Opens a new session of a simulation.
+ * @throws UserError for values that `configure` refuses
+ */
 export function sessionOf(
   definition: SimulationDefinition<unknown>,
   changes: Values = {},
@@ -66,7 +69,10 @@ export function sessionOf(
   return session;
 }
 
-/** @throws UserError for an invalid session; it says what is wrong */
+/**
+ * Resumes a saved session.
+ * @throws UserError for an invalid session; it says what is wrong
+ */
 export function resumedSession(
   definition: SimulationDefinition<unknown>,
   saved: SavedSession,

@@ -51,6 +51,7 @@ type RunView = Pick<
 >;
 
 /**
+ * The view of a run at one moment.
  * @param told the commands so far
  * @param quietUntil the time that is shown, if nothing happens after the step
  */

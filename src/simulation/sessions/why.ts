@@ -29,6 +29,7 @@ const SLICE = 500;
 const MAX_LINKS = 12;
 
 /**
+ * Explains why a field of a node has its value.
  * @param step the moment in question
  * @param label a field of the node at that moment, or `role`
  * @throws UserError for an unknown node or field

@@ -100,8 +100,8 @@ export function Operations({ model, operations, isStepwise, verdict }: Operation
 }
 
 /**
- * For a violated model, marks the operations that rule it out. For others, numbers them in an order that explains
- * everything, but only on request.
+ * The marks beside operations. For a violated model, marks the operations that rule it out. For others, numbers them in
+ * an order that explains everything, but only on request.
  */
 export function marksOf(verdict: VerdictView | null, rung: string | null): ReadonlyMap<number, string> {
   if (verdict === null) return new Map();

@@ -3,7 +3,7 @@ import { restoreClassNames } from '../inspect.ts';
 import type { RealmOutput } from '../realm/host-bridge.ts';
 import type { Frame, GradeEvent } from '../verdict.ts';
 
-/** For runs whose output nobody reads. */
+/** An output that discards everything, for runs that nobody reads. */
 export const SILENT: RealmOutput = { begin: () => undefined, print: () => undefined };
 
 type Printed = Extract<GradeEvent, { kind: 'output' }>;

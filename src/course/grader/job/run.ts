@@ -24,7 +24,10 @@ import { Sources } from './sources.ts';
 import { loadTests } from './test-modules.ts';
 import { describeEnd, isEnd, Unfit, unfitAfter } from './unfit.ts';
 
-/** @param open makes the learner's code ready to run, or throws a `CodeError` */
+/**
+ * Runs the cases of a grading job, and emits their events.
+ * @param open makes the learner's code ready to run, or throws a `CodeError`
+ */
 export async function runJob(
   job: Job,
   open: () => Sandbox | Promise<Sandbox>,

@@ -19,7 +19,7 @@ interface Scenario {
 
 type Report = (at: DataPath, message: string, remedy: string) => void;
 
-/** From the file in a design's folder. Reports problems. Undefined if there is no usable file. */
+/** Loads the deep dives that a design uses, and reports problems. Undefined if there is no usable file. */
 export async function loadDeepDiveUses(
   loading: Loading,
   path: string,

@@ -7,7 +7,7 @@ export function chain(events: readonly number[]): Arrow[] {
   return events.slice(1).map((to, position) => ({ from: events[position]!, to, kind: 'session' }));
 }
 
-/** From each write to the reads that returned its value. */
+/** The arrows from each write to the reads that returned its value. */
 export function readsFrom(reads: readonly number[], sources: Sources): Arrow[] {
   return reads.flatMap((to) => (sources[to]! >= 0 ? [{ from: sources[to]!, to, kind: 'reads-from' as const }] : []));
 }
@@ -25,7 +25,7 @@ export function versionChains(registers: Registers): Arrow[] {
   });
 }
 
-/** From each process's last write of a key to its later reads of that key. */
+/** The arrows from each process's last write of a key to its later reads of that key. */
 export function ownWrites({ events }: Registers, session: readonly number[]): Arrow[] {
   const last = new Map<string, number>();
   return session.flatMap((event): Arrow[] => {
@@ -36,7 +36,7 @@ export function ownWrites({ events }: Registers, session: readonly number[]): Ar
   });
 }
 
-/** From each read of a process to the writes that it makes afterwards. */
+/** The arrows from each read of a process to the writes that it makes afterwards. */
 export function writesAfterReads(registers: Registers, session: readonly number[]): Arrow[] {
   let last: number | undefined;
   const toWrites = session.flatMap((event): Arrow[] => {

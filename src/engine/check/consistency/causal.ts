@@ -27,7 +27,10 @@ import { cycleOf, drawAll, drawOnce, initialConflict } from './versions.ts';
 
 export type CausalVariant = 'CC' | 'CCv' | 'CM';
 
-/** @throws UserError for an invalid history */
+/**
+ * Checks a history of registers for a variant of causal consistency.
+ * @throws UserError for an invalid history
+ */
 export function checkCausal(history: RegisterHistory, variant: CausalVariant, budget: Budget = GENEROUS): Consistency {
   const registers = registersOf(history);
   const thinAir = thinAirRead(history, registers);

@@ -32,6 +32,7 @@ interface LastRead {
 }
 
 /**
+ * Checks that reads agree once writes have stopped.
  * @param settled when reads have to agree: after the last write returned, plus the time that the system is given.
  * Defaults to the return of the last write; a write of unknown outcome counts from its invocation
  * @throws UserError if a write is still running after that time

@@ -17,7 +17,10 @@ const CHAIN = ['linearizable', 'sequential', 'CM'] as const;
 const LADDER = [...CHAIN, ...SESSION_GUARANTEES, 'eventual'] as const;
 export type Rung = (typeof LADDER)[number];
 
-/** @param budget for the check of each model */
+/**
+ * The verdict of each consistency model on a history.
+ * @param budget for the check of each model
+ */
 export function ladderOf(history: RegisterHistory, budget: Budget): ReadonlyMap<Rung, Consistency> {
   const verdicts = new Map<Rung, Consistency>();
   for (const model of CHAIN) {

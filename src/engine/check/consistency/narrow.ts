@@ -9,6 +9,7 @@ const ATTEMPT_MOVES = [20_000, 400_000] as const;
 const MAX_MOVES = 4_000_000;
 
 /**
+ * Narrows a set down to a smaller one that still suffices.
  * @param items a set that is known to suffice
  * @param does whether a subset still suffices. It returns false if it runs out of budget
  */

@@ -22,7 +22,10 @@ import { thinAirRead } from './thin-air.ts';
 import type { Consistency } from './verdict.ts';
 import { drawAll } from './versions.ts';
 
-/** @throws UserError for an invalid history */
+/**
+ * Checks a history of registers for PRAM consistency.
+ * @throws UserError for an invalid history
+ */
 export function checkPram(history: RegisterHistory, budget: Budget = GENEROUS): Consistency {
   const registers = registersOf(history);
   const thinAir = thinAirRead(history, registers);

@@ -10,6 +10,7 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 import type { Guide } from './order-search.ts';
 
 /**
+ * Infers which operations must precede others, to guide the search for an order.
  * @param sessions the operations of each process, in program order; operations in no session don't count
  * @param isOwed whether an operation must appear in the order; the others are optional
  * @returns undefined if no order can exist

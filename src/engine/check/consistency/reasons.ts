@@ -12,7 +12,10 @@ export interface Conflict {
   readonly support: readonly Arrow[];
 }
 
-/** @param cycle arrows that are in the relation or follow from it */
+/**
+ * A shortened cycle, with the arrows that support it.
+ * @param cycle arrows that are in the relation or follow from it
+ */
 export function conflictOf(relation: Relation, cycle: readonly Arrow[]): Conflict {
   const short = shortened(turned(cycle));
   const found = new Map(short.map((arrow) => [nameOf(arrow), arrow]));
@@ -61,7 +64,10 @@ function nameOf({ from, to, kind }: Arrow): string {
   return `${from} ${kind} ${to}`;
 }
 
-/** @param process the process whose view is impossible */
+/**
+ * Turns a conflict into the reason why a history violates a model.
+ * @param process the process whose view is impossible
+ */
 export function reasonOf(
   registers: Registers,
   pattern: string,

@@ -40,7 +40,7 @@ export const registersByKey: Model<Value, RegisterOperation, Value> = {
  */
 export type ForeignInput = RegisterInput | CasInput | Keyed<RegisterInput | CasInput> | KeyValueInput;
 
-/** For sentences, in which a single register needs a name, too. */
+/** The name of a register in a sentence, where a single register needs one, too. */
 export function nameOfRegister(key: string): string {
   return key === '' ? 'the register' : key;
 }

@@ -22,7 +22,10 @@ import { drawAll, drawArrow, type Contradiction } from './versions.ts';
 /** The share of all moves for matching reads with writes, and again for a search with the most likely matching. */
 const SHARE = 0.25;
 
-/** @throws UserError for an invalid history */
+/**
+ * Checks a history of registers for sequential consistency.
+ * @throws UserError for an invalid history
+ */
 export function checkSequentialRegisters(history: RegisterHistory, budget: Budget = GENEROUS): Consistency {
   const registers = registersOf(history);
   const thinAir = thinAirRead(history, registers);

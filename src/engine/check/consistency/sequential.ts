@@ -19,7 +19,10 @@ import type { Consistency, Edge, Reason } from './verdict.ts';
 /** Moves charged per operation for setting up a search. */
 const MOVES_TO_BEGIN = 8;
 
-/** @throws UserError for an invalid history */
+/**
+ * Checks a history of any object for sequential consistency.
+ * @throws UserError for an invalid history
+ */
 export function checkSequential<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,

@@ -80,7 +80,10 @@ const DEFINITIONS: Readonly<Record<SessionGuarantee, Definition>> = {
   },
 };
 
-/** @throws UserError for an invalid history */
+/**
+ * Checks a history of registers for one session guarantee.
+ * @throws UserError for an invalid history
+ */
 export function checkSession(
   history: RegisterHistory,
   guarantee: SessionGuarantee,

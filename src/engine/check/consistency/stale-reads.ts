@@ -34,6 +34,7 @@ interface Version {
 }
 
 /**
+ * Finds the reads that returned an overwritten value.
  * @param ids the operations on one register
  * @returns the stale reads in order of their returns, each judged as if the earlier ones had never happened; undefined
  * if a value was written more than once, because then a value doesn't identify its write

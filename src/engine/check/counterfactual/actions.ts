@@ -32,7 +32,10 @@ export interface PastActions {
 /** Steps per slice, which take a few milliseconds at most. */
 export const SLICE = 200;
 
-/** @throws UserError for an invalid system or schedule */
+/**
+ * Runs a schedule, and collects the actions that took place.
+ * @throws UserError for an invalid system or schedule
+ */
 export function* actionsOf<Message>(
   system: System<Message>,
   seed: number,

@@ -16,7 +16,7 @@ import {
   type World,
 } from './world.ts';
 
-/** Between two moves, an attempt is always at the start of a step. */
+/** The step that an attempt takes next. Between two moves, an attempt is always at the start of a step. */
 export const nextStepOf = ({ operations }: Program, { operation, next }: Attempt): Step =>
   operations[operation]!.instructions[next] as Step;
 

@@ -63,7 +63,10 @@ interface Visit extends Moment {
   readonly reached: Reached<World, Move>;
 }
 
-/** @throws NotModeled if a run leaves what the model covers */
+/**
+ * Searches the runs of a flow for damage.
+ * @throws NotModeled if a run leaves what the model covers
+ */
 export function checkFlow<Damage>(
   program: Program,
   judge: Judge<Damage>,
@@ -98,7 +101,7 @@ export function checkFlow<Damage>(
   return { verdict: 'eventually right', repairs: [...repaired.keys()], states, applied };
 }
 
-/** Every state. One request at a time comes first, because logic that is wrong needs no race to show. */
+/** Visits every state. One request at a time comes first, because logic that is wrong needs no race to show. */
 export function* search(program: Program, maxFaults: number, applied = new Set<FlowFault>()): Generator<Visit> {
   for (const isSequential of program.faults.length > 0 ? [true, false] : [true]) {
     const faults = new Set(isSequential ? [] : program.faults);

@@ -19,7 +19,10 @@ const AGGREGATES: Readonly<Record<Aggregate, (values: readonly Value[]) => Value
   array_agg: arrayOf,
 };
 
-/** Its queries see the committed rows. Those of a statement go through a transaction instead. */
+/**
+ * Evaluates the expressions of a flow. Its queries see the committed rows. Those of a statement go through a
+ * transaction instead.
+ */
 export class Evaluator {
   protected readonly scene: Scene;
   /** The current row of each query, the outermost first. */

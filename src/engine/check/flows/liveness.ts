@@ -13,7 +13,7 @@ export function within(expression: Expression | undefined): readonly Expression[
   return 'operand' in expression ? [expression, ...within(expression.operand)] : [expression];
 }
 
-/** Those that decide what the instruction does. A note's don't. */
+/** The expressions that decide what an instruction does. A note's don't. */
 export function expressionsOf(instruction: Instruction): Parts {
   switch (instruction.kind) {
     case 'select':
@@ -54,7 +54,10 @@ function successorsOf(instruction: Instruction, position: number): readonly numb
 
 const HANDING_ON: ReadonlySet<string> = new Set(['publish', 'spawn', 'commit', 'insert', 'update']);
 
-/** @param carried the variables that consumers and workflows read from the operation that starts them */
+/**
+ * The variables that may still be read, for each instruction.
+ * @param carried the variables that consumers and workflows read from the operation that starts them
+ */
 export function liveVariables(
   instructions: readonly Instruction[],
   carried: readonly number[],

@@ -12,7 +12,7 @@ interface Publication {
   readonly isRelayed: boolean;
 }
 
-/** Each consumer of the queue gets a copy, with the variables that it reads. */
+/** Publishes a message. Each consumer of the queue gets a copy, with the variables that it reads. */
 export function publish(scene: Scene, publication: Publication, request: number, variables: readonly Value[]): void {
   const { program, world } = scene;
   const { queue, isDeduplicated, isRelayed } = publication;

@@ -25,7 +25,10 @@ const MISHAP_FAULTS: Readonly<Partial<Record<Mishap, FlowFault>>> = {
   'claim expired': 'lock expiry',
 };
 
-/** @param faults those that this search injects */
+/**
+ * The moves that are possible now and aren't faults.
+ * @param faults those that this search injects
+ */
 export function ordinaryMoves(scene: Scene, faults: ReadonlySet<FlowFault>): readonly Move[] {
   const moves: Move[] = [];
   const offer: Offer = (move) => void (move.fault || moves.push(move));

@@ -25,7 +25,7 @@ export function begin(attempt: Attempt, box: string, level: Level, isImplicit: b
   return transaction;
 }
 
-/** Without a commit before it, this is a rollback. */
+/** Ends a transaction. Without a commit before it, this is a rollback. */
 export function close(attempt: Attempt, transaction: Transaction): void {
   attempt.transactions =
     attempt.transactions.length === 1 ? NONE : attempt.transactions.filter((each) => each !== transaction);

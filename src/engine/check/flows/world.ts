@@ -185,7 +185,7 @@ export function addDeliveries(world: World, position: number, count: number): vo
 
 export const hasDueMessages = ({ log }: World): boolean => log.some(({ consumer, due }) => consumer >= 0 && due > 0);
 
-/** Most of a search's time goes here, so small fields share an integer. */
+/** Encodes a state as integers. Most of a search's time goes here, so small fields share an integer. */
 export function encode(program: Program, world: World, into: IntegerList): void {
   const { rows, attempts, unreplicated, log } = world;
   let used = rows.length;

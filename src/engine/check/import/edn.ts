@@ -81,7 +81,7 @@ export interface EdnText {
   readonly asides: Asides;
 }
 
-/** Every value in a text. */
+/** Reads every value in an EDN text. */
 export function readEdn(text: string): EdnText {
   const reader = new Reader(text);
   return { items: reader.all(), asides: reader };

@@ -45,6 +45,6 @@ function plainName(name: string): string {
   return name.toLowerCase().replace(/[\s_:-]/g, '');
 }
 
-/** For every message about a file in which the fields aren't found. */
+/** An example line, for every message about a file in which the fields aren't found. */
 export const EXAMPLE =
   'Write one operation a line, such as {"process": 1, "f": "write", "key": "x", "value": 5, "call": 10, "return": 14}; a read has "output" instead of "value".';

@@ -37,7 +37,7 @@ const TYPES = meanings<EventType>({
   info: ['unknown', 'timeout', 'timed-out', 'timed_out', 'error', 'pending'],
 });
 
-/** Undefined for a value that isn't a type. */
+/** The event type that a value names; undefined if it names none. */
 export function typeOf(value: Value | undefined): EventType | undefined {
   return TYPES.get(nameOf(value)?.trim().toLowerCase() ?? '');
 }

@@ -22,7 +22,10 @@ export function* linesOf(text: string): Generator<{ readonly content: string; re
   }
 }
 
-/** @throws TextError for an invalid value, or if no line belongs to a history */
+/**
+ * Reads the events in a Jepsen log.
+ * @throws TextError for an invalid value, or if no line belongs to a history
+ */
 export function readLog(text: string, passOver: PassOver): HistoryEvent[] {
   let found = 0;
   const events = gather(linesOf(text), ({ content, line: number }): HistoryEvent[] => {

@@ -8,7 +8,11 @@ import type { HistoryEvent, Value } from './events.ts';
 import { textOf, type PassOver } from './fields.ts';
 import { readRecords, type NamedValues } from './records.ts';
 
-/** @param text one vector or list of maps, or one map after another @throws TextError */
+/**
+ * Reads the events of a history in EDN.
+ * @param text one vector or list of maps, or one map after another
+ * @throws TextError
+ */
 export function readMaps(text: string, passOver: PassOver): HistoryEvent[] {
   const { items, asides } = readEdnItems(text);
   const events = readRecords(mapsIn(items), passOver);

@@ -39,7 +39,11 @@ interface Entry {
   readonly place: Place;
 }
 
-/** @param text one object after another, or all in one array @throws TextError */
+/**
+ * Reads the events of a history in JSON.
+ * @param text one object after another, or all in one array
+ * @throws TextError
+ */
 export function readJson(text: string, passOver: PassOver): HistoryEvent[] {
   return readRecords(objectsIn(text), passOver);
 }
@@ -51,7 +55,10 @@ function* objectsIn(text: string): Generator<NamedValues> {
   }
 }
 
-/** @throws TextError */
+/**
+ * Turns records with named fields into the events of a history.
+ * @throws TextError
+ */
 export function readRecords(records: Iterable<NamedValues>, passOver: PassOver): HistoryEvent[] {
   const reader = new RecordReader(passOver);
   return reader.finish(gather(records, (record) => reader.eventsOf(record)));

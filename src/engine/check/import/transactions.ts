@@ -9,7 +9,10 @@ export function areTransactions(operations: readonly RawOperation[]): boolean {
   return operations.length > 0 && operations.every(({ f }) => f === TRANSACTION);
 }
 
-/** @throws TextError for anything that isn't a transaction */
+/**
+ * Interprets imported operations as transactions.
+ * @throws TextError for anything that isn't a transaction
+ */
 export function transactionsOf(operations: readonly RawOperation[]): TransactionHistory {
   return operations.map((operation): Transaction => {
     const { process, client, argument, result, outcome, invoked, returned } = operation;

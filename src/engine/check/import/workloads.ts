@@ -61,7 +61,10 @@ type Reading = (operation: RawOperation, options: WorkloadOptions) => Meaning;
 const FAILED: Meaning = { leftOut: 'operations that failed, and so had no effect' };
 const UNKNOWN_READ: Meaning = { leftOut: 'reads that never came back' };
 
-/** @throws HistoryFormatError if no workload has these operations; it lists them */
+/**
+ * Recognizes a workload by the names of its operations.
+ * @throws HistoryFormatError if no workload has these operations; it lists them
+ */
 export function workloadOf(operations: readonly RawOperation[]): WorkloadName {
   const used = new Set(operations.map(({ f }) => f));
   const only = (...names: string[]) => [...used].every((f) => names.includes(f));
@@ -95,7 +98,10 @@ function unkeyed(value: Value): Value {
   return Array.isArray(value) && value.length === 2 ? (value as readonly Value[])[1]! : value;
 }
 
-/** @throws TextError at an operation or value that the workload doesn't have */
+/**
+ * Interprets imported operations as the history of a workload.
+ * @throws TextError at an operation or value that the workload doesn't have
+ */
 export function interpret(
   name: WorkloadName,
   operations: readonly RawOperation[],

@@ -60,7 +60,10 @@ const MAX_MOVES = 2_000_000;
 /** Moves between two points at which a check can pause: a few tenths of a millisecond. */
 const SLICE = 2048;
 
-/** @throws UserError for an invalid history */
+/**
+ * Checks whether a history is linearizable.
+ * @throws UserError for an invalid history
+ */
 export function checkLinearizability<State, Input, Output>(
   model: Model<State, Input, Output>,
   history: History<Input, Output>,

@@ -12,6 +12,7 @@ const MAX_MOVES = 1_000_000;
 const MAX_BYTES = 100_000_000;
 
 /**
+ * Finds where a history first stops being linearizable.
  * @param history of one part of the object
  * @returns the position of the operation whose return no order explains; undefined if there is none or the search takes
  * too long

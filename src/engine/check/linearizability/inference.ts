@@ -18,7 +18,10 @@ function writers<Input, Output, Value>(
   return found;
 }
 
-/** @param appended the value that an operation appends; undefined for a read */
+/**
+ * Infers the order of a list's operations from what its reads show.
+ * @param appended the value that an operation appends; undefined for a read
+ */
 export function orderOfList<Input, Value>(
   history: History<Input, readonly Value[]>,
   appended: (input: Input) => Value | undefined,
@@ -46,8 +49,9 @@ export function orderOfList<Input, Value>(
 }
 
 /**
- * For a text that is replaced or appended to: a read shows the last value that was put, and all that was appended since,
- * in order. Nothing is inferred where one value is the beginning of another, since a text could be read in two ways.
+ * Infers the order of operations from reads. For a text that is replaced or appended to: a read shows the last value
+ * that was put, and all that was appended since, in order. Nothing is inferred where one value is the beginning of
+ * another, since a text could be read in two ways.
  * @param written the value that an operation puts or appends; undefined for a read
  */
 export function orderOfText<Input>(
@@ -103,7 +107,8 @@ export function splitterFor(values: readonly string[]): ((text: string) => reado
 }
 
 /**
- * For a set that only grows: elements that a read shows were added before it, and the others after it.
+ * Infers the order of operations from reads. For a set that only grows: elements that a read shows were added before
+ * it, and the others after it.
  * @param added the element that an operation adds; undefined for a read
  * @param shown the keys of the elements that a read returned
  */

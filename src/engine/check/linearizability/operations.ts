@@ -1,6 +1,6 @@
-/** Not a state. */
+/** The number that stands for no state. */
 export const IMPOSSIBLE = -1;
-/** Not an operation. */
+/** The number that stands for no operation. */
 export const NONE = -1;
 
 /** The operations and the states of their object, as a search for an order needs them. Both are numbered from 0. */

@@ -13,7 +13,10 @@ export interface Minimized {
   readonly isMinimal: boolean;
 }
 
-/** @param budget how many shorter paths to try */
+/**
+ * Shortens the path to a failure.
+ * @param budget how many shorter paths to try
+ */
 export function minimize<Message>(
   space: Space<Message>,
   goals: SearchGoals<Message>,

@@ -19,6 +19,7 @@ const HELD_BACK: Action = {
 const AS_AT_FIRST: Action = { kind: 'network', quality: null };
 
 /**
+ * Turns the choices of a search into a schedule that the simulator can run.
  * @param system has the model's nodes, and the network with which the run continues afterwards
  * @param messageOf looks up the search's messages by number (`Space.message`)
  * @param seed of the run

@@ -14,9 +14,9 @@ type RunPass<Parameters> = Pass<RunCase<Parameters>, RunFailure>;
 const PLAIN_SEEDS = 4;
 
 /**
- * Each pass reduces one thing: actions tied to an event, items, nodes, unusual parameters, the strength of faults, the
- * seed, and the time of the failure together with the sum of all times. No pass increases what an earlier one in this
- * list reduces, except that removing a node also removes its items.
+ * The passes that shrink a failing run. Each pass reduces one thing: actions tied to an event, items, nodes, unusual
+ * parameters, the strength of faults, the seed, and the time of the failure together with the sum of all times. No pass
+ * increases what an earlier one in this list reduces, except that removing a node also removes its items.
  * @param keepsRepairs whether a repair may only be removed with its fault
  */
 export function runPasses<Parameters, Message>(

@@ -32,7 +32,7 @@ export interface ScriptItem {
   readonly action: ScriptAction;
 }
 
-/** In the order in which the actions happen. */
+/** The actions of a run, in the order in which they happen. */
 export type Script = readonly ScriptItem[];
 
 /** An event that no run has, so the action that names it is skipped. */
@@ -74,7 +74,10 @@ function keyOf({ from, to, content }: Pick<MessageName, 'from' | 'to' | 'content
   return `${from} ${to} ${content}`;
 }
 
-/** @param names from the finished run of this schedule. Actions on messages that the run doesn't have are left out */
+/**
+ * Turns a schedule into a script, which refers to messages by name.
+ * @param names from the finished run of this schedule. Actions on messages that the run doesn't have are left out
+ */
 export function scriptOf(schedule: Schedule, names: MessageNames): Script {
   return schedule.flatMap(({ action, ...when }): ScriptItem[] => {
     if (!('message' in action)) return [{ ...when, action }];

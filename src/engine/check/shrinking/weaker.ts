@@ -6,7 +6,10 @@ import type { NodeId } from '../../sim/process.ts';
 import { MILLISECOND, type Micros } from '../../sim/time.ts';
 import type { ScriptAction } from './script.ts';
 
-/** Every proposal cuts fewer links, has smaller numbers, or has fewer unusual settings. */
+/**
+ * Proposes weaker versions of an action. Every proposal cuts fewer links, has smaller numbers, or has fewer unusual
+ * settings.
+ */
 export function* weakerActions(action: ScriptAction): Generator<ScriptAction> {
   switch (action.kind) {
     case 'crash':

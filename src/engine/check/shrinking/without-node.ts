@@ -9,7 +9,10 @@ export function withoutNode(gone: NodeId): Rename {
   return (node) => (node === gone ? undefined : node > gone ? node - 1 : node);
 }
 
-/** @param renamed renumbers the nodes in a command; undefined if it names the removed one */
+/**
+ * Renumbers the nodes in a script after one was removed.
+ * @param renamed renumbers the nodes in a command; undefined if it names the removed one
+ */
 export function renameScript(
   script: Script,
   rename: Rename,

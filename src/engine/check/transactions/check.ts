@@ -58,7 +58,10 @@ export interface TransactionVerdict {
 const GENEROUS_STEPS = 200_000_000;
 const MAX_WITNESSES = 20;
 
-/** @throws UserError for an invalid history, or one from which nothing can be inferred */
+/**
+ * Finds the anomalies in a history of transactions.
+ * @throws UserError for an invalid history, or one from which nothing can be inferred
+ */
 export function checkTransactions(
   history: TransactionHistory,
   options: TransactionCheckOptions = {},

@@ -18,7 +18,10 @@ export function costOfComponents({ vertices, first, target }: Graph, walk: Walk,
   return (walk.separated ? 2 : 1) * (edges ?? vertices + target.length);
 }
 
-/** @param within known components to search in, from a walk that allows at least as much as this one */
+/**
+ * The strongly connected components of a graph.
+ * @param within known components to search in, from a walk that allows at least as much as this one
+ */
 export function componentsOf(graph: Graph, walk: Walk, within?: Components): Components {
   return new Tarjan(graph, walk, within).run();
 }

@@ -52,10 +52,13 @@ export interface Transaction {
   readonly status: Status;
 }
 
-/** In any order. The id of a transaction is its position. */
+/** A list of transactions in any order. The id of a transaction is its position. */
 export type TransactionHistory = readonly Transaction[];
 
-/** @throws UserError that names the invalid transaction and the reason */
+/**
+ * Checks that a history of transactions is well formed.
+ * @throws UserError that names the invalid transaction and the reason
+ */
 export function validateTransactions(history: TransactionHistory): void {
   history.forEach(validateTimes);
   const lastOf = new Map<number, number>();

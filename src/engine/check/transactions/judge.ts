@@ -33,6 +33,7 @@ const FORWARD: readonly (readonly [NonNullable<TransactionCheckOptions['register
 const BUDGET: Budget = { moves: 300_000, bytes: 200_000_000 };
 
 /**
+ * Judges which isolation levels a history satisfies.
  * @param initial the initial value of each register; empty by default
  * @throws UserError for an invalid history
  */

@@ -45,7 +45,10 @@ export function reportIncompatible({ history, findings }: Inference, one: Read, 
   }));
 }
 
-/** @param missing what the writer of `shown` had appended before it */
+/**
+ * Reports a read that contradicts the order of one transaction's appends.
+ * @param missing what the writer of `shown` had appended before it
+ */
 export function reportReversal(
   { history, findings }: Inference,
   read: Read,
@@ -93,7 +96,10 @@ export function reportDirtyUpdate({ history, findings }: Inference, aborted: Wri
   });
 }
 
-/** @param read a read of the transaction whose write `own` replaced another transaction's write */
+/**
+ * Reports a lost update.
+ * @param read a read of the transaction whose write `own` replaced another transaction's write
+ */
 export function reportOverwrite({ history, findings }: Inference, read: Site, other: Site, own: Site): void {
   findings.report('lost-update', () => witnessOfLoss(history, [link(read, other, RW), link(other, own, WW)]));
 }

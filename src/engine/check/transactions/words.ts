@@ -67,7 +67,7 @@ function verbOf({ op }: MicroOperation): string {
   return op === 'append' ? 'appended' : 'wrote';
 }
 
-/** As in "T1 appended 3 to x". */
+/** What an operation did, as in "T1 appended 3 to x". */
 export function didOf(operation: MicroOperation): string {
   const key = showKey(operation.key);
   if (operation.op === 'append') return `appended ${show(operation.value)} to ${key}`;

@@ -23,6 +23,7 @@ export function isRetry(text: string): boolean {
 }
 
 /**
+ * Parses a client's command to the store.
  * @param updates the kinds that the store supports
  * @throws UserError that lists the valid commands, or for too large a number
  */
@@ -49,7 +50,10 @@ export interface Quorums {
   readonly writeQuorum: number;
 }
 
-/** @throws UserError that lists the valid commands */
+/**
+ * Parses quorum sizes such as `R=2, W=2`.
+ * @throws UserError that lists the valid commands
+ */
 export function parseQuorums(text: string): Quorums {
   const [, read, write] = /^\s*R\s*=?\s*([1-9]\d*)\s*,?\s*W\s*=?\s*([1-9]\d*)\s*$/i.exec(text) ?? [];
   if (read === undefined)

@@ -59,7 +59,10 @@ const OUTPUTS = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** Undefined if the user asks for help. @throws UsageError */
+/**
+ * Parses the options of `dsim run`; undefined if the user asks for help.
+ * @throws UsageError
+ */
 export function runOptions(args: readonly string[]): RunOptions | undefined {
   const { values, positionals: files } = parsed(
     args,
@@ -93,7 +96,10 @@ export function runOptions(args: readonly string[]): RunOptions | undefined {
   };
 }
 
-/** Undefined if the user asks for help. @throws UsageError */
+/**
+ * Parses the options for merging the reports of shards; undefined if the user asks for help.
+ * @throws UsageError
+ */
 export function mergeOptions(args: readonly string[]): MergeOptions | undefined {
   const { values, positionals: reports } = parsed(args, OUTPUTS, USAGE);
   if (values.help) return undefined;

@@ -8,7 +8,10 @@ import { describeFailure, hasPartFailed, partsOf, type Part, type Report, type S
 /** The most seeds, reasons and points to list per scenario. */
 const MAX_LISTED = 10;
 
-/** @param isStopped whether the run ended early */
+/**
+ * The text of a report, for a terminal.
+ * @param isStopped whether the run ended early
+ */
 export function reportOf(report: Report, isStopped = false): string {
   const parts = partsOf(report);
   return [

@@ -3,7 +3,11 @@ import { UsageError } from '../usage-error.ts';
 import { plainName, withoutAccents } from './names.ts';
 import type { Submission } from './submissions.ts';
 
-/** @param names of learners, or their ids; a part of a name is enough if only one has it @throws UsageError */
+/**
+ * The submissions of the named learners.
+ * @param names of learners, or their ids; a part of a name is enough if only one has it
+ * @throws UsageError
+ */
 export function chosen(submissions: readonly Submission[], names: readonly string[]): readonly Submission[] {
   const found = names.map((name) => {
     const wanted = plainName(name);

@@ -13,7 +13,10 @@ const DETAILS: Readonly<Record<string, (result: CaseResult) => string | number |
   seed: ({ seed }) => seed,
 };
 
-/** @param withSemicolons and with decimal commas, as Excel expects them in many countries */
+/**
+ * The grades as CSV.
+ * @param withSemicolons and with decimal commas, as Excel expects them in many countries
+ */
 export function csvOf(grades: Grades, withSemicolons = false): string {
   return formatCsv({ ...sheetOf(grades), separator: withSemicolons ? ';' : ',' });
 }

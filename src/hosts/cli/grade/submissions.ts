@@ -25,7 +25,12 @@ export interface Submission extends Learner {
   readonly code: Code | string;
 }
 
-/** @param place a folder or an archive @returns sorted by name @throws UsageError if there are none */
+/**
+ * Reads the submissions of a class.
+ * @param place a folder or an archive
+ * @returns sorted by name
+ * @throws UsageError if there are none
+ */
 export async function readSubmissions(place: string, exercise: Exercise): Promise<readonly Submission[]> {
   const learners = await readClass(place).catch((error: Error) => {
     throw new UsageError(`${place}: ${error.message}`);
@@ -43,7 +48,10 @@ export async function readSubmissions(place: string, exercise: Exercise): Promis
   );
 }
 
-/** @param place the folder or the archive of one learner */
+/**
+ * Reads one submission.
+ * @param place the folder or the archive of one learner
+ */
 export function readSubmission(place: string, exercise: Exercise): Promise<Submission> {
   return submissionOf(readOne(place), exercise);
 }

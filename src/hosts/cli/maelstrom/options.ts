@@ -79,7 +79,10 @@ function asPath(file: string): string {
   return /[/\\]/.test(file) ? file : `./${file}`;
 }
 
-/** @throws UsageError */
+/**
+ * The run that the command line's options ask for.
+ * @throws UsageError
+ */
 export function orderOf(values: Values): Order {
   if (values.workload === undefined)
     throw new UsageError(`Name a --workload: ${namesOf(WORKLOAD_NAMES).join(', ')}.\n\n${USAGE}`);

@@ -22,7 +22,10 @@ const ANSWERS = new Map([
   ['--test-count', 'Run it again with another --seed, or write a scenario with "seeds 1..10".'],
 ]);
 
-/** @throws UsageError for what has no counterpart */
+/**
+ * Translates Maelstrom's own flags into ours.
+ * @throws UsageError for what has no counterpart
+ */
 export function inOurWords(args: readonly string[]): readonly string[] {
   if (args[0] === 'serve') throw new UsageError(`There is nothing to serve. ${STEP_THROUGH}`);
   const end = args.includes('--') ? args.indexOf('--') : args.length;

@@ -55,7 +55,10 @@ finally "The servers have a leader again.": some server is leader
 `;
 }
 
-/** @param result the lines that the check has printed */
+/**
+ * The README that accompanies a prepared program.
+ * @param result the lines that the check has printed
+ */
 export function readmeOf({ sources, language }: PreparedProgram, groups: number, result: readonly string[]): string {
   const addresses = [0, 1, 2].map((id) => `127.0.0.1:${FIRST_PORT + id}`);
   const rows = sources.map(

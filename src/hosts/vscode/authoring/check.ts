@@ -27,7 +27,10 @@ export interface CheckProgress {
 
 const HEAP_MEGABYTES = 1024;
 
-/** @param found receives the results of the check. Problems found by loading the pack are reported elsewhere */
+/**
+ * Lets the author choose a pack, checks it, and shows the results.
+ * @param found receives the results of the check. Problems found by loading the pack are reported elsewhere
+ */
 export async function checkPack(services: AuthoringServices, found: vscode.DiagnosticCollection): Promise<void> {
   const { l10n } = services.vscode;
   assertTrusted(services);

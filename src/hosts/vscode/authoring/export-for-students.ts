@@ -9,7 +9,10 @@ export async function exportForStudents(services: AuthoringServices): Promise<vo
   if (pack) await saveEdition(services.vscode, pack);
 }
 
-/** @throws Error that says what in the pack stands in the way */
+/**
+ * Makes the students' edition of a pack, and saves it.
+ * @throws Error that says what in the pack stands in the way
+ */
 export async function saveEdition(
   { window, workspace, Uri, l10n }: AuthoringServices['vscode'],
   pack: vscode.Uri,

@@ -19,7 +19,10 @@ const ROUNDING_MS = 0.01;
 const Copies = v.array(v.object({ key: v.string(), at: v.number(), deflated: v.string() }));
 type Copy = v.InferOutput<typeof Copies>[number];
 
-/** Of a file and its copy, the later one counts: the user may work in several containers, and outside of them. */
+/**
+ * Storage in files, with a copy in the editor's state. Of a file and its copy, the later one counts: the user may work
+ * in several containers, and outside of them.
+ */
 export class BackedUp implements Kept {
   private readonly files: KeptFiles;
   private readonly state: Pick<Kept, 'get' | 'update'>;

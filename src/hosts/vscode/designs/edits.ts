@@ -37,6 +37,7 @@ const FIRST_DESIGN = `flowchart LR
 `;
 
 /**
+ * Applies an edit to the text of a design.
  * @param first what a blank drawing begins with
  * @throws UserError with a message for people
  */

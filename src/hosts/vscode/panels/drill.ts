@@ -6,7 +6,10 @@ import type { Question } from '../../../course/pack/model.ts';
 import { attemptAt, comesTrue, playDrill } from '../../../course/practice/drills.ts';
 import type { RunService } from '../scenario/run-service.ts';
 
-/** @throws UserError if the question is no drill */
+/**
+ * Checks the learner's flow for a drill.
+ * @throws UserError if the question is no drill
+ */
 export async function checkedDrill(
   runService: Pick<RunService, 'create'>,
   question: Question,

@@ -30,7 +30,10 @@ const STEP_ICONS: Readonly<Record<Step['kind'], string>> = {
   quiz: 'comment-discussion',
 };
 
-/** @param next the learner's next step */
+/**
+ * The item that shows a node in the course tree.
+ * @param next the learner's next step
+ */
 export function treeItem(
   vscode: VsCode,
   node: CourseNode,

@@ -67,7 +67,9 @@ export interface ProblemNode {
   readonly problem: PackProblem;
 }
 
-/** If there is only one pack, its modules are at the top level, because a single line above them would say nothing. */
+/**
+ * The top level of the course tree. A single pack shows its modules there, because one line above them says nothing.
+ */
 export function rootNodes({ packs, results }: Catalog): CourseNode[] {
   const [onlyPack, ...otherPacks] = packs;
   const loaded: CourseNode[] =

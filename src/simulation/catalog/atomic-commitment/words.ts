@@ -78,7 +78,10 @@ export type Reasons<Reason extends string> = Readonly<
   Record<Reason, (node: string, transaction: TransactionId, decision: Decision) => Said>
 >;
 
-/** @param explain gets the names of the participants, as in `p1 and p2` */
+/**
+ * Describes the note with which a coordinator begins a transaction.
+ * @param explain gets the names of the participants, as in `p1 and p2`
+ */
 export const beganNote = (explain: (node: string, asked: string, transaction: TransactionId) => Said) => ({
   meaning: 'A coordinator asks for votes.',
   fields: [TRANSACTION],
@@ -123,7 +126,10 @@ export const userCommands = (begins: Reference, aborts: Reference) => (command: 
         aborts,
       ] as const);
 
-/** In two- and three-phase commit, coordinators are c, c1 and c2. The first node is one, whatever its label. */
+/**
+ * Whether a node is a coordinator. In two- and three-phase commit, coordinators are c, c1 and c2. The first node is
+ * one, whatever its label.
+ */
 export function isCoordinator(name: string, nameOf?: NameOf): boolean {
   return name === nameOf?.(0) || /^c\d*$/.test(name);
 }

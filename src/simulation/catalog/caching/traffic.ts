@@ -17,7 +17,7 @@ import { cachedKeys } from './view.ts';
 
 type Moment = PicturedMoment<CachingMessage>;
 
-/** With a chart of what users get. */
+/** The traffic view of the caching simulation, with a chart of what users get. */
 export function trafficOfCaching(moment: Moment): TrafficView {
   const clients = moment.simulator.nodes.map(({ life }) => life).filter((life) => life instanceof CachingClients);
   const seconds = together(clients.map(({ tally }) => tally));
@@ -45,7 +45,7 @@ export function trafficOfCaching(moment: Moment): TrafficView {
   };
 }
 
-/** With a chart of what the database gets. */
+/** The traffic view of the caching simulation, with a chart of what the database gets. */
 export function queriesOfCaching(moment: Moment): TrafficView {
   const view = trafficOfCaching(moment);
   const { life } = moment.simulator.nodes[DATABASE]!;

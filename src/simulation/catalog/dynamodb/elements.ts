@@ -134,7 +134,10 @@ export function secondsOfClients(nodes: readonly Pick<Node<unknown>, 'life'>[]):
   return [...totals.values()].sort((one, other) => one.at - other.at);
 }
 
-/** @param limit the provisioned requests per second */
+/**
+ * The charts of the clients' requests over time.
+ * @param limit the provisioned requests per second
+ */
 export function seriesOfClients(nodes: Nodes, limit: number): SeriesView[] {
   const seconds = nodes.flatMap(({ life }) => (life instanceof DynamoClient ? itemsOf(life.state.past) : []));
   const totals = secondsOfClients(nodes);

@@ -33,7 +33,10 @@ export function amountOf(event: Recorded['event']): string {
 
 export const isOld = ({ event }: Recorded): boolean => event.type === 'paid';
 
-/** @param showsFormat whether an old event is drawn as it was written, which matters once some code can't read it */
+/**
+ * The box that shows a stored event in the log.
+ * @param showsFormat whether an old event is drawn as it was written, which matters once some code can't read it
+ */
 export function storedBox({ nameOf }: BankMoment, { event, command }: Recorded, showsFormat: boolean): Box {
   if (event.type === 'paid' && showsFormat) return logLabel(`paid ${event.cents}¢`, 'warning', 'old format');
   return logLabel(amountOf(event), 'active', command ? nameOf(command.client) : '');

@@ -40,7 +40,10 @@ interface Attempt {
   readonly outcome: Extract<BankNote, { note: 'recorded' | 'conflict' }> | undefined;
 }
 
-/** @param showsFormats whether old events are drawn as they were written */
+/**
+ * The log view of the write side, for the account that the picture follows.
+ * @param showsFormats whether old events are drawn as they were written
+ */
 export function writeSideOf(moment: BankMoment, showsFormats = bankFlaw(moment.values) === NO_UPCASTER): LogView {
   const account = followedAccount(moment);
   const stream = storedEvents(moment).filter((each) => each.account === account);

@@ -162,7 +162,7 @@ export interface PossibleOutcome {
   decides(event: TraceEvent): boolean;
 }
 
-/** Undefined if the event raises no question. */
+/** Finds the question that an event raises; undefined if it raises none. */
 export type Predict = (event: TraceEvent, nameOf: NameOf) => Prediction | undefined;
 
 export interface SimulationDefinition<Message> {

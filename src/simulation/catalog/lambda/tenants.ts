@@ -8,7 +8,7 @@ import { whole } from '../kit/format.ts';
 import { branches, pool, stationOf, status } from '../kit/views/traffic.ts';
 import { trafficOfLambda } from './traffic.ts';
 
-/** Without shared queues, it's the ordinary traffic view. */
+/** The traffic view of Lambda's tenants. Without shared queues, it's the ordinary traffic view. */
 export function tenantsOfLambda(moment: PicturedMoment<LambdaMessage>): TrafficView {
   const view = trafficOfLambda(moment);
   const { nodes, now } = moment.simulator;

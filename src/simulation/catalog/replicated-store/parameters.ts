@@ -95,7 +95,7 @@ export const STORE_PARAMETERS = [
   SEED_PARAMETER,
 ] as const;
 
-/** In the order of the choices. */
+/** The kinds of handoff, in the order of the parameter's choices. */
 export const HANDOFFS: readonly Handoff[] = ['none', 'hinted', 'sloppy'];
 
 export function storeOf(values: Values): StoreKind {

@@ -67,7 +67,10 @@ export interface Breaks {
   readonly notes: readonly string[];
 }
 
-/** From worst to mildest: a goal about single requests is missed; it outlasts its cause; errors; delays; nothing. */
+/**
+ * The harm that a failure does. From worst to mildest: a goal about single requests is missed; it outlasts its cause;
+ * errors; delays; nothing.
+ */
 export type Harm = 'wrong' | 'lasting' | 'errors' | 'slow' | 'none';
 
 /** One sentence in three parts, which `sentenceOf` joins with arrows. */
@@ -140,7 +143,7 @@ export interface TriedFailure {
   readonly missed: readonly Miss[];
 }
 
-/** Empty if the design passes. What it misses with nothing broken comes first. */
+/** The goals that a design misses, beginning with those that it misses with nothing broken. */
 export function missesOf({ missed, failures }: Tryout): readonly Miss[] {
   return [...missed, ...failures.flatMap((failure) => failure.missed)];
 }

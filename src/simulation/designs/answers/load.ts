@@ -46,7 +46,10 @@ export interface LoadTest {
   readonly isMet: boolean;
 }
 
-/** @throws UserError if no request is ever made */
+/**
+ * The load that a design itself states.
+ * @throws UserError if no request is ever made
+ */
 export function ownLoad(design: Design): number {
   const load = loadOf(planOf(design));
   if (load === 0)
@@ -122,7 +125,7 @@ export function isOverloaded(test: LoadTest): boolean {
   return plan.parts.some((part) => isFull(part) || backlogGrowth(test, part) > 0);
 }
 
-/** Of its workers, or of a pool of connections if that is fuller. */
+/** The busy share of a box's workers, or of a pool of connections if that is fuller. */
 export function busyShare({ trial, span }: LoadTest, part: Part): number {
   const pools = trial.calleesOf(part).map((callee) => trial.arrowMean(part, callee, 'poolBusy', span));
   return Math.max(trial.mean(part, 'busy', span), ...pools);
@@ -172,7 +175,7 @@ export function tellLevel({ goal, value }: Level): string {
   return `${value === 0 ? 'no' : `${percent(value)} of`} ${requests} fail`;
 }
 
-/** Empty for an exact run. */
+/** A sentence about how far a run is scaled down; empty for an exact run. */
 export function tellScale({ scale }: Trial): string {
   return scale === 1
     ? ''

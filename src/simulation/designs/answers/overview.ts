@@ -41,7 +41,10 @@ const EXACT_RUNS = [
   { load: 1_000, seconds: 5 },
 ] as const;
 
-/** @throws UserError that says why the design can't run */
+/**
+ * Runs a design at its own load, and summarizes the result.
+ * @throws UserError that says why the design can't run
+ */
 export function overviewOf(design: Design): Overview {
   return tellCheckup(checkUp(withPlainLabels(design), ownLoad(design)));
 }

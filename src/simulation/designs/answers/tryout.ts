@@ -47,7 +47,10 @@ const STRIKES: Readonly<Record<FailureName, readonly [string, (part: Part) => bo
   'a region is gone': ['region', () => true],
 };
 
-/** @throws UserError that says why the text is no design, or what is wrong with the conditions */
+/**
+ * Runs a drawing under the conditions of a question.
+ * @throws UserError that says why the text is no design, or what is wrong with the conditions
+ */
 export function tryOut(
   drawn: string,
   conditions: Conditions,
@@ -106,7 +109,10 @@ function fateOfData({ trial, breaches }: Incident, checkup: Checkup): TriedFailu
   return isLost ? 'lost' : 'kept';
 }
 
-/** @throws UserError that names a goal that can't be read */
+/**
+ * Checks that all goals of the conditions can be read.
+ * @throws UserError that names a goal that can't be read
+ */
 export function checkGoals(conditions: Conditions): void {
   for (const goals of [conditions.goals, ...conditions.failures.map(({ meanwhile }) => meanwhile)])
     statedGoals(goals, conditions);

@@ -12,7 +12,7 @@ interface Listed {
   readonly source: string;
 }
 
-/** For a million calls. */
+/** The price of a million calls. */
 export interface CallPrice extends Listed {
   readonly per: 'call';
   readonly reads: number;
@@ -94,7 +94,7 @@ export const PRICES: Readonly<Record<Exclude<Kind, 'users'>, Price>> = {
   log: { per: 'unknown', why: 'It depends on the size of the records and on how long they are kept.' },
 };
 
-/** Those that differ from the price of their kind. */
+/** The prices of the services that differ from their kind. */
 export const SERVICE_PRICES: Readonly<Partial<Record<ServiceName, Price>>> = {
   'SQS FIFO': perMessage('SQS FIFO', AWS.PRICE_FIFO),
   Kinesis: { ...perCall('Kinesis', AWS.PRICE_KINESIS), shardHour: AWS.PRICE_KINESIS.hour },

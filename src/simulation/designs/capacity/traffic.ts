@@ -71,7 +71,7 @@ export function loadOf({ parts }: Plan): number {
 }
 
 /**
- * By node.
+ * The traffic at each node.
  * @param factor of the design's own load
  */
 export function trafficOf(plan: Plan, factor = 1): readonly Traffic[] {
@@ -94,7 +94,7 @@ const MAX_ROUNDS = 4;
 /** A report asks about one plan several times. */
 const known = new WeakMap<Plan, readonly Flow[]>();
 
-/** By kind of request. Kinds that behave alike have the same. */
+/** The flow of each kind of request. Kinds that behave alike share one. */
 export function flowsOf(plan: Plan): readonly Flow[] {
   if (known.has(plan)) return known.get(plan)!;
   const flows: Flow[] = [];

@@ -35,7 +35,11 @@ const ASSEMBLY = [
   withCaptions,
 ];
 
-/** @param drawing the bytes of a file, or its text, or the clipboard's. @throws ImportError */
+/**
+ * Converts another tool's drawing to Mermaid.
+ * @param drawing the bytes of a file, or its text, or the clipboard's.
+ * @throws ImportError
+ */
 export function importDrawing(drawing: Uint8Array | string): string {
   checkSize(drawing.length);
   const designs = sketchesOf(drawing, new Unpacker()).flatMap(designsIn);

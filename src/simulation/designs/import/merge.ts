@@ -15,7 +15,7 @@ export function withPartsMerged(sketch: Sketch): Sketch {
   return { ...sketch, figures: withoutStacks(withIconsMerged(sketch.figures, sketch.connectors, 0)) };
 }
 
-/** Its texts are read from the top. */
+/** Merges figures into one, whose texts are read from the top. */
 export function merged(parts: readonly Figure[]): Figure {
   const shapes = parts.filter((part) => !isText(part));
   const labels = parts.toSorted((one, other) => one.bounds.y - other.bounds.y).map(({ label }) => label);

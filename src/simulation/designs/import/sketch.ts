@@ -85,7 +85,10 @@ export const IMPORT_LIMITS = {
 
 const COPY_A_PART = 'Copy the part that you want to test into a drawing of its own';
 
-/** @throws ImportError */
+/**
+ * Refuses a drawing that has too many bytes.
+ * @throws ImportError
+ */
 export function checkSize(bytes: number, when = ''): void {
   if (bytes > IMPORT_LIMITS.bytes)
     throw new ImportError(
@@ -93,7 +96,10 @@ export function checkSize(bytes: number, when = ''): void {
     );
 }
 
-/** @throws ImportError */
+/**
+ * Refuses a drawing that has too many elements.
+ * @throws ImportError
+ */
 export function checkElements(count: number): void {
   if (count > IMPORT_LIMITS.elements)
     throw new ImportError(
@@ -131,7 +137,7 @@ export const isText = ({ shape }: Figure): boolean => shape === 'note';
 /** Whether its shape says what it is. */
 export const isPicture = ({ shape }: Figure): boolean => ['cylinder', 'pipe', 'person'].includes(shape);
 
-/** Without blank lines and control characters, and no longer than a label that we read. */
+/** A text without blank lines and control characters, and no longer than a label that we read. */
 export function tidied(text: string): string {
   return text
     .slice(0, 900)

@@ -22,7 +22,10 @@ export const checksIn = (text: string): readonly string[] => itemsToCheck(text).
 
 export const isUnconfirmedImport = (text: string): boolean => itemsToCheck(text).length > 0;
 
-/** @param only all of them by default */
+/**
+ * Removes the comments that ask the user to check something.
+ * @param only all of them by default
+ */
 export function withoutChecks(text: string, only?: Check): string {
   return text.replace(CHECK, (line) => (!only || line.trim() === checkComment(only) ? '' : line));
 }

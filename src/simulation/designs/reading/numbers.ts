@@ -58,7 +58,7 @@ export function numbersWith(usual: readonly NumberReading[], said: readonly Said
   ]);
 }
 
-/** For an arrow that only some requests seem to take. */
+/** The share that we assume for an arrow that only some requests seem to take. */
 export function assumedShare(value: number): NumberReading {
   return {
     name: 'callShare',
@@ -77,7 +77,10 @@ const CROWDS = [
 
 const rateIn = (label: string): number | undefined => quantitiesIn(label).find(({ unit }) => unit === 'rate')?.amount;
 
-/** @param arrows the labels of the arrows that leave the users */
+/**
+ * Reads the load from the labels of the users and their arrows.
+ * @param arrows the labels of the arrows that leave the users
+ */
 export function loadIn(label: string, arrows: readonly string[]): readonly NumberReading[] {
   const { most } = SETTINGS.rate;
   const sent = arrows.reduce((sum, arrow) => sum + (rateIn(arrow) ?? 0), 0);

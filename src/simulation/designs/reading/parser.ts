@@ -23,7 +23,10 @@ import { cacheRecent } from './recent.ts';
 
 const parse = cacheRecent((text) => new Parser(text).flowchart());
 
-/** @throws FlowchartError */
+/**
+ * Parses a Mermaid flowchart.
+ * @throws FlowchartError
+ */
 export function parseFlowchart(text: string): Flowchart {
   if (text.length > LIMITS.characters)
     throw new FlowchartError(tooMany(LIMITS.characters, 'characters'), { start: 0, end: 0 });

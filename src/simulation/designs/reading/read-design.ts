@@ -54,7 +54,10 @@ function interpretText(text: string): Interpretation {
   }
 }
 
-/** @throws FlowchartError if it has too many arrows */
+/**
+ * Reads a parsed drawing as a design, and adds users if it has none.
+ * @throws FlowchartError if it has too many arrows
+ */
 export function interpret(drawn: Source): Interpretation {
   const { reading, source } = withUsersIfMissing(drawn);
   if (!reading.isDesign) return { reading, source };

@@ -20,7 +20,10 @@ export interface AddedUsers {
   readonly entries: readonly string[];
 }
 
-/** @throws FlowchartError */
+/**
+ * Parses the text of a design.
+ * @throws FlowchartError
+ */
 export function parseSource(text: string): Source {
   const drawn = parseFlowchart(text);
   const nodes = [...drawn.nodes.values()].map((node) => ({

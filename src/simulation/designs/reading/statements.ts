@@ -147,7 +147,7 @@ const IDIOMS: readonly Idiom[] = [
 
 const PLACEHOLDERS: Readonly<Record<string, string>> = { count: '#', bytes: '#b', share: '#%' };
 
-/** Undefined unless the phrase is an idiom that says something about such a subject. */
+/** What a phrase states as an idiom; undefined unless it says something about such a subject. */
 export function idiomIn(phrase: string, subject: Subject, idioms = IDIOMS): Statement | undefined {
   const quantity = quantityIn(phrase);
   if (quantity?.unit === 'count' && !Number.isInteger(quantity.amount)) return undefined;
@@ -170,7 +170,7 @@ export function idiomIn(phrase: string, subject: Subject, idioms = IDIOMS): Stat
   return undefined;
 }
 
-/** Undefined unless the phrase gives a value to one setting of such a subject. */
+/** The setting that a phrase states; undefined unless it gives a value to one setting of such a subject. */
 export function settingIn(phrase: string, subject: Subject): Statement | undefined {
   const { name, value } = parsePhrase(phrase, settingsUsedBy(subject)) ?? {};
   return name && value !== undefined ? acceptedBy(subject, { stated: { [name]: value } }) : undefined;

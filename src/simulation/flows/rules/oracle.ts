@@ -84,7 +84,10 @@ interface Mismatch {
 
 const isPromised = (answer: Answer | undefined): boolean => answer === 'accepted' || answer === 'pending';
 
-/** @param hadFault whether the run had one, which excuses the loss of a call that is made at most once */
+/**
+ * The damage that a run has left; undefined if there is none.
+ * @param hadFault whether the run had one, which excuses the loss of a call that is made at most once
+ */
 export function damageIn(outcome: FlowOutcome, hadFault: boolean): Damage | undefined {
   const observations = observationsIn(outcome);
   const orders = ordersFor(outcome.answers);
@@ -105,7 +108,10 @@ export function skippedRowIn({ effect, answers, skipped }: FlowOutcome): Damage 
     : undefined;
 }
 
-/** @param expiring whether to look at the copies that have a TTL, or at the others */
+/**
+ * Finds a copy that is out of date at the end of a run.
+ * @param expiring whether to look at the copies that have a TTL, or at the others
+ */
 export function staleCopyIn(outcome: FlowOutcome, expiring: boolean): Damage | undefined {
   for (const [position, record] of outcome.effect.records.entries()) {
     const { sources, copies } = outcome.records[position]!;
@@ -120,7 +126,10 @@ export function staleCopyIn(outcome: FlowOutcome, expiring: boolean): Damage | u
   return undefined;
 }
 
-/** Without a fault, every client gets an answer. One at a time, each gets the answer that the rules call for. */
+/**
+ * Finds a missing or wrong answer. Without a fault, every client gets an answer. One at a time, each gets the answer
+ * that the rules call for.
+ */
 export function wrongAnswerIn(outcome: FlowOutcome, isSequential: boolean): Damage | undefined {
   const { answers } = outcome;
   const waiting = answers.indexOf('waiting');

@@ -25,7 +25,10 @@ const identifierOf = (name: string): string => name.toLowerCase().replace(/\W+/g
 export const needsShorthand = ({ records }: IntendedEffect): boolean =>
   records.some(({ closes, ordered, copied }) => closes || ordered || copied);
 
-/** @param units what is left of a limited stock */
+/**
+ * Declares the tables for the records of an effect.
+ * @param units what is left of a limited stock
+ */
 export function tablesFor({ records, requests }: IntendedEffect, units = 1): string {
   const lines = records.flatMap(({ name, rule }) => {
     const first = rule === 'one holder' ? 'null' : rule === 'limited stock' ? `0, ${units}` : '0';

@@ -10,7 +10,7 @@ export const REQUESTS: readonly Request[] = [0, 1];
 
 export const INITIAL: Value = 0;
 
-/** In a cache, after an invalidation. */
+/** The value in a cache after an invalidation. */
 export const MISSING: Value = -1;
 
 const COUNT_BITS = 3;
@@ -38,7 +38,10 @@ export const accumulates = (rule: Rule): boolean => rule === 'counter' || rule =
 /** Whether it can run out. */
 export const isScarce = (rule: Rule): boolean => rule === 'one holder' || rule === 'limited stock';
 
-/** @param units what is left of a limited stock at the start */
+/**
+ * Whether a rule lets a request change a value.
+ * @param units what is left of a limited stock at the start
+ */
 export function allows(rule: Rule, value: Value, request: Request, units = 1): boolean {
   if (isScarce(rule)) return countOf(value, 0) + countOf(value, 1) < (rule === 'limited stock' ? units : 1);
   if (rule === 'highest wins') return REQUESTS.every((other) => other < request || !includes(value, other));

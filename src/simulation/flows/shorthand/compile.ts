@@ -34,7 +34,10 @@ const IMMEDIATE: ReadonlySet<Action> = new Set(['check', 'outbox', 'stream chang
 
 const VARIABLES = ['requests', 'held', 'closed', 'version', 'fence', 'token', 'number', 'conflicts', 'confirmed'];
 
-/** @param units what is left of a limited stock */
+/**
+ * Compiles a flow that is written in shorthand.
+ * @param units what is left of a limited stock
+ */
 export function compileShorthand({ flow: written, effect, lines }: WrittenFlow, boxes: Boxes, units = 1): Shorthand {
   const flow = written.map((handler, position) => ({
     ...handler,

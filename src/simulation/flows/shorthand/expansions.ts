@@ -320,7 +320,10 @@ const EXPANSIONS: Readonly<Partial<Record<Action, (context: Context) => Lines>>>
   'reply pending': () => ['reply 202'],
 };
 
-/** Empty for a step that is an instruction of its own, such as "lock" or "publish". */
+/**
+ * The lines that a shorthand step stands for. Empty for a step that is an instruction of its own, such as "lock" or
+ * "publish".
+ */
 export function expansionOf(context: Context): readonly string[] {
   return (EXPANSIONS[context.step.action]?.(context) ?? []).filter((line) => typeof line === 'string');
 }

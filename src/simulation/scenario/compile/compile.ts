@@ -52,7 +52,10 @@ export function analyse(parsed: Parsed, origin: Origin = {}): Analysis {
   return { scene: all.length === 0 && meant ? meant.scene : null, problems: all, setting: meant?.setting, links };
 }
 
-/** @throws ScenarioError with all problems and their places */
+/**
+ * Compiles the text of a scenario to a scene.
+ * @throws ScenarioError with all problems and their places
+ */
 export function sceneOf(text: string, origin: Origin = {}): Scene {
   const { scene, problems } = compile(text, origin);
   if (!scene) throw new ScenarioError(text, problems);

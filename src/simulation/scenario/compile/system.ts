@@ -31,7 +31,10 @@ const COMMANDS = new Map([
   [serviceSimulation, './server --port {port}'],
 ]);
 
-/** Undefined if the system is unknown. If only some parameters are wrong, the setting has the others. */
+/**
+ * Compiles the system of a scenario. Undefined if the system is unknown. If only some parameters are wrong, the setting
+ * has the others.
+ */
 export function compileSystem(
   system: ast.System,
   searched: ast.Searched | undefined,
@@ -166,14 +169,17 @@ export const UNITS: Readonly<
 /** A value in the text, of a parameter, a sweep or a control. */
 type Written = ast.Parameter | ast.SweepValue | ast.ControlValue;
 
-/** Undefined if the parameter doesn't allow this value. */
+/** The value that is written for a parameter; undefined if the parameter doesn't allow it. */
 export function valueOf(written: Written, definition: ParameterDefinition, problems: Problems): number | undefined {
   return definition.unit === 'choice'
     ? choiceOf(written, definition, problems)
     : problems.attempt(written, undefined, () => amountOf(written, definition));
 }
 
-/** @throws UserError that says what the parameter allows */
+/**
+ * The amount that is written for a numeric parameter.
+ * @throws UserError that says what the parameter allows
+ */
 export function amountOf(written: Pick<Written, 'quantity'>, definition: NumberDefinition): number {
   const [unit, example] = UNITS[definition.unit];
   const amount = written.quantity && readAmount(written.quantity.text);

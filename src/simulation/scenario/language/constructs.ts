@@ -319,7 +319,7 @@ export function constructOf(rule: string, keyword: string): Construct | undefine
   return found && { form: found[0], meaning: found[1] };
 }
 
-/** In the order of the grammar. Each form appears once, with its first meaning. */
+/** The constructs of the language, in the order of the grammar. Each form appears once, with its first meaning. */
 export const constructs: readonly Construct[] = Object.values(CONSTRUCTS)
   .filter(([form], index, all) => all.findIndex(([other]) => other === form) === index)
   .map(([form, meaning]) => ({ form, meaning }));

@@ -13,7 +13,10 @@ import { writeFigure, writePuzzle } from './figure.ts';
 import { writeParameter, writeSweep } from './parameters.ts';
 import { block, writeNodes, writeStrand } from './statements.ts';
 
-/** @throws UserError for an unknown system or parameter */
+/**
+ * Writes a scene as the text of a scenario.
+ * @throws UserError for an unknown system or parameter
+ */
 export function print(scene: Scene): string {
   const setting = settingOf(scene.system);
   const { goal, groups, schedule, faults, sweeps, plots, strands, claims } = scene;

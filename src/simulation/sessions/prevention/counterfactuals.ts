@@ -44,7 +44,7 @@ export interface ChangedRun {
   readonly commonSteps: number;
 }
 
-/** In a changed run, the same failure may occur this much later. */
+/** How much later the same failure may occur in a changed run. */
 export const GRACE = SECOND;
 
 /**
@@ -62,6 +62,7 @@ export function* pastActions({ build }: Builder, failed: FailedRun, kind: Change
 }
 
 /**
+ * Repeats a failed run with a change.
  * @param done the result of `pastActions` for the same kind of change
  * @throws UserError for values that don't go together
  */

@@ -26,6 +26,7 @@ interface BranchOfRun {
 }
 
 /**
+ * The failure of a run that the learner asks about.
  * @param branch has `byHand` for a searched system. Messages arrive there only by explicit actions, so everything after
  * the failure is meaningless
  * @param cursor the step at which the run is stuck, if it is

@@ -2,7 +2,7 @@
 import type { MainView } from '../../../../src/shared/contract/views/main-view.ts';
 import type { Chart } from '../../../../src/shared/contract/views/traffic.ts';
 
-/** For each layer, its upper edge at each time. */
+/** Stacks the layers of a chart, and gives the upper edge of each at each time. */
 export function stack(layers: Chart['layers']): number[][] {
   const edges: number[][] = [];
   for (const { values } of layers) edges.push(values.map((value, step) => value + (edges.at(-1)?.[step] ?? 0)));

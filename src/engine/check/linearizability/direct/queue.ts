@@ -28,6 +28,7 @@ interface Emptiness {
 }
 
 /**
+ * Decides without a search whether the history of a queue is linearizable.
  * @param enqueued the value that an operation enqueues; undefined for a dequeue, whose output is the value or null
  * @returns undefined if the verdict depends on which copy of a value a dequeue took
  */

@@ -7,6 +7,7 @@ import type { History } from '../../history.ts';
 import { contradiction, Timeline, type Decision } from './timeline.ts';
 
 /**
+ * Decides without a search whether the history of a growing set is linearizable.
  * @param history of adds and reads; the output of a read is its elements, that of an add may say whether it was new
  * @param added the element that an operation adds; undefined for a read
  * @returns undefined if it matters which add of an element came first

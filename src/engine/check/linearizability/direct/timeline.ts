@@ -34,7 +34,10 @@ export type Anomaly =
   /** No choice of the adds that can have taken effect comes to what a counter showed. */
   | 'miscounted';
 
-/** @param others may repeat operations, and have gaps */
+/**
+ * A contradiction between one operation and some others.
+ * @param others may repeat operations, and have gaps
+ */
 export function contradiction(
   anomaly: Anomaly,
   culprit: number,

@@ -5,7 +5,10 @@ import type { VsCode } from '../../host.ts';
 import type { PanelContent } from '../content.ts';
 import type { FigureRuns, FindFigure } from './runs.ts';
 
-/** @param disposables the panel's, with which the runs end */
+/**
+ * Creates the methods with which a panel plays its figures.
+ * @param disposables the panel's, with which the runs end
+ */
 export function hostFigures(
   vscode: VsCode,
   disposables: Disposables,

@@ -15,7 +15,7 @@ import type { VsCode } from '../../host.ts';
 import { simulationRecord } from '../simulation/record.ts';
 import type { FindFigure } from './runs.ts';
 
-/** In the order of the first link to each. */
+/** The figures of a lesson, in the order of the first link to each. */
 export async function figuresOf(
   vscode: VsCode,
   found: FoundTopic,

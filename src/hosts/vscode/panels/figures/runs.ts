@@ -35,10 +35,13 @@ export interface FigureSource {
   play(closing: AbortSignal): Promise<Played>;
 }
 
-/** Undefined if the panel has no such figure. */
+/** Looks up the source of a figure; undefined if the panel has no such figure. */
 export type FindFigure = (target: string) => FigureSource | undefined;
 
-/** @throws UserError with a message for users if the scene needs a program */
+/**
+ * Plays a scene for a figure.
+ * @throws UserError with a message for users if the scene needs a program
+ */
 export async function playedScene({ l10n }: VsCode, scene: Scene, closing: AbortSignal): Promise<Played> {
   if (scene.system.program !== undefined)
     throw new UserError(l10n.t('This scene starts a program, so it only plays in the simulator.'));

@@ -4,7 +4,10 @@ import { groupBy } from '../../../../shared/util/group-by.ts';
 import { emptyDraftRow, type Caption, type DraftRow, type SequenceDraft } from './sequence-draft.ts';
 import { foldRows } from './sequence-folding.ts';
 
-/** @param initial each lane's state before the first row */
+/**
+ * Turns a draft into the final rows of a sequence diagram.
+ * @param initial each lane's state before the first row
+ */
 export function finishRows(draft: SequenceDraft, initial: readonly LaneState[]): SequenceRow[] {
   const states = [...initial];
   const beforePause = new Map<number, LaneState>();
