@@ -1,11 +1,13 @@
 /** What a drawing itself says about who takes a responsibility. */
 import { periodIn } from './periods.ts';
 import type { Responsibility } from '../../../shared/contract/conditions.ts';
+import { notesIn } from '../board/notes.ts';
 import { holdsData, type DesignModel, type Connection, type Component } from '../model/model.ts';
-import { affirms, denies, type Clauses } from '../model/mentions.ts';
+import { affirms, clausesOf, denies, type Clauses } from '../model/mentions.ts';
+import { termsIn } from '../reading/vocabulary.ts';
 import { canTake, hasImpossibleClaim, suits } from './abilities.ts';
 import type { PathFinder } from './paths.ts';
-import { isNeverAwaited, writeBehindCache } from './write-behind.ts';
+import { isFedByPubSub, isNeverAwaited, writeBehindCache } from './write-behind.ts';
 
 export type Evidence =
   /** Each of these may be the one, and the clearest come first. */
@@ -15,14 +17,16 @@ export type Evidence =
   | { readonly says: 'unclear' };
 
 /**
- * @param walks of the responsibility's operations
+ * @param finders of the responsibility's operations
  * @param busy the boxes that are known to have another responsibility
+ * @param otherWords those of the techniques that the question asks for besides
  */
 export function evidenceFor(
   responsibility: Responsibility,
   model: DesignModel,
   finders: readonly PathFinder[],
   busy: ReadonlySet<string>,
+  otherWords: readonly string[] = [],
 ): Evidence {
   const boxes = [...model.components.values()];
   const named = namedBoxes(responsibility, model);
@@ -34,8 +38,13 @@ export function evidenceFor(
   const spread = regions >= (responsibility.regions ?? Infinity) ? boxes.filter(({ role }) => role === 'server') : [];
   const claims = [named.labeled, named.called, evident, spread];
   const isWired = ({ id }: Component): boolean => model.connections.some(({ from, to }) => from === id || to === id);
-  const isBelieved = (box: Component): boolean => isWired(box) && isCredible(box, responsibility, finders);
-  const credible = firstWithAny(claims.map((some) => some.filter(isBelieved)));
+  const isBelieved = (box: Component): boolean =>
+    isWired(box) && isCredible(box, responsibility, finders) && !isSharedQueue(box, responsibility, model, finders);
+  const credible = firstWithAny(
+    claims.map((some) =>
+      some.filter((box) => isBelieved(box) && (some !== evident || !mayServeOtherPurpose(box, otherWords))),
+    ),
+  );
   const takers = firstWithAny([credible, ...claims]);
 
   const mistaken = boxes.find((box) => affirms(allSaidAbout(box, model), responsibility.unless));
@@ -62,10 +71,13 @@ export function evidenceFor(
     return credible.length === 0 ||
       hasImpossibleClaim(model) ||
       hasRival ||
-      (isDurable && isNeverAwaited(takers, model))
+      (isDurable && (isNeverAwaited(takers, model) || isFedByPubSub(takers, model)))
       ? { says: 'unclear' }
       : { says: 'taken', boxes: takers };
   }
+  // A note belongs to no box.
+  const notes = model.source ? notesIn(model.source.text, model.source.chart) : [];
+  if (notes.some(({ text }) => affirms(clausesOf(text), responsibility.words))) return { says: 'unclear' };
   // "Editor with a CRDT" may only be a client's name, but it is reason enough to ask.
   if (responsibility.crux)
     return { says: boxes.some(({ words }) => affirms(words, responsibility.words)) ? 'unclear' : 'missing' };
@@ -78,13 +90,33 @@ export function evidenceFor(
   return { says: !responsibility.by || boxes.some((box) => isSpare(box) || isMisread(box)) ? 'unclear' : 'missing' };
 }
 
+/** Whether a database is named for other data, as "Status" and "MySQL counter" are, and "PostgreSQL" isn't. */
+function mayServeOtherPurpose({ role, words: [name] }: Component, otherWords: readonly string[]): boolean {
+  if (role !== 'database' || !name?.[0]) return false;
+  // The first word of "Partitioned store" says how it keeps data, and not which.
+  return termsIn(name.join(' ')).length === 0 || affirms([name.slice(1)], otherWords);
+}
+
 function firstWithAny(groups: readonly (readonly Component[])[]): readonly Component[] {
   return groups.find((some) => some.length > 0) ?? [];
 }
 
 /** A label is only a claim. We ask instead of believing it if the job doesn't suit the box, or requests don't get there. */
 function isCredible(box: Component, responsibility: Responsibility, finders: readonly PathFinder[]): boolean {
+  const answersReads = finders.length > 0 && finders.every(({ operation }) => operation.does === 'reads');
+  if (box.role === 'queue' && answersReads && !responsibility.by?.includes('queue')) return false;
   return suits(responsibility, box) && (finders.length === 0 || finders.some((finder) => finder.reaches(box)));
+}
+
+/** An arrow that lists several operations doesn't show that one of them has a queue of its own. */
+function isSharedQueue(
+  box: Component,
+  { operations, evident, words }: Responsibility,
+  model: DesignModel,
+  [finder]: readonly PathFinder[],
+): boolean {
+  if (box.role !== 'queue' || evident.includes('queue') || affirms(box.words, words)) return false;
+  return finder?.namesOthersThan(operations, allSaidAbout(box, model)) ?? false;
 }
 
 /**

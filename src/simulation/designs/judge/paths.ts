@@ -62,6 +62,11 @@ export class PathFinder {
     return this.costBy(words) === COSTS.foreign;
   }
 
+  /** Whether a text names an operation that isn't among these. */
+  namesOthersThan(names: readonly string[], text: Clauses): boolean {
+    return this.others.some(({ name }) => !names.includes(name) && affirms(text, [name]));
+  }
+
   /** The ids of the boxes on the cheapest way there, including both ends. Empty if there is none. */
   chainTo(id: string | undefined): readonly string[] {
     const step = id === undefined ? undefined : this.reached.get(id);

@@ -5,7 +5,7 @@ import { affirms } from '../model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../model/model.ts';
 import { parseGoal } from '../reading/comments.ts';
 import { canTake } from './abilities.ts';
-import { evidenceFor } from './evidence.ts';
+import { evidenceFor, type Evidence } from './evidence.ts';
 import { areTwins, type PathFinder } from './paths.ts';
 import type { Assignment } from './walkthrough.ts';
 
@@ -20,9 +20,11 @@ export function assignResponsibilities(
   answers: Confirmations['answers'],
 ): readonly Assignment[] {
   const busy = new Set<string>();
-  return responsibilitiesOf(conditions).map((responsibility) => {
+  return responsibilitiesOf(conditions).map((responsibility, _, all) => {
     const own = responsibility.operations.flatMap((name) => finders.get(name) ?? []);
-    const assignment = assign(responsibility, model, own, busy, answers[responsibility.id]);
+    const otherWords = all.flatMap((other) => (other === responsibility || other.by ? [] : other.words));
+    const evidence = evidenceFor(responsibility, model, own, busy, otherWords);
+    const assignment = assign(responsibility, model, own, evidence, answers[responsibility.id]);
     if (assignment.component && responsibility.by) busy.add(assignment.component.id);
     return assignment;
   });
@@ -32,7 +34,7 @@ function assign(
   responsibility: Responsibility,
   model: DesignModel,
   finders: readonly PathFinder[],
-  busy: ReadonlySet<string>,
+  evidence: Evidence,
   answer: string | undefined,
 ): Assignment {
   const able = [...model.components.values()].filter(
@@ -57,7 +59,6 @@ function assign(
 
   const chosen = able.find(({ id }) => id === answer);
   if (chosen || answer === NOTHING) return settled(chosen, 'candidate');
-  const evidence = evidenceFor(responsibility, model, finders, busy);
   if (evidence.says === 'unclear') return { responsibility, question, isCertain: false };
   if (evidence.says === 'missing') return { ...settled(undefined, 'drawing'), deniedAt: evidence.against };
   const component = likeliest(responsibility, withoutReplicas(responsibility, evidence.boxes, model), finders[0]);

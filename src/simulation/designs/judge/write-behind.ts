@@ -12,6 +12,16 @@ export function isNeverAwaited(stores: readonly Component[], model: DesignModel)
   return !hasQueue && incoming.length > 0 && incoming.every(({ waits }) => !waits);
 }
 
+/** Whether these stores are written by a server that only hears of the writes through Pub/Sub, which can drop them. */
+export function isFedByPubSub(stores: readonly Component[], model: DesignModel): boolean {
+  return arrowsInto(stores, model).some((write) => {
+    const inputs = model.connections.filter(({ to }) => to === write.from);
+    return (
+      !isRead(write) && inputs.length > 0 && inputs.every(({ from }) => model.components.get(from)!.role === 'pub/sub')
+    );
+  });
+}
+
 /** The cache that requests write to, if they only read these stores, and a periodic job copies the writes over. */
 export function writeBehindCache(stores: readonly Component[], model: DesignModel): Component | undefined {
   const boxes = [...model.components.values()];

@@ -41,6 +41,15 @@ describe('judging a drawing', () => {
       assert.deepEqual(openIn(judge(PLAIN.replace('Users', 'Mobile app with an idempotency key'), crux)), ['once']);
     });
 
+    it('asks about the crux if a note has a trace of it', () => {
+      const noted = `${PLAIN}\n%% note 1 "with an idempotency key"`;
+      assert.deepEqual(openIn(judge(noted, { responsibilities: [{ ...ONCE, crux: true }] })), ['once']);
+    });
+
+    it('asks if the only store is named for another responsibility', () => {
+      assert.deepEqual(openIn(judge(PLAIN.replace('PostgreSQL', 'PostgreSQL idempotency keys'), twice)), ['keep']);
+    });
+
     it("follows the candidate's answer either way", () => {
       assert.equal(judge(PLAIN, { ...twice, answers: { once: 'db' } }).outcome, 'sound');
       assert.deepEqual(flawsIn(judge(PLAIN, { ...twice, answers: { once: 'no box' } })), ['gap once']);

@@ -46,6 +46,7 @@ turns:
     solution: They can reach that host's jobs and cached tests, and I want the damage to stop there. Runners live in a separate account with no internet access. I'd take away the runners' database credentials, and have them report through a narrow API, with a token for each job. We record which host produced each verdict, so we can replace the host and rejudge its work. We'd also recycle hosts regularly, and replace any tests that leaked.
 conditions:
   load: 4000
+  fleet: 200
   requests:
     - { name: view, share: 19, does: reads, words: [GET, problem, leaderboard, poll] }
     - { name: submission, share: 1, does: writes, words: [POST, submit, run, code] }
