@@ -1,10 +1,15 @@
 /** Finds a design question in a pack, without loading the rest of it. */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
 import { glob } from 'tinyglobby';
 import * as v from 'valibot';
 import { parse } from 'yaml';
 import type { Conditions } from '../../shared/contract/conditions.ts';
+import { isRunChallenge, type Challenge } from '../../simulation/designs/challenges/challenge.ts';
+import { problemOfRun } from '../../course/pack/challenges/load.ts';
+import { ChallengesFile } from '../../course/pack/challenges/schema.ts';
+import { designPaths } from '../../course/pack/design-folders.ts';
 import { DesignFile, QuestionsFile } from '../../course/pack/schema.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -18,19 +23,38 @@ interface Found {
  * @param name the question's id, or `TOPIC/ID`
  * @throws UsageError that lists the questions that there are
  */
-export async function conditionsNamed(name: string, pack: string): Promise<Conditions> {
+export async function questionNamed(
+  name: string,
+  pack: string,
+): Promise<Found & { readonly challenges: readonly Challenge[] }> {
   const files = (await glob(['topics/*/questions.yaml', 'topics/*/designs/*/question.yaml'], { cwd: pack })).sort();
   if (files.length === 0)
     throw new UsageError(`${pack} has no topics with questions. Name the folder that has pack.json.`);
   const all = (await Promise.all(files.map((file) => designQuestionsIn(pack, file)))).flat();
   const fitting = all.filter(({ topic, id }) => name === id || name === `${topic}/${id}`);
-  if (fitting.length === 1) return fitting[0]!.conditions;
+  if (fitting.length === 1) return { ...fitting[0]!, challenges: await challengesOf(fitting[0]!, pack) };
   if (fitting.length > 1)
     throw new UsageError(
       `Several topics have "${name}". Name one: ${fitting.map(({ topic, id }) => `${topic}/${id}`).join(', ')}.`,
     );
   if (all.length === 0) throw new UsageError(`${pack} has no design question with "conditions".`);
   throw new UsageError(`There is no design question "${name}". There are: ${all.map(({ id }) => id).join(', ')}.`);
+}
+
+async function challengesOf({ topic, id }: Found, pack: string): Promise<readonly Challenge[]> {
+  const file = designPaths(`topics/${topic}`, id).challenges;
+  if (!existsSync(path.join(pack, file))) return [];
+  try {
+    const { challenges } = v.parse(ChallengesFile, parse(await readFile(path.join(pack, file), 'utf8')));
+    if ((challenges as readonly Challenge[]).filter(isRunChallenge).some(problemOfRun)) throw mistakeIn(pack, file);
+    return challenges;
+  } catch {
+    throw mistakeIn(pack, file);
+  }
+}
+
+function mistakeIn(pack: string, file: string): UsageError {
+  return new UsageError(`${path.join(pack, file)} has a mistake. "dsim check-pack ${pack}" says where.`);
 }
 
 async function designQuestionsIn(pack: string, file: string): Promise<readonly Found[]> {
@@ -45,6 +69,6 @@ async function designQuestionsIn(pack: string, file: string): Promise<readonly F
       'conditions' in question ? { topic, id: question.id, conditions: question.conditions } : [],
     );
   } catch {
-    throw new UsageError(`${path.join(pack, file)} has a mistake. "dsim check-pack ${pack}" says where.`);
+    throw mistakeIn(pack, file);
   }
 }

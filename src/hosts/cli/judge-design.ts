@@ -1,12 +1,13 @@
 /** `dsim design FILE… --question ID`: judges drawings against a design question. */
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { counts, type DesignQuestion, type Finding, type WalkedOperation } from '../../shared/contract/judgment.ts';
+import { isAnswerTo, type PlayedChallenge } from '../../simulation/designs/challenges/unattended.ts';
 import { verdictOn, type Verdict } from '../../simulation/designs/judge/verdict.ts';
 import { checksIn } from '../../simulation/designs/reading/checks.ts';
 import { parseAndInterpret } from '../../simulation/designs/reading/read-design.ts';
 import type { Reading } from '../../simulation/designs/reading/reading.ts';
 import type { CommandContext } from './command-context.ts';
-import { conditionsNamed } from './design-question.ts';
+import { questionNamed } from './design-question.ts';
 import { tellFlow } from './flow-report.ts';
 import { UsageError } from './usage-error.ts';
 
@@ -38,15 +39,15 @@ export async function judgeDrawings(
   options: JudgeOptions,
   context: CommandContext,
 ): Promise<number> {
-  const conditions = await conditionsNamed(options.question, options.pack ?? context.builtInPack);
+  const { conditions, challenges } = await questionNamed(options.question, options.pack ?? context.builtInPack);
   const answers = Object.fromEntries((options.answer ?? []).map(parseAnswer));
-  const rules = { confirmed: { paths: {}, answers }, requireFlows: options['require-flows'] ?? false };
+  const rules = { confirmed: { paths: {}, answers }, requireFlows: options['require-flows'] ?? false, challenges };
   const judged = drawings.map(({ name, text }): Judged => {
     const interpretation = parseAndInterpret(text);
     const judgment = verdictOn(text, interpretation, conditions, rules);
     if (judgment.operations.length + judgment.questions.length === 0)
       throw new UsageError(`${name} isn’t a design. ${judgment.reason}`);
-    checkAnswers(answers, judgment.questions);
+    checkAnswers(answers, judgment);
     return { name, text, reading: interpretation.reading, judgment };
   });
   context.print(
@@ -69,8 +70,9 @@ function parseAnswer(written: string): readonly [string, string] {
   return [id, option];
 }
 
-function checkAnswers(answers: Readonly<Record<string, string>>, questions: readonly DesignQuestion[]): void {
+function checkAnswers(answers: Readonly<Record<string, string>>, { questions, challenges = [] }: Verdict): void {
   for (const [id, option] of Object.entries(answers)) {
+    if (challenges.some((challenge) => isAnswerTo(challenge, id))) continue;
     const question = questions.find((each) => each.id === id);
     if (!question)
       throw new UsageError(`There is no question "${id}". There are: ${questions.map((each) => each.id).join(', ')}.`);
@@ -79,10 +81,10 @@ function checkAnswers(answers: Readonly<Record<string, string>>, questions: read
   }
 }
 
-const optionsOf = ({ options }: DesignQuestion): string => options.map(({ id }) => id).join(', ');
+const optionsOf = ({ options }: Pick<DesignQuestion, 'options'>): string => options.map(({ id }) => id).join(', ');
 
 function tellJudgment({ name, text, reading, judgment }: Judged): string {
-  const { outcome, reason, operations, questions, findings, sizes, flow, notChecked } = judgment;
+  const { outcome, reason, operations, questions, findings, sizes, flow, challenges = [], notChecked } = judgment;
   const labels = new Map(reading.boxes.map(({ id, label }) => [id, label]));
   const paths = operations.map(
     (operation) =>
@@ -103,6 +105,7 @@ function tellJudgment({ name, text, reading, judgment }: Judged): string {
     `${name}: ${HEADLINES[outcome]}. ${reason}`,
     ...section('To check in the drawing', checksIn(text)),
     ...section('Findings', findings.filter(counts).map(tell)),
+    ...section('Challenges', challenges.map(tellChallenge)),
     ...section('Flow', flow ? tellFlow(flow).split('\n').filter(Boolean) : []),
     ...section('Open questions', open),
     ...section('Paths, as we read the drawing', paths),
@@ -111,6 +114,31 @@ function tellJudgment({ name, text, reading, judgment }: Judged): string {
     ...section("Remarks, which don't count", findings.filter((finding) => !counts(finding)).map(tell)),
     ...section('Not checked', notChecked),
   ].join('\n');
+}
+
+function tellChallenge({ id, title, outcome, fact, notes, questions, paths, givens }: PlayedChallenge): string {
+  const unconfirmed = questions.filter(({ answer }) => answer?.source !== 'candidate');
+  const asked = unconfirmed.map((question) => {
+    const { text, answer, unit } = question;
+    const reading = answer ? ` We read: ${answer.value}.` : '';
+    const values = unit === undefined ? `one of: ${optionsOf(question)}` : `in ${unit}`;
+    return outcome === 'held'
+      ? text + reading
+      : `${text}${reading}\n      --answer "${id}.${question.id}=…", ${values}`;
+  });
+  const isOpen = questions.some(({ answer }) => !answer) && outcome === 'unchecked';
+  return [
+    `${title}: ${outcome === 'unchecked' ? 'not checked' : outcome}.${isOpen ? '' : ` ${fact}`}`,
+    ...notes,
+    ...paths.map(
+      ({ operation, hops }) =>
+        `${operation}: ${chainsOf(hops)
+          .map((chain) => chain.join(' → '))
+          .join('; ')}`,
+    ),
+    ...givens,
+    ...asked,
+  ].join('\n    ');
 }
 
 /** A path branches where a box makes several calls. Each branch begins with that box again. */

@@ -22,6 +22,14 @@ function withDesk(files: Readonly<Record<string, string>> = {}, designs = ['desk
   };
 }
 
+function challenged(changes) {
+  const texts = { title: 'Rush', subject: 'Load', situation: 'Busy.', hint: 'Think.', cost: 'Money.' };
+  const boxes = [{ id: 'store', ask: 'Which?', by: ['database'] }];
+  const traffic = [{ name: 'order', does: 'writes', rate: 5, reaches: ['store'], goals: { done: 3 }, ...changes }];
+  const challenges = [{ id: 'rush', kind: 'load', ...texts, boxes, traffic }];
+  return { 'question.yaml': QUESTION + CONDITIONS, 'challenges.yaml': JSON.stringify({ challenges }) };
+}
+
 async function questionsOf(files: Files) {
   const topics = packOf(await load(files)).modules.flatMap((module) => module.topics);
   return topics.find(({ topicId }) => topicId === 'order')!.questions;
@@ -84,6 +92,14 @@ describe('a design question in a folder of its own', () => {
       { 'deep-dives.yaml': 'deepDives: [{ dive: x }]' },
       'deep-dives.yaml:1:21 There is no deep dive',
     ],
+    [
+      'a challenge with an unknown number',
+      challenged({ rate: 'peak' }),
+      'challenges.yaml:1:16 There is no number "peak".',
+    ],
+    ['a challenge with an unknown box', challenged({ reaches: ['x'] }), 'challenges.yaml:1:16 There is no box "x".'],
+    ['a challenge without goals', challenged({ goals: {} }), 'challenges.yaml:1:16 Nothing can fail.'],
+    ['a deadline after the run', challenged({ goals: { done: 90 } }), 'challenges.yaml:1:16 The run ends before'],
     ['a stray file', { 'design.mmd': DIAGRAM }, `question.yaml:1:1 "${DESK}/design.mmd" is not part of a design.`],
     [
       'a missing model answer',

@@ -53,6 +53,11 @@ function problemOf(challenge: Challenge, { conditions, deepDives = [] }: Scenari
     return [`The scenario has no deep dive "${challenge.dive}".`, 'Add it to deep-dives.yaml, or correct the id.'];
   if (!isRunChallenge(challenge)) return undefined;
   if (!conditions) return ['The question has no "conditions".', 'Add them to question.yaml.'];
+  return problemOfRun(challenge);
+}
+
+/** The first name or number that keeps a load or an incident from running. */
+export function problemOfRun(challenge: RunChallenge): Problem | undefined {
   try {
     return (
       problemWithNames(challenge) ??

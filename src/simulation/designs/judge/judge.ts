@@ -92,5 +92,5 @@ function outcomeOf(
   const open = questions.filter(({ answer }) => !answer).length;
   const subject = open === 1 ? 'one open question' : `${open} open questions`;
   if (open > 0) return { outcome: 'open', reason: `The verdict depends on ${subject}.` };
-  return { outcome: 'sound', reason: 'Every responsibility has a box, and we found no flaw.' };
+  return { outcome: 'sound', reason: 'Every responsibility has a box.' };
 }

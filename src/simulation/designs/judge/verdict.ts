@@ -3,6 +3,8 @@ import type { Conditions } from '../../../shared/contract/conditions.ts';
 import { passes, type FlowReport } from '../../../shared/contract/flow-report.ts';
 import type { Confirmations, Judgment } from '../../../shared/contract/judgment.ts';
 import { examineTask } from '../../flows/examine.ts';
+import { isRunChallenge, type Challenge } from '../challenges/challenge.ts';
+import { playUnattended, type PlayedChallenge } from '../challenges/unattended.ts';
 import { modelOf } from '../model/read-model.ts';
 import { isUnconfirmedImport } from '../reading/checks.ts';
 import type { Interpretation } from '../reading/read-design.ts';
@@ -11,6 +13,8 @@ import { judgeModel } from './judge.ts';
 export interface Verdict extends Judgment {
   /** Missing if the drawing has no flow. */
   readonly flow?: FlowReport;
+  /** Its loads and incidents. Missing if the question has none. */
+  readonly challenges?: readonly PlayedChallenge[];
   /** What the outcome says nothing about, one sentence each. */
   readonly notChecked: readonly string[];
 }
@@ -19,6 +23,7 @@ export interface VerdictOptions {
   readonly confirmed: Confirmations;
   /** Whether the outcome stays open until the drawing has the flow that the question asks for. */
   readonly requireFlows: boolean;
+  readonly challenges?: readonly Challenge[];
 }
 
 type Outcome = Pick<Judgment, 'outcome' | 'reason'>;
@@ -44,13 +49,22 @@ export function verdictOn(
   text: string,
   interpretation: Interpretation,
   conditions: Conditions,
-  { confirmed, requireFlows }: VerdictOptions,
+  { confirmed, requireFlows, challenges = [] }: VerdictOptions,
 ): Verdict {
   const task = conditions.flow;
   const flow = examineTask(text, task, interpretation.reading);
   const isDecided = passes(flow) || flow.verdict === 'unsafe';
   const judgment = judgeModel(modelOf(interpretation), isDecided ? withoutReplaced(conditions) : conditions, confirmed);
-  const outcome = outcomeWith(flow, judgment, task && (requireFlows ? FLOW_REQUIRED : FLOW_UNCHECKED));
+  const played = challenges
+    .filter(isRunChallenge)
+    .map((challenge) => playUnattended(text, challenge, confirmed.answers));
+  const outcome = afterChallenges(
+    played,
+    outcomeWith(flow, judgment, task && (requireFlows ? FLOW_REQUIRED : FLOW_UNCHECKED)),
+  );
+  const dives = challenges.flatMap(({ kind, title }) =>
+    kind === 'dive' ? `The deep dive "${title}", which needs an interview.` : [],
+  );
   const unchecked = task
     ? `The flow that the question asks for: "${task.ask.trim()}"`
     : 'What happens when requests race, crash or are retried.';
@@ -58,8 +72,21 @@ export function verdictOn(
     ...judgment,
     ...(outcome.outcome === 'flawed' && isUnconfirmedImport(text) ? UNCONFIRMED : outcome),
     ...(flow.verdict !== 'missing' && { flow }),
-    notChecked: isDecided ? [LABELS] : [LABELS, unchecked],
+    ...(played.length > 0 && { challenges: played }),
+    notChecked: [...dives, LABELS, ...(isDecided ? [] : [unchecked])],
   };
+}
+
+/** A drawing may have an answer that we can't read, so a broken run is only a flaw once its author has confirmed it. */
+function afterChallenges(
+  played: readonly PlayedChallenge[],
+  before: Pick<Judgment, 'outcome' | 'reason'>,
+): Pick<Judgment, 'outcome' | 'reason'> {
+  if (before.outcome === 'flawed') return before;
+  const broken = played.find(({ outcome, isConfirmed }) => outcome === 'broke' && isConfirmed);
+  if (broken) return { outcome: 'flawed', reason: `It breaks in the challenge "${broken.title}".` };
+  const open = played.find(({ outcome }) => outcome !== 'held');
+  return open ? { outcome: 'open', reason: `The drawing shows no answer to the challenge "${open.title}".` } : before;
 }
 
 /** Once the checker has decided a responsibility, no label can earn or lose it. */

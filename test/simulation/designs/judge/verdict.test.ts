@@ -144,3 +144,31 @@ describe('a decided flow', () => {
     assert.equal(withoutReplaced({ ...BOOKING, responsibilities: undefined }).responsibilities, undefined);
   });
 });
+
+describe('the verdict on a drawing and a challenge', () => {
+  const rush = {
+    id: 'rush',
+    kind: 'load',
+    title: 'The rush',
+    situation: '',
+    numbers: {},
+    seconds: 20,
+    choices: [],
+    because: {},
+    boxes: [{ id: 'row', ask: 'Which?', by: ['database'], words: [], takes: { keyRate: 5 }, allows: { split: 10 } }],
+    traffic: [{ name: 'book', does: 'writes', words: [], rate: 20, hot: 1, reaches: ['row'], goals: { done: 3 } }],
+  };
+  const outcomeAfter = (answers) => {
+    const text = `flowchart LR\n${LABELED}`;
+    return verdictOn(text, parseAndInterpret(text), BOOKING, { confirmed: { paths: {}, answers }, challenges: [rush] })
+      .outcome;
+  };
+
+  it('is open if our reading breaks, and flawed once that is confirmed', () =>
+    assert.deepEqual([outcomeAfter({}), outcomeAfter({ 'rush.row': 'db' })], ['open', 'flawed']));
+
+  it('is sound with a mechanism that holds', () => assert.equal(outcomeAfter({ 'rush.split db': '8' }), 'sound'));
+
+  it('refuses an answer that the challenge does not take', () =>
+    assert.throws(() => outcomeAfter({ 'rush.row': 'nowhere' }), /doesn’t take "row=nowhere"/));
+});
