@@ -235,7 +235,7 @@ describe('the evidence for a responsibility', () => {
   describe('that a store evidently has', () => {
     const CACHED = `${STORED}; api --> cache`;
     says(KEEP, [
-      ['is any store if it has no operations', STORED, { db: 'browse' }, 'taken db', { operations: [] }],
+      ['is any store if it has no operations', STORED, { db: 'browse DB' }, 'taken db', { operations: [] }],
       ["leaves out another operation's store", `${STORED}; api --> db2`, { db: 'browse' }, 'taken db2'],
       ['is missing if only a cache has the words', 'users --> cache', { cache: 'orders' }, 'missing'],
       ['is unclear if we guessed that cache', 'users --> cache', { cache: { label: 'orders', ...GUESSED } }, 'unclear'],
