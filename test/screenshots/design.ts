@@ -113,6 +113,10 @@ export async function showVerdict(workbench: Workbench): Promise<void> {
   await write('Your answer', 'The CDN takes most of it, and the table is partitioned by code.');
   await estimate('100k', '6000');
   await press('Answer');
+  await write('Statements', 'shorten:\n  insert into link values (uuid(), :url)');
+  await frame.locator('.probing-reply [type=submit]').first().click();
+  await frame.getByText('That holds.').waitFor();
+  await press('Continue');
   await answerDives(frame, await coreDives('url-shortener'));
   await write('Sum up', 'We accept rough click counts from the logs of the CDN. Creation is rate-limited by account.');
   await press('Finish and get the review');

@@ -152,8 +152,42 @@ describe('statements: calls, messages and invariants', () => {
   ]);
 });
 
+describe('statements: loops and cleanup', () => {
+  const leaves = (units) => ({ invariant: `stock.units = ${units}` });
+  const FAIL = 'insert into stock (id) values (2)';
+  const CLEANUP = `finally:\n  ${TAKE}`;
+  cases([
+    ['safe', `for i in 1..3:\n  ${TAKE}`, leaves(-5)],
+    ['safe', `repeat 2 times:\n  ${TAKE}`, leaves(-3)],
+    ['safe', `for i in range(4):\n  if i = 0 continue\n  if i = 2 break\n  ${TAKE}`, leaves(-1)],
+    ['safe', `try:\n  return 200\n${CLEANUP}`, leaves(-1)],
+    ['safe', `try:\n  ${FAIL}\n${CLEANUP}`, { invariant: 'stock[1].units = -1 and failed(buy) = 1' }],
+    ['safe', `try:\n  ${FAIL}\ncatch duplicate:\n  return 409\n${CLEANUP}`, { invariant: 'stock[1].units = -1' }],
+    ['safe', `try:\n  ${READ}\n  if units = 1 retry\n${CLEANUP}`, { ...leaves(-2), faults: 'none' }],
+    ['safe', `repeat 2 times:\n  try:\n    break\n  finally:\n    ${TAKE}`, leaves(-1)],
+    [
+      'unsafe',
+      `try:\n  ${READ}\n  ${FAIL}\n${CLEANUP}`,
+      { invariant: 'stock[1].units = -1', faults: 'crash without retry' },
+    ],
+    [/1 to 5 rounds/, `repeat 100 times:\n  ${TAKE}`],
+  ]);
+});
+
+describe("statements in a product's own spelling", () => {
+  const UPDATE = 'UpdateItem stock Key {id: 1} UpdateExpression "SET units = units - 1"';
+  const REFUSE = 'on ConditionalCheckFailedException return 409';
+  cases([
+    ['safe', `${UPDATE} ConditionExpression "units > 0"\n${REFUSE}`, { setup: ITEMS }],
+    ['unsafe', `${UPDATE}\n${REFUSE}`, { setup: ITEMS }],
+    [/InnoDB is MySQL's engine/, TAKE, { setup: STOCK.replace('\n', ' ENGINE=InnoDB;\n') }],
+  ]);
+});
+
 describe('statements outside the subset', () => {
   cases([
+    [/no common table expressions/, `n = with next as (${READ})\n${TAKE}`],
+    [/nothing runs on a schedule/, READ, { setup: `${STOCK}\nsweep every 5s:\n  ${TAKE}` }],
     [/no column "unit"/, 'update stock set unit = 1'],
     [/Write :version/, `select version from stock\n${TAKE} and version = version`],
     [/"seat_id" has no value/, 'select units from stock where id = :seat_id'],

@@ -1,13 +1,14 @@
 /** Compiles the statements of an operation: its control flow here, and each command in the file for its store. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import { arrayOf } from '../../../engine/check/flows/functions.ts';
-import type { Expression, Failure, Step } from '../../../engine/check/flows/program.ts';
+import type { Expression, Failure, Label, Step } from '../../../engine/check/flows/program.ts';
 import { hasInteractiveTransactions } from '../capabilities.ts';
 import { levelOf, type Isolation } from '../stores.ts';
 import { apply, constant, OUTSIDE } from './assembly.ts';
 import { FAILURES, readCondition } from './conditions.ts';
 import { ITEM_CALL, readItemCall } from './dynamodb.ts';
 import { LAST_ERROR, type Emitter } from './emitter.ts';
+import { readLoop, type Loop } from './loops.ts';
 import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
 import { keysOf, readRedisCommand, REDIS_COMMAND } from './redis.ts';
 import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
@@ -17,6 +18,7 @@ import { compileSql } from './sql.ts';
 export type Guard = (line: number | undefined, compile: () => void) => void;
 
 export const MAX_RETRIES = 3;
+const MAX_CLEANUPS = 3;
 
 const ASSIGNMENT = /^(?:(?:let|var|const) )?\(?([:@$]?\w+(?:, ?:?\w+)*)\)? ?(:=|<-|[+-]?=)(?!=) ?(?:await )?(.+)$/i;
 const BEGIN =
@@ -25,10 +27,11 @@ const SQL = /^(?:select|insert|update|delete(?= from| \w+ where))\b/i;
 const CALL = /^(?:call|refund|charge|send)\b(?! ?[=<>+*-]|$)|^refund$/i;
 const ELSE = /^(?:else|otherwise|el(?=if)|els(?=if))/i;
 const CATCH = /^(?:catch|except)\b/i;
+const FINALLY = /^finally$/i;
+const LOOP = /^(?:for|while|loop|repeat)\b/i;
 const REFUSAL = /^\W*(?:error|fail|false|conflict|refus|reject|denied|sold|busy)/i;
 
 const HINTS: readonly (readonly [RegExp, string])[] = [
-  [/^(?:for|while|loop|repeat)\b/i, 'There are no loops. Write the statements for one row, and "retry" to start over.'],
   [/^(?:begin|start)\b/i, 'Write "begin", and maybe "read committed", "repeatable read" or "serializable".'],
   [
     /^(?:redis\W+)?(?:b?[lr]p(?:ush|op)|xadd)/i,
@@ -52,6 +55,19 @@ interface Fallible {
   caught?: { readonly kind: 'value'; value: string };
 }
 
+/** The statements of a "finally:", and where an error in them leads. */
+interface Cleanup {
+  readonly sentences: readonly Sentence[];
+  readonly handler: Label | undefined;
+}
+
+/** Where "break" and "continue" lead, and how many cleanups surround the loop. */
+interface Round {
+  readonly break: Label;
+  readonly continue: Label;
+  readonly depth: number;
+}
+
 export class Body {
   private readonly out: Emitter;
   private readonly guard: Guard;
@@ -59,6 +75,9 @@ export class Body {
   /** Each "begin", whose box is known only once a statement follows it. */
   private readonly begins: { readonly at: number; readonly step: Step; isolation: Isolation | undefined }[] = [];
   private nextIsolation: Isolation | undefined = undefined;
+  /** Those around the current statement, the outermost first. */
+  private cleanups: readonly Cleanup[] = [];
+  private round: Round | undefined = undefined;
 
   constructor(out: Emitter, guard: Guard = (_, compile) => compile()) {
     this.out = out;
@@ -96,13 +115,17 @@ export class Body {
   /** @param rest the sentences after it, from which it takes its "else" or "catch" */
   private compound(sentence: Sentence, rest: Sentence[]): void {
     const { text, children } = sentence;
+    const loop = LOOP.test(text) ? readLoop(text) : undefined;
     if (children.length === 0)
       throw new UserError(
         `Nothing follows "${text}".`,
         'Put a statement after a colon, or indent it on the next line.',
       );
     if (/^(?:if|unless|on)\b/i.test(text)) this.branch(sentence, rest);
-    else if (/^try/i.test(text)) this.tryBlock(children, rest);
+    else if (/^try/i.test(text)) this.tryWithCleanup(children, rest);
+    else if (loop) this.unroll(loop, children);
+    else if (/^finally/i.test(text))
+      throw new UserError(`"${text}" has no "try".`, 'Put it right after a "try:" block.');
     else if (CATCH.test(text)) this.branch({ ...sentence, text: `if ${text.replace(CATCH, '') || 'error'}` }, rest);
     else if (ELSE.test(text))
       throw new UserError(
@@ -184,10 +207,59 @@ export class Body {
       for (const each of this.out.moveStarts(step)) each.mishaps.push('no response');
   }
 
-  private rethrow(): void {
+  private rethrow(thrown = LAST_ERROR): void {
     this.silentStep(false);
     for (const error of FAILURES)
-      this.out.when(apply('is', LAST_ERROR, constant(error)), () => this.out.emit({ kind: 'fail', error }));
+      this.out.when(apply('is', thrown, constant(error)), () => this.out.emit({ kind: 'fail', error }));
+  }
+
+  private unroll({ variable, values }: Loop, children: readonly Sentence[]): void {
+    const { out } = this;
+    if (this.round) throw new UserError("A loop can't be inside another.", 'Write out the inner one.');
+    const after = out.label();
+    for (const value of values) {
+      const next = out.label();
+      this.round = { break: after, continue: next, depth: this.cleanups.length };
+      out.assign(variable, constant(value));
+      this.block(children);
+      out.place(next);
+    }
+    out.place(after);
+    [this.round, this.last] = [undefined, undefined];
+  }
+
+  /** A "finally:" is compiled once for each way out of its "try:". Only a crash skips it. */
+  private tryWithCleanup(children: readonly Sentence[], rest: Sentence[]): void {
+    const { out, cleanups } = this;
+    const position = rest.findIndex(({ text }) => !CATCH.test(text));
+    if (!FINALLY.test(rest[position]?.text ?? '')) return this.tryBlock(children, rest);
+    if (cleanups.length === MAX_CLEANUPS)
+      throw new UserError(`"finally" nests at most ${MAX_CLEANUPS} deep.`, 'Merge the blocks.');
+    const { children: sentences } = rest.splice(position, 1)[0]!;
+    const [outer, handler, after] = [out.handler, out.label(), out.label()];
+    [out.handler, this.cleanups] = [handler, [...cleanups, { sentences, handler: outer }]];
+    this.tryBlock(children, rest);
+    [out.handler, this.cleanups] = [outer, cleanups];
+    this.block(sentences);
+    out.emit({ kind: 'jump', to: after });
+    out.place(handler);
+    const thrown = `_thrown${out.instructions.length}`;
+    out.assign(thrown, LAST_ERROR);
+    this.block(sentences);
+    this.rethrow(out.expression(thrown));
+    out.place(after);
+    this.last = undefined;
+  }
+
+  /** Compiles the cleanups that a jump leaves, the innermost first. */
+  private cleanUp(depth = 0): void {
+    const { out, cleanups } = this;
+    const { handler, source } = out;
+    for (let level = cleanups.length - 1; level >= depth; level--) {
+      [out.handler, this.cleanups] = [cleanups[level]!.handler, cleanups.slice(0, level)];
+      this.block(cleanups[level]!.sentences);
+    }
+    [out.handler, out.source, this.cleanups] = [handler, source, cleanups];
   }
 
   private tryBlock(children: readonly Sentence[], rest: Sentence[]): void {
@@ -276,6 +348,11 @@ export class Body {
       out.step(box);
       this.expand(statements);
     };
+    if (/^with \w+ as\b/i.test(text))
+      throw new UserError(
+        'There are no common table expressions.',
+        'Use a subquery, as in "update job set owner = :user where id = (select id from job limit 1 for update skip locked)".',
+      );
     if (ADVISORY_LOCK.test(text) || NAMED_LOCK.test(text)) compileLock(out, text, target);
     else if (ITEM_CALL.test(text)) {
       const { table, isRead, statements } = readItemCall(out, text);
@@ -342,7 +419,10 @@ export class Body {
       )
     )
       this.retry();
-    else if (verb === 'ack' || verb === 'acknowledge' || /^commit offset/i.test(text)) {
+    else if (this.round && rest === '' && (verb === 'break' || verb === 'continue')) {
+      this.cleanUp(this.round.depth);
+      out.emit({ kind: 'jump', to: this.round[verb] });
+    } else if (verb === 'ack' || verb === 'acknowledge' || /^commit offset/i.test(text)) {
       out.step(undefined, true);
       out.emit({ kind: 'ack' });
     } else return verb === 'sleep' || verb === 'log' || verb === 'pass';
@@ -358,17 +438,22 @@ export class Body {
         `"${rest}" doesn't say whether the request succeeded.`,
         'Write a status, as in "return 200" or "return 409".',
       );
+    const stops = verb !== 'reply' && verb !== 'respond';
+    if (stops) this.cleanUp();
     // A crash can come between the last statement and the answer, even in a script.
     this.silentStep(true);
     this.out.emit({ kind: 'answer', status: constant(Number(code ?? (fails ? 500 : 200))) });
-    if (verb !== 'reply' && verb !== 'respond') this.out.emit({ kind: 'stop' });
+    if (stops) this.out.emit({ kind: 'stop' });
   }
 
   private retry(): void {
     const { out } = this;
     out.define('_retries');
     out.assign('_retries', out.expression('_retries + 1'));
-    out.when(out.expression(`_retries <= ${MAX_RETRIES}`), () => out.emit({ kind: 'restart' }));
+    out.when(out.expression(`_retries <= ${MAX_RETRIES}`), () => {
+      this.cleanUp();
+      out.emit({ kind: 'restart' });
+    });
     this.answer('return', '503');
   }
 

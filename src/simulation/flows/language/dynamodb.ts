@@ -9,6 +9,7 @@ export const ITEM_CALL =
 
 const CONDITION = /(?:^|,? )(?:only if|if|(?:with )?condition(?:[_ ]?expression)?)\b ?[:=]?/i;
 const CONSISTENT = /,? ?\(?(?:with )?(?:strongly )?consistent(?:[_ ]?read)?(?: ?[=:]? ?(true|false))?\)?/i;
+const UPDATE = /,? update_?expression ?[:=]? ?(["'])(.*?)\1/i;
 const FAIL = "if rows = 0: fail 'constraint'";
 
 /** Reads `{ id: 1, status: 'held' }`, `(id = 1)` or `where id = 1`. */
@@ -48,7 +49,7 @@ export function readItemCall({ assembly }: Emitter, text: string): ItemCall {
       `${name} is in ${assembly.boxes.label(table.box)}, which takes SQL.`,
       'Write "tables in" and the id of your DynamoDB box, or end the declaration with "in" and that id.',
     );
-  const [unconditional, stated] = splitAt(operands.replace(CONSISTENT, ''), CONDITION);
+  const [unconditional, stated] = splitAt(operands.replace(CONSISTENT, '').replace(UPDATE, ' $2'), CONDITION);
   const [before, change = ''] = splitAt(unconditional, /(?:^| )(?=(?:set|add) )/i);
   const [set, where] = splitAt(change.replace(/^add (\w+) /i, 'set $1 = coalesce($1, 0) + '), / where /i);
   // In "where id = 1 and stock > 0", what follows the key is the condition.

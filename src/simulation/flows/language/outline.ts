@@ -42,6 +42,7 @@ const CLAUSE =
 function continues(before: string, line: string): boolean {
   const bare = unquoted(before);
   if (bare.split('(').length > bare.split(')').length || /(?:,|\b(?:and|or|where|set))$/i.test(bare)) return true;
+  if (/(?:^ *|= ?)with \w+ as \(~*\)$/i.test(masked(before))) return true;
   if (/^set\b/i.test(line)) return /\bupdate(?: \w+)?$/i.test(bare);
   return /^select\b/i.test(line) ? /insert into \w+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
 }
@@ -69,7 +70,7 @@ export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
 }
 
 const VERBS =
-  'return|rollback|roll back|commit|abort|retry|goto|stop|skip|exit|raise|throw|wait|note|fail|ack|nack|call|refund|publish|enqueue|select|insert|update|delete|begin|unlock|release|redis|del|set|incr|decr|incrby|decrby|expire|reply|respond';
+  'return|rollback|roll back|commit|abort|retry|break|continue|goto|stop|skip|exit|raise|throw|wait|note|fail|ack|nack|call|refund|publish|enqueue|select|insert|update|delete|begin|unlock|release|redis|del|set|incr|decr|incrby|decrby|expire|reply|respond';
 
 /** A verb isn't one where a condition goes on, as in "if update failed". */
 const VERB = `(?:${VERBS})\\b(?! ?(?:[=<>!:]|fail|succe|is\\b|time[ds]|decl|affected|matched))`;
@@ -85,10 +86,10 @@ const POSTFIX = /^((?:return|retry|rollback)\b[^;]*?) ((?:if|unless) .+)$/i;
 
 /** The statements that have a block. */
 export const OPENER =
-  /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:dynamo\w*[ .])?transact\w*|on (?:error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
+  /^(?:if|unless|else|elif|elsif|otherwise|try|catch|except|finally|for|while|loop|repeat|atomic(?:ally)?|(?:redis )?(?:lua|script|eval)|(?:dynamo\w*[ .])?transact\w*|on (?:ConditionalCheckFailed\w*|TransactionCanceled\w*|error|conflict|duplicate|unique|fail\w*|serialization|deadlock|decline\w*|timeout))\b(?! *=)/i;
 
-const ALTERNATIVE = /^(?:else|elif|elsif|otherwise|catch|except)\b/i;
-const END = /^(?:\}|end(?: ?(?:if|try))?|fi)$/i;
+const ALTERNATIVE = /^(?:else|elif|elsif|otherwise|catch|except|finally)\b/i;
+const END = /^(?:\}|end(?: ?(?:if|try|for))?|fi)$/i;
 
 /** What follows a condition on its line belongs to it. */
 function sentencesOf(written: string, line: number | undefined): Sentence[] {

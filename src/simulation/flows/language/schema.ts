@@ -3,6 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { FUNCTIONS, type Value } from '../../../engine/check/flows/functions.ts';
 import type { Expression, Table } from '../../../engine/check/flows/program.ts';
 import { can } from '../capabilities.ts';
+import { isMySql } from '../stores.ts';
 import { apply, constant } from './assembly.ts';
 import type { Emitter } from './emitter.ts';
 import { columnOf, type Parser } from './expressions.ts';
@@ -39,6 +40,11 @@ export function declare(out: Emitter, written: string): void {
   if (kind === 'table') tokens.enclosed(() => tokens.list(() => addPart(parser, table, out)));
   else if (kind === 'alter table') tokens.list(() => tokens.expect('add column', 'add') && addPart(parser, table, out));
   else addIndex(parser, table, kind === 'unique index' ? 'unique' : 'index');
+  if (tokens.take('engine = innodb') && !isMySql(out.assembly.boxes.get(table.box)!))
+    throw new UserError(
+      `InnoDB is MySQL's engine, but ${table.name} is in ${out.assembly.boxes.label(table.box)}.`,
+      'Put "MySQL" in the label of that box.',
+    );
   tokens.end();
   const key = table.key.length === 1 ? table.defaults[table.key[0]!] : undefined;
   if (key?.kind === 'value' && key.value === null) table.defaults[table.key[0]!] = { kind: 'serial', table };

@@ -21,13 +21,22 @@ export interface Sections {
 }
 
 const HOME = /^tables in /i;
-const NO_HEADING = /^(?:begin|for|while|loop|repeat)\b/i;
+const NO_HEADING = /^begin\b/i;
+
+/** Whether a "finally:" belongs to a "try:" of the operation. At the level of the headings, it begins invariants. */
+function endsTry(source: SourceLine, operation: Section | undefined, headingIndent: number): boolean {
+  const indent = indentOf(source);
+  if (!/^ *finally:/i.test(source.text) || indent <= headingIndent) return false;
+  const opener = operation?.body.findLast((each) => indentOf(each) <= indent);
+  return opener !== undefined && indentOf(opener) === indent && /^ *(?:try|catch|except)\b/i.test(opener.text);
+}
 
 export function sectionsOf(lines: readonly SourceLine[]): Sections {
   const sections: Sections = { declarations: [], homes: [], preamble: [], operations: [], invariants: [] };
   let body = sections.preamble;
   /** A "finally:" whose conditions follow on lines of their own. */
   let list: SourceLine | undefined;
+  let headingIndent = 0;
   for (const source of joined(lines)) {
     const [text, { line }] = [source.text.trim(), source];
     const [head, inline] = splitAt(text, /:(?: |$)/);
@@ -35,12 +44,14 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
       inline === '' || (inline !== undefined && /^(?!redis)\w+(?:\(~*\))?(?: x\d)?$|^consumer /i.test(masked(head)));
     if (list && indentOf(source) <= indentOf(list)) list = undefined;
     if (list) sections.invariants.push({ text: `${list.text.trim()} ${text}`, line });
+    else if (endsTry(source, sections.operations.at(-1), headingIndent)) body.push(source);
     else if (INVARIANT.test(text) && inline === '') list = source;
     else if (INVARIANT.test(text)) sections.invariants.push({ text, line });
     else if (HOME.test(text)) sections.homes.push({ text: text.replace(HOME, ''), line });
     else if (DECLARATION.test(text)) sections.declarations.push({ text, line });
     else if (isHeading && !OPENER.test(head) && !NO_HEADING.test(head)) {
       const isSetup = /^(?:setup|init|initially)$/i.test(head);
+      headingIndent = indentOf(source);
       body = isSetup ? sections.preamble : [];
       if (!isSetup) sections.operations.push({ text: head, line, body });
       if (inline) body.push({ text: inline, line });
@@ -67,6 +78,11 @@ export interface Heading {
 const FORM = 'pay(amount = 10 | 20) x2 on api:';
 
 export function readHeading(out: Emitter, written: string): Heading {
+  if (/\bevery (?:\d|second|minute|hour|day)/i.test(written))
+    throw new UserError(
+      'A flow has no clock, so nothing runs on a schedule.',
+      'Write "sweep:" for one run at any time, "sweep, afterward:" for one at the end, or "consumer of outbox:" for a relay.',
+    );
   let rest = written;
   const take = (pattern: RegExp): string | undefined => {
     const match = pattern.exec(rest);
