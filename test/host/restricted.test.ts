@@ -64,7 +64,7 @@ describe('Restricted Mode', () => {
       [...results.values()].map(({ state }) => state),
       ['errored'],
     );
-    assert.equal(message, 'This runs code of the workspace. Trust this workspace first.');
+    assert.equal(message, 'This runs code from the workspace. Trust this workspace first.');
     assert.equal(await exists(vscode.Uri.joinPath(workspaceFolder(), 'started')), false);
   });
 

@@ -95,7 +95,7 @@ describe('a read-only workspace', () => {
     await answering(
       'showWorkspaceFolderPick',
       () => folder,
-      () => assert.rejects(exercises.start(DOUBLE), /"read-only" is read-only.*Open a folder that can be written to/),
+      () => assert.rejects(exercises.start(DOUBLE), /"read-only" is read-only.*Open a writable folder/),
     );
   });
 

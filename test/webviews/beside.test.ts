@@ -25,7 +25,7 @@ describe('a simulation beside another one, in its panel', () => {
     const kind = simulationPanel(services);
     await open({ found: { headline: 'A run.', details: [], session: (await sessionAt(400_000, 'raft')).save() } });
     for (const name of ['Same faults in…', /^Multi-Paxos/]) await panels[0]!.button(name).click();
-    await panels[0]!.button(/^Keep in time with/).waitFor();
+    await panels[0]!.button(/^Keep in sync with/).waitFor();
     return [panels[0]!, panels[1]!];
   }
 

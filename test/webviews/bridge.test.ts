@@ -170,7 +170,7 @@ describe('the bridge', () => {
 
   it("reports an extension that doesn't answer, or has another version", async () => {
     await page.clock.runFor(10_001);
-    assert.match(await fault(), /does not answer/);
+    assert.match(await fault(), /is not responding/);
     await receive({ ...FIRST, version: PROTOCOL_VERSION + 1 });
     assert.equal(await state(), null);
     assert.match(await fault(), /another version/);

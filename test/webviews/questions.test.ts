@@ -107,7 +107,7 @@ describe('the question panel', () => {
       const up = page.getByRole('button', { name: `Move up: ${item}` });
       for (let at = (await items()).indexOf(item); at > place; at--) {
         await up.press('Enter');
-        await says(`Moved to place ${at} of 4.`);
+        await says(`Moved to position ${at} of 4.`);
         assert.equal(await up.evaluate((element) => element.matches(':focus')), true);
       }
     }

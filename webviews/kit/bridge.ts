@@ -117,7 +117,7 @@ class Connection<C extends PanelContract> implements Bridge<C> {
     });
     setTimeout(() => {
       if (this.state.value === null && this.fault.value === null) {
-        this.fault.value = 'The extension does not answer. Close this panel and open it again.';
+        this.fault.value = 'The extension is not responding. Close this panel and open it again.';
       }
     }, READY_TIMEOUT_MS);
     const brought = this.broughtState();

@@ -48,7 +48,7 @@ export function Diagram({ source, alternative, drawing }: DiagramProps) {
       <figcaption>
         <details>
           <summary>The diagram in words</summary>
-          <p>{alternative === '' ? 'Its author has not described it.' : alternative}</p>
+          <p>{alternative === '' ? 'It has no description.' : alternative}</p>
           {outcome.value.kind === 'failed' ? null : <Source source={source} />}
         </details>
       </figcaption>
@@ -87,7 +87,7 @@ function View({ picture, alternative }: { readonly picture: Picture; readonly al
         src={url}
         width={width}
         height={height}
-        alt={alternative === '' ? 'A diagram that its author has not described.' : alternative}
+        alt={alternative === '' ? 'A diagram without a description.' : alternative}
         style={{ minWidth: `${width * smallestScale}px` }}
       />
     </Scroller>

@@ -50,7 +50,7 @@ function Placement({ place, rightPlace }: { readonly place: number; readonly rig
   return (
     <p class="order-placement">
       <span aria-hidden="true">{place === rightPlace ? '✓' : '✗'}</span>{' '}
-      {place === rightPlace ? 'In its place' : `Belongs in place ${rightPlace + 1}`}
+      {place === rightPlace ? 'Correct position' : `Belongs in position ${rightPlace + 1}`}
     </p>
   );
 }
@@ -79,7 +79,7 @@ function Sorter({ options, order, announce }: SorterProps) {
     if (to < 0 || to >= order.value.length || from === to) return;
     pressed.current = button;
     order.value = moved(order.value, from, to);
-    announce(`Moved to place ${to + 1} of ${order.value.length}.`);
+    announce(`Moved to position ${to + 1} of ${order.value.length}.`);
   };
 
   return (

@@ -22,7 +22,7 @@ export function Findings({ findings: { problems, questions } }: Required<Pick<Qu
     );
   return (
     <>
-      {section("Problems in your drawing, with which the answer doesn't count as right", problems)}
+      {section('Problems in your drawing that make the answer incorrect', problems)}
       {section('What an interviewer would ask about your drawing', questions)}
     </>
   );

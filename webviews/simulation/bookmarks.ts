@@ -16,7 +16,7 @@ export function addBookmark(model: SimulationModel): void {
     const here = { branch, ...cursor, label: labelOf(view) };
     const known = notebook.bookmarks.find((bookmark) => isSameMoment(bookmark, here));
     said = known
-      ? `There is a bookmark here already: “${known.label}”.`
+      ? `There is already a bookmark here: “${known.label}”.`
       : `A bookmark is set here: “${here.label}”. It is kept under Branches.`;
     return known ? notebook : { ...notebook, bookmarks: [...notebook.bookmarks, here] };
   });

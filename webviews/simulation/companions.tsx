@@ -17,7 +17,7 @@ export function Companions({ model }: { readonly model: SimulationModel }) {
         title={PURPOSE}
         onClick={() => model.keepInTime(!inTime)}
       >
-        {`Keep in time with ${titles.map((title) => `“${title}”`).join(', ')}`}
+        {`Keep in sync with ${titles.map((title) => `“${title}”`).join(', ')}`}
       </button>
       <span role="status" class="muted small">
         {remark ?? (inTime ? 'Time, faults and commands are in sync.' : 'The panels are not in sync.')}

@@ -12,8 +12,8 @@ export function FinderBar({ model }: { readonly model: SimulationModel }) {
       <span class="small muted">Step to</span>
       <Button
         appearance="icon"
-        aria-label="Previous such event"
-        title="Previous such event (Shift+E)"
+        aria-label="Previous matching event"
+        title="Previous matching event (Shift+E)"
         onClick={() => void finder.find('back')}
       >
         <StepBackIcon />
@@ -41,8 +41,8 @@ export function FinderBar({ model }: { readonly model: SimulationModel }) {
       </select>
       <Button
         appearance="icon"
-        aria-label="Next such event"
-        title="Next such event (E)"
+        aria-label="Next matching event"
+        title="Next matching event (E)"
         onClick={() => void finder.find('on')}
       >
         <StepForwardIcon />

@@ -64,7 +64,7 @@ const LIMITS: readonly ParameterView[] = [
 
 const SEED: ParameterView = {
   name: 'seed',
-  label: 'Seed of the walks',
+  label: 'Random walk seed',
   description: 'A different seed gives different walks.',
   unit: 'seed',
   minimum: 0,

@@ -225,7 +225,7 @@ function Settings({ model, target, title, others, more, children }: SettingsProp
             <Setting key={number.name} model={model} target={target} number={number} />
           ))}
           {others.length > 0 && (
-            <p class="muted">Values in italics are our assumptions. Empty a field to get ours back.</p>
+            <p class="muted">Values in italics are our assumptions. Clear a field to restore its default.</p>
           )}
         </section>
       )}

@@ -19,7 +19,7 @@ export const SHORTCUTS: readonly (readonly [keys: string, effect: string])[] = [
   ['Ctrl+Z, Ctrl+Shift+Z', 'Undo, redo'],
   ['+, −, 0', 'Zoom in, zoom out, fit'],
   ['Space+drag, or the wheel', 'Pan. With Ctrl, the wheel zooms'],
-  ['Shift+F10 or right-click', 'Open the menu of the selection'],
+  ['Shift+F10 or right-click', 'Open the context menu'],
 ];
 
 const STEP = 16;

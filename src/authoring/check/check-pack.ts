@@ -92,7 +92,7 @@ export async function checkPack(files: PackFiles, options: CheckOptions): Promis
   const unreadable = await unreadableIn(files);
   for (const { file, message } of unreadable) {
     if (!problems.some((problem) => problem.file === file))
-      report(file, FILE_START, message, `Save it as a text in UTF-8 of at most ${LARGEST_FILE / 1024} KB.`);
+      report(file, FILE_START, message, `Save it as UTF-8 text of at most ${LARGEST_FILE / 1024} KB.`);
   }
   if (unreadable.length === 0) await run(files, result.pack, options, report);
   return problems.sort(byPlace);

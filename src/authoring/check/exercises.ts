@@ -94,7 +94,7 @@ class CheckedExercise {
         'starter',
         ['files'],
         `The starter can't be judged: ${broken.message}`,
-        'Let it do too little rather than break, so that learners see which cases are left to do.',
+        'Make it incomplete rather than broken, so that learners see which cases are left to do.',
       );
     } else if (failuresIn(verdict).length === 0) {
       await this.tellAt(
@@ -136,7 +136,7 @@ class CheckedExercise {
       await this.tellAt(
         ['cases', position, 'id'],
         `The starter already passes the case "${id}".`,
-        'Sharpen the case. If it guards what works from the start, add "starterPasses": true to it.',
+        'Strengthen the case. If it guards what works from the start, add "starterPasses": true to it.',
       );
     else if (!passes && starterPasses)
       await this.tellAt(
@@ -169,13 +169,13 @@ class CheckedExercise {
       await this.tellAt(
         path,
         `The mutant "${name}" passes the case "${failsCase}".`,
-        'Sharpen the case until it finds the bug, or name the case that does.',
+        'Strengthen the case until it finds the bug, or name the case that does.',
       );
     else
       await this.tellAt(
         path,
-        `The mutant "${name}" breaks off in the case "${failsCase}": ${result.message}`,
-        'Let the mutant have one bug that the case can tell, and nothing that ends the run.',
+        `The mutant "${name}" aborts in the case "${failsCase}": ${result.message}`,
+        'Give the mutant one bug that the case can detect, and nothing that ends the run.',
       );
   }
 

@@ -58,7 +58,7 @@ export class CheckedLanguage {
         'starter',
         broken.location,
         `${who} can't be judged: ${broken.message}`,
-        'Let it do too little rather than break, so that learners see which cases are left to do.',
+        'Make it incomplete rather than broken, so that learners see which cases are left to do.',
       );
     if (cases.every(({ state }) => state === 'passed'))
       return this.tellIn('starter', undefined, `${who} passes every case.`, 'Leave something to do in it.');
@@ -69,7 +69,7 @@ export class CheckedLanguage {
           'starter',
           undefined,
           `${who} already passes the case "${id}".`,
-          'Leave as much to do in it as in TypeScript, or sharpen the case.',
+          'Leave as much to do in it as in TypeScript, or strengthen the case.',
         );
       else if (state !== 'passed' && starterPasses)
         this.tellIn(
@@ -117,13 +117,13 @@ export class CheckedLanguage {
       result.state === 'passed'
         ? [
             `${who} passes the case "${failsCase}".`,
-            'Give it the bug that exercise.json describes, or sharpen the case until it finds that bug.',
+            'Give it the bug that exercise.json describes, or strengthen the case until it finds that bug.',
           ]
         : [
             outcome.kind === 'compile-error' || outcome.kind === 'missing-export'
               ? `${who} can't be run: ${result.message}`
-              : `${who} breaks off in the case "${failsCase}": ${result.message}`,
-            'Let the mutant have one bug that the case can tell, and nothing that ends the run.',
+              : `${who} aborts in the case "${failsCase}": ${result.message}`,
+            'Give the mutant one bug that the case can detect, and nothing that ends the run.',
           ];
     if (await isThere(files, joinPath(folder, patch))) this.tell(patch, FILE_START, message, remedy);
     else this.tellIn(`mutants/${name}`, result.location, message, remedy);

@@ -186,7 +186,7 @@ function judge({ scenario, claims }: Subject, tallies: readonly Tally[], report:
     tellOnce(
       claim,
       `"${what}" can't be decided: the search takes too long.`,
-      'Let less happen in the scenario, or claim less.',
+      'Shorten the scenario, or weaken the claim.',
     );
   for (const { start, message, isFailure } of unshownIn(text, tallies))
     if (isFailure) report(file, placeOf(positionOf(text, start)), message, 'Correct the word.');

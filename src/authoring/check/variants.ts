@@ -42,14 +42,14 @@ function misplaced(text: string): readonly Mistake[] {
         return {
           offset,
           message: 'This variant has nothing to replace.',
-          remedy: 'Move it behind the sentence, table cell or code block that it replaces.',
+          remedy: 'Move it after the sentence, table cell or code block that it replaces.',
         };
       const repeated = languages.find((id) => variants.slice(0, position).some((each) => each.languages.includes(id)));
       if (repeated === undefined) return [];
       return {
         offset,
         message: `This statement already has a variant for "${repeated}".`,
-        remedy: 'Join the two, or move this one behind the statement that it replaces.',
+        remedy: 'Join the two, or move this one after the statement that it replaces.',
       };
     }),
   );

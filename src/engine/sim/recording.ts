@@ -67,8 +67,8 @@ export function describeDeviation({ same, other, sameUntil, otherBy }: Deviation
       : `It was recorded by version ${engine} of the engine, and this is version ${ENGINE_VERSION}. `;
   if (other === same)
     return `${versions}It is the same for ${same} events, up to ${seconds(sameUntil)}, and then continues in one case and ends in the other.`;
-  if (same === 0) return `${versions}It is another run from its first ${other} events on.`;
-  return `${versions}It is the same for ${same} events, up to ${seconds(sameUntil)}; one of the next ${other - same}, up to ${seconds(otherBy)}, is another.`;
+  if (same === 0) return `${versions}It differs within its first ${other} events.`;
+  return `${versions}It is the same for ${same} events, up to ${seconds(sameUntil)}; one of the next ${other - same}, up to ${seconds(otherBy)}, differs.`;
 }
 
 function deviation(trace: TraceView, same: EventId, other: EventId): Deviation {

@@ -6,7 +6,7 @@ import { UsageError } from './usage-error.ts';
 
 const REFERENCE_USAGE = `usage: dsim reference [NAME]
 
-  NAME             a type or a function, such as Context, context.send, t.compare or t.expect;
+  NAME             a type or a function, such as Context, context.send, t.histories or t.expect;
                    without it, everything is listed
   --help           prints this help
 

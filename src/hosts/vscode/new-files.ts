@@ -31,7 +31,7 @@ export async function chooseWorkspaceFolder(
   const [only] = folders;
   const folder = folders.length === 1 ? only : await window.showWorkspaceFolderPick({ placeHolder: which });
   if (folder && workspace.fs.isWritableFileSystem(folder.uri.scheme) === false) {
-    throw new UserError(l10n.t('"{0}" is read-only. Open a folder that can be written to.', folder.name));
+    throw new UserError(l10n.t('"{0}" is read-only. Open a writable folder.', folder.name));
   }
   return folder;
 }

@@ -26,13 +26,13 @@ describe('the check of variants for other languages', () => {
 
   it('finds a variant that follows no statement', async () => {
     assert.deepEqual(await problemsIn('<!-- go: 1. -->One.'), [
-      'e/README.md:1:1 This variant has nothing to replace. Move it behind the sentence, table cell or code block that it replaces.',
+      'e/README.md:1:1 This variant has nothing to replace. Move it after the sentence, table cell or code block that it replaces.',
     ]);
   });
 
   it('finds two variants of a statement for one language', async () => {
     assert.deepEqual(await problemsIn('One.<!-- java, go: 1. -->\n<!-- go: 2. -->'), [
-      'e/README.md:2:1 This statement already has a variant for "go". Join the two, or move this one behind the statement that it replaces.',
+      'e/README.md:2:1 This statement already has a variant for "go". Join the two, or move this one after the statement that it replaces.',
     ]);
   });
 });

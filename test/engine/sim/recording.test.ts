@@ -55,9 +55,9 @@ describe('a recording', () => {
       describeDeviation({ ...deviation, ...changes }, version);
     const same = 'It is the same for 3000 events, up to 1.204 s';
     const versions = `It was recorded by version 99 of the engine, and this is version ${ENGINE_VERSION}.`;
-    assert.equal(told({}), `${same}; one of the next 1000, up to 1.500 s, is another.`);
+    assert.equal(told({}), `${same}; one of the next 1000, up to 1.500 s, differs.`);
     assert.equal(told({}, 99), `${versions} ${told({})}`);
     assert.equal(told({ other: 3_000 }), `${same}, and then continues in one case and ends in the other.`);
-    assert.equal(told({ same: 0 }), 'It is another run from its first 4000 events on.');
+    assert.equal(told({ same: 0 }), 'It differs within its first 4000 events.');
   });
 });

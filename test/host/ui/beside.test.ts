@@ -41,7 +41,7 @@ describe('two simulations side by side in a window', () => {
     await workbench.reload();
     const [raft, paxos] = [await drawn(workbench, RAFT), await drawn(workbench, MULTI_PAXOS)];
     assert.deepEqual([await moment(raft), await moment(paxos)], [before, before]);
-    await raft.getByRole('button', { name: `Keep in time with “${MULTI_PAXOS}”`, pressed: true }).waitFor();
+    await raft.getByRole('button', { name: `Keep in sync with “${MULTI_PAXOS}”`, pressed: true }).waitFor();
     await press(raft, 'Step forward', 6);
     await shows(paxos, await moment(raft));
   });
@@ -50,7 +50,7 @@ describe('two simulations side by side in a window', () => {
     const raft = await drawn(workbench, RAFT);
     await workbench.page.getByRole('tab', { name: MULTI_PAXOS }).click();
     await workbench.command('View: Close Editor');
-    await raft.getByRole('button', { name: /^Keep in time with/ }).waitFor({ state: 'detached' });
+    await raft.getByRole('button', { name: /^Keep in sync with/ }).waitFor({ state: 'detached' });
     await press(raft, 'Step forward', 1);
   });
 });

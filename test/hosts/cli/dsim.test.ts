@@ -202,7 +202,7 @@ describe('dsim run', () => {
     assert.match(printed, /FAILED with 3 of 3 seeds/);
     assert.equal(
       complaints,
-      "The run with seed 3 can't be saved: EROFS: read-only file system, open 'fails.dsim-run.json'. Name a file that can be written with --run.",
+      "The run with seed 3 can't be saved: EROFS: read-only file system, open 'fails.dsim-run.json'. Pass a writable path to --run.",
     );
   });
 

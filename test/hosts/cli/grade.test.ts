@@ -120,9 +120,9 @@ describe('dsim grade', () => {
         ...(written['csv']!.match(/77\d/g) ?? []),
       ];
     };
-    const teams = "These are Moodle's folders of teams";
+    const teams = "These are Moodle's group folders";
     assert.deepEqual(await pages(['Owls_771']), [
-      'The folders in p are for single students',
+      'The folders in p are for individual students',
       'p/Owls_771_assignsubmission_file/Owls.md',
       '771',
     ]);

@@ -206,9 +206,9 @@ describe('the assembled extension', () => {
     fake.panels[0]?.dispose();
     await open();
     assert.equal(await stepOf(fake.panels[1]), 42);
-    assert.match(fake.shown.at(-1) ?? '', /is as it was when you closed it\./);
+    assert.match(fake.shown.at(-1) ?? '', /continues where you left off\./);
     fake.panels[1]?.dispose();
-    fake.answers.message = 'Start Afresh';
+    fake.answers.message = 'Start Over';
     await open();
     const asItWas = fake.panels[2]?.webview.html;
     await until(() => fake.panels[2]?.webview.html !== asItWas, 'the page is loaded again');

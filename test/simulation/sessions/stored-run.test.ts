@@ -129,7 +129,7 @@ describe('a stored run', () => {
       const { deviation, session: again } = await replayRun(stored);
       assert.match(
         deviation ?? '',
-        /^“crash n2 at .*” is not the run that was stored\. It is (the same for \d+ events, up to|another run from its first)/,
+        /^“crash n2 at .*” is not the run that was stored\. It (is the same for \d+ events, up to|differs within its first)/,
       );
       assert.equal((await again.snapshot()).branches.length, 2);
     });
@@ -164,7 +164,7 @@ describe('a stored run', () => {
       const other = changed(stored, (copy) => copy.fingerprints[0]?.hashes.fill('0'.repeat(16)));
       assert.match(
         (await replayRun(other)).deviation ?? '',
-        /“first run” is not the run that was stored\. It was recorded by version 99 of the engine, and this is version 3\. It is another run from its first \d+ events on\./,
+        /“first run” is not the run that was stored\. It was recorded by version 99 of the engine, and this is version 3\. It differs within its first \d+ events\./,
       );
     });
   });

@@ -22,7 +22,7 @@ const WHOLE: readonly Sequence[] = [
   // By keyboard, a dialog asks for the sides.
   [['Cut', /^(Stop drawing|Cancel)$/], count('dialog, .stage-drawing')],
   [['Step back', 'Step forward', 'Go to the start', 'Go to the latest step'], ({ step }) => step()],
-  [['Previous such event', 'Next such event'], ({ step }) => step()],
+  [['Previous matching event', 'Next matching event'], ({ step }) => step()],
   [['Play', 'Pause'], ({ button }) => button('Pause').count()],
   [['Send'], ({ page }) => page.locator('.now-title').textContent()],
   [[/^Election Safety/], ({ page }) => page.getByRole('tab', { name: 'Properties', selected: true }).count()],

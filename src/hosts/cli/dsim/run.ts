@@ -167,9 +167,7 @@ async function explain(
     context.writeFile(runFile, JSON.stringify(found.stored));
   } catch (error) {
     // The results matter more than this file, so the command continues.
-    context.complain(
-      `The run with seed ${seed} can't be saved: ${messageOf(error)}. Name a file that can be written with --run.`,
-    );
+    context.complain(`The run with seed ${seed} can't be saved: ${messageOf(error)}. Pass a writable path to --run.`);
     return told;
   }
   return { ...told, run: { seed, file: runFile, shrinking: found.shrinking } };

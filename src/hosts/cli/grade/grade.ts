@@ -101,7 +101,7 @@ export async function grade(args: readonly string[], context: CommandContext): P
   const submissions = values.only ? chosen(all, values.only) : all;
   if (submissions.some(({ code }) => typeof code !== 'string' && code.language))
     context.complain(
-      "Submissions in Python, Java and Go run with your permissions on this machine. Grade those of people whom you don't trust in a container: docs/class.md shows how.",
+      'Submissions in Python, Java and Go run with your permissions on this machine. Grade untrusted code in a container: docs/teaching/class.md shows how.',
     );
   const stopping = new AbortController();
   const forget = context.onInterrupt(() => stopping.abort());
@@ -148,12 +148,12 @@ function withoutTeamNumbers(
   if (!teams && !lookLikeTeams(submissions)) {
     if (feedback !== undefined)
       complain(
-        `The folders in ${feedback} are for single students. If this Moodle assignment is for groups, don't upload them, because pages would reach the wrong students: delete them, and grade again with --teams.`,
+        `The folders in ${feedback} are for individual students. If this Moodle assignment is for groups, don't upload them, because pages would reach the wrong students: delete them, and grade again with --teams.`,
       );
     return submissions;
   }
   complain(
-    "These are Moodle's folders of teams. Moodle takes grades and feedback back only by student, so the results have no ids, and the pages aren't in folders to upload. Attach each page to its team in Moodle's grader.",
+    "These are Moodle's group folders. Moodle takes grades and feedback back only by student, so the results have no ids, and the pages aren't in folders to upload. Attach each page to its team in Moodle's grader.",
   );
   return submissions.map((submission) => ({ ...submission, id: undefined, folder: undefined }));
 }

@@ -24,7 +24,7 @@ export async function checkStore(
   context: CommandContext,
 ): Promise<number> {
   const out = wanted ?? unusedName();
-  if (existsSync(out)) throw new UsageError(`${out} exists already. Name a new folder with --out.`);
+  if (existsSync(out)) throw new UsageError(`${out} already exists. Name a new folder with --out.`);
   const scenario = scenarioOf(groups);
   context.print(
     `For ${CHECK_SECONDS} s, clients read and write while servers are cut off and killed${groups > 1 ? ', and shards move' : ''}…`,

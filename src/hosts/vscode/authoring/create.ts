@@ -34,7 +34,7 @@ export async function newPack(services: AuthoringServices): Promise<vscode.Uri |
     );
   const workspaceFolder = await chooseWorkspaceFolder(vscode, {
     missing: l10n.t('New packs are created in your workspace. Open a folder first.'),
-    which: l10n.t('The folder in which the pack is created'),
+    which: l10n.t('Choose a folder for the new pack'),
   });
   if (!workspaceFolder) return undefined;
   if (workspaceFolder.uri.scheme !== 'file')

@@ -41,6 +41,6 @@ function diagnostic(vscode: VsCode, { file, line, column, message, remedy }: Pac
   const range = new vscode.Range(line - 1, column - 1, line - 1, Number.MAX_SAFE_INTEGER);
   const found = new vscode.Diagnostic(range, `${message} ${remedy}`, vscode.DiagnosticSeverity.Error);
   found.source = 'Distributed Systems Mastery';
-  found.code = { value: vscode.l10n.t('How it is written'), target: linkTo(vscode, pageFor(file)) };
+  found.code = { value: vscode.l10n.t('Format reference'), target: linkTo(vscode, pageFor(file)) };
   return found;
 }

@@ -38,14 +38,14 @@ function askDate({ window, l10n }: VsCode, progress: ProgressService): Thenable<
     prompt:
       before === undefined
         ? l10n.t("You'll get a plan up to that day, and see everything once more before it.")
-        : l10n.t('Clear the field if there is no interview anymore.'),
+        : l10n.t('Clear the field to remove the date.'),
     placeHolder: l10n.t('Year, month and day, such as 2027-01-15'),
     value: before ?? '',
     validateInput: (text) => {
       if (text.trim() === '') return undefined;
       const day = noonOf(text);
-      if (day === undefined) return l10n.t('Write the year, the month and the day, such as 2027-01-15.');
-      return daysUntil(day, progress.clock()) < 0 ? l10n.t('This day has passed.') : undefined;
+      if (day === undefined) return l10n.t('Enter a date such as 2027-01-15.');
+      return daysUntil(day, progress.clock()) < 0 ? l10n.t('That date is in the past.') : undefined;
     },
   });
 }

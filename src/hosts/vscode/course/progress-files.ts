@@ -69,7 +69,7 @@ export class ProgressFiles {
     if (read === 'damaged')
       throw new UserError(
         l10n.t(
-          '"{0}" is damaged: its JSON is incomplete. Export your progress again where it comes from. Nothing was changed.',
+          '"{0}" is damaged: its JSON is incomplete. Export it again from the original editor. Nothing was changed.',
           nameOf(file),
         ),
       );

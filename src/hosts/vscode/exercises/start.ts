@@ -45,7 +45,7 @@ export async function startExercise(services: StartServices, original: FoundExer
   const { vscode, copies, progress } = services;
   const workspaceFolder = await chooseWorkspaceFolder(vscode, {
     missing: vscode.l10n.t('Exercises are copied into your workspace. Open a folder first.'),
-    which: vscode.l10n.t('The folder into which the exercise is copied'),
+    which: vscode.l10n.t('Choose a folder for the exercise'),
   });
   if (!workspaceFolder) return undefined;
   const { exerciseId, packId, topicId } = original.exercise;
@@ -162,7 +162,7 @@ async function chooseForExisting(
     },
   ];
   const picked = await window.showQuickPick(items, {
-    title: l10n.t('{0} exists already', `${EXERCISES_FOLDER}/${exerciseId}`),
+    title: l10n.t('{0} already exists', `${EXERCISES_FOLDER}/${exerciseId}`),
     placeHolder: l10n.t('Your files are never overwritten. What do you want to do?'),
   });
   return picked?.choice;

@@ -228,11 +228,11 @@ export class PanelManager<C extends PanelContract, Subject> implements Disposabl
     // If only the layout was saved, there is nothing to start over. If the panel was closed again, there is nothing to
     // do.
     if (kept.saved === undefined || !this.panels.includes(panel)) return true;
-    const afresh = vscode.l10n.t('Start Afresh');
+    const afresh = vscode.l10n.t('Start Over');
     inBackground(
       vscode,
       vscode.window
-        .showInformationMessage(vscode.l10n.t('"{0}" is as it was when you closed it.', panel.title), afresh)
+        .showInformationMessage(vscode.l10n.t('"{0}" continues where you left off.', panel.title), afresh)
         .then((choice) => (choice === afresh ? this.refill(panel, undefined) : undefined)),
     );
     return true;

@@ -117,7 +117,7 @@ export class RunService implements Disposable {
       const { runs, vscode } = this.services;
       const run = runs.get(saved.recorded);
       if (run === undefined)
-        throw new UserError(vscode.l10n.t('The record of this run is gone. Run the scenario again.'));
+        throw new UserError(vscode.l10n.t('The recording of this run is no longer available. Run the scenario again.'));
       return restoreRecorded(saved, run, yieldToEventLoop);
     }
     return saved.program === undefined
@@ -189,7 +189,7 @@ export class RunService implements Disposable {
           ? vscode.l10n.t(
               'This simulation runs code that comes with its pack, and this workspace isn\'t trusted. Trust it first, with "Manage Workspace Trust".',
             )
-          : vscode.l10n.t('This runs code of the workspace. Trust this workspace first.'),
+          : vscode.l10n.t('This runs code from the workspace. Trust this workspace first.'),
       );
     await Promise.all(folders.map((folder) => saveSources(vscode, vscode.Uri.file(folder))));
     return (this.programs ??= import('../../../programs/own-code/programs.ts').then(

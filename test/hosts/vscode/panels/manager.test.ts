@@ -154,11 +154,11 @@ describe('a panel', () => {
     await closed.keep('lesson "talk"', { saved: 'half of it' });
     await assert.rejects(manager.open('talk', 1), /No loaded pack/);
     isGone = false;
-    answers.message = 'Start Afresh';
+    answers.message = 'Start Over';
     await manager.open('talk', 1);
     await settled();
     assert.equal(panels[1]?.title, 'half of it');
-    assert.deepEqual(shown, ['"half of it" is as it was when you closed it.', 'No loaded pack has it.']);
+    assert.deepEqual(shown, ['"half of it" continues where you left off.', 'No loaded pack has it.']);
   });
 });
 

@@ -57,7 +57,7 @@ describe('a scenario of the user’s own program', () => {
     assert.deepEqual(shown, [QUESTION, QUESTION]);
     Object.assign(vscode.workspace, { isTrusted: false });
     answers.message = 'Start Program';
-    const message = 'This runs code of the workspace. Trust this workspace first.';
+    const message = 'This runs code from the workspace. Trust this workspace first.';
     await assert.rejects(play('./one'), { message });
     await assert.rejects(playScenario(player, TEXT, FILE), { message });
   });

@@ -45,7 +45,7 @@ describe('a scenario’s run that can’t be repeated', () => {
     assert.equal(cursor.step, 12);
     assert.equal(properties[0]!.title, 'No id is given out twice');
     await assert.rejects(runServiceFor(createFake().vscode).restore(first), {
-      message: 'The record of this run is gone. Run the scenario again.',
+      message: 'The recording of this run is no longer available. Run the scenario again.',
     });
   });
 });
