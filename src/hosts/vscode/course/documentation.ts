@@ -31,7 +31,7 @@ export function pageFor(file: string): string {
 /** The pages in each folder of docs/. Links name a page without its folder, so they keep working when it moves. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
   learning: ['behavioral', 'designs', 'flows', 'interviews', 'languages'],
-  teaching: ['authors', 'class', 'exercise-tests', 'pages', 'simulations'],
+  teaching: ['authors', 'challenges', 'class', 'exercise-tests', 'pages', 'simulations'],
   testing: ['dsim', 'histories', 'maelstrom', 'services', 'your-system'],
 };
 
