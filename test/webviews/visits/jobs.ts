@@ -27,9 +27,9 @@ export const search = simulation(
       'fill Terms = 3; fill States = 1000; fill Time = 3600; fill Memory = 10',
       ['click Search for a violation', { search: { status: 'running', order, progress: { ...progress, seconds: 0 } } }],
       ['click Stop the search', { search: { ...ended, outcome: 'undecided', details: ['One.', 'Two.'] } }],
-      'choose Method = random walks; fill Seed = -1',
+      'choose Method = random walks; fill Random walk seed = -1',
       [
-        'fill Seed = 0; click Search for a violation',
+        'fill Random walk seed = 0; click Search for a violation',
         { search: { ...ended, order: { ...order, method: 'walk' }, outcome: 'violated', details: [], hasRun: true } },
       ],
       'click Open the run',
