@@ -28,7 +28,7 @@ describe('a recording', () => {
     const fingerprint = fingerprintOf(trace);
     const shorter = deviationOf(faultedTrace(2, 400), fingerprint);
     assert.ok(shorter && shorter.same <= faultedTrace(2, 400).length);
-    assert.match(describeDeviation(shorter, ENGINE_VERSION), /the same for|another run/);
+    assert.match(describeDeviation(shorter, ENGINE_VERSION), /the same for|differs within/);
     const atEnd = { same: trace.length, other: trace.length, sameUntil: trace.timeOf(500), otherBy: trace.timeOf(500) };
     assert.deepEqual(deviationOf(trace, { ...fingerprint, steps: 499 }), atEnd);
     assert.equal(deviationOf(trace, fingerprintOf(trace, 300)), null);
