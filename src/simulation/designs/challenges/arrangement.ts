@@ -103,10 +103,18 @@ export class Arrangement {
       return drawnUses(box, callers, this.model);
     });
     // A label may be meant for another problem, so one that doesn't apply needs no note.
-    for (const use of drawn) if (this.maxOf(use) > 0) this.use(use);
+    const fitting = drawn.filter(
+      (use) => this.maxOf(use) > 0 && (use.mechanism !== 'rate-limit' || this.mayWaitAt(use.box)),
+    );
+    for (const use of fitting) if (!Number.isNaN(use.value)) this.use(use);
     for (const { mechanism, box: id, value: typed = '' } of mechanisms) {
       const [box, value] = [this.model.components.get(id), parseAmount(mechanism, typed)];
       if (box && value !== undefined) this.use({ mechanism, box, value });
+    }
+    for (const { mechanism, box } of fitting) {
+      if (this.uses.some((use) => use.mechanism === mechanism)) continue;
+      const text = `Your drawing suggests “${MECHANISMS[mechanism].label}” for ${box.name}. With what number? Type "none" if it doesn’t apply.`;
+      for (const use of this.asking.askAmount(mechanism, box, text)) this.use(use);
     }
   }
 
@@ -116,7 +124,9 @@ export class Arrangement {
     if (use.value <= max) return;
     const reason = this.numbers.fill(this.challenge.because[use.mechanism] ?? '');
     const effect =
-      max > 0 ? `The run uses ${formatNumber(max)}.` : 'That doesn’t apply here, so the run leaves it out.';
+      max > 0
+        ? `The most that this challenge allows is ${formatNumber(max)}, so the run uses that.`
+        : 'That doesn’t apply here, so the run leaves it out.';
     this.notes.push(`${tellUse(use)}. ${effect} ${reason}`.trim());
   }
 
@@ -137,6 +147,10 @@ export class Arrangement {
       default:
         return Infinity;
     }
+  }
+
+  private mayWaitAt(box: Component): boolean {
+    return this.routes.some(({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box));
   }
 
   private scalesOut(box: Component): boolean {
@@ -160,7 +174,7 @@ export class Arrangement {
       ? this.asking.askAmount(
           'timeout',
           struck,
-          `How long does ${caller.box.name} wait for ${struck.name}? Type "none" for no timeout.`,
+          `What is the timeout on calls from ${caller.box.name} to ${struck.name}? Type "none" for no timeout.`,
         )
       : [];
   }

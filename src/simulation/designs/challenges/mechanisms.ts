@@ -43,7 +43,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     where: 'In',
     target: 'stake',
     unit: 'keys',
-    words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter'],
+    words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter', 'row per unit'],
     cost: 'Whatever needs the whole value has to visit every key.',
   },
   batch: {
@@ -63,7 +63,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     ...ANYWHERE,
     label: 'Rate limit',
     unit: 'req/s',
-    words: ['admits', 'paced'],
+    words: ['admit', 'admission', 'waiting room', 'paced', 'rate limited', 'throttled'],
     cost: 'What exceeds the rate limit waits or is rejected.',
   },
   priority: {
@@ -108,7 +108,7 @@ export function tellUse({ mechanism, box, value }: Use): string {
   return `${label} ${where.toLowerCase()} ${box.name}${unit === undefined ? '' : `: ${amount}`}`;
 }
 
-/** What the drawing states for a box, and for the calls of these boxes to it. */
+/** What the drawing states for a box, and for the calls of these boxes to it. A number that it leaves out is NaN. */
 export function drawnUses(
   box: Component,
   callers: readonly Component[],
@@ -129,24 +129,21 @@ export function drawnUses(
     breaker: calls.some(({ breaker }) => breaker),
   };
   const labelOf = ({ id }: Component): string => source?.chart.nodes.get(id)?.label ?? '';
-  const ofCalls = [
-    ...(source?.chart.edges.filter(isCall).map(({ link }) => link.label) ?? []),
-    ...callers.map(labelOf),
-  ];
+  const own = [labelOf(box), ...(source?.chart.edges.filter(isCall).map(({ link }) => link.label) ?? [])];
   return MECHANISM_IDS.flatMap((mechanism) => {
-    const labels = [labelOf(box), ...(MECHANISMS[mechanism].target === 'call' ? ofCalls : [])];
-    const value = Number(settings[mechanism] || amountIn(labels, mechanism));
-    return value >= 1 && value < Infinity ? { mechanism, box, value } : [];
+    const labels = MECHANISMS[mechanism].target === 'path' ? own : [...own, ...callers.map(labelOf)];
+    const value = settings[mechanism] ? Number(settings[mechanism]) : amountIn(labels, mechanism);
+    return value === undefined || value === Infinity ? [] : { mechanism, box, value };
   });
 }
 
 function amountIn(labels: readonly string[], mechanism: MechanismId): number | undefined {
   const { words = [], unit } = MECHANISMS[mechanism];
   const phrases = labels.flatMap((label) => label.split(/[\n;()]|, /));
-  const phrase = phrases.find((each) => affirms(clausesOf(each), words));
-  if (phrase === undefined) return undefined;
+  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase), words));
+  if (naming.length === 0) return undefined;
   if (unit === undefined) return 1;
   // In "Batch worker x4", the number counts servers.
-  const quantity = quantityIn(phrase.replace(/[x×] ?\d+/, ''));
-  return quantity && ['count', 'rate'].includes(quantity.unit) ? quantity.amount : undefined;
+  const quantities = naming.flatMap((phrase) => quantityIn(phrase.replace(/\b[x×] ?\d+/, '')) ?? []);
+  return quantities.find((each) => each.amount > 1 && ['count', 'rate'].includes(each.unit))?.amount ?? NaN;
 }

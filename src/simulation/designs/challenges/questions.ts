@@ -6,6 +6,7 @@ import {
   type Approach,
   type ChallengeOption,
   type ChallengeQuestion,
+  type MechanismId,
 } from '../../../shared/contract/challenge.ts';
 import type { Role } from '../../../shared/contract/conditions.ts';
 import { KINDS, settingsOf } from '../../../engine/designs/kinds.ts';
@@ -25,8 +26,9 @@ const REPLICATION: readonly { readonly id: Replication; readonly label: string }
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
 /** Redis is in memory, whether it's drawn as a cache or as a store. */
-export function roleIn({ kind, role }: Component): Role {
-  return kind === 'in-memory-store' ? 'cache' : role;
+export function roleIn({ kind, role, words }: Component): Role {
+  const isNamedSo = role === 'database' && affirms(words.slice(0, 1), ['redis', 'valkey', 'memcached', 'in memory']);
+  return kind === 'in-memory-store' || isNamedSo ? 'cache' : role;
 }
 
 export function optionFor(box: Component, model: DesignModel): ChallengeOption {
@@ -50,7 +52,9 @@ export class Questions {
     const all = [...model.components.values()];
     const fitting = all.filter((each) => by.includes(roleIn(each)));
     // A kind that we only guessed rules nothing out.
-    const able = all.filter((each) => fitting.includes(each) || each.kindOrigin === 'assumed');
+    const able = [
+      ...new Set([...fitting, ...all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client')]),
+    ];
     const named = words.map((word) => fitting.find((each) => affirms(each.words, [word]))).find(Boolean);
     const proposed = named ?? (fitting.length === 1 ? fitting[0] : undefined);
     const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
@@ -82,7 +86,7 @@ export class Questions {
   }
 
   /** Asks for the number of a mechanism. Empty while it is open, and for "none". */
-  askAmount(mechanism: 'servers' | 'timeout' | 'rate-limit', box: Component, text: string): readonly Use[] {
+  askAmount(mechanism: MechanismId, box: Component, text: string): readonly Use[] {
     const id = `${mechanism} ${box.id}`;
     const typed = this.answers.get(id) ?? '';
     const value = parseAmount(mechanism, typed);

@@ -3,7 +3,7 @@ import type { Approach } from '../../../shared/contract/challenge.ts';
 import type { Link } from '../../../shared/util/legs.ts';
 import { linksIn, PathFinder } from '../judge/paths.ts';
 import { affirms } from '../model/mentions.ts';
-import type { Component, DesignModel } from '../model/model.ts';
+import { holdsData, type Component, type DesignModel } from '../model/model.ts';
 import type { Traffic } from './challenge.ts';
 import { roleIn } from './questions.ts';
 
@@ -37,7 +37,7 @@ export function routeOf(
     : [];
   const stops = stopsAlong(walked.length > 0 ? walked : propose(traffic, all, goals, start, model), traffic, model);
   const needed = new Set(stops.filter(({ box }) => goals.includes(box)).flatMap(chainTo));
-  const isLookup = ({ box, caller }: Stop): boolean => isCacheFor(traffic, box) && needed.has(caller!);
+  const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
   const missed = goals.find((goal) => !stops.some(({ box }) => box === goal));
   return { traffic, stops: missed ? stops : stops.filter((stop) => needed.has(stop) || isLookup(stop)), missed };
 }
@@ -52,6 +52,11 @@ export function isCacheFor({ hitRate, cachedBy }: Traffic, box: Component): bool
   return hitRate !== undefined && (role === 'cache' || role === 'cdn') && (cachedBy?.includes(role) ?? true);
 }
 
+/** A CDN only helps requests that pass through it. */
+function isSideCache(traffic: Traffic, box: Component): boolean {
+  return box.role !== 'cdn' && isCacheFor(traffic, box);
+}
+
 function propose(
   traffic: Traffic,
   all: readonly Traffic[],
@@ -64,8 +69,8 @@ function propose(
     new PathFinder(drawing, operations[all.indexOf(traffic)]!, operations, from);
   const fromStart = finderIn(model, start);
   // "Fan-out worker" is on the way of a post, although the API has a shorter one to the same box.
-  const named = [...model.components.values()].filter(
-    (box) => passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
+  const named = [...model.components.values()].filter((box) =>
+    box.role === 'cdn' ? isCacheFor(traffic, box) : passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
   );
   const through = (via: Component, goal: Component): readonly string[] => {
     const [there, onward] = [fromStart.chainTo(via.id), finderIn(model, via).chainTo(goal.id).slice(1)];
@@ -87,7 +92,7 @@ function propose(
   const cachesOf = (id: string): readonly string[] =>
     model.connections.flatMap(({ from, to }) => {
       const box = model.components.get(to)!;
-      return from === id && isCacheFor(traffic, box) && !visits.includes(to) ? to : [];
+      return from === id && isSideCache(traffic, box) && !visits.includes(to) ? to : [];
     });
   return visits.flatMap((id, place) => (place < visits.length - 1 ? [id, ...cachesOf(id)] : id));
 }
@@ -114,8 +119,9 @@ function passesOn({ role }: Component): boolean {
   return ['server', 'gateway', 'queue', 'pub/sub'].includes(role);
 }
 
-function buffers({ role }: Component): boolean {
-  return ['queue', 'pub/sub', 'database', 'cache', 'object store'].includes(role);
+/** Whether it stores a write and answers, before anybody takes the work from there. */
+function buffers({ role, words }: Component): boolean {
+  return holdsData(role) || affirms(words.slice(0, 1), ['temporal', 'step functions', 'camunda', 'workflow engine']);
 }
 
 /** People also draw the way that data flows, which is against the way of a read. */

@@ -67,6 +67,12 @@ describe('a load on a hot key', () => {
     assertOutcome('held', hotRow({ split: 9 }), PLAIN.replace('PostgreSQL', 'PostgreSQL, split into 5 rows'));
   });
 
+  it('asks for the number of a mechanism that a label only names', () => {
+    const salted = PLAIN.replace('PostgreSQL', 'PostgreSQL, salted keys');
+    assertOutcome('unchecked', hotRow({ split: 9 }), salted);
+    assertOutcome('held', hotRow({ split: 9 }), salted, { answers: { 'split db': '8' } });
+  });
+
   it('batches only as far as the challenge allows, and says why', () => {
     const batch = using(['batch', 'db', '10']);
     assertOutcome('held', hotRow({ batch: 10 }), PLAIN, batch);
@@ -138,6 +144,7 @@ describe('the numbers of a challenge', () => {
     const reads = (more) => challengeOf([store], [traffic('view', 50, ['store'], { does: 'reads', ...more })]);
     const cached = 'u[Users] --> cdn[CDN] --> api[API] --> db[(PostgreSQL)] & r[(Redis)]';
     assertOutcome('broke', reads({}), cached, shards('1'));
+    assertOutcome('broke', reads({ hitRate: 0.9 }), `${PLAIN}\nu --> cdn[CDN] --> s[(S3)]`, shards('1'));
     assertOutcome('broke', reads({ hitRate: 0.7 }), cached, shards('1'));
     assertOutcome('held', reads({ hitRate: 0.9, cachedBy: ['cache'] }), cached, shards('1'));
     assertOutcome('broke', reads({ hitRate: 0.9, cachedBy: ['local copy'] }), cached, shards('1'));

@@ -6,11 +6,11 @@ challenges:
     title: The contest begins
     subject: Capacity
     dive: backpressure
-    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s. New machines take five minutes to start, so you have only those that are already running.
+    situation: The contest begins, and {submissions} submissions a second arrive. Each keeps one core busy for {cpu} s, and a machine has 16 cores. New machines take five minutes to start, so you have only those that are already running.
     numbers: { submissions: [200, 160, 350], cpu: [2, 3, 1.5] }
     seconds: 120
     boxes:
-      - { id: runner, ask: Which box runs the submitted code?, by: [server], words: [runner, sandbox, executor, worker], takes: { concurrency: 16, seconds: cpu } }
+      - { id: runner, ask: Which box runs the submitted code?, by: [server], words: [runner, executor, worker, sandbox], takes: { concurrency: 16, seconds: cpu } }
     traffic:
       - { name: submission, does: writes, rate: submissions, reaches: [runner], words: [submit], goals: { errors: 0.01, done: 10 } }
     because:

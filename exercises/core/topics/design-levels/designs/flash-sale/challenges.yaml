@@ -53,7 +53,7 @@ challenges:
     numbers: { orders: [400, 300], failover: [10, 15] }
     seconds: 40
     boxes:
-      - { id: record, ask: Which box has a reservation when you confirm it?, by: [database, cache, queue], words: [reservation, order, stock, inventory] }
+      - { id: record, ask: Which box has a reservation when you confirm it?, by: [database, cache, queue], words: [reservation, stock, inventory, order] }
     traffic:
       - { name: console order, does: writes, rate: orders, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }

@@ -5,15 +5,15 @@ challenges:
     title: The provider has a bad day
     subject: Slow dependencies
     dive: slow-dependency
-    situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Payments may wait or fail, but customers who are only browsing mustn't notice.
+    situation: At {payments} payments a second, the provider starts to take {slow} s for each charge. Payments may wait or fail, but the checkout page and the status of orders have to stay fast.
     numbers: { payments: [300, 500, 400], slow: [20, 15, 10] }
     seconds: 45
     threads: 2000
     boxes:
       - { id: provider, ask: Which box is the payment provider?, by: [outside service], words: [payment, stripe, psp, adyen], takes: { seconds: 0.4 } }
-      - { id: pages, ask: Which box serves the product pages?, by: [server], words: [catalog, product, shop, store, web, api] }
+      - { id: pages, ask: Which box serves the checkout page and an order's status?, by: [server], words: [checkout, order, shop, store, web, api] }
     traffic:
-      - { name: browse, does: reads, rate: 2700, reaches: [pages], words: [catalog, product], goals: { errors: 0.01, p99: 0.5 } }
+      - { name: view the order, does: reads, rate: 2700, reaches: [pages], goals: { errors: 0.01, p99: 0.5 } }
       - { name: pay, does: writes, rate: payments, mayWait: true, reaches: [provider], words: [checkout, order, charge] }
     incident: { box: provider, fault: slow, seconds: slow }
     because:
