@@ -26,8 +26,10 @@ const REPLICATION: readonly { readonly id: Replication; readonly label: string }
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
 /** Redis is in memory, whether it's drawn as a cache or as a store. */
-export function roleIn({ kind, role, words }: Component): Role {
-  const isNamedSo = role === 'database' && affirms(words.slice(0, 1), ['redis', 'valkey', 'memcached', 'in memory']);
+export function roleIn({ kind, kindOrigin, role, words }: Component): Role {
+  const isNamedSo =
+    (role === 'database' || (role === 'queue' && kindOrigin === 'assumed')) &&
+    affirms(words.slice(0, 1), ['redis', 'valkey', 'memcached', 'in memory']);
   return kind === 'in-memory-store' || isNamedSo ? 'cache' : role;
 }
 

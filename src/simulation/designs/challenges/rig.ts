@@ -10,6 +10,7 @@ import type { Component } from '../model/model.ts';
 import { drawnConcurrency, mayCopyLocally, type Arrangement } from './arrangement.ts';
 import type { Capacity } from './challenge.ts';
 import { counterId, patienceOf } from './goals.ts';
+import { roleIn } from './questions.ts';
 import { chainTo, isCacheFor, type Route, type Stop } from './routes.ts';
 
 const NEVER: Micros = SETTINGS.timeout.most;
@@ -84,11 +85,11 @@ export class Rig {
     if (stops.some(({ caller, buffer }) => caller?.box === box && buffer !== box)) return 'service';
     if (box.role === 'outside service') return 'outside-service';
     if (box.role === 'pub/sub' && this.tracksLoss) return 'pub-sub';
-    if (box.role === 'queue' || box.role === 'pub/sub') return 'queue';
+    if (['queue', 'pub/sub'].includes(roleIn(box))) return 'queue';
     const isWritten = routes.some(
       (route) => route.traffic.does === 'writes' && route.stops.some((stop) => stop.box === box),
     );
-    return isWritten && ['database', 'cache', 'object store'].includes(box.role) ? 'database' : 'service';
+    return isWritten && ['database', 'cache', 'object store'].includes(roleIn(box)) ? 'database' : 'service';
   }
 
   private unlimited(kind: Kind): Partial<Settings> {
