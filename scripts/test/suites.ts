@@ -15,7 +15,7 @@ import {
   withInstallations,
   type TestOptions,
 } from './jobs.ts';
-import { panelTestsFor } from './panel-tests.ts';
+import { panelTestsFor, VISITS } from './panel-tests.ts';
 import type { Job, Suite } from './run-suites.ts';
 import { isSweep, WHOLE_COURSE } from './sweeps.ts';
 
@@ -28,9 +28,8 @@ export interface SuiteOptions extends TestOptions {
 
 const MINUTE = 60_000;
 
-/** The scenario in test/host/scenarios.ts that the smoke suite opens, and its tests in a browser. */
+/** The scenario in test/host/scenarios.ts that the smoke suite opens. */
 const SMOKE = 'smoke';
-const SMOKE_TESTS = ['test/webviews/simulation/simulation.test.ts'];
 
 const definitions = {
   lint,
@@ -41,7 +40,8 @@ const definitions = {
   build: () => [
     toolJob(BUILD, ['scripts/build.ts', '--production', 'host', 'web', 'lab', 'webviews', 'schemas', 'tests']),
   ],
-  smoke: (options) => [...host({ ...options, scenario: SMOKE }), ...fileJobs(SMOKE_TESTS, options)],
+  smoke: (options) => host({ ...options, scenario: SMOKE }),
+  panels,
   sweeps,
   package: () => [{ ...toolJob('package', ['scripts/package.ts', '--check']), after: [BUILD] }],
   runtimes: (options) => ofBuild('test/runtimes/**/*.test.ts', 5, options),
@@ -60,8 +60,8 @@ const definitions = {
 export type SuiteName = keyof typeof definitions;
 export const suiteNames = Object.keys(definitions) as readonly SuiteName[];
 
-/** `npm test`: the rules of every layer, and a look at the real editor. */
-export const quickSuites: readonly SuiteName[] = ['lint', 'typecheck', 'unit', 'build', 'smoke'];
+/** `npm test`: the rules of every layer, a visit to every panel, and a look at the real editor. */
+export const quickSuites: readonly SuiteName[] = ['lint', 'typecheck', 'unit', 'build', 'panels', 'smoke'];
 
 /** All else that `.ci/run` runs. */
 export const integrationSuites: readonly SuiteName[] = ['spelling', 'sweeps', 'package', 'runtimes', 'host', 'browser'];
@@ -113,11 +113,17 @@ function sweeps(options: SuiteOptions): readonly Job[] {
   ];
 }
 
-/** The panels in Chromium: all that the smoke suite leaves out, or only what a change can break, freshly built. */
+/** The scripted visits to all panels. The browser suite plays them again, with their accessibility audits. */
+function panels(options: SuiteOptions): readonly Job[] {
+  const jobs = fileJobs([VISITS], { ...options, env: { DSM_AUDITS: 'none' } });
+  return jobs.map((job) => ({ ...job, name: `${job.name}, no audits` }));
+}
+
+/** The panels in Chromium: all tests, or only what a change can break, freshly built. */
 function browser(options: SuiteOptions): readonly Job[] {
   const { changed } = options;
   const tests = browserTests();
-  const chosen = changed ? panelTestsFor(changed, tests) : tests.filter((file) => !SMOKE_TESTS.includes(file));
+  const chosen = changed ? panelTestsFor(changed, tests) : tests;
   const build = changed && chosen.length > 0 ? [toolJob(BUILD, ['scripts/build.ts', 'webviews'])] : [];
   return [...build, ...fileJobs(chosen, options)];
 }

@@ -212,11 +212,19 @@ async function pageOf(panel: string, origin: string, state: unknown): Promise<st
 
 /**
  * Gives the page VS Code's API (which also turns states into JSON), and sets the theme as soon as there is a body,
- * before the panel's script runs.
+ * before the panel's script runs. It also keeps track of open requests and loaded scripts, for visits to wait on.
  */
 const asWebview = `(applyTheme, theme) => {
   if (window !== window.top) return;
-  window.acquireVsCodeApi = () => ({ postMessage: (message) => window.sendToExtension(JSON.stringify(message)), getState: () => undefined, setState: (state) => window.keepState(JSON.stringify(state)) });
+  const unanswered = (window.unanswered = new Set());
+  window.addEventListener('message', ({ data, origin }) => origin === window.origin && unanswered.delete(data?.id));
+  const postMessage = (message) => {
+    if (message.kind === 'request') unanswered.add(message.id);
+    if (message.kind === 'cancel') unanswered.delete(message.id);
+    window.sendToExtension(JSON.stringify(message));
+  };
+  window.acquireVsCodeApi = () => ({ postMessage, getState: () => undefined, setState: (state) => window.keepState(JSON.stringify(state)) });
+  document.addEventListener('load', ({ target }) => target.matches('script') && (target.dataset.loaded = ''), true);
   document.addEventListener('securitypolicyviolation', ({ effectiveDirective, blockedURI, sample }) =>
     window.reportViolation([effectiveDirective, blockedURI, sample].join(' ')));
   new MutationObserver((changes, observer) => {

@@ -4,17 +4,26 @@ import { panelOpener } from './panels.ts';
 import { branches, faults, forms, time } from './visits/controls.ts';
 import { design } from './visits/designs.ts';
 import { arrangement, cards, spaceTime, stage } from './visits/drawings.ts';
+import { project, stories } from './visits/experience.ts';
+import { controls, figure, puzzle } from './visits/figures.ts';
+import { drill, flow } from './visits/flows.ts';
+import { home } from './visits/home.ts';
 import { interview } from './visits/interview.ts';
 import { search, timing } from './visits/jobs.ts';
 import { questions } from './visits/questions.ts';
 import { lesson, plots } from './visits/reading.ts';
+import { solution } from './visits/solution.ts';
 import { guide, scene, violations } from './visits/stories.ts';
+import { calls, views } from './visits/views.ts';
 import { Visit } from './visits/visit.ts';
+import { imported, load, whiteboard } from './visits/whiteboard.ts';
 
 const SCRIPTS = {
   ...{ time, faults, forms, branches, scene, guide, violations, search, timing },
   ...{ stage, cards, arrangement, 'space-time': spaceTime },
   ...{ questions, interview, design, lesson, plots },
+  ...{ home, stories, project, figure, controls, puzzle, views, calls },
+  ...{ whiteboard, imported, load, flow, drill, solution },
 };
 
 describe('a visit to a panel', () => {

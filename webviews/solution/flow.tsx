@@ -9,7 +9,6 @@ export function Flow({ title, report }: FlowPicture) {
       <figcaption>{title}</figcaption>
       {report.example && <Sequence story={report.example} at={null} label={title} />}
       <FlowResult report={report} />
-      {report.example && <Sequence story={report.example} at={null} label="One request" />}
     </figure>
   );
 }

@@ -2,28 +2,44 @@
 
 declare global {
   interface Window {
-    shortTimers: Set<number>;
+    /** The ids of the requests that the extension has yet to answer. */
+    unanswered: Set<number>;
+    /** Runs the timers that were set for at most this many milliseconds, and returns how many there were. */
+    runTimers: (maxDelay: number) => number;
   }
 }
 
-/** Stops the clocks, and lets `outline` wait for what a panel puts off for a moment. */
+/** Stops the clocks. From now on a timer runs only when the visit says so, however slow the machine is. */
 export function prepare(): void {
   Date.now = performance.now = () => 0;
-  const { setTimeout: set, clearTimeout: clear } = window;
-  const timers = (window.shortTimers = new Set());
-  Object.assign(window, {
-    setTimeout(run: () => void, delay = 0) {
-      const id: number = set(() => (timers.delete(id), run()), delay);
-      if (delay <= 200) timers.add(id);
-      return id;
-    },
-    clearTimeout: (id: number) => (timers.delete(id), clear(id)),
-  });
+  const timers = new Map<number, { run: () => void; delay: number; repeats: boolean }>();
+  const clearRealTimer = window.clearTimeout;
+  // Negative, so that they differ from the ids of timers that are already running.
+  let lastId = 0;
+  const setter = (repeats: boolean) => (run: () => void, delay = 0) => {
+    timers.set(--lastId, { run, delay, repeats });
+    return lastId;
+  };
+  const clear = (id: number) => timers.delete(id) || clearRealTimer(id);
+  Object.assign(window, { setTimeout: setter(false), setInterval: setter(true), clearTimeout: clear, clearInterval: clear });
+  window.runTimers = (maxDelay) => {
+    const due = [...timers].filter(([, { delay }]) => delay <= maxDelay).sort(([, a], [, b]) => a.delay - b.delay);
+    for (const [id, { run, repeats }] of due) if (repeats ? timers.has(id) : timers.delete(id)) run();
+    return due.length;
+  };
+}
+
+/** Scrolls a control into view, and returns its center. Null if something else is there. */
+export function centerOf(control: Element): { x: number; y: number } | null {
+  control.scrollIntoView({ block: 'nearest', inline: 'nearest', behavior: 'instant' });
+  const { left, top, width, height } = control.getClientRects()[0]!;
+  const [x, y] = [left + width / 2, top + height / 2];
+  return control.contains(document.elementFromPoint(x, y)) ? { x, y } : null;
 }
 
 /** The control whose name is this one, or else begins like it. A name with a leading dot is a selector. */
 export function controlNamed(name: string): Element {
-  const controls = 'a, button, vscode-button, summary, input, select, textarea, [role=button], [role=option]';
+  const controls = 'a, button, vscode-button, summary, input, select, textarea, [role=button], [role=option], [role=application][aria-label], [data-box]';
   const all = [
     ...(document.querySelector('dialog') ?? document).querySelectorAll(name.startsWith('.') ? name : controls),
   ].filter((control) => control.checkVisibility());
@@ -39,11 +55,13 @@ export function controlNamed(name: string): Element {
 }
 
 /** The page as lines of text, once it has come to rest. Positions are left out, because they depend on fonts. */
-export async function outline(): Promise<readonly string[]> {
+export async function outline(showsBoard: boolean): Promise<readonly string[]> {
   const CONTROL = 'a, button, vscode-button, input, select, textarea, progress, img, [role=button]';
   const INLINE = 'span, strong, b, em, code, kbd, td, th, dt, dd, label *';
   /** An element's first class names it, and the others tell its state. These do so on their own. */
   const STATE = /outdated|complaint|changed|first$|miss$|holds|fails|^run-|^legend-(cut|changed)/;
+  const DATA = /^(chosen|direction|emphasis|fails|fate|fault|later|playing|problem|state|tone)$/;
+  const LOADING = 'head > script[src]:not([data-loaded]), .whiteboard-frame[aria-busy=true], .figure-status, .picture-placeholder.muted';
   const tidy = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
   function notesOn(element: HTMLElement): readonly string[] {
@@ -64,6 +82,9 @@ export async function outline(): Promise<readonly string[]> {
       options.map(({ text, selected, disabled }) => `${selected ? '*' : disabled ? '-' : ''}${text}`).join('|'),
       ...flags,
       ...aria,
+      ...Object.entries(element.dataset)
+        .filter(([name, value]) => DATA.test(name) && value !== 'plain')
+        .map(([name, value]) => (value === 'true' ? name : `${name} ${value}`)),
       element.getAttribute('appearance') === 'primary' && 'primary',
       element.matches('section.visually-hidden, p.visually-hidden:not([aria-live])') && 'unseen',
       ...[...element.classList]
@@ -85,13 +106,24 @@ export async function outline(): Promise<readonly string[]> {
     return `\n[on the whiteboard: ${ariaLabel}${state}]\n`;
   }
 
+  /** The words and the marked shapes of a drawing. */
+  function signsOf(drawing: Element): string {
+    const signs = [...drawing.querySelectorAll<HTMLElement>('*')].flatMap((part) => {
+      const notes = notesOn(part).join('; ');
+      const words = part.matches('text, title') ? part.textContent : '';
+      return notes === '' ? words || [] : `${words || (part.classList[0] ?? '')} {${notes}}`;
+    });
+    return signs.length > 0 ? `\n${drawing.ariaLabel ?? 'drawn'}: ${signs.join(' · ')}\n` : '';
+  }
+
   /** Blocks begin and end with a line break. */
   function textOf(node: Node): string {
     if (node instanceof Text) return node.data.replaceAll('\n', ' ');
     const element = node as HTMLElement;
     if (!(node instanceof Element) || !element.checkVisibility() || element.matches('iframe')) return '';
-    // The whiteboard has tests of its own.
-    if (element.matches('.board')) return [...element.querySelectorAll('.react-flow__node')].map(figureOf).join('');
+    if (element.matches(showsBoard ? '.react-flow' : '.board'))
+      return [...element.querySelectorAll('.react-flow__node')].map(figureOf).join('');
+    if (element.matches(':is(.main-picture, .solution-figure) svg')) return signsOf(element);
     if (element.matches('svg')) return [...element.querySelectorAll('[role]')].map(textOf).join('');
     const notes = notesOn(element).join('; ');
     const inside = element.matches('select') ? '' : [...element.childNodes].map(textOf).join('');
@@ -113,13 +145,20 @@ export async function outline(): Promise<readonly string[]> {
     return `${textOf(document.getElementById('root')!)}\n${focus}`;
   }
 
-  let text = '';
-  for (let calm = 0; calm < 2;) {
+  const nextMessage = () => new Promise((resolve) => addEventListener('message', resolve, { once: true }));
+
+  /** Waits for answers, and runs what a panel puts off for a moment, such as effects. */
+  async function readWhenIdle(): Promise<string> {
+    do await (window.unanswered.size > 0 ? nextMessage() : scheduler.postTask(() => {}));
+    while (window.unanswered.size > 0 || window.runTimers(200) > 0);
+    return read();
+  }
+
+  const isLoading = (): boolean => document.querySelector(LOADING) !== null;
+  let text = await readWhenIdle();
+  for (let before = ''; text !== before || isLoading();) {
     await new Promise(requestAnimationFrame);
-    const now = read();
-    const isLoading = document.querySelector('.whiteboard-frame[aria-busy=true]') !== null;
-    calm = now === text && window.shortTimers.size === 0 && !isLoading ? calm + 1 : 0;
-    text = now;
+    [before, text] = [text, await readWhenIdle()];
   }
   return text
     .split('\n')

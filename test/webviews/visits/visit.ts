@@ -2,16 +2,15 @@
  * A learner's visit to a panel, as a transcript: what they do, what the panel asks of the extension, and what changes on
  * the page. The extension's side follows a script, so a few short states reach every corner of a panel.
  */
-import { setImmediate } from 'node:timers/promises';
 import { diffArrays } from 'diff';
 import type { ElementHandle } from 'playwright-core';
 import type { MethodName, PanelContract, Params, Result, State } from '../../../src/shared/contract/protocol.ts';
 import { expectText } from '../../harness/expected.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
-import { controlNamed, markupOf, outline, prepare } from './in-page.ts';
+import { centerOf, controlNamed, markupOf, outline, prepare } from './in-page.ts';
 
 /**
- * Actions with semicolons between them, such as `fill Loss: 25; click Apply`; `Visit.act` has the verbs. The changes of
+ * Actions with semicolons between them, such as `fill Loss = 25; click Apply`; `Visit.act` has the verbs. The changes of
  * the state are the answer to their first request, or come by themselves after `then`. An error is a refusal.
  */
 export type Step<C extends PanelContract> = string | readonly [actions: string, answer: Changes<C> | Error];
@@ -21,8 +20,10 @@ type Changes<C extends PanelContract> = { readonly [Name in keyof State<C>]?: St
 
 export interface Script<C extends PanelContract> extends Omit<PanelOptions<C>, 'model'> {
   readonly state: State<C>;
-  /** For the methods that answer with neither the state nor null. */
-  readonly results?: { readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> };
+  /** Answers by method. The others answer with the state or with null. */
+  readonly results?: { readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> | Promise<Result<C, M>> };
+  /** Whether the whiteboard's tools are listed, and not only its boxes. */
+  readonly showsBoard?: boolean;
   /** Whether another transcript has the first page. */
   readonly beginsAsUsual?: boolean;
   readonly steps: readonly Step<C>[];
@@ -35,6 +36,12 @@ const brief = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) =>
     typeof part === 'number' ? Number(part.toPrecision(7)) : part,
   ).replaceAll(/"(\w+)":/g, '$1:');
+
+/** An audit in four themes takes longer than the rest of a visit, so `npm test` leaves it to the browser suite. */
+const isAudited = process.env['DSM_AUDITS'] !== 'none';
+
+/** The page's expression for a control. */
+const find = (name: string): string => `(${String(controlNamed)})(${JSON.stringify(name)})`;
 
 export class Visit<C extends PanelContract> {
   private readonly open: Open;
@@ -64,7 +71,7 @@ export class Visit<C extends PanelContract> {
         await this.act(action);
         await this.rest();
       }
-      yield actions;
+      yield actions.replaceAll('\n', '⏎');
       yield* this.news().map((line) => `  ${line}`);
     }
   }
@@ -78,15 +85,18 @@ export class Visit<C extends PanelContract> {
           async (params: never) => {
             this.requests.push(`asks: ${name}${params === null ? '' : ` ${brief(params)}`}`);
             this.takeAnswer();
-            return (
-              results?.[name as MethodName<C>]?.(params, this.state) ?? (result === contract.state ? this.state : null)
-            );
+            const answer = await results?.[name as MethodName<C>]?.(params, this.state);
+            if (result !== contract.state) return answer ?? null;
+            this.state = answer ?? this.state;
+            return this.state;
           },
         ] as const,
     );
     const model = { state: async () => this.state, restoreData: () => ({}), methods: Object.fromEntries(methods) };
     this.panel = await this.open({ ...this.script, ...(kept && { kept }), model });
     await this.panel.page.evaluate(prepare);
+    // The page is still laid out and takes clicks, but isn't painted.
+    if (!isAudited) await this.panel.page.evaluate('document.documentElement.style.opacity = 0');
     await this.rest();
   }
 
@@ -110,17 +120,22 @@ export class Visit<C extends PanelContract> {
       case 'reload':
         return this.load(this.panel.kept());
       case 'click':
-        await (await control()).click();
+        await this.click(name);
         // What would end up under the pointer depends on fonts.
         return page.mouse.move(0, 0);
       case 'hover':
         return (await control()).hover();
       case 'focus':
-        return (await control()).focus();
+        return page.evaluate(`${find(name)}.focus()`);
       case 'enter':
-        return (await control()).press('Enter');
+        await this.act(`focus ${name}`);
+ return this.panel.press('Enter');
       case 'press':
         return this.panel.press(name);
+      case 'type':
+        return page.keyboard.type(name);
+      case 'wait':
+        return void (await page.evaluate('runTimers(1000)'));
       case 'fill':
         return (await control()).fill(value);
       case 'choose':
@@ -150,19 +165,22 @@ export class Visit<C extends PanelContract> {
           await (await control()).evaluate(markupOf),
         );
       case 'audit':
-        return this.panel.audit(name || 'html');
+        return isAudited ? this.panel.audit(name || 'html') : undefined;
       default:
         throw new Error(`Nobody knows how to "${action}".`);
     }
   }
 
-  /** An answer may lead to the next request. */
+  /** The page is at rest, so Playwright's slower click is needed only to find a way to a covered control. */
+  private async click(name: string): Promise<void> {
+    const { page } = this.panel;
+    const center = await page.evaluate<ReturnType<typeof centerOf>>(`(${String(centerOf)})(${find(name)})`);
+    if (center) await page.mouse.click(center.x, center.y);
+    else await (await page.evaluateHandle(controlNamed, name)).click();
+  }
+
   private async rest(): Promise<void> {
-    for (let known = -1; known !== this.requests.length;) {
-      known = this.requests.length;
-      this.lastOutline = await this.panel.page.evaluate(outline);
-      await setImmediate();
-    }
+    this.lastOutline = await this.panel.page.evaluate(outline, this.script.showsBoard ?? false);
   }
 
   /** The requests since the last step, and the lines that have left the page or are new on it. */

@@ -1,0 +1,117 @@
+/** The story bank with a behavioral round, and the deep dive into a system that the candidate built. */
+import { projectContract, storiesContract } from '../../../src/shared/contract/experience.ts';
+import { UserError } from '../../../src/shared/util/user-error.ts';
+import { DRAWING } from './designs.ts';
+import type { Script } from './visit.ts';
+
+const field = (label: string, text = '', hint = '') => ({ id: label.toLowerCase(), label, hint, text });
+const entry = (at: number, title: string) => ({ at, title, detail: `Day ${at}` });
+const feedback = { models: ['Ada', 'Bert'].map((name) => ({ id: name[0], name })), isReading: false, problem: null, text: '' };
+const said = [{ question: 'What broke?', answer: 'The disk.' }, { question: 'Why?', answer: '' }];
+
+const bank = {
+  page: 'bank',
+  stories: [entry(11, 'Outage'), entry(12, 'Launch')],
+  rounds: [entry(21, 'First round')],
+  heading: 'Principles',
+  principles: [
+    { id: 'own', title: 'Ownership', question: 'What did you own?', stories: ['Outage', 'Launch'] },
+    { id: 'act', title: 'Speed', question: 'When did you act?', stories: ['Launch'] },
+    { id: 'dig', title: 'Depth', question: 'Where did you dig?', stories: [] },
+  ],
+  fullRound: 'Full round',
+};
+const story = {
+  page: 'story',
+  at: 12,
+  title: field('Title', 'Launch'),
+  fields: [field('Action', '', 'What you did.')],
+  principles: [
+    { id: 'own', title: 'Ownership', evidence: 'You stayed.', isTagged: true },
+    { id: 'dig', title: 'Depth', evidence: 'You measured.', isTagged: false },
+  ],
+  probes: [],
+  feedback,
+};
+const probes = [
+  { title: 'Your part', isMet: true, finding: 'I led', followUp: 'You said “I led”. How?' },
+  { title: 'Numbers', isMet: false, finding: 'No number.', followUp: 'How much?' },
+];
+const question = { page: 'question', title: 'Round', step: 0, position: 'Question 1 of 2', endsAt: 600_000, question: 'What broke?', said: [], fields: [field('Answer')] };
+const reviewed = { question: 'What broke?', principle: 'Ownership', length: '2 min', said, isInBank: true, probes: ['told', 'when-asked', 'missing'].map((outcome, place) => ({ title: `Probe ${place}`, outcome, finding: 'Seen.' })), points: [{ id: 'clear', text: 'It was clear', isMarked: true }, { id: 'short', text: 'It was short', isMarked: false }] };
+const answers = [reviewed, { ...reviewed, question: 'What else?', probes: [], points: [], isInBank: false }];
+
+export const stories: Script<typeof storiesContract> = {
+  panel: 'stories',
+  contract: storiesContract,
+  state: bank,
+  results: { preview: () => 'The whole story.' },
+  steps: [
+    'click New story; click Add a story: Depth; click First round; click Behavioral round',
+    ['click Launch', story],
+    ['fill Action = I led it.', { fields: [field('Action', 'I led it.')], probes }],
+    ['then it is edited beside the panel', { fields: [field('Action', 'We led it.')] }],
+    ['fill Title = Unsaved', new UserError('The disk is full.')],
+    'click Open in an editor; click Ownership; click Depth',
+    'click See what would be sent; click Cancel',
+    'click See what would be sent; choose Model = Bert',
+    ['click Send to Bert', { feedback: { ...feedback, isReading: true } }],
+    ['click Stop', { feedback: { ...feedback, problem: 'No quota.' } }],
+    ['then the models are gone', { feedback: { ...feedback, models: [], text: '**Good** <img src=x>\n\n- Say `why`.' } }],
+    ['then there is no feedback either', { feedback: { ...feedback, models: [] } }],
+    'click Delete this story',
+    ['click Back to the story bank', { ...bank, rounds: [] }],
+    ['click Full round', question],
+    'click Launch',
+    ['click Continue', { step: 1, question: 'And then?', said, stories: [] }],
+    ['click Continue', { page: 'handover', minutes: 35 }],
+    'click Start the design',
+    ['click Skip to the review', { page: 'review', answers }],
+    'click It was clear; click It was short; click What you said; click Add to the story bank; click Copy for',
+  ],
+};
+
+const brief = { title: 'Billing', sections: [], verdict: '', spots: [], open: ['Run the drawing.'] };
+const probed = {
+  summary: 'Two weak spots.',
+  goals: [{ title: 'Fast', isMet: true, seen: '9 ms' }, { title: 'Reliable', isMet: false, seen: '5% errors' }],
+  notes: ['One region.'],
+  spots: [
+    { id: 'cost', field: field('Cost'), evidence: 'It is high.', hasRun: false },
+    { id: 'api', field: field('Crash'), evidence: 'All fail.', hasRun: true },
+  ],
+  isOutdated: false,
+};
+const finished = { ...brief, sections: [{ heading: 'Scale', text: 'Large.' }], verdict: 'It breaks.', spots: [{ title: 'Crash', evidence: 'All fail.', answer: 'We had a spare.' }, { title: 'Cost', evidence: 'It is high.', answer: '' }], open: [] };
+
+export const project: Script<typeof projectContract> = {
+  panel: 'project',
+  contract: projectContract,
+  state: {
+    name: field('Name', 'Billing'),
+    story: { field: field('Purpose'), followUp: null },
+    drawing: { ...DRAWING, problems: ['Line 3.'] },
+    load: field('Load', '100'),
+    goals: field('Goals', 'errors below 1%'),
+    questions: [{ field: field('Scale', 'Large.'), followUp: 'How large?' }],
+    progress: null,
+    complaint: null,
+    probed: null,
+    brief,
+    feedback: null,
+  },
+  steps: [
+    'click Next: Drawing; click Add: Service',
+    ['then it cannot run', { drawing: { ...DRAWING, obstacle: 'No users.' } }],
+    'focus Drawing; press ArrowRight',
+    'click Next: Weak spots; fill Goals = fast',
+    ['click Run my drawing', { progress: 'a crash' }],
+    ['click Cancel', { progress: null, complaint: 'Too large.' }],
+    ['click Run my drawing', { complaint: null, probed }],
+    'click Open the run; click How it was run',
+    ['then the drawing changes', { probed: { ...probed, isOutdated: true } }],
+    'click Next: Brief',
+    ['then all is prepared', { brief: finished }],
+    'click Save as Markdown; click Delete this system',
+  ],
+};
