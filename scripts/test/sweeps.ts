@@ -13,6 +13,7 @@ const ALL_CONTENT = [
   'authoring/check/deep-dives',
   'course/pack/{schema,symptoms}',
   'course/practice/{cards,learners}',
+  'course/progress/built-in-path',
   'engine/protocols/checkpoints',
   'hosts/language-server/{completion,formatting}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,guides,impossible-commands,known-searches}',
@@ -50,7 +51,7 @@ const PROGRAMS = [
   'hosts/assistant-tools/{designs,tools}',
   'hosts/cli/{check-history,dsim,dsim-bin,grade,judge-design,mcp,serve}',
   'hosts/language-server/process',
-  'hosts/vscode/{authoring/check-worker,exploration,measuring-thread,plots,scenario/programs,search-thread}',
+  'hosts/vscode/{authoring/check-worker,measuring-thread,scenario/programs,search-thread}',
   'programs/{own-code/remote-session,own-code/worker-pool,runtime/launch,services/cluster,services/perform}',
   'shared/os/process-group',
   'simulation/sessions/learner/definition',
@@ -59,11 +60,8 @@ const PROGRAMS = [
   'transcripts/{dsim,grading,packs}',
 ];
 
-/** The whole extension in a stand-in for VS Code. */
-const JOURNEYS = [
-  'hosts/vscode/{activate,experience/experience}',
-  'transcripts/{design-round,detours,editor,menus,verdicts}',
-];
+/** Whole interviews in a stand-in for VS Code. */
+const JOURNEYS = ['hosts/vscode/panels/interview-flow', 'transcripts/{design-round,verdicts}'];
 
 export const SWEEPS = [...ALL_CONTENT, ...LONG_RUNS, ...PROGRAMS, ...JOURNEYS].map((name) => `test/${name}.test.ts`);
 

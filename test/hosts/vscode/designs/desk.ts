@@ -55,12 +55,12 @@ export class Desk {
     this.fake.fire('onDidChangeTextDocument', { document: this.document });
   }
 
-  /** Its designs run on real threads. */
-  open(index = 0, saved?: unknown) {
+  /** @param create makes the pool that runs its designs, by default on a real thread */
+  open(index = 0, saved?: unknown, create = async () => createPool({ script: scenarioWorker(), scenes: [], size: 1 })) {
     const kind = designPanel({
       vscode: this.fake.vscode,
       course: { catalog: async () => ({ topics: TOPICS }) as unknown as Catalog },
-      runService: { create: async () => createPool({ script: scenarioWorker(), scenes: [], size: 1 }) },
+      runService: { create },
       savePage: async () => undefined,
       choose: async () => {},
       openRun: async (run) => void this.runs.push(run),

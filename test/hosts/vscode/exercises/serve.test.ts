@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { serveInTerminal } from '../../../../src/hosts/vscode/exercises/serve.ts';
+import { createFake } from '../fake.ts';
+
+/** Returns each task's title and the arguments of its `dsim`. */
+async function serve({ isTrusted = true, isCheck = false }) {
+  const { vscode } = createFake();
+  const started = [];
+  Object.assign(vscode.workspace, { isTrusted, getWorkspaceFolder: () => ({}) });
+  // An array keeps the arguments of its constructor.
+  Object.assign(vscode, { Task: Array, ProcessExecution: Array, tasks: { executeTask: (task) => started.push(task) } });
+  await serveInTerminal(vscode, vscode.Uri.file('/extension'), vscode.Uri.file('/store'), isCheck);
+  return started.map(([_type, _scope, title, _source, [_node, command]]) => `${title}: ${command.slice(1).join(' ')}`);
+}
+
+describe('a learner’s store as real servers', () => {
+  it('is started, or checked under faults', async () => {
+    assert.deepEqual(await serve({}), ['Start Three Servers: serve /store']);
+    assert.deepEqual(await serve({ isCheck: true }), ['Check Under Faults: serve /store --check']);
+  });
+
+  it('needs a trusted workspace', () => assert.rejects(serve({ isTrusted: false }), /Trust this workspace/));
+});
