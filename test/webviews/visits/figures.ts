@@ -37,16 +37,14 @@ at 2s { ask "Is it lost?" { right "Kept." wrong "Lost." because "Nothing failed.
 at 3s { say "All have it." }`;
 
 /** The clock stands still, so the way to the next text has to be skipped. */
-const FORWARD = 'enter .figure-forward; enter Skip';
-
 export const figure = await lessonWith(STORY, [
-  FORWARD,
+  'enter Play; enter Skip',
   'enter Answer',
   'click No.; press Enter',
   'click Back',
-  `enter Next; ${FORWARD}`,
-  'click Kept.; click Answer',
-  FORWARD,
+  'enter Play; enter Skip',
+  'enter Next',
+  'click Kept.; click Answer; click Skip',
   'click As text; click Open in the simulator',
   'click As picture; click Start over',
 ]);

@@ -64,6 +64,12 @@ export async function outline(showsBoard: boolean): Promise<readonly string[]> {
   const LOADING = 'head > script[src]:not([data-loaded]), .whiteboard-frame[aria-busy=true], .figure-status, .picture-placeholder.muted';
   const tidy = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
+  /** A main view says a lot through columns and shares. Its pixels depend on fonts. */
+  function isToldStyle(element: HTMLElement, name: string): boolean {
+    if (!element.closest('.main-picture')) return name.startsWith('--');
+    return /^(--|width|left|grid-column-start)/.test(name) && !element.style.getPropertyValue(name).includes('px');
+  }
+
   function notesOn(element: HTMLElement): readonly string[] {
     const field = element as HTMLInputElement;
     const flags = ['checked', 'disabled', 'readOnly', 'open'].filter((flag) => Reflect.get(element, flag) === true);
@@ -92,28 +98,29 @@ export async function outline(showsBoard: boolean): Promise<readonly string[]> {
           (name, place) =>
             STATE.test(name) ||
             (place > 0 &&
-              !/^(small|muted|card|prose|option-label|chip-\w+|option-text|order-text|question-\w+)$/.test(name)),
+              !/^(small|muted|flowing|cluster-(line|columns|plain)|card|prose|option-label|chip-\w+|option-text|order-text|question-\w+)$/.test(name)),
         )
         .map((name) => `.${name}`),
       ...[...element.style]
-        .filter((name) => name.startsWith('--'))
+        .filter((name) => isToldStyle(element, name))
         .map((name) => `${name} ${element.style.getPropertyValue(name).slice(0, 5)}`),
     ].filter((note) => typeof note === 'string' && note !== '') as string[];
   }
 
-  function figureOf({ ariaLabel, classList }: Element): string {
+  function figureOf(figure: Element): string {
+const { ariaLabel, classList } = figure;
     const state = classList.contains('lit') ? ' | lit' : classList.contains('selected') ? ' | selected' : '';
-    return `\n[on the whiteboard: ${ariaLabel}${state}]\n`;
+    return `\n[on the whiteboard: ${ariaLabel}${state}]\n${showsBoard ? signsOf(figure) : ''}`;
   }
 
   /** The words and the marked shapes of a drawing. */
   function signsOf(drawing: Element): string {
-    const signs = [...drawing.querySelectorAll<HTMLElement>('*')].flatMap((part) => {
+    const signs = [...drawing.querySelectorAll<HTMLElement>('svg :not(.lucide)')].flatMap((part) => {
       const notes = notesOn(part).join('; ');
       const words = part.matches('text, title') ? part.textContent : '';
       return notes === '' ? words || [] : `${words || (part.classList[0] ?? '')} {${notes}}`;
     });
-    return signs.length > 0 ? `\n${drawing.ariaLabel ?? 'drawn'}: ${signs.join(' · ')}\n` : '';
+    return signs.length > 0 ? `\n${(drawing.matches('svg') && drawing.ariaLabel) || 'drawn'}: ${signs.join(' · ')}\n` : '';
   }
 
   /** Blocks begin and end with a line break. */

@@ -195,7 +195,8 @@ export class Visit<C extends PanelContract> {
 
   /** What a panel keeps for a reload. It starts with all of its defaults at once, which aren't news. */
   private newlyKept(): readonly string[] {
-    return Object.entries(this.panel.kept().look ?? {}).flatMap(([name, value]) => {
+    const { look } = this.panel.kept();
+return Object.entries(typeof look === 'string' ? { look } : (look ?? {})).flatMap(([name, value]) => {
       const [before, now] = [this.kept.get(name), brief(value)];
       this.kept.set(name, now);
       return before === undefined || before === now ? [] : [`keeps: ${name} ${now}`];

@@ -3,12 +3,11 @@ import { applyEdit } from '../../../src/hosts/vscode/designs/edits.ts';
 import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
 import { arrow, box, design, DRAWING } from './designs.ts';
 
-const wide = { ...design, width: 1100, height: 900 };
+const wide = { ...design, width: 1100, height: 900, showsBoard: true };
 
 /** The extension's own code applies the edits. */
 export const whiteboard: typeof design = {
   ...wide,
-  showsBoard: true,
   reducedMotion: true,
   state: { ...design.state, ...viewOfDrawing('') },
   results: { edit: (edit, state) => ({ ...state, ...viewOfDrawing(applyEdit(state.board.text, edit)) }) },
@@ -17,18 +16,18 @@ export const whiteboard: typeof design = {
     'type postg',
     'press ArrowUp',
     'press ArrowDown Enter',
-    'click PostgreSQL',
+    'click PostgreSQL,',
 'fill Replicas = many; press Enter',
     'fill Replicas = 2; press Enter; fill Shard key = user; press Enter',
     'click Delete',
     'click Undo',
     'click Redo',
-    'click API; press Enter; type Shop\n',
+    'click API,; press Enter; type Shop\n',
     'press Enter; type No; press Escape',
     'click More',
     'press Escape; press ArrowLeft PageDown',
     'fill Label = buy; press Enter; click The caller waits',
-    'click Shop; click Add: Cache; choose Kind = Queue',
+    'click Shop,; click Add: Cache; choose Kind = Queue',
     'focus Whiteboard; press Shift+F10',
     'press End Enter; press Control+a',
     'click Mermaid text; click Export',
@@ -50,7 +49,6 @@ const overview = { meetsGoals: true, summary: 'It copes.', goals: [{ title: 'Fas
 
 export const imported: typeof design = {
   ...wide,
-  showsBoard: true,
   state: {
     ...design.state,
     ...SHOP,
@@ -92,16 +90,16 @@ export const load: typeof design = {
   steps: [
     'choose Operation = Trace: buy',
     'click Correct the path',
-    'click Users; click API; click Redis; click API',
+    'click Users,; click API,; click Redis,; click API,',
     'click Save the path; choose Operation = All traffic',
     'focus Load; press ArrowRight',
-    'click API; click Crash it',
+    'click API,; click Crash it',
     'wait',
     'wait',
     'click Play',
     'click The cache fails; click Open the full run',
     'press Escape',
-    'click Redis; press Shift+F10; click Slow it down; click Close the playback; press Shift+F10; click Empty it',
+    'click Redis,; press Shift+F10; click Slow it down; click Close the playback; press Shift+F10; click Empty it',
     ['then the design changes', { arrows: DRAWING.arrows }],
     'focus Load; press ArrowLeft',
   ],
