@@ -31,6 +31,9 @@ const MINUTE = 60_000;
 /** The scenario in test/host/scenarios.ts that the smoke suite opens. */
 const SMOKE = 'smoke';
 
+/** Browser tests that `npm test` runs, because they are short and no visit reaches their code. */
+const QUICK_BROWSER_TESTS = ['test/webviews/bridge.test.ts', 'test/webviews/whiteboard/run.test.ts'];
+
 const definitions = {
   lint,
   /** Checks all texts for readers against scripts/vocabulary.txt and American English. */
@@ -115,15 +118,15 @@ function sweeps(options: SuiteOptions): readonly Job[] {
 
 /** The scripted visits to all panels. The browser suite plays them again, with their accessibility audits. */
 function panels(options: SuiteOptions): readonly Job[] {
-  const jobs = fileJobs([VISITS], { ...options, env: { DSM_AUDITS: 'none' } });
-  return jobs.map((job) => ({ ...job, name: `${job.name}, no audits` }));
+  const jobs = fileJobs([VISITS, ...QUICK_BROWSER_TESTS], { ...options, env: { DSM_AUDITS: 'none' } });
+  return jobs.map((job) => (job.name === VISITS ? { ...job, name: `${VISITS}, no audits` } : job));
 }
 
-/** The panels in Chromium: all tests, or only what a change can break, freshly built. */
+/** The panels in Chromium: all but the quick tests, or only what a change can break, freshly built. */
 function browser(options: SuiteOptions): readonly Job[] {
   const { changed } = options;
   const tests = browserTests();
-  const chosen = changed ? panelTestsFor(changed, tests) : tests;
+  const chosen = changed ? panelTestsFor(changed, tests) : tests.filter((file) => !QUICK_BROWSER_TESTS.includes(file));
   const build = changed && chosen.length > 0 ? [toolJob(BUILD, ['scripts/build.ts', 'webviews'])] : [];
   return [...build, ...fileJobs(chosen, options)];
 }

@@ -5,25 +5,25 @@ import { branches, faults, forms, time } from './visits/controls.ts';
 import { design } from './visits/designs.ts';
 import { arrangement, cards, spaceTime, stage } from './visits/drawings.ts';
 import { project, stories } from './visits/experience.ts';
-import { controls, figure, puzzle } from './visits/figures.ts';
+import { controls, figure, network, puzzle } from './visits/figures.ts';
 import { drill, flow } from './visits/flows.ts';
 import { home } from './visits/home.ts';
 import { interview } from './visits/interview.ts';
 import { search, timing } from './visits/jobs.ts';
 import { questions } from './visits/questions.ts';
-import { lesson, plots } from './visits/reading.ts';
+import { article, lesson, plots } from './visits/reading.ts';
 import { solution } from './visits/solution.ts';
 import { guide, scene, violations } from './visits/stories.ts';
 import { calls, views } from './visits/views.ts';
 import { Visit } from './visits/visit.ts';
-import { imported, load, whiteboard } from './visits/whiteboard.ts';
+import { imported, load, mouse, whiteboard } from './visits/whiteboard.ts';
 
 const SCRIPTS = {
   ...{ time, faults, forms, branches, scene, guide, violations, search, timing },
   ...{ stage, cards, arrangement, 'space-time': spaceTime },
-  ...{ questions, interview, design, lesson, plots },
-  ...{ home, stories, project, figure, controls, puzzle, views, calls },
-  ...{ whiteboard, imported, load, flow, drill, solution },
+  ...{ questions, interview, design, lesson, article, plots },
+  ...{ home, stories, project, figure, network, controls, puzzle, views, calls },
+  ...{ whiteboard, mouse, imported, load, flow, drill, solution },
 };
 
 describe('a visit to a panel', () => {

@@ -6,8 +6,16 @@ import type { Script } from './visit.ts';
 
 const field = (label: string, text = '', hint = '') => ({ id: label.toLowerCase(), label, hint, text });
 const entry = (at: number, title: string) => ({ at, title, detail: `Day ${at}` });
-const feedback = { models: ['Ada', 'Bert'].map((name) => ({ id: name[0], name })), isReading: false, problem: null, text: '' };
-const said = [{ question: 'What broke?', answer: 'The disk.' }, { question: 'Why?', answer: '' }];
+const feedback = {
+  models: ['Ada', 'Bert'].map((name) => ({ id: name[0], name })),
+  isReading: false,
+  problem: null,
+  text: '',
+};
+const said = [
+  { question: 'What broke?', answer: 'The disk.' },
+  { question: 'Why?', answer: '' },
+];
 
 const bank = {
   page: 'bank',
@@ -37,8 +45,32 @@ const probes = [
   { title: 'Your part', isMet: true, finding: 'I led', followUp: 'You said “I led”. How?' },
   { title: 'Numbers', isMet: false, finding: 'No number.', followUp: 'How much?' },
 ];
-const question = { page: 'question', title: 'Round', step: 0, position: 'Question 1 of 2', endsAt: 600_000, question: 'What broke?', said: [], fields: [field('Answer')] };
-const reviewed = { question: 'What broke?', principle: 'Ownership', length: '2 min', said, isInBank: true, probes: ['told', 'when-asked', 'missing'].map((outcome, place) => ({ title: `Probe ${place}`, outcome, finding: 'Seen.' })), points: [{ id: 'clear', text: 'It was clear', isMarked: true }, { id: 'short', text: 'It was short', isMarked: false }] };
+const question = {
+  page: 'question',
+  title: 'Round',
+  step: 0,
+  position: 'Question 1 of 2',
+  endsAt: 600_000,
+  question: 'What broke?',
+  said: [],
+  fields: [field('Answer')],
+};
+const reviewed = {
+  question: 'What broke?',
+  principle: 'Ownership',
+  length: '2 min',
+  said,
+  isInBank: true,
+  probes: ['told', 'when-asked', 'missing'].map((outcome, place) => ({
+    title: `Probe ${place}`,
+    outcome,
+    finding: 'Seen.',
+  })),
+  points: [
+    { id: 'clear', text: 'It was clear', isMarked: true },
+    { id: 'short', text: 'It was short', isMarked: false },
+  ],
+};
 const answers = [reviewed, { ...reviewed, question: 'What else?', probes: [], points: [], isInBank: false }];
 
 export const stories: Script<typeof storiesContract> = {
@@ -57,7 +89,16 @@ export const stories: Script<typeof storiesContract> = {
     'click See what would be sent; choose Model = Bert',
     ['click Send to Bert', { feedback: { ...feedback, isReading: true } }],
     ['click Stop', { feedback: { ...feedback, problem: 'No quota.' } }],
-    ['then the models are gone', { feedback: { ...feedback, models: [], text: '**Good** <img src=x>\n\n- Say `why`.' } }],
+    [
+      'then the models are gone',
+      {
+        feedback: {
+          ...feedback,
+          models: [],
+          text: '**Good** <img src=x>\n\n- Say `why`.\n\n# Next\n\n> [Run](command:x)\n\n```\ncode\n```',
+        },
+      },
+    ],
     ['then there is no feedback either', { feedback: { ...feedback, models: [] } }],
     'click Delete this story',
     ['click Back to the story bank', { ...bank, rounds: [] }],
@@ -74,7 +115,10 @@ export const stories: Script<typeof storiesContract> = {
 const brief = { title: 'Billing', sections: [], verdict: '', spots: [], open: ['Run the drawing.'] };
 const probed = {
   summary: 'Two weak spots.',
-  goals: [{ title: 'Fast', isMet: true, seen: '9 ms' }, { title: 'Reliable', isMet: false, seen: '5% errors' }],
+  goals: [
+    { title: 'Fast', isMet: true, seen: '9 ms' },
+    { title: 'Reliable', isMet: false, seen: '5% errors' },
+  ],
   notes: ['One region.'],
   spots: [
     { id: 'cost', field: field('Cost'), evidence: 'It is high.', hasRun: false },
@@ -82,7 +126,16 @@ const probed = {
   ],
   isOutdated: false,
 };
-const finished = { ...brief, sections: [{ heading: 'Scale', text: 'Large.' }], verdict: 'It breaks.', spots: [{ title: 'Crash', evidence: 'All fail.', answer: 'We had a spare.' }, { title: 'Cost', evidence: 'It is high.', answer: '' }], open: [] };
+const finished = {
+  ...brief,
+  sections: [{ heading: 'Scale', text: 'Large.' }],
+  verdict: 'It breaks.',
+  spots: [
+    { title: 'Crash', evidence: 'All fail.', answer: 'We had a spare.' },
+    { title: 'Cost', evidence: 'It is high.', answer: '' },
+  ],
+  open: [],
+};
 
 export const project: Script<typeof projectContract> = {
   panel: 'project',

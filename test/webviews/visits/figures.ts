@@ -7,7 +7,8 @@ import type { Script } from './visit.ts';
 
 type LessonScript = Script<typeof lessonContract>;
 
-async function lessonWith(scene: string, steps: LessonScript['steps']): Promise<LessonScript> {
+/** @param changes of the figure's first view */
+async function lessonWith(scene: string, steps: LessonScript['steps'], changes = {}): Promise<LessonScript> {
   const { html, figures, runs } = await lessonWithFigures('[The scene](simulation:scene)', { scene });
   return {
     ...lesson,
@@ -15,9 +16,10 @@ async function lessonWith(scene: string, steps: LessonScript['steps']): Promise<
     state: { ...lesson.state, objectives: [], references: [], scenarios: [], html, figures },
     results: {
       things: () => [],
-      explain: () => [],
+      explain: ({ texts }) =>
+        texts.map((text) => [text === 'Replicas.' ? { text, meaning: 'Copies of the data.' } : text]),
       figureWaypoints: () => [],
-      openFigure: ({ target }) => runs.open(target),
+      openFigure: async ({ target }) => ({ ...(await runs.open(target)), ...changes }),
       seekFigure: async ({ target, to }) => (await runs.opened(target)).seek(to),
       answerFigure: async ({ target, notebook }) => (await runs.opened(target)).answer(notebook),
       playFigure: async ({ target, input }) => (await runs.opened(target)).play(input),
@@ -28,7 +30,7 @@ async function lessonWith(scene: string, steps: LessonScript['steps']): Promise<
 }
 
 const STORY = `${scenes.STORE}
-at 0s { say "Nothing is stored." }
+at 0s { say "Replicas." }
 at 1s {
   c1 does "write x 1"
   ask "Is it confirmed?" { right "Yes." wrong "No." because "The leader is up." }
@@ -38,6 +40,7 @@ at 3s { say "All have it." }`;
 
 /** The clock stands still, so the way to the next text has to be skipped. */
 export const figure = await lessonWith(STORY, [
+  'focus Replicas',
   'enter Play; enter Skip',
   'enter Answer',
   'click No.; press Enter',
@@ -49,9 +52,18 @@ export const figure = await lessonWith(STORY, [
   'click As picture; click Start over',
 ]);
 
+const LOST_WRITE = `${scenes.STORE}
+at 1s { partition s1, c1 from the rest c1 does "write x 1" wait 4s heal wait 1s say "It is lost." }`;
+
+/** Without a main view, a figure has the network, and cards beside it. */
+export const network = await lessonWith(LOST_WRITE, ['click The scene'], {
+  main: undefined,
+  insets: [{ kind: 'card', card: 'operations' }],
+});
+
 export const controls = await lessonWith(scenes.WITH_CONTROLS, [
   'enter Play',
-'enter Skip; enter Try it yourself',
+  'enter Skip; enter Try it yourself',
   'click .main-picture [data-node="0"]',
   'click Cut off: Virginia',
   'focus Wait; press ArrowLeft',

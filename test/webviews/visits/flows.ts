@@ -5,28 +5,62 @@ import { boardWith, design, DRAWING } from './designs.ts';
 import { feedback, question, questions } from './questions.ts';
 import type { Script } from './visit.ts';
 
-const row = (from: number, to: number, label: string, changes = {}) => ({ from, to, label, who: 'Ana', request: 0, result: '', isFault: false, ...changes });
+const row = (from: number, to: number, label: string, changes = {}) => ({
+  from,
+  to,
+  label,
+  who: 'Ana',
+  request: 0,
+  result: '',
+  isFault: false,
+  ...changes,
+});
 export const STORY = {
   lanes: ['Ana', 'Users', 'API'],
   boxes: [null, 'users', 'api'],
   rows: [row(0, 2, 'book'), row(2, 1, 'read', { line: 11, result: 'free' }), row(2, 2, 'crash', { isFault: true })],
 };
 
-export const report = (verdict: string, changes = {}) => ({ verdict, summary: `It is ${verdict}.`, details: [], problems: [], failure: null, ...changes });
+export const report = (verdict: string, changes = {}) => ({
+  verdict,
+  summary: `It is ${verdict}.`,
+  details: [],
+  problems: [],
+  failure: null,
+  ...changes,
+});
 export const UNSAFE = report('unsafe', {
   summary: 'Sold twice.',
   details: ['It takes a race.'],
-  faults: [{ fault: 'race', result: 'fails', summary: 'Sold twice.' }, { fault: 'timeout', result: 'passes', summary: '' }],
+  faults: [
+    { fault: 'race', result: 'fails', summary: 'Sold twice.' },
+    { fault: 'timeout', result: 'passes', summary: '' },
+  ],
   failure: { probe: 'What if both read?', damage: 'conflict', story: STORY, terminals: 'begin;' },
 });
 
 function lineOf(text: string, place: number) {
   const isShorthand = text === 'read';
-  return { line: 10 + place, problem: text === 'oops' ? 'Unknown.' : null, boxes: isShorthand ? ['api'] : [], meaning: isShorthand ? 'Reads the seat.' : '', statements: isShorthand ? ['select 1'] : [] };
+  return {
+    line: 10 + place,
+    problem: text === 'oops' ? 'Unknown.' : null,
+    boxes: isShorthand ? ['api'] : [],
+    meaning: isShorthand ? 'Reads the seat.' : '',
+    statements: isShorthand ? ['select 1'] : [],
+  };
 }
 
 const codeOf = (code: string) => ({ code, lines: code.split('\n').filter(Boolean).map(lineOf) });
-const BLANK = { effect: [], given: '', faults: ['race'], goals: ['One buyer', 'One charge'], starter: '', words: ['seat', 'select', 'set', 'update'], snippets: [{ label: 'if', code: 'if … return' }], ...codeOf('') };
+const BLANK = {
+  effect: [],
+  given: '',
+  faults: ['race'],
+  goals: ['One buyer', 'One charge'],
+  starter: '',
+  words: ['seat', 'select', 'set', 'update'],
+  snippets: [{ label: 'if', code: 'if … return' }],
+  ...codeOf(''),
+};
 
 export const flow: typeof design = {
   ...design,
@@ -34,7 +68,10 @@ export const flow: typeof design = {
   beginsAsUsual: true,
   state: { ...design.state, ...DRAWING },
   results: {
-    edit: ({ code, faults }, state) => ({ ...state, flow: { ...state.flow, ...(faults && { faults }), ...(code !== undefined && codeOf(code)) } }),
+    edit: ({ code, faults }, state) => ({
+      ...state,
+      flow: { ...state.flow, ...(faults && { faults }), ...(code !== undefined && codeOf(code)) },
+    }),
   },
   steps: [
     'click Flow',
@@ -48,7 +85,10 @@ export const flow: typeof design = {
     ['fill Statements = lost; wait', new UserError('It is read-only.')],
     'fill Statements = oops\n\nread; wait; click What this shorthand',
     ['then it is changed elsewhere', { flow: { ...BLANK, goals: [], ...codeOf('begin\nread') } }],
-    ...['missing', 'invalid', 'undecided', 'eventually right'].map((verdict) => [`then it is ${verdict}`, { flowReport: report(verdict) }]),
+    ...['missing', 'invalid', 'undecided', 'eventually right'].map((verdict) => [
+      `then it is ${verdict}`,
+      { flowReport: report(verdict) },
+    ]),
     ['then it is safe', { flowReport: report('safe', { warnings: [{ line: 4, message: 'A typo.' }] }) }],
     ['then it is unsafe', { flowReport: UNSAFE }],
     'click Reproduce it; click Previous step',
@@ -59,7 +99,10 @@ export const flow: typeof design = {
   ],
 };
 
-const MOVES = [{ who: 'Ana', label: 'read', isFault: false }, { who: 'API', label: 'crash', isFault: true }];
+const MOVES = [
+  { who: 'Ana', label: 'read', isFault: false },
+  { who: 'API', label: 'crash', isFault: true },
+];
 
 /** A run ends after two moves. Only a read and then a crash break it. */
 const playOf = (schedule: readonly number[]) => ({
@@ -69,7 +112,8 @@ const playOf = (schedule: readonly number[]) => ({
   broken: schedule.join() === '0,1' ? UNSAFE : null,
 });
 
-const predicted = (id: string) => question('flow', { id, design: 'unsafe', options: ['Stuck', 'Twice'], shown: [1, 0] });
+const predicted = (id: string) =>
+  question('flow', { id, design: 'unsafe', options: ['Stuck', 'Twice'], shown: [1, 0] });
 const scheduled = (id: string) => question('flow', { id, design: 'unsafe\n%% end flow' });
 const to = (current: number) => ({ current, answer: null, feedback: null });
 

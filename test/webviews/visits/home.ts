@@ -7,7 +7,14 @@ const stop = (label: string, state: string, isCurrent = false) => ({ ...link(lab
 const solved = [...'ABCDEF'].map((name) => link(`Exercise ${name}`));
 const interviews = [...'1234567'].map((day) => ({ ...link(`Design ${day}`, 'Hire'), date: `Jan ${day}` }));
 
-const summary = { topic: 'Clocks', html: '<p>Clocks drift.</p>', objectives: ['Order events'], isMastered: true, toWorkOn: [link('Which write wins?')], deeper: link('Go deeper') };
+const summary = {
+  topic: 'Clocks',
+  html: '<p>Clocks drift.</p>',
+  objectives: ['Order events'],
+  isMastered: true,
+  toWorkOn: [link('Which write wins?')],
+  deeper: link('Go deeper'),
+};
 const next = {
   ...link('Quorums', 'Lesson'),
   effort: '5 minutes',
@@ -29,13 +36,31 @@ export const home: Script<typeof homeContract> = {
     today: { detail: '20 minutes', tasks: [link('Practice', '5 minutes')] },
     daysAhead: [{ label: 'Friday', tasks: [{ label: 'Rest', detail: '', action: null }] }],
     modules: [
-      { id: 'basics', title: 'Basics', mastered: '1 of 2 mastered', isCurrent: true, topics: [stop('Clocks', 'done'), stop('Votes', 'in-progress', true)], assessment: link('Assessment', 'not taken yet') },
-      { id: 'later', title: 'Later', mastered: '0 of 2 mastered', isCurrent: false, topics: [stop('Raft', 'new'), stop('Paxos', 'skipped')], assessment: null },
+      {
+        id: 'basics',
+        title: 'Basics',
+        mastered: '1 of 2 mastered',
+        isCurrent: true,
+        topics: [stop('Clocks', 'done'), stop('Votes', 'in-progress', true)],
+        assessment: link('Assessment', 'not taken yet'),
+      },
+      {
+        id: 'later',
+        title: 'Later',
+        mastered: '0 of 2 mastered',
+        isCurrent: false,
+        topics: [stop('Raft', 'new'), stop('Paxos', 'skipped')],
+        assessment: null,
+      },
     ],
     shortcuts: [link('Find the Race', 'Make a flow safe')],
     solved: [],
-    targets: [{ ...link('Solve most', '1 of 1'), isMet: true }, { ...link('Pass all', '0 of 2'), isMet: false }],
+    targets: [
+      { ...link('Solve most', '1 of 1'), isMet: true },
+      { ...link('Pass all', '0 of 2'), isMet: false },
+    ],
     readiness: [],
+    weakest: [],
     mockInterview: 'mockInterview',
     interviews: [],
   },
@@ -45,7 +70,15 @@ export const home: Script<typeof homeContract> = {
     'click Continue; click Skip; click Part: Repair; click Clocks; click Assessment; click Interview in; click Start one',
     'click Later; click Days ahead',
     ['then a topic is mastered', { summary, solved: solved.slice(0, 4), interviews: interviews.slice(0, 5) }],
-    ['then the lists grow', { solved, interviews, readiness: [{ ...link('Two hires'), isMet: false }] }],
+    [
+      'then the lists grow',
+      {
+        solved,
+        interviews,
+        weakest: [link('Hot keys', '1 of 3')],
+        readiness: [{ ...link('Two hires'), isMet: false }],
+      },
+    ],
     'click 2 more; click 2 earlier; click Design 7; click Go deeper',
     ['then the topic has no takeaways', { summary: { ...summary, html: '', toWorkOn: [], deeper: null } }],
     ['then a question was missed', { summary: { ...summary, isMastered: false } }],

@@ -16,12 +16,19 @@ export function prepare(): void {
   const clearRealTimer = window.clearTimeout;
   // Negative, so that they differ from the ids of timers that are already running.
   let lastId = 0;
-  const setter = (repeats: boolean) => (run: () => void, delay = 0) => {
-    timers.set(--lastId, { run, delay, repeats });
-    return lastId;
-  };
+  const setter =
+    (repeats: boolean) =>
+    (run: () => void, delay = 0) => {
+      timers.set(--lastId, { run, delay, repeats });
+      return lastId;
+    };
   const clear = (id: number) => timers.delete(id) || clearRealTimer(id);
-  Object.assign(window, { setTimeout: setter(false), setInterval: setter(true), clearTimeout: clear, clearInterval: clear });
+  Object.assign(window, {
+    setTimeout: setter(false),
+    setInterval: setter(true),
+    clearTimeout: clear,
+    clearInterval: clear,
+  });
   window.runTimers = (maxDelay) => {
     const due = [...timers].filter(([, { delay }]) => delay <= maxDelay).sort(([, a], [, b]) => a.delay - b.delay);
     for (const [id, { run, repeats }] of due) if (repeats ? timers.has(id) : timers.delete(id)) run();
@@ -39,7 +46,8 @@ export function centerOf(control: Element): { x: number; y: number } | null {
 
 /** The control whose name is this one, or else begins like it. A name with a leading dot is a selector. */
 export function controlNamed(name: string): Element {
-  const controls = 'a, button, vscode-button, summary, input, select, textarea, [role=button], [role=option], [role=application][aria-label], [data-box]';
+  const controls =
+    'a, button, vscode-button, summary, input, select, textarea, [role=button], [role=option], [role=application][aria-label], [data-box]';
   const all = [
     ...(document.querySelector('dialog') ?? document).querySelectorAll(name.startsWith('.') ? name : controls),
   ].filter((control) => control.checkVisibility());
@@ -61,7 +69,8 @@ export async function outline(showsBoard: boolean): Promise<readonly string[]> {
   /** An element's first class names it, and the others tell its state. These do so on their own. */
   const STATE = /outdated|complaint|changed|first$|miss$|holds|fails|^run-|^legend-(cut|changed)/;
   const DATA = /^(chosen|direction|emphasis|fails|fate|fault|later|playing|problem|state|tone)$/;
-  const LOADING = 'head > script[src]:not([data-loaded]), .whiteboard-frame[aria-busy=true], .figure-status, .picture-placeholder.muted';
+  const LOADING =
+    'head > script[src]:not([data-loaded]), .whiteboard-frame[aria-busy=true], .diagram-figure[aria-busy=true], .figure-status, .picture-placeholder.muted';
   const tidy = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
   /** A main view says a lot through columns and shares. Its pixels depend on fonts. */
@@ -98,7 +107,9 @@ export async function outline(showsBoard: boolean): Promise<readonly string[]> {
           (name, place) =>
             STATE.test(name) ||
             (place > 0 &&
-              !/^(small|muted|flowing|cluster-(line|columns|plain)|card|prose|option-label|chip-\w+|option-text|order-text|question-\w+)$/.test(name)),
+              !/^(small|muted|flowing|cluster-(line|columns|plain)|card|prose|option-label|chip-\w+|option-text|order-text|question-\w+)$/.test(
+                name,
+              )),
         )
         .map((name) => `.${name}`),
       ...[...element.style]
@@ -108,7 +119,7 @@ export async function outline(showsBoard: boolean): Promise<readonly string[]> {
   }
 
   function figureOf(figure: Element): string {
-const { ariaLabel, classList } = figure;
+    const { ariaLabel, classList } = figure;
     const state = classList.contains('lit') ? ' | lit' : classList.contains('selected') ? ' | selected' : '';
     return `\n[on the whiteboard: ${ariaLabel}${state}]\n${showsBoard ? signsOf(figure) : ''}`;
   }
@@ -120,7 +131,9 @@ const { ariaLabel, classList } = figure;
       const words = part.matches('text, title') ? part.textContent : '';
       return notes === '' ? words || [] : `${words || (part.classList[0] ?? '')} {${notes}}`;
     });
-    return signs.length > 0 ? `\n${(drawing.matches('svg') && drawing.ariaLabel) || 'drawn'}: ${signs.join(' · ')}\n` : '';
+    return signs.length > 0
+      ? `\n${(drawing.matches('svg') && drawing.ariaLabel) || 'drawn'}: ${signs.join(' · ')}\n`
+      : '';
   }
 
   /** Blocks begin and end with a line break. */

@@ -89,6 +89,35 @@ export const lesson: Script<typeof lessonContract> = {
   ],
 };
 
+const RICH = renderLesson(
+  [
+    'First n1 votes, then n1 wins. `n2` is code. Watch [our system](simulation:own).',
+    '## Later\n\nNow n1 crashes.',
+    '```dsim\nscenario "Own"\n```',
+    '```mermaid\nflowchart LR\n  accDescr: A calls B.\n  A --> B\n```',
+    '```mermaid\nflowchart LR\n  A --> --> B\n```',
+  ].join('\n\n'),
+  { packId: 'core', topicId: 'raft', folder: '', imageUrl: (path) => path },
+);
+
+/** What a lesson adds to its text: mentions, diagrams, and notes on simulations that may not run. */
+export const article: typeof lesson = {
+  ...lesson,
+  state: {
+    ...lesson.state,
+    html: RICH.html,
+    diagrams: RICH.diagrams,
+    scenarios: RICH.scenarios.map(({ source }) => source),
+    missing: [{ title: 'Own', picture: null, targets: ['core/raft/own'], scenarios: [0] }],
+  },
+  results: { things: () => ['n1', 'n2'].map((name) => ({ names: [name], selector: '.node' })) },
+  steps: [
+    'click n1; click Manage Workspace Trust',
+    ['then the workspace is trusted', { missing: [] }],
+    ['then a search leads to a heading', { goTo: { heading: 'later', askedAt: 1 } }],
+  ],
+};
+
 const seeds = { first: 1, last: 2 };
 
 export const plots: Script<typeof plotsContract> = {

@@ -28,7 +28,11 @@ const result = (headline: string, isFine: boolean) => ({ headline, isFine, detai
 const runs = { tryouts: [], progress: null, gap: null, canRun: false };
 const tryouts = [
   { change: '', summary: 'It holds.', results: [result('Calm', true)] },
-  { change: 'Ten times', summary: 'It fails.', results: [result('Calm', true), result('Quiet', true), result('Crash', false)] },
+  {
+    change: 'Ten times',
+    summary: 'It fails.',
+    results: [result('Calm', true), result('Quiet', true), result('Crash', false)],
+  },
 ];
 
 export const solution: typeof questions = {
@@ -36,13 +40,30 @@ export const solution: typeof questions = {
   height: 2000,
   state: {
     ...questions.state,
-    questions: [question('design', { design: 'mine', estimates: [{ ask: 'Writes', unit: '/s' }, { ask: 'Reads', unit: '/s' }], brief: { load: '10 req/s', operations: ['buy'], goals: ['fast'], failures: [] } })],
+    questions: [
+      question('design', {
+        design: 'mine',
+        estimates: [
+          { ask: 'Writes', unit: '/s' },
+          { ask: 'Reads', unit: '/s' },
+        ],
+        brief: { load: '10 req/s', operations: ['buy'], goals: ['fast'], failures: [] },
+      }),
+    ],
   },
   results: { ...questions.results, picture: ({ name }) => PICTURES[name] },
   steps: [
     'click Mermaid text; fill Your design as = bad',
     'click Add: Service; fill Reads = 7; fill Writes = 5; fill Your answer = A cache.',
-    ['click Answer', { answer: { kind: 'text', text: 'A cache.', numbers: ['5', '7'], design: 'bad+' }, feedback: graded, findings: { problems: ['No store.'], questions: ['Why a cache?'] }, runs: { ...runs, progress: { done: 1, total: 4, doing: 'Crash' } } }],
+    [
+      'click Answer',
+      {
+        answer: { kind: 'text', text: 'A cache.', numbers: ['5', '7'], design: 'bad+' },
+        feedback: graded,
+        findings: { problems: ['No store.'], questions: ['Why a cache?'] },
+        runs: { ...runs, progress: { done: 1, total: 4, doing: 'Crash' } },
+      },
+    ],
     ['click Cancel', { runs: { ...runs, gap: 'Not run.', canRun: true } }],
     ['click Run it', { runs: { ...runs, tryouts } }],
     'click Ten times; click Open the run: Crash; click Run this design; click Run this mistake',

@@ -7,11 +7,26 @@ const words = (text: string, tone = 'plain') => ({ text, tone });
 const flight = { sentAt: 100_000, arrivesAt: 300_000 };
 const span = { from: 100_000, until: 500_000 };
 
-const row = (id: number, changes: object) => ({ id, label: null, arrows: [], marks: [], remark: null, weight: 'normal', states: ['up', 'up'], ...changes });
-const sent = (label: string, from: number, fate: string) => ({ label: words(label), arrows: [{ from, to: 1 - from, fate, ...flight }] });
+const row = (id: number, changes: object) => ({
+  id,
+  label: null,
+  arrows: [],
+  marks: [],
+  remark: null,
+  weight: 'normal',
+  states: ['up', 'up'],
+  ...changes,
+});
+const sent = (label: string, from: number, fate: string) => ({
+  label: words(label),
+  arrows: [{ from, to: 1 - from, fate, ...flight }],
+});
 const sequence = {
   kind: 'sequence',
-  lanes: [{ name: 'Ana', node: 3, status: null }, { name: 'Bank', node: 0, status: words('owes 5', 'bad') }],
+  lanes: [
+    { name: 'Ana', node: 3, status: null },
+    { name: 'Bank', node: 0, status: words('owes 5', 'bad') },
+  ],
   rows: [
     row(0, { ...sent('pay', 0, 'arrived'), marks: [{ ...words('paid', 'good'), lane: 1 }], states: ['waiting', 'up'] }),
     row(1, { ...sent('ok', 1, 'lost'), states: ['waiting', 'down'] }),
@@ -21,16 +36,45 @@ const sequence = {
   ],
 };
 
+const repeated = {
+  ...sequence,
+  rows: [
+    ...sequence.rows.slice(0, 3),
+    row(3, { label: words('ask'), arrows: [{ from: 0, to: 1, fate: 'arrived', ...flight, leftIn: 2 }] }),
+    row(4, { remark: words('3 times'), repeatsFrom: 2 }),
+  ],
+};
+
 const log = {
   kind: 'log',
   clients: [{ name: 'Ana', node: 3, requests: [{ ...words('put a', 'good'), detail: 'ok' }] }],
   axis: 'Offset',
   columns: ['0', '1', '2'],
   rows: [
-    { name: 'Leader', node: 0, isSource: true, records: [{ ...words('a', 'good'), column: 0, hue: 1, detail: 't1' }, { ...words('b'), column: 1, state: 'open', fill: 0.5 }, { ...words('c', 'bad'), column: 2, state: 'void' }], markers: [{ ...words('lag', 'warning'), from: 1, to: 3 }], result: words('x = 1') },
-    { name: 'Copy', node: 1, status: words('down', 'bad'), records: [], markers: [{ ...words('next'), from: 0, to: 0 }] },
+    {
+      name: 'Leader',
+      node: 0,
+      isSource: true,
+      records: [
+        { ...words('a', 'good'), column: 0, hue: 1, detail: 't1' },
+        { ...words('b'), column: 1, state: 'open', fill: 0.5 },
+        { ...words('c', 'bad'), column: 2, state: 'void' },
+      ],
+      markers: [{ ...words('lag', 'warning'), from: 1, to: 3 }],
+      result: words('x = 1'),
+    },
+    {
+      name: 'Copy',
+      node: 1,
+      status: words('down', 'bad'),
+      records: [],
+      markers: [{ ...words('next'), from: 0, to: 0 }],
+    },
   ],
-  arrows: [{ kind: 'copy', from: 0, to: 1, column: 0, tone: 'active', flight }, { kind: 'split', from: 0, to: 1, column: 1, tone: 'bad' }],
+  arrows: [
+    { kind: 'copy', from: 0, to: 1, column: 0, tone: 'active', flight },
+    { kind: 'split', from: 0, to: 1, column: 1, tone: 'bad' },
+  ],
   legend: 'Dashed is open.',
 };
 
@@ -46,18 +90,53 @@ const traffic = (state: string) => ({
       node: 0,
       icon: 'service',
       status: words('slow', 'warning'),
-      wire: { sent: [group('active', 4), group('retry', 2)], returned: [group('failure', 3)], breaker: { state, status: words(state), results: ['success', 'failure'], note: '1 of 2' } },
+      wire: {
+        sent: [group('active', 4), group('retry', 2)],
+        returned: [group('failure', 3)],
+        breaker: { state, status: words(state), results: ['success', 'failure'], note: '1 of 2' },
+      },
       parts: [
         { kind: 'queue', title: 'Queue', cells: ['waiting', 'idle'], groups: [group('waiting', 1)] },
         { kind: 'meter', title: 'CPU', share: 1.5, status: words('150%', 'bad') },
-        { kind: 'branches', limit: 'limit', excess: 'rejected', branches: [{ name: 'A', load: 0.5, status: words('fine') }, { name: 'B', load: 2, status: words('hot', 'bad') }, { name: 'C', load: 1, isFailing: true, status: words('down', 'bad') }] },
+        {
+          kind: 'branches',
+          limit: 'limit',
+          excess: 'rejected',
+          branches: [
+            { name: 'A', load: 0.5, status: words('fine') },
+            { name: 'B', load: 2, status: words('hot', 'bad') },
+            { name: 'C', load: 1, isFailing: true, status: words('down', 'bad') },
+          ],
+        },
       ],
     },
   ],
-  chart: { title: 'Answers', unit: 'count', times: [100_000, 200_000], end: 1_000_000, layers: [{ name: 'Good', mark: 'success', values: [4, 1] }, { name: 'Failed', mark: 'failure', values: [0, 3] }], limit: { value: 5, label: 'Capacity' }, events: [{ at: 150_000, label: 'Crash' }] },
+  chart: {
+    title: 'Answers',
+    unit: 'count',
+    times: [100_000, 200_000],
+    end: 1_000_000,
+    layers: [
+      { name: 'Good', mark: 'success', values: [4, 1] },
+      { name: 'Failed', mark: 'failure', values: [0, 3] },
+    ],
+    limit: { value: 5, label: 'Capacity' },
+    events: [{ at: 150_000, label: 'Crash' }],
+  },
 });
 
-const server = (node: number, status: string, changes = {}) => ({ node, name: `n${node + 1}`, status, role: 'peer', isLeader: false, holds: [], remarks: [], countdown: null, clients: [], ...changes });
+const server = (node: number, status: string, changes = {}) => ({
+  node,
+  name: `n${node + 1}`,
+  status,
+  role: 'peer',
+  isLeader: false,
+  holds: [],
+  remarks: [],
+  countdown: null,
+  clients: [],
+  ...changes,
+});
 const cluster = {
   kind: 'cluster',
   servers: [
@@ -67,35 +146,93 @@ const cluster = {
   ],
   dividers: [2],
   sides: ['majority', 'minority'],
-  wires: [{ label: 'vote', hub: 0, hops: [{ sender: 0, receiver: 1, ...span, fate: 'in flight' }, { sender: 2, receiver: 0, ...span, fate: 'lost' }] }],
+  wires: [
+    {
+      label: 'vote',
+      hub: 0,
+      hops: [
+        { sender: 0, receiver: 1, ...span, fate: 'in flight' },
+        { sender: 2, receiver: 0, ...span, fate: 'lost' },
+      ],
+    },
+  ],
   history: [
     { kind: 'event', column: null, dividers: [], ...words('Cut', 'bad') },
-    { kind: 'request', column: 0, dividers: [2], text: 'read x', result: words('1', 'good'), damage: words('old', 'bad'), answers: [{ column: 1, text: '1', counts: true }, { column: 2, text: '2', counts: false }] },
+    {
+      kind: 'request',
+      column: 0,
+      dividers: [2],
+      text: 'read x',
+      result: words('1', 'good'),
+      damage: words('old', 'bad'),
+      answers: [
+        { column: 1, text: '1', counts: true },
+        { column: 2, text: '2', counts: false },
+      ],
+    },
   ],
 };
 
 const insets = [
-  { kind: 'cells', title: 'Votes', note: 'Two win.', columns: ['A', 'B'], rows: [{ name: 'n1', cells: [null, { ...words('yes', 'good'), hue: 1, meaning: 'Granted' }] }] },
-  { kind: 'bars', title: 'Load', note: '', isUpright: false, bars: [{ name: 'n1', ...words('80%', 'bad'), length: 0.8, limit: 0.5 }] },
-  { kind: 'rings', title: 'Keys', note: '', rings: [[{ name: 'n1', hue: 0, from: 0, to: 0.25 }, { name: 'n2', hue: 1, from: 0.25, to: 1 }]] },
+  {
+    kind: 'cells',
+    title: 'Votes',
+    note: 'Two win.',
+    columns: ['A', 'B'],
+    rows: [{ name: 'n1', cells: [null, { ...words('yes', 'good'), hue: 1, meaning: 'Granted' }] }],
+  },
+  {
+    kind: 'bars',
+    title: 'Load',
+    note: '',
+    isUpright: false,
+    bars: [{ name: 'n1', ...words('80%', 'bad'), length: 0.8, limit: 0.5 }],
+  },
+  {
+    kind: 'rings',
+    title: 'Keys',
+    note: '',
+    rings: [
+      [
+        { name: 'n1', hue: 0, from: 0, to: 0.25 },
+        { name: 'n2', hue: 1, from: 0.25, to: 1 },
+      ],
+    ],
+  },
 ];
 
-export const views = simulation({}, {
-  kept: { look: { tools: false } },
-  steps: [
-    ['then it has insets', { insets }],
-    ['then it is a sequence', { insets: undefined, main: sequence }],
-    ['then it is a log', { main: log }],
-    ['then it is traffic', { main: traffic('closed') }],
-    ['then the breaker opens', { main: traffic('open') }],
-    ['then it is a cluster', { main: cluster }],
-    'click .main-picture [data-node="1"]; click Crash n2',
-  ],
-});
+export const views = simulation(
+  {},
+  {
+    kept: { look: { tools: false } },
+    steps: [
+      ['then it has insets', { insets }],
+      ['then it is a sequence', { insets: undefined, main: sequence }],
+      ['then a message is late, and steps repeat', { main: repeated }],
+      ['then it is a log', { main: log }],
+      ['then it is traffic', { main: traffic('closed') }],
+      ['then the breaker opens', { main: traffic('open') }],
+      ['then it is a cluster', { main: cluster }],
+      'click .main-picture [data-node="1"]; click Crash n2',
+    ],
+  },
+);
 
 export const calls: Script<typeof callsContract> = {
   panel: 'calls',
   contract: callsContract,
-  state: { title: 'Pays once', message: 'It paid twice.', expected: '5', actual: '10', sequence, places: [null, { file: 'bank.ts', line: 7 }, null, null, null], story: ['Ana pays.', 'She retries.'], leadsWithStory: false },
-  steps: ['click .calls-diagram button', ['then the story matters most', { leadsWithStory: true, expected: null, actual: '' }]],
+  state: {
+    title: 'Pays once',
+    message: 'It paid twice.',
+    expected: '5',
+    actual: '10',
+    sequence,
+    places: [null, { file: 'bank.ts', line: 7 }, null, null, null],
+    story: ['Ana pays.', 'She retries.'],
+    leadsWithStory: false,
+  },
+  steps: [
+    'click .calls-diagram button',
+    ['then the story matters most', { leadsWithStory: true, expected: null, actual: '' }],
+  ],
 };

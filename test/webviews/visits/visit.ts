@@ -4,6 +4,7 @@
  */
 import { diffArrays } from 'diff';
 import type { ElementHandle } from 'playwright-core';
+import * as v from 'valibot';
 import type { MethodName, PanelContract, Params, Result, State } from '../../../src/shared/contract/protocol.ts';
 import { expectText } from '../../harness/expected.ts';
 import type { PanelOptions, PanelPage } from '../panel-page.ts';
@@ -21,7 +22,9 @@ type Changes<C extends PanelContract> = { readonly [Name in keyof State<C>]?: St
 export interface Script<C extends PanelContract> extends Omit<PanelOptions<C>, 'model'> {
   readonly state: State<C>;
   /** Answers by method. The others answer with the state or with null. */
-  readonly results?: { readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> | Promise<Result<C, M>> };
+  readonly results?: {
+    readonly [M in MethodName<C>]?: (params: Params<C, M>, state: State<C>) => Result<C, M> | Promise<Result<C, M>>;
+  };
   /** Whether the whiteboard's tools are listed, and not only its boxes. */
   readonly showsBoard?: boolean;
   /** Whether another transcript has the first page. */
@@ -78,6 +81,8 @@ export class Visit<C extends PanelContract> {
 
   private async load(kept: PanelOptions<C>['kept']): Promise<void> {
     const { contract, results } = this.script;
+    // Otherwise the page would wait for a first state that never comes.
+    v.assert(contract.state, this.state);
     const methods = Object.entries(contract.methods).map(
       ([name, { result }]) =>
         [
@@ -123,13 +128,17 @@ export class Visit<C extends PanelContract> {
         await this.click(name);
         // What would end up under the pointer depends on fonts.
         return page.mouse.move(0, 0);
+      case 'doubleclick':
+        return (await control()).dblclick();
+      case 'rightclick':
+        return (await control()).click({ button: 'right' });
       case 'hover':
         return (await control()).hover();
       case 'focus':
         return page.evaluate(`${find(name)}.focus()`);
       case 'enter':
         await this.act(`focus ${name}`);
- return this.panel.press('Enter');
+        return this.panel.press('Enter');
       case 'press':
         return this.panel.press(name);
       case 'type':
@@ -196,7 +205,7 @@ export class Visit<C extends PanelContract> {
   /** What a panel keeps for a reload. It starts with all of its defaults at once, which aren't news. */
   private newlyKept(): readonly string[] {
     const { look } = this.panel.kept();
-return Object.entries(typeof look === 'string' ? { look } : (look ?? {})).flatMap(([name, value]) => {
+    return Object.entries(typeof look === 'string' ? { look } : (look ?? {})).flatMap(([name, value]) => {
       const [before, now] = [this.kept.get(name), brief(value)];
       this.kept.set(name, now);
       return before === undefined || before === now ? [] : [`keeps: ${name} ${now}`];

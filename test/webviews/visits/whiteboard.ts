@@ -17,7 +17,7 @@ export const whiteboard: typeof design = {
     'press ArrowUp',
     'press ArrowDown Enter',
     'click PostgreSQL,',
-'fill Replicas = many; press Enter',
+    'fill Replicas = many; press Enter',
     'fill Replicas = 2; press Enter; fill Shard key = user; press Enter',
     'click Delete',
     'click Undo',
@@ -43,9 +43,52 @@ const SHOP = {
   boxes: [...DRAWING.boxes, box('redis', 'Redis', 'cache')],
   arrows: [...DRAWING.arrows, { ...arrow('api', 'redis'), label: 'fill', waits: false }],
 };
+
+const places = [
+  { id: 'users', x: 0, y: 0 },
+  { id: 'api', x: 200, y: 0 },
+  { id: 'redis', x: 400, y: 100 },
+  { id: 'z', x: 0, y: 100, size: { width: 200, height: 120 } },
+];
+
+export const mouse: typeof design = {
+  ...wide,
+  beginsAsUsual: true,
+  reducedMotion: true,
+  state: {
+    ...design.state,
+    ...SHOP,
+    board: { ...SHOP.board, places, frames: [{ id: 'z', title: 'Zone A', role: 'zone' }] },
+  },
+  steps: [
+    'hover Users,; drag .board [data-box=users] .react-flow__handle-top = 0 -20; hover Redis,; drop',
+    'doubleclick API,; type Shop\n',
+    'click .board-labels g',
+    'doubleclick .board-labels g; type get\n',
+    'rightclick Redis,',
+    'click Delete',
+    'drag .board [data-frame=z] text = 0 0; drop; fill Title = East; press Enter',
+    'drag Users, = 2 2; hover Redis,; drop',
+  ],
+};
+
 const check = (about: string, ...ids: string[]) => ({ about, ids, text: `Check the ${about}.` });
-const caveat = (about: string, boxes: string[], changes = {}) => ({ about, boxes, isSerious: true, text: `About ${about}.`, remedy: '', ...changes });
-const overview = { meetsGoals: true, summary: 'It copes.', goals: [{ title: 'Fast', isMet: true, isClose: true, seen: '99 ms', hasRun: false }], cost: { summary: '$9.', parts: [], notes: [] }, notes: [], isOutdated: false };
+const caveat = (about: string, boxes: string[], changes = {}) => ({
+  about,
+  boxes,
+  isSerious: true,
+  text: `About ${about}.`,
+  remedy: '',
+  ...changes,
+});
+const overview = {
+  meetsGoals: true,
+  summary: 'It copes.',
+  goals: [{ title: 'Fast', isMet: true, isClose: true, seen: '99 ms', hasRun: false }],
+  cost: { summary: '$9.', parts: [], notes: [] },
+  notes: [],
+  isOutdated: false,
+};
 
 export const imported: typeof design = {
   ...wide,
@@ -54,12 +97,29 @@ export const imported: typeof design = {
     ...SHOP,
     doubts: ['Check the name.', 'A cache?'],
     overview: { ...overview, isQualified: true },
-    caveats: [caveat('idle', ['redis', 'api']), caveat('load', ['users'], { rate: 50 }), caveat('versions', []), caveat('load', ['users'], { text: 'No load.', isSerious: false })],
+    caveats: [
+      caveat('idle', ['redis', 'api']),
+      caveat('load', ['users'], { rate: 50 }),
+      caveat('versions', []),
+      caveat('load', ['users'], { text: 'No load.', isSerious: false }),
+    ],
     board: {
       ...SHOP.board,
       notes: [{ id: 'note 1', text: 'Auth' }],
-      versions: [{ title: 'Version 1', isShown: true }, { title: 'Version 2', isShown: false }],
-      checks: [check('drawing'), check('name', 'api'), check('box', 'redis'), check('note', 'users', 'note 1', 'api'), check('load', 'users'), check('label', 'api', 'redis'), check('missing', 'users', 'redis'), check('arrow', 'api', 'redis')],
+      versions: [
+        { title: 'Version 1', isShown: true },
+        { title: 'Version 2', isShown: false },
+      ],
+      checks: [
+        check('drawing'),
+        check('name', 'api'),
+        check('box', 'redis'),
+        check('note', 'users', 'note 1', 'api'),
+        check('load', 'users'),
+        check('label', 'api', 'redis'),
+        check('missing', 'users', 'redis'),
+        check('arrow', 'api', 'redis'),
+      ],
     },
   },
   steps: [
@@ -72,16 +132,33 @@ export const imported: typeof design = {
 };
 
 const snapshot = (caption: string, utilization: number) => ({
-  boxes: [{ id: 'api', text: `${100 * utilization}%`, details: 'Busy.', utilization, ...(utilization > 1 && { trouble: 'overloaded' }) }],
+  boxes: [
+    {
+      id: 'api',
+      text: `${100 * utilization}%`,
+      details: 'Busy.',
+      utilization,
+      ...(utilization > 1 && { trouble: 'overloaded' }),
+    },
+  ],
   flows: [],
   caption,
 });
 export const PLAYBACK = {
-  chain: [{ text: 'The cache fails', boxes: ['redis'], second: 1 }, { text: 'The API drowns', boxes: ['api'], second: 2 }],
+  chain: [
+    { text: 'The cache fails', boxes: ['redis'], second: 1 },
+    { text: 'The API drowns', boxes: ['api'], second: 2 },
+  ],
   note: 'Scaled down.',
   seconds: [snapshot('Calm', 0.5), snapshot('Busy', 0.9), snapshot('Failing', 2)],
 };
-const trace = { name: 'buy', summary: 'One hop.', boxes: ['users', 'api'], remarks: [], hops: [{ from: 'users', to: 'api' }] };
+const trace = {
+  name: 'buy',
+  summary: 'One hop.',
+  boxes: ['users', 'api'],
+  remarks: [],
+  hops: [{ from: 'users', to: 'api' }],
+};
 
 export const load: typeof design = {
   ...wide,

@@ -12,13 +12,19 @@ const row = (cause: string, seed: number) => ({ cause, spread: '', effect: 'erro
 const OVERVIEW = {
   meetsGoals: false,
   summary: 'It misses one.',
-  goals: [{ title: 'Fast', isMet: true, seen: '9 ms' }, { title: 'Reliable', isMet: false, seen: '5%', replay: replay(1) }],
+  goals: [
+    { title: 'Fast', isMet: true, seen: '9 ms' },
+    { title: 'Reliable', isMet: false, seen: '5%', replay: replay(1) },
+  ],
   cost: { summary: '', parts: [], notes: [] },
   notes: [],
   waits: [{ id: 'api', text: 'Requests wait 3 ms.' }],
 };
 const BREAKS = { limit: row('More load', 2), failures: [row('A crash', 3)], unnoticed: '', notes: [] };
-const COMPARISON = { rows: [{ subject: 'Limit', cells: [{ text: 'high' }, { text: 'low', replay: replay(4) }], better: 0 }], notes: [] };
+const COMPARISON = {
+  rows: [{ subject: 'Limit', cells: [{ text: 'high' }, { text: 'low', replay: replay(4) }], better: 0 }],
+  notes: [],
+};
 
 describe('the design panel', () => {
   const contents = [];
@@ -71,7 +77,9 @@ describe('the design panel', () => {
   it('shows the progress of a search, and drops an answer that comes after Cancel', async () => {
     const search = Promise.withResolvers();
     const progress = { done: 1, total: 4, doing: 'A crash' };
-    const { content, state, whatBreaks, cancel } = await open({ whatBreaks: (_, report) => (report(progress), search.promise) });
+    const { content, state, whatBreaks, cancel } = await open({
+      whatBreaks: (_, report) => (report(progress), search.promise),
+    });
     await whatBreaks();
     assert.deepEqual([(await state()).progress, content.isBusy()], [progress, true]);
     assert.deepEqual([(await cancel()).progress, content.isBusy()], [null, false]);
@@ -81,7 +89,9 @@ describe('the design panel', () => {
 
   it('says why a search failed, until the next one succeeds', async () => {
     let tries = 0;
-    const { state, whatBreaks } = await open({ whatBreaks: async () => (tries++ === 0 ? Promise.reject(new UserError('Too large.')) : BREAKS) });
+    const { state, whatBreaks } = await open({
+      whatBreaks: async () => (tries++ === 0 ? Promise.reject(new UserError('Too large.')) : BREAKS),
+    });
     await whatBreaks();
     assert.equal((await state()).complaint, 'Too large.');
     await whatBreaks();
@@ -94,9 +104,14 @@ describe('the design panel', () => {
     await compare();
     const comparison = await until(async () => (await state()).comparison ?? undefined, 'they are compared');
     assert.deepEqual([comparison.names, comparison.isOutdated], [['shop.mmd', 'Before my last changes'], false]);
-    assert.deepEqual(comparison.rows[0].cells, [{ text: 'high', isBetter: true, hasRun: false }, { text: 'low', isBetter: false, hasRun: true }]);
+    assert.deepEqual(comparison.rows[0].cells, [
+      { text: 'high', isBetter: true, hasRun: false },
+      { text: 'low', isBetter: false, hasRun: true },
+    ]);
     await openRun({ of: 'comparison', row: 0, side: 1 });
-    assert.deepEqual(desk.runs, [{ title: 'Run: Before my last changes', headline: 'Limit', details: ['low'], session: { text: SHOP, seed: 4 } }]);
+    assert.deepEqual(desk.runs, [
+      { title: 'Run: Before my last changes', headline: 'Limit', details: ['low'], session: { text: SHOP, seed: 4 } },
+    ]);
 
     for (const ending of ['closeComparison', 'whatBreaks']) {
       const reloaded = await open({}, content.restoreData());
@@ -110,25 +125,42 @@ describe('the design panel', () => {
     const { desk, state, changeTo, whatBreaks, openRun } = await open();
     await whatBreaks();
     await changeTo(LARGER);
-    assert.deepEqual((await state()).overview.goals.map(({ hasRun }) => hasRun), [false, true]);
+    assert.deepEqual(
+      (await state()).overview.goals.map(({ hasRun }) => hasRun),
+      [false, true],
+    );
     await openRun({ of: 'breaks', row: 1 });
     await openRun({ of: 'goals', row: 1 });
-    assert.deepEqual(desk.runs.map(({ headline, session }) => [headline, session]), [['A crash', { text: SHOP, seed: 3 }], ['Reliable', { text: LARGER, seed: 1 }]]);
+    assert.deepEqual(
+      desk.runs.map(({ headline, session }) => [headline, session]),
+      [
+        ['A crash', { text: SHOP, seed: 3 }],
+        ['Reliable', { text: LARGER, seed: 1 }],
+      ],
+    );
     await assert.rejects(openRun({ of: 'goals', row: 0 }), { message: 'There is no run yet.' });
   });
 
   it('plays a fault of a box, of a zone or of a row, and opens the latest in full', async () => {
     const played = [];
     const playback = { chain: ['Crash', 'Queue', 'Errors'].map((text) => ({ text })) };
-    const { desk, state, whatBreaks, play, openRun } = await open({ playback: async (_, what) => ({ playback, replay: replay(played.push(what)) }) });
+    const { desk, state, whatBreaks, play, openRun } = await open({
+      playback: async (_, what) => ({ playback, replay: replay(played.push(what)) }),
+    });
     await whatBreaks();
     await state();
     await play({ id: 'api', fault: 'slow', factor: 2 });
     await play({ id: 'z', fault: 'crash', factor: 1 });
     await play({ row: 1 });
-    assert.deepEqual(played, [{ target: { id: 'api' }, fault: 'slow', factor: 2 }, { target: { place: 'Zone A' }, fault: 'crash', factor: 1 }, row('A crash', 3)]);
+    assert.deepEqual(played, [
+      { target: { id: 'api' }, fault: 'slow', factor: 2 },
+      { target: { place: 'Zone A' }, fault: 'crash', factor: 1 },
+      row('A crash', 3),
+    ]);
     await openRun({ of: 'playback', row: 0 });
-    assert.deepEqual(desk.runs, [{ title: 'Run: shop.mmd', headline: 'Crash', details: ['Queue → Errors'], session: { text: SHOP, seed: 3 } }]);
+    assert.deepEqual(desk.runs, [
+      { title: 'Run: shop.mmd', headline: 'Crash', details: ['Queue → Errors'], session: { text: SHOP, seed: 3 } },
+    ]);
   });
 
   it('calculates the traffic at a multiple of the load', async () => {
@@ -150,7 +182,10 @@ describe('the design panel', () => {
     await savePicture({ format: 'svg', data: '<svg>→</svg>' });
     await savePicture({ format: 'png', data: btoa('PNG') });
     await settled();
-    assert.deepEqual(['/shop.svg', '/shop.png'].map((file) => desk.fake.files.get(file)), ['<svg>→</svg>', 'PNG']);
+    assert.deepEqual(
+      ['/shop.svg', '/shop.png'].map((file) => desk.fake.files.get(file)),
+      ['<svg>→</svg>', 'PNG'],
+    );
   });
 
   it('opens the lesson on a kind of box, if the course has one', async () => {

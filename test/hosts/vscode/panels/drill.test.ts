@@ -22,7 +22,10 @@ describe('an attempt at a drill', () => {
   it('says so if the search was stopped, and releases its thread', async () => {
     let stops = 0;
     const pool = { examineFlow: async () => undefined, stop: () => stops++ };
-    await assert.rejects(check({}, async () => pool), /The search was stopped/);
+    await assert.rejects(
+      check({}, async () => pool),
+      /The search was stopped/,
+    );
     assert.equal(stops, 1);
   });
 });

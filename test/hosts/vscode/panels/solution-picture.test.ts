@@ -6,7 +6,10 @@ describe('the thread for a solution’s picture', () => {
   async function serve(signal: AbortSignal) {
     let isStopped = false;
     const create = async () => ({ ...(await openPool()), stop: () => (isStopped = true) });
-    const outcome = await servePicture({ create }, illustrated(), 1, signal).then(({ kind }) => kind, ({ name }) => name);
+    const outcome = await servePicture({ create }, illustrated(), 1, signal).then(
+      ({ kind }) => kind,
+      ({ name }) => name,
+    );
     return { outcome, isStopped };
   }
 
