@@ -9,17 +9,19 @@ declare global {
   }
 }
 
-/** Stops the clocks. From now on a timer runs only when the visit says so, however slow the machine is. */
+/** Stops the clocks. From now on a delay ends only when the visit says so, however slow the machine is. */
 export function prepare(): void {
   Date.now = performance.now = () => 0;
   const timers = new Map<number, { run: () => void; delay: number; repeats: boolean }>();
-  const clearRealTimer = window.clearTimeout;
+  const { setTimeout: setRealTimer, clearTimeout: clearRealTimer } = window;
   // Negative, so that they differ from the ids of timers that are already running.
   let lastId = 0;
   const setter =
     (repeats: boolean) =>
     (run: () => void, delay = 0) => {
       timers.set(--lastId, { run, delay, repeats });
+      // Axe waits for these in the middle of an audit.
+      if (delay === 0) setRealTimer(() => window.runTimers(0));
       return lastId;
     };
   const clear = (id: number) => timers.delete(id) || clearRealTimer(id);

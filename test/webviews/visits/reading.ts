@@ -114,7 +114,7 @@ export const article: typeof lesson = {
   steps: [
     'click n1; click Manage Workspace Trust',
     ['then the workspace is trusted', { missing: [] }],
-    ['then a search leads to a heading', { goTo: { heading: 'later', askedAt: 1 } }],
+    ['then a search leads to a heading', { goTo: { heading: /<h2 id="(.*?)"/.exec(RICH.html)[1], askedAt: 1 } }],
   ],
 };
 

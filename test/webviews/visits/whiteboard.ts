@@ -66,9 +66,9 @@ export const mouse: typeof design = {
     'click .board-labels g',
     'doubleclick .board-labels g; type get\n',
     'rightclick Redis,',
-    'click Delete',
+    'press End Enter',
     'drag .board [data-frame=z] text = 0 0; drop; fill Title = East; press Enter',
-    'drag Users, = 2 2; hover Redis,; drop',
+    'drag Users, = 5 0; hover Redis,; drop',
   ],
 };
 
