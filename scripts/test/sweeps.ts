@@ -11,7 +11,8 @@ export const WHOLE_COURSE = 'test/authoring/check/core-pack.test.ts';
 const ALL_CONTENT = [
   'course/grader/{capstone,exercises}',
   'authoring/check/deep-dives',
-  'course/pack/{schema,symptoms}',
+  'course/interview/deep-dives/core',
+  'course/pack/{first-screen,schema,symptoms}',
   'course/practice/{cards,learners}',
   'course/progress/built-in-path',
   'engine/protocols/checkpoints',
