@@ -87,31 +87,30 @@ async function talk(interview: Frame): Promise<void> {
   await interview.locator('.said-interviewer').waitFor();
   await interview.getByRole('textbox', { name: 'Your answer' }).fill('A CDN answers most redirects.');
   await interview.getByRole('button', { name: 'Send', exact: true, disabled: false }).click();
-  await interview.getByRole('button', { name: 'On to the deep dives', disabled: false }).click();
+  await interview.getByRole('button', { name: 'On to the challenges', disabled: false }).click();
   await giveUpUntil(interview, button(interview, 'Copy for an assistant'));
 }
 
 async function write(interview: Frame): Promise<void> {
+  await interview.getByRole('combobox', { name: 'Length' }).selectOption('35');
   for (const name of ['Start', 'Next: Estimates', 'Next: API', 'Next: Data model', 'Next: High-level design'])
     await button(interview, name).click();
   await interview.getByRole('textbox', { name: 'Explain your drawing' }).fill('A CDN answers most redirects.');
   await button(interview, 'Hand in the design').click();
-  await interview.getByRole('textbox', { name: 'Your answer' }).fill('The change takes more servers.');
-  await interview.getByRole('button', { name: 'Answer', exact: true, disabled: false }).click();
   const finish = button(interview, 'Finish and get the review');
   await giveUpUntil(interview, finish);
   await finish.click();
 }
 
-/** Gives up on each deep dive. */
+/** Gives up on each challenge. */
 async function giveUpUntil(interview: Frame, finish: ReturnType<typeof button>): Promise<void> {
-  const next = button(interview, "I don't know").or(button(interview, 'Continue'));
+  const next = button(interview, /^(?:I don't know|Move on|Next challenge|Continue)$/u);
   for (;;) {
     await next.or(finish).waitFor();
     if (await finish.isVisible()) break;
-    const before = await interview.locator('.probing').innerText();
+    const before = await interview.locator('.challenge').innerText();
     await next.click();
-    const shown = () => interview.locator('.probing').allInnerTexts();
+    const shown = () => interview.locator('.challenge').allInnerTexts();
     await until(async () => (await shown())[0] !== before, 'the interviewer goes on');
   }
 }

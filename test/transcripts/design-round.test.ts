@@ -2,7 +2,7 @@
 import { inProject } from '../../scripts/lib/project.ts';
 import { linesOf } from '../harness/expected.ts';
 import { coreDives, expertMove, toldReport } from '../course/interview/interviewee.ts';
-import { walkthrough } from './kit/candidates.ts';
+import { challenges } from './kit/candidates.ts';
 import { inEditor, type Editor } from './kit/editor.ts';
 import { transcripts } from './kit/transcript.ts';
 
@@ -52,10 +52,10 @@ const plain = (html: string): string =>
     .trim();
 
 /** Always takes the first option, and answers 1 if a number is asked for. */
-const bluff: typeof expertMove = (probing, dives) => {
-  const { kind, options } = probing.step ?? {};
+const bluff: typeof expertMove = (step, dives) => {
+  const { kind, options } = step;
   if (kind === 'number') return { kind, text: '1' };
-  return options?.[0] ? { kind: 'pick', id: options[0].id } : expertMove(probing, dives);
+  return options?.[0] ? { kind: 'pick', id: options[0].id } : expertMove(step, dives);
 };
 
 async function* round(editor: Editor, format, changes = {}, moveAt = expertMove): AsyncIterable<string> {
@@ -68,10 +68,8 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
   yield* await ask('begin', format);
   for (let { stages } = await state(); stages.stage; { stages } = await state()) {
     const { stage, feedback, opening } = stages;
-    const { probing } = await state();
-    if (probing) {
-      if (!probing.step) yield* probing.lines.map(({ by, text }) => `${by}: ${text}`);
-      yield* await ask('probe', { step: probing.id, move: moveAt(probing, dives), design: probing.design });
+    if ((await state()).challenge) {
+      yield* challenges(editor, { inDive: (step) => moveAt(step, dives) });
     } else if (feedback) {
       yield* feedback.observations.map(({ outcome, text }) => `  ${outcome}: ${text}`);
       yield `  model answer: ${plain(feedback.model).slice(0, 90)}…`;
@@ -82,7 +80,6 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
       yield `interviewer: ${plain(questions[current].prompt)}`;
       yield `candidate: ${CHANGES[current - 1].text}`;
       yield* await ask('answer', { kind: 'text', ...CHANGES[current - 1] });
-      yield* walkthrough(editor);
     } else {
       yield `## ${stage}`;
       if (stage === 'requirements') {
@@ -93,11 +90,9 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
       }
       const work = { ...WORK[stage], ...changes[stage] };
       yield* work.text.split('\n').map((line) => `candidate: ${line}`);
-      const endpoints = stage === 'api' ? { redirect: 'GET /{code}', create: 'POST /links' } : {};
-      yield* await ask('endStage', { stage, endpoints, ...work });
+      yield* await ask('endStage', { stage, ...work });
       // Every stage has to survive this.
       await linesOf(editor.reloads());
-      yield* walkthrough(editor);
     }
   }
   const { report, stages } = await state();

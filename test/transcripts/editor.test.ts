@@ -1,7 +1,7 @@
 /** What learners and authors do in the editor, with the tree, Home, dialogs, panels and files that they see. */
 import { readFileSync } from 'node:fs';
 import { inProject } from '../../scripts/lib/project.ts';
-import type { Move } from '../../src/shared/contract/walkthrough.ts';
+import type { ChallengeMove } from '../../src/shared/contract/challenge-step.ts';
 import type { Edit } from '../../src/shared/contract/design.ts';
 import type { PlotsState } from '../../src/shared/contract/plots.ts';
 import type { QuestionsState } from '../../src/shared/contract/questions.ts';
@@ -19,7 +19,7 @@ import {
   TINY,
   withCounter,
 } from './kit/course.ts';
-import { walkthrough } from './kit/candidates.ts';
+import { challenges } from './kit/candidates.ts';
 import { indented } from './kit/disk.ts';
 import { briefly, inEditor, type Editor } from './kit/editor.ts';
 
@@ -57,15 +57,11 @@ async function* waitsFor(editor: Editor, method: string, params: unknown = null)
   });
 }
 
-/** A move in the deep dive, and the end of the run that it is about. */
-async function* moves(editor: Editor, move: Move): AsyncIterable<string> {
-  const isReady = (state: QuestionsState) =>
-    state.walkthrough?.step.kind !== 'follow-up' ||
-    !state.walkthrough.step.prediction ||
-    state.walkthrough.step.prediction.predicted === null ||
-    !!state.walkthrough.step.prediction.seen;
-  const step = (await editor.waitsUntil(isReady)).walkthrough?.id;
-  yield* editor.asks('move', { step, move }, { isOver: isReady });
+/** A move in a challenge, and the end of the run that it starts. */
+async function* moves(editor: Editor, move: ChallengeMove): AsyncIterable<string> {
+  const isOver = ({ challenge }) => !challenge?.task.isRunning;
+  const { id: step, design } = (await editor.waitsUntil(isOver)).challenge;
+  yield* editor.asks('move', { step, move, design }, { isOver });
 }
 
 const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>> = {
@@ -243,18 +239,12 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
       ...words('First I ask who buys there. Then I draw boxes.', '5k', '100'),
       design: SHOP,
     });
-    yield* editor.asks('answer', words('Too early.'));
-    yield* moves(editor, { kind: 'confirm', path: ['users', 'api', 'db'], answers: {} });
-    yield* moves(editor, { kind: 'continue', defense: '' });
-    yield* editor.reloads();
-    yield* moves(editor, { kind: 'continue', defense: '' });
-    yield* moves(editor, { kind: 'predict', impact: 'errors' });
-    yield* briefly(editor.asks('watch'));
-    yield* editor.closes();
-    yield* walkthrough(editor);
     for (const question of [0, 1]) yield* editor.asks('show', { question });
     yield* editor.asks('answer', words('More servers.', '1,000'));
-    yield* walkthrough(editor, { fix: SHOP.replace('2 at a time', '200 at a time') });
+    yield* moves(editor, { kind: 'route', operation: 'order', path: ['users', 'api', 'db'] });
+    yield* editor.reloads();
+    yield* moves(editor, { kind: 'run' });
+    yield* challenges(editor, { fix: SHOP.replace('2 at a time', '200 at a time') });
     yield* editor.asks('judge', { marks: [true, false] });
     yield* editor.asks('show', { question: 1 });
     yield* editor.asks('judge', { marks: [true, false] });
@@ -274,9 +264,9 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     const design = 'flowchart LR\n  users[300 users] --> api -.-> db[(Spots)]\n  %% goal: no booking lost\n';
     yield* editor.asks('answer', { ...words('Drivers book a spot.'), design });
     yield* editor.reloads();
-    yield* walkthrough(editor);
     yield* editor.asks('answer', words('The database.'));
     yield* waitsFor(editor, 'answer', words('Nothing works.'));
+    yield* challenges(editor);
     yield* editor.closes();
     yield* editor.runs('mockInterview', 'Past interviews', 'Design a parking app');
   },
@@ -317,13 +307,13 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     );
     yield* editor.runs('mockInterview', 'Design a shop');
     yield* waitsFor(editor, 'converse', { model: 'stand-in', level: 'senior' });
-    yield* editor.asks('say', { text: 'First I ask who buys there.\n2 TB / 1 TB = 20.', sketch: SHOP });
-    yield* walkthrough(editor);
-    await editor.waitsUntil(({ conversation }: QuestionsState) => !conversation?.isAnswering);
+    yield* waitsFor(editor, 'say', { text: 'First I ask who buys there.\n2 TB / 1 TB = 20.', sketch: SHOP });
     yield* waitsFor(editor, 'say', { text: '', sketch: '' });
     yield* editor.reloads();
     yield* waitsFor(editor, 'say', { text: 'I would add more servers behind it.', sketch: '' });
-    yield* waitsFor(editor, 'finish');
+    yield* editor.asks('finish');
+    yield* challenges(editor);
+    await editor.waitsUntil(({ reader }: QuestionsState) => !reader?.isReading);
     yield* editor.asks('show', { question: 0 });
     yield* waitsFor(editor, 'read', { model: 'stand-in', level: 'mid' });
     for (const question of [0, 1]) {

@@ -1,4 +1,4 @@
-/** Whole mock interviews: the walkthrough, the follow-ups, and the review without a language model and with four kinds. */
+/** Whole mock interviews: the challenges, and the review without a language model and with four kinds. */
 import assert from 'node:assert/strict';
 import type { InterviewState } from '../../src/shared/contract/interview.ts';
 import { toldReport } from '../course/interview/interviewee.ts';

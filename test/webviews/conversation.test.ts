@@ -146,10 +146,6 @@ describe('an interview with a language model', () => {
     await page.getByRole('group', { name: /^Orders/ }).waitFor();
     replies.push(['Why one database?']);
     await button('Send').click();
-    await page.getByRole('heading', { name: /^Walkthrough, 1 of 2/ }).waitFor();
-    await panel.expectAccessible();
-    await page.getByRole('button', { name: /^Skip the walkthrough/ }).click();
-    await page.getByText('The design is unchecked.').waitFor();
     await page.getByText('Why one database?').waitFor();
     await page
       .getByRole('application', { name: 'Your sketch' })
@@ -180,7 +176,7 @@ describe('an interview with a language model', () => {
     await page.getByText('And then?').waitFor();
     const points = [{ point: 1, verdict: 'met', quote: 'I ask who buys there.' }];
     replies.push([JSON.stringify({ points, hire: true, summary: 'You ask first.' })]);
-    await button('Finish and get the review').click();
+    await button('On to the challenges').click();
     await page.getByText(/^The language model's own opinion/).waitFor();
     await page.getByText('You ask first.').waitFor();
     await page.getByRole('tab', { name: 'Solution and rubric' }).click();

@@ -182,7 +182,7 @@ function Answer({ panel, conversation: { said, isAnswering }, text, sketch, mode
           disabled={answers === 0 || isAnswering}
           onClick={() => void panel.attempt('finish', null)}
         >
-          {panel.state.value.isProbingAhead ? 'On to the deep dives' : 'Finish and get the review'}
+          On to the challenges
         </Button>
         {children}
         <span role="status">

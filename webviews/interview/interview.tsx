@@ -1,5 +1,7 @@
 import { useState } from 'preact/hooks';
+import type { ChallengeView } from '../../src/shared/contract/challenge-step.ts';
 import type { InterviewContract } from '../../src/shared/contract/interview.ts';
+import { BoardDefaults } from '../drawing/whiteboard.tsx';
 import { Button } from '../kit/button.tsx';
 import { LiveRegion } from '../kit/live-region.tsx';
 import type { Panel } from '../kit/panel.tsx';
@@ -8,25 +10,24 @@ import { Drafts } from '../questions/drafts.ts';
 import { useMoves, type Moves } from '../questions/moves.ts';
 import { Navigation } from '../questions/navigation.tsx';
 import { Question } from '../questions/question.tsx';
+import { Challenge } from './challenge/challenge.tsx';
 import { Conversation, PinnedQuestion, Transcript } from './conversation.tsx';
-import { Walkthrough } from './walkthrough/walkthrough.tsx';
-import { Probing } from './probing/probing.tsx';
 import { Review } from './review/review.tsx';
 import { FormatChoice } from './stages/format-choice.tsx';
 import { StageBar } from './stages/stage-bar.tsx';
 import { CurrentStage } from './stages/stages.tsx';
 import { TimeLeft } from './time-left.tsx';
 
+/** The drawing keeps its layout from screen to screen, and when a run puts loads into its boxes. */
+const SAME_LAYOUT = { layoutRoom: { width: 600, height: 440 }, loads: [] };
+
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, questions, interview, conversation, stages, walkthrough, probing, report, endsAt, current } =
-    panel.state.value;
+  const { title, questions, interview, conversation, stages, challenge, report, endsAt, current } = panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
-  const moves = useMoves(answeringPart(panel), walkthrough !== undefined || Boolean(stages?.stage));
+  const moves = useMoves(answeringPart(panel), challenge !== undefined || Boolean(stages?.stage));
   const typed = (name: string) => drafts.textOf(`${questions[current]!.id}/${name}`);
-  const talk = walkthrough ? (
-    <Walkthrough panel={panel} walkthrough={walkthrough} typed={typed} sketch={conversation && typed('sketch')} />
-  ) : probing ? (
-    <Probing panel={panel} probing={probing} typed={typed} />
+  const talk = challenge ? (
+    <CurrentChallenge panel={panel} view={challenge} drafts={drafts} />
   ) : conversation ? (
     <Conversation panel={panel} conversation={conversation} text={typed('said')} sketch={typed('sketch')} />
   ) : stages === null ? (
@@ -41,14 +42,35 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
         <h1 class={stages?.stage || report ? 'visually-hidden' : undefined}>{title}</h1>
         {stages?.stage && <StageBar stages={stages} />}
         {endsAt === null || stages === null ? null : <TimeLeft endsAt={endsAt} />}
-        {conversation && !walkthrough && <PinnedQuestion said={conversation.said} />}
+        {conversation && <PinnedQuestion said={conversation.said} />}
         {talk || interview.isOver || questions.length === 1 ? null : (
           <Navigation questions={questions} current={current} onShow={(position) => void moves.show(position)} />
         )}
       </header>
-      {talk || <Questions panel={panel} drafts={drafts} moves={moves} />}
+      {talk ? (
+        <BoardDefaults value={SAME_LAYOUT}>{talk}</BoardDefaults>
+      ) : (
+        <Questions panel={panel} drafts={drafts} moves={moves} />
+      )}
       <LiveRegion text={moves.announcement.value} />
     </main>
+  );
+}
+
+function CurrentChallenge({ panel, view, drafts }: Omit<QuestionsProps, 'moves'> & { readonly view: ChallengeView }) {
+  // Released versions have stored drafts under this name.
+  const typed = (name: string) => drafts.textOf(`${panel.state.value.questions[0]!.id}/probing/${name}`);
+  const design = typed('design');
+  return (
+    <Challenge
+      key={view.position}
+      panel={answeringPart(panel)}
+      view={view}
+      design={design}
+      reply={typed(view.id)}
+      move={(move) => void panel.attempt('move', { step: view.id, move, design: design.value })}
+      fetchPlayback={() => panel.attempt('playback', null)}
+    />
   );
 }
 

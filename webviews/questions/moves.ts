@@ -18,7 +18,7 @@ export function isExam({ assessment, interview }: AnsweringState): boolean {
   return Boolean(assessment ?? interview);
 }
 
-/** @param isAside whether something else, such as a walkthrough, is shown instead of the questions */
+/** @param isAside whether something else, such as a challenge, is shown instead of the questions */
 export function useMoves(panel: AnsweringPanel, isAside = false) {
   const { assessment, interview, current, feedback } = panel.state.value;
   const announcement = useSignal('');
@@ -63,7 +63,7 @@ export function useMoves(panel: AnsweringPanel, isAside = false) {
     if (!isExam(panel.state.value)) await settle(answer, 'feedback', spokenVerdict);
     else
       await settle(answer, 'exam', (state) =>
-        'walkthrough' in state
+        'challenge' in state
           ? ''
           : state.assessment?.isOver || state.interview?.isOver
             ? 'All questions are answered.'

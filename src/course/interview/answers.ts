@@ -11,12 +11,11 @@ import { memoized } from '../../shared/util/memoized.ts';
 import { checkEstimates, type Quantity } from '../practice/estimates.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 import type { Marks } from './coverage.ts';
-import type { Entry } from './walkthrough/walkthroughs.ts';
 import { isWritten, pointsOf, type Answered } from './material.ts';
 import type { Question } from '../pack/model.ts';
 import { stepsOf } from '../practice/interview.ts';
 import { coveredBy, feedbackOn, isCovered } from '../practice/questions.ts';
-import { entryFor } from './walkthrough/entry.ts';
+import { entryFor, type Entry } from './entry.ts';
 
 /** Each by the id of the question. */
 export const SavedAnswers = v.object({

@@ -1,6 +1,6 @@
 /** Tells a candidate what their design will be judged against. */
 import type { Conditions } from '../../shared/contract/conditions.ts';
-import type { Brief } from '../../shared/contract/walkthrough.ts';
+import type { Brief } from '../../shared/contract/questions.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { generalConditions } from '../../simulation/designs/general-conditions.ts';
@@ -19,7 +19,7 @@ export function briefOf(conditions: Conditions | undefined): Brief {
   const facts = Object.entries(given).map(([kind, settings]) => `${kind}: ${settings}`);
   return {
     load: [rateOf(load), ...facts].join('; '),
-    operations: requests.map((request) => operationTitle(request, (load * request.share) / total)),
+    operations: requests.map((request) => `${capitalized(request.name)}: ${rateOf((load * request.share) / total)}`),
     goals: [...goals],
     failures: failures.map(({ when, meanwhile }) =>
       meanwhile.length === 0 ? when : `${when} (meanwhile, ${listed(meanwhile)})`,
@@ -27,11 +27,6 @@ export function briefOf(conditions: Conditions | undefined): Brief {
   };
 }
 
-export function operationTitle({ name, endpoint }: { name: string; endpoint?: string }, rate: number): string {
-  if (endpoint === undefined) return `${capitalized(name)}: ${rateOf(rate)}`;
-  return endpoint === name ? endpoint : `${endpoint} (${name}): ${rateOf(rate)}`;
-}
-
-export function rateOf(perSecond: number): string {
+function rateOf(perSecond: number): string {
   return `${formatNumber(Number(perSecond.toPrecision(3)))} req/s`;
 }

@@ -3,7 +3,7 @@ import type { Level } from '../../shared/contract/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import { quoted, type WrittenQuestion } from './material.ts';
 import { LEVEL_NAMES } from './review.ts';
-import { PROBING_MINUTES } from './stages/timetable.ts';
+import { CHALLENGE_MINUTES } from './stages/timetable.ts';
 
 /** The deep dives begin with the drawing, or when only this much time is left. */
 const DEEP_DIVE_MINUTES = 25;
@@ -13,7 +13,7 @@ export interface Situation {
   readonly minutesLeft: number;
   /** The deep dives that follow the conversation. */
   readonly dives: readonly Dive[];
-  /** What our checks found, with the confirmed paths. Undefined without a drawing. */
+  /** What our checks found. Undefined without a drawing. */
   readonly findings: string | undefined;
 }
 
@@ -28,12 +28,10 @@ export function conversationPrompt(steps: readonly WrittenQuestion[], level: Lev
   const half = isInDeepDives(situation)
     ? {
         'What to do now': [
-          'Attack the weakest claim: first a problem that our checks found, then a common mistake that the candidate may have made, then the changes, one at a time.',
-          'If an answer is wrong, ask a question that lets the candidate find out. Never excuse a problem that our checks found.',
+          'Attack the weakest claim: first a common mistake that the candidate may have made, then the changes, one at a time.',
+          'If an answer is wrong, ask a question that lets the candidate find out.',
           'If the candidate disputes what a failure does, run it with the tools and ask what they see. Never make up a result.',
-          situation.dives.length > 0
-            ? `With ${PROBING_MINUTES} minutes left, or nothing left to ask, tell the candidate to press "On to the deep dives".`
-            : 'With five minutes left, or nothing left to ask, say that "Finish" ends the interview.',
+          `With ${CHALLENGE_MINUTES} minutes left, or nothing left to ask, tell the candidate to press "On to the challenges".`,
         ],
         'The deep dives that follow. Leave these questions for then, and end each reply with the mark of the one that the candidate seems weakest in':
           situation.dives.filter(({ isRetired }) => !isRetired).map(({ id, opening }) => `[[${id}]] ${opening}`),

@@ -1,14 +1,11 @@
 /** What can happen to an interview, and what it asks its host to do. */
-import type { ProbingMove } from '../../shared/contract/probing.ts';
+import type { ChallengeMove, TrialResult } from '../../shared/contract/challenge-step.ts';
 import type { Answer, Level } from '../../shared/contract/questions.ts';
 import type { Format, StageWork } from '../../shared/contract/stages.ts';
-import type { Move } from '../../shared/contract/walkthrough.ts';
 import type { Asked } from './answers.ts';
 import type { SavedConversation } from './conversation.ts';
 import type { Marks } from './coverage.ts';
-import type { Revision } from './probing/probing.ts';
 import type { Review } from './review.ts';
-import type { Seen } from './walkthrough/follow-ups.ts';
 
 export type InterviewEvent =
   /** The first event of a new or a stored interview. */
@@ -22,13 +19,11 @@ export type InterviewEvent =
   | { kind: 'talk'; conversation: SavedConversation }
   | { kind: 'finish' }
   | { kind: 'write' }
-  | { kind: 'move'; step: string; move: Move }
-  /** The run behind the walkthrough's follow-up has ended. */
-  | { kind: 'ran'; seen: Seen }
-  | { kind: 'probe'; step: string; move: ProbingMove; revision?: Revision | undefined }
+  | { kind: 'move'; step: string; move: ChallengeMove; design: string }
+  /** The run of a challenge has ended, or its thread has failed. */
+  | { kind: 'ran'; result: TrialResult | undefined }
   | { kind: 'mark'; marks: Marks }
   // What a language model has replied:
-  | { kind: 'proposed'; proposals: Record<string, string> }
   | { kind: 'diveRead'; reply: string }
   | { kind: 'reviewed'; review: Review; level: Level | null; practice: string[] };
 

@@ -1,19 +1,13 @@
 /** Reads the state of an interview in its context. It never changes; `step` makes the next one. */
-import type { DesignQuestion } from '../../shared/contract/judgment.ts';
 import type { Level, Said } from '../../shared/contract/questions.ts';
-import { withoutReplaced } from '../../simulation/designs/judge/verdict.ts';
-import { conditionsOf } from '../pack/design-questions.ts';
 import { Answers, type Asked } from './answers.ts';
 import type { ChallengeRecord } from './challenges/record.ts';
 import { answerOf, designOf } from './conversation.ts';
+import type { Entry } from './entry.ts';
 import { isWritten } from './material.ts';
 import { Stages } from './stages/stages.ts';
 import type { Context, InterviewSet, State } from './state.ts';
 import type { Step } from './steps.ts';
-import { advance, revised, type Entry, type OpenRound, type SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
-
-/** Finding the open round judges the drawing, and the panel asks for it far more often than it changes. */
-const openRounds = new WeakMap<SavedWalkthroughs, OpenRound | undefined>();
 
 export class Interview {
   readonly state: State;
@@ -57,19 +51,14 @@ export class Interview {
     return this.answers.asked[this.state.current]!;
   }
 
-  /** The steps with which the scenario can test a finished design. */
-  get depth(): Step[] {
-    return this.set.dives.length > 0 || conditionsOf(this.scenario.question)?.flow ? [{ kind: 'probing' }] : [];
-  }
-
   /** Those that have ended, in order. */
   get challenges(): readonly ChallengeRecord[] {
     return this.state.challenges;
   }
 
-  /** The latest drawing; empty if there is none. */
+  /** The drawing that the challenges test, with its fixes; empty if there is none. */
   get design(): string {
-    return this.state.probing?.design ?? this.entries.at(-1)?.design ?? '';
+    return this.state.design || (this.entries.at(-1)?.design ?? '');
   }
 
   get said(): Said[] {
@@ -116,35 +105,7 @@ export class Interview {
   }
 
   /** The design under the scenario and under each change, as it was drawn. */
-  get drawn(): readonly Entry[] {
-    const hasProbing = this.awaits('probing') || this.state.probing !== undefined;
-    return this.answers.entries(designOf(this.said)).map((entry) => {
-      if (!entry.conditions) return entry;
-      const conditions = this.stages?.applyTo(entry.conditions) ?? entry.conditions;
-      return { ...entry, conditions: hasProbing ? withoutReplaced(conditions) : conditions, isTold: hasProbing };
-    });
-  }
-
-  /** Those that are ready for a walkthrough. The changes of a conversation come up once it is over. */
-  get handedIn(): readonly Entry[] {
-    return this.isTalking ? this.drawn.slice(0, 1) : this.drawn.filter(({ id }) => id in this.state.answers);
-  }
-
-  /** The designs, with the candidate's fixes. */
   get entries(): readonly Entry[] {
-    return revised(this.state.walkthroughs, this.drawn);
-  }
-
-  /** The round that waits for the candidate. */
-  get walkthrough(): OpenRound | undefined {
-    if (this.phase.kind !== 'walkthrough') return undefined;
-    const { walkthroughs } = this.state;
-    if (!openRounds.has(walkthroughs)) openRounds.set(walkthroughs, advance(walkthroughs, this.handedIn).open);
-    return openRounds.get(walkthroughs);
-  }
-
-  /** The questions of the walkthrough that have no answer yet. */
-  get openQuestions(): readonly DesignQuestion[] {
-    return this.walkthrough?.round.judged.judgment?.questions.filter(({ answer }) => !answer) ?? [];
+    return this.answers.entries(designOf(this.said));
   }
 }

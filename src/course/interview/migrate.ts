@@ -2,14 +2,14 @@
 import * as v from 'valibot';
 import { Level, type Decision } from '../../shared/contract/questions.ts';
 import { Stage } from '../../shared/contract/stages.ts';
+import { Probing, roundFrom, Walkthroughs } from './challenges/earlier.ts';
+import { agendaOf } from './challenges/scenario.ts';
 import { earlierDecision, Flaw } from './earlier-decision.ts';
 import { Interview } from './interview.ts';
 import { SavedReview } from './model-review.ts';
 import { SavedStages } from './stages/stages.ts';
-import { turnsIn } from './stages/timetable.ts';
 import { INITIAL_STATE, State, VERSION, type Context } from './state.ts';
-import { conversationSteps, stagedSteps, writtenSteps, type Step } from './steps.ts';
-import { SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
+import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from './steps.ts';
 
 /** The first versions with language models kept the verdict in the model's review. */
 const ModelDecision = v.object({
@@ -20,6 +20,9 @@ const ModelDecision = v.object({
   of: v.number(),
 });
 
+/** How many changes a round had, by its minutes. */
+const TURNS = { plain: { 35: 1, 45: 2, 60: Infinity }, probed: { 35: 0, 45: 1, 60: 2 } };
+
 /** All formats through version 2. Each added fields. */
 const Earlier = v.object({
   ...v.omit(State, ['steps']).entries,
@@ -29,7 +32,9 @@ const Earlier = v.object({
   /** Before version 2, in place of `mode`. */
   isTalking: v.optional(v.boolean()),
   /** Before version 2, in place of `walkthroughs`. */
-  deepDive: v.optional(SavedWalkthroughs),
+  deepDive: v.optional(Walkthroughs),
+  walkthroughs: v.optional(Walkthroughs, {}),
+  probing: v.optional(Probing),
   /** Before version 2, it was null until the candidate had chosen a format. */
   stages: v.nullish(
     v.object({
@@ -51,45 +56,60 @@ type Earlier = v.InferOutput<typeof Earlier>;
 export function migrate(stored: unknown, context: Context): State {
   if (v.is(v.object({ version: v.literal(VERSION) }), stored)) return v.parse(State, stored);
   const old = v.parse(Earlier, stored);
-  const content = v.parse(State, {
+  const walkthroughs = old.deepDive ?? old.walkthroughs;
+  const written = v.parse(State, {
     ...old,
     version: VERSION,
     steps: INITIAL_STATE.steps,
     stages: stagesOf(old, context),
-    walkthroughs: old.deepDive ?? old.walkthroughs,
+    answers: withFixes(old.answers, walkthroughs),
   });
-  const interview = new Interview(content, context);
+  const interview = new Interview(written, context);
+  const content = { ...written, ...roundFrom(agendaOf(interview), walkthroughs, old.probing) };
   const hadWalkthroughs = old.version ? old.earlierRules !== 'runs' : old.deepDive !== undefined;
   const endsWithAnswers = !hadWalkthroughs || interview.entries.length === 0;
   const stated = old.decision ?? decisionOfModel(old);
   const isFinished = stated !== undefined || (endsWithAnswers && interview.answers.areComplete);
-  if (!isFinished) return { ...content, steps: [{ kind: 'walkthrough' }, ...stepsLeft(old, interview)] };
+  if (!isFinished) return { ...content, steps: stepsLeft(old, interview) };
   const decision = stated ?? decisionOfRuns(old, interview);
   // Without points, such a grade was only the best that was still possible.
   const isOpen = decision?.points === null && !decision.scorecard && !decision.grade.endsWith('no-hire');
   return {
     ...content,
+    open: undefined,
     steps: [{ kind: 'review' }],
     decision: isOpen ? { ...decision, grade: 'undecided' } : decision,
   };
 }
 
+/** A walkthrough kept the candidate's fixes to itself. */
+function withFixes(answers: State['answers'], walkthroughs: Walkthroughs): State['answers'] {
+  const fixed = Object.entries(answers).map(([id, answer]) => {
+    const design = walkthroughs[id]?.design;
+    return [id, answer.kind === 'text' && design ? { ...answer, design } : answer] as const;
+  });
+  return Object.fromEntries(fixed);
+}
+
 function stagesOf({ stages }: Earlier, { set, now }: Context): SavedStages | undefined {
   const { question } = set.questions[0]!;
   if (!stages || question.kind !== 'design') return undefined;
-  const turns = Math.max(0, turnsIn(stages.format, stages.isProbed) - stages.droppedTurns);
+  const { format, isProbed, droppedTurns } = stages;
+  const fitting = format.mode === 'drill' ? 0 : TURNS[isProbed ? 'probed' : 'plain'][format.minutes];
+  const turns = Math.max(0, fitting - droppedTurns);
   return { ...stages, turns: Math.min(turns, question.turns.length), since: now };
 }
 
-function stepsLeft({ mode, isTalking, stages }: Earlier, { said, depth, answers, hasBegun }: Interview): Step[] {
+function stepsLeft({ mode, isTalking, stages }: Earlier, { hasBegun }: Interview): Step[] {
   if (stages)
-    return stagedSteps(stages.format, answers.asked.length - 1, stages.isProbed ? depth : []).filter((step) => {
+    return stagedSteps(stages.format).filter((step) => {
       if (step.kind === 'feedback') return !stages.read.includes(step.stage);
+      if (step.kind === 'challenges') return !stages.ended.some(({ stage }) => stage === 'deep-dives');
       return step.kind !== 'stage' || !stages.ended.some(({ stage }) => stage === step.stage);
     });
-  if (isTalking ?? mode === 'conversation') return hasBegun ? conversationSteps(depth) : [{ kind: 'invitation' }];
+  if (isTalking ?? mode === 'conversation') return hasBegun ? CONVERSATION_STEPS : [{ kind: 'invitation' }];
   if (!hasBegun && (stages === null || mode === 'choosing')) return [{ kind: 'choosing' }];
-  return writtenSteps(said.length > 0 ? depth : []);
+  return WRITTEN_STEPS;
 }
 
 function decisionOfModel({ review }: Earlier): Decision | undefined {

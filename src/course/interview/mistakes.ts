@@ -1,8 +1,9 @@
 /** What went wrong in earlier interviews, and hasn't gone right since. The next mock comes back to it. */
 import * as v from 'valibot';
 import type { Question } from '../pack/model.ts';
+import type { TopicQuestion } from '../practice/topic-question.ts';
 import { historyOf, type History } from './deep-dives/history.ts';
-import type { PastInterview } from './past.ts';
+import { scenarioOf, type PastChallenge, type PastInterview } from './past.ts';
 
 export interface Mistakes {
   /** The ids of the dives whose latest round had a mistake. */
@@ -14,22 +15,43 @@ export interface Mistakes {
 }
 
 const mistake = v.optional(v.string());
+const Outcome = v.object({ dive: v.string(), mistake });
+const Panel = v.object({ challenges: v.array(v.object({ kind: v.string(), mistake, dive: v.optional(Outcome) })) });
+/** From before there were challenges. */
 const ProbedPanel = v.object({
   probing: v.object({
     flow: v.optional(v.object({ mistake })),
-    done: v.array(v.object({ outcome: v.object({ dive: v.string(), mistake }) })),
+    done: v.array(v.object({ outcome: Outcome })),
   }),
 });
 
 /** @param past the oldest first */
 export function mistakesIn(past: readonly PastInterview[]): Mistakes {
-  const probed = past.flatMap(({ panel }) => (v.is(ProbedPanel, panel) ? panel.probing : []));
-  const latest = new Map(probed.flatMap(({ done }) => done).map(({ outcome }) => [outcome.dive, outcome.mistake]));
+  const challenges = past.flatMap(({ panel }) => challengesIn(panel));
+  const latest = new Map(challenges.flatMap(({ dive }) => dive ?? []).map((each) => [each.dive, each.mistake]));
   return {
     dives: [...latest.keys()].filter((id) => latest.get(id) !== undefined),
-    flow: probed.findLast(({ flow }) => flow)?.flow?.mistake,
+    flow: challenges.findLast(({ kind }) => kind === 'race')?.mistake,
     history: historyOf(past),
   };
+}
+
+/** The challenges of the earlier interviews about a scenario, the oldest first. */
+export function challengesFaced(past: readonly PastInterview[], { topic, question }: TopicQuestion): PastChallenge[] {
+  return past.flatMap((interview) => {
+    const { packId, topicId, questionId } = scenarioOf(interview) ?? {};
+    const isSame = packId === topic.packId && topicId === topic.topicId && questionId === question.questionId;
+    return isSame ? (interview.challenges ?? []) : [];
+  });
+}
+
+function challengesIn(panel: unknown): v.InferOutput<typeof Panel>['challenges'] {
+  if (!v.is(ProbedPanel, panel)) return v.is(Panel, panel) ? panel.challenges : [];
+  const { flow, done } = panel.probing;
+  return [
+    ...(flow ? [{ kind: 'race', ...flow }] : []),
+    ...done.map(({ outcome }) => ({ kind: 'dive', dive: outcome })),
+  ];
 }
 
 /** How many of the mistakes an interview about this scenario would come back to. */

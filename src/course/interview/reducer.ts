@@ -2,25 +2,24 @@
 import type { Answer } from '../../shared/contract/questions.ts';
 import type { Format, StageWork } from '../../shared/contract/stages.ts';
 import { UserError } from '../../shared/util/user-error.ts';
+import { isBlank } from '../../simulation/designs/board/board.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { isCovered } from '../practice/questions.ts';
 import type { Asked } from './answers.ts';
-import { answerOf, designOf } from './conversation.ts';
+import { finishRun } from './challenges/attempts.ts';
+import { addReading, advance, idOfStep, makeMove, promptOfReading } from './challenges/round.ts';
+import { agendaOf } from './challenges/scenario.ts';
+import { answerOf } from './conversation.ts';
 import { withPoints } from './earlier-decision.ts';
 import type { Effect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
 import { withoutStep } from './model-review.ts';
-import { agendaOf } from './probing/agenda.ts';
-import { afterMove, readingOf, startProbing, viewOfProbing } from './probing/probing.ts';
-import { recordsOf } from './report/from-probing.ts';
 import { isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
-import { conversationSteps, stagedSteps, writtenSteps, type Step } from './steps.ts';
-import { idOfStep, noticeOn } from './walkthrough/view.ts';
-import { advance, withRound } from './walkthrough/walkthroughs.ts';
+import { CONVERSATION_STEPS, stagedSteps, WRITTEN_STEPS, type Step } from './steps.ts';
 
 /** Returns undefined for an event that its phase doesn't take. It adds to `effects`. */
 type Handler = (interview: Interview, event: InterviewEvent, effects: Effect[]) => Interview | undefined;
@@ -32,10 +31,9 @@ const HANDLERS: Readonly<Record<Step['kind'], Handler>> = {
   conversation: inConversation,
   stage: inStage,
   feedback: inFeedback,
-  walkthrough: inWalkthrough,
   questions: (interview, event, effects) =>
     event.kind === 'answer' ? give(interview, event.answer, effects) : undefined,
-  probing: inProbing,
+  challenges: inChallenges,
   review: inReview,
 };
 
@@ -50,10 +48,7 @@ export function step(state: State, event: InterviewEvent, context: Context): { s
   if (!handled) return { state, effects };
   const after = settle(handled);
   const hasEnded = after.phase.kind === 'review' && before.phase.kind !== 'review';
-  return {
-    state: (hasEnded ? beginReview(after.with({ challenges: [...recordsOf(after)] }), effects) : after).state,
-    effects,
-  };
+  return { state: (hasEnded ? beginReview(after, effects) : after).state, effects };
 }
 
 /** Goes on to the first step that needs the candidate. That also skips what a changed pack no longer has. */
@@ -65,23 +60,18 @@ function settle(interview: Interview): Interview {
       return canTalk ? interview : settle(interview.with({ steps: [{ kind: 'choosing' }] }));
     }
     case 'choosing':
-      return interview.canHaveStages ? interview : interview.with({ steps: writtenSteps() });
+      return interview.canHaveStages ? interview : interview.with({ steps: WRITTEN_STEPS });
     case 'stage': {
       if (stages && phase.stage !== 'deep-dives') return interview;
       // The steps before this one were its work, so it only stops the clock.
-      const work = { stage: phase.stage, text: '', numbers: [], endpoints: {}, design: '' };
+      const work = { stage: phase.stage, text: '', numbers: [], design: '' };
       return settle(leave(interview, { stages: stages?.afterEnding(work, context.now) }));
-    }
-    case 'walkthrough': {
-      const { rounds: walkthroughs, open } = advance(state.walkthroughs, interview.handedIn);
-      return open ? interview.with({ walkthroughs }) : settle(leave(interview, { walkthroughs }));
     }
     case 'questions':
       return answers.areComplete ? settle(leave(interview)) : interview;
-    case 'probing': {
-      const agenda = agendaOf(interview);
-      const probing = state.probing ?? startProbing(agenda, interview.entries.at(-1)?.design ?? '');
-      return viewOfProbing(agenda, probing) ? interview.with({ probing }) : settle(leave(interview, { probing }));
+    case 'challenges': {
+      const round = advance(agendaOf(interview), { ...state, design: interview.design });
+      return round.open ? interview.with(round) : settle(leave(interview, round));
     }
     default:
       return interview;
@@ -91,10 +81,6 @@ function settle(interview: Interview): Interview {
 /** Ends the current step. */
 function leave(interview: Interview, changes: Partial<State> = {}): Interview {
   return interview.with({ ...changes, steps: interview.state.steps.slice(1) });
-}
-
-function beginWalkthrough(interview: Interview): Interview {
-  return interview.with({ steps: [{ kind: 'walkthrough' }, ...interview.state.steps] });
 }
 
 function inAnyPhase(interview: Interview, event: InterviewEvent): Interview | undefined {
@@ -108,15 +94,15 @@ function show(interview: Interview, question: number): Interview {
 }
 
 function atStart(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
-  if (event.kind === 'answer') return give(interview.with({ steps: writtenSteps() }), event.answer, effects);
+  if (event.kind === 'answer') return give(interview.with({ steps: WRITTEN_STEPS }), event.answer, effects);
   return event.kind === 'begin' && interview.canHaveStages ? beginStages(interview, event.format) : undefined;
 }
 
 function beginStages(interview: Interview, format: Format): Interview {
-  const { depth, answers, context } = interview;
-  const turns = Math.min(answers.asked.length - 1, turnsIn(format, depth.length > 0));
+  const { context, scenario } = interview;
+  const turns = isWritten(scenario.question) ? turnsIn(format, scenario.question) : 0;
   return interview.with({
-    steps: stagedSteps(format, turns, depth),
+    steps: stagedSteps(format),
     stages: { format, turns, asked: [], ended: [], since: context.now, elapsed: 0 },
   });
 }
@@ -129,24 +115,23 @@ function give(interview: Interview, answer: Answer, effects: Effect[]): Intervie
   if (answer.kind === 'text') effects.push({ kind: 'keepText', asked: shown, text: answer.text });
   const answered = interview.with({ answers: { ...state.answers, [shown.id]: answer } });
   const open = answers.asked.flatMap((asked, place) => (answered.answers.to(asked) ? [] : place));
-  return beginWalkthrough(show(answered, open.find((place) => place > state.current) ?? open[0] ?? 0));
+  return show(answered, open.find((place) => place > state.current) ?? open[0] ?? 0);
 }
 
 function inConversation(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
-  const { said, depth, scenario } = interview;
+  const { said, scenario } = interview;
   if (event.kind === 'write')
     return said.length > 0 ? leave(interview) : interview.with({ steps: [{ kind: 'choosing' }] });
   if (event.kind === 'talk') {
     const { conversation } = event;
-    const steps: Step[] = conversation.said.length > 0 ? conversationSteps(depth) : [{ kind: 'invitation' }];
-    const heard = interview.with({ conversation, steps });
-    return designOf(conversation.said) === designOf(said) ? heard : beginWalkthrough(heard);
+    const steps: Step[] = conversation.said.length > 0 ? CONVERSATION_STEPS : [{ kind: 'invitation' }];
+    return interview.with({ conversation, steps });
   }
   const text = answerOf(said);
   if (event.kind !== 'finish' || text === '') return undefined;
   effects.push({ kind: 'keepText', asked: scenario, text });
   const answers = Object.fromEntries(interview.answers.asked.map(({ id }) => [id, { kind: 'text', text } as const]));
-  return beginWalkthrough(leave(interview, { answers }));
+  return leave(interview, { answers });
 }
 
 function inStage(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
@@ -161,7 +146,7 @@ function inStage(interview: Interview, event: InterviewEvent, effects: Effect[])
   const answer = state.answers[scenario.id];
   if (answer?.kind !== 'text') return ended;
   // What is written after the design extends the answer.
-  const { text } = ended.stages!;
+  const text = ended.stages!.text || answer.text;
   effects.push({ kind: 'keepText', asked: scenario, text });
   return ended.with({ answers: { ...state.answers, [scenario.id]: { ...answer, text } } });
 }
@@ -169,61 +154,29 @@ function inStage(interview: Interview, event: InterviewEvent, effects: Effect[])
 /** The stages up to the design make one answer to the scenario. */
 function handIn(interview: Interview, { design }: StageWork, effects: Effect[]): Interview | undefined {
   const stages = interview.stages!;
-  if (stages.text === '') throw new UserError('Explain your design in a few sentences first.');
+  if (stages.text === '' && isBlank(design)) throw new UserError('Draw your design first, or explain it.');
   const { numbers = [] } = stages.workOf('estimates') ?? {};
-  const keepsTime = !interview.isGuided && interview.awaits('probing');
-  const paced = keepsTime ? interview.with({ stages: stages.afterCatchingUp() }) : interview;
-  return give(paced, { kind: 'text', text: stages.text, numbers, design }, effects);
+  return give(interview, { kind: 'text', text: stages.text || '(Said aloud.)', numbers, design }, effects);
 }
 
 function inFeedback(interview: Interview, event: InterviewEvent): Interview | undefined {
-  const { stages, state, context, isFinished } = interview;
+  const { state, context, isFinished } = interview;
   if (event.kind !== 'goOn' || isFinished) return undefined;
-  // Reading doesn't count toward the next stage, but the deep dives have begun with the walkthrough.
-  if (stages?.current === 'deep-dives') return leave(interview);
+  // Reading doesn't count toward the next stage.
   return leave(interview, { stages: state.stages && { ...state.stages, since: context.now } });
 }
 
-function inWalkthrough(interview: Interview, event: InterviewEvent): Interview | undefined {
-  const { phase, state, walkthrough } = interview;
-  if (!walkthrough || phase.kind !== 'walkthrough') return undefined;
-  const { entry, round } = walkthrough;
-  const ahead = state.steps.slice(1);
-  switch (event.kind) {
-    case 'answer':
-      throw new UserError('Finish the questions about your drawing first.');
-    case 'ran':
-      return interview.with({ walkthroughs: withRound(state.walkthroughs, entry, round.seeing(event.seen)) });
-    case 'proposed': {
-      const { proposals } = event;
-      const notice = Object.keys(proposals).length === 0 ? 'The language model found no answers in your text.' : '';
-      return interview.with({ steps: [{ ...phase, proposals, notice }, ...ahead] });
-    }
-    case 'move': {
-      if (event.step !== idOfStep(walkthrough)) return undefined;
-      const next = round.after(event.move);
-      const notice = event.move.kind === 'revise' ? noticeOn(round, next) : '';
-      return interview.with({
-        steps: [{ ...phase, notice }, ...ahead],
-        walkthroughs: withRound(state.walkthroughs, entry, next),
-      });
-    }
-    default:
-      return undefined;
-  }
-}
-
-function inProbing(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
-  const { probing: before, conversation } = interview.state;
-  if (!before) return undefined;
+function inChallenges(interview: Interview, event: InterviewEvent, effects: Effect[]): Interview | undefined {
+  const { state } = interview;
+  const { open, conversation } = state;
   const agenda = agendaOf(interview);
-  if (event.kind === 'diveRead')
-    return interview.with({ probing: readingOf(agenda, before)?.after(event.reply) ?? before });
-  if (event.kind !== 'probe' || event.step !== viewOfProbing(agenda, before)?.id) return undefined;
-  const probing = afterMove(agenda, before, event.move, event.revision);
-  const reading = event.move.kind === 'say' && agenda.isSpoken && readingOf(agenda, probing);
-  if (reading && conversation) effects.push({ kind: 'readDive', model: conversation.model, prompt: reading.prompt });
-  return interview.with({ probing });
+  if (event.kind === 'ran' && open?.kind === 'trial') return interview.with({ open: finishRun(open, event.result) });
+  if (event.kind === 'diveRead') return interview.with(addReading(agenda, state, event.reply));
+  if (event.kind !== 'move' || event.step !== idOfStep(state)) return undefined;
+  const round = makeMove(agenda, state, event.move, event.design);
+  const prompt = event.move.kind === 'say' && agenda.isSpoken && promptOfReading(agenda, round);
+  if (prompt && conversation) effects.push({ kind: 'readDive', model: conversation.model, prompt });
+  return interview.with(round);
 }
 
 /** Results are recorded only now, because the tree shows them at once. */

@@ -4,14 +4,13 @@ import { Decision, Level } from '../../shared/contract/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
 import { SavedAnswers, type Outcomes } from './answers.ts';
-import { ChallengeRecord } from './challenges/record.ts';
+import type { Agenda } from './challenges/agenda.ts';
+import { Round } from './challenges/round.ts';
 import { SavedConversation } from './conversation.ts';
 import type { Mistakes } from './mistakes.ts';
 import { SavedReview } from './model-review.ts';
-import { SavedProbing } from './probing/probing.ts';
 import { SavedStages } from './stages/stages.ts';
 import { Step } from './steps.ts';
-import { SavedWalkthroughs } from './walkthrough/walkthroughs.ts';
 
 export const VERSION = 3;
 
@@ -25,10 +24,7 @@ export const State = v.object({
   ...SavedAnswers.entries,
   stages: v.optional(SavedStages),
   conversation: v.optional(SavedConversation),
-  walkthroughs: v.optional(SavedWalkthroughs, {}),
-  probing: v.optional(SavedProbing),
-  /** Those that have ended, in order. */
-  challenges: v.optional(v.array(ChallengeRecord), []),
+  ...Round.entries,
   review: v.optional(SavedReview),
   /** The level that the learner was preparing for when it ended. */
   level: v.optional(Level),
@@ -51,6 +47,7 @@ export interface InterviewSet {
   /** The questions of the scenario's pack that a review can recommend. */
   readonly drills: readonly TopicQuestion[];
   readonly mistakes: Mistakes;
+  readonly faced: Agenda['faced'];
 }
 
 /** All that an interview knows of the world around it. */

@@ -87,8 +87,6 @@ export interface Partitioning {
   readonly responsibility: string;
   readonly operations: readonly string[];
   readonly keys: readonly PartitionKey[];
-  /** The name of the key that the candidate's data model has, if it's one of these. */
-  readonly chosen?: string | undefined;
 }
 
 export interface Conditions {
@@ -103,10 +101,8 @@ export interface Conditions {
     readonly size?: number;
     /** What people write on the boxes and arrows that it takes, besides its name. */
     readonly words?: readonly string[];
-    /** The endpoint of the candidate's API that serves it. */
-    readonly endpoint?: string;
   }[];
-  /** Only in a round with a stage for the data model. */
+  /** Only in an interview. */
   readonly partitioning?: Partitioning;
   /** What some box has to do. Without them, a design only has to do what its goals imply. */
   readonly responsibilities?: readonly Responsibility[];

@@ -7,9 +7,9 @@ export type DiveLine = v.InferOutput<typeof DiveLine>;
 export const DiveStep = v.object({
   /**
    * The move that answers it: `say` for `open`, `pick` for `approach` and `choice`, `number` for `number`, and `check`
-   * for `draw` and `flow`.
+   * for `draw`.
    */
-  kind: v.picklist(['open', 'approach', 'choice', 'number', 'draw', 'flow']),
+  kind: v.picklist(['open', 'approach', 'choice', 'number', 'draw']),
   question: v.string(),
   /** In the order in which to show them. Empty unless there is something to pick. */
   options: v.array(v.object({ id: v.string(), text: v.string() })),
@@ -29,7 +29,7 @@ export const DiveMove = v.variant('kind', [
   v.object({ kind: v.literal('aloud') }),
   v.object({ kind: v.literal('pick'), id: typed }),
   v.object({ kind: v.literal('number'), text: typed }),
-  /** The candidate has changed the drawing or the flow. */
+  /** The candidate has changed the drawing. */
   v.object({ kind: v.literal('check') }),
   v.object({ kind: v.literal('hint') }),
   /** "I don't know." It fits every step. */
@@ -67,10 +67,6 @@ export const DiveOutcome = v.object({
   topic: v.string(),
   /** `solid` takes two follow-ups answered without help, and `strong` all three. Guessing gives `weak`. */
   rating: v.picklist(['strong', 'solid', 'weak']),
-  /** How many follow-ups the candidate answered, with or without a hint: 0 to 3. */
-  depth: v.number(),
-  /** `unprompted` if the design claimed it, and that held up all the way down. */
-  independence: v.picklist(['unprompted', 'asked', 'hinted', 'unsolved']),
   /** Nothing has checked these. */
   ownWords: v.string(),
   answers: v.array(DiveAnswer),

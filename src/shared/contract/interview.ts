@@ -1,14 +1,14 @@
 /** The state and the methods of the interview panel, which shows its solutions at the end. */
 import * as v from 'valibot';
-import { WalkthroughState, Move } from './walkthrough.ts';
+import { ChallengeMove, ChallengeView } from './challenge-step.ts';
 import { DiveOutcome } from './dives.ts';
-import { ProbingMove, ProbingState } from './probing.ts';
+import { Playback } from './live.ts';
 import type { PanelContract } from './protocol.ts';
 import { answering, answeringMethods, ConversationState, InterviewReview, Level } from './questions.ts';
 import { Report } from './report.ts';
 import { Exercise } from './scorecard.ts';
 import { SolutionPicture } from './solution-picture.ts';
-import { ApiReading, Format, StagesState, StageWork } from './stages.ts';
+import { Format, StagesState, StageWork } from './stages.ts';
 
 const MAX_CHARACTERS_OF_A_QUESTION = 500;
 
@@ -21,12 +21,8 @@ export const InterviewState = v.object({
   conversation: v.exactOptional(ConversationState),
   /** Null until the candidate has chosen a format. Omitted if the interview has no stages. */
   stages: v.exactOptional(v.nullable(StagesState)),
-  /** Hides the questions and the conversation, from when a drawing is handed in until nothing is left to ask about it. */
-  walkthrough: v.exactOptional(WalkthroughState),
-  /** Hides the questions, from the last change of the constraints until the wrap-up. */
-  probing: v.exactOptional(ProbingState),
-  /** Whether a flow or deep dives follow the conversation. */
-  isProbingAhead: v.exactOptional(v.literal(true)),
+  /** The open challenge, which hides the questions. */
+  challenge: v.exactOptional(ChallengeView),
   /** Once a design interview is over. */
   report: v.exactOptional(Report),
   /** In the review. */
@@ -44,15 +40,14 @@ export const interviewContract = {
       params: v.object({ question: v.pipe(v.string(), v.maxLength(MAX_CHARACTERS_OF_A_QUESTION)) }),
       result: InterviewState,
     },
-    readApi: { params: v.object({ text: v.string() }), result: ApiReading },
     /** Ends a stage. It is ignored if that is no longer the current one. */
     endStage: { params: StageWork, result: InterviewState },
     /** Goes on after a stage's feedback. */
     goOn: { params: v.null(), result: InterviewState },
-    /** A move in the walkthrough. It is ignored if `step` is no longer the current one. */
-    move: { params: v.object({ step: v.string(), move: Move }), result: InterviewState },
-    /** It is ignored if `step` is no longer the current one. Only the move `check` hands in the `design`. */
-    probe: { params: v.object({ step: v.string(), move: ProbingMove, design: v.string() }), result: InterviewState },
+    /** A move in a challenge, with the text of the board. It is ignored if `step` is no longer the current one. */
+    move: { params: v.object({ step: v.string(), move: ChallengeMove, design: v.string() }), result: InterviewState },
+    /** Of the open challenge's latest run. */
+    playback: { params: v.null(), result: v.nullable(Playback), isConcurrent: true },
     /** Opens what a "Practice" line of the review refers to. */
     practice: { params: Exercise, result: v.null() },
     /** Repeats the last run of a challenge in the review. */
@@ -64,7 +59,7 @@ export const interviewContract = {
       params: v.object({ text: v.string(), sketch: v.string(), model: v.optional(v.string()) }),
       result: InterviewState,
     },
-    /** Ends the conversation. The flow and the deep dives follow, and then the review. */
+    /** Ends the conversation. The challenges follow, and then the review. */
     finish: { params: v.null(), result: InterviewState },
     /** Goes on in writing. */
     write: { params: v.null(), result: InterviewState },

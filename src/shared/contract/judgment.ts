@@ -52,7 +52,7 @@ export interface DesignQuestion {
   /** An option that stands for a box has that box's id. */
   readonly options: readonly { readonly id: string; readonly label: string }[];
   /** The option that holds, and who says so. Missing while the question is open. */
-  readonly answer?: { readonly option: string; readonly source: 'drawing' | 'data model' | 'candidate' };
+  readonly answer?: { readonly option: string; readonly source: 'drawing' | 'candidate' };
 }
 
 export type { Area };

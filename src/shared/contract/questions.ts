@@ -3,7 +3,6 @@
  * answer.
  */
 import * as v from 'valibot';
-import { Brief } from './walkthrough.ts';
 import { DrawingView, Edit } from './design.ts';
 import { figureMethods } from './figure-methods.ts';
 import { FlowPlay, FlowReport } from './flow-report.ts';
@@ -11,6 +10,15 @@ import { continueMethod, NextStep } from './next-step.ts';
 import type { PanelContract } from './protocol.ts';
 import { Grade, Scorecard } from './scorecard.ts';
 import { PictureName, SolutionPicture } from './solution-picture.ts';
+
+/** What a design has to carry and to survive. */
+export const Brief = v.object({
+  load: v.string(),
+  operations: v.array(v.string()),
+  goals: v.array(v.string()),
+  failures: v.array(v.string()),
+});
+export type Brief = v.InferOutput<typeof Brief>;
 
 const index = v.pipe(v.number(), v.integer(), v.minValue(0));
 
@@ -299,7 +307,7 @@ export function answeringMethods<State extends v.GenericSchema>(state: State) {
     openRun: { params: v.object({ tryout: index, result: index }), result: v.null() },
     /** Copies the question, its rubric and the answer as a prompt for any assistant. */
     copy: { params: v.null(), result: v.null() },
-    /** Sends the written answers to a language model: for a review, or in a walkthrough to propose answers. */
+    /** Sends the written answers to a language model for a review. */
     read: { params: v.object({ model: v.string(), level: v.nullable(Level) }), result: state },
     /** Stops the language model, whatever it is doing. */
     stop: { params: v.null(), result: state },

@@ -14,7 +14,7 @@ export const STAGE_TITLES: Readonly<Record<Stage, string>> = {
   api: 'API',
   'data-model': 'Data model',
   design: 'High-level design',
-  'deep-dives': 'Deep dives',
+  'deep-dives': 'Challenges',
   'wrap-up': 'Wrap-up',
 };
 
@@ -35,8 +35,6 @@ export const StageWork = v.object({
   stage: Stage,
   text,
   numbers: v.optional(v.array(text), []),
-  /** By operation: the endpoint that serves it, or nothing. */
-  endpoints: v.optional(v.record(text, text), {}),
   design: v.optional(text, ''),
 });
 export type StageWork = v.InferOutput<typeof StageWork>;
@@ -48,13 +46,6 @@ export const Exchange = v.object({
   offered: v.optional(v.array(text)),
 });
 export type Exchange = v.InferOutput<typeof Exchange>;
-
-/** The endpoints in a text, and for each operation the one that seems to serve it. */
-export const ApiReading = v.object({
-  endpoints: v.array(text),
-  operations: v.array(v.object({ name: text, endpoint: text })),
-});
-export type ApiReading = v.InferOutput<typeof ApiReading>;
 
 export const StageFeedback = v.object({
   observations: v.array(Observation),

@@ -15,7 +15,7 @@ const SCENARIO = `questions:
     solution: Sell each seat once, with a conditional update.
     estimates: [{ id: rate, ask: Bookings, unit: /s, times: [40] }]
     turns:
-      - { prompt: Ten times as many., rubric: [Adds servers], solution: Add servers. }
+      - { prompt: Ten times as many., rubric: [Adds servers], solution: Add servers., conditions: { load: 400 } }
       - { prompt: Now worldwide., rubric: [Adds regions], solution: Add regions. }
     conditions:
       load: 40
@@ -36,7 +36,16 @@ export async function contextFor(yaml: string, questionId: string, id = question
   const { modules } = packOf(await load({ ...SAMPLE, 'topics/order/questions.yaml': yaml }));
   const topic = modules.flatMap(({ topics }) => topics).find(({ topicId }) => topicId === 'order');
   const questions = [{ id, topic, question: topic.questions.find((each) => each.questionId === questionId) }];
-  const set = { title: 'Mock', questions, since: 0, endsAt: null, dives: [], drills: [], mistakes: { dives: [] } };
+  const set = {
+    title: 'Mock',
+    questions,
+    since: 0,
+    endsAt: null,
+    dives: [],
+    drills: [],
+    faced: [],
+    mistakes: { dives: [] },
+  };
   return { set, now: 0, level: 'senior', hasModel: false, outcomes: new Map() };
 }
 

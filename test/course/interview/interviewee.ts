@@ -1,69 +1,63 @@
-/** A scripted candidate in the deep dive of an interview, and what they see there. */
+/** A scripted candidate in the challenges of an interview, and what they see there. */
 import { setTimeout } from 'node:timers/promises';
 import { divesOf, type Dive } from '../../../src/course/pack/deep-dives/dive.ts';
 import { corePack } from '../pack/loaded.ts';
 import type { PanelContent } from '../../../src/hosts/vscode/panels/content.ts';
 import type { InterviewContract } from '../../../src/shared/contract/interview.ts';
-import type { ProbingMove, ProbingState } from '../../../src/shared/contract/probing.ts';
-import type { WalkthroughState, Impact, Move } from '../../../src/shared/contract/walkthrough.ts';
+import type { ChallengeMove, ChallengeView, TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
 import type { Report } from '../../../src/shared/contract/report.ts';
 
 export interface Habits {
-  /** By the id of a question. An open one that is missing here gets its last option, such as "Nothing does". */
+  /** By the id of a question. An open one that is missing here gets its first option, or 100. */
   readonly says?: Readonly<Record<string, string>>;
-  readonly predicts?: Impact;
-  /** The drawing that they hand in when a problem comes up. */
+  /** The drawing that they run after a challenge has broken theirs. */
   readonly fix?: string;
-  readonly defense?: string;
   readonly skips?: boolean;
+  /** Without it, they know no answer in a deep dive. */
+  readonly inDive?: (step: DiveStep) => DiveMove;
 }
 
-/** Undefined while a run is in progress. */
-export function moveOf({ step, design }: WalkthroughState, habits: Habits): Move | undefined {
-  const { says = {}, predicts = 'errors', fix = design, defense = '', skips } = habits;
-  if (step.kind === 'unreadable' || (step.kind === 'walk' && skips)) return { kind: 'skip' };
-  if (step.kind === 'walk') {
-    for (const { id, options, answer } of step.questions) {
-      const option = options.find((each) => each.id === says[id])?.id ?? answer?.option ?? options.at(-1)!.id;
-      if (option !== answer?.option) return { kind: 'choose', question: id, option };
-    }
-    return { kind: 'confirm', path: step.operation?.path ?? [], answers: {} };
-  }
-  if (step.prediction?.predicted === null) return { kind: 'predict', impact: predicts };
-  if (step.prediction?.seen === null) return undefined;
-  return step.problem && fix !== design ? { kind: 'revise', design: fix } : { kind: 'continue', defense };
+/** The parameters of the next `move`. Undefined while a run is in progress. */
+export function moveOf(
+  { id: step, task, design }: ChallengeView,
+  habits: Habits = {},
+): { step: string; move: ChallengeMove; design: string } | undefined {
+  const { fix = design, inDive = () => ({ kind: 'pass' }) } = habits;
+  if (task.kind === 'dive') return { step, design, move: task.step ? inDive(task.step) : { kind: 'next' } };
+  if (task.isRunning) return undefined;
+  if (task.result?.outcome === 'broke' && fix !== design) return { step, design: fix, move: { kind: 'draw' } };
+  return { step, design, move: moveInTrial(task, habits) };
 }
 
-/** Answers all questions about the drawing in a panel, and waits for its runs. */
-export async function walkThrough(panel: PanelContent<InterviewContract>, habits: Habits = {}): Promise<void> {
-  for (let { walkthrough } = await panel.state(); walkthrough; { walkthrough } = await panel.state()) {
-    const move = moveOf(walkthrough, habits);
-    await (move ? panel.methods.move({ step: walkthrough.id, move }, new AbortController().signal) : setTimeout(20));
+function moveInTrial({ setup, result }: TrialView, { says = {}, skips }: Habits): ChallengeMove {
+  if (skips || result?.isOutdated === false) return { kind: 'next' };
+  for (const { id, options, answer } of setup.questions) {
+    const value = options.find((each) => each.id === says[id])?.id ?? answer?.value ?? options[0]?.id ?? '100';
+    if (value !== answer?.value) return { kind: 'answer', question: id, value };
+  }
+  return setup.obstacle === undefined ? { kind: 'run', predicted: 'held' } : { kind: 'next' };
+}
+
+/** Goes through all challenges in a panel, and waits for their runs. */
+export async function faceChallenges(panel: PanelContent<InterviewContract>, habits: Habits = {}): Promise<void> {
+  for (let { challenge } = await panel.state(); challenge; { challenge } = await panel.state()) {
+    const made = moveOf(challenge, habits);
+    await (made ? panel.methods.move(made, new AbortController().signal) : setTimeout(20));
   }
 }
 
-/** What the page shows when the candidate makes a move that ends a step. */
-export function* toldStep({ step, change, notice }: WalkthroughState, move: Move): Iterable<string> {
-  if (move.kind === 'choose' || move.kind === 'predict') return;
-  if (notice) yield notice;
-  const prefix = change && `After “${change}” `;
-  if (step.kind === 'unreadable') yield `${prefix}Can't be judged: ${step.why}`;
-  if (step.kind === 'walk') {
-    yield `${prefix}${step.operation?.title ?? 'The design as a whole'}`;
-    if (step.operation) yield `  ${step.operation.hops.map(({ from, to }) => `${from} → ${to}`).join(', ')}`;
-    for (const { id, text, options, answer } of step.questions) {
-      const label = options.find((option) => option.id === answer?.option)?.label;
-      yield `  [${id}] ${text} ${answer ? `${label} (says the ${answer.source})` : 'Open.'}`;
-    }
-  }
-  if (step.kind === 'follow-up') {
-    const { predicted, seen } = step.prediction ?? {};
-    yield `${prefix}${step.question}`;
-    if (seen && !predicted) yield `  The run: ${seen.text}`;
-    if (seen && predicted) yield `  predicts ${predicted}, sees ${seen.impact} (${seen.foresight}): ${seen.text}`;
-    if (step.problem?.statement) yield `  The problem: ${step.problem.statement}`;
-  }
-  if (move.kind !== 'confirm') yield `  → ${move.kind}`;
+/** What the page shows of a challenge. */
+export function* toldChallenge({ title, position, total, task }: ChallengeView): Iterable<string> {
+  yield `Challenge ${position} of ${total}: ${title}`;
+  if (task.kind === 'dive') return yield* task.lines.map(({ by, text }) => `  ${by}: ${text}`);
+  const { situation, questions, paths, obstacle } = task.setup;
+  yield `  ${situation}`;
+  for (const { text, answer } of questions)
+    yield `  ${text} ${answer ? `${answer.value} (says the ${answer.source})` : 'Open.'}`;
+  yield* paths.map(({ operation, path }) => `  ${operation}: ${path.join(', ')}`);
+  if (obstacle !== undefined) yield `  ${obstacle}`;
+  if (task.result) yield `  ${task.result.outcome}: ${task.result.fact}`;
 }
 
 export function* toldReport({ headline, caveat, challenges, estimates, miscalculations, next }: Report) {
@@ -75,14 +69,12 @@ export function* toldReport({ headline, caveat, challenges, estimates, miscalcul
 }
 
 /** Takes the first approach that fits, and answers each follow-up on it right. */
-export function expertMove({ title, step }: ProbingState, dives: readonly Dive[]): ProbingMove {
-  if (!step) return { kind: 'next' };
-  if (step.kind === 'open') return { kind: 'say', text: 'I would start with the simplest approach that fits.' };
-  if (step.kind === 'flow') return { kind: 'check' };
-  const { approaches } = dives.find((dive) => dive.title === title)!;
-  const approach = approaches.find(({ unfit }) => unfit === undefined)!;
-  if (step.kind === 'approach') return { kind: 'pick', id: approach.id };
-  const probe = approach.probes.find(({ ask }) => ask === step.question);
+export function expertMove({ kind, question, options }: DiveStep, dives: readonly Dive[]): DiveMove {
+  if (kind === 'open') return { kind: 'say', text: 'I would start with the simplest approach that fits.' };
+  const fitting = dives.flatMap(({ approaches }) => approaches.filter(({ unfit }) => unfit === undefined));
+  const approach = fitting.find(({ says }) => options.some(({ text }) => text === says));
+  if (approach) return { kind: 'pick', id: approach.id };
+  const probe = fitting.flatMap(({ probes }) => probes).find(({ ask }) => ask === question);
   if (probe?.kind === 'number') return { kind: 'number', text: probe.value.toFixed(2) };
   if (probe?.kind !== 'choice') return { kind: 'pass' };
   return { kind: 'pick', id: String(probe.options.findIndex(({ pushback }) => pushback === undefined)) };

@@ -3,7 +3,6 @@ import { chatPrompt, quoted } from '../../../src/course/interview/material.ts';
 import { conversationPrompt } from '../../../src/course/interview/briefing.ts';
 import { ownSystem } from '../../../src/course/interview/own-system.ts';
 import { reviewPrompts } from '../../../src/course/interview/review.ts';
-import { proposalPrompt } from '../../../src/course/interview/proposals.ts';
 import { expectText } from '../../harness/expected.ts';
 
 describe("a candidate's words", () => {
@@ -43,7 +42,6 @@ describe('the prompts for a model', () => {
     }));
     const topics = ['x', 'y'].map((topicId) => ({ topicId, title: topicId.toUpperCase() }));
     const [review, , shortest] = reviewPrompts({ answers: [...drawn, second], level: 'mid', topics });
-    const options = [{ id: 'db', label: 'Orders' }];
     const prompts = {
       'A review': review,
       'Its shortest form': shortest.slice(shortest.indexOf('## Question 1'), shortest.indexOf('## Question 2')),
@@ -51,7 +49,6 @@ describe('the prompts for a model', () => {
       'A chat': chatPrompt([second]),
       'A conversation': conversationPrompt([question, question], 'senior', { minutesLeft: 45, dives: [] }),
       'Its deep dives': conversationPrompt([question, question], 'senior', { minutesLeft: 20, dives: [] }),
-      Proposals: proposalPrompt('A queue.', 'a --> db', [{ text: 'Which box keeps the orders?', options }]),
     };
     const lines = Object.entries(prompts).flatMap(([name, prompt]) => [`=== ${name}`, prompt, '']);
     await expectText(new URL('./prompts.txt', import.meta.url), lines);

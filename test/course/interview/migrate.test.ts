@@ -11,6 +11,8 @@ const ended = ['requirements', 'estimates', 'api', 'data-model', 'design'].map((
   spent: 1,
 }));
 const stages = { format: { mode: 'mock', minutes: 45 }, asked: [], ended, read: [], elapsed: 0 };
+const probed = { ...stages, isProbed: true };
+const drawn = { seats: { ...text, design: DESIGN } };
 const drill = { ...stages, format: { mode: 'drill', stage: 'api' }, ended: [ended[2]] };
 const conversation = { model: 'gone', level: 'mid', said: [{ from: 'candidate', text: TEXT, sketch: '' }] };
 const decision = { level: 'senior', grade: 'hire', points: 3, needed: 2, of: 3, reasons: [] };
@@ -21,19 +23,15 @@ describe('an interview that an earlier version stored', () => {
   const reopen = (stored) => open(context, migrate(stored, context));
 
   for (const [name, stored, left] of [
-    ['only its questions', {}, 'questions review'],
-    ['some answers', { answers: first }, 'questions review'],
+    ['only its questions', {}, 'questions challenges review'],
+    ['some answers', { answers: first }, 'questions challenges review'],
     ['all answers, and no walkthrough', { answers }, 'review'],
-    ['a conversation', { isTalking: true, conversation, stages: null }, 'conversation questions probing review'],
+    ['a conversation', { isTalking: true, conversation, stages: null }, 'conversation questions challenges review'],
     ['no format yet', { deepDive: {}, stages: null }, 'choosing'],
     ['all answers, before the wrap-up', { answers, deepDive: {}, stages }, 'wrap-up review'],
     ['a finished drill', { version: 2, stages: drill }, 'feedback'],
-    ['no probing ahead', { answers: first, deepDive: {}, stages }, 'questions deep-dives wrap-up review'],
-    [
-      'probing ahead',
-      { version: 2, answers: first, stages: { ...stages, isProbed: true } },
-      'questions probing deep-dives wrap-up review',
-    ],
+    ['no drawing', { answers: first, deepDive: {}, stages }, 'questions deep-dives wrap-up review'],
+    ['a drawing', { version: 2, answers: drawn, stages: probed }, 'challenges questions deep-dives wrap-up review'],
     ['a verdict', { answers, deepDive: {}, stages, decision }, 'review'],
   ] as const)
     it(`with ${name} goes on with: ${left}`, () => {
@@ -42,12 +40,26 @@ describe('an interview that an earlier version stored', () => {
       assert.deepEqual(migrate(interview().state, context), interview().state, 'A second migration has changed it.');
     });
 
-  it("doesn't ask for a confirmed path again", () => {
-    const confirmed = { paths: { book: ['users', 'api', 'db'] }, answers: {} };
-    const seats = { design: DESIGN, handedIn: DESIGN, confirmed, walked: ['book'], followUps: [], isSkipped: false };
-    const stepWith = (deepDive) =>
-      reopen({ answers: { seats: { ...text, design: DESIGN } }, deepDive }).view().walkthrough.step.kind;
-    assert.deepEqual([stepWith({}), stepWith({ seats })], ['walk', 'follow-up']);
+  it('keeps the fixes and the defenses of its walkthrough', () => {
+    const design = `${DESIGN}\n  api --> cache`;
+    const seats = { design, confirmed: { paths: {}, answers: {} }, followUps: [{ defense: 'Cheap.' }] };
+    const { view, interview } = reopen({ answers: drawn, deepDive: { seats }, stages });
+    assert.equal(view().challenge.design, design);
+    assert.match(interview().challenges[0].fact, /Cheap\./);
+  });
+
+  it('goes on at its flow, with the help that it has had', () => {
+    const report = { verdict: 'safe', summary: 'Safe.', details: [], problems: [], failure: null };
+    const probing = {
+      design: DESIGN,
+      flow: { help: 'question', mistake: 'Sold twice.', report },
+      isAtFlow: true,
+      done: [],
+    };
+    const { send, view, interview } = reopen({ version: 2, answers: drawn, stages: probed, probing });
+    send({ kind: 'move', step: view().challenge.id, move: { kind: 'next' }, design: DESIGN });
+    const [{ standing, mistake }] = interview().challenges;
+    assert.deepEqual([standing, mistake], ['fixed when asked', 'Sold twice.']);
   });
 
   it('keeps its verdict when points are marked', () => {
@@ -57,7 +69,7 @@ describe('an interview that an earlier version stored', () => {
   });
 
   it('is undecided if its verdict was waiting for the points', () =>
-    assert.equal(migrate({ answers, tryouts: { seats: { flaws: [] } } }, context).decision.grade, 'undecided'));
+    assert.equal(migrate({ answers, tryouts: { seats: { flaws: [] }, 'seats/1': { flaws: [] } } }, context).decision.grade, 'undecided'));
 
   it("keeps the verdict from a language model's review", () => {
     const counts = { level: 'mid', points: 2, needed: 2, of: 3 };

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { migrate } from '../../../src/course/interview/migrate.ts';
-import { pendingRun } from '../../../src/course/interview/walkthrough/pending-run.ts';
-import { tryOut } from '../../../src/simulation/designs/answers/tryout.ts';
+import { openTrial } from '../../../src/course/interview/challenges/round.ts';
+import { agendaOf } from '../../../src/course/interview/challenges/scenario.ts';
 import { examineTask } from '../../../src/simulation/flows/examine.ts';
 import { boxOffice, DESIGN, open, TEXT } from './box-office.ts';
 import { moveOf } from './interviewee.ts';
@@ -13,21 +13,17 @@ const SAFE = `${DESIGN}\n%% flow\n%%   update seat in db\n%%   reply\n%% end flo
 
 const end = (stage: string) => ({
   kind: 'endStage',
-  work: { stage, text: TEXT, numbers: ['40'], endpoints: {}, design: DESIGN },
+  work: { stage, text: TEXT, numbers: ['40'], design: SAFE },
 });
 
 /** What a good candidate, or the host, does next. */
 async function nextEvent({ interview, view }) {
-  const { phase, walkthrough: round, scenario } = interview();
-  const { walkthrough, probing } = view();
-  const run = round && pendingRun(round);
-  if (run)
-    return { kind: 'ran', seen: await run.start({ tryOut: (text, conditions) => tryOut(text, conditions, () => {}) }) };
-  if (walkthrough) return { kind: 'move', step: walkthrough.id, move: moveOf(walkthrough, {}) };
-  if (probing) {
-    const revision = { design: SAFE, report: examineTask(SAFE, scenario.question.conditions.flow) };
-    return { kind: 'probe', step: probing.id, move: { kind: probing.step ? 'check' : 'next' }, revision };
+  const { phase, state } = interview();
+  if (state.open?.running) {
+    const { trial } = openTrial(agendaOf(interview()), state);
+    return { kind: 'ran', result: await trial.play(state.open.running, { examineFlow: examineTask }) };
   }
+  if (phase.kind === 'challenges') return { kind: 'move', ...moveOf(view().challenge) };
   if (phase.kind === 'questions') return { kind: 'answer', answer: { kind: 'text', text: TEXT, numbers: [] } };
   return phase.kind === 'stage' ? end(phase.stage) : { kind: 'goOn' };
 }
@@ -59,16 +55,16 @@ describe('the reducer of an interview', () => {
 
   it('runs a whole mock, and records it once', async () =>
     assert.deepEqual(await play(MOCK), {
-      phases: 'estimates api data-model design walkthrough questions probing wrap-up review',
+      phases: 'estimates api data-model design challenges questions wrap-up review',
       effects: ['keepText', 'keepText', 'keepText', 'record', 'keepInterview'],
-      result: '1 challenge: 1 held.',
+      result: '2 challenges: 1 held and 1 not checked.',
     }));
 
   it('gives feedback after each stage of a guided round, and records no result', async () => {
     const { phases, effects } = await play({ mode: 'guided', minutes: 35 });
     assert.equal(
       phases,
-      'feedback estimates feedback api feedback data-model feedback design walkthrough feedback probing feedback wrap-up review',
+      'feedback estimates feedback api feedback data-model feedback design feedback challenges feedback wrap-up review',
     );
     assert.ok(!effects.includes('record'));
   });
@@ -89,16 +85,28 @@ describe('the reducer of an interview', () => {
     assert.equal(interview().state, state);
   });
 
-  for (const [minutes, turns] of [
-    [26.9, 1],
-    [27, 0],
-  ])
-    it(`has ${turns === 0 ? 'no ' : ''}room for a change if the design is handed in after ${minutes} minutes`, () => {
-      const { send, interview } = begin(MOCK);
-      context.now = minutes * MINUTE;
-      for (const stage of BEFORE_DEPTH) send(end(stage));
-      assert.equal(interview().stages.question.turns.length, turns);
-    });
+  it("asks only a scenario's own challenges, and changes a constraint only in an hour", async () => {
+    const [scenario] = context.set.questions;
+    const race = { id: 'seat', kind: 'race', title: 'The last seat', subject: 'Races', defining: true };
+    scenario.question = { ...scenario.question, challenges: [race] };
+    const { phases, result } = await play(MOCK);
+    assert.deepEqual(
+      [phases, result],
+      ['estimates api data-model design challenges wrap-up review', '1 challenge: 1 held.'],
+    );
+    assert.match((await play({ mode: 'mock', minutes: 60 })).phases, /challenges questions wrap-up/);
+  });
+
+  it('takes a drawing without any text, and carries its fixes on to the change', () => {
+    const { send, view } = begin(MOCK);
+    for (const stage of BEFORE_DEPTH)
+      send({ kind: 'endStage', work: { stage, text: '', numbers: [], design: DESIGN } });
+    while (view().challenge) send({ kind: 'move', step: view().challenge.id, move: { kind: 'next' }, design: SAFE });
+    assert.deepEqual(
+      view().questions.map(({ design }) => design),
+      [SAFE, SAFE],
+    );
+  });
 
   it('stops the clock while it is closed', () => {
     const mock = begin(MOCK);
@@ -108,10 +116,12 @@ describe('the reducer of an interview', () => {
     assert.equal(view().stages.pace[0].spent, MINUTE);
   });
 
-  it('interrupts a conversation for a drawing', () => {
+  it('challenges the drawing of a conversation once that is over', () => {
     const { send, steps } = open({ ...context, hasModel: true });
     const said = [{ from: 'candidate', text: TEXT, sketch: DESIGN }];
     send({ kind: 'talk', conversation: { model: 'any', level: 'mid', said } });
-    assert.deepEqual(steps(), ['walkthrough', 'conversation', 'questions', 'probing', 'review']);
+    assert.deepEqual(steps(), ['conversation', 'questions', 'challenges', 'review']);
+    send({ kind: 'finish' });
+    assert.deepEqual(steps(), ['challenges', 'review']);
   });
 });

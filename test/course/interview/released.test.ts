@@ -9,8 +9,8 @@ const read = (name: string): string => readFileSync(inProject(`test/fixtures/int
 
 describe('a released interview with one confirmed step of its walkthrough', () => {
   for (const [format, stored] of Object.entries(JSON.parse(read('in-walkthrough.json'))))
-    it(`goes on at the second step: ${format}`, async () => {
+    it(`keeps that path: ${format}`, async () => {
       const context = await contextFor(read('questions.yaml'), 'ticket-office', Object.keys(stored.answers)[0]);
-      assert.equal(open(context, migrate(stored, context)).view().walkthrough.step.position, 2);
+      assert.deepEqual(open(context, migrate(stored, context)).view().challenge.task.corrected, ['browse']);
     });
 });

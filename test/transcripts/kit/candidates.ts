@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { inProject } from '../../../scripts/lib/project.ts';
 import type { InterviewState } from '../../../src/shared/contract/interview.ts';
-import { moveOf, toldStep, type Habits } from '../../course/interview/interviewee.ts';
+import { moveOf, toldChallenge, type Habits } from '../../course/interview/interviewee.ts';
 import type { Labels } from '../../course/interview/stand-ins.ts';
 import { fakeModel } from '../../hosts/vscode/fake.ts';
 import { linesOf } from '../../harness/expected.ts';
@@ -36,7 +36,7 @@ export class Interviews {
     editor.window.fake.models.push(fakeModel(([message]) => [this.reply(String(message?.content))]));
   }
 
-  /** Tells the deep dives. */
+  /** Tells the challenges. */
   async *take({
     question: questionId,
     answers,
@@ -50,8 +50,8 @@ export class Interviews {
     await this.ask('write');
     for (const [place, text] of answers.entries()) {
       await this.ask('answer', { kind: 'text', text, numbers: numbers[place] ?? [], ...(place === 0 && { design }) });
-      yield* walkthrough(this.editor, habits);
     }
+    yield* challenges(this.editor, habits);
   }
 
   async tickEverything(): Promise<InterviewState> {
@@ -77,16 +77,15 @@ export class Interviews {
   }
 }
 
-/** Answers all questions about the drawing, and tells each step in a few lines. */
-export async function* walkthrough(editor: Editor, habits: Habits = {}): AsyncIterable<string> {
+/** Goes through the challenges, and tells each as it is before a fix and at its end. */
+export async function* challenges(editor: Editor, habits: Habits = {}): AsyncIterable<string> {
   for (;;) {
-    const { walkthrough: state } = await editor.waitsUntil(
-      ({ walkthrough: now }: InterviewState) => !now || moveOf(now, habits) !== undefined,
-    );
-    if (!state) return;
-    const move = moveOf(state, habits)!;
-    yield* toldStep(state, move);
-    await ask(editor, 'move', { step: state.id, move });
+    const { challenge } = await editor.waitsUntil((state: InterviewState) => !state.challenge?.task.isRunning);
+    if (!challenge) return;
+    const made = moveOf(challenge, habits)!;
+    const isWorthTelling = challenge.task.kind !== 'dive' || habits.inDive;
+    if (isWorthTelling && ['next', 'draw'].includes(made.move.kind)) yield* toldChallenge(challenge);
+    await ask(editor, 'move', made);
   }
 }
 

@@ -383,17 +383,8 @@ async function* lookAt(panel: FakePanel, { page, changes, run }: Seen): AsyncIte
       ...run.show(view),
     );
   } else if (page.kind === 'design') lines.push(...changes.in(factsOfDesign(await settled(page))));
-  else lines.push(...changes.in(factsOfData(withBoxesByName(await page.state()))));
+  else lines.push(...changes.in(factsOfData(await page.state())));
   if (lines.length > 0) yield* [`  panel “${panel.title}”`, ...lines.map((line) => indented(line))];
-}
-
-/** A walkthrough shows the drawing's boxes, but none of their settings. */
-function withBoxesByName(state) {
-  if (!state.walkthrough?.drawing) return state;
-  return {
-    ...state,
-    walkthrough: { ...state.walkthrough, drawing: state.walkthrough.drawing.boxes.map(({ label }) => label) },
-  };
 }
 
 /** A design is measured after each change. */

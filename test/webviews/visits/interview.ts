@@ -1,7 +1,6 @@
-/** The interview panel: questions without stages, the deep dive, the review and a conversation. */
+/** The interview panel: questions without stages, a challenge, the review and a conversation. */
 import { interviewContract } from '../../../src/shared/contract/interview.ts';
 import type { Decision } from '../../../src/shared/contract/questions.ts';
-import { arrow, box, DRAWING } from './designs.ts';
 import { feedback, question, results } from './questions.ts';
 
 const to = (current: number) => ({ current, answer: null, feedback: null });
@@ -9,7 +8,7 @@ const script = (state, steps) => ({
   panel: 'interview',
   contract: interviewContract,
   state: { topicId: 't', title: 'Raft', endsAt: null, ...to(0), ...state },
-  results,
+  results: { ...results, playback: () => null },
   steps,
 });
 
@@ -43,47 +42,26 @@ const brief = {
   goals: ['no order lost'],
   failures: ['a store crashes'],
 };
-const dive = (id: string, step: object, notice = '') => ({
-  walkthrough: {
-    id,
-    change: '',
-    design: 'good',
-    drawing: {
-      ...DRAWING,
-      boxes: ['Fans', 'Till', 'Books'].map((label) => box(label[0], label, 'service')),
-      arrows: ['FT', 'TB'].map(([from, to]) => arrow(from, to)),
-    },
-    links: ['FT', 'TB'].map(([from, to]) => ({ from, to, waits: true })),
-    brief,
-    sizes: ['Till needs 2 servers.'],
-    notice,
-    step,
-  },
+const challenge = (id: string, task: object, rest = {}) => ({
+  challenge: { id, title: 'The hot row', position: 1, total: 2, design: 'good', task, ...rest },
 });
-const walk = (answer: object | null) =>
-  dive('buy', {
-    kind: 'walk',
-    position: 2,
-    total: 2,
-    operation: { title: 'Buy: 9 req/s', path: ['F', 'T'], hops: [{ from: 'F', to: 'T' }] },
-    questions: [{ id: 'keep', text: 'Who keeps it?', options: [{ id: 'B', label: 'The books' }], answer }],
-  });
-const followUp = (predicted: string | null, seen: object | null, problem: object) =>
-  dive('alone', { kind: 'follow-up', question: 'It crashes?', boxes: ['B'], prediction: { predicted, seen }, problem });
-const probing = (id: string, step: object, rest = {}) => ({
-  probing: {
-    id,
-    title: 'Races',
-    lines: [],
-    step: { question: 'How?', options: [], canHint: false, ...step },
-    design: '',
-    report: null,
-    ...rest,
-  },
-});
+const boxes = [{ id: 'B', label: 'Books' }];
+const asked = { id: 'keep', kind: 'box', text: 'Who keeps it?', options: boxes };
+const setup = {
+  situation: 'All want one.',
+  goals: ['Under 1% errors'],
+  questions: [{ ...asked, answer: { value: 'B', source: 'candidate' } }],
+  paths: [{ operation: 'buy', rate: 9, path: ['F', 'B'], hops: [{ from: 'F', to: 'B', waits: true }] }],
+  givens: ['A row takes 5.'],
+  mechanisms: [{ id: 'split', label: 'Split the key', where: 'In', boxes, unit: 'keys' }],
+};
+const untried = { mechanisms: [], corrected: [], runs: 0, isRunning: false, canHint: true };
+const load = (changes = {}) =>
+  challenge('hot', { kind: 'load', setup, names: { F: 'Fans', B: 'Books' }, ...untried, ...changes });
+const broke = { outcome: 'broke', predicted: 'held', fact: 'Half fail.', notes: [], costs: [], isOutdated: false };
+const dive = (id: string, step: object, rest = {}) =>
+  challenge(id, { kind: 'dive', lines: [], step: { question: 'How?', options: [], canHint: false, ...step } }, rest);
 const choice = { kind: 'choice', options: ['A lock', 'A queue'].map((text) => ({ id: text, text })) };
-const hidden = { statement: null, remedy: null };
-const seen = { impact: 'errors', text: 'All fail.', foresight: 'wrong', hasRun: true };
 const scorecard = {
   reason: 'It is alone.',
   areas: [
@@ -139,18 +117,19 @@ export const interview = script(
     'click Mermaid text',
     'fill Your design as = bad',
     'fill Your design as = good; fill Your answer = Shard.; fill Reads = 7',
-    ['click Answer', { ...to(1), ...walk(null) }],
-    ['choose Who keeps it? = The books', walk({ option: 'B', source: 'model' })],
-    'click .figure-box[data-box=F]; press ArrowRight Enter ArrowRight Enter; audit',
-    ['click Confirm', followUp(null, null, hidden)],
-    ["click Users don't notice; audit; click Predict", followUp('none', null, hidden)],
-    ['then it has run', followUp('none', seen, { ...hidden, statement: 'Alone.' })],
-    'click Watch the run',
-    ['click Give me a hint', followUp('none', seen, { statement: 'Alone.', remedy: 'Copy it.' })],
-    'audit; fill Or defend = Cheap.; click Keep it',
-    'click Fix the drawing; click Mermaid text; fill Your design as = bad',
-    ['click Hand it in', dive('unreadable', { kind: 'unreadable', why: 'No arrows.' })],
-    ['click Go on without', { walkthrough: undefined, endsAt: 60_000 }],
+    ['click Answer', { ...to(1), ...load({ setup: { ...setup, questions: [asked], obstacle: 'Still open.' } }) }],
+    ['choose Who keeps it? = Books', load()],
+    'click Change path; click Done',
+    ['click It holds', load({ isRunning: true })],
+    ['then it breaks', load({ runs: 1, result: broke })],
+    'click Add a mechanism; click Something else; audit',
+    ['click Split the key; fill keys = 20', load({ runs: 1, result: { ...broke, isOutdated: true }, hint: 'Split.' })],
+    [
+      'audit; click Run it again',
+      load({ runs: 2, result: { ...broke, outcome: 'held', fact: 'None fail.' }, cost: 'Reads.' }),
+    ],
+    'click Compare my answer',
+    ['click Next challenge', { challenge: undefined, endsAt: 60_000 }],
     [
       'fill Your answer = Yes.; click Compare',
       {
@@ -205,10 +184,10 @@ export const interview = script(
     ['click Stop', talk({ problem: 'No quota.' })],
     'click Try again',
     ['fill Your answer = How many?; click Send', talk({ said: said.slice(0, 2) })],
-    'click Let the interviewer answer; click Finish',
-    ['then a deep dive begins', { conversation: undefined, ...probing('open', { kind: 'open' }) }],
-    ['fill Your answer = One by one.; press Control+Enter', probing('said', choice, { isReading: true })],
-    ['then it is read', probing('said', { ...choice, reading: { option: 'A lock', quote: 'One by one.' } })],
+    'click Let the interviewer answer; click On to the challenges',
+    ['then a deep dive begins', { conversation: undefined, ...dive('open', { kind: 'open' }) }],
+    ['fill Your answer = One by one.; press Control+Enter', dive('said', choice, { isReading: true })],
+    ['then it is read', dive('said', { ...choice, reading: { option: 'A lock', quote: 'One by one.' } })],
     'audit; click No, something else; click A queue',
   ],
 );

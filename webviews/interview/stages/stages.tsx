@@ -14,7 +14,6 @@ import { WrittenField } from '../../questions/written-field.tsx';
 import { Estimates, FORMULA_HINT, writtenAnswer } from '../../questions/written.tsx';
 import { Again } from '../again.tsx';
 import { Clarifying } from './clarifying.tsx';
-import { Endpoints, servedIn } from './endpoints.tsx';
 import { Feedback } from './feedback.tsx';
 
 interface StageProps {
@@ -42,7 +41,11 @@ const TASKS: Readonly<Record<Exclude<Stage, 'deep-dives'>, { label: string; hint
     hint: 'loans(member_id PK, loan_id SK, book_id, due)',
     rows: 9,
   },
-  design: { label: 'Explain your drawing', hint: 'How each operation flows, and why you chose these parts.', rows: 8 },
+  design: {
+    label: 'Explain your drawing',
+    hint: 'How each operation flows, and why you chose these parts. Saying it aloud is enough.',
+    rows: 8,
+  },
   'wrap-up': { label: 'Sum up', hint: 'The main trade-offs, security, cost, and what you would do next.', rows: 9 },
 };
 
@@ -98,17 +101,14 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const scenario = panel.state.value.questions[0]!;
   const { numbers, design } = drafts.of(scenario);
   const typed = (name: string) => drafts.textOf(`${scenario.id}/${name}`);
-  const choiceOf = (operation: string) => typed(`endpoint/${operation}`);
   const text = typed(stage);
   const { label, hint, rows } = TASKS[stage];
   const next = stages.format.mode === 'mock' ? STAGES[STAGES.indexOf(stage) + 1] : undefined;
   const end = async (): Promise<void> => {
-    const reading = stage === 'api' ? await panel.attempt('readApi', { text: text.value }) : null;
     await panel.attempt('endStage', {
       stage,
       text: text.value,
       numbers: stage === 'estimates' ? [...numbers.value] : [],
-      endpoints: reading ? servedIn(reading, choiceOf) : {},
       design: stage === 'design' ? design.value : '',
     });
   };
@@ -118,10 +118,10 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
   const showsScenario = !isOpening && (stage === 'estimates' || stages.format.mode === 'drill');
   return (
     <>
-      {isOpening && stages.opening !== '' && <p class="walkthrough-path">{stages.opening}</p>}
+      {isOpening && stages.opening !== '' && <p class="stage-prompt">{stages.opening}</p>}
       {isOpening && stages.opening === '' && <Html class="prose" html={scenario.prompt} />}
       {isOpening && clarifying}
-      {showsScenario && <Html class="prose walkthrough-path" html={scenario.prompt} />}
+      {showsScenario && <Html class="prose stage-prompt" html={scenario.prompt} />}
       {stage === 'design' && scenario.brief && <BriefView brief={scenario.brief} />}
       {stage === 'estimates' && <Estimates estimates={scenario.estimates} numbers={numbers} />}
       <WrittenField
@@ -134,7 +134,6 @@ function Task({ panel, stages, stage, drafts }: StageProps & { readonly stage: k
         isCode={stage === 'api' || stage === 'data-model'}
         onSubmit={() => void end()}
       />
-      {stage === 'api' && <Endpoints panel={panel} api={text.value} choiceOf={choiceOf} />}
       {!isOpening && !showsScenario && (
         <details>
           <summary>The scenario</summary>
@@ -182,7 +181,7 @@ function Change({ panel, drafts }: StageProps) {
   };
   return (
     <>
-      <Html class="prose walkthrough-path" html={question.prompt} />
+      <Html class="prose stage-prompt" html={question.prompt} />
       {question.brief && <BriefView brief={question.brief} />}
       <WrittenField
         panel={answeringPart(panel)}

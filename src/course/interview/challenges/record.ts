@@ -1,12 +1,13 @@
 /** How a challenge ended. It is complete in itself, so a stored review stays as it was when the pack changes. */
 import * as v from 'valibot';
-import { Approach, STANDINGS } from '../../../shared/contract/challenge.ts';
+import { Approach, STANDINGS, type Standing } from '../../../shared/contract/challenge.ts';
 import { DiveOutcome } from '../../../shared/contract/dives.ts';
 import { FlowReport } from '../../../shared/contract/flow-report.ts';
+import { SOLID } from '../deep-dives/outcome.ts';
 
 export const ChallengeRecord = v.object({
   id: v.string(),
-  kind: v.picklist(['load', 'incident', 'race', 'dive']),
+  kind: v.picklist(['load', 'incident', 'race', 'boxes', 'dive']),
   title: v.string(),
   subject: v.string(),
   defining: v.boolean(),
@@ -28,3 +29,52 @@ export const ChallengeRecord = v.object({
   dive: v.optional(DiveOutcome),
 });
 export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;
+
+/** What names a challenge of any kind. */
+export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject' | 'defining'>>;
+
+/** A scenario without challenges gets these two, from its responsibilities and its flow. */
+export const BOXES = {
+  id: 'the boxes',
+  kind: 'boxes',
+  title: 'Who does what',
+  subject: 'Architecture',
+  defining: false,
+} as const;
+export const RACE = {
+  id: 'the flow',
+  kind: 'race',
+  title: 'The critical write',
+  subject: 'Races',
+  defining: false,
+} as const;
+
+export function headingOf({ id, kind, title, subject, defining }: Heading): Heading {
+  return { id, kind, title, subject, defining };
+}
+
+/** A deep dive as a challenge. `dive` is the id of one of the scenario's. */
+export interface DiveChallenge extends Heading {
+  readonly kind: 'dive';
+  readonly dive: string;
+}
+
+/** For a deep dive that no challenge of the scenario names. A pack's ids have no spaces. */
+export function challengeOfDive(dive: string, title: string, defining = false): DiveChallenge {
+  return { id: `dive ${dive}`, kind: 'dive', title, subject: title, defining, dive };
+}
+
+export function recordOfDive(heading: Heading, dive: DiveOutcome, variant: number): ChallengeRecord {
+  const { answers, mistake } = dive;
+  const unaided = answers.filter(({ result }) => result === 'unaided').length;
+  const fact = `Follow-up questions answered without help: ${unaided} of ${answers.length}.`;
+  return { ...headingOf(heading), variant, standing: standingOfDive(dive), fact, mistake, dive };
+}
+
+function standingOfDive({ answers, hints, mistake, contradictions }: DiveOutcome): Standing {
+  const isMissed = answers.some(({ result }) => result === 'missed');
+  if (isMissed || contradictions.some(({ isResolved }) => !isResolved)) return 'unsolved';
+  if (answers.length < SOLID) return 'not checked';
+  if (hints.length > 0) return 'fixed with a hint';
+  return mistake === undefined ? 'held' : 'fixed when asked';
+}

@@ -2,13 +2,13 @@
 import type { DiveMove, DiveStep } from '../../../shared/contract/dives.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Approach, Dive } from '../../pack/deep-dives/dive.ts';
-import { supportFor, type Claims } from './claims.ts';
+import type { Claims } from './claims.ts';
 import { againstDrawing, againstEarlier, againstEstimates } from './contradictions.ts';
 import { answerProbe, askNext } from './probes.ts';
 import { approachOf, hinted, pointedOut, probeOf, said, stepOf, WHICH_APPROACH, type DiveState } from './state.ts';
 
 export interface DiveContext {
-  /** As they are now, after any change to the drawing or a flow. */
+  /** As they are now, after any change to the drawing. */
   readonly claims: Claims;
   /** All of the scenario's dives. */
   readonly dives: readonly Dive[];
@@ -22,15 +22,13 @@ const ANSWERED_BY: Readonly<Record<DiveStep['kind'], DiveMove['kind']>> = {
   choice: 'pick',
   number: 'number',
   draw: 'check',
-  flow: 'check',
 };
 
 /** @param seed any text that differs between interviews */
-export function startDive(dive: Dive, claims: Claims, seed: string): DiveState {
+export function startDive(dive: Dive, seed: string): DiveState {
   return {
     dive: dive.id,
     seed,
-    support: supportFor(dive, claims),
     phase: 'open',
     lines: [{ by: 'interviewer', text: dive.opening }],
     ownWords: '',

@@ -16,8 +16,6 @@ export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
     title: dive.title,
     topic: dive.topic,
     rating,
-    depth: depthOf(state),
-    independence: independenceOf(state, rating),
     ownWords,
     answers,
     hints,
@@ -33,24 +31,12 @@ export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
   };
 }
 
-function depthOf({ answers }: DiveState): number {
-  return answers.filter(({ result }) => result !== 'missed').length;
-}
-
 /** An approach that doesn't work, or a contradiction that stands, cancels one good answer. */
 function ratingOf({ answers, rejected, contradictions, hints }: DiveState): DiveOutcome['rating'] {
   const unaided = answers.filter(({ result }) => result === 'unaided').length;
   const score = unaided - rejected.length - contradictions.filter(({ isResolved }) => !isResolved).length;
   if (score === LEVELS && hints.length === 0) return 'strong';
   return score >= SOLID ? 'solid' : 'weak';
-}
-
-function independenceOf(state: DiveState, rating: DiveOutcome['rating']): DiveOutcome['independence'] {
-  if (depthOf(state) < SOLID) return 'unsolved';
-  if (state.hints.length + state.rejected.length > 0) return 'hinted';
-  const wasInDesign = state.support === 'claimed' || state.support === 'verified';
-  const heldUp = rating === 'strong' && !state.isAssigned && state.contradictions.length === 0;
-  return wasInDesign && heldUp ? 'unprompted' : 'asked';
 }
 
 function mistakeIn(dive: Dive, { rejected, answers, contradictions }: DiveState): string | undefined {

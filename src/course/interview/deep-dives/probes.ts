@@ -20,7 +20,7 @@ interface Attempt {
 export function nextProbe(dive: Dive, state: DiveState, claims: Claims): Probe | undefined {
   const probes = freshProbes(approachOf(dive, state)?.probes ?? [], state.solved ?? []);
   const later = probes.slice(probes.findIndex(({ id }) => id === state.probe) + 1);
-  return later.find((probe) => isWorthAsking(probe, dive, claims));
+  return later.find((probe) => isWorthAsking(probe, claims));
 }
 
 export function askNext(dive: Dive, state: DiveState, claims: Claims): DiveState {
@@ -43,11 +43,9 @@ export function answerProbe(dive: Dive, probe: Probe, state: DiveState, move: Di
   return askNext(dive, againstEstimates(dive, claims, probe.id).reduce(pointedOut, agreed), claims);
 }
 
-/** What the design already has would be a free point. */
-function isWorthAsking(probe: Probe, { isAboutFlow }: Dive, claims: Claims): boolean {
-  if (probe.kind === 'draw') return lacks(claims, probe.roles);
-  if (probe.kind !== 'flow') return true;
-  return isAboutFlow && (claims.flow ?? 'verified') !== 'verified';
+/** A box that the design already has would be a free point, and the flow is a challenge of its own. */
+function isWorthAsking(probe: Probe, claims: Claims): boolean {
+  return probe.kind === 'draw' ? lacks(claims, probe.roles) : probe.kind !== 'flow';
 }
 
 function attemptAt(probe: Probe, move: DiveMove, claims: Claims): Attempt {
@@ -60,10 +58,6 @@ function attemptAt(probe: Probe, move: DiveMove, claims: Claims): Attempt {
   if (probe.kind === 'draw' && move.kind === 'check') {
     const isDrawn = probe.roles.some((role) => claims.roles?.includes(role));
     return { text: "I've changed the drawing.", pushback: unless(isDrawn, "I don't see anything there that does it.") };
-  }
-  if (probe.kind === 'flow' && move.kind === 'check') {
-    const isSafe = claims.flow === 'verified';
-    return { text: "I've changed the flow.", pushback: unless(isSafe, "That flow isn't safe yet.") };
   }
   const option = probe.kind === 'choice' && move.kind === 'pick' ? probe.options[Number(move.id)] : undefined;
   if (option) return option;

@@ -3,7 +3,6 @@ import * as v from 'valibot';
 import { Contradiction, DiveAnswer, DiveLine, type DiveStep } from '../../../shared/contract/dives.ts';
 import { shuffled } from '../../../shared/util/shuffle.ts';
 import type { Approach, Dive, Probe } from '../../pack/deep-dives/dive.ts';
-import { Support } from './claims.ts';
 
 /** What a language model makes of an answer: an option, the words that say so, and how it would ask the next probe. */
 export const Reading = v.object({ option: v.string(), quote: v.string(), wording: v.string() });
@@ -17,8 +16,6 @@ export const DiveState = v.object({
   numbers: v.optional(v.record(v.string(), v.number())),
   /** The probes that the candidate solved in earlier interviews, the oldest first. */
   solved: v.optional(v.array(v.string())),
-  /** Of the claim that the dive examines, when it began. */
-  support: Support,
   /** `drawing`: the approach needs a box that isn't drawn. */
   phase: v.picklist(['open', 'approach', 'drawing', 'probe', 'done']),
   /** Everything that was said, including the current question. */
@@ -71,7 +68,8 @@ export function stepOf(dive: Dive, state: DiveState): DiveStep | undefined {
       return { kind: 'draw', question: state.contradictions.at(-1)?.text ?? '', options: [], canHint: false };
     case 'probe': {
       const probe = probeOf(dive, state);
-      return probe && { kind: probe.kind, question: probe.ask, options: [], canHint, ...inputOf(probe, state) };
+      if (!probe || probe.kind === 'flow') return undefined;
+      return { kind: probe.kind, question: probe.ask, options: [], canHint, ...inputOf(probe, state) };
     }
     case 'done':
       return undefined;

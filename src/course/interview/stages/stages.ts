@@ -1,14 +1,11 @@
 /** The stages of a design round: what the candidate has asked and written, and how long each stage took. */
 import * as v from 'valibot';
-import type { Conditions } from '../../../shared/contract/conditions.ts';
 import { Exchange, Format, STAGE_TITLES, StageWork, type Pace, type Stage } from '../../../shared/contract/stages.ts';
 import { REVIEW_AREAS } from '../../../shared/contract/scorecard.ts';
 import type { Fact } from '../../pack/model.ts';
 import type { WrittenQuestion } from '../material.ts';
 import { closestQuestions, factsFor, questionsIn } from './clarify.ts';
-import { partitioningOf } from './data-model.ts';
-import { withEndpoints } from './endpoints.ts';
-import { CHANGE_MS, timetableOf, turnsIn } from './timetable.ts';
+import { timetableOf } from './timetable.ts';
 
 export const SavedStages = v.object({
   format: Format,
@@ -101,28 +98,11 @@ export class Stages {
     return { ...this.saved, ended: [...this.ended, ended], since: now };
   }
 
-  /** If the candidate is late, the interviewer leaves out changes to have time for probing. */
-  afterCatchingUp(): SavedStages {
-    const late = this.pace.reduce((sum, { planned, spent }) => sum + (spent ?? planned) - planned, 0);
-    const fitting = Math.max(0, turnsIn(this.format, true) - Math.floor(late / CHANGE_MS));
-    return { ...this.saved, turns: Math.min(this.saved.turns, fitting) };
-  }
-
   pausedAt(now: number): SavedStages {
     return { ...this.saved, elapsed: this.current ? now - this.since : 0 };
   }
 
   resumedAt(now: number): SavedStages {
     return { ...this.saved, since: now - this.saved.elapsed };
-  }
-
-  /** With the candidate's endpoints and partition key. */
-  applyTo(conditions: Conditions): Conditions {
-    const { text: api = '', endpoints = {} } = this.workOf('api') ?? {};
-    const guide = this.question.interview?.partitioning;
-    return {
-      ...withEndpoints(conditions, api, endpoints),
-      ...(guide && { partitioning: partitioningOf(guide, this.workOf('data-model')?.text ?? '') }),
-    };
   }
 }

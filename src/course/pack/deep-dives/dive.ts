@@ -20,8 +20,6 @@ export interface Dive {
   readonly approaches: readonly Approach[];
   /** The ids of the responsibilities that it examines. */
   readonly about: readonly string[];
-  /** Whether it examines the question's flow. */
-  readonly isAboutFlow: boolean;
   /** Its numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
   /** Whether it's the problem that the scenario is about. */
@@ -152,7 +150,6 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
     hint: fill(template.hint, blanks),
     approaches,
     about: use.about,
-    isAboutFlow: use.flow,
     estimates: shared,
     isDefining: use.defining ?? false,
     isRetired: use.retired ?? false,

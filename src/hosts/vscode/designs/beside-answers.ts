@@ -2,7 +2,7 @@
 import type { Edit } from '../../../shared/contract/design.ts';
 import { counts, standingOf } from '../../../shared/contract/judgment.ts';
 import type { QuestionsState } from '../../../shared/contract/questions.ts';
-import type { Entry } from '../../../course/interview/walkthrough/walkthroughs.ts';
+import type { Entry } from '../../../course/interview/entry.ts';
 import { judgeDrawing } from '../../../course/interview/judged.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';

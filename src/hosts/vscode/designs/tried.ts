@@ -2,13 +2,13 @@
 import * as v from 'valibot';
 import { capitalized, listed } from '../../../shared/util/text.ts';
 import type { Conditions } from '../../../shared/contract/conditions.ts';
-import type { Entry } from '../../../course/interview/walkthrough/walkthroughs.ts';
+import type { Entry } from '../../../course/interview/entry.ts';
 import { Flaw } from '../../../course/interview/earlier-decision.ts';
-import { harmsData } from '../../../course/interview/walkthrough/follow-ups.ts';
 import {
   consequenceOf,
   type Progress,
   type TriedFailure,
+  type Miss,
   type Tryout,
 } from '../../../simulation/designs/answers/answers.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
@@ -130,4 +130,9 @@ function weakestIn({ text }: Tryout): string[] {
   return busiest.headroom === 'none'
     ? [`${busiest.label} is full even at the usual load.`]
     : [`The first part to be full is ${busiest.label}, at ${busiest.headroom} the load.`];
+}
+
+/** The other goals are about the service that users get. */
+function harmsData({ kind }: Miss): boolean {
+  return ['nothing-lost', 'charged-once', 'stored-once', 'own-writes', 'always-published'].includes(kind);
 }

@@ -33,8 +33,6 @@ const MAX_ROUNDS = 8;
 
 /** What the interviewer can run. */
 export interface Runs extends Pick<Experiments, 'tools' | 'carryOut'> {
-  /** Lets the candidate walk through their latest drawing and answer for it, and then tells what came of that. */
-  examine(): Promise<string>;
   situation(): Promise<Situation>;
   /** Gets the conversation as soon as it has changed. */
   keep?(conversation: SavedConversation): void;
@@ -126,7 +124,6 @@ export class Conversation implements Disposable {
     const answering = new AbortController();
     this.answering = answering;
     try {
-      await this.examineDrawing(answering.signal);
       await this.speak(answering.signal);
     } catch (error) {
       if (this.answering === answering) this.problem = messageOf(error);
@@ -134,15 +131,6 @@ export class Conversation implements Disposable {
     if (this.answering !== answering) return;
     this.answering = undefined;
     this.changes.trigger();
-  }
-
-  /** Has the latest drawing examined, unless it has been. */
-  private async examineDrawing(signal: AbortSignal): Promise<void> {
-    const { sketch = '' } = this.said.findLast((one) => one.sketch !== '' || one.changes !== undefined) ?? {};
-    if (sketch === '') return;
-    const text = await this.runs.examine();
-    signal.throwIfAborted();
-    this.add(this.said, { from: 'run', text, sketch: '', changes: '' });
   }
 
   /** Continues until the interviewer has nothing more to try. */

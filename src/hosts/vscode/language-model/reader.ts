@@ -1,10 +1,8 @@
 /** Lets a language model read written answers, while the panel stays usable. */
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../shared/contract/errors.ts';
-import type { DesignQuestion } from '../../../shared/contract/judgment.ts';
 import type { ReaderState } from '../../../shared/contract/questions.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { readProposals } from '../../../course/interview/proposals.ts';
 import { askAgain } from '../../../course/interview/replies.ts';
 import {
   gapsInReview,
@@ -57,23 +55,6 @@ export class Reader implements Disposable {
       prompts: reviewPrompts(request),
       gaps: (reply) => gapsInReview([reply], request),
       parse: (replies) => readReview(replies, request),
-      complaint,
-    };
-    this.start(model, task, done);
-  }
-
-  /** @param done gets the id of an option for each question that the candidate's text answers */
-  propose(
-    model: string,
-    prompt: string,
-    questions: readonly DesignQuestion[],
-    done: (answers: Record<string, string>) => void,
-  ): void {
-    const complaint = this.vscode.l10n.t("The language model didn't send usable answers.");
-    const task: Task<Record<string, string>> = {
-      prompts: [prompt],
-      gaps: (reply) => (readProposals(reply, questions) ? [] : ['answers']),
-      parse: (replies) => readProposals(replies.at(-1)!, questions),
       complaint,
     };
     this.start(model, task, done);

@@ -14,12 +14,11 @@ import {
 import type { FigureContract } from '../../../shared/contract/figure-methods.ts';
 import { briefOf } from '../../../course/interview/brief.ts';
 import type { Marks } from '../../../course/interview/coverage.ts';
-import type { Entry } from '../../../course/interview/walkthrough/walkthroughs.ts';
 import { chatPrompt, isWritten, type Answered } from '../../../course/interview/material.ts';
 import { metPoints, reviewPrompt, type ReviewRequest } from '../../../course/interview/review.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import { answered, idOf, questionKey, rated, reviewsOf, started } from '../../../course/progress/progress.ts';
-import { entryFor } from '../../../course/interview/walkthrough/entry.ts';
+import { entryFor, type Entry } from '../../../course/interview/entry.ts';
 import { drawn, judgedAsDrawn } from '../designs/beside-answers.ts';
 import { SavedTryouts, Tryouts } from '../designs/tryouts.ts';
 import { Disposables } from '../disposables.ts';

@@ -31,14 +31,13 @@ export function withPartitionKey(scale: Scale, walkthrough: Walkthrough): Scale 
     ...partitioning.keys.map(({ name }) => ({ id: name, label: `By ${name}` })),
     { id: 'other', label: 'By something else, whose values each get little traffic' },
   ];
-  const answered = options.find(({ id }) => id === answers[QUESTION_ID])?.id;
-  const option = answered ?? partitioning.chosen;
+  const option = options.find(({ id }) => id === answers[QUESTION_ID])?.id;
   const question: DesignQuestion = {
     id: QUESTION_ID,
     text: `How is ${store.name} partitioned?`,
     operations: partitioning.operations.slice(0, 1),
     options,
-    ...(option !== undefined && { answer: { option, source: answered ? 'candidate' : 'data model' } }),
+    ...(option !== undefined && { answer: { option, source: 'candidate' } }),
   };
   const questions = [...scale.questions, question];
   const chosen = hot.find(({ key }) => key.name === option);

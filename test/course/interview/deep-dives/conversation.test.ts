@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { nextDive, NO_CLAIMS, type Claims } from '../../../../src/course/interview/deep-dives/claims.ts';
+import { NO_CLAIMS, type Claims } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { answerDive, startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
+import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { DiveState, NONE_OF_THESE, stepOf, WHICH_APPROACH } from '../../../../src/course/interview/deep-dives/state.ts';
 import type { DiveMove } from '../../../../src/shared/contract/dives.ts';
@@ -17,12 +18,12 @@ const [RIGHT, WRONG] = [pick('0'), pick('1')];
 const BUFFER = [SAY, pick('buffer')];
 const ALL_RIGHT = [number('6k'), RIGHT, RIGHT];
 
-const dive = sampleDive({ about: ['keep'], flow: true, estimates: { rate: 'peak' } });
+const dive = sampleDive({ estimates: { rate: 'peak' } });
 
 /** Claims among the moves replace the earlier ones, as when the candidate edits the drawing. */
 function play(moves: readonly (DiveMove | Partial<Claims>)[], start: Partial<Claims> = {}, seed = 'seed'): DiveState {
   let claims = { ...NO_CLAIMS, ...start };
-  let state = startDive(dive, claims, seed);
+  let state = startDive(dive, seed);
   for (const move of moves)
     if ('kind' in move) state = answerDive(dive, state, move, { claims, dives: [dive], earlier: [] });
     else claims = { ...claims, ...move };
@@ -30,19 +31,19 @@ function play(moves: readonly (DiveMove | Partial<Claims>)[], start: Partial<Cla
 }
 
 function summary(state: DiveState): string {
-  const { rating, depth, independence } = outcomeOf(dive, state);
-  return `${rating} ${depth} ${independence}`;
+  const outcome = outcomeOf(dive, state);
+  return `${outcome.rating}, ${recordOfDive({}, outcome, 0).standing}`;
 }
 
 describe('a deep dive', () => {
   for (const [name, expected, moves] of [
-    ['three right answers', 'strong 3 asked', [...BUFFER, ...ALL_RIGHT]],
-    ['a hint', 'solid 3 hinted', [...BUFFER, { kind: 'hint' }, ...ALL_RIGHT]],
-    ['two second attempts', 'weak 3 hinted', [...BUFFER, number('6k'), WRONG, RIGHT, WRONG, RIGHT]],
-    ['a miss', 'weak 0 unsolved', [...BUFFER, number('1'), PASS]],
-    ['an approach that never works', 'solid 3 hinted', [SAY, pick('retry'), pick('buffer'), ...ALL_RIGHT]],
-    ['no words of their own', 'solid 3 hinted', [PASS, PASS, pick('buffer'), ...ALL_RIGHT]],
-    ['another approach', 'strong 3 asked', [SAY, pick(NONE_OF_THESE.id), ...ALL_RIGHT]],
+    ['three right answers', 'strong, held', [...BUFFER, ...ALL_RIGHT]],
+    ['a hint', 'solid, fixed with a hint', [...BUFFER, { kind: 'hint' }, ...ALL_RIGHT]],
+    ['two second attempts', 'weak, fixed with a hint', [...BUFFER, number('6k'), WRONG, RIGHT, WRONG, RIGHT]],
+    ['a miss', 'weak, unsolved', [...BUFFER, number('1'), PASS]],
+    ['an approach that never works', 'solid, fixed when asked', [SAY, pick('retry'), pick('buffer'), ...ALL_RIGHT]],
+    ['no words of their own', 'solid, fixed with a hint', [PASS, PASS, pick('buffer'), ...ALL_RIGHT]],
+    ['another approach', 'strong, held', [SAY, pick(NONE_OF_THESE.id), ...ALL_RIGHT]],
   ] as const)
     it(`is "${expected}" after ${name}`, () => {
       const state = play(moves);
@@ -53,11 +54,6 @@ describe('a deep dive', () => {
   it('takes an answer that was said aloud, without a hint', () => {
     const { phase, hints, ownWords } = play([{ kind: 'aloud' }]);
     assert.deepEqual([phase, hints, ownWords], ['approach', [], '']);
-  });
-
-  it('is unprompted if the design made the claim, and it held up', () => {
-    const state = play([...BUFFER, ...ALL_RIGHT], { responsibilities: new Map([['keep', 'claimed']]) });
-    assert.equal(summary(state), 'strong 3 unprompted');
   });
 
   it('shows approaches only after the open question, in an order that depends on the seed', () => {
@@ -72,21 +68,18 @@ describe('a deep dive', () => {
     assert.throws(() => play([...BUFFER, number('many')]), UserError);
   });
 
-  it('asks for a flow or a box only if the design lacks it, and checks the change', () => {
+  it('asks for a box only if the design lacks it, and checks the change', () => {
     const shed = [SAY, pick('shed')];
-    const fine: Partial<Claims> = { flow: 'verified', roles: ['cache'] };
-    const lacking: Partial<Claims> = { flow: 'refuted', roles: [] };
+    const fine: Partial<Claims> = { roles: ['cache'] };
+    const lacking: Partial<Claims> = { roles: [] };
     assert.equal(play(shed, fine).probe, 'b');
-    assert.equal(summary(play([...shed, CHECK, CHECK], lacking)), 'weak 0 unsolved');
-    assert.equal(summary(play([...shed, { flow: 'verified' }, CHECK, fine, CHECK, RIGHT], lacking)), 'strong 3 asked');
+    assert.equal(summary(play([...shed, CHECK, CHECK], lacking)), 'weak, unsolved');
+    assert.equal(summary(play([...shed, fine, CHECK, RIGHT, RIGHT], lacking)), 'strong, held');
   });
 
   it('points out an approach that the drawing contradicts, which costs unless it is redrawn', () => {
-    assert.equal(summary(play([...BUFFER, PASS, ...ALL_RIGHT], { roles: [] })), 'solid 3 asked');
-    assert.equal(
-      summary(play([...BUFFER, { roles: ['queue'] }, CHECK, ...ALL_RIGHT], { roles: [] })),
-      'strong 3 asked',
-    );
+    assert.equal(summary(play([...BUFFER, PASS, ...ALL_RIGHT], { roles: [] })), 'solid, unsolved');
+    assert.equal(summary(play([...BUFFER, { roles: ['queue'] }, CHECK, ...ALL_RIGHT], { roles: [] })), 'strong, held');
   });
 
   it('points out an estimate that is off by more than a factor of 3', () => {
@@ -104,7 +97,7 @@ describe('a deep dive', () => {
     const context = { claims: NO_CLAIMS, dives: [dive, later], earlier: [play([...BUFFER, ...ALL_RIGHT])] };
     const resolutions = ['shed', 'buffer'].map((second) =>
       [SAY, pick('shed'), pick(second)]
-        .reduce((state, move) => answerDive(later, state, move, context), startDive(later, NO_CLAIMS, ''))
+        .reduce((state, move) => answerDive(later, state, move, context), startDive(later, ''))
         .contradictions.map(({ isResolved }) => isResolved),
     );
     assert.deepEqual(resolutions, [[false], [true]]);
@@ -172,7 +165,7 @@ describe('a move in a deep dive', () => {
 
   function playIn(current, moves, context = {}) {
     const all = { claims: NO_CLAIMS, dives: [dive], earlier: [], ...context };
-    return moves.reduce((state, move) => answerDive(current, state, move, all), startDive(current, all.claims, ''));
+    return moves.reduce((state, move) => answerDive(current, state, move, all), startDive(current, ''));
   }
 
   it('is assigned the first approach that fits if it names none', () => {
@@ -218,16 +211,5 @@ describe('a move in a deep dive', () => {
         ['drawing', true],
       ]);
     });
-  });
-});
-
-describe('the next deep dive', () => {
-  it('examines the weakest claim that is left', () => {
-    const ids = ['verified', 'claimed', 'missing', 'refuted'] as const;
-    const dives = ids.map((id) => sampleDive({ dive: id, about: [id] }));
-    const claims = { ...NO_CLAIMS, responsibilities: new Map(ids.map((id) => [id, id])) };
-    const done: string[] = [];
-    for (let next = nextDive(dives, claims, done); next; next = nextDive(dives, claims, done)) done.push(next.id);
-    assert.deepEqual(done, ids.toReversed());
   });
 });

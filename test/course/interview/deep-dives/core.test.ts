@@ -20,7 +20,7 @@ const MAX_LUCK = 0.1;
 
 function play(dive: Dive, candidate: Candidate, seed: string): DiveOutcome['rating'] {
   const context = { claims: NO_CLAIMS, dives: [dive], earlier: [] };
-  let state = startDive(dive, NO_CLAIMS, seed);
+  let state = startDive(dive, seed);
   for (let step = stepOf(dive, state); step; step = stepOf(dive, state)) {
     const move: DiveMove =
       step.kind === 'open' ? { kind: 'say', text: 'It scales.' } : candidate(step, probeOf(dive, state), seed);
@@ -57,7 +57,11 @@ describe("the built-in course's deep dives", () => {
     scenarios = pack.modules
       .flatMap(({ topics }) => topics.flatMap(({ questions }) => questions))
       .filter((question) => 'turns' in question && question.interview)
-      .map((question) => ({ id: question.questionId, dives: divesOf(pack, question) }));
+      .map((question) => ({
+        id: question.questionId,
+        dives: divesOf(pack, question),
+        challenges: question.challenges,
+      }));
     assert.ok(scenarios.length > 0);
   });
 
@@ -79,12 +83,7 @@ describe("the built-in course's deep dives", () => {
   });
 
   it('repeat less than a tenth of their probes in the tenth mock', () => {
-    const shares = SEEDS.map((seed) =>
-      repeatsInTenth(
-        scenarios.map(({ dives }) => dives),
-        seed,
-      ),
-    );
+    const shares = SEEDS.map((seed) => repeatsInTenth(scenarios, seed));
     assert.ok(shares.reduce((sum, share) => sum + share) / shares.length < 0.1, shares.join(', '));
   });
 

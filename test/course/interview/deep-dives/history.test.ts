@@ -1,16 +1,10 @@
 import assert from 'node:assert/strict';
 import * as v from 'valibot';
-import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { startDive } from '../../../../src/course/interview/deep-dives/conversation.ts';
-import {
-  afterMove,
-  SavedProbing,
-  startProbing,
-  viewOfProbing,
-} from '../../../../src/course/interview/probing/probing.ts';
+import { advance, makeMove, Round } from '../../../../src/course/interview/challenges/round.ts';
 import { mistakesIn } from '../../../../src/course/interview/mistakes.ts';
 import { choice, DIVE, sampleDive } from '../../pack/deep-dives/sample.ts';
-import { agendaWith, historyAfter, playMock, probesIn } from './mocks.ts';
+import { agendaWith, historyAfter, NO_ROUND, playMock, probesIn } from './mocks.ts';
 
 const [buffer, ...others] = DIVE.approaches;
 const LONGER = {
@@ -19,7 +13,8 @@ const LONGER = {
   probes: [...DIVE.probes, choice('c'), choice('d'), choice('e')],
 };
 const dive = sampleDive({ dive: 'x' }, LONGER);
-const after = (history, dives = [dive]) => historyAfter(playMock(agendaWith(dives, { history, most: 1 })));
+const after = (history, dives = [dive]) =>
+  historyAfter(playMock(agendaWith(dives, { history, room: { challenges: 1, dives: 1 } })));
 
 describe('a deep dive that the learner has had before', () => {
   const first = after([]);
@@ -48,10 +43,10 @@ describe('a deep dive that the learner has had before', () => {
   });
 
   it('is stored with what was drawn', () => {
-    const past = [{ panel: { probing: playMock(agendaWith([dive])) } }];
-    const started = startProbing(agendaWith([dive], { mistakes: mistakesIn(past) }), '');
-    assert.deepEqual(started.open.solved, ['backlog', 'a', 'b']);
-    assert.deepEqual(v.parse(SavedProbing, started), started);
+    const past = [{ panel: playMock(agendaWith([dive])) }];
+    const started = advance(agendaWith([dive], { mistakes: mistakesIn(past) }), NO_ROUND);
+    assert.deepEqual(started.open.state.solved, ['backlog', 'a', 'b']);
+    assert.deepEqual(v.parse(Round, started), started);
   });
 });
 
@@ -60,11 +55,10 @@ describe('a deep dive that was stored before its pack changed', () => {
   const agenda = agendaWith([changed], { history: after([]) });
 
   it('goes on with its approach and its numbers', () => {
-    const open = { ...startDive(dive, NO_CLAIMS, ''), phase: 'probe', approach: 'buffer', probe: 'backlog' };
-    const next = afterMove(agenda, { design: '', isAtFlow: false, done: [], open }, { kind: 'number', text: '6000' });
-    assert.equal(next.open.answers[0].result, 'unaided');
-    assert.equal(viewOfProbing(agenda, next).step.question, 'a?');
+    const state = { ...startDive(dive, ''), phase: 'probe', approach: 'buffer', probe: 'backlog' };
+    const next = makeMove(agenda, { ...NO_ROUND, open: { kind: 'dive', state } }, { kind: 'number', text: '6000' }, '');
+    assert.deepEqual([next.open.state.answers[0].result, next.open.state.probe], ['unaided', 'a']);
   });
 
-  it("isn't begun again once it's retired", () => assert.equal(startProbing(agenda, '').open, undefined));
+  it("isn't begun again once it's retired", () => assert.equal(advance(agenda, NO_ROUND).open, undefined));
 });

@@ -1,59 +1,48 @@
 /** Plays the deep dives of whole mocks, and measures what repeats. */
+import type { Agenda } from '../../../../src/course/interview/challenges/agenda.ts';
+import { advance, makeMove, openDive, type Round } from '../../../../src/course/interview/challenges/round.ts';
 import { NO_CLAIMS } from '../../../../src/course/interview/deep-dives/claims.ts';
 import { historyOf, type History } from '../../../../src/course/interview/deep-dives/history.ts';
-import {
-  afterMove,
-  startProbing,
-  viewOfProbing,
-  type Agenda,
-  type SavedProbing,
-} from '../../../../src/course/interview/probing/probing.ts';
-import { divesIn } from '../../../../src/course/interview/stages/timetable.ts';
-import { variantOf, type Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
+import { stepOf } from '../../../../src/course/interview/deep-dives/state.ts';
+import { roomIn } from '../../../../src/course/interview/stages/timetable.ts';
+import type { Dive } from '../../../../src/course/pack/deep-dives/dive.ts';
 import { shuffled } from '../../../../src/shared/util/shuffle.ts';
 import { expertMove } from '../interviewee.ts';
+
+export const NO_ROUND: Round = { design: '', challenges: [], dives: [] };
 
 export function agendaWith(
   dives: readonly Dive[],
   { history = [], ...changes }: Partial<Agenda> & { history?: History } = {},
 ): Agenda {
-  const unused = { task: undefined, wanted: undefined, isSpoken: false, followsChange: false };
-  return {
-    ...unused,
-    dives,
-    most: divesIn(),
-    mistakes: { dives: [], history },
-    seed: '',
-    claimsIn: () => NO_CLAIMS,
-    ...changes,
-  };
+  const unused = { challenges: [], faced: [], wanted: undefined, isSpoken: false, seed: '', claimsIn: () => NO_CLAIMS };
+  return { ...unused, dives, room: roomIn(undefined), mistakes: { dives: [], history }, ...changes };
 }
 
-/** Answers everything right, always on the first approach that fits. */
-export function playMock(agenda: Agenda): SavedProbing {
-  let probing = startProbing(agenda, '');
-  for (let view = viewOfProbing(agenda, probing); view; view = viewOfProbing(agenda, probing)) {
-    const { dive, numbers } = probing.open!;
-    const asked = variantOf(
-      agenda.dives.find(({ id }) => id === dive)!,
-      numbers,
-    )!;
-    probing = afterMove(agenda, probing, expertMove(view, [asked]));
+/** Skips all challenges but the deep dives. */
+export function playMock(agenda: Agenda, moveAt = expertMove): Round {
+  let round = advance(agenda, NO_ROUND);
+  while (round.open) {
+    const open = openDive(agenda, round);
+    const step = open && stepOf(open.dive, open.state);
+    round = advance(agenda, makeMove(agenda, round, step ? moveAt(step, [open.dive]) : { kind: 'next' }, ''));
   }
-  return probing;
+  return round;
 }
 
-export const historyAfter = (probing: SavedProbing): History => historyOf([{ panel: { probing } }]);
+export const historyAfter = (panel: Round): History => historyOf([{ panel }]);
 
 export const probesIn = (history: History): string[] =>
   history.flatMap(({ dive, answers }) => answers.map(({ probe }) => `${dive}/${probe}`));
 
 /** The share of the tenth mock's probes that came up in nine other scenarios, with whatever nouns and numbers. */
-export function repeatsInTenth(scenarios: readonly (readonly Dive[])[], seed: string, most = divesIn()): number {
+export function repeatsInTenth(scenarios: readonly Pick<Agenda, 'dives' | 'challenges'>[], seed: string): number {
   const mocks: History[] = [];
-  for (const index of shuffled(seed, scenarios.length).slice(0, 10))
-    mocks.push(historyAfter(playMock(agendaWith(scenarios[index]!, { history: mocks.flat(), seed, most }))));
+  for (const index of shuffled(seed, scenarios.length).slice(0, 10)) {
+    const { dives, challenges = [] } = scenarios[index]!;
+    mocks.push(historyAfter(playMock(agendaWith(dives, { challenges, history: mocks.flat(), seed }))));
+  }
   const tenth = probesIn(mocks.pop()!);
   const earlier = probesIn(mocks.flat());
-  return tenth.filter((probe) => earlier.includes(probe)).length / tenth.length;
+  return tenth.filter((probe) => earlier.includes(probe)).length / Math.max(1, tenth.length);
 }

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { recordOfDive } from '../../../../src/course/interview/challenges/record.ts';
 import { outcomeOf } from '../../../../src/course/interview/deep-dives/outcome.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 
@@ -8,29 +9,29 @@ const [UNAIDED, HINTED, MISSED] = ['unaided', 'hinted', 'missed'].map((result) =
 const RESOLVED = { text: 'Redrawn.', isResolved: true };
 const STANDING = { text: 'Not drawn.', isResolved: false };
 
-/** Three right answers about a claim of the design, unless the changes say otherwise. */
+/** Three right answers, unless the changes say otherwise. */
 function outcomeWith(changes: object, of = dive) {
   const clean = { rejected: [], hints: [], contradictions: [], isAssigned: false };
   const answers = [UNAIDED, UNAIDED, UNAIDED];
-  return outcomeOf(of, { support: 'claimed', approach: 'buffer', answers, ...clean, ...changes });
+  return outcomeOf(of, { approach: 'buffer', answers, ...clean, ...changes });
 }
 
 describe('the outcome of a deep dive', () => {
   for (const [name, changes, expected] of [
-    ['a verified claim', { support: 'verified' }, 'strong 3 unprompted'],
-    ['a refuted claim', { support: 'refuted' }, 'strong 3 asked'],
-    ["the interviewer's approach", { isAssigned: true }, 'strong 3 asked'],
-    ['a resolved contradiction', { contradictions: [RESOLVED] }, 'strong 3 asked'],
-    ['two standing contradictions', { contradictions: [STANDING, STANDING] }, 'weak 3 asked'],
-    ['two unfit approaches', { rejected: ['retry', 'shed'] }, 'weak 3 hinted'],
-    ['a hint before the follow-ups', { hints: ['Wait.'] }, 'solid 3 hinted'],
-    ['two answers before time ran out', { answers: [UNAIDED, UNAIDED] }, 'solid 2 asked'],
-    ['one answer and a miss', { answers: [UNAIDED, MISSED], hints: ['Wait.'] }, 'weak 1 unsolved'],
-    ['one answer and a hinted one', { answers: [UNAIDED, HINTED], hints: ['Wait.'] }, 'weak 2 hinted'],
+    ['no mistake', {}, 'strong, held'],
+    ['one answer before the pack changed', { answers: [UNAIDED] }, 'weak, not checked'],
+    ["the interviewer's approach", { isAssigned: true }, 'strong, held'],
+    ['a resolved contradiction', { contradictions: [RESOLVED] }, 'strong, held'],
+    ['two standing contradictions', { contradictions: [STANDING, STANDING] }, 'weak, unsolved'],
+    ['two unfit approaches', { rejected: ['retry', 'shed'] }, 'weak, fixed when asked'],
+    ['a hint before the follow-ups', { hints: ['Wait.'] }, 'solid, fixed with a hint'],
+    ['two answers before time ran out', { answers: [UNAIDED, UNAIDED] }, 'solid, held'],
+    ['one answer and a miss', { answers: [UNAIDED, MISSED], hints: ['Wait.'] }, 'weak, unsolved'],
+    ['one answer and a hinted one', { answers: [UNAIDED, HINTED], hints: ['Wait.'] }, 'weak, fixed with a hint'],
   ] as const)
     it(`is "${expected}" with ${name}`, () => {
-      const { rating, depth, independence } = outcomeWith(changes);
-      assert.equal(`${rating} ${depth} ${independence}`, expected);
+      const outcome = outcomeWith(changes);
+      assert.equal(`${outcome.rating}, ${recordOfDive({}, outcome, 0).standing}`, expected);
     });
 
   for (const [name, changes, mistake] of [

@@ -4,14 +4,14 @@ import { startDive } from '../../../../src/course/interview/deep-dives/conversat
 import { answerProbe, askNext, nextProbe } from '../../../../src/course/interview/deep-dives/probes.ts';
 import { sampleDive } from '../../pack/deep-dives/sample.ts';
 
-const dive = sampleDive({ flow: true, estimates: { backlog: 'peak' } });
+const dive = sampleDive({ estimates: { backlog: 'peak' } });
 const [flow, draw, b, a, backlog] = dive.approaches[1].probes;
 const [RIGHT, WRONG, ALSO_WRONG] = ['0', '1', '2'].map((id) => ({ kind: 'pick', id }));
 const [PASS, CHECK] = [{ kind: 'pass' }, { kind: 'check' }];
 const number = (text: string) => ({ kind: 'number', text });
 
 const at = (probe, changes = {}) => ({
-  ...startDive(dive, NO_CLAIMS, 'seed'),
+  ...startDive(dive, 'seed'),
   lines: [],
   phase: 'probe',
   approach: 'shed',
@@ -23,14 +23,11 @@ const answered = (probe, moves, claims = {}, changes = {}) =>
 const linesOf = ({ lines }) => lines.map(({ by, text }) => `${by}: ${text}`);
 
 describe('the next follow-up', () => {
-  for (const [name, claims, isAboutFlow, id] of [
-    ['asks for a flow that is unsafe', { flow: 'refuted' }, true, 'flow'],
-    ['asks for a flow that is missing', { flow: 'missing' }, true, 'flow'],
-    ["skips a flow that the dive isn't about", { flow: 'refuted' }, false, 'b'],
-    ['skips a flow and a drawing that there is no editor for', {}, true, 'b'],
-    ['asks for a box that the drawing lacks', { roles: ['queue'] }, true, 'draw'],
+  for (const [name, claims, id] of [
+    ['skips a flow, and a box if nothing is drawn', {}, 'b'],
+    ['asks for a box that the drawing lacks', { roles: ['queue'] }, 'draw'],
   ] as const)
-    it(name, () => assert.equal(nextProbe({ ...dive, isAboutFlow }, at(undefined), claims).id, id));
+    it(name, () => assert.equal(nextProbe(dive, at(undefined), claims).id, id));
 
   it('starts without attempts, and with a hint to take', () => {
     const { probe, attempts, isHinted } = askNext(dive, at(b, { attempts: ['No.'], isHinted: true }), NO_CLAIMS);
@@ -88,9 +85,6 @@ describe('an answer to a follow-up', () => {
     ['one of the wanted boxes', either, { roles: ['server', 'cdn'] }, 'Right. Fast.'],
     ['another box', either, { roles: ['server'] }, "I don't see anything there that does it."],
     ['a deleted drawing', either, {}, "I don't see anything there that does it."],
-    ['a safe flow', flow, { flow: 'verified' }, 'Right. Safe.'],
-    ['an unchecked flow', flow, { flow: 'claimed' }, "That flow isn't safe yet."],
-    ['a deleted flow', flow, { flow: 'missing' }, "That flow isn't safe yet."],
   ] as const)
     it(`gets "${reply}" for ${name}`, () => assert.equal(answered(probe, [CHECK], claims).lines[1].text, reply));
 

@@ -23,7 +23,7 @@ function play(...events) {
       const option = spokenStepOf(dive, state).options.findIndex(({ id }) => id === event.means) + 1;
       return withReading(dive, state, JSON.stringify({ option, quote: WORDS, ...event }));
     },
-    startDive(dive, NO_CLAIMS, 'seed'),
+    startDive(dive, 'seed'),
   );
 }
 

@@ -11,7 +11,6 @@ describe('the step of a deep dive', () => {
     [{ phase: 'open' }, 'open', 'Too many emails. What now?'],
     [{ phase: 'approach' }, 'approach', WHICH_APPROACH],
     [{ probe: 'a' }, 'choice', 'a?'],
-    [{ probe: 'flow' }, 'flow', 'Fix it.'],
   ] as const)
     it(`of kind ${kind} has its question, and one hint`, () => {
       const step = stepAt(changes);

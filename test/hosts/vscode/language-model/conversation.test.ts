@@ -40,7 +40,6 @@ async function interview(said: Said[], replies: unknown[][], outcomes: Experimen
   const experiments = {
     tools: async () => [],
     situation: async () => situation,
-    examine: () => assert.fail('Nothing was drawn.'),
     carryOut: async ({ name, input }: { name: string; input: object }) => {
       tried.push([name, input]);
       return outcomes.shift() ?? { text: 'Nothing.', isRun: false };

@@ -1,6 +1,6 @@
-/** The flow of a mock interview, from the question to the verdict. */
+/** The flow of a mock interview, from the question to the review. */
 import assert from 'node:assert/strict';
-import { walkThrough } from '../../../course/interview/interviewee.ts';
+import { faceChallenges } from '../../../course/interview/interviewee.ts';
 import { until } from '../../../harness/until.ts';
 import { fakeModel } from '../fake.ts';
 import { learnerWith, signal } from './kinds.ts';
@@ -44,29 +44,31 @@ const DRILLS = [
 ];
 const SAFE = withFlow('update seat in db', 'reply');
 
-/** @param flows handed in one after another; null is "I don't know" */
-async function play(...flows: (string | null)[]) {
+/** @param flows handed in one after another */
+async function play(...flows: string[]) {
   const learner = await learnerWith({ 'topics/order/questions.yaml': SCENARIO });
   let panel = await learner.open({ interview: 'design', format: { mode: 'mock', minutes: 45 } }, undefined);
   const work = {
     text: 'Sell each seat once, with a conditional update.',
     numbers: ['40'],
-    endpoints: {},
     design: DESIGN,
   };
   for (const stage of ['requirements', 'estimates', 'api', 'data-model', 'design'])
     await panel.methods.endStage({ ...work, stage, ...(stage === 'api' && { text: '' }) }, signal);
-  await walkThrough(panel);
-  let state = await panel.state();
+  const skip = { step: (await panel.state()).challenge.id, move: { kind: 'next' }, design: DESIGN };
+  await panel.methods.move(skip, signal);
+  // A second click must not skip the race as well.
+  const { id: step } = (await panel.methods.move(skip, signal)).challenge;
   const shown = [];
   for (const design of flows) {
-    const move = { kind: design === null ? 'pass' : 'check' };
-    await panel.methods.probe({ step: state.probing.id, move, design: design ?? '' }, signal);
-    panel = await learner.open({ interview: 'design' }, JSON.parse(JSON.stringify(panel.restoreData())));
-    state = await panel.state();
-    shown.push(state.probing.report?.verdict);
+    await panel.methods.move({ step, move: { kind: 'run' }, design }, signal);
+    const saved = JSON.parse(JSON.stringify(panel.restoreData()));
+    panel.dispose();
+    panel = await learner.open({ interview: 'design' }, saved);
+    await until(async () => !(await panel.state()).challenge.task.isRunning, 'the search has ended');
+    shown.push((await panel.state()).challenge.task.result.report.verdict);
   }
-  await panel.methods.probe({ step: state.probing.id, move: { kind: 'next' }, design: '' }, signal);
+  await panel.methods.move({ step, move: { kind: 'next' }, design: flows.at(-1) }, signal);
   const { report } = await panel.methods.endStage({ ...work, stage: 'wrap-up' }, signal);
   return { shown, panel, ...report.challenges.at(-1) };
 }
@@ -77,18 +79,16 @@ describe('the flow in a mock interview', () => {
     assert.deepEqual([standing, (await panel.methods.replay({ id })).report.verdict], ['held', 'safe']);
   });
 
-  it('gets a question before the counterexample', async () => {
-    assert.equal((await play(RACY, SAFE)).standing, 'fixed when asked');
-    const { shown, standing } = await play(RACY, null, SAFE);
-    assert.deepEqual(shown, [undefined, 'unsafe', 'safe']);
-    assert.equal(standing, 'fixed with a hint');
+  it('shows its counterexample, and can be fixed', async () => {
+    const { shown, standing } = await play(RACY, SAFE);
+    assert.deepEqual([shown, standing], [['unsafe', 'safe'], 'fixed when asked']);
   });
 
-  it('is unsolved while it is unsafe or missing', async () => {
-    const { standing, fact } = await play(RACY, RACY, null);
+  it('is unsolved while it is unsafe, and not checked while it is missing', async () => {
+    const { standing, fact } = await play(RACY);
     assert.equal(standing, 'unsolved');
     assert.match(fact, /seat 14C/);
-    assert.equal((await play(DESIGN, null)).standing, 'unsolved');
+    assert.equal((await play(DESIGN)).standing, 'not checked');
   });
 });
 
@@ -115,15 +115,11 @@ describe('the flow after a conversation with a language model that would hire an
       }, 'the model has answered');
     await panel.methods.converse({ model: 'stand-in', level: 'senior' });
     await settled();
-    await panel.methods.say({ text: SAID, sketch: DESIGN });
-    await walkThrough(panel);
+    await panel.methods.say({ text: SAID, sketch: design });
     await settled();
     await panel.methods.finish(null);
     panel = await learner.open({ interview: 'design' }, panel.restoreData());
-    for (let { probing } = await panel.state(); probing; { probing } = await panel.state()) {
-      const kind = probing.step ? (probing.lines.length === 0 ? 'check' : 'pass') : 'next';
-      await panel.methods.probe({ step: probing.id, move: { kind }, design });
-    }
+    await faceChallenges(panel);
     return { learner, panel, ...(await settled()).report };
   }
 

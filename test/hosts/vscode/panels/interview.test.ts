@@ -8,7 +8,7 @@ import { choosePractice } from '../../../../src/course/practice/choose.ts';
 import { NO_PROGRESS, questionKey, reviewsOf } from '../../../../src/course/progress/progress.ts';
 import type { PanelContent } from '../../../../src/hosts/vscode/panels/content.ts';
 import type { InterviewSubject } from '../../../../src/hosts/vscode/panels/question-sets.ts';
-import { walkThrough } from '../../../course/interview/interviewee.ts';
+import { faceChallenges } from '../../../course/interview/interviewee.ts';
 import type { Files } from '../../../course/pack/packs.ts';
 import { until } from '../../../harness/until.ts';
 import { fakeModel, type FakeMessage } from '../fake.ts';
@@ -194,8 +194,8 @@ describe('a mock interview in its panel', () => {
       covered: { [id]: [0, 1], [`${id}/1`]: [0] },
       tryouts: { [id]: { design, texts: [], summary: 'It ran.', results: [], flaws } },
     };
-    const { interview, walkthrough, runs } = await (await open(panel)).state();
-    assert.equal(walkthrough, undefined);
+    const { interview, challenge, runs } = await (await open(panel)).state();
+    assert.equal(challenge, undefined);
     assert.equal(runs?.tryouts[0]?.summary, 'It ran.');
     const counts = { level: 'senior', points: 3, needed: 2, of: 3 };
     assert.deepEqual(interview?.decision, { ...counts, grade: 'no-hire', reasons: ['It is too slow.'] });
@@ -209,10 +209,11 @@ describe('a mock interview in its panel', () => {
 `;
     const design = 'flowchart LR\n  users --> api --> db[(PostgreSQL)]';
     const handIn = (panel: Panel) => panel.methods.answer({ ...answer('5000', '1000'), design }, signal);
-    /** Walks through the drawing, and answers the last question. */
+    /** Answers the last question, and goes through the challenges. */
     const finish = async (panel: Panel): Promise<InterviewState> => {
-      await walkThrough(panel, { says: { 'write-once': 'api' } });
-      return panel.methods.answer(answer('10000'), signal);
+      await panel.methods.answer(answer('10000'), signal);
+      await faceChallenges(panel, { says: { 'write-once': 'api' } });
+      return panel.state();
     };
     beforeEach(() => prepare({ 'topics/order/questions.yaml': SCENARIO + CONDITIONS }));
 
@@ -234,29 +235,12 @@ describe('a mock interview in its panel', () => {
       assert.equal((await finish(panel)).questions[1].brief.load, '400 req/s');
     });
 
-    it('ignores a second click on a step that is over', async () => {
+    it('finds a responsibility without a box, in a pack without challenges', async () => {
       const panel = await open();
-      const { id: step } = (await handIn(panel)).walkthrough!;
-      const move = { kind: 'confirm', path: ['users', 'api', 'db'], answers: { 'write-once': 'no box' } } as const;
-      const first = await panel.methods.move({ step, move }, signal);
-      assert.equal(first.walkthrough?.step.kind, 'follow-up');
-      assert.deepEqual(await panel.methods.move({ step, move }, signal), first);
-    });
-
-    it("shows a language model's answers as proposals, which count only once they are confirmed", async () => {
-      replies.push('Here: {"1": "api"}');
-      lend();
-      const panel = await open();
-      await panel.methods.write(null, signal);
       await handIn(panel);
-      const preview = await panel.methods.preview({ level: null }, signal);
-      const read = nextChange(panel);
-      await panel.methods.read({ model: 'stand-in', level: null }, signal);
-      await read;
-      assert.deepEqual(sent, [[{ role: 1, content: preview }]]);
-      const { step } = (await panel.state()).walkthrough!;
-      assert.deepEqual(step.questions.at(-1).answer, { option: 'api', source: 'model' });
-      assert.deepEqual(Object.values(panel.restoreData().walkthroughs)[0].confirmed.answers, {});
+      await panel.methods.answer(answer('10000'), signal);
+      await faceChallenges(panel, { says: { 'write-once': 'no box' } });
+      assert.equal((await panel.state()).report.challenges[0].standing, 'unsolved');
     });
   });
 

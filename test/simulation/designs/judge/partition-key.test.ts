@@ -11,17 +11,20 @@ const keys = [
   { name: 'the day', words: [], hottest: 1 },
 ];
 
-function judged({ store = 'DynamoDB', load = 30_000, chosen = 'the day', answers = {}, given = {} }) {
+function judged({ store = 'DynamoDB', load = 30_000, chosen = 'the day', given = {} }) {
   const conditions = {
     load,
     requests: [{ name: 'send', share: 1, does: 'writes' }],
     responsibilities: [{ ...duty, by: ['database'], evident: ['database'], words: [], unless: [], doubts: [] }],
-    partitioning: { responsibility: 'keep', operations: ['send'], keys, chosen: chosen ?? undefined },
+    partitioning: { responsibility: 'keep', operations: ['send'], keys },
     given,
     goals: [],
     failures: [],
   };
-  return judgeDesign(`flowchart LR\n  users --> api --> db[("${store}")]`, conditions, { paths: {}, answers });
+  return judgeDesign(`flowchart LR\n  users --> api --> db[("${store}")]`, conditions, {
+    paths: {},
+    answers: { 'partition key': chosen },
+  });
 }
 
 describe('the partition key of a design', () => {
@@ -36,10 +39,7 @@ describe('the partition key of a design', () => {
 
   it('is fine if it spreads the load', () => assert.equal(judged({ chosen: 'the chat' }).outcome, 'sound'));
 
-  it("is the candidate's answer, if that corrects the data model", () =>
-    assert.equal(judged({ answers: { 'partition key': 'the chat' } }).outcome, 'sound'));
-
-  it("is asked for if the data model doesn't say", () =>
+  it('is asked for', () =>
     assert.deepEqual(
       judged({ chosen: null })
         .questions.filter(({ answer }) => !answer)
@@ -72,13 +72,20 @@ describe('the question about the partition key', () => {
     );
   });
 
-  function asked({ store = 'db', isCertain = true, operations = [SEND], findings = [], answer, ...partitioning } = {}) {
+  function asked({
+    store = 'db',
+    isCertain = true,
+    operations = [SEND],
+    findings = [],
+    answer = 'the day',
+    ...partitioning
+  } = {}) {
     const assignments = [
       { responsibility: { id: 'other' }, component: model.components.get('api'), isCertain: true },
       { responsibility: duty, component: model.components.get(store), isCertain },
     ];
     const conditions = {
-      partitioning: { responsibility: 'keep', operations: ['send', 'list'], keys, chosen: 'the day', ...partitioning },
+      partitioning: { responsibility: 'keep', operations: ['send', 'list'], keys, ...partitioning },
     };
     const walkthrough = { model, conditions, assignments, operations, answers: { 'partition key': answer } };
     return withPartitionKey({ model, questions: [{ id: 'earlier' }], findings }, walkthrough);
@@ -98,7 +105,6 @@ describe('the question about the partition key', () => {
   for (const [answer, option, source, findings] of [
     ['other', 'other', 'candidate', []],
     ['the day', 'the day', 'candidate', [['reading', 'load']]],
-    ['the weather', 'the day', 'data model', [['reading', 'load']]],
   ] as const)
     it(`goes by the ${source} after the answer "${answer}"`, () => {
       const scale = asked({ answer });
@@ -108,6 +114,9 @@ describe('the question about the partition key', () => {
         findings,
       );
     });
+
+  it('stays open after an answer that is no option', () =>
+    assert.equal(asked({ answer: 'the weather' }).questions[1].answer, undefined));
 
   it('is asked beside other findings, and keeps them', () => {
     const findings = [

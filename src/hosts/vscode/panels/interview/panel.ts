@@ -3,20 +3,14 @@ import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
 import { EditedField } from '../../../../shared/contract/questions.ts';
-import { UserError } from '../../../../shared/util/user-error.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { chatPrompt } from '../../../../course/interview/material.ts';
-import { mistakesIn } from '../../../../course/interview/mistakes.ts';
+import { challengesFaced, mistakesIn } from '../../../../course/interview/mistakes.ts';
 import { pastInterviews } from '../../../../course/interview/past.ts';
 import { writtenIn } from '../../../../course/interview/situation.ts';
-import { readApi } from '../../../../course/interview/stages/endpoints.ts';
-import { awaitsPrediction } from '../../../../course/interview/walkthrough/follow-ups.ts';
 import { divesOf } from '../../../../course/pack/deep-dives/dive.ts';
-import { conditionsOf } from '../../../../course/pack/design-questions.ts';
 import { drawn } from '../../designs/beside-answers.ts';
-import { Replay } from '../../designs/findings.ts';
-import { openReplay } from '../../designs/tryouts.ts';
 import { inBackground } from '../../errors.ts';
 import type { PanelContent } from '../content.ts';
 import { FieldEditor } from '../edited-field.ts';
@@ -65,7 +59,8 @@ async function openSession(
     .flatMap(({ topic }) => topic.questions.map((question) => ({ topic, question })));
   // Otherwise, the scenario would be there before the interviewer is.
   await models.listed();
-  const session = new Session(services, { ...set, dives, drills, mistakes: mistakesIn(learner.past) }, changed, stored);
+  const earlier = { mistakes: mistakesIn(learner.past), faced: challengesFaced(learner.past, scenario) };
+  const session = new Session(services, { ...set, dives, drills, ...earlier }, changed, stored);
   await session.open();
   if (subject.format) await session.dispatch({ kind: 'begin', format: subject.format });
   return session;
@@ -82,9 +77,8 @@ class InterviewContent implements PanelContent<InterviewContract> {
     finish: () => this.send({ kind: 'finish' }),
     write: () => this.send({ kind: 'write' }),
     judge: ({ marks }) => this.send({ kind: 'mark', marks }),
-    move: ({ step, move }) =>
-      move.kind === 'continue' ? this.handIn({ kind: 'move', step, move }) : this.send({ kind: 'move', step, move }),
-    probe: ({ step, move, design }) => this.after(this.session.probe(step, move, design)),
+    move: (made) => this.send({ kind: 'move', ...made }),
+    playback: (_, signal) => this.session.runner.playback(this.interview, signal),
     show: ({ question }) => {
       questionAt(this.services.vscode, this.interview.answers.asked, question);
       return this.send({ kind: 'show', question });
@@ -98,7 +92,6 @@ class InterviewContent implements PanelContent<InterviewContract> {
     draw: async ({ text, edit }) => drawn(text, edit, this.interview.scenario.question),
     picture: ({ name }, signal) =>
       servePicture(this.services.runService, this.interview.scenario.question, name, signal),
-    readApi: async ({ text }) => readApi(text, conditionsOf(this.interview.scenario.question)?.requests ?? []),
     // Only challenges run a design in an interview.
     runDesign: () => this.state(),
     openRun: (result) => this.session.tryouts.open(this.session.triedDesigns, result),
@@ -141,8 +134,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
     },
     watch: async () => {
       const { topic, question } = this.interview.shown;
-      if (this.interview.walkthrough) await this.watchFollowUp();
-      else if (this.isInReview && question.kind === 'what-happens-next')
+      if (this.isInReview && question.kind === 'what-happens-next')
         await this.services.openScenario(question.scenario, topic.packId);
       return null;
     },
@@ -209,9 +201,8 @@ class InterviewContent implements PanelContent<InterviewContract> {
     return this.interview.phase.kind === 'review';
   }
 
-  /** Undefined while a walkthrough interrupts it. */
   private get conversation(): Session['conversation'] {
-    return this.interview.walkthrough ? undefined : this.session.conversation;
+    return this.session.conversation;
   }
 
   private async after(work: Promise<unknown>): Promise<InterviewState> {
@@ -244,18 +235,5 @@ class InterviewContent implements PanelContent<InterviewContract> {
     const next = await openSession(this.services, subject, () => this.changed.fire());
     this.session.dispose();
     this.session = next;
-  }
-
-  private async watchFollowUp(): Promise<void> {
-    const followUp = this.interview.walkthrough?.round.followUp;
-    if (!followUp?.seen?.run || awaitsPrediction(followUp))
-      throw new UserError(this.services.vscode.l10n.t('There is no run yet.'));
-    const { run, text: details } = followUp.seen;
-    await openReplay(this.services, {
-      text: run.text,
-      replay: v.parse(Replay, run.replay),
-      headline: followUp.question,
-      details,
-    });
   }
 }

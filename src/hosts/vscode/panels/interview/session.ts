@@ -1,7 +1,6 @@
 /** Connects an interview to the editor: it holds the state, carries out the effects, and owns threads and language models. */
 import * as v from 'valibot';
 import type { InterviewState } from '../../../../shared/contract/interview.ts';
-import type { ProbingMove } from '../../../../shared/contract/probing.ts';
 import type { Level } from '../../../../shared/contract/questions.ts';
 import type { Asked } from '../../../../course/interview/answers.ts';
 import type { Effect, InterviewEvent } from '../../../../course/interview/events.ts';
@@ -9,18 +8,14 @@ import { Interview } from '../../../../course/interview/interview.ts';
 import { isWritten } from '../../../../course/interview/material.ts';
 import { migrate } from '../../../../course/interview/migrate.ts';
 import { writtenInterview } from '../../../../course/interview/past.ts';
-import { proposalPrompt } from '../../../../course/interview/proposals.ts';
 import { step } from '../../../../course/interview/reducer.ts';
 import { reviewPrompt, type ReviewRequest } from '../../../../course/interview/review.ts';
-import { findingsIn, situationOf, writtenIn } from '../../../../course/interview/situation.ts';
+import { situationOf, writtenIn } from '../../../../course/interview/situation.ts';
 import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../../../../course/interview/state.ts';
 import { summaryOf } from '../../../../course/interview/report/summary.ts';
 import { viewOfInterview } from '../../../../course/interview/view.ts';
-import { pendingRun } from '../../../../course/interview/walkthrough/pending-run.ts';
-import { conditionsOf } from '../../../../course/pack/design-questions.ts';
 import { interviewGoal } from '../../../../course/practice/goal.ts';
 import { answered, idOf, questionKey } from '../../../../course/progress/progress.ts';
-import { Job } from '../../designs/job.ts';
 import { SavedTryouts, Tryouts } from '../../designs/tryouts.ts';
 import type { Disposable } from '../../disposables.ts';
 import { inBackground } from '../../errors.ts';
@@ -29,23 +24,20 @@ import { Reader } from '../../language-model/reader.ts';
 import { judgmentWith } from '../judge.ts';
 import type { SavedSet } from '../question-sets.ts';
 import { practicedTopics, practiceLater } from './practice.ts';
+import { Runner } from './runner.ts';
 import type { InterviewServices } from './services.ts';
 
 export class Session implements Disposable {
   readonly tryouts: Tryouts;
   readonly reader: Reader;
+  readonly runner: Runner;
   /** Undefined for an interview in writing, and once the conversation is over. */
   conversation: Conversation | undefined;
   private readonly services: InterviewServices;
   private readonly set: InterviewSet;
   private readonly changed: () => void;
-  private readonly job: Job;
   private readonly outcomes = new Map<string, readonly boolean[]>();
   private state: State;
-  /** The id of the walkthrough's run in progress. */
-  private running: string | undefined;
-  /** Lets the conversation go on after a walkthrough. */
-  private resume: (() => void) | undefined;
 
   /** Call `open` next. @param changed called when something has changed by itself */
   constructor(services: InterviewServices, set: InterviewSet, changed: () => void, stored?: unknown) {
@@ -56,10 +48,8 @@ export class Session implements Disposable {
     const { tryouts } = v.parse(v.object({ tryouts: v.optional(SavedTryouts) }), stored ?? {});
     this.tryouts = new Tryouts(services, changed, tryouts);
     this.reader = new Reader(services.vscode, services.models, changed);
-    this.job = new Job(services.runService, () => {
-      const { complaint } = this.job;
-      if (complaint !== null)
-        this.post({ kind: 'ran', seen: { impact: null, text: `We couldn't run this. ${complaint}` } });
+    this.runner = new Runner(services.runService, (result) => {
+      this.post({ kind: 'ran', result });
       changed();
     });
   }
@@ -73,6 +63,7 @@ export class Session implements Disposable {
     return viewOfInterview(interview, {
       conversation: this.conversation?.state,
       runs: triedDesigns.length > 0 ? this.tryouts.state(triedDesigns) : undefined,
+      complaint: this.runner.complaint,
       learnerId: this.services.vscode.env.machineId,
       reader: this.reader.state,
     });
@@ -114,8 +105,8 @@ export class Session implements Disposable {
     this.state = state;
     const { interview } = this;
     // What a language model is about to reply would come too late.
-    if (event.kind === 'probe' || (event.kind === 'move' && interview.openQuestions.length === 0)) this.reader.forget();
-    this.updateRun(interview);
+    if (event.kind === 'move' && event.move.kind !== 'draw') this.reader.forget();
+    this.runner.update(interview);
     this.updateConversation(interview);
     for (const effect of effects) await this.carryOut(effect);
     return true;
@@ -129,30 +120,14 @@ export class Session implements Disposable {
     this.outcomes.set(id, await judgment.evaluateClaims(question.scenario, claims, topic.packId));
   }
 
-  /** Makes a move in the flow or a deep dive. A flow that is handed in is searched first. */
-  async probe(id: string, move: ProbingMove, design: string): Promise<void> {
-    const isHandedIn = move.kind === 'check';
-    const task = isHandedIn ? conditionsOf(this.interview.scenario.question)?.flow : undefined;
-    const pool = task && (await this.services.runService.create([], 1));
-    const report = task && (await pool?.examineFlow(design, task).finally(() => pool.stop()));
-    await this.dispatch({ kind: 'probe', step: id, move, revision: isHandedIn ? { design, report } : undefined });
-  }
-
   /** What a language model would be sent now. */
   async preview(level: Level | null): Promise<string> {
-    const { walkthrough, text, openQuestions } = this.interview;
-    if (walkthrough) return proposalPrompt(text, walkthrough.round.saved.design, openQuestions);
     return this.conversation && level ? this.conversation.preview(level) : reviewPrompt(await this.request(level));
   }
 
-  /** Has a language model propose answers in the walkthrough, or review the interview. */
+  /** Has a language model review the interview. */
   async read(model: string, level: Level | null): Promise<void> {
-    const { phase, openQuestions } = this.interview;
-    if (phase.kind === 'walkthrough')
-      this.reader.propose(model, await this.preview(level), openQuestions, (proposals) =>
-        this.post({ kind: 'proposed', proposals }),
-      );
-    else if (phase.kind === 'review')
+    if (this.interview.phase.kind === 'review')
       this.reader.read(model, await this.request(level), async (review) => {
         const practice = await practiceLater(this.services, review.practice);
         await this.dispatch({ kind: 'reviewed', review, level, practice });
@@ -165,7 +140,7 @@ export class Session implements Disposable {
   }
 
   dispose(): void {
-    for (const each of [this.conversation, this.reader, this.job, this.tryouts]) each?.dispose();
+    for (const each of [this.conversation, this.reader, this.runner, this.tryouts]) each?.dispose();
   }
 
   private get context(): Context {
@@ -197,20 +172,7 @@ export class Session implements Disposable {
     }
   }
 
-  /** Starts the run that the walkthrough waits for, and stops any other. */
-  private updateRun({ walkthrough }: Interview): void {
-    const run = walkthrough && pendingRun(walkthrough);
-    if (run?.id === this.running) return;
-    this.running = run?.id;
-    this.job.stop();
-    if (!run) return;
-    this.job.start(run.start, (seen) => {
-      this.post({ kind: 'ran', seen });
-      this.changed();
-    });
-  }
-
-  private updateConversation({ isTalking, phase, answers, state }: Interview): void {
+  private updateConversation({ isTalking, answers, state }: Interview): void {
     if (!isTalking) {
       this.conversation?.dispose();
       this.conversation = undefined;
@@ -219,7 +181,6 @@ export class Session implements Disposable {
     const { vscode, models } = this.services;
     const questions = answers.asked.map(({ question }) => question).filter(isWritten);
     this.conversation ??= new Conversation(vscode, models, this.runs, questions, this.changed, state.conversation);
-    if (phase.kind !== 'walkthrough') this.resume?.();
   }
 
   private get runs(): Runs {
@@ -229,10 +190,6 @@ export class Session implements Disposable {
       carryOut: (call, signal) => experiments.carryOut(call, signal),
       keep: (conversation) => this.post({ kind: 'talk', conversation }),
       situation: async () => situationOf(this.interview),
-      examine: async () => {
-        if (this.interview.walkthrough) await new Promise<void>((resolve) => (this.resume = resolve));
-        return findingsIn(this.interview);
-      },
     };
   }
 

@@ -1,17 +1,18 @@
 /** How the candidate answers the interviewer's current question. */
 import { useSignal, type Signal } from '@preact/signals';
-import type { ProbingMove, ProbingState } from '../../../src/shared/contract/probing.ts';
+import type { ChallengeView } from '../../../src/shared/contract/challenge-step.ts';
+import type { DiveMove, DiveStep } from '../../../src/shared/contract/dives.ts';
 import { Button } from '../../kit/button.tsx';
 
 interface ReplyProps {
-  readonly probing: ProbingState;
+  readonly view: ChallengeView;
+  readonly step: DiveStep;
   readonly text: Signal<string>;
-  readonly move: (move: ProbingMove) => void;
+  readonly move: (move: DiveMove) => void;
 }
 
-export function Reply({ probing: { step, isReading, problem }, text, move }: ReplyProps) {
+export function Reply({ view: { isReading, problem }, step, text, move }: ReplyProps) {
   const showsAll = useSignal(false);
-  if (!step) return <Button onClick={() => move({ kind: 'next' })}>Continue</Button>;
   const { kind, options, unit, canHint, reading } = step;
   const isNarrowed = !showsAll.value && (isReading === true || reading !== undefined);
   const offered = isNarrowed ? options.filter(({ id }) => id === reading?.option) : options;
@@ -31,7 +32,7 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
     onInput: ({ currentTarget }: { currentTarget: { value: string } }) => (text.value = currentTarget.value),
   };
   return (
-    <form class="probing-reply" onSubmit={send}>
+    <form class="dive-reply" onSubmit={send}>
       {isTyped && (
         <label class="written">
           <span class="written-label">{unit ? `Your answer (${unit})` : 'Your answer'}</span>
@@ -54,7 +55,7 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
           {option.text}
         </button>
       ))}
-      <div class="probing-actions">
+      <div class="dive-actions">
         {options.length === 0 && (
           <Button type="submit" title={isTyped ? 'Ctrl+Enter' : undefined} disabled={kind === 'number' && isEmpty}>
             {isAloud ? 'I said it aloud' : submit}
@@ -67,7 +68,7 @@ export function Reply({ probing: { step, isReading, problem }, text, move }: Rep
         )}
         {canHint && (
           <Button appearance="secondary" onClick={() => move({ kind: 'hint' })}>
-            Give me a hint
+            Hint
           </Button>
         )}
         <Button appearance="secondary" onClick={() => move({ kind: 'pass' })}>

@@ -1,0 +1,134 @@
+/** A candidate's way through a trial: predict, run, fix, and run again. */
+import * as v from 'valibot';
+import { Prediction, TrialResult, type ChallengeMove } from '../../../shared/contract/challenge-step.ts';
+import { Approach, AS_DRAWN, type Standing } from '../../../shared/contract/challenge.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { headingOf, type ChallengeRecord, type Heading } from './record.ts';
+import type { Trial } from './trials.ts';
+
+const Submission = v.object({ text: v.string(), approach: Approach, predicted: v.optional(Prediction) });
+const Attempt = v.object({ ...Submission.entries, result: TrialResult });
+type Attempt = v.InferOutput<typeof Attempt>;
+
+export const TrialState = v.object({
+  kind: v.literal('trial'),
+  id: v.string(),
+  variant: v.number(),
+  approach: Approach,
+  /** The run in progress. A reopened interview starts it again. */
+  running: v.optional(Submission),
+  attempts: v.array(Attempt),
+  isHinted: v.boolean(),
+});
+export type TrialState = v.InferOutput<typeof TrialState>;
+
+/** After this many broken runs the interviewer gives the hint, so trial and error counts as help. */
+const BREAKS_BEFORE_HINT = 2;
+
+export function startTrial(id: string, variant: number, approach = AS_DRAWN): TrialState {
+  return { kind: 'trial', id, variant, approach, attempts: [], isHinted: false };
+}
+
+export function hasHeld({ attempts }: TrialState): boolean {
+  return attempts.at(-1)?.result.outcome === 'held';
+}
+
+/** The attempts that count. A flow that can't be read gives nothing away, so it costs nothing. */
+export function countedAttempts({ attempts }: TrialState): Attempt[] {
+  return attempts.filter(({ result: { report } }) => report?.verdict !== 'invalid' && report?.verdict !== 'missing');
+}
+
+/** @throws UserError if the move doesn't fit, or if the trial isn't ready to run */
+export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove, text: string): TrialState {
+  if (hasHeld(state)) return state;
+  const { approach, variant } = state;
+  switch (move.kind) {
+    case 'answer':
+      return { ...state, approach: { ...approach, answers: { ...approach.answers, [move.question]: move.value } } };
+    case 'route': {
+      const paths = Object.entries({ ...approach.paths, [move.operation]: move.path });
+      return withPaths(
+        state,
+        paths.filter(([, path]) => path.length > 0),
+      );
+    }
+    case 'apply':
+      return { ...state, approach: { ...approach, mechanisms: move.mechanisms } };
+    case 'hint':
+      return { ...state, isHinted: true };
+    case 'cancel':
+      return { ...state, running: undefined };
+    case 'run': {
+      if (state.running || !hasChanged(state, text)) return state;
+      const { obstacle } = trial.setUp({ text, variant, approach });
+      if (obstacle !== undefined) throw new UserError(obstacle);
+      return { ...state, running: { text, approach, predicted: move.predicted } };
+    }
+    default:
+      throw new UserError("That doesn't answer the current question.");
+  }
+}
+
+/** Whether the drawing or the approach differs from that of the latest run. */
+export function hasChanged({ attempts, approach }: TrialState, text: string): boolean {
+  const last = attempts.at(-1);
+  return last?.text !== text || JSON.stringify(last.approach) !== JSON.stringify(approach);
+}
+
+/** A corrected path stands until the drawing itself shows another one for its operation. */
+export function dropOutdatedPaths(trial: Trial, state: TrialState, before: string, after: string): TrialState {
+  const corrected = Object.entries(state.approach.paths);
+  if (corrected.length === 0 || before === after) return state;
+  const proposedIn = (text: string): Map<string, string> => {
+    const { paths } = trial.setUp({ text, variant: state.variant, approach: { ...state.approach, paths: {} } });
+    return new Map(paths.map(({ operation, path }) => [operation, path.join()]));
+  };
+  const [was, is] = [proposedIn(before), proposedIn(after)];
+  return withPaths(
+    state,
+    corrected.filter(([operation]) => was.get(operation) === is.get(operation)),
+  );
+}
+
+/** @param result undefined if the run has failed, which doesn't count */
+export function finishRun({ running, ...state }: TrialState, result: TrialResult | undefined): TrialState {
+  if (!running || !result) return state;
+  const attempts = [...state.attempts, { ...running, result }];
+  return { ...state, attempts, isHinted: state.isHinted || attempts.filter(isBroken).length >= BREAKS_BEFORE_HINT };
+}
+
+export function recordOfTrial(trial: Heading, state: TrialState): ChallengeRecord {
+  const attempts = countedAttempts(state);
+  const [first, last, broken] = [attempts[0], attempts.at(-1), attempts.find(isBroken)];
+  const common = { ...headingOf(trial), variant: state.variant };
+  if (!first || !last) return { ...common, standing: 'not checked', fact: 'You moved on before anything ran.' };
+  const { text, approach, result } = last;
+  const hasRun = (trial.kind === 'load' || trial.kind === 'incident') && result.outcome !== 'unchecked';
+  const isPredicted = first.predicted !== undefined && first.result.outcome !== 'unchecked';
+  const rows = broken?.result.report?.failure?.story.rows;
+  return {
+    ...common,
+    standing: standingOf(state, result),
+    fact: result.fact,
+    ...(broken && { mistake: broken.result.fact }),
+    ...(isPredicted && { wasForeseen: first.predicted === first.result.outcome }),
+    ...(hasRun && { run: { text, approach } }),
+    ...(result.report && { flow: { text, report: result.report } }),
+    ...(rows && { unsafe: { design: broken.text, needsFault: rows.some(({ isFault }) => isFault) } }),
+  };
+}
+
+function standingOf({ attempts, isHinted }: TrialState, { outcome }: TrialResult): Standing {
+  if (outcome === 'unchecked') return 'not checked';
+  if (outcome === 'broke') return 'unsolved';
+  if (isHinted) return 'fixed with a hint';
+  return attempts.some(isBroken) ? 'fixed when asked' : 'held';
+}
+
+function isBroken({ result }: Attempt): boolean {
+  return result.outcome === 'broke';
+}
+
+function withPaths(state: TrialState, paths: readonly [string, string[]][]): TrialState {
+  return { ...state, approach: { ...state.approach, paths: Object.fromEntries(paths) } };
+}

@@ -1,0 +1,31 @@
+/** Which questions get a drawing beside the answer. */
+import type { Conditions } from '../../shared/contract/conditions.ts';
+import { isBlank } from '../../simulation/designs/board/board.ts';
+import { conditionsOf } from '../pack/design-questions.ts';
+import type { Question } from '../pack/model.ts';
+
+/** A drawing, and what it is judged against. */
+export interface Entry {
+  /** Of the question or the turn. */
+  readonly id: string;
+  /** What the interviewer has changed; empty for the question itself. */
+  readonly change: string;
+  /** Empty if nothing is drawn. */
+  readonly design: string;
+  /** Undefined if the question has none. */
+  readonly conditions: Conditions | undefined;
+  /** The design with its paths and our sizes written into it, once it has been judged. */
+  readonly sized?: string | undefined;
+}
+
+/**
+ * Undefined unless it is a design question, or one of its turns that changes the conditions.
+ * @param turn from 0
+ */
+export function entryFor(id: string, drawing: string, question: Question, turn?: number): Entry | undefined {
+  if (question.kind !== 'design') return undefined;
+  const conditions = conditionsOf(question, turn);
+  const design = isBlank(drawing) ? '' : drawing;
+  if (turn === undefined) return { id, design, change: '', conditions };
+  return conditions && { id, design, change: question.turns[turn]!.prompt.trim(), conditions };
+}

@@ -1,0 +1,106 @@
+/** The screen of a challenge in an interview, and the moves that a candidate can make there. */
+import * as v from 'valibot';
+import { AppliedMechanism, MECHANISM_IDS } from './challenge.ts';
+import { DiveLine, DiveMove, DiveStep } from './dives.ts';
+import { FlowReport } from './flow-report.ts';
+
+const text = v.string();
+const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
+const options = list(v.object({ id: text, label: text }));
+const links = list(v.object({ from: text, to: text, waits: v.boolean() }));
+
+/** `ChallengeSetup` explains its fields. */
+const Setup = v.object({
+  situation: text,
+  goals: list(text),
+  questions: list(
+    v.object({
+      id: text,
+      kind: v.picklist(['box', 'choice', 'number']),
+      text,
+      options,
+      unit: v.exactOptional(text),
+      answer: v.exactOptional(v.object({ value: text, source: v.picklist(['drawing', 'candidate']) })),
+    }),
+  ),
+  paths: list(v.object({ operation: text, rate: v.number(), path: list(text), hops: links })),
+  givens: list(text),
+  mechanisms: list(
+    v.object({ id: v.picklist(MECHANISM_IDS), label: text, where: text, boxes: options, unit: v.exactOptional(text) }),
+  ),
+  obstacle: v.exactOptional(text),
+});
+
+export const Prediction = v.picklist(['held', 'broke']);
+export type Prediction = v.InferOutput<typeof Prediction>;
+
+/** A `ChallengeResult` without its playback, or the result of a race. */
+export const TrialResult = v.object({
+  outcome: v.picklist(['held', 'broke', 'unchecked']),
+  fact: text,
+  notes: list(text),
+  costs: list(text),
+  report: v.optional(FlowReport),
+});
+export type TrialResult = v.InferOutput<typeof TrialResult>;
+
+/** A challenge that code decides: the candidate predicts, runs, fixes, and names the cost. */
+const TrialView = v.object({
+  kind: v.picklist(['load', 'incident', 'race', 'boxes']),
+  setup: Setup,
+  mechanisms: list(AppliedMechanism),
+  /** The operations whose paths the candidate has corrected. */
+  corrected: list(text),
+  /** The names of the boxes, by id. */
+  names: v.record(text, text),
+  /** How many runs have counted. */
+  runs: v.number(),
+  isRunning: v.boolean(),
+  /** Of the latest run. It is outdated once the drawing or the approach has changed. */
+  result: v.optional(v.object({ ...TrialResult.entries, predicted: v.optional(Prediction), isOutdated: v.boolean() })),
+  canHint: v.boolean(),
+  hint: v.optional(text),
+  /** The model answer to "What does it cost?", once the design holds. */
+  cost: v.optional(text),
+});
+export type TrialView = v.InferOutput<typeof TrialView>;
+
+const DiveView = v.object({
+  kind: v.literal('dive'),
+  lines: list(DiveLine),
+  /** Null once it is over, while the candidate reads the last reply. */
+  step: v.nullable(DiveStep),
+});
+export type DiveView = v.InferOutput<typeof DiveView>;
+
+export const ChallengeView = v.object({
+  /** Differs for each challenge, and for each question of a deep dive. */
+  id: text,
+  title: text,
+  /** From 1. */
+  position: v.number(),
+  total: v.number(),
+  design: text,
+  task: v.variant('kind', [TrialView, DiveView]),
+  /** Whether a language model is reading the last answer. */
+  isReading: v.optional(v.boolean()),
+  /** Why a language model or a thread has failed. */
+  problem: v.nullish(text),
+});
+export type ChallengeView = v.InferOutput<typeof ChallengeView>;
+
+export const ChallengeMove = v.variant('kind', [
+  ...DiveMove.options,
+  /** Only hands in the drawing, which comes with every move. */
+  v.object({ kind: v.literal('draw') }),
+  v.object({ kind: v.literal('answer'), question: text, value: text }),
+  /** An empty path brings our proposal back. */
+  v.object({ kind: v.literal('route'), operation: text, path: v.array(text) }),
+  v.object({ kind: v.literal('apply'), mechanisms: v.array(AppliedMechanism) }),
+  v.object({ kind: v.literal('run'), predicted: v.optional(Prediction) }),
+  v.object({ kind: v.literal('cancel') }),
+  /** "Something else": leaves the challenge unchecked, and goes on with a deep dive. */
+  v.object({ kind: v.literal('discuss') }),
+  v.object({ kind: v.literal('next') }),
+]);
+export type ChallengeMove = v.InferOutput<typeof ChallengeMove>;

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { finishRun } from '../../../../src/course/interview/challenges/attempts.ts';
+import { advance, makeMove } from '../../../../src/course/interview/challenges/round.ts';
+import { viewOfChallenge } from '../../../../src/course/interview/challenges/view.ts';
+import { sampleDive } from '../../pack/deep-dives/sample.ts';
+import { agendaWith, NO_ROUND } from '../deep-dives/mocks.ts';
+
+/** The first letter of the drawing is the path that it proposes. */
+const setUp = ({ text }) => ({ paths: [{ operation: 'buy', path: [text[0]] }], ...(!text && { obstacle: 'Draw.' }) });
+const HOT = { id: 'hot', kind: 'load', variants: 3, hint: 'Split.', cost: 'Reads.', dive: 'b', setUp };
+const dives = ['a', 'b'].map((dive) => sampleDive({ dive }));
+const agenda = agendaWith(dives, { challenges: [HOT] });
+const RUN = { kind: 'run', predicted: 'held' };
+const RESULTS = {
+  held: { outcome: 'held', fact: 'Fast.' },
+  broke: { outcome: 'broke', fact: 'Slow.' },
+  unreadable: { outcome: 'unchecked', report: { verdict: 'invalid' } },
+  crashed: undefined,
+};
+
+/** Each word is a move, or the result of running a new drawing. */
+function play(script: string) {
+  return script.split(' ').reduce(
+    (round, word, place) => {
+      if (!(word in RESULTS)) return makeMove(agenda, round, { kind: word }, round.design);
+      const running = makeMove(agenda, round, RUN, `drawing ${place}`);
+      return { ...running, open: finishRun(running.open, RESULTS[word]) };
+    },
+    advance(agenda, NO_ROUND),
+  );
+}
+
+describe('a challenge that code decides', () => {
+  for (const [script, standing] of [
+    ['held next', 'held'],
+    ['held hint next', 'held'],
+    ['unreadable crashed held next', 'held'],
+    ['broke held next', 'fixed when asked'],
+    ['hint held next', 'fixed with a hint'],
+    ['broke broke held next', 'fixed with a hint'],
+    ['broke next', 'unsolved'],
+    ['broke unreadable next', 'unsolved'],
+    ['next', 'not checked'],
+    ['broke discuss', 'not checked'],
+  ])
+    it(`is "${standing}" after: ${script}`, () => assert.equal(play(script).challenges[0].standing, standing));
+
+  it('records the first mistake and prediction, and the last run', () => {
+    const [{ mistake, wasForeseen, fact, run }] = play('broke held next').challenges;
+    assert.deepEqual([mistake, wasForeseen, fact, run.text], ['Slow.', false, 'Fast.', 'drawing 1']);
+  });
+
+  it('keeps the hint and the cost from the page until they are due', () => {
+    const tasks = ['broke', 'broke broke', 'held'].map((script) => viewOfChallenge(agenda, play(script)).task);
+    assert.deepEqual(
+      tasks.map(({ hint = '', cost = '' }) => hint + cost),
+      ['', 'Split.', 'Reads.'],
+    );
+  });
+
+  it("doesn't run the same design twice, or one with an obstacle", () => {
+    assert.equal(makeMove(agenda, play('broke'), RUN, 'drawing 0').open.running, undefined);
+    assert.throws(() => play('run'), /Draw\./);
+  });
+
+  it('ignores the result of a canceled run', () => {
+    const { open } = makeMove(agenda, makeMove(agenda, play('draw'), RUN, 'a'), { kind: 'cancel' }, 'a');
+    assert.deepEqual(finishRun(open, RESULTS.broke).attempts, []);
+  });
+
+  it('leads from "Something else" to its deep dive', () => assert.equal(play('discuss').open.state.dive, 'b'));
+
+  it('keeps a corrected path until the drawing shows another one', () => {
+    const routed = makeMove(agenda, play('draw'), { kind: 'route', operation: 'buy', path: ['x'] }, 'a');
+    const pathIn = (design: string) => makeMove(agenda, routed, { kind: 'draw' }, design).open.approach.paths.buy;
+    assert.deepEqual([pathIn('a, moved'), pathIn('b')], [['x'], undefined]);
+  });
+
+  it('has the next set of numbers in a retake', () => {
+    const after = (id, variant) => advance({ ...agenda, faced: [{ id, variant }] }, NO_ROUND).open.variant;
+    assert.deepEqual([after('other', 0), after('hot', 0), after('hot', 2)], [0, 1, 0]);
+  });
+
+  it('is skipped once its pack no longer has it', () =>
+    assert.equal(advance(agendaWith(dives), play('broke')).open.kind, 'dive'));
+});

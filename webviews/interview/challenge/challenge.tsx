@@ -1,0 +1,46 @@
+/** One challenge on one screen: the situation above, the candidate's answer on the left, and their board beside it. */
+import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { Dive } from './dive.tsx';
+import type { ChallengeProps } from './props.ts';
+import { Race } from './race.tsx';
+import { Run } from './run.tsx';
+
+const KINDS = { load: 'Load', incident: 'Incident', race: 'Race', boxes: 'Architecture', dive: 'Deep dive' } as const;
+
+/** Give each challenge a key of its own. */
+export function Challenge(props: ChallengeProps) {
+  const { view, design, move } = props;
+  const { title, position, total, task } = view;
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => {
+    design.value ||= view.design;
+    if (task.kind !== 'dive') heading.current!.focus();
+  }, []);
+  // The questions and the paths follow the drawing.
+  useEffect(() => move({ kind: 'draw' }), [design.value]);
+  return (
+    <section class="challenge" aria-labelledby="challenge-title">
+      <div class="challenge-brief">
+        <div class="challenge-heading">
+          <h2 id="challenge-title" ref={heading} tabIndex={-1} data-first-focus>
+            {title}
+          </h2>
+          <p class="muted small">
+            {KINDS[task.kind]} · challenge {position} of {total}
+          </p>
+        </div>
+        {task.kind !== 'dive' && <p>{task.setup.situation}</p>}
+        {task.kind !== 'dive' && task.setup.goals.length > 0 && (
+          <ul class="challenge-goals" aria-label="Goals">
+            {task.setup.goals.map((goal) => (
+              <li key={goal}>{goal}</li>
+            ))}
+          </ul>
+        )}
+      </div>
+      {task.kind === 'dive' && <Dive {...props} dive={task} />}
+      {task.kind === 'race' && <Race {...props} trial={task} />}
+      {task.kind !== 'dive' && task.kind !== 'race' && <Run {...props} trial={task} />}
+    </section>
+  );
+}

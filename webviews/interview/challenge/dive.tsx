@@ -1,0 +1,39 @@
+/** A deep dive: the conversation, beside the board that it is about. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { DiveView } from '../../../src/shared/contract/challenge-step.ts';
+import { Button } from '../../kit/button.tsx';
+import { Whiteboard } from '../../questions/whiteboard.tsx';
+import { labelOfNext, type ChallengeProps } from './props.ts';
+import { Reply } from './reply.tsx';
+
+export function Dive({ panel, view, dive, design, reply, move }: ChallengeProps & { readonly dive: DiveView }) {
+  const log = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => {
+    const side = log.current!.parentElement!;
+    side.scrollTop = side.scrollHeight;
+    log.current!.lastElementChild?.scrollIntoView({ block: 'nearest' });
+    (side.querySelector<HTMLElement>('textarea, input') ?? log.current!).focus({ preventScroll: true });
+  }, [view.id, dive.step?.kind]);
+  return (
+    <div class="challenge-body">
+      <div class="challenge-scroll">
+        <div class="dive-log" ref={log} role="log" aria-label="The conversation" tabIndex={-1}>
+          {dive.lines.map(({ by, text }, place) => (
+            <div key={place} class={`said said-${by}`}>
+              <strong>{by === 'interviewer' ? 'Interviewer' : 'You'}</strong>
+              <p>{text}</p>
+            </div>
+          ))}
+        </div>
+        {dive.step ? (
+          <Reply key={view.id} view={view} step={dive.step} text={reply} move={move} />
+        ) : (
+          <Button onClick={() => move({ kind: 'next' })}>{labelOfNext(view)}</Button>
+        )}
+      </div>
+      <div class="challenge-board">
+        <Whiteboard panel={panel} design={design} />
+      </div>
+    </div>
+  );
+}

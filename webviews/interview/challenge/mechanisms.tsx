@@ -1,0 +1,117 @@
+/** What a design does that its boxes don't show: a mechanism, on a box, with a number. */
+import { useSignal, type Signal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import type { AppliedMechanism, MechanismOffer } from '../../../src/shared/contract/challenge.ts';
+import { capitalized } from '../../../src/shared/util/text.ts';
+import { CloseIcon } from '../../kit/icons.tsx';
+import type { ChallengeProps } from './props.ts';
+
+interface MechanismsProps extends Pick<ChallengeProps, 'move'> {
+  readonly trial: TrialView;
+  /** Whether the candidate has chosen "Something else". */
+  readonly isOther: Signal<boolean>;
+}
+
+export function Mechanisms({ trial, move, isOther }: MechanismsProps) {
+  const { mechanisms: offers, questions } = trial.setup;
+  /** The extension's list lags behind the keys. */
+  const applied = useSignal(trial.mechanisms);
+  const isChoosing = useSignal(false);
+  const group = useRef<HTMLDivElement>(null);
+  const opener = useRef<HTMLButtonElement>(null);
+  const hasAdded = useRef(false);
+  useLayoutEffect(() => {
+    if (isChoosing.value) group.current!.lastElementChild!.scrollIntoView({ block: 'nearest' });
+    if (hasAdded.current) [...group.current!.querySelectorAll<HTMLElement>('select, input')].at(-1)?.focus();
+    hasAdded.current = false;
+  }, [isChoosing.value]);
+
+  const apply = (mechanisms: AppliedMechanism[]): void => {
+    applied.value = mechanisms;
+    move({ kind: 'apply', mechanisms });
+  };
+  const add = ({ id, boxes }: MechanismOffer): void => {
+    const named = boxes.find((box) => questions.some(({ answer }) => answer?.value === box.id));
+    apply([...applied.value, { mechanism: id, box: (named ?? boxes[0])?.id ?? '' }]);
+    [hasAdded.current, isChoosing.value, isOther.value] = [true, false, false];
+  };
+  const remove = (place: number): void => {
+    apply(applied.value.toSpliced(place, 1));
+    opener.current!.focus();
+  };
+  const toggle = (): void => void ([isChoosing.value, isOther.value] = [!isChoosing.value, false]);
+  return (
+    <div ref={group} class="mechanisms" role="group" aria-label="Mechanisms">
+      {applied.value.map((each, place) => {
+        const offer = offers.find(({ id }) => id === each.mechanism) ?? withoutPlace(each);
+        const change = (changed: AppliedMechanism): void => apply(applied.value.with(place, changed));
+        return <Mechanism key={place} offer={offer} applied={each} change={change} remove={() => remove(place)} />;
+      })}
+      <button ref={opener} type="button" class="mechanism-add" aria-expanded={isChoosing.value} onClick={toggle}>
+        <span aria-hidden="true">{isChoosing.value ? '−' : '+'}</span> Add a mechanism
+      </button>
+      {isChoosing.value && (
+        <div class="mechanism-offers">
+          {offers.map((offer) => (
+            <button key={offer.id} type="button" onClick={() => add(offer)}>
+              {offer.label}
+            </button>
+          ))}
+          <button type="button" aria-pressed={isOther.value} onClick={() => (isOther.value = !isOther.value)}>
+            Something else
+          </button>
+        </div>
+      )}
+    </div>
+  );
+}
+
+/** For a mechanism whose box is on no path anymore. It stays in the list, so that it can be removed. */
+function withoutPlace({ mechanism }: AppliedMechanism): MechanismOffer {
+  return { id: mechanism, label: capitalized(mechanism), where: 'At', boxes: [] };
+}
+
+interface MechanismProps {
+  readonly offer: MechanismOffer;
+  readonly applied: AppliedMechanism;
+  readonly change: (changed: AppliedMechanism) => void;
+  readonly remove: () => void;
+}
+
+function Mechanism({ offer: { label, where, boxes, unit }, applied, change, remove }: MechanismProps) {
+  return (
+    <div class="mechanism" role="group" aria-label={label}>
+      <strong>{label}</strong>
+      <div class="mechanism-fields">
+        <label class="challenge-row">
+          {where}
+          <select
+            value={applied.box}
+            onChange={({ currentTarget }) => change({ ...applied, box: currentTarget.value })}
+          >
+            {!boxes.some(({ id }) => id === applied.box) && <option value={applied.box}>Choose…</option>}
+            {boxes.map((box) => (
+              <option key={box.id} value={box.id}>
+                {box.label}
+              </option>
+            ))}
+          </select>
+        </label>
+        {unit !== undefined && (
+          <label class="challenge-row">
+            <input
+              type="text"
+              value={applied.value ?? ''}
+              onInput={({ currentTarget }) => change({ ...applied, value: currentTarget.value })}
+            />
+            {unit}
+          </label>
+        )}
+      </div>
+      <button type="button" class="close" aria-label={`Remove: ${label}`} onClick={remove}>
+        <CloseIcon />
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,79 @@
+/** The paths that a challenge runs. One is lit on the board, and clicking its boxes corrects it. */
+import { useSignal } from '@preact/signals';
+import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import type { Link } from '../../../src/shared/util/legs.ts';
+import { formatNumber } from '../../../src/shared/util/numbers.ts';
+import { capitalized } from '../../../src/shared/util/text.ts';
+import type { ChallengeProps } from './props.ts';
+
+export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['move']) {
+  const chosen = useSignal('');
+  /** The boxes that the candidate has clicked, in order. Null unless they are correcting the lit path. */
+  const clicked = useSignal<readonly string[] | null>(null);
+  const lit = paths.find(({ operation }) => operation === chosen.value) ?? paths[0];
+  const picked = lit ? clicked.value : null;
+  const pick = (id: string): void => {
+    const before = clicked.value ?? [];
+    clicked.value = before.at(-1) === id ? before.slice(0, -1) : [...before, id];
+  };
+  return {
+    lit,
+    picked,
+    highlight: lit && { boxes: [...new Set(picked ?? lit.path)], hops: picked ? [] : lit.hops },
+    onPick: picked ? pick : undefined,
+    light: (operation: string): void => void ([chosen.value, clicked.value] = [operation, null]),
+    correct: (operation: string): void => void ([chosen.value, clicked.value] = [operation, []]),
+    reset: (operation: string): void => move({ kind: 'route', operation, path: [] }),
+    finish(): void {
+      if (lit && picked?.length) move({ kind: 'route', operation: lit.operation, path: [...picked] });
+      clicked.value = null;
+    },
+  };
+}
+
+export function Paths({ trial, paths }: { readonly trial: TrialView; readonly paths: ReturnType<typeof usePaths> }) {
+  const { setup, names, corrected } = trial;
+  const nameOf = (id: string): string => names[id] ?? id;
+  if (setup.paths.length === 0) return null;
+  return (
+    <ul class="challenge-paths" aria-label="Paths">
+      {setup.paths.map(({ operation, rate, hops }) => {
+        const isLit = operation === paths.lit?.operation;
+        const picked = isLit ? paths.picked : null;
+        return (
+          <li key={operation}>
+            <div class="challenge-row">
+              <button type="button" class="link path-name" aria-pressed={isLit} onClick={() => paths.light(operation)}>
+                <strong>{capitalized(operation)}</strong>{' '}
+                <span class="muted">{formatNumber(Number(rate.toPrecision(3)))} req/s</span>
+              </button>
+              {!picked && corrected.includes(operation) && (
+                <button type="button" class="link" onClick={() => paths.reset(operation)}>
+                  Reset
+                </button>
+              )}
+              <button type="button" class="link" onClick={() => (picked ? paths.finish() : paths.correct(operation))}>
+                {picked ? 'Done' : 'Change path'}
+              </button>
+            </div>
+            <p aria-live="polite">
+              {picked
+                ? picked.map(nameOf).join(', ') || 'Click its boxes on the board, in order.'
+                : describeHops(hops, nameOf) || 'We see no path for it.'}
+            </p>
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** A path may branch, as in "Users → API → Cache; API ⇢ Queue". A dashed arrow is a hand-off. */
+function describeHops(hops: readonly Link[], nameOf: (id: string) => string): string {
+  const parts = hops.map(({ from, to, waits }, place) => {
+    const arrow = ` ${waits ? '→' : '⇢'} ${nameOf(to)}`;
+    if (place === 0) return nameOf(from) + arrow;
+    return hops[place - 1]!.to === from ? arrow : `; ${nameOf(from)}${arrow}`;
+  });
+  return parts.join('');
+}

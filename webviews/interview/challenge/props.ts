@@ -1,0 +1,22 @@
+import type { Signal } from '@preact/signals';
+import type { ChallengeMove, ChallengeView } from '../../../src/shared/contract/challenge-step.ts';
+import type { Playback } from '../../../src/shared/contract/live.ts';
+import type { AnsweringPanel } from '../../questions/answering.ts';
+
+/** What the parts of a challenge's screen share. */
+export interface ChallengeProps {
+  /** Only for drawing. */
+  readonly panel: AnsweringPanel;
+  readonly view: ChallengeView;
+  /** The text of the board. */
+  readonly design: Signal<string>;
+  /** What the candidate is typing in a deep dive. */
+  readonly reply: Signal<string>;
+  readonly move: (move: ChallengeMove) => void;
+  /** Of the latest run. */
+  readonly fetchPlayback: () => Promise<Playback | null>;
+}
+
+export function labelOfNext({ position, total }: ChallengeView): string {
+  return position < total ? 'Next challenge' : 'Continue';
+}

@@ -1,0 +1,36 @@
+/** A race: the steps of the critical write, on the candidate's own boxes. */
+import { useSignal } from '@preact/signals';
+import { useEffect } from 'preact/hooks';
+import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import type { DrawingView, Edit } from '../../../src/shared/contract/design.ts';
+import { FlowWorkbench } from '../../flows/workbench.tsx';
+import type { ChallengeProps } from './props.ts';
+import { Cost, Result, Verdict } from './verdict.tsx';
+
+export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
+  const { panel, design, trial } = props;
+  const { result } = trial;
+  const drawing = useSignal<DrawingView | null>(null);
+  const apply = async (edit: Edit): Promise<DrawingView> => {
+    const drawn = await panel.request('draw', { text: design.value, edit });
+    [drawing.value, design.value] = [drawn, drawn.text];
+    return drawn;
+  };
+  useEffect(() => {
+    void panel.attempt('draw', { text: design.value, edit: null }).then((drawn) => (drawing.value = drawn));
+  }, []);
+  if (!drawing.value) return null;
+  const report = result?.isOutdated ? null : (result?.report ?? null);
+  return (
+    <FlowWorkbench
+      drawing={drawing.value}
+      apply={result?.outcome === 'held' ? undefined : apply}
+      canDraw
+      report={report}
+    >
+      <Result trial={trial} />
+      <Cost trial={trial} />
+      <Verdict {...props} />
+    </FlowWorkbench>
+  );
+}

@@ -1,0 +1,144 @@
+/** What loads, incidents and races share: predict, run, fix, and name the cost. */
+import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ChallengeMove, TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import { SOMETHING_ELSE } from '../../../src/shared/contract/challenge.ts';
+import { Button } from '../../kit/button.tsx';
+import { labelOfNext, type ChallengeProps } from './props.ts';
+
+const OUTCOMES = {
+  held: { sign: '✓', words: 'It held' },
+  broke: { sign: '✗', words: 'It broke' },
+  unchecked: { sign: '–', words: 'Not checked' },
+} as const;
+
+/** The latest result and the hint. It takes the focus from the button that asked for them. */
+export function Result({ trial: { result, hint, runs, isRunning } }: { readonly trial: TrialView }) {
+  const said = useRef<HTMLDivElement>(null);
+  useLayoutEffect(() => void (isRunning || said.current?.focus()), [runs, isRunning, hint]);
+  if (!result && hint === undefined) return null;
+  const remark = result?.predicted === result?.outcome ? 'as you predicted' : 'against your prediction';
+  // A race shows its current report beside the steps.
+  const hasFact = result && (!result.report || result.isOutdated);
+  return (
+    <div ref={said} class="challenge-said" tabIndex={-1}>
+      {result && (
+        <div class={`challenge-result challenge-${result.outcome}`}>
+          <p>
+            <strong>
+              <span aria-hidden="true">{OUTCOMES[result.outcome].sign}</span> {OUTCOMES[result.outcome].words}
+            </strong>{' '}
+            {result.isOutdated ? 'before your change' : result.predicted && result.outcome !== 'unchecked' && remark}
+          </p>
+          {hasFact && <p>{result.fact}</p>}
+        </div>
+      )}
+      {hint !== undefined && result?.outcome !== 'held' && (
+        <p class="challenge-result challenge-hint">
+          <strong>Hint:</strong> {hint}
+        </p>
+      )}
+    </div>
+  );
+}
+
+export function Cost({ trial: { cost, result } }: { readonly trial: TrialView }) {
+  const isSaid = useSignal(false);
+  if (cost === undefined) return null;
+  return (
+    <div class="challenge-cost">
+      <h3>What does it cost?</h3>
+      {isSaid.value ? (
+        <div ref={focused} tabIndex={-1}>
+          {result?.costs.map((line) => (
+            <p key={line}>{line}</p>
+          ))}
+          <p>
+            <strong>One good answer:</strong> {cost}
+          </p>
+        </div>
+      ) : (
+        <>
+          <p class="muted">Say aloud what your design gives up for this. It isn't graded.</p>
+          <Button onClick={() => (isSaid.value = true)}>Compare my answer</Button>
+        </>
+      )}
+    </div>
+  );
+}
+
+const focused = (element: HTMLElement | null): void => element?.focus();
+
+interface VerdictProps extends Pick<ChallengeProps, 'view' | 'move'> {
+  readonly trial: TrialView;
+  /** Whether the candidate has chosen "Something else" as a mechanism. */
+  readonly isOther?: boolean;
+  /** Whether they are in the middle of correcting a path. */
+  readonly isBusy?: boolean;
+}
+
+/** The interviewer's next question, and the buttons that answer it. */
+export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
+  const { kind, setup, result, runs, isRunning, canHint } = trial;
+  // A double click must not press the button that takes this one's place.
+  const making = (made: ChallengeMove) => (event: MouseEvent) => void (event.detail > 1 || move(made));
+  const link = (label: string, made: ChallengeMove) => (
+    <button key={label} type="button" class="link" onClick={making(made)}>
+      {label}
+    </button>
+  );
+  if (isRunning)
+    return (
+      <Ask text="Running your design…">
+        <progress aria-label="Run" />
+        {link('Cancel', { kind: 'cancel' })}
+      </Ask>
+    );
+  const isSettled = result?.outcome === 'unchecked' && !result.isOutdated && kind !== 'race';
+  if (result?.outcome === 'held' || (isSettled && !isOther))
+    return (
+      <Ask text="">
+        <Button onClick={making({ kind: 'next' })}>{labelOfNext(view)}</Button>
+      </Ask>
+    );
+  if (isOther || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
+    return (
+      <Ask text="We can't run that, so this challenge stays unchecked. That isn't a failure.">
+        <Button onClick={making({ kind: 'discuss' })}>Talk it through</Button>
+      </Ask>
+    );
+  const obstacle = isBusy ? 'Finish the path, and press Done.' : obstacleOf(trial);
+  const run = (label: string, predicted?: 'held' | 'broke') => (
+    <Button key={label} disabled={obstacle !== undefined} onClick={making({ kind: 'run', predicted })}>
+      {label}
+    </Button>
+  );
+  const predicts = runs === 0 && kind !== 'boxes';
+  return (
+    <Ask text={obstacle ?? view.problem ?? (predicts ? 'Does your design hold? Predict, and it runs.' : '')}>
+      {predicts
+        ? [run('It holds', 'held'), run('It breaks', 'broke')]
+        : run(kind === 'boxes' ? 'Check it' : 'Run it again')}
+      <span class="challenge-exits">
+        {canHint && link('Hint', { kind: 'hint' })}
+        {link('Move on', { kind: 'next' })}
+      </span>
+    </Ask>
+  );
+}
+
+function obstacleOf({ kind, setup, result }: TrialView): string | undefined {
+  // Steps that are still being typed haven't reached the extension, so a race can always be handed in.
+  if (result?.isOutdated === false && kind !== 'race') return 'How do you fix it? Change your answers or the drawing.';
+  return setup.obstacle;
+}
+
+function Ask({ text, children }: { readonly text: string; readonly children: ComponentChildren }) {
+  return (
+    <div class="challenge-ask">
+      <p role="status">{text}</p>
+      <div class="challenge-row">{children}</div>
+    </div>
+  );
+}
