@@ -427,6 +427,7 @@ const visits: Readonly<Record<string, (editor: Editor) => AsyncIterable<string>>
     yield* editor.reloads();
     yield* editor.asks('edit', { action: 'set', target: 'api', name: 'servers', value: '1' });
     yield* editor.asks('openRun', { of: 'breaks', row: 1 });
+    yield* editor.closes();
     yield* editor.asks('size', {});
   },
 
