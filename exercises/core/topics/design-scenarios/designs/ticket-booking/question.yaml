@@ -182,7 +182,7 @@ mistakes:
     why: That's 100,000 queries a second, and holds queue behind them. The map is stale by the time a buyer clicks anyway.
     design:
       changes: |
-        - fans[Customers] --> cdn["CDN<br/>seat map, admission control"] --> api[Booking service x20] --> seats[("Seat and order tables<br/>conditional update, holds expire")]
+        - fans[Customers] --> cdn["CDN<br/>seat map, admission control<br/>admits 900 holds a second"] --> api[Booking service x20] --> seats[("Seat and order tables<br/>conditional update, holds expire")]
         + fans[Customers] --> api[Booking service x200] --> seats[(Seat table)]
         - %% cdn: hit rate 99%
         + %% A seat map has 10,000 rows.
