@@ -9,7 +9,7 @@ export type { Action, Dot, Highlight, Hop, WhiteboardProps } from '../whiteboard
 let loading: Promise<unknown> | undefined;
 
 /** What all whiteboards inside have in common, so that a drawing looks the same on each. */
-export const BoardDefaults = createContext<Pick<WhiteboardProps, 'layoutRoom' | 'loads'>>({});
+export const BoardDefaults = createContext<Pick<WhiteboardProps, 'layoutRoom' | 'loads' | 'isCompact'>>({});
 
 export function Whiteboard(own: WhiteboardProps) {
   const props = { ...useContext(BoardDefaults), ...own };

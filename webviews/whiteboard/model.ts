@@ -33,6 +33,7 @@ const PROPS = Object.keys({
   apply: 0,
   historyKey: 0,
   layoutRoom: 0,
+  isCompact: 0,
   loads: 0,
   flows: 0,
   dots: 0,

@@ -25,14 +25,14 @@ import { ZOOM } from './view.ts';
 
 export function Tools({ model }: { readonly model: Model }) {
   const { history, isMaximized, showsHelp } = model;
-  const { showText, savePicture } = model.props.value;
+  const { showText, savePicture, isCompact } = model.props.value;
   const exports = [
     { label: 'Export as SVG…', run: () => savePicture?.('svg', svgOf(model)) },
     { label: 'Export as PNG…', run: () => savePicture?.('png', pngOf(model)) },
   ];
   return (
     <Toolbar label="Drawing tools" class="board-tools">
-      <Palette model={model} />
+      {(!isCompact || isMaximized.value) && <Palette model={model} />}
       <div class="board-actions">
         <Tool icon={Undo2} label="Undo" isOff={!history.canUndo.value} run={() => travel(model, -1)} />
         <Tool icon={Redo2} label="Redo" isOff={!history.canRedo.value} run={() => travel(model, 1)} />
@@ -70,7 +70,10 @@ function Maximize({ model: { isMaximized } }: { readonly model: Model }) {
 function Toolbar(props: { readonly label: string; readonly class: string; readonly children: ComponentChildren }) {
   const bar = useRef<HTMLDivElement>(null);
   const buttons = (): HTMLElement[] => [...bar.current!.querySelectorAll<HTMLElement>('button')];
-  useLayoutEffect(() => setTabStop(buttons(), null), []);
+  // The tab stop may have gone with the palette.
+  useLayoutEffect(() => {
+    if (buttons().filter(({ tabIndex }) => tabIndex === 0).length !== 1) setTabStop(buttons(), null);
+  });
   return (
     <div
       ref={bar}

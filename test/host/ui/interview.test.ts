@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
+import { handInDesign, playFlashSale, press } from './flash-sale.ts';
 import { choose, drawn } from './learner.ts';
 
 describe('an interview with a language model, in the window', () => {
@@ -31,5 +32,31 @@ describe('an interview with a language model, in the window', () => {
     await interview.getByRole('button', { name: 'Send', exact: true }).click();
     await interview.getByText("I can't start your program.").waitFor();
     assert.equal(existsSync(path.join(workbench.workspace!, 'started')), false);
+  });
+});
+
+describe('a mock interview with challenges, in the window', () => {
+  let workbench: Workbench;
+
+  before(async () => {
+    workbench = await openWorkbench();
+  });
+  after(() => workbench.close());
+
+  it('plays a load, a race, an incident and a deep dive', async () => {
+    const interview = await playFlashSale(workbench);
+    await interview.getByText('4 challenges: 2 held and 2 fixed when asked.').waitFor();
+  });
+
+  it('has other numbers in a retake, and takes a corrected path', async () => {
+    const interview = await drawn(workbench, 'Mock interview: design');
+    await press(interview, 'Try again');
+    await handInDesign(interview);
+    await interview.getByText('5,000 buyers a second').waitFor();
+    await interview.getByRole('button', { name: 'Change path' }).last().click();
+    for (const box of ['users', 'lb', 'api', 'kafka', 'worker', 'db'])
+      await interview.locator(`.figure-box[data-box=${box}]`).click();
+    await press(interview, 'Done');
+    await interview.getByText('Kafka ⇢ Worker → PostgreSQL').waitFor();
   });
 });

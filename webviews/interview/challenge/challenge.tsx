@@ -1,5 +1,6 @@
 /** One challenge on one screen: the situation above, the candidate's answer on the left, and their board beside it. */
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useContext, useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { BoardDefaults } from '../../drawing/whiteboard.tsx';
 import { Dive } from './dive.tsx';
 import type { ChallengeProps } from './props.ts';
 import { Race } from './race.tsx';
@@ -11,6 +12,7 @@ const KINDS = { load: 'Load', incident: 'Incident', race: 'Race', boxes: 'Archit
 export function Challenge(props: ChallengeProps) {
   const { view, design, move } = props;
   const { title, position, total, task } = view;
+  const board = useContext(BoardDefaults);
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
     design.value ||= view.design;
@@ -38,9 +40,11 @@ export function Challenge(props: ChallengeProps) {
           </ul>
         )}
       </div>
-      {task.kind === 'dive' && <Dive {...props} dive={task} />}
-      {task.kind === 'race' && <Race {...props} trial={task} />}
-      {task.kind !== 'dive' && task.kind !== 'race' && <Run {...props} trial={task} />}
+      <BoardDefaults value={{ ...board, isCompact: true }}>
+        {task.kind === 'dive' && <Dive {...props} dive={task} />}
+        {task.kind === 'race' && <Race {...props} trial={task} />}
+        {task.kind !== 'dive' && task.kind !== 'race' && <Run {...props} trial={task} />}
+      </BoardDefaults>
     </section>
   );
 }

@@ -1,16 +1,18 @@
 /** The paths that a challenge runs. One is lit on the board, and clicking its boxes corrects it. */
 import { useSignal } from '@preact/signals';
 import type { TrialView } from '../../../src/shared/contract/challenge-step.ts';
+import { greatest } from '../../../src/shared/util/greatest.ts';
 import type { Link } from '../../../src/shared/util/legs.ts';
 import { formatNumber } from '../../../src/shared/util/numbers.ts';
 import { capitalized } from '../../../src/shared/util/text.ts';
 import type { ChallengeProps } from './props.ts';
 
-export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['move']) {
+/** @param onLight called when the candidate wants to see a path */
+export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['move'], onLight: () => void) {
   const chosen = useSignal('');
   /** The boxes that the candidate has clicked, in order. Null unless they are correcting the lit path. */
   const clicked = useSignal<readonly string[] | null>(null);
-  const lit = paths.find(({ operation }) => operation === chosen.value) ?? paths[0];
+  const lit = paths.find(({ operation }) => operation === chosen.value) ?? greatest(paths, ({ rate }) => rate);
   const picked = lit ? clicked.value : null;
   const pick = (id: string): void => {
     const before = clicked.value ?? [];
@@ -21,7 +23,10 @@ export function usePaths({ setup: { paths } }: TrialView, move: ChallengeProps['
     picked,
     highlight: lit && { boxes: [...new Set(picked ?? lit.path)], hops: picked ? [] : lit.hops },
     onPick: picked ? pick : undefined,
-    light: (operation: string): void => void ([chosen.value, clicked.value] = [operation, null]),
+    light(operation: string): void {
+      [chosen.value, clicked.value] = [operation, null];
+      onLight();
+    },
     correct: (operation: string): void => void ([chosen.value, clicked.value] = [operation, []]),
     reset: (operation: string): void => move({ kind: 'route', operation, path: [] }),
     finish(): void {

@@ -1,6 +1,6 @@
 /** One of the few things that decide a challenge: which box, which key, or what number. */
 import { useSignal } from '@preact/signals';
-import { NO_LIMIT, type ChallengeQuestion } from '../../../src/shared/contract/challenge.ts';
+import type { ChallengeQuestion } from '../../../src/shared/contract/challenge.ts';
 import type { ChallengeProps } from './props.ts';
 
 export function Question({ question, move }: Pick<ChallengeProps, 'move'> & { readonly question: ChallengeQuestion }) {
@@ -17,7 +17,7 @@ export function Question({ question, move }: Pick<ChallengeProps, 'move'> & { re
         <span class="challenge-row">
           <input
             type="text"
-            placeholder={`A number, or “${NO_LIMIT}”`}
+            size={8}
             value={typed.value ?? answer?.value ?? ''}
             onInput={({ currentTarget }) => send((typed.value = currentTarget.value))}
           />

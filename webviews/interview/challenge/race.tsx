@@ -20,7 +20,8 @@ export function Race(props: ChallengeProps & { readonly trial: TrialView }) {
     void panel.attempt('draw', { text: design.value, edit: null }).then((drawn) => (drawing.value = drawn));
   }, []);
   if (!drawing.value) return null;
-  const report = result?.isOutdated ? null : (result?.report ?? null);
+  // A counterexample stays while the candidate fixes it.
+  const report = result?.isOutdated && result.outcome !== 'broke' ? null : (result?.report ?? null);
   return (
     <FlowWorkbench
       drawing={drawing.value}

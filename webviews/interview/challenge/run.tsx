@@ -14,8 +14,8 @@ import { Cost, Result, Verdict } from './verdict.tsx';
 export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
   const { panel, design, trial, move } = props;
   const { questions, givens, mechanisms } = trial.setup;
-  const paths = usePaths(trial, move);
   const playback = usePlayback(props);
+  const paths = usePaths(trial, move, () => (playback.value = null));
   const player = usePlayer(paths.picked ? null : playback.value);
   const { snapshot } = player;
   const overlay = snapshot
@@ -23,7 +23,6 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
     : { highlight: paths.highlight, onPick: paths.onPick };
   const isOther = useSignal(false);
   const hasHeld = trial.result?.outcome === 'held';
-  const basis = [...givens, ...(trial.result?.notes ?? [])];
   return (
     <div class="challenge-body">
       <div class="challenge-side">
@@ -36,19 +35,14 @@ export function Run(props: ChallengeProps & { readonly trial: TrialView }) {
               {questions.map((question) => (
                 <Question key={question.id} question={question} move={move} />
               ))}
+              {givens.length > 0 && (
+                <p class="challenge-givens">
+                  <strong>Given:</strong> {givens.join(' ')}
+                </p>
+              )}
               <Paths trial={trial} paths={paths} />
               {mechanisms.length > 0 && <Mechanisms trial={trial} move={move} isOther={isOther} />}
             </>
-          )}
-          {basis.length > 0 && (
-            <div class="challenge-basis">
-              <h3>What it rests on</h3>
-              <ul>
-                {basis.map((line) => (
-                  <li key={line}>{line}</li>
-                ))}
-              </ul>
-            </div>
           )}
         </div>
         <Verdict {...props} isOther={isOther.value} isBusy={paths.picked !== null} />

@@ -18,9 +18,6 @@ export function Result({ trial: { result, hint, runs, isRunning } }: { readonly 
   const said = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => void (isRunning || said.current?.focus()), [runs, isRunning, hint]);
   if (!result && hint === undefined) return null;
-  const remark = result?.predicted === result?.outcome ? 'as you predicted' : 'against your prediction';
-  // A race shows its current report beside the steps.
-  const hasFact = result && (!result.report || result.isOutdated);
   return (
     <div ref={said} class="challenge-said" tabIndex={-1}>
       {result && (
@@ -28,10 +25,16 @@ export function Result({ trial: { result, hint, runs, isRunning } }: { readonly 
           <p>
             <strong>
               <span aria-hidden="true">{OUTCOMES[result.outcome].sign}</span> {OUTCOMES[result.outcome].words}
-            </strong>{' '}
-            {result.isOutdated ? 'before your change' : result.predicted && result.outcome !== 'unchecked' && remark}
+            </strong>
+            {remarkOn(result)}
           </p>
-          {hasFact && <p>{result.fact}</p>}
+          {/* A race shows its report beside the steps. */}
+          {!result.report && <p>{result.fact}</p>}
+          {result.notes.map((note) => (
+            <p key={note} class="challenge-note">
+              {note}
+            </p>
+          ))}
         </div>
       )}
       {hint !== undefined && result?.outcome !== 'held' && (
@@ -41,6 +44,12 @@ export function Result({ trial: { result, hint, runs, isRunning } }: { readonly 
       )}
     </div>
   );
+}
+
+function remarkOn({ outcome, predicted, isOutdated }: NonNullable<TrialView['result']>): string {
+  if (isOutdated) return ' before your change.';
+  if (!predicted || outcome === 'unchecked') return '.';
+  return predicted === outcome ? ', as you predicted.' : ", which you didn't expect.";
 }
 
 export function Cost({ trial: { cost, result } }: { readonly trial: TrialView }) {
@@ -99,7 +108,9 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
   if (result?.outcome === 'held' || (isSettled && !isOther))
     return (
       <Ask text="">
-        <Button onClick={making({ kind: 'next' })}>{labelOfNext(view)}</Button>
+        <Button appearance={trial.cost ? 'secondary' : 'primary'} onClick={making({ kind: 'next' })}>
+          {labelOfNext(view)}
+        </Button>
       </Ask>
     );
   if (isOther || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
@@ -116,12 +127,13 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
   );
   const predicts = runs === 0 && kind !== 'boxes';
   return (
-    <Ask text={obstacle ?? view.problem ?? (predicts ? 'Does your design hold? Predict, and it runs.' : '')}>
+    <Ask text={obstacle ?? view.problem ?? (predicts ? 'Predict, and it runs: does it hold?' : '')}>
       {predicts
         ? [run('It holds', 'held'), run('It breaks', 'broke')]
         : run(kind === 'boxes' ? 'Check it' : 'Run it again')}
       <span class="challenge-exits">
         {canHint && link('Hint', { kind: 'hint' })}
+        {kind === 'race' && link('Something else', { kind: 'discuss' })}
         {link('Move on', { kind: 'next' })}
       </span>
     </Ask>
@@ -130,7 +142,7 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
 
 function obstacleOf({ kind, setup, result }: TrialView): string | undefined {
   // Steps that are still being typed haven't reached the extension, so a race can always be handed in.
-  if (result?.isOutdated === false && kind !== 'race') return 'How do you fix it? Change your answers or the drawing.';
+  if (result?.isOutdated === false && kind !== 'race') return 'How do you fix it?';
   return setup.obstacle;
 }
 

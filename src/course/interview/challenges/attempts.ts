@@ -59,7 +59,9 @@ export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove
     case 'cancel':
       return { ...state, running: undefined };
     case 'run': {
-      if (state.running || !hasChanged(state, text)) return state;
+      if (state.running) return state;
+      if (!hasChanged(state, text))
+        throw new UserError('Nothing has changed since the last run.', 'Fix it, or move on.');
       const { obstacle } = trial.setUp({ text, variant, approach });
       if (obstacle !== undefined) throw new UserError(obstacle);
       return { ...state, running: { text, approach, predicted: move.predicted } };

@@ -25,6 +25,9 @@ const ASKING = new Set(
 const FRAMING = new Set(rootsIn('requirement goal target budget constraint guarantee expectation'));
 const SUBJECT_WORDS = new Set(Object.values(SUBJECTS).flatMap((words) => words.split(', ').map(phraseOf)));
 
+/** What a bare "What is the scale?" asks about. */
+const SCALE = ['users', 'traffic'] as const;
+
 /** People ask several questions in one breath. */
 export function questionsIn(typed: string): string[] {
   return typed
@@ -38,6 +41,10 @@ export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
   const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
   const same = facts.find((fact) => lettersOf(fact.question) === lettersOf(question));
   if (same) return [same];
+  const scale = asksForScale(question)
+    ? SCALE.flatMap((subject) => facts.find(({ about }) => about.includes(subject)) ?? [])
+    : [];
+  if (scale.length > 0) return [...new Set(scale)];
   const [best, next, third] = ranked(question, facts);
   if (!best || best.score < MIN_SCORE) return [];
   if (!next) return [best.fact];
@@ -52,6 +59,11 @@ export function closestQuestions(question: string, facts: readonly Fact[]): stri
     .filter(({ score }) => score >= OFFERED.score)
     .slice(0, OFFERED.count)
     .map(({ fact }) => fact.question);
+}
+
+function asksForScale(question: string): boolean {
+  const telling = rootsIn(question).filter((root) => !ASKING.has(root));
+  return telling.join(' ') === phraseOf('scale');
 }
 
 function ranked(question: string, facts: readonly Fact[]): { fact: Fact; score: number }[] {

@@ -59,7 +59,7 @@ describe('a challenge that code decides', () => {
   });
 
   it("doesn't run the same design twice, or one with an obstacle", () => {
-    assert.equal(makeMove(agenda, play('broke'), RUN, 'drawing 0').open.running, undefined);
+    assert.throws(() => makeMove(agenda, play('broke'), RUN, 'drawing 0'), /Nothing has changed/);
     assert.throws(() => play('run'), /Draw\./);
   });
 

@@ -40,6 +40,11 @@ describe('a clarifying question', () => {
     assert.deepEqual(closestQuestions('And photos?', tied), ['How large is a photo?', 'How old is a photo?']);
   });
 
+  it('gets both the users and the traffic for "the scale"', () => {
+    const users = fact('users', 'Who buys?', 'A million people.', ['users']);
+    assert.deepEqual(factsFor('What is the scale?', [...FACTS, users]), [users, FACTS[0]]);
+  });
+
   it('is offered nothing if no fact comes close', () =>
     assert.deepEqual(closestQuestions('Which programming language?', FACTS), []));
 

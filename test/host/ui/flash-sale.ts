@@ -1,0 +1,95 @@
+/** A whole mock about the flash sale, by a candidate whose first design and first flow both break. */
+import type { Frame } from 'playwright-core';
+import { LEVELS } from '../../../src/course/pack/deep-dives/dive.ts';
+import { coreDives } from '../../course/interview/interviewee.ts';
+import type { Workbench } from '../../harness/workbench.ts';
+import { choose, drawn } from './learner.ts';
+
+const DESIGN = `flowchart LR
+  users[Users] --> lb[Load balancer] --> api[Order service]
+  api --> redis[(Redis)] & db[(PostgreSQL)] & stripe[Stripe]
+  api --> kafka[[Kafka]] --> worker[Worker] --> db
+  %% db: 2 replicas, synchronous replication`;
+
+const flowWith = (beforeCharging: string): string => `reserve:
+  begin
+  insert into reservation values (:request_id, 'held') on conflict do nothing
+  if rows = 0 return 201
+  update stock set available = available - 1 where id = 1 and available > 0
+  if rows = 0 return 409
+  commit
+  return 201
+pay:
+  ${beforeCharging}
+  select state from reservation where id = 'r1'
+  if state = 'expired' return 409
+  call stripe charge, idempotency key 'r1'
+  update reservation set state = 'sold' where id = 'r1'
+  return 200`;
+
+export function press(frame: Frame, name: string): Promise<void> {
+  return frame.getByRole('button', { name, exact: true, disabled: false }).click();
+}
+
+/** From the choice of a format to the first challenge. */
+export async function handInDesign(frame: Frame): Promise<void> {
+  for (const name of ['Start', 'Next: Estimates']) await press(frame, name);
+  for (const [place, number] of ['8.3k', '100', '10k', '10k'].entries())
+    await frame.locator('.estimates input').nth(place).fill(number);
+  for (const name of ['Next: API', 'Next: Data model', 'Next: High-level design']) await press(frame, name);
+  await frame.getByRole('textbox', { name: 'Explain your drawing' }).waitFor();
+  await press(frame, 'Mermaid text');
+  await frame.getByRole('textbox', { name: 'Your design as a Mermaid flowchart' }).fill(DESIGN);
+  await press(frame, 'Hand in the design');
+  await frame.getByRole('combobox', { name: 'Which box decides' }).selectOption('db');
+}
+
+/** Ends at the review. @param look called at the moments that are worth a picture */
+export async function playFlashSale(workbench: Workbench, look?: (moment: string) => Promise<unknown>): Promise<Frame> {
+  await choose(workbench, 'Mock Interview', 'An online store sells');
+  const frame = await drawn(workbench, 'Mock interview: design');
+  const run = async (button: string, outcome: string, moment: string): Promise<void> => {
+    await press(frame, button);
+    await frame.locator(`.challenge-${outcome}`).waitFor();
+    if (outcome === 'held') await press(frame, 'Compare my answer');
+    await look?.(moment);
+    if (outcome === 'held') await press(frame, 'Next challenge');
+  };
+  await handInDesign(frame);
+  await run('It holds', 'broke', 'hot-row');
+  await frame.getByRole('group', { name: 'Playback' }).waitFor();
+  await press(frame, 'Add a mechanism');
+  await press(frame, 'Split or copy the hot key');
+  await frame.getByRole('textbox', { name: 'keys' }).fill('40');
+  await look?.('mechanism');
+  await run('Run it again', 'held', 'split-row');
+
+  const statements = frame.getByRole('textbox', { name: 'Statements' });
+  await statements.fill(flowWith(''));
+  await run('It holds', 'broke', 'race');
+  await statements.fill(flowWith("update reservation set state = 'paying' where id = 'r1' and state = 'held'"));
+  await run('Run it again', 'held', 'safe-flow');
+
+  await frame.getByRole('combobox', { name: 'Which box has' }).selectOption('db');
+  await run('It holds', 'held', 'failover');
+
+  await press(frame, 'I said it aloud');
+  await look?.('deep-dive');
+  await answerDive(frame);
+  for (const name of ['Continue', 'Finish and get the review']) await press(frame, name);
+  await frame.getByText('4 challenges:').waitFor();
+  return frame;
+}
+
+async function answerDive(frame: Frame): Promise<void> {
+  const dive = (await coreDives('flash-sale')).find(({ id }) => id === 'reservations')!;
+  const { says, probes } = dive.approaches.find(({ unfit }) => !unfit)!;
+  await press(frame, says);
+  for (const probe of probes.filter(({ kind }) => kind === 'number' || kind === 'choice').slice(0, LEVELS)) {
+    await frame.getByText(probe.ask).waitFor();
+    if (probe.kind === 'choice') await press(frame, probe.options.find(({ pushback }) => !pushback)!.text);
+    if (probe.kind !== 'number') continue;
+    await frame.getByRole('textbox', { name: 'Your answer' }).fill(probe.value.toFixed(2));
+    await press(frame, 'Answer');
+  }
+}
