@@ -22,6 +22,9 @@ export function WeakSpots({ panel, state }: StepProps) {
         <Button onClick={() => void panel.attempt(progress === null ? 'run' : 'cancel', null)}>
           {progress === null ? 'Run my drawing' : 'Cancel'}
         </Button>
+        <Button appearance="secondary" onClick={() => void panel.attempt('challenge', null)}>
+          Defend it in an interview
+        </Button>
         <span class="muted" role="status">
           {progress === null ? probed?.summary : `Running: ${progress}…`}
         </span>

@@ -1,4 +1,4 @@
-/** The run of a mistake. It opens at the second in which the goal is missed, and a slider leads through the rest. */
+/** The run of a mistake or a challenge. It opens at the second of its result, and a slider leads through the rest. */
 import { useState } from 'preact/hooks';
 import type { RunPicture } from '../../src/shared/contract/solution-picture.ts';
 import { meterOf } from '../whiteboard/art.tsx';
@@ -15,11 +15,11 @@ export function Run({ title, outcome, drawing, changed, playback: { chain, secon
   const troubles = boxes.flatMap(({ id, trouble }) => (trouble ? `${boxName(drawing, id)}: ${trouble}` : []));
   const label = [`The design at ${second} s`, ...troubles].join('. ');
   return (
-    <figure class="solution-figure" data-fails>
+    <figure class="solution-figure" data-fails={outcome && true}>
       <figcaption>{title}</figcaption>
-      <p class="solution-outcome">
+      {outcome && <p class="solution-outcome">
         <span aria-hidden="true">✗</span> <strong>{outcome}</strong>
-      </p>
+      </p>}
       <Still drawing={drawing} label={label} showsLoads boxLook={boxLook} arrowLook={() => 'plain'} />
       <div class="solution-time">
         <input

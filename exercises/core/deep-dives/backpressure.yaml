@@ -7,6 +7,11 @@ blanks:
   capacity: How many it can take each second. Less than arrivals.
   urgent: What must not suffer, in the plural, such as "sign-in codes".
 defaults:
+  work: writes
+  bottleneck: the database
+  arrivals: 8000
+  capacity: 2000
+  urgent: interactive requests
   burstSeconds: 60
   waitSeconds: 2
 vary:

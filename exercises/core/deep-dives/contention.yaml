@@ -6,6 +6,10 @@ blanks:
   rule: What must stay true, as a clause, such as "a lower bid never replaces a higher one".
   hotRate: Writes a second to a very busy record. More than 1,000 / lockMs.
 defaults:
+  record: record
+  writes: updates
+  rule: neither overwrites the other
+  hotRate: 500
   lockMs: 5
   contenders: 40
   stallSeconds: 12

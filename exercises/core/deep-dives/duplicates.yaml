@@ -6,6 +6,10 @@ blanks:
   effect: What must happen once, as a clause, such as "the money moves only once".
   rate: How many arrive each second, on average.
 defaults:
+  request: request
+  sender: client
+  effect: it takes effect only once
+  rate: 2000
   retryHours: 24
   idBytes: 50
 vary:

@@ -5,6 +5,9 @@ blanks:
   hotRate: Reads a second of the hottest key.
   nodeLimit: Reads a second that one node can spare for it. Less than hotRate.
 defaults:
+  key: record
+  hotRate: 200000
+  nodeLimit: 20000
   servers: 200
   ttlSeconds: 2
   loadMs: 200

@@ -5,6 +5,9 @@ blanks:
   writes: Those writes, in the plural, such as "clicks".
   hotRate: Writes a second to the hottest key.
 defaults:
+  key: counter
+  writes: increments
+  hotRate: 8000
   keyLimit: 500
   servers: 40
   flushSeconds: 2

@@ -7,6 +7,11 @@ blanks:
   records: How many the index holds.
   freshSeconds: How soon a change has to show.
 defaults:
+  record: record
+  index: search index
+  rate: 2000
+  records: 200000000
+  freshSeconds: 10
   outageMinutes: 30
   rebuildRate: 20000
 vary:

@@ -4,6 +4,8 @@ blanks:
   task: A unit of work, such as "job".
   longSeconds: How long a long one takes. Several times leaseSeconds.
 defaults:
+  task: job
+  longSeconds: 1200
   leaseSeconds: 30
   worker: worker
 vary:

@@ -8,6 +8,10 @@ blanks:
   clients: How many are connected at the peak.
   deadlineSeconds: How soon it has to arrive.
 defaults:
+  update: update
+  client: client
+  clients: 3000000
+  deadlineSeconds: 1
   perServer: 50000
   handshakes: 2000
   idleSeconds: 30

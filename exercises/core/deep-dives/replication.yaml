@@ -5,6 +5,9 @@ blanks:
   writes: Writes a second.
   nodeTb: The data on one node or disk, in TB.
 defaults:
+  item: write
+  writes: 50000
+  nodeTb: 2
   lagMs: 200
   repairMb: 100
 vary:

@@ -7,6 +7,11 @@ blanks:
   holdSeconds: How long a hold lasts.
   holdRate: New holds a second at the peak.
 defaults:
+  item: slot
+  holder: user
+  step: payment
+  holdSeconds: 300
+  holdRate: 100
   confirmSeconds: 120
   sweepSeconds: 45
   hoarded: 3

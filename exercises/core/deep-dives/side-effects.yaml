@@ -7,6 +7,9 @@ blanks:
   action: What the call causes, such as "charge".
   rate: Calls a second at the peak.
 defaults:
+  provider: outside provider
+  action: transaction
+  rate: 200
   outageMinutes: 10
   workers: 40
   inFlight: 25

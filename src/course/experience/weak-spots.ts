@@ -1,11 +1,13 @@
 /** Turns the runs of a candidate's own system into the interviewer's hard questions. */
+import * as v from 'valibot';
 import { KINDS } from '../../engine/designs/kinds.ts';
+import { MILLISECOND } from '../../engine/sim/time.ts';
+import { PosedQuestion } from '../../shared/contract/any-question.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { NOTHING_CONFIRMED, standingOf, type Finding } from '../../shared/contract/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { SETTINGS } from '../../engine/designs/settings.ts';
 import { consequenceOf, sentenceOf, type Harm, type Row } from '../../simulation/designs/answers/answers.ts';
 import { checkGoals } from '../../simulation/designs/answers/tryout.ts';
 import { countsFor, type Count } from '../../simulation/designs/capacity/sizing.ts';
@@ -16,9 +18,10 @@ import { withChanges } from '../../simulation/designs/model/changes.ts';
 import { runnable, type RunnableModel } from '../../simulation/designs/model/model.ts';
 import { readModel } from '../../simulation/designs/model/read-model.ts';
 import { writeMermaid } from '../../simulation/designs/model/write-mermaid.ts';
+import { parseGoal } from '../../simulation/designs/reading/comments.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
-import { readNumber } from '../practice/read-number.ts';
-import { MAX_SPOTS, spotField } from './project.ts';
+import { readLoad } from '../practice/read-load.ts';
+import { MAX_SPOTS, nameOf, PROJECT_STORY, spotField } from './project.ts';
 import { textOf, type Probed, type Project, type WeakSpot } from './work.ts';
 
 /** As the page shows them, which is all that the drawing is judged against. */
@@ -75,7 +78,7 @@ export function conditionsOf(project: Project): Conditions {
   // Failures have no goals of their own, because the candidate has set none.
   const conditions = {
     ...general,
-    load: loadIn(targets.load),
+    load: readLoad(targets.load),
     goals,
     failures: general.failures.map(({ when }) => ({ when, meanwhile: [] })),
   };
@@ -90,12 +93,16 @@ export function conditionsOf(project: Project): Conditions {
   return conditions;
 }
 
-function loadIn(typed: string): number {
-  const { most } = SETTINGS.rate;
-  const isPerSecond = !/\b(?:min|minute|h|hr|hour|day|daily|week|month|year|rpm)s?\b/iu.test(typed);
-  const load = isPerSecond && /^\s*[~≈]?\s*[\d.]/u.test(typed) ? readNumber(typed, 'req/s') : 0;
-  if (load >= 1 && load <= most) return load;
-  throw new UserError(`Write the peak load in requests a second, as a number from 1 to ${formatNumber(most)}.`);
+/** The system as a question for an interview. @throws UserError like `conditionsOf` */
+export function questionAbout(project: Project): PosedQuestion {
+  const { load, goals } = conditionsOf(project);
+  const latency = goals.map((goal) => parseGoal(goal, [])).find((goal) => goal?.kind === 'latency');
+  return v.parse(PosedQuestion, {
+    prompt: `${nameOf(project)}\n${textOf(project, PROJECT_STORY.id)}`.trim(),
+    load: formatNumber(load),
+    p99: latency?.percentile === 99 ? `${latency.below / MILLISECOND} ms` : '',
+    design: textOf(project, 'drawing'),
+  });
 }
 
 /** Undefined if the pool was stopped. @throws UserError like `conditionsOf` */

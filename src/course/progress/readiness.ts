@@ -69,7 +69,10 @@ function countingAttempts(past: readonly PastInterview[], takesSameNumbers = fal
   for (const interview of past) {
     const { at, challenges = [], isGuided } = interview;
     const scenario = scenarioOf(interview);
-    if (!scenario) continue;
+    if (!scenario) {
+      for (const { dive, variant } of challenges) if (dive) seen.set(dive, { at, variant });
+      continue;
+    }
     const scenarioKey = [scenario.packId, scenario.topicId, scenario.questionId].join('/');
     for (const challenge of challenges) {
       // Scenarios share their deep dives.

@@ -1,5 +1,7 @@
 /** Asks the user to choose a part of the course if a command was called without one. */
 import type * as vscode from 'vscode';
+import * as v from 'valibot';
+import { PosedQuestion } from '../../shared/contract/any-question.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { PastInterview } from '../../course/interview/past.ts';
 import { aliasesOf } from '../../course/pack/model.ts';
@@ -106,7 +108,8 @@ export class Choices {
       })),
       ...rounds.map((each) => ({ ...each, ref: each.command })),
     ].toSorted((one, other) => other.at - one.at);
-    const picked = await this.pick<InterviewSubject | InterviewSubject['interview'] | vscode.Command | 'past'>(
+    const anyQuestion = l10n.t('Any question');
+    const picked = await this.ask<InterviewSubject | InterviewSubject['interview'] | vscode.Command | 'past' | 'any'>(
       l10n.t('Choose an interview'),
       async () => {
         const [{ topics, assessments }, { designScenarios, fittingScenario, scenarioName }] = await Promise.all([
@@ -148,10 +151,22 @@ export class Choices {
             description: [question.difficulty, ...aliasesOf(question)].join(' · '),
             ref: { interview: 'design' as const, scenario: { packId, topicId, questionId: question.questionId } },
           })),
+          // It comes last, so that a search selects it only if nothing else matches.
+          {
+            label: anyQuestion,
+            detail: l10n.t("Bring a question that isn't listed, and face incidents on your own drawing"),
+            alwaysShow: true,
+            ref: 'any',
+          },
         ];
       },
     );
-    const chosen = picked === 'past' ? await this.pastInterview(finished) : picked;
+    if (picked?.ref === 'any') {
+      const sought = picked.typed.trim();
+      const prompt = anyQuestion.toLowerCase().includes(sought.toLowerCase()) ? '' : sought;
+      return { interview: 'design', posed: v.parse(PosedQuestion, { prompt }) };
+    }
+    const chosen = picked?.ref === 'past' ? await this.pastInterview(finished) : picked?.ref;
     if (typeof chosen === 'object' && 'command' in chosen) {
       await this.vscode.commands.executeCommand(chosen.command, ...((chosen.arguments ?? []) as unknown[]));
       return undefined;

@@ -180,6 +180,8 @@ export const projectContract = {
     run: { params: nothing, result: ProjectState },
     cancel: { params: nothing, result: ProjectState },
     openRun: { params: v.object({ spot: text }), result: nothing },
+    /** Opens an interview with incidents on the drawing. */
+    challenge: { params: nothing, result: nothing },
     /** Asks for a file. */
     saveBrief: { params: nothing, result: nothing },
   },

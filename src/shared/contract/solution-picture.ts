@@ -22,11 +22,12 @@ export type PathPicture = v.InferOutput<typeof PathPicture>;
 const FlowPicture = v.object({ kind: v.literal('flow'), title: text, report: FlowReport });
 export type FlowPicture = v.InferOutput<typeof FlowPicture>;
 
-/** The run in which a mistake misses its goal. */
+/** The run in which a mistake misses its goal, or that of a challenge. */
 const RunPicture = v.object({
   kind: v.literal('run'),
   title: text,
-  outcome: text,
+  /** The goal that a mistake misses. */
+  outcome: v.exactOptional(text),
   drawing: DrawingView,
   /** The boxes that differ from the solution's. */
   changed: v.array(text),

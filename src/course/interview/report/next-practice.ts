@@ -4,6 +4,7 @@ import type { Report } from '../../../shared/contract/report.ts';
 import type { Exercise } from '../../../shared/contract/scorecard.ts';
 import { conditionsOf } from '../../pack/design-questions.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
+import { agendaOf } from '../challenges/scenario.ts';
 import type { Interview } from '../interview.ts';
 import { closestDrill } from './closest-drill.ts';
 import { isChecked } from './standings.ts';
@@ -14,7 +15,10 @@ const WORST_FIRST = ['unsolved', 'fixed with a hint', 'fixed when asked'] as con
 export function nextPractice(interview: Interview, estimates: readonly CheckedEstimate[]): Report['next'] {
   const { challenges, stages } = interview;
   const [worst] = WORST_FIRST.flatMap((standing) => challenges.filter((each) => each.standing === standing));
-  if (worst) return { text: `${worst.subject}.`, exercise: exerciseFor(worst, interview) };
+  if (worst) {
+    const exercise = exerciseFor(worst, interview);
+    return { text: exercise ? `${worst.subject}.` : `${worst.subject}. Try this again in a few days.`, exercise };
+  }
   if (estimates.some(({ right }) => right === false || (right === null && stages)))
     return { text: 'Estimation.', exercise: { kind: 'stage', area: 'estimation' } };
   const unchecked = challenges.find((each) => !isChecked(each));
@@ -25,9 +29,18 @@ export function nextPractice(interview: Interview, estimates: readonly CheckedEs
   return { text: "A scenario that you haven't seen." };
 }
 
-function exerciseFor({ kind, dive, unsafe }: ChallengeRecord, { set, scenario }: Interview): Exercise | undefined {
+function exerciseFor(record: ChallengeRecord, interview: Interview): Exercise | undefined {
+  const { kind, unsafe } = record;
+  const { set, scenario } = interview;
   const task = kind === 'race' ? conditionsOf(scenario.question)?.flow : undefined;
   const drill = task && closestDrill(set.drills, unsafe, task);
   if (drill) return { kind: 'question', topicId: drill.topic.topicId, questionId: drill.question.questionId };
-  return dive && { kind: 'lesson', topicId: dive.topic };
+  const topicId = topicOf(record, interview);
+  return topicId === undefined ? undefined : { kind: 'lesson', topicId };
+}
+
+/** The id of the topic that teaches a challenge: that of its deep dive, or of the one that "Something else" leads to. */
+export function topicOf({ id, dive }: ChallengeRecord, interview: Interview): string | undefined {
+  const planned = agendaOf(interview).challenges.find((each) => each.id === id);
+  return (dive ?? interview.set.dives.find((each) => each.id === planned?.dive))?.topic;
 }

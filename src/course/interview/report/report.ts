@@ -8,6 +8,7 @@ import type { Interview } from '../interview.ts';
 import { opinionInWords } from '../model-review.ts';
 import { modelAnswerTo } from '../stages/feedback.ts';
 import { nextPractice } from './next-practice.ts';
+import { isChecked } from './standings.ts';
 
 /** Undefined for a technical round, and for an interview that ended with the verdict of an earlier version. */
 export function reportOn(interview: Interview): Report | undefined {
@@ -36,10 +37,11 @@ function headlineOf(challenges: readonly ChallengeRecord[]): string {
   return `${challenges.length === 1 ? '1 challenge' : `${challenges.length} challenges`}: ${listed(counts)}.`;
 }
 
-function caveatOn({ state, isGuided }: Interview): string {
+function caveatOn({ set, state, isGuided }: Interview): string {
   const unread = state.review
     ? 'Only a language model has read your API, data model and explanations.'
     : "Your API, data model and explanations weren't read, so there is no hiring verdict.";
+  if (set.own !== undefined) return `No check knows what this system has to do. ${unread}`;
   return isGuided ? `${unread} You saw model answers, so this doesn't count toward readiness.` : unread;
 }
 
@@ -53,7 +55,7 @@ function viewOfChallenge(record: ChallengeRecord): ReportedChallenge {
     standing,
     fact,
     ...(isNews && { mistake }),
-    hasRun: (run ?? flow) !== undefined,
+    hasRun: flow !== undefined || (run !== undefined && record.kind !== 'boxes' && isChecked(record)),
     ...(dive && { dive: dive.dive }),
   };
 }

@@ -11,7 +11,7 @@ import {
   spotField,
   type ProjectQuestion,
 } from '../../../course/experience/project.ts';
-import { conditionsOf, inputOf, probe, targetsOf, withProbed } from '../../../course/experience/weak-spots.ts';
+import { conditionsOf, inputOf, probe, questionAbout, targetsOf, withProbed } from '../../../course/experience/weak-spots.ts';
 import { PROJECTS, textOf, type Project } from '../../../course/experience/work.ts';
 import type { Edit } from '../../../shared/contract/design.ts';
 import type { ProjectContract, ProjectState } from '../../../shared/contract/experience.ts';
@@ -75,6 +75,10 @@ export class ProjectContent implements PanelContent<ProjectContract> {
         return this.state();
       },
       openRun: ({ spot }) => this.openRun(spot),
+      challenge: async () => {
+        await services.openAnyQuestion(questionAbout(this.project));
+        return null;
+      },
       saveBrief: () => this.saveBrief(),
     };
   }

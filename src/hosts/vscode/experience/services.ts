@@ -1,3 +1,4 @@
+import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import type { CourseService } from '../course/course-service.ts';
 import type { ProgressService } from '../course/progress-service.ts';
 import type { WrittenAnswers } from '../course/written-answers.ts';
@@ -16,6 +17,7 @@ export interface ExperienceServices {
   readonly runService: Pick<RunService, 'create'>;
   /** Opens a design round as a mock interview. */
   openDesignRound(minutes: 35): Promise<void>;
+  openAnyQuestion(posed: PosedQuestion): Promise<void>;
   openRun(run: Found): Promise<void>;
   choose(): Promise<void>;
 }

@@ -377,6 +377,7 @@ export function createPanels({
     models,
     runService,
     openDesignRound: (minutes) => interview.open({ interview: 'design', format: { minutes, mode: 'mock' } }, Active),
+    openAnyQuestion: (posed) => interview.open({ interview: 'design', posed }, Active),
     openRun: (found) => simulation.open({ found }, project.nextColumn),
     choose: mockInterview,
   };

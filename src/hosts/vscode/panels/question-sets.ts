@@ -5,6 +5,7 @@ import { drillTitle, isDrill } from '../../../course/pack/drills.ts';
 import type { PastInterview } from '../../../course/interview/past.ts';
 import type { Assessment, DistributedSystemsTopic, ItemState, Question } from '../../../course/pack/model.ts';
 import { idOf, itemState, questionKey, reviewsOf, type Progress } from '../../../course/progress/progress.ts';
+import { PosedQuestion } from '../../../shared/contract/any-question.ts';
 import { Format } from '../../../shared/contract/stages.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Catalog } from '../course/catalog.ts';
@@ -40,7 +41,9 @@ export type QuestionsSubject = v.InferOutput<typeof QuestionsSubject>;
 export const InterviewSubject = v.object({
   interview: v.picklist(['design', 'technical']),
   scenario: v.exactOptional(QuestionRef),
-  /** A system of the learner's own, as typed. */
+  /** A question of the learner's own, as far as it is known. */
+  posed: v.exactOptional(PosedQuestion),
+  /** Earlier versions took only the name of a system. */
   own: v.exactOptional(v.string()),
   /** When a finished interview began, to look at it again. */
   past: v.exactOptional(v.number()),
@@ -71,6 +74,7 @@ export interface QuestionSet {
   readonly endsAt: number | null;
   /** For an interview about a system of the learner's own, which counts toward no topic. */
   readonly own?: string;
+  readonly posed?: PosedQuestion;
 }
 
 /** The data for restoring a mixed set after a reload. */
@@ -78,6 +82,7 @@ export const SavedSet = v.object({
   since: v.number(),
   questions: v.array(QuestionRef),
   own: v.optional(v.string()),
+  posed: v.optional(PosedQuestion),
 });
 export type SavedSet = v.InferOutput<typeof SavedSet>;
 
@@ -94,7 +99,7 @@ export async function questionSet(
   now: number,
   saved?: SavedSet,
 ): Promise<QuestionSet> {
-  const own = saved?.own ?? ('own' in subject ? subject.own : undefined);
+  const own = saved?.posed ?? saved?.own ?? ('interview' in subject ? (subject.posed ?? subject.own) : undefined);
   if (own !== undefined) return ownSet(vscode, catalog, own, saved?.since ?? now);
   return 'topicId' in subject
     ? topicSet(vscode, catalog, subject)
@@ -135,8 +140,9 @@ function quizOf(topic: DistributedSystemsTopic, { part }: QuestionsRef): readonl
   return questions.every(isDrill) ? questions : questions.filter((question) => !isDrill(question));
 }
 
-async function ownSet({ l10n }: VsCode, catalog: Catalog, own: string, since: number): Promise<QuestionSet> {
-  const [{ ownSystem }, { INTERVIEW_MINUTES }] = await Promise.all([
+async function ownSet({ l10n }: VsCode, catalog: Catalog, own: PosedQuestion | string, since: number): Promise<QuestionSet> {
+  const [{ anyQuestion, nameOfQuestion }, { ownSystem }, { INTERVIEW_MINUTES }] = await Promise.all([
+    import('../../../course/interview/any-question.ts'),
     import('../../../course/interview/own-system.ts'),
     import('../../../course/practice/interview.ts'),
   ]);
@@ -144,8 +150,12 @@ async function ownSet({ l10n }: VsCode, catalog: Catalog, own: string, since: nu
   const topic = catalog.topics[0]?.topic;
   if (!topic) throw new UserError(l10n.t('No loaded pack has such questions.'));
   const title = l10n.t('Mock interview: design');
-  const questions = [{ id: `${since}/own`, topic, question: ownSystem(own) }];
-  return { title, tabTitle: title, questions, since, endsAt: since + INTERVIEW_MINUTES * 60_000, own };
+  const { question, ...origin } =
+    typeof own === 'string'
+      ? { question: ownSystem(own), own }
+      : { question: anyQuestion(own), own: nameOfQuestion(own), posed: own };
+  const questions = [{ id: `${since}/own`, topic, question }];
+  return { title, tabTitle: title, questions, since, endsAt: since + INTERVIEW_MINUTES * 60_000, ...origin };
 }
 
 async function mixedSet(

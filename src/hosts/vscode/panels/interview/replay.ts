@@ -1,17 +1,27 @@
 /** Shows the run behind a challenge of the review. */
 import type { SolutionPicture } from '../../../../shared/contract/solution-picture.ts';
 import { UserError } from '../../../../shared/util/user-error.ts';
+import { agendaOf } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
+import { viewOfDrawing } from '../../../../simulation/designs/board/view.ts';
+import { withPool } from '../solution-picture.ts';
 import type { InterviewServices } from './services.ts';
 
-/** @throws UserError if the challenge has no run */
+/** The stored search of a race, or the last run of a load or an incident once more. @throws UserError without one */
 export async function replayChallenge(
-  { vscode }: InterviewServices,
+  { vscode: { l10n }, runService }: InterviewServices,
   interview: Interview,
   id: string,
-  _signal: AbortSignal,
+  signal: AbortSignal,
 ): Promise<SolutionPicture> {
   const record = interview.challenges.find((each) => each.id === id);
   if (record?.flow) return { kind: 'flow', title: record.title, report: record.flow.report };
-  throw new UserError(vscode.l10n.t('There is no run yet.'));
+  if (!record?.run) throw new UserError(l10n.t('There is no run yet.'));
+  const input = { ...record.run, variant: record.variant };
+  const trials = agendaOf(interview).challenges.filter((each) => each.kind !== 'dive');
+  const trial = trials.find((each) => each.id === id);
+  const result = trial && (await withPool(runService, signal, async (open) => trial.play(input, await open())));
+  if (!result?.playback) throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
+  const playback = { ...result.playback, note: result.notes.join(' ') };
+  return { kind: 'run', title: record.title, drawing: viewOfDrawing(input.text), changed: [], playback };
 }

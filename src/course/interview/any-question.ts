@@ -1,0 +1,57 @@
+/** Makes a scenario of a question that no pack has. */
+import { SECOND } from '../../engine/sim/time.ts';
+import type { PosedQuestion } from '../../shared/contract/any-question.ts';
+import { parseNumber } from '../../shared/util/quantity.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import type { StatedGoals } from '../../simulation/designs/challenges/incidents.ts';
+import { quantityIn } from '../../simulation/designs/reading/quantities.ts';
+import { divesOf, type Dive } from '../pack/deep-dives/dive.ts';
+import type { Pack } from '../pack/model.ts';
+import { readLoad } from '../practice/read-load.ts';
+import type { WrittenQuestion } from './material.ts';
+import { ownSystem } from './own-system.ts';
+
+const MAX_NAME_LENGTH = 60;
+/** In seconds. Outside of this range, the goal alone would decide an incident. */
+const P99 = { min: 0.05, max: 10 };
+
+/** The question with the points that every design needs. */
+export function anyQuestion({ prompt }: PosedQuestion): WrittenQuestion {
+  // A pasted prompt is plain text, whose punctuation must not become Markdown.
+  const lines = prompt.trim().split(/\s*\n\s*/u);
+  const escaped = lines.map((line) => line.replaceAll(/[\\`*_[\]<>~#&|]/gu, String.raw`\$&`));
+  return { ...ownSystem(''), prompt: escaped.join('\n\n'), turns: [] };
+}
+
+/** Its first sentence, for lists. */
+export function nameOfQuestion({ prompt }: PosedQuestion): string {
+  const [sentence = ''] = prompt.trim().split(/\.(?:\s|$)|\n/u);
+  if (sentence.length <= MAX_NAME_LENGTH) return sentence.trim() || 'Any question';
+  return `${sentence.slice(0, MAX_NAME_LENGTH).replace(/\s+\S*$/u, '')}…`;
+}
+
+/** The load and the latency goal as numbers. @throws UserError that says which field to correct */
+export function readGoals({ prompt, load, p99 }: PosedQuestion): StatedGoals {
+  if (prompt.trim() === '') throw new UserError('There is no question yet.', 'Paste or type it first.');
+  return { load: readLoad(load), p99: readLatency(p99) };
+}
+
+/** In seconds. A number without a unit is in milliseconds. */
+function readLatency(typed: string): number {
+  const quantity = quantityIn(typed.replace(/\bp99\b/iu, ''));
+  const seconds = quantity?.unit === 'duration' ? quantity.amount / SECOND : (parseNumber(typed) ?? 0) / 1000;
+  if (seconds >= P99.min && seconds <= P99.max) return seconds;
+  throw new UserError(`Write the p99 latency as a time from ${P99.min * 1000} ms to ${P99.max} s, such as "300 ms".`);
+}
+
+/** The deep dives that need no scenario, because each of their blanks has a default. */
+export function sharedDives(pack: Pick<Pack, 'deepDives'>): Dive[] {
+  const deepDives = (pack.deepDives ?? [])
+    .filter(({ blanks, defaults }) => {
+      const names = Object.keys(blanks);
+      // One without blanks was written for a single scenario.
+      return names.length > 0 && names.every((name) => name in defaults);
+    })
+    .map(({ diveId }) => ({ dive: diveId, with: {}, about: [], flow: false, estimates: {}, unfit: {} }));
+  return divesOf(pack, { ...ownSystem(''), deepDives });
+}

@@ -1,0 +1,28 @@
+/** A design question that a candidate brings along. */
+import * as v from 'valibot';
+import { Length } from './stages.ts';
+
+export const MAX_CHOSEN_DIVES = 3;
+
+const typed = v.optional(v.string(), '');
+
+export const PosedQuestion = v.object({
+  prompt: typed,
+  /** Requests a second, as typed. */
+  load: typed,
+  /** The latency goal, as typed. */
+  p99: typed,
+  /** The ids of the deep dives to take. */
+  dives: v.optional(v.array(v.string()), []),
+  minutes: v.optional(Length, 45),
+  /** The drawing of a system that they built. With one, the interview begins at the challenges. */
+  design: typed,
+});
+export type PosedQuestion = v.InferOutput<typeof PosedQuestion>;
+
+/** The form in which it is posed. */
+export const PosingState = v.object({
+  ...PosedQuestion.entries,
+  subjects: v.array(v.object({ id: v.string(), title: v.string() })),
+});
+export type PosingState = v.InferOutput<typeof PosingState>;

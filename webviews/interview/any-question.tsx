@@ -1,0 +1,100 @@
+/** Before an interview about a question that no pack has: its prompt, its goals, and the deep dives to take. */
+import './any-question.css';
+import { useSignal, type Signal } from '@preact/signals';
+import { MAX_CHOSEN_DIVES, type PosingState } from '../../src/shared/contract/any-question.ts';
+import type { InterviewContract } from '../../src/shared/contract/interview.ts';
+import { LENGTHS } from '../../src/shared/contract/stages.ts';
+import { Button } from '../kit/button.tsx';
+import type { Panel } from '../kit/panel.tsx';
+import type { Drafts } from '../questions/drafts.ts';
+
+interface AnyQuestionProps {
+  readonly panel: Panel<InterviewContract>;
+  readonly posing: PosingState;
+  readonly drafts: Drafts;
+}
+
+export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
+  const { subjects, design } = posing;
+  const { id } = panel.state.value.questions[0]!;
+  const typed = (field: 'prompt' | 'load' | 'p99') =>
+    drafts.of({ id: `${id}/${field}`, options: [], written: posing[field] }).text;
+  const [prompt, load, p99] = [typed('prompt'), typed('load'), typed('p99')];
+  const dives = useSignal(posing.dives);
+  const minutes = useSignal(posing.minutes);
+  const start = (event: Event): void => {
+    event.preventDefault();
+    const texts = { prompt: prompt.value, load: load.value, p99: p99.value };
+    void panel.attempt('pose', { ...texts, dives: dives.value, minutes: minutes.value, design });
+  };
+  return (
+    <form
+      class="any-question"
+      onSubmit={start}
+      onKeyDown={(event) => event.key === 'Enter' && event.target instanceof HTMLInputElement && start(event)}
+    >
+      <label>
+        {design ? 'Your system' : 'The question'}
+        <textarea rows={4} placeholder="Design a package tracking system." data-first-focus {...boundTo(prompt)} />
+      </label>
+      <div class="any-question-row">
+        <label>
+          Peak load in req/s
+          <input type="text" placeholder="such as 5k" {...boundTo(load)} />
+        </label>
+        <label>
+          Latency goal (p99)
+          <input type="text" placeholder="such as 300 ms" {...boundTo(p99)} />
+        </label>
+        {!design && (
+          <label>
+            Length
+            <select
+              value={minutes.value}
+              onChange={({ currentTarget }) => (minutes.value = LENGTHS[currentTarget.selectedIndex]!)}
+            >
+              {LENGTHS.map((length) => (
+                <option key={length} value={length}>
+                  {length} minutes
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+      </div>
+      <p class="muted">
+        Incidents strike a database, an outside service and a queue's consumer, if your drawing has them. We can't
+        check whether the design answers the question.
+      </p>
+      {subjects.length > 0 && <Subjects subjects={subjects} chosen={dives} />}
+      <div>
+        <Button type="submit">Start</Button>
+      </div>
+    </form>
+  );
+}
+
+function boundTo(text: Signal<string>) {
+  const onInput = ({ currentTarget }: { currentTarget: { value: string } }) => (text.value = currentTarget.value);
+  return { value: text.value, onInput };
+}
+
+function Subjects({ subjects, chosen }: Pick<PosingState, 'subjects'> & { readonly chosen: Signal<string[]> }) {
+  const ids = chosen.value;
+  return (
+    <fieldset>
+      <legend>Choose up to {MAX_CHOSEN_DIVES} deep dives. They bring their own numbers.</legend>
+      {subjects.map(({ id, title }) => (
+        <label key={id}>
+          <input
+            type="checkbox"
+            checked={ids.includes(id)}
+            disabled={!ids.includes(id) && ids.length >= MAX_CHOSEN_DIVES}
+            onChange={() => (chosen.value = ids.includes(id) ? ids.filter((each) => each !== id) : [...ids, id])}
+          />{' '}
+          {title}
+        </label>
+      ))}
+    </fieldset>
+  );
+}
