@@ -5,6 +5,11 @@ blanks:
   change: What makes a copy wrong, such as "sign-out".
   staleSeconds: How long an old copy may be used.
   copies: How many cached copies are in constant use.
+defaults:
+  value: record
+  change: write
+  staleSeconds: 10
+  copies: 1000000
 opening: You answer from a cached {value}, and then there's a {change}. After {staleSeconds} seconds, nothing may use the old copy anymore. How do you make sure of that?
 hint: Either a copy ends by itself, or something tells its holder. What if that message is lost?
 

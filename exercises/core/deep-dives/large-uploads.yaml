@@ -8,6 +8,10 @@ blanks:
   uploads: Uploads that start each second.
   averageMb: What an average upload sends, in MB.
 defaults:
+  file: file
+  sizeMb: 2000
+  uploads: 100
+  averageMb: 40
   linkMbit: 10
   partMb: 8
 vary:

@@ -5,6 +5,9 @@ blanks:
   rttMs: The round trip between two distant regions.
   writes: Writes a second in the busiest region.
 defaults:
+  record: record
+  rttMs: 150
+  writes: 2000
   lagSeconds: 3
 vary:
   lagSeconds: [2, 5, 8]

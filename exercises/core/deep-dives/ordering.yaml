@@ -5,6 +5,9 @@ blanks:
   scope: Within what, such as "conversation".
   reader: Who must see that order, such as "device".
 defaults:
+  event: update
+  scope: record
+  reader: client
   stepMs: 4
   skewMs: 200
   partitions: 64

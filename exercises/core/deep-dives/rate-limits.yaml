@@ -5,6 +5,9 @@ blanks:
   limit: Requests that each may make in one period.
   servers: How many servers enforce it.
 defaults:
+  client: customer
+  limit: 1000
+  servers: 20
   period: second
   floodRate: 5000
   requests: requests

@@ -16,9 +16,9 @@ const MAX_NAME_LENGTH = 60;
 const P99 = { min: 0.05, max: 10 };
 
 /** The question with the points that every design needs. */
-export function anyQuestion({ prompt }: PosedQuestion): WrittenQuestion {
+export function anyQuestion({ prompt, load, p99 }: PosedQuestion): WrittenQuestion {
   // A pasted prompt is plain text, whose punctuation must not become Markdown.
-  const lines = prompt.trim().split(/\s*\n\s*/u);
+  const lines = [...prompt.trim().split(/\s*\n\s*/u), `Peak load in req/s: ${load}. Latency goal (p99): ${p99}.`];
   const escaped = lines.map((line) => line.replaceAll(/[\\`*_[\]<>~#&|]/gu, String.raw`\$&`));
   return { ...ownSystem(''), prompt: escaped.join('\n\n'), turns: [] };
 }
@@ -53,5 +53,5 @@ export function sharedDives(pack: Pick<Pack, 'deepDives'>): Dive[] {
       return names.length > 0 && names.every((name) => name in defaults);
     })
     .map(({ diveId }) => ({ dive: diveId, with: {}, about: [], flow: false, estimates: {}, unfit: {} }));
-  return divesOf(pack, { ...ownSystem(''), deepDives });
+  return divesOf(pack, { ...ownSystem(''), deepDives }).toSorted((one, other) => one.title.localeCompare(other.title));
 }

@@ -8,7 +8,6 @@ import type { Interview } from '../interview.ts';
 import { opinionInWords } from '../model-review.ts';
 import { modelAnswerTo } from '../stages/feedback.ts';
 import { nextPractice } from './next-practice.ts';
-import { isChecked } from './standings.ts';
 
 /** Undefined for a technical round, and for an interview that ended with the verdict of an earlier version. */
 export function reportOn(interview: Interview): Report | undefined {
@@ -55,7 +54,7 @@ function viewOfChallenge(record: ChallengeRecord): ReportedChallenge {
     standing,
     fact,
     ...(isNews && { mistake }),
-    hasRun: flow !== undefined || (run !== undefined && record.kind !== 'boxes' && isChecked(record)),
+    hasRun: (run ?? flow) !== undefined,
     ...(dive && { dive: dive.dive }),
   };
 }
