@@ -63,8 +63,8 @@ export function AnyQuestion({ panel, posing, drafts }: AnyQuestionProps) {
         )}
       </div>
       <p class="muted">
-        Incidents strike a database, an outside service and a queue's consumer, if your drawing has them. We can't
-        check whether the design answers the question.
+        Incidents strike a database, an outside service and a queue's consumer, if your drawing has them. We can't check
+        whether the design answers the question.
       </p>
       {subjects.length > 0 && <Subjects subjects={subjects} chosen={dives} />}
       <div>

@@ -10,6 +10,7 @@ import { Drafts } from '../questions/drafts.ts';
 import { useMoves, type Moves } from '../questions/moves.ts';
 import { Navigation } from '../questions/navigation.tsx';
 import { Question } from '../questions/question.tsx';
+import { AnyQuestion } from './any-question.tsx';
 import { Challenge } from './challenge/challenge.tsx';
 import { Conversation, PinnedQuestion, Transcript } from './conversation.tsx';
 import { Review } from './review/review.tsx';
@@ -22,7 +23,8 @@ import { TimeLeft } from './time-left.tsx';
 const SAME_LAYOUT = { layoutRoom: { width: 600, height: 440 }, loads: [] };
 
 export function Interview({ panel }: { readonly panel: Panel<InterviewContract> }) {
-  const { title, questions, interview, conversation, stages, challenge, report, endsAt, current } = panel.state.value;
+  const { title, questions, interview, conversation, stages, challenge, posing, report, endsAt, current } =
+    panel.state.value;
   const [drafts] = useState(() => new Drafts(panel));
   const moves = useMoves(answeringPart(panel), challenge !== undefined || Boolean(stages?.stage));
   const typed = (name: string) => drafts.textOf(`${questions[current]!.id}/${name}`);
@@ -30,6 +32,8 @@ export function Interview({ panel }: { readonly panel: Panel<InterviewContract> 
     <CurrentChallenge panel={panel} view={challenge} drafts={drafts} />
   ) : conversation ? (
     <Conversation panel={panel} conversation={conversation} text={typed('said')} sketch={typed('sketch')} />
+  ) : posing ? (
+    <AnyQuestion panel={panel} posing={posing} drafts={drafts} />
   ) : stages === null ? (
     <FormatChoice panel={panel} />
   ) : (

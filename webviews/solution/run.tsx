@@ -17,9 +17,11 @@ export function Run({ title, outcome, drawing, changed, playback: { chain, secon
   return (
     <figure class="solution-figure" data-fails={outcome && true}>
       <figcaption>{title}</figcaption>
-      {outcome && <p class="solution-outcome">
-        <span aria-hidden="true">✗</span> <strong>{outcome}</strong>
-      </p>}
+      {outcome && (
+        <p class="solution-outcome">
+          <span aria-hidden="true">✗</span> <strong>{outcome}</strong>
+        </p>
+      )}
       <Still drawing={drawing} label={label} showsLoads boxLook={boxLook} arrowLook={() => 'plain'} />
       <div class="solution-time">
         <input

@@ -1,8 +1,7 @@
 /** Turns the runs of a candidate's own system into the interviewer's hard questions. */
-import * as v from 'valibot';
 import { KINDS } from '../../engine/designs/kinds.ts';
 import { MILLISECOND } from '../../engine/sim/time.ts';
-import { PosedQuestion } from '../../shared/contract/any-question.ts';
+import { BLANK_QUESTION, type PosedQuestion } from '../../shared/contract/any-question.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { NOTHING_CONFIRMED, standingOf, type Finding } from '../../shared/contract/judgment.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
@@ -97,12 +96,13 @@ export function conditionsOf(project: Project): Conditions {
 export function questionAbout(project: Project): PosedQuestion {
   const { load, goals } = conditionsOf(project);
   const latency = goals.map((goal) => parseGoal(goal, [])).find((goal) => goal?.kind === 'latency');
-  return v.parse(PosedQuestion, {
+  return {
+    ...BLANK_QUESTION,
     prompt: `${nameOf(project)}\n${textOf(project, PROJECT_STORY.id)}`.trim(),
     load: formatNumber(load),
     p99: latency?.percentile === 99 ? `${latency.below / MILLISECOND} ms` : '',
     design: textOf(project, 'drawing'),
-  });
+  };
 }
 
 /** Undefined if the pool was stopped. @throws UserError like `conditionsOf` */

@@ -87,9 +87,10 @@ export class Interview {
     return this.hasBegun && this.state.steps.length === 1;
   }
 
-  /** Whether the candidate can still choose a format. Only a scenario of a pack has stages. */
+  /** Whether the candidate can still choose a format. */
   get canHaveStages(): boolean {
-    const isScenario = this.set.own === undefined && this.scenario.question.kind === 'design';
+    const { own, posed } = this.set;
+    const isScenario = (own === undefined || posed !== undefined) && this.scenario.question.kind === 'design';
     return isScenario && ['invitation', 'choosing'].includes(this.phase.kind);
   }
 

@@ -1,6 +1,6 @@
 /**
- * The question of an interview that an earlier version stored about a system that no pack knows. Its points are those
- * that every design needs.
+ * The question about a system that no pack knows, with the points that every design needs. Only interviews that an
+ * earlier version stored use its prompt and its turns.
  */
 import type { WrittenQuestion } from './material.ts';
 

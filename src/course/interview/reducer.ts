@@ -57,7 +57,7 @@ function settle(interview: Interview): Interview {
   switch (phase.kind) {
     case 'invitation': {
       const canTalk = context.hasModel && answers.asked.every(({ question }) => question.kind === 'design');
-      return canTalk ? interview : settle(interview.with({ steps: [{ kind: 'choosing' }] }));
+      return canTalk && !context.set.posed ? interview : settle(interview.with({ steps: [{ kind: 'choosing' }] }));
     }
     case 'choosing':
       return interview.canHaveStages ? interview : interview.with({ steps: WRITTEN_STEPS });

@@ -27,11 +27,12 @@ export function writtenIn(interview: Interview): Answered[] {
   return interview.answers.written(spoken).map((step, place) => {
     const design = place === 0 ? interview.design : entries.find(({ id }) => id === step.id)?.design;
     const hasDives = inDives !== '' && (place === 0 || step.transcript !== undefined);
-    const isChecked = place === 0 && (interview.challenges.length > 0 || interview.challenges.length > 0);
+    const isChecked = place === 0 && interview.challenges.length > 0;
     return {
       ...step,
       ...(hasDives && { answer: `${step.answer}\n\n${inDives}` }),
-      ...(design && { design, ...(isChecked && { happened: findingsIn(interview) }) }),
+      ...(design && { design }),
+      ...(isChecked && { happened: findingsIn(interview) }),
     };
   });
 }

@@ -1,5 +1,6 @@
 /** The state of an interview, which is stored, and its context, which isn't. */
 import * as v from 'valibot';
+import type { PosedQuestion } from '../../shared/contract/any-question.ts';
 import { Decision, Level } from '../../shared/contract/questions.ts';
 import type { Dive } from '../pack/deep-dives/dive.ts';
 import type { TopicQuestion } from '../practice/topic-question.ts';
@@ -43,6 +44,8 @@ export interface InterviewSet {
   readonly endsAt: number | null;
   /** A system of the learner's own, which counts toward no topic. */
   readonly own?: string;
+  /** What they have stated about it. Earlier versions asked for nothing but its name. */
+  readonly posed?: PosedQuestion;
   readonly dives: readonly Dive[];
   /** The questions of the scenario's pack that a review can recommend. */
   readonly drills: readonly TopicQuestion[];

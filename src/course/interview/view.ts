@@ -56,10 +56,12 @@ export function viewOfInterview(
       ...(conversation && { prompt: '' }),
       id,
       topic: set.own === undefined ? topic.title : '',
-      ...(entry && brief && { design: hasFixes ? design : entry.design, brief }),
+      ...(entry && { design: hasFixes ? design : entry.design }),
+      ...(brief && !set.posed && { brief }),
       estimates: estimatesOf(question).map(({ ask, unit }) => ({ ask, unit })),
     };
   });
+  const subjects = set.dives.map(({ id, title }) => ({ id, title }));
   return {
     topicId: shown.topic.topicId,
     title: set.title,
@@ -78,6 +80,7 @@ export function viewOfInterview(
     feedback: told[current] ?? null,
     ...(conversation && { conversation }),
     ...(interview.canHaveStages && { stages: null }),
+    ...(interview.canHaveStages && set.posed && { posing: { ...set.posed, subjects } }),
     ...(stages && { stages: viewOfStages(stages, phase.kind === 'feedback' ? phase.stage : undefined) }),
     ...(challenge && { challenge: { ...challenge, isReading, problem: complaint ?? reader?.problem } }),
     ...(report && { report }),

@@ -12,4 +12,3 @@ export function readLoad(typed: string): number {
   if (load >= 1 && load <= most) return load;
   throw new UserError(`Write the peak load in requests a second, as a number from 1 to ${formatNumber(most)}.`);
 }
-

@@ -1,10 +1,9 @@
 /** Asks the user to choose a part of the course if a command was called without one. */
 import type * as vscode from 'vscode';
-import * as v from 'valibot';
-import { PosedQuestion } from '../../shared/contract/any-question.ts';
+import { BLANK_QUESTION } from '../../shared/contract/any-question.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { PastInterview } from '../../course/interview/past.ts';
-import { aliasesOf } from '../../course/pack/model.ts';
+import { aliasesOf, type Question } from '../../course/pack/model.ts';
 import { drillTitle, isDrill } from '../../course/pack/drills.ts';
 import { exerciseStep } from '../../course/progress/steps.ts';
 import { itemState, questionKey, type Progress } from '../../course/progress/progress.ts';
@@ -148,7 +147,7 @@ export class Choices {
               ]),
           ...designScenarios(all).map(({ topic: { packId, topicId }, question }) => ({
             label: scenarioName(question),
-            description: [question.difficulty, ...aliasesOf(question)].join(' · '),
+            description: describeScenario(question, scenarioName(question)),
             ref: { interview: 'design' as const, scenario: { packId, topicId, questionId: question.questionId } },
           })),
           // It comes last, so that a search selects it only if nothing else matches.
@@ -164,7 +163,7 @@ export class Choices {
     if (picked?.ref === 'any') {
       const sought = picked.typed.trim();
       const prompt = anyQuestion.toLowerCase().includes(sought.toLowerCase()) ? '' : sought;
-      return { interview: 'design', posed: v.parse(PosedQuestion, { prompt }) };
+      return { interview: 'design', posed: { ...BLANK_QUESTION, prompt } };
     }
     const chosen = picked?.ref === 'past' ? await this.pastInterview(finished) : picked?.ref;
     if (typeof chosen === 'object' && 'command' in chosen) {
@@ -311,6 +310,14 @@ export class Choices {
       input.dispose();
     }
   }
+}
+
+/** Its id is often the name that people search for, such as "flash sale". */
+function describeScenario(question: Question, name: string): string {
+  const words = [question.difficulty, ...aliasesOf(question)];
+  const id = question.questionId.replaceAll('-', ' ');
+  const isShown = [name, ...words].some((each) => each.toLowerCase().replaceAll('-', ' ').includes(id));
+  return (isShown ? words : [...words, id]).join(' · ');
 }
 
 function topicChoice(found: FoundTopic, detail: string): Choice<TopicRef> {

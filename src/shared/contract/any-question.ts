@@ -4,7 +4,7 @@ import { Length } from './stages.ts';
 
 export const MAX_CHOSEN_DIVES = 3;
 
-const typed = v.optional(v.string(), '');
+const typed = v.string();
 
 export const PosedQuestion = v.object({
   prompt: typed,
@@ -13,12 +13,14 @@ export const PosedQuestion = v.object({
   /** The latency goal, as typed. */
   p99: typed,
   /** The ids of the deep dives to take. */
-  dives: v.optional(v.array(v.string()), []),
-  minutes: v.optional(Length, 45),
+  dives: v.array(v.string()),
+  minutes: Length,
   /** The drawing of a system that they built. With one, the interview begins at the challenges. */
   design: typed,
 });
 export type PosedQuestion = v.InferOutput<typeof PosedQuestion>;
+
+export const BLANK_QUESTION: PosedQuestion = { prompt: '', load: '', p99: '', dives: [], minutes: 45, design: '' };
 
 /** The form in which it is posed. */
 export const PosingState = v.object({

@@ -1,5 +1,6 @@
 /** The state and the methods of the interview panel, which shows its solutions at the end. */
 import * as v from 'valibot';
+import { PosedQuestion, PosingState } from './any-question.ts';
 import { ChallengeMove, ChallengeView } from './challenge-step.ts';
 import { DiveOutcome } from './dives.ts';
 import { Playback } from './live.ts';
@@ -23,6 +24,8 @@ export const InterviewState = v.object({
   stages: v.exactOptional(v.nullable(StagesState)),
   /** The open challenge, which hides the questions. */
   challenge: v.exactOptional(ChallengeView),
+  /** Comes first if the candidate brings a question of their own. */
+  posing: v.exactOptional(PosingState),
   /** Once a design interview is over. */
   report: v.exactOptional(Report),
   /** In the review. */
@@ -35,6 +38,8 @@ export const interviewContract = {
   methods: {
     ...answeringMethods(InterviewState),
     begin: { params: Format, result: InterviewState },
+    /** Begins with the candidate's own question. */
+    pose: { params: PosedQuestion, result: InterviewState },
     /** Asks a clarifying question. */
     ask: {
       params: v.object({ question: v.pipe(v.string(), v.maxLength(MAX_CHARACTERS_OF_A_QUESTION)) }),

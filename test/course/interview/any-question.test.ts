@@ -1,14 +1,18 @@
 import assert from 'node:assert/strict';
-import * as v from 'valibot';
 import { questionAbout } from '../../../src/course/experience/weak-spots.ts';
 import { anyQuestion, nameOfQuestion, readGoals, sharedDives } from '../../../src/course/interview/any-question.ts';
 import { renderSnippet } from '../../../src/course/pack/markdown.ts';
-import { PosedQuestion } from '../../../src/shared/contract/any-question.ts';
+import { BLANK_QUESTION } from '../../../src/shared/contract/any-question.ts';
 import { corePack } from '../pack/loaded.ts';
 import { DESIGN } from './box-office.ts';
 
-const posed = (changes: object) =>
-  v.parse(PosedQuestion, { prompt: 'Design a kiosk.', load: '5k', p99: '300 ms', ...changes });
+const posed = (changes: object) => ({
+  ...BLANK_QUESTION,
+  prompt: 'Design a kiosk.',
+  load: '5k',
+  p99: '300 ms',
+  ...changes,
+});
 
 describe('a question that no pack has', () => {
   for (const p99 of ['300 ms', '300', '0.3s', 'p99 < 300ms'])

@@ -1,21 +1,27 @@
 /** The agenda of an interview, from its scenario and its format. */
+import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
+import { incidentsIn } from '../../../simulation/designs/challenges/incidents.ts';
 import { withoutReplaced } from '../../../simulation/designs/judge/verdict.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
+import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';
 import type { Interview } from '../interview.ts';
 import type { Stages } from '../stages/stages.ts';
 import { roomIn } from '../stages/timetable.ts';
 import type { Agenda, Planned } from './agenda.ts';
 import { withPartitioning } from './partitioning.ts';
-import { RACE } from './record.ts';
+import { challengeOfDive, RACE } from './record.ts';
 import { trialOfBoxes, trialOfRace, trialOfRun } from './trials.ts';
+
+/** A candidate's own question gets all of its challenges, and no others. */
+const ROOM_FOR_CHOSEN = { challenges: Infinity, dives: 0 };
 
 export function agendaOf(interview: Interview): Agenda {
   const { set, state, context, stages, isSpoken } = interview;
   return {
-    challenges: challengesOf(interview),
+    challenges: set.posed ? chosenChallenges(set.posed, interview) : challengesOf(interview),
     dives: set.dives,
-    room: roomIn(stages?.format),
+    room: set.posed ? ROOM_FOR_CHOSEN : roomIn(stages?.format),
     mistakes: set.mistakes,
     faced: set.faced,
     wanted: state.conversation?.probed,
@@ -38,6 +44,14 @@ function challengesOf({ scenario: { question }, entries, set }: Interview): Plan
   if (!entries[0]?.design) return [];
   const boxes = trialOfBoxes(conditions && withoutReplaced(withPartitioning(conditions, question.interview)));
   return flow ? [boxes, trialOfRace(RACE, flow)] : [boxes];
+}
+
+/** The incidents come from the drawing as it was handed in, so that no fix makes one disappear. */
+function chosenChallenges(posed: PosedQuestion, { entries, set }: Interview): Planned[] {
+  const design = entries[0]?.design;
+  const incidents = design ? incidentsIn(design, readGoals(posed)) : [];
+  const dives = set.dives.filter(({ id }) => posed.dives.includes(id));
+  return [...incidents.map(trialOfRun), ...dives.map(({ id, title }) => challengeOfDive(id, title))];
 }
 
 function estimatedIn(stages: Stages): Map<string, number> {

@@ -11,7 +11,14 @@ import {
   spotField,
   type ProjectQuestion,
 } from '../../../course/experience/project.ts';
-import { conditionsOf, inputOf, probe, questionAbout, targetsOf, withProbed } from '../../../course/experience/weak-spots.ts';
+import {
+  conditionsOf,
+  inputOf,
+  probe,
+  questionAbout,
+  targetsOf,
+  withProbed,
+} from '../../../course/experience/weak-spots.ts';
 import { PROJECTS, textOf, type Project } from '../../../course/experience/work.ts';
 import type { Edit } from '../../../shared/contract/design.ts';
 import type { ProjectContract, ProjectState } from '../../../shared/contract/experience.ts';

@@ -140,7 +140,12 @@ function quizOf(topic: DistributedSystemsTopic, { part }: QuestionsRef): readonl
   return questions.every(isDrill) ? questions : questions.filter((question) => !isDrill(question));
 }
 
-async function ownSet({ l10n }: VsCode, catalog: Catalog, own: PosedQuestion | string, since: number): Promise<QuestionSet> {
+async function ownSet(
+  { l10n }: VsCode,
+  catalog: Catalog,
+  own: PosedQuestion | string,
+  since: number,
+): Promise<QuestionSet> {
   const [{ anyQuestion, nameOfQuestion }, { ownSystem }, { INTERVIEW_MINUTES }] = await Promise.all([
     import('../../../course/interview/any-question.ts'),
     import('../../../course/interview/own-system.ts'),

@@ -83,8 +83,8 @@ describe('the review of a design interview', () => {
     assert.match(read(['held'], 'flattery').report.opinion, /left out/));
 
   for (const [standings, estimate, next] of [
-    [['fixed with a hint', 'unsolved'], '9000', 'Subject 1.'],
-    [['fixed when asked'], '9000', 'Subject 0.'],
+    [['fixed with a hint', 'unsolved'], '9000', 'Subject 1. Try this again in a few days.'],
+    [['fixed when asked'], '9000', 'Subject 0. Try this again in a few days.'],
     [['not checked'], '9000', 'Estimation.'],
     [['not checked'], '40', "Subject 0, which we didn't check."],
     [['held'], '40', "A scenario that you haven't seen."],

@@ -6,7 +6,6 @@ import { learnerWith, signal } from './kinds.ts';
 const DESIGN = 'flowchart LR\n  users --> api[API] --> db[(PostgreSQL)]\n  api --> pay[Stripe]';
 const BLANK = { prompt: '', load: '', p99: '', dives: [], minutes: 45, design: '' };
 const POSED = { ...BLANK, prompt: 'Design a kiosk. It sells tea.', load: '200', p99: '500 ms' };
-const { signal } = new AbortController();
 
 describe('an interview about any question', () => {
   const subject = { interview: 'design', posed: BLANK };

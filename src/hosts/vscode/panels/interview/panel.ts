@@ -1,8 +1,10 @@
 /** A mock interview in its panel: what the page can ask for, and the next interview after it. */
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
+import type { PosedQuestion } from '../../../../shared/contract/any-question.ts';
 import type { InterviewContract, InterviewState } from '../../../../shared/contract/interview.ts';
 import { EditedField } from '../../../../shared/contract/questions.ts';
+import { readGoals, sharedDives } from '../../../../course/interview/any-question.ts';
 import type { InterviewEvent } from '../../../../course/interview/events.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
 import { chatPrompt } from '../../../../course/interview/material.ts';
@@ -52,8 +54,8 @@ async function openSession(
   const learner = { current: progress.current, missed: progress.missed, past: pastInterviews(written.all) };
   const set = await questionSet(vscode, catalog, learner, subject, progress.clock(), stored?.set);
   const scenario = set.questions[0]!;
-  const pack = catalog.topic(scenario.topic)?.pack;
-  const dives = pack ? divesOf(pack, scenario.question) : [];
+  const pack = catalog.topic(scenario.topic)?.pack ?? {};
+  const dives = set.posed ? sharedDives(pack) : divesOf(pack, scenario.question);
   const drills = catalog.topics
     .filter(({ topic }) => topic.packId === scenario.topic.packId)
     .flatMap(({ topic }) => topic.questions.map((question) => ({ topic, question })));
@@ -71,6 +73,7 @@ class InterviewContent implements PanelContent<InterviewContract> {
   readonly onDidChange: vscode.Event<void>;
   readonly methods: PanelContent<InterviewContract>['methods'] = {
     begin: (format) => this.send({ kind: 'begin', format }),
+    pose: (posed) => this.after(this.pose(posed)),
     ask: ({ question }) => this.send({ kind: 'ask', question }),
     endStage: (work) => this.handIn({ kind: 'endStage', work }),
     goOn: () => this.send({ kind: 'goOn' }),
@@ -220,12 +223,27 @@ class InterviewContent implements PanelContent<InterviewContract> {
     return this.state();
   }
 
+  /** A system that is already drawn needs no stages. */
+  private async pose(posed: PosedQuestion): Promise<void> {
+    if (this.interview.hasBegun) return;
+    // Refuses a mistake now, and not after the design.
+    readGoals(posed);
+    await this.begin({ interview: 'design', posed });
+    const { prompt, design, minutes } = posed;
+    await this.session.dispatch(
+      design === ''
+        ? { kind: 'begin', format: { mode: 'mock', minutes } }
+        : { kind: 'answer', answer: { kind: 'text', text: prompt, numbers: [], design } },
+    );
+  }
+
   private async again(): Promise<void> {
-    const { own, questions } = this.session.saved.set;
+    const { own, posed, questions } = this.session.saved.set;
     const { interview, past } = this.subject;
     const same = {
       interview,
       ...(own === undefined ? interview === 'design' && { scenario: questions[0]! } : { own }),
+      ...(posed && { posed }),
     };
     if (past !== undefined) await this.services.openInterview(same);
     else if (this.isFinished()) await this.begin(same);

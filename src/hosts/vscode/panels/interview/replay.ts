@@ -21,7 +21,8 @@ export async function replayChallenge(
   const trials = agendaOf(interview).challenges.filter((each) => each.kind !== 'dive');
   const trial = trials.find((each) => each.id === id);
   const result = trial && (await withPool(runService, signal, async (open) => trial.play(input, await open())));
-  if (!trial || !result?.playback) throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
+  if (!trial || !result?.playback)
+    throw new UserError(l10n.t("This run can't be repeated, because its scenario has changed."));
   const { situation, givens } = trial.setUp(input);
   const playback = { ...result.playback, note: [...givens, ...result.notes].join(' ') };
   return { kind: 'run', title: situation, drawing: viewOfDrawing(input.text), changed: [], playback };

@@ -79,13 +79,13 @@ export class Session implements Disposable {
   }
 
   get saved(): State & { set: SavedSet; tryouts: SavedTryouts } {
-    const { since, own } = this.set;
+    const { since, own, posed } = this.set;
     const questions = this.set.questions.map(({ topic: { packId, topicId }, question: { questionId } }) => ({
       packId,
       topicId,
       questionId,
     }));
-    const set = { since: since ?? 0, ...(own !== undefined && { own }), questions };
+    const set = { since: since ?? 0, ...(own !== undefined && { own }), ...(posed && { posed }), questions };
     return { ...this.interview.saved, set, tryouts: this.tryouts.saved };
   }
 
