@@ -82,7 +82,7 @@ mistakes:
     why: Even 10,000 products take 200 ms of CPU time. Spreading the requests over more servers doesn't make any one of them faster, so this misses the latency goal.
     design:
       changes: |
-        - api --> ranker[Ranking service x45]
+        - api -- timeout 50 ms --> ranker[Ranking service x45]
         + api --> ranker[Ranking service x800]
         - %% Scoring 500 candidates takes 10 ms.
         - %% ranker: 12 ms, CPU time 10 ms

@@ -90,7 +90,7 @@ mistakes:
     why: The table is locked until 1.9 billion rows are rewritten. And the next morning, 39 other services still parse 32 bits.
     design:
       changes: |
-        - timer[Timer] --> filler[Backfill worker x2] --> orders
+        - timer[Timer] --> filler["Backfill worker x2<br/>paced at 5,000 rows/s"] --> orders
         + timer[Timer] --> filler[ALTER TABLE] --> orders
         - %% 50 batches of 100 rows are 5,000 rows a second.
         - %% filler -> orders: fan-out 100

@@ -102,7 +102,7 @@ mistakes:
     why: A crash between the two writes raises no error. The two sides silently diverge, and nothing compares them.
     design:
       changes: |
-        - old --> changes[[Stream of changes]] --> applier[CDC and backfill worker x4] --> fresh[("New cluster<br/>with an index by seller")]
+        - old --> changes[[Stream of changes]] --> applier[CDC and backfill worker x4] --> fresh[("New cluster<br/>by buyer, with an index by seller")]
         + orders -.-> applier[Second write x4] --> fresh[(New cluster)]
         - %% changes: log
         + %% applier: service

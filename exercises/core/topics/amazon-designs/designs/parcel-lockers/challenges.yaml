@@ -1,0 +1,39 @@
+challenges:
+  - { id: offline, kind: dive, defining: true, title: A pickup at a site without a connection, subject: Replication, dive: offline-pickup }
+
+  - id: last-slot
+    kind: race
+    title: Two customers want the last slot
+    subject: Races
+    hint: Which single statement decides who gets the slot? And what happens when the winner's app sends its request again?
+    cost: Reservations for one site, size and day take turns on one row. You also store an ID for each, and wait for a standby before you confirm.
+
+  - id: texts-down
+    kind: incident
+    title: Text messages stop during the morning deliveries
+    subject: Durable messaging
+    dive: duplicates
+    situation: Sites report {parcels} drop-offs a second when the provider that delivers your pickup codes goes down for {outage} s. You have to keep accepting the reports, and every customer still needs their code within a minute.
+    numbers: { parcels: [150, 250], outage: [20, 30] }
+    seconds: 90
+    boxes:
+      - { id: provider, ask: Which box is the provider that delivers the code?, by: [outside service], words: [sms, twilio, text, push, email], takes: { seconds: 0.2 } }
+    traffic:
+      - { name: report a drop-off, does: writes, rate: parcels, reaches: [provider], words: [locker, kiosk, event, courier], goals: { errors: 0.01, done: 60, kept: true } }
+    incident: { box: provider, fault: down, seconds: outage }
+    because:
+      fallback: No default can stand in for the message. For a second provider, choose "Something else".
+    hint: After you've answered the site, what remembers that this customer hasn't been told yet?
+    cost: A retry can send the same code twice. An outage no longer shows up as errors, so you have to alert on the age of the oldest unsent message.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            sites[Locker clients] --> api[Event service] -- timeout 2 s, circuit breaker --> sms[Twilio]
+      alternative:
+        drawing: |
+          flowchart LR
+            sites[Locker clients] --> api[Event service] --> db[(MySQL with outbox)]
+            sender[Notification worker] --> db & sms[Twilio]
+
+  - { id: reconnect, kind: dive, title: A site comes back after hours, subject: Idempotency, dive: duplicates }

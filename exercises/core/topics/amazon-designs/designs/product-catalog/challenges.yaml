@@ -1,0 +1,77 @@
+challenges:
+  - id: deal
+    kind: load
+    defining: true
+    title: The deal of the day is on TV
+    subject: Hot keys
+    dive: catalog-reads
+    situation: You planned for 9,000 views a second of one deal. After a TV spot, it gets {views}, at 5 kB each. A new price still has to show within a minute.
+    numbers: { views: [90000, 120000, 150000] }
+    seconds: 30
+    boxes:
+      - id: product
+        ask: Which box do your servers ask first for a product?
+        by: [cache, database]
+        words: [product cache, elasticache, redis, memcached, cache, product]
+        takes: { unit: reads, keyRate: 3000 }
+        inMemory: { unit: reads, keyRate: 50000 }
+        allows: { split: 100 }
+    traffic:
+      - { name: view the deal, does: reads, rate: views, hot: 1, hitRate: 0.99, cachedBy: [cdn, local copy], reaches: [product], words: [shopper, catalog], goals: { errors: 0.01, p99: 0.1 } }
+    because:
+      servers: One product lives on one shard. If you mean read replicas, copy the hot key.
+      fallback: A page without the product sells nothing. To show an older copy, you have to keep one.
+    hint: Every shopper gets the same 5 kB, and it may be a few seconds old. How often does it have to be fetched?
+    cost: Each layer of copies uses up part of the minute that a new price may take. Two shoppers can see different prices, so checkout has to read the source of truth.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Shoppers] --> api[Catalog service x100] --> cache[(Redis x30)] & db[(MongoDB)]
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Shoppers] --> cdn[CDN] --> api[Catalog service] --> db[(PostgreSQL)]
+
+  - id: feed
+    kind: load
+    title: A seller uploads 10 million updates
+    subject: Overload
+    dive: index-freshness
+    situation: One seller's feed arrives at {rows} rows a second, and has to be applied within four hours. Meanwhile, the other sellers make {edits} edits a second, which it must not delay.
+    numbers: { rows: [10000, 15000, 20000], edits: [2000, 2500, 1500], capacity: [4000, 5000, 3000] }
+    boxes:
+      - id: store
+        ask: Which box is the source of truth for prices?
+        by: [database]
+        words: [offer, price, product, catalog]
+        takes: { unit: updates, servers: 1, rate: capacity }
+      - { id: intake, ask: Which box is the first to read the rows of a feed?, by: [server], words: [feed, import*, bulk, ingest*, api] }
+    traffic:
+      - { name: edit, does: writes, rate: edits, reaches: [store], words: [listing, live, seller service, seller api], goals: { errors: 0.01, done: 5 } }
+      - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { rate: 700 } }
+    because:
+      servers: That is all the write capacity that you pay for, and a faster feed would use up any more.
+      batch: Each row changes a different offer, so a batch only saves round trips.
+    hint: Where does an edit wait behind the feed's rows, and how fast does the feed really have to go?
+    cost: A feed takes hours, so shoppers see a mix of old and new prices. One of its rows can also arrive after a newer edit, and must not overwrite it.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Clients] --> api[API] --> queue[[Kafka]] --> worker[Worker] --> db[(MongoDB)]
+        answers: { rate-limit queue: "2,800" }
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Clients] --> api[API] --> live[[Live queue]] & bulk[[Bulk queue]] --> worker[Worker] --> db[(MongoDB)]
+        answers: { rate-limit bulk: "1,000" }
+
+  - id: two-prices
+    kind: race
+    title: A price changes twice in a second
+    subject: Ordering
+    hint: What tells search about a change if the server dies right after the commit? And what if the older change arrives last?
+    cost: Search lags behind the database, every change carries a version, and a removed product needs a tombstone so that a late update can't bring it back.
+
+  - { id: fresh-pages, kind: dive, title: Fast pages with changing prices, subject: Caching, dive: catalog-reads }

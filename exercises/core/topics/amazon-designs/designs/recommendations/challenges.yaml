@@ -1,0 +1,37 @@
+challenges:
+  - { id: twenty, kind: dive, defining: true, title: 20 of 50 million products in 150 ms, subject: Capacity, dive: candidate-ranking }
+
+  - id: slow-ranking
+    kind: incident
+    title: Personalization stalls at the peak
+    subject: Slow dependencies
+    dive: backpressure
+    situation: After a bad release, getting a shopper's ranked products takes {slow} s. Pages still ask {pages} times a second, and each needs something useful within 150 ms.
+    numbers: { pages: [10000, 8000, 12000], slow: [2, 1, 5] }
+    seconds: 30
+    boxes:
+      - id: ranker
+        ask: Which box do you call for a shopper's scores or ranked list?
+        by: [server, outside service, database, cache]
+        words: [rank*, scoring, inference, sagemaker, model serv*, precomputed]
+        takes: { seconds: 0.012 }
+        allows: { fallback: true }
+    traffic:
+      - { name: recommend, does: reads, rate: pages, reaches: [ranker], goals: { errors: 0.01, p99: 0.15 } }
+    incident: { box: ranker, fault: slow, seconds: slow }
+    because:
+      servers: Every server has the same release, and is just as slow.
+      local-copy: Each shopper's list is different. Showing a shared or older list instead is a fallback.
+    hint: How long can you wait before you give up, and what does the page show then?
+    cost: Popular products sell less than personal ones, and a tight timeout also drops some healthy answers. Pages show no errors, so you have to alert on the fallback rate.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Shoppers] --> api[API] -- timeout 500 ms, fallback --> ranker[Ranking service]
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Shoppers] --> api[API] -- timeout 100 ms, circuit breaker, fallback --> lists[(Redis precomputed lists)]
+
+  - { id: just-viewed, kind: dive, title: A shopper has just looked at a tent, subject: Derived data, dive: index-freshness }

@@ -1,0 +1,40 @@
+challenges:
+  - { id: rollout, kind: dive, defining: true, title: The first number that doesn't fit, subject: Migrations, dive: compatibility }
+
+  - id: backfill
+    kind: load
+    title: Converting 1.9 billion rows while the store is open
+    subject: Migrations
+    dive: live-migration
+    situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and mustn't notice. The schedule gives this table a little over a week.
+    numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [6200, 6500, 6800] }
+    seconds: 20
+    boxes:
+      - id: orders
+        ask: Which box holds the orders today?
+        by: [database]
+        words: [old, primary, order]
+        takes: { unit: rows, servers: 1, rate: capacity }
+      - { id: job, ask: Which box converts the existing rows?, by: [server], words: [backfill, migrat*, job, worker] }
+    traffic:
+      - { name: use the store, does: writes, rate: live, reaches: [orders], words: [customer, shop, checkout], goals: { errors: 0.01, done: 2 } }
+      - { name: convert a row, does: writes, rate: rows, mayWait: true, from: job, reaches: [orders], words: [backfill], goals: { rate: 3000 } }
+    because:
+      servers: Every write goes to the one primary, and sharding it would be a second migration.
+      batch: The limit already assumes batches. Each row still has to be rewritten, logged and replicated.
+    hint: How much of the database is left after the customers' share, and what keeps the job within that?
+    cost: The backfill takes days, and new writes have to fill both columns for all that time. A fixed rate wastes the quiet hours, so real jobs adjust it to the replication lag.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Customers] --> shop[Shop service] --> db[(PostgreSQL)]
+            job[Backfill worker x16] -- batches of 1000 --> db
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Customers] --> shop[Shop service] --> db[(MySQL)]
+            job[Migration job] --> ranges[[SQS]] --> worker[Worker] --> db
+        answers: { rate-limit ranges: "4,000" }
+
+  - { id: switch, kind: dive, title: Changing the primary key without downtime, subject: Migrations, dive: live-migration }
