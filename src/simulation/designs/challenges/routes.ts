@@ -67,7 +67,9 @@ function propose(
   const operations = all.map(({ name, does, words }) => ({ name, does, words, share: 1 }));
   const finderIn = (drawing: DesignModel, from: Component | undefined): PathFinder =>
     new PathFinder(drawing, operations[all.indexOf(traffic)]!, operations, from);
-  const fromStart = finderIn(model, start);
+  // A sweeper or a reconciler may be nearer to the box, but the traffic comes from clients.
+  const fromClients = finderIn(withoutJobs(model, traffic), start);
+  const fromStart = goals.every((goal) => fromClients.costOf(goal) < Infinity) ? fromClients : finderIn(model, start);
   // "Fan-out worker" is on the way of a post, although the API has a shorter one to the same box.
   const named = [...model.components.values()].filter((box) =>
     box.role === 'cdn' ? isCacheFor(traffic, box) : passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
@@ -122,6 +124,18 @@ function passesOn({ role }: Component): boolean {
 /** Whether it stores a write and answers, before anybody takes the work from there. */
 function buffers({ role, words }: Component): boolean {
   return holdsData(role) || affirms(words.slice(0, 1), ['temporal', 'step functions', 'camunda', 'workflow engine']);
+}
+
+/** Without the arrows of boxes that act by themselves, unless they are named for the operation or there are no clients. */
+function withoutJobs(model: DesignModel, { words }: Traffic): DesignModel {
+  const { components, connections } = model;
+  const isClient = (id: string): boolean =>
+    components.get(id)!.role === 'client' || affirms(components.get(id)!.words.slice(0, 1), words);
+  if (!connections.some(({ from }) => isClient(from))) return model;
+  return {
+    ...model,
+    connections: connections.filter(({ from }) => isClient(from) || connections.some(({ to }) => to === from)),
+  };
 }
 
 /** People also draw the way that data flows, which is against the way of a read. */

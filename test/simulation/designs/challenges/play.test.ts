@@ -176,6 +176,17 @@ describe('urgent work beside a backlog', () => {
     assert.match(play(challenge, separate, paced('5')).fact, /only 5(\.\d)? were completed a second/);
   });
 
+  it('starts at the clients, although a job is nearer', () => {
+    const { paths } = setUp(
+      challenge,
+      `${shared.replace('u[Users] -->', 'u[Users] -->|bulk|')}\njob[Sweeper job] --> p`,
+    );
+    assert.deepEqual(
+      paths.map(({ path }) => path[0]),
+      ['u', 'u'],
+    );
+  });
+
   it('runs the path that was confirmed', () => {
     assertOutcome('broke', challenge, separate, { ...paced('20'), paths: { code: ['u', 'api', 'q', 'w', 'p'] } });
     assert.match(
