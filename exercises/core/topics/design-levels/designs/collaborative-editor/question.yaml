@@ -112,8 +112,8 @@ mistakes:
     why: The browser discards an operation once it's acknowledged. If the log write then fails, no durable copy exists.
     design:
       changes: |
-        - docs --> changes[(Change store)]
-        + docs -.-> changes[(Change store)]
+        - docs --> changes[("Change store<br/>log and snapshots")]
+        + docs -.-> changes[("Change store<br/>log and snapshots")]
       misses: no confirmed change lost
       when: a store crashes
   - answer: The browser resends an operation until it's acknowledged, without an ID.

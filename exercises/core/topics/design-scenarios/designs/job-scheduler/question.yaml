@@ -159,7 +159,7 @@ mistakes:
     why: When a server restarts, its timers are gone, and those jobs never run. In-memory timers are fine for jobs that are due soon, as long as the jobs are also in a database.
     design:
       changes: |
-        - api --> due[[Table of due runs]] --> worker[Worker]
+        - api --> due[["Table of due runs<br/>sharded by job ID"]] --> worker[Worker]
         + api -.-> worker[Worker with timers]
         - %% A row that a worker claims for 60 s behaves like a message in a queue.
         - %% due: queue, visibility timeout 60 s
@@ -171,8 +171,8 @@ mistakes:
     why: A deposed leader may not know that it was replaced, so both leaders can start the same job. One leader also can't start 830,000 jobs in ten seconds.
     design:
       changes: |
-        - api --> due[[Table of due runs]] --> worker[Worker]
-        + api --> due[[Table of due runs]] --> worker[Leader]
+        - api --> due[["Table of due runs<br/>sharded by job ID"]] --> worker[Worker]
+        + api --> due[["Table of due runs<br/>sharded by job ID"]] --> worker[Leader]
         - %% worker: 180 servers, 500 at a time
         + %% worker: worker, 2,000 at a time
       misses: done within 15 s

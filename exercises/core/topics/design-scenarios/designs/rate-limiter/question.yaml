@@ -116,7 +116,7 @@ mistakes:
     design:
       changes: |
         - api --> tokens[Local token bucket]
-        - api -. next batch .-> counters[(Counter store)]
+        - api -. batches of 10, fails open .-> counters[(Counter store)]
         + api --> counters[(Counter store)]
         - %% tokens: cache, 50 servers, hit rate 90%
         - %% counters: 8 partitions
@@ -127,7 +127,7 @@ mistakes:
     design:
       changes: |
         - api --> tokens[Local token bucket]
-        - api -. next batch .-> counters[(Counter store)]
+        - api -. batches of 10, fails open .-> counters[(Counter store)]
         + api --> counters[(Counter store)]
         - %% tokens: cache, 50 servers, hit rate 90%
         - %% request "call": api -> tokens, api -> counters

@@ -1,0 +1,96 @@
+challenges:
+  - id: same-order
+    kind: race
+    defining: true
+    title: Two people send at once
+    subject: Ordering
+    hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
+    cost: A conversation's writes are serialized, so at 10 ms per commit it takes 100 messages a second. You also store and index the client's ID for every message.
+
+  - { id: delivery, kind: dive, defining: true, title: The recipient is on another server, subject: Real-time delivery, dive: real-time }
+
+  - id: evening
+    kind: load
+    title: The evening peak
+    subject: Partitioning
+    dive: ordering
+    situation: People send {sends} messages a second, to four recipients on average. Devices that were offline ask for a conversation's missed messages {reads} times a second, and no cache has those. The history is spread over 64 shards.
+    numbers: { sends: [28000, 35000, 24000], reads: [14000, 18000, 20000] }
+    seconds: 30
+    boxes:
+      - id: history
+        ask: Which box keeps the messages?
+        by: [database]
+        words: [message, conversation, history, inbox]
+        takes: { unit: operations, servers: 64, rate: 5000, keyRate: 5000 }
+    choices:
+      - id: key
+        ask: What decides the shard of a message?
+        options:
+          - id: message
+            label: The message's ID, so that writes are spread evenly
+            words: [by message id]
+            numbers: { copies: 1, shards: 64, hottest: 0 }
+            means: A conversation's messages can be anywhere, so catching up queries all 64 shards.
+          - id: hour
+            label: The hour of sending, so that new messages are together
+            numbers: { copies: 1, shards: 1, hottest: 1 }
+            means: All {sends} writes a second go to the shard of the current hour.
+          - id: conversation
+            label: The conversation's ID, with one copy for all members
+            words: [by conversation, per conversation, by chat, by channel]
+            numbers: { copies: 1, shards: 1, hottest: 0.001 }
+            means: A send writes to one shard, and catching up is one range read.
+          - id: member
+            label: The member's ID, with one copy for each member
+            words: [by recipient]
+            numbers: { copies: 5, shards: 1, hottest: 0.001 }
+            means: A send writes five copies on average, and catching up is one range read.
+    traffic:
+      - { name: send, does: writes, rate: sends, hot: hottest, reaches: [history], work: { history: copies }, goals: { errors: 0.01, done: 1 } }
+      - { name: catch up, does: reads, rate: reads, reaches: [history], work: { history: shards }, words: [history, sync], goals: { errors: 0.01, p99: 1 } }
+    because:
+      servers: More shards help neither a query that visits all of them nor a key that lives on one.
+      split: With a random suffix, catching up has to query every part.
+      batch: A batch saves round trips, but each message is still a row.
+    hint: How many shards does one device have to ask, and how many take this second's writes?
+    cost: By conversation, a user's list of chats needs its own index, and a busy group stays on one shard. By member, a message to a group of 500 is written 500 times.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Phones] --> chat[Chat service] --> db[(Cassandra messages)]
+        answers: { key: hour }
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Fan-out worker] --> db[(DynamoDB inboxes)]
+            chat -- reads --> db
+        answers: { key: member }
+
+  - id: check-mark
+    kind: incident
+    title: A machine dies after the check mark
+    subject: Failover
+    dive: duplicates
+    situation: One shard takes {sends} messages a second when its primary dies for good. Replacing it takes {failover} s. A phone that has shown the check mark never sends that message again.
+    numbers: { sends: [440, 600], failover: [5, 10] }
+    seconds: 40
+    boxes:
+      - { id: record, ask: Which box has a message when its sender gets the check mark?, by: [database, cache, queue], words: [conversation, message, history] }
+    traffic:
+      - { name: send, does: writes, rate: sends, reaches: [record], goals: { errors: 0.01, kept: true } }
+    incident: { box: record, fault: failover, seconds: failover }
+    hint: How many machines have the message when the check mark appears?
+    cost: Every send waits for another zone, which also lowers the rate that one conversation can take. During the failover, phones show their messages as pending and retry.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Phones] --> chat[Chat service] --> db[(MySQL messages)]
+        answers: { replication: asynchronous }
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Phones] --> chat[Chat service] --> log[[Kafka]] --> worker[Worker] --> db[(Cassandra)]
+        answers: { record: log, replication: synchronous }

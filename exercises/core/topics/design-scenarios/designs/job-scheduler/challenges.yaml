@@ -1,0 +1,79 @@
+challenges:
+  - id: on-the-hour
+    kind: load
+    defining: true
+    title: The clock strikes nine
+    subject: Capacity
+    dive: scheduling
+    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. You can afford 300 workers, but only those that are already running count.
+    numbers: { runs: [830000, 750000, 800000] }
+    seconds: 30
+    boxes:
+      - id: due
+        ask: Which box do you search for runs that are due?
+        by: [database, queue, cache]
+        words: [due, run, execution, schedule, job]
+        takes: { unit: runs, keyRate: 10000 }
+        inMemory: { unit: runs, keyRate: 50000 }
+        allows: { split: 1000 }
+      - id: workers
+        ask: Which box calls the customers' URLs?
+        by: [server]
+        words: [worker, executor, runner]
+        takes: { unit: runs, rate: 500 }
+        allows: { servers: 300 }
+    choices:
+      - id: key
+        ask: What decides a run's partition in the box that you search?
+        options:
+          - id: minute
+            label: Its due minute, so that one range read finds all due runs
+            numbers: { hottest: 1 }
+            means: All {runs} runs have the same key.
+          - id: customer
+            label: Its customer, so that tenants don't delay each other
+            words: [by customer, by tenant]
+            numbers: { hottest: 0.33 }
+            means: A third of the runs have the same key.
+          - id: job
+            label: Its job ID or a random number, and all partitions are read
+            words: [by job]
+            numbers: { hottest: 0 }
+            means: The runs are spread evenly, so no key is hot.
+          - id: ahead
+            label: Its due minute, and it's loaded into a timer five minutes early
+            words: [prefetch]
+            numbers: { hottest: 0, early: { times: [runs], over: [300] } }
+            means: Loading ahead takes {early} runs a second from that key, so it isn't hot at 9:00.
+    traffic:
+      - { name: run, does: writes, rate: runs, seconds: 1, hot: hottest, from: due, reaches: [workers], goals: { errors: 0.01, done: 10 } }
+    because:
+      servers: One key lives on one shard, and the budget is 300 workers.
+      batch: The store's rate already assumes batched claims, and each run needs its own HTTP call.
+    hint: Divide the runs by ten seconds. How many partitions hand out that many, and how many calls are then in flight?
+    cost: You size the shards and workers for ten seconds of each hour, at about 70 times the average load. Jitter would be far cheaper, but it changes your promise to customers.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Customers] --> api[API] --> db[(Cassandra runs x64)]
+            worker[Worker x300] -- polls --> db
+        answers: { key: minute }
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Customers] --> api[API] --> db[(DynamoDB runs)]
+            poller[Dispatcher service] -- polls --> db
+            poller --> queue[[SQS]] --> worker[Executor service x250]
+        answers: { due: db, key: minute }
+        mechanisms: [{ mechanism: split, box: db, value: "20" }]
+
+  - id: paused-worker
+    kind: race
+    defining: true
+    title: A worker wakes up too late
+    subject: Leases
+    hint: A paused worker doesn't know that it has lost the run. What can its last update compare to find out?
+    cost: Fencing protects your record of the run, but the customer can still be called twice, and has to deduplicate by run ID. After a crash, the run waits until its lease expires.
+
+  - { id: unknown-outcome, kind: dive, title: The customer's endpoint doesn't answer, subject: Idempotency, dive: side-effects }

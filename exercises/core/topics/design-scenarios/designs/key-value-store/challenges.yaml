@@ -1,0 +1,59 @@
+challenges:
+  - { id: acknowledged, kind: dive, defining: true, title: A server dies right after a put, subject: Replication, dive: replication }
+
+  - id: peak
+    kind: load
+    title: Fresh reads at the peak
+    subject: Capacity
+    dive: replication
+    situation: Teams send {reads} gets and {writes} puts a second. Each key has three replicas, and a get has to see the last acknowledged put. You can afford 60 servers.
+    numbers: { reads: [400000, 450000, 380000], writes: [50000, 40000, 80000] }
+    seconds: 30
+    boxes:
+      - id: nodes
+        ask: Which box stands for the storage servers?
+        by: [database, server, cache]
+        words: [storage, store, replica, node, leader]
+        takes: { unit: operations, rate: 20000 }
+        allows: { servers: 60 }
+    choices:
+      - id: read
+        ask: Which replicas does a get go to?
+        options:
+          - id: all
+            label: All three, and the two fastest answers count
+            numbers: { asked: 3 }
+            means: A get costs three operations, because the slowest replica does the work too. So does a put.
+          - id: quorum
+            label: Two of the three, and the newer version wins
+            words: [quorum read]
+            numbers: { asked: 2 }
+            means: A get costs two operations, and a put three.
+          - id: leader
+            label: The leader alone, as long as it holds a lease
+            words: [leader lease]
+            numbers: { asked: 1 }
+            means: A get costs one operation, and a put three.
+    traffic:
+      - { name: get, does: reads, rate: reads, reaches: [nodes], work: { nodes: asked }, goals: { errors: 0.01, p99: 0.1 } }
+      - { name: put, does: writes, rate: writes, reaches: [nodes], work: { nodes: 3 }, goals: { errors: 0.01, done: 1 } }
+    because:
+      servers: That is the budget.
+      local-copy: A cached value can miss the last put.
+      batch: Each key in a batch still counts as an operation.
+    hint: Count operations on replicas, not requests from clients. Then leave some headroom.
+    cost: Quorum reads double the work of every get. A leader lease relies on bounded clock drift, and a partition pauses for a few seconds when its leader dies.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            users[Clients] --> router[Coordinator service] --> nodes[(Replica store, 30 shards)]
+        answers: { read: quorum }
+      alternative:
+        drawing: |
+          flowchart LR
+            users[Clients] --> router[Coordinator service] -- quorum reads --> nodes[(Replica store, 60 shards)]
+
+  - { id: growth, kind: dive, title: The cluster gets another server, subject: Partitioning, dive: key-placement }
+
+  - { id: popular-key, kind: dive, title: One team's key takes off, subject: Hot keys, dive: hot-reads }

@@ -1,0 +1,46 @@
+challenges:
+  - id: dashboards
+    kind: incident
+    defining: true
+    title: Everybody opens a dashboard
+    subject: Slow dependencies
+    dive: alert-path
+    situation: During an outage, hundreds of engineers open dashboards, and every call to the store behind them takes {slow} s. Charts may be late. But your {checks} rule evaluations a second each need fresh samples before the next round, ten seconds later.
+    numbers: { slow: [30, 20, 25], checks: [500, 1000, 800] }
+    seconds: 60
+    boxes:
+      - id: store
+        ask: Which box do dashboards read samples from?
+        by: [database, object store, cache]
+        words: [series, tsdb, mimir, prometheus, influxdb, metrics]
+        takes: { seconds: 0.1 }
+      - { id: rules, ask: Which box evaluates the alert rules?, by: [server], words: [rule, evaluator, flink, alert] }
+      - { id: samples, ask: Which box does it get its samples from?, by: [database, cache, queue, pub/sub], words: [alert, recent, stream] }
+    traffic:
+      - { name: evaluate a rule, does: reads, rate: checks, from: rules, reaches: [samples], goals: { errors: 0.01, p99: 10 } }
+      - { name: report, does: writes, rate: 1000, reaches: [store], words: [agent, ingestion, collector] }
+    incident: { box: store, fault: slow, seconds: slow }
+    because:
+      servers: New shards would first have to copy data from the overloaded ones.
+      fallback: A rule that assumes a value either misses the outage or pages everyone.
+      local-copy: A cached result doesn't have the samples that show the outage.
+    hint: An urgent rule only needs the last few minutes. Where else are those samples, or where could they be?
+    cost: You run a second query engine or a second store, and an alert can disagree with its chart. Rules that look back for days still depend on the main store.
+    proofs:
+      tempting:
+        drawing: |
+          flowchart LR
+            agents[Clients] --> api[Ingestion service] --> log[[Kafka]] --> writer[Worker] --> db[(Time series database)]
+            rules[Rule service] -- timeout 5 s, circuit breaker --> db
+        answers: { samples: db }
+      alternative:
+        drawing: |
+          flowchart LR
+            agents[Clients] --> api[Ingestion service] --> log[[Kafka]]
+            log --> writer[Storage worker] --> db[(Time series database)]
+            log --> window[Window worker] --> recent[(Redis with recent samples)]
+            rules[Rule service] --> recent
+
+  - { id: series, kind: dive, defining: true, title: Five million series and growing, subject: Storage, dive: time-series }
+
+  - { id: silent-evaluator, kind: dive, title: An evaluator goes silent, subject: Leases, dive: leases }
