@@ -113,6 +113,8 @@ export class Arrangement {
     }
     for (const { mechanism, box } of fitting) {
       if (this.uses.some((use) => use.mechanism === mechanism)) continue;
+      // Admission by priority needs no rate.
+      if (mechanism === 'rate-limit' && this.valueOf('priority', box) !== undefined) continue;
       const text = `Your drawing suggests “${MECHANISMS[mechanism].label}” for ${box.name}. With what number? Type "none" if it doesn’t apply.`;
       for (const use of this.asking.askAmount(mechanism, box, text)) this.use(use);
     }

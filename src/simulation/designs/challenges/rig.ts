@@ -66,14 +66,15 @@ export class Rig {
 
   private boxFor(box: Component): Box {
     const { arrangement } = this;
-    const { keyRate } = arrangement.capacityOf(box);
+    const { rate, keyRate } = arrangement.capacityOf(box);
     const kind = this.kindOf(box);
     return {
       id: box.id,
       label: box.name,
       kind,
       settings: { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) },
-      prioritizes: this.hasPriority && box.role !== 'outside service',
+      // Work beyond a rate waits in the caller's line, which it can reorder even for an outside service.
+      prioritizes: this.hasPriority && (box.role !== 'outside service' || rate !== undefined),
       ...(keyRate !== undefined && { keyLimit: { rate: keyRate, parts: arrangement.valueOf('split', box) ?? 1 } }),
     };
   }
