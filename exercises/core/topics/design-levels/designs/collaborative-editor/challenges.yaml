@@ -40,7 +40,7 @@ challenges:
             numbers: { written: 0.5, read: 75 }
             means: Each typist causes 0.5 kB of writes a second. Opening reads a snapshot and about 500 edits, or 75 kB. The run counts both against this box.
     traffic:
-      - { name: type for a second, does: writes, rate: typists, reaches: [store], work: { store: written }, goals: { errors: 0.01, done: 2 } }
+      - { name: type for five seconds, does: writes, rate: { times: [typists], over: [5] }, reaches: [store], work: { store: { times: [written, 5] } }, goals: { errors: 0.01, done: 2 } }
       - { name: open a document, does: reads, rate: opens, reaches: [store], work: { store: read }, goals: { errors: 0.01, p99: 2 } }
     because:
       servers: That is the budget.
