@@ -1,12 +1,15 @@
 import type { DrawingView } from '../../src/shared/contract/design.ts';
 
-/** Its label, and its id if another box has the same label. */
+/** A box's label, and its id if another box has the same label. */
 export function nameOf({ boxes }: Pick<DrawingView, 'boxes'>, id: string): string {
   const label = boxes.find((box) => box.id === id)?.label ?? id;
   return boxes.some((box) => box.label === label && box.id !== id) ? `${label} (${id})` : label;
 }
 
-/** @param kind null for a box that is left out */
+/**
+ * The title of a kind of box.
+ * @param kind null for a box that is left out
+ */
 export function kindTitle({ kinds }: Pick<DrawingView, 'kinds'>, kind: string | null): string {
   return kinds.find((each) => each.kind === kind)?.title ?? 'Left out';
 }

@@ -6,7 +6,7 @@ import { Dialog } from '../kit/dialog.tsx';
 import { Markdown } from '../kit/markdown.tsx';
 import type { AnswerPanel } from './answer.tsx';
 
-/** For requests that wait for the user to answer a dialog of VS Code. */
+/** The options for requests that wait for the user to answer a dialog of VS Code. */
 export const WITH_DIALOG = { timeout: 3_600_000 };
 
 export function ModelFeedback({ panel, feedback }: { readonly panel: AnswerPanel; readonly feedback: Feedback }) {

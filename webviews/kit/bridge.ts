@@ -32,7 +32,9 @@ interface VsCodeApi {
 }
 declare function acquireVsCodeApi(): VsCodeApi;
 
-/** For requests that run a scenario, which may take real time. The extension's own limits end a run earlier. */
+/**
+ * The timeout for requests that run a scenario, which may take real time. The extension's own limits end a run earlier.
+ */
 export const LONGEST_RUN_MS = 3_600_000;
 
 export interface RequestOptions {

@@ -4,7 +4,10 @@
  */
 import { Component, type ComponentType, type FunctionComponent } from 'preact';
 
-/** @param dependsOn returns values; the component renders again only if one of them has changed */
+/**
+ * Wraps a component so that it skips needless rendering.
+ * @param dependsOn returns values; the component renders again only if one of them has changed
+ */
 export function memo<Props extends object>(
   Drawn: FunctionComponent<Props>,
   dependsOn: (props: Props) => readonly unknown[],

@@ -2,7 +2,7 @@
 import { effect, signal, type Signal } from '@preact/signals';
 import * as v from 'valibot';
 
-/** As provided by bridge.ts. */
+/** The store for a panel's look, as provided by bridge.ts. */
 export interface Memory {
   readonly look: unknown;
   remember(look: unknown): void;

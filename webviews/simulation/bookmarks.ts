@@ -2,7 +2,7 @@
 import type { Bookmark, Notebook, SimulationView } from '../../src/shared/contract/simulation.ts';
 import type { SimulationModel } from './model.ts';
 
-/** Those on the current branch. */
+/** The bookmarks on the current branch. */
 export function bookmarksOf({ notebook, branch }: SimulationView): Bookmark[] {
   return notebook.bookmarks.filter((bookmark) => bookmark.branch === branch);
 }

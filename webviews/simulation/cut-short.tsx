@@ -16,7 +16,7 @@ export function CutShort({ model }: { readonly model: SimulationModel }) {
   );
 }
 
-/** Empty if it wasn't cut short. */
+/** The notice that a run stopped to save memory; empty if it didn't. */
 export function describeCutShort({ isCutShort, cursor }: SimulationView): string {
   return isCutShort
     ? `The run stopped after ${cursor.step.toLocaleString('en')} steps to save memory. Continue to see more.`

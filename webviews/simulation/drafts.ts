@@ -1,7 +1,7 @@
 /** Text that was typed into a form but not sent. It is stored with the layout, so it survives the page. */
 import type { Signal } from '@preact/signals';
 
-/** By field name. */
+/** The texts of fields, by field name. */
 export type Texts = Readonly<Record<string, string>>;
 
 /** The texts of a single form. Fields with their default value aren't stored. */

@@ -20,7 +20,10 @@ export interface GuidePlace {
 
 const NOTHING_LEFT = { astray: null, isPast: false, actions: [], sets: {}, primary: 'next' } as const;
 
-/** @param turnedTo the step that the learner went to last. The run may have gone back or on from there. */
+/**
+ * Where the learner is in a simulation's guide.
+ * @param turnedTo the step that the learner went to last. The run may have gone back or on from there.
+ */
 export function placeInGuide(view: Guided, turnedTo: number): GuidePlace {
   const { guide } = view;
   // A pack may have shortened the guide since the panel was stored.

@@ -62,7 +62,7 @@ const STATES: Readonly<Record<JobView['state'], string>> = {
   failed: 'failed',
 };
 
-/** Only announces the beginning and the end. Progress changes too often to be read out. */
+/** What screen readers hear at a job's beginning and end. Progress changes too often to be read out. */
 export function announceJob(job: JobView | null): string {
   if (job === null) return '';
   const { title, state, outcome } = job;

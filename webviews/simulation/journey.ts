@@ -37,7 +37,10 @@ const STRIKING = new Set(['crash', 'restart', 'pause', 'resume', 'partition', 'h
 
 type Shown = Pick<SimulationView, 'cursor' | 'pace' | 'messages' | 'lost' | 'now'>;
 
-/** @param from the time of the picture */
+/**
+ * The next leg of a route: to its next waypoint, or to its end.
+ * @param from the time of the picture
+ */
 export function nextLeg(
   { origin, waypoints, end }: Route,
   { cursor, pace, messages, lost, now }: Shown,

@@ -46,7 +46,7 @@ const SHORTEST_LINK = 40;
 /** Between groups, a third line of text gives way to the links as well. */
 const TWO_LINES = 28;
 
-/** In pixels. On a lower stage, the picture would lose its shape or its captions. */
+/** The stage's minimum height in pixels. On a lower one, the picture would lose its shape or its captions. */
 export function leastHeight(nodes: readonly Member[], groups: readonly Group[]): number {
   if (groups.length > 0) return heightOfGroups(nodes, groups);
   return nodes.length <= 2 ? 160 : nodes.length <= 7 ? 250 : nodes.length <= 20 ? 320 : 380;

@@ -9,7 +9,7 @@ export interface Place {
   readonly hasLeft: boolean;
 }
 
-/** In the order of the run; empty if the run doesn't come from a scenario. */
+/** A scene's moments in the order of the run; empty if the run doesn't come from a scenario. */
 export function momentsOf({ scene }: SimulationView): readonly Moment[] {
   return scene?.moments ?? [];
 }
@@ -26,7 +26,7 @@ export function hasOpenQuestion(view: SimulationView, moment: number): boolean {
   return askedIn(momentsOf(view), view.notebook).some((asked) => asked.moment === moment && asked.outcome === 'open');
 }
 
-/** At a scene's open question, a violation would give away the answer. */
+/** Whether a violation is hidden, because it would give away the answer to a scene's open question. */
 export function isViolationWithheld(view: SimulationView): boolean {
   const { at, hasLeft } = placeIn(view);
   return !hasLeft && momentsOf(view)[at]?.time === view.cursor.time && hasOpenQuestion(view, at);

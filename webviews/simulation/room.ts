@@ -1,7 +1,7 @@
 /** How much room the panel has. */
 import { signal, type ReadonlySignal } from '@preact/signals';
 
-/** As in wide.css: whether the texts have a column of their own. */
+/** Whether the texts have a column of their own, as in wide.css. */
 export function hasTwoColumns(): ReadonlySignal<boolean> {
   return matching('(min-width: 900px)');
 }

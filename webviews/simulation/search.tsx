@@ -199,7 +199,7 @@ function Progress({ order, progress }: { readonly order: SearchOrder; readonly p
   );
 }
 
-/** For screen readers. Leaves out the progress, which would be read out constantly. */
+/** A search's status for screen readers, without the progress, which would be read out constantly. */
 export function summarizeSearch(job: SearchJob | null): string {
   if (job === null) return '';
   return job.status === 'running' ? 'Searching for a violation.' : [job.headline, ...job.details].join(' ');

@@ -7,7 +7,10 @@ export interface SidesRow {
   readonly there: EventView | null;
 }
 
-/** In order of time. If the same thing happens at the same time on both, the events share a row. */
+/**
+ * Merges the events of two runs into rows, in order of time. If the same thing happens at the same time on both, the
+ * events share a row.
+ */
 export function sidesRows(here: readonly EventView[], there: readonly EventView[]): SidesRow[] {
   const rows: SidesRow[] = [];
   let [left, right] = [0, 0];

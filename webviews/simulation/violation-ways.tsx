@@ -23,7 +23,10 @@ export function ShrinkButton({ model, property }: WayProps) {
   );
 }
 
-/** @param property null for a run that is stuck */
+/**
+ * The button that looks for rules and settings that would have prevented a failure.
+ * @param property null for a run that is stuck
+ */
 export function PreventButton({
   model,
   property,

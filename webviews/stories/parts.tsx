@@ -17,7 +17,10 @@ export function Transcript({ said }: Pick<QuestionView, 'said'>) {
   );
 }
 
-/** @param what is deleted */
+/**
+ * The buttons that go back to the story bank, and that delete a story or round.
+ * @param what is deleted
+ */
 export function Exits({ panel, what }: { readonly panel: StoriesPanel; readonly what: 'story' | 'round' }) {
   return (
     <>

@@ -23,7 +23,10 @@ export function duplicate(model: Model): void {
   if (only.length > 0) paste(model, text, only, beside(model));
 }
 
-/** @param pointer where the mouse is, while it is over the canvas */
+/**
+ * Handles cut, copy and paste on the whiteboard.
+ * @param pointer where the mouse is, while it is over the canvas
+ */
 export function onClipboard(model: Model, event: ClipboardEvent, pointer: Point | undefined): void {
   const data = event.clipboardData;
   if (!data) return;

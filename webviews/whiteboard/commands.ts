@@ -17,7 +17,10 @@ export function sourceIn({ selection, current, scene }: Model): string | undefin
   return selection.value.size === 1 && scene.figure(current.value)?.type === 'box' ? current.value : undefined;
 }
 
-/** @param where without it, the box is connected from the selected one, and the whiteboard finds it a place */
+/**
+ * Adds a box, frame or note to the whiteboard.
+ * @param where without it, the box is connected from the selected one, and the whiteboard finds it a place
+ */
 export function add(model: Model, choose: Addition | (() => Addition), where?: Prompt): void {
   model.attempt(async () => {
     const addition = typeof choose === 'function' ? choose() : choose;
@@ -95,7 +98,10 @@ export function freePoint({ scene }: Model, height: number): Point {
   return { x: centerOf(bounds).x, y: bounds.y + bounds.height + 24 + height / 2 };
 }
 
-/** @param only the ids of the figures to take from the text, if it is a drawing */
+/**
+ * Pastes a text into the drawing, and shows what it added.
+ * @param only the ids of the figures to take from the text, if it is a drawing
+ */
 export function paste(model: Model, text: string, only?: readonly string[], at?: Point): void {
   model.attempt(async () => {
     const edit: SingleEdit = { action: 'paste', text, only: only && [...only], at };
@@ -117,7 +123,7 @@ function showAdded({ select, view, scene, announcement }: Model, ids: readonly s
   announcement.value = `Added ${ids.map((id) => scene.figure(id)!.text).join(', ')}.`;
 }
 
-/** By mouse, so the boxes stay where they are. */
+/** Adds an arrow that was drawn by mouse, so the boxes stay where they are. */
 export function connect(model: Model, from: string, to: string): void {
   model.attempt(() => model.change([{ action: 'connect', from, to, waits: true }], true));
 }

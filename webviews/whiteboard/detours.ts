@@ -8,7 +8,7 @@ const BEND = 20;
 const distance = (one: Point, other: Point): number => Math.hypot(one.x - other.x, one.y - other.y);
 
 /**
- * From `start` to `end`, with both. Undefined if boxes enclose one of them.
+ * A path around boxes from `start` to `end`, with both. Undefined if boxes enclose one of them.
  * @param spread more clearance, so that two detours around one box stay apart
  */
 export function wayAround(start: Point, end: Point, boxes: readonly Rect[], spread = 0): readonly Point[] | undefined {

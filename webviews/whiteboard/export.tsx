@@ -22,7 +22,9 @@ export function svgOf(model: Model): string {
   });
 }
 
-/** In base64. The content policy lets no image load an SVG, so its shapes are painted one by one. */
+/**
+ * The drawing as a PNG in base64. The content policy lets no image load an SVG, so its shapes are painted one by one.
+ */
 export function pngOf(model: Model): string {
   return withPicture(model, (svg) => {
     const { width, height, left, top } = svg.getBoundingClientRect();

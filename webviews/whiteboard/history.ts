@@ -12,7 +12,10 @@ const STORED = { key: 'whiteboard histories', histories: 8, characters: 200_000 
 const Steps = v.object({ owner: v.string(), texts: v.array(v.string()), at: v.number(), isOutside: v.boolean() });
 type Steps = v.InferOutput<typeof Steps>;
 
-/** @param key the same in each page of a panel. Without it, a history is recognized by its present text */
+/**
+ * Creates a whiteboard's undo history, or resumes a stored one.
+ * @param key the same in each page of a panel. Without it, a history is recognized by its present text
+ */
 export function createHistory(first: string, key: string | undefined) {
   const earlier = storedHistories().find(({ owner, texts, at }) =>
     key === undefined ? texts[at] === first && first.trim() !== '' : owner === key,

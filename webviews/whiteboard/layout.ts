@@ -40,7 +40,7 @@ export const STYLES: readonly Style[] = [
   ...(['UL', 'DR'] as const).flatMap((align) => DIRECTIONS.map((rankdir) => ({ rankdir, align }))),
 ];
 
-/** In layers along the arrows. */
+/** Lays out the figures in layers along the arrows. */
 export function tidied(drawn: Figures, { isFolded = false, ...style }: Style): Rects {
   const stem = isFolded ? stemOf(drawn) : [];
   const last = stem.at(-1);

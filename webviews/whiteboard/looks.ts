@@ -68,7 +68,10 @@ const LOOKS = new Map<string | null, Look>([
 
 export const ARROW_SETTINGS = ['timeout', 'retries', 'fanOut'];
 
-/** @param kind null for a box that is left out */
+/**
+ * The look of a kind of box; that of a service by default.
+ * @param kind null for a box that is left out
+ */
 export function appearanceOf(kind: string | null): Look {
   return LOOKS.get(kind) ?? LOOKS.get('service')!;
 }

@@ -10,7 +10,10 @@ export function openMenuBelow(model: Model, button: HTMLElement, label: string, 
   model.menu.value = { label, items, at: { x: left, y: bottom } };
 }
 
-/** Of the selection, or else of the canvas. @param pointer where the mouse opened it, in the drawing */
+/**
+ * Opens the context menu of the selection, or else of the canvas.
+ * @param pointer where the mouse opened it, in the drawing
+ */
 export function openContextMenu(model: Model, pointer?: Point): void {
   const { scene, view, current } = model;
   const id = current.value;

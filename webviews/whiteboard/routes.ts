@@ -54,6 +54,7 @@ const PORT_GAP = 13;
 const COST = { crossedBox: 600, againstFlow: 140, lane: 30 };
 
 /**
+ * The route of each connector, by its id.
  * @param boxes the places of all boxes and notes
  * @param isDraft whether to leave out the search for detours, which can take longer than a frame
  */

@@ -43,7 +43,10 @@ const ACRONYM = /\b(?:ai|api|cdn|db|dlq|dns|id|lb|llm|ml|s3|sms|sql|url|waf|ws)\
 
 const MAX_SUGGESTIONS = 6;
 
-/** @param from the box that a new arrow would leave */
+/**
+ * What the whiteboard offers to add for the words typed so far.
+ * @param from the box that a new arrow would leave
+ */
 export function suggestionsFor(typed: string, drawing: DrawingView, from: string | undefined): readonly Addition[] {
   const words = typed.trim();
   const kinds = drawing.kinds.map(({ kind, title }): Addition => ({ type: 'box', label: title, kind }));

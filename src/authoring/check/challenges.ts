@@ -37,7 +37,10 @@ export function challengesIn({ question, placeOf }: QuestionSource): readonly Pa
   );
 }
 
-/** In every variant. The solution gets no answers, so its drawing has to show them. */
+/**
+ * The designs that test a challenge, in every variant, with their expected results. The solution gets no answers, so
+ * its drawing has to show them.
+ */
 export function casesOf(challenge: RunChallenge, solution: string | undefined): readonly ChallengeCase[] {
   const { tempting, alternative } = challenge.proofs ?? {};
   const designs: readonly (readonly [string, Proof | undefined, ChallengeCase['expected']])[] = [

@@ -5,7 +5,10 @@ import { createContext, runInContext } from 'node:vm';
 /** Rejects with Mermaid's own error. */
 export type ParseDiagram = (source: string) => Promise<void>;
 
-/** @param script the bundle of webviews/diagram/main.ts */
+/**
+ * Loads Mermaid's parser into a context of its own.
+ * @param script the bundle of webviews/diagram/main.ts
+ */
 export async function diagramParser(script: string): Promise<ParseDiagram> {
   // The context has its own globals. The script sees that some are missing, and concludes that it isn't in a browser.
   const context = createContext({ console, structuredClone, setTimeout, clearTimeout, URL });
@@ -19,7 +22,7 @@ interface Flaw {
   readonly message: string;
 }
 
-/** Undefined if Mermaid can read the diagram. */
+/** A diagram's syntax error; undefined if Mermaid can read it. */
 export async function flawOfDiagram(parse: ParseDiagram, source: string): Promise<Flaw | undefined> {
   const error = await errorOf(parse, source);
   if (error === undefined) return undefined;

@@ -6,6 +6,7 @@ import type { SourceFile } from '../../course/grader/verdict.ts';
 import { withPatch } from './patch.ts';
 
 /**
+ * Reads a mutant's code, from its folder or by patching the solution.
  * @throws PatchFault if its patch can't be applied; Error with a message for users if a file can't be read
  */
 export async function sourcesOfMutant(

@@ -17,6 +17,7 @@ export class PatchFault extends Error {
 }
 
 /**
+ * Applies a mutant's patch to the solution.
  * @param folder the solution's folder, relative to the pack's root
  * @throws PatchFault
  */

@@ -24,7 +24,10 @@ const CODE = /\.(ts|js|py|java|go)$/;
 /** A file with the outlines of all code in it, read in the language with this extension. */
 type Outlined = CodeFile & { readonly outlines: (extension: string) => readonly Outline[] };
 
-/** @param files the text files that students get */
+/**
+ * Finds copies of secret code in what is published.
+ * @param files the text files that students get
+ */
 export function giveawaysOf(secrets: readonly Secret[], files: readonly CodeFile[]): readonly Giveaway[] {
   const outlined = files.map(withOutlines);
   return secrets.flatMap((secret) => copiesOf(secret, outlined));

@@ -15,7 +15,10 @@ Give feedback in plain text, in at most 250 words:
 
 Don't invent facts, and don't give a hiring verdict.`;
 
-/** @throws UserError with a message for the candidate if nothing is answered */
+/**
+ * The prompt that asks a language model to review the candidate's answers.
+ * @throws UserError with a message for the candidate if nothing is answered
+ */
 export function feedbackPrompt(exchanges: readonly Exchange[]): string {
   const answered = exchanges.filter(({ answer }) => answer !== '');
   if (answered.length === 0) throw new UserError('There is nothing to review yet.', 'Write an answer first.');

@@ -92,7 +92,10 @@ export function isPrepared(project: Project): boolean {
   return [PROJECT_STORY, ...PROJECT_QUESTIONS].every(({ id }) => textOf(project, id) !== '');
 }
 
-/** It has only the candidate's own sentences, and what the runs showed. @param isOutdated whether the runs are */
+/**
+ * A project's brief, which has only the candidate's own sentences and what the runs showed.
+ * @param isOutdated whether the runs are
+ */
 export function briefOf(project: Project, isOutdated: boolean): Brief {
   const questions = [PROJECT_STORY, ...PROJECT_QUESTIONS];
   const { probed } = project;
@@ -119,7 +122,10 @@ export function briefOf(project: Project, isOutdated: boolean): Brief {
   };
 }
 
-/** @param drawing a flowchart, or empty */
+/**
+ * Writes a project's brief as Markdown.
+ * @param drawing a flowchart, or empty
+ */
 export function briefInMarkdown({ title, sections, verdict, spots, open }: Brief, drawing: string): string {
   const weak = spots.map(
     ({ title: spot, evidence, answer }) => `- **${spot}.** ${evidence}${answer && `\n  *My answer:* ${answer}`}`,

@@ -40,7 +40,7 @@ export function chooseQuestions(all: readonly Principle[], company: string, earl
     });
 }
 
-/** Undefined once all is answered. `followUps` is how many of them have been asked. */
+/** The round's current question, and how many of its follow-ups have been asked; undefined once all is answered. */
 export function positionIn(round: Round): { question: number; followUps: number } | undefined {
   let followUps = round.step;
   for (const question of round.asked.keys()) {

@@ -36,7 +36,10 @@ export function principlesOf(packs: readonly Pack[]): Principle[] {
   });
 }
 
-/** @param prefix of the ids of its fields */
+/**
+ * A story's situation, task, action and result.
+ * @param prefix of the ids of its fields
+ */
 export function starOf(work: Work, prefix = ''): Star {
   const part = (id: keyof Star): string => textOf(work, `${prefix}${id}`);
   return { situation: part('situation'), task: part('task'), action: part('action'), result: part('result') };

@@ -2,7 +2,10 @@
 import type { Exercise } from '../pack/model.ts';
 import type { SourceFile } from './verdict.ts';
 
-/** @param exercise the later one, with the entry of the learner's language */
+/**
+ * The files of an earlier exercise, under the names that they have in the one that continues it.
+ * @param exercise the later one, with the entry of the learner's language
+ */
 export function carriedOver(
   earlier: readonly SourceFile[],
   { entry, keepsEntryAs }: Pick<Exercise, 'entry' | 'keepsEntryAs'>,

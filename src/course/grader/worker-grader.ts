@@ -26,7 +26,10 @@ const START_SECONDS = 120;
 /** At the limit, a worker reports which method didn't return. If it hasn't after this time, it is terminated. */
 const GRACE_SECONDS = 10;
 
-/** For TypeScript without a debugger. The editor says where other languages and debugging work. */
+/**
+ * Creates a grader that runs in a worker, for TypeScript without a debugger. The editor says where other languages and
+ * debugging work.
+ */
 export function createWorkerGrader(options: WorkerGraderOptions): Grader {
   return new WorkerGrader(options);
 }

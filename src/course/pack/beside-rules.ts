@@ -3,7 +3,10 @@ import { UserError } from '../../shared/util/user-error.ts';
 
 const MAX_MEGABYTES = 1;
 
-/** @throws UserError for an absolute path. On Windows, merely looking at one can contact another computer */
+/**
+ * A path from a scenario's folder, with forward slashes.
+ * @throws UserError for an absolute path. On Windows, merely looking at one can contact another computer
+ */
 export function relativePath(name: string): string {
   if (/^[\\/]|^\w+:/.test(name)) throw new UserError(`Write "${name}" as a path from the scenario's folder.`);
   return name.replaceAll('\\', '/');
@@ -13,7 +16,10 @@ export function missing(name: string): UserError {
   return new UserError(`There is no "${name}" beside this scenario.`);
 }
 
-/** @throws UserError that names the file, if `read` fails */
+/**
+ * Calls `read`, and adds the file's name to its error.
+ * @throws UserError that names the file, if `read` fails
+ */
 export function reading<Result>(name: string, read: () => Result): Result {
   try {
     return read();

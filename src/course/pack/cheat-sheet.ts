@@ -11,7 +11,7 @@ export interface Lesson {
   readonly markdown: string;
 }
 
-/** Null if no lesson has either section. */
+/** A module's cheat sheet as a printable page; null if no lesson has a section for it. */
 export function cheatSheet(packTitle: string, moduleTitle: string, lessons: readonly Lesson[]): string | null {
   const entries = lessons.map(entryOf).join('');
   return entries === '' ? null : printablePage(`${moduleTitle}: cheat sheet`, packTitle, entries);

@@ -45,7 +45,8 @@ export function tellMiss({ misses, when }: Miss | UnsafeFlow): string {
 }
 
 /**
- * Undefined if the question has no conditions, or if that turn changes none of them.
+ * A design question's conditions, at first or after a turn. Undefined if it has none, or if that turn changes none of
+ * them.
  * @param turn from 0. Each turn changes the question's own conditions, not those of the turn before.
  */
 export function conditionsOf(question: Question, turn?: number): Conditions | undefined {

@@ -37,7 +37,7 @@ function textOf(file: string): string {
 
 export const exists: (place: string) => boolean = existsSync;
 
-/** Empty if the folder doesn't exist yet. */
+/** The files and folders in a folder; empty if it doesn't exist yet or can't be read. */
 export function entriesIn(folder: string): { readonly name: string; readonly isFolder: boolean }[] {
   try {
     return readdirSync(folder, { withFileTypes: true }).map((each) => ({

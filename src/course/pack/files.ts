@@ -50,8 +50,8 @@ function encodingOf([first, second]: Uint8Array): string {
 }
 
 /**
- * For texts that are graded or stored. Replacing unknown characters would make "Zürich" and "Zérich" the same in an old
- * Windows encoding.
+ * Decodes a text that is graded or stored, and refuses invalid bytes. Replacing them would make "Zürich" and "Zérich"
+ * the same in an old Windows encoding.
  * @throws UserError that says what to do
  */
 export function decodeExactly(bytes: Uint8Array): string {
@@ -64,7 +64,10 @@ export function decodeExactly(bytes: Uint8Array): string {
   }
 }
 
-/** @throws like `PackFiles.read`, and Error for any other encoding */
+/**
+ * Reads a pack's file as UTF-8 text.
+ * @throws like `PackFiles.read`, and Error for any other encoding
+ */
 export async function readText(files: PackFiles, path: string, limit: number): Promise<string> {
   const bytes = await files.read(path, limit);
   try {

@@ -38,7 +38,10 @@ const SKIPPED = /^\.|^node_modules$|^Thumbs\.db$/;
 const ODD_NAME =
   /[\u0000-\u001f\u007f\u200e\u200f\u202a-\u202e\u2066-\u2069\ud800-\udfff\ufffd\\/:*?"<>|]|[ .]$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/iu;
 
-/** @throws Error with a message for users if the pack's own folder can't be listed */
+/**
+ * Lists all files and folders of a pack.
+ * @throws Error with a message for users if the pack's own folder can't be listed
+ */
 export async function takeInventory(files: PackFiles): Promise<Inventory> {
   const kinds = new Map<string, 'file' | 'folder'>([['', 'folder']]);
   const faults: InventoryFault[] = [];

@@ -3,7 +3,10 @@ import { messageOf } from '../../shared/contract/errors.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import { FileTooLarge, type Entry, type PackFiles } from './files.ts';
 
-/** @param paths of all of its files */
+/**
+ * The files of a pack whose paths are known ahead, and whose contents are fetched on demand.
+ * @param paths of all of its files
+ */
 export function listedFiles(
   root: string,
   paths: readonly string[],

@@ -9,7 +9,7 @@ import { SimulationFile } from './schema.ts';
 const FOLDER = 'simulations';
 const FILE = 'simulation.json';
 
-/** By name, without those that have mistakes. */
+/** Loads a pack's own simulations by name, without those that have mistakes. */
 export async function loadSimulations(loading: Loading, packId: string): Promise<ReadonlyMap<string, OwnChecked>> {
   const { inventory } = loading;
   const found = new Map<string, OwnChecked>();

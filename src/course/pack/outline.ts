@@ -24,6 +24,7 @@ export interface Outline {
 export const RUN = 12;
 
 /**
+ * Reduces code to the tokens by which it is compared with other code.
  * @param given the starter, whose lines are nobody's own work
  * @param named the code whose names count. All other names look the same
  */

@@ -20,7 +20,11 @@ const STYLE = `
   }
 `;
 
-/** @param body HTML @param style overrides the usual style */
+/**
+ * A standalone HTML page for printing.
+ * @param body HTML
+ * @param style overrides the usual style
+ */
 export function printablePage(heading: string, subtitle: string, body: string, style = ''): string {
   const title = escapeXml(heading);
   return `<!doctype html>

@@ -26,7 +26,10 @@ export function slug(description: string) {
   );
 }
 
-/** Each part of the path starts with a letter, digit or underscore, so no path can lead out of its folder. */
+/**
+ * The schema of a relative path. Each part of the path starts with a letter, digit or underscore, so no path can lead
+ * out of its folder.
+ */
 export function relativePath(description: string) {
   return v.pipe(
     v.string(),

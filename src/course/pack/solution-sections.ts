@@ -1,6 +1,6 @@
 /** The `##` headings of a design's worked solution under which the stages of an interview find their model answers. */
 
-/** By the member of the interviewer's guide that the section stands in for. */
+/** The headings of a solution's sections, by the member of the interviewer's guide that each stands in for. */
 export const GUIDE_SECTIONS = {
   requirements: 'Requirements',
   estimation: 'Estimates',

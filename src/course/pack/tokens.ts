@@ -54,7 +54,10 @@ export interface Lexeme {
 const STRING = /^[rRuU]?["']./s;
 const [OPENING, CLOSING] = [/^[([{]$/, /^[)\]}]$/];
 
-/** @param path its extension tells the language, TypeScript by default */
+/**
+ * Splits code into lexemes.
+ * @param path its extension tells the language, TypeScript by default
+ */
 export function lexemesOf(path: string, code: string): readonly Lexeme[] {
   const extension = /(?<=\.)(?:py|java|go)$/.exec(path)?.[0] ?? '';
   const { token, keywords } = LEXICONS[extension] ?? TYPESCRIPT;

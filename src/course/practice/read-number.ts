@@ -3,6 +3,7 @@ import { parseNumber } from '../../shared/util/quantity.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 
 /**
+ * Parses a number that a learner typed.
  * @param unit the expected unit
  * @throws UserError with a message for the learner if it isn't a number
  */

@@ -59,7 +59,7 @@ export function mockTask(round: InterviewKind, isRehearsal: boolean): Task {
   return { kind: 'mock', round, isRehearsal, minutes: MOCK_MINUTES };
 }
 
-/** Nothing if the learner has done that much of the topic. */
+/** The task of studying a topic to some depth; none if the learner has done that much of it. */
 export function topicTask(progress: Progress, topic: DistributedSystemsTopic, depth: Depth): Task[] {
   const items = [coreOf(topic), deeperOf(topic)].flatMap((part) =>
     itemsOf({ ...part, questions: part.questions.filter(isPracticed) }),

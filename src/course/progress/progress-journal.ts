@@ -24,7 +24,10 @@ export interface Replayed {
   readonly removedAt: ReadonlyMap<string, number>;
 }
 
-/** @param entries in order of time */
+/**
+ * Rebuilds the progress of items from a journal.
+ * @param entries in order of time
+ */
 export function replay(entries: readonly JournalEntry[]): Replayed {
   const items = new Map<string, { at: number; item: ItemProgress }>();
   const removedAt = new Map<string, number>();

@@ -7,6 +7,7 @@ export type ClientCommand<Key, Options> =
   | { readonly kind: 'set'; readonly options: Partial<Options> };
 
 /**
+ * Creates a parser for the commands of a database's clients: reads, writes and settings.
  * @param noun what the database calls the things that keys name
  * @param keyOf turns the digits of `k12` into a key
  * @returns a function that throws a UserError that lists the commands, or names a limit

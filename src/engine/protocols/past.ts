@@ -7,7 +7,7 @@ export interface Past<Item> {
   readonly before: Past<Item> | null;
 }
 
-/** Oldest first. */
+/** The items of a past as an array, the oldest first. */
 export function itemsOf<Item>(past: Past<Item> | null): readonly Item[] {
   const items: Item[] = [];
   for (let rest = past; rest; rest = rest.before) items.push(rest.latest);

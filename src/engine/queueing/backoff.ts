@@ -35,6 +35,7 @@ export class Backoff {
 }
 
 /**
+ * The time to wait before a retry.
  * @param retry counts from 1
  * @param last the wait before the previous retry, or the base. Only decorrelated jitter uses it
  */

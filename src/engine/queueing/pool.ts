@@ -22,7 +22,10 @@ interface Site {
 const ENOUGH_SLOTS = 32;
 const LONGEST_CYCLE: Micros = 300 * MILLISECOND;
 
-/** @param time how long a request usually needs a slot */
+/**
+ * The number of slots that stand for a pool in a scaled-down run.
+ * @param time how long a request usually needs a slot
+ */
 export function slotsFor(size: number, scale: number, time: Micros): number {
   if (scale === 1 || size === 0) return size;
   const exact = size / scale;

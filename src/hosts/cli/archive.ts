@@ -27,6 +27,7 @@ export function withoutArchiveEnding(name: string): string {
 }
 
 /**
+ * Opens a tar or zip archive as files.
  * @param name the archive's name in messages; its ending says which kind it is
  * @param most the bytes that it may unpack to
  * @throws UserError if it is damaged, unpacks to somewhere else, or is too large

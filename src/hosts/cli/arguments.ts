@@ -3,7 +3,10 @@ import { parseArgs, type ParseArgsConfig } from 'node:util';
 import { messageOf } from '../../shared/contract/errors.ts';
 import { UsageError } from './usage-error.ts';
 
-/** @throws UsageError that ends with the usage of the command */
+/**
+ * Parses the arguments of a command.
+ * @throws UsageError that ends with the usage of the command
+ */
 export function parsed<const Options extends NonNullable<ParseArgsConfig['options']>>(
   args: readonly string[],
   options: Options,

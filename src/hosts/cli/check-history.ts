@@ -49,7 +49,10 @@ export interface CommandResult {
 const EXIT_CODES: Readonly<Record<HistoryVerdict, number>> = { holds: 0, violated: 1, undecided: 3 };
 export const BAD_INPUT = 2;
 
-/** @param readText returns the text of a file, or throws */
+/**
+ * Runs the command `check-history`.
+ * @param readText returns the text of a file, or throws
+ */
 export function checkHistory(args: readonly string[], readText: (file: string) => string): CommandResult {
   try {
     const options = optionsOf(args);

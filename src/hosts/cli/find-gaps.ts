@@ -9,7 +9,12 @@ import { UsageError } from './usage-error.ts';
 /** Identifies the format of `--json`. */
 const GAPS_FORMAT = 'distributed-systems-mastery/gaps';
 
-/** @param json the file to write, if any. @returns the exit code @throws UsageError */
+/**
+ * Lists the changes to a pack's solutions that their tests miss.
+ * @param json the file to write, if any.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export async function listGaps(
   folder: string,
   exercises: readonly string[],

@@ -1,7 +1,10 @@
 import { SLOW_SECONDS } from '../../course/pack/slow-loading.ts';
 import type { CommandContext } from './command-context.ts';
 
-/** For `watchLoading`. @param what as in `the pack in queues` */
+/**
+ * A callback for `watchLoading` that tells the user that loading is slow.
+ * @param what as in `the pack in queues`
+ */
 export function complainOfSlow(what: string, { complain }: Pick<CommandContext, 'complain'>): () => void {
   return () =>
     complain(

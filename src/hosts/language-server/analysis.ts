@@ -22,14 +22,14 @@ export function forgetAnalyses(): void {
   analyses = new WeakMap();
 }
 
-/** Without Langium's own errors, because `analysisOf` reports all problems. */
+/** Parses a scenario for Langium, without Langium's own errors, because `analysisOf` reports all problems. */
 export function parseDocument(text: string): ParseResult<Scenario> {
   const parsed = parse(text);
   parsedFrom.set(parsed.scenario, parsed);
   return { value: parsed.scenario, parserErrors: [], lexerErrors: [] };
 }
 
-/** For a document that has been parsed. */
+/** The parser's full result for a document that has been parsed. */
 export function parsedOf({ parseResult, textDocument }: LangiumDocument): Parsed {
   const parsed = parsedFrom.get(parseResult.value);
   if (!parsed) throw new Error(`${textDocument.uri} was not parsed.`);

@@ -149,7 +149,10 @@ export interface Expected {
   readonly next: readonly Expectation[];
 }
 
-/** @param tokens of a text, from its beginning */
+/**
+ * What the grammar allows after these tokens.
+ * @param tokens of a text, from its beginning
+ */
 export function expectedAfter(tokens: readonly Token[]): Expected {
   bottom.clear();
   let now = closure([{ state: entry.start, stack: undefined, rule: entry.name }]);

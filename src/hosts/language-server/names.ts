@@ -43,7 +43,10 @@ function gives(node: AstNode): boolean {
   return isGroup(node) || isLet(node) || isWhen(node) || isAwait(node) || isEach(node) || isEachCondition(node);
 }
 
-/** Only the compiler knows the names, so Langium's own index of references stays empty. */
+/**
+ * Finds the declarations and uses of names. Only the compiler knows the names, so Langium's own index of references
+ * stays empty.
+ */
 export class NameReferences implements References {
   private readonly locator: AstNodeLocator;
 

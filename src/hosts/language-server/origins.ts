@@ -10,7 +10,10 @@ let editor: { fetchFile: (file: BesideParams) => Promise<string>; onArrived: () 
 /** By the address of the scenario. */
 const fetched = new Map<string, FetchedFiles>();
 
-/** @param onArrived called when documents should be checked again */
+/**
+ * Sets how the server asks the editor for the files beside a scenario.
+ * @param onArrived called when documents should be checked again
+ */
 export function fetchFilesWith(fetchFile: (file: BesideParams) => Promise<string>, onArrived: () => void): void {
   editor = { fetchFile, onArrived };
 }

@@ -1,7 +1,10 @@
 /** Delays work that the next keystroke would make obsolete. */
 import { interruptAndCheck, type Cancellation } from 'langium';
 
-/** @throws OperationCancelled as soon as the token is cancelled */
+/**
+ * Waits for a while, unless the operation is cancelled.
+ * @throws OperationCancelled as soon as the token is cancelled
+ */
 export async function quiet(milliseconds: number, token: Cancellation.CancellationToken): Promise<void> {
   await new Promise<void>((resolve) => {
     const timer = setTimeout(resolve, milliseconds);

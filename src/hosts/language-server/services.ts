@@ -59,7 +59,10 @@ const languageModule: Module<LangiumServices, PartialLangiumServices> = {
   },
 };
 
-/** @param context with a connection to an editor; tests have none */
+/**
+ * Creates the Langium services of the scenario language.
+ * @param context with a connection to an editor; tests have none
+ */
 export function createServices(context: Pick<DefaultSharedModuleContext, 'connection'>): {
   readonly shared: LangiumSharedServices;
   readonly language: LangiumServices;

@@ -4,17 +4,26 @@ import { cores, homeFolder, IN_BROWSER } from '../../shared/os/platform.ts';
 import { UserError } from '../../shared/util/user-error.ts';
 import type { VsCode } from './host.ts';
 
-/** @param what begins the sentence */
+/**
+ * The message that a feature doesn't work in a browser.
+ * @param what begins the sentence
+ */
 export function notInBrowser({ l10n }: VsCode, what: string): string {
   return l10n.t('{0} requires desktop VS Code or a codespace.', what);
 }
 
-/** @throws UserError in a browser, which says where it works */
+/**
+ * Checks that the extension runs on a desktop or in a codespace.
+ * @throws UserError in a browser, which says where it works
+ */
 export function requireComputer(vscode: VsCode, what: string): void {
   if (IN_BROWSER) throw new UserError(notInBrowser(vscode, what));
 }
 
-/** @throws UserError in a browser, where no program can start */
+/**
+ * Checks that the extension can start programs.
+ * @throws UserError in a browser, where no program can start
+ */
 export function requirePrograms(vscode: VsCode): void {
   requireComputer(vscode, vscode.l10n.t('Running your own program or service'));
 }

@@ -3,7 +3,10 @@ import path from 'node:path';
 import type * as vscode from 'vscode';
 import type { VsCode } from './host.ts';
 
-/** @param folder the learner's code. The command runs in its workspace folder */
+/**
+ * Runs a `dsim` command as a VS Code task.
+ * @param folder the learner's code. The command runs in its workspace folder
+ */
 export async function runDsimTask(
   vscode: VsCode,
   extensionUri: vscode.Uri,

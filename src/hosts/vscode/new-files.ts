@@ -15,7 +15,7 @@ export interface FolderWords {
   readonly which: string;
 }
 
-/** Undefined if the user must first open a folder, or cancelled. */
+/** Chooses the workspace folder for new files; undefined if the user must first open one, or cancelled. */
 export async function chooseWorkspaceFolder(
   vscode: VsCode,
   { missing, which }: FolderWords,

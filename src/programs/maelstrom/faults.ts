@@ -9,8 +9,8 @@ export const FAULTS = ['partition', 'kill', 'pause'] as const;
 export type Fault = (typeof FAULTS)[number];
 
 /**
- * Each kind of fault comes and goes until the clients stop, with pauses of up to twice the interval. All faults are
- * repaired at the end.
+ * Draws a random schedule of faults. Each kind of fault comes and goes until the clients stop, with pauses of up to
+ * twice the interval. All faults are repaired at the end.
  */
 export function drawFaults(
   { nodes, time }: Pick<Order, 'nodes' | 'time'>,

@@ -21,7 +21,10 @@ const NO_EVIDENCE: WorkloadJudgment = {
   operations: [],
 };
 
-/** @param operations in the order of their invocation */
+/**
+ * Judges a run's operations by the rules of its workload.
+ * @param operations in the order of their invocation
+ */
 export function judge(order: Order, { names }: Layout, operations: readonly Operation[]): WorkloadJudgment {
   if (operations.length === 0) return NO_REQUESTS;
   const nameOf = (node: number): string => names[node]!;

@@ -14,7 +14,10 @@ import { ServiceProcess } from './services/services.ts';
 /** Receives the operations of clients. */
 export type Journal = Pick<ClientPlan, 'moment' | 'did' | 'isDone'>;
 
-/** @param lives receives the turns of each node, life by life */
+/**
+ * Builds a system whose nodes are running instances of a program.
+ * @param lives receives the turns of each node, life by life
+ */
 export function liveSystem(
   order: Order,
   layout: Layout,

@@ -15,7 +15,10 @@ export class PacketError extends Error {}
 
 const LONGEST_QUOTE = 120;
 
-/** @throws PacketError */
+/**
+ * Parses a line that a program printed into a Maelstrom packet.
+ * @throws PacketError
+ */
 export function readPacket(line: string): Packet {
   let value: unknown;
   try {

@@ -23,7 +23,10 @@ export interface RunOptions {
   readonly begin?: StartDriver;
 }
 
-/** @throws ProgramError if the program doesn't start as it should */
+/**
+ * Runs a Maelstrom program under a workload, and returns its record and statistics.
+ * @throws ProgramError if the program doesn't start as it should
+ */
 export async function runProgram(
   order: Order,
   launch: Launch,

@@ -39,7 +39,10 @@ export function orderFor({ system, until }: Scene, seed: number): Order {
   };
 }
 
-/** @param begun called with the scene's run */
+/**
+ * Lets a scene drive the run of a Maelstrom program.
+ * @param begun called with the scene's run
+ */
 export function driveByScene(scene: Scene, begun: (run: SceneRun<unknown>) => void): StartDriver {
   return (system, monitor, { seed, time, recovery }) => {
     const scenery = new SceneRun(

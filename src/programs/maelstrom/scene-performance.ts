@@ -19,7 +19,10 @@ export const performWithProgram: Perform = (scene, seed, signal) => {
   return performScene(scene, seed, launcher(commandIn(program, folder), folder), realClock(), signal);
 };
 
-/** @throws ProgramError if the program doesn't start as it should */
+/**
+ * Runs a scene once against a Maelstrom program.
+ * @throws ProgramError if the program doesn't start as it should
+ */
 export async function performScene(
   scene: Scene,
   seed: number,

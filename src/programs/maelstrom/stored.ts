@@ -6,7 +6,10 @@ import { describeRequest, describeResult } from './judging.ts';
 import type { Recorded } from './live-run.ts';
 import type { Workload } from './workloads/workload.ts';
 
-/** @param program its name, for display */
+/**
+ * Turns a program's recorded run into a stored run that a panel can open.
+ * @param program its name, for display
+ */
 export async function storedProgramRun(
   program: string,
   { title, meaning }: Pick<Workload, 'title' | 'meaning'>,

@@ -20,7 +20,10 @@ export function readClaims({ type, description }: OwnSimulation): readonly ReadC
   });
 }
 
-/** @throws UserError that says which claim is wrong */
+/**
+ * A pack's simulation with its claims compiled.
+ * @throws UserError that says which claim is wrong
+ */
 export function withClaims(own: OwnSimulation): OwnSimulation {
   const { type, root, program, description } = own;
   const claims = readClaims(own).map((read, place) => {

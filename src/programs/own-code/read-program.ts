@@ -14,6 +14,7 @@ import type { PreparedProgram } from './messages.ts';
 const TYPESCRIPT_ENTRY = 'index.ts';
 
 /**
+ * Reads and builds a program, so that it is ready to start.
  * @param place a folder with the code, or its entry; or the type of a pack's simulation
  * @throws UserError with a message for users: there is no such code, or it can't be compiled
  */

@@ -21,6 +21,7 @@ type Known = Pick<
 >;
 
 /**
+ * Opens a session that a running program serves.
  * @param start starts the program with its latest code
  * @param place the program's path, by which a saved session finds it again
  * @param from a saved session, or parameters that differ from their initial values

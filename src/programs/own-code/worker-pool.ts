@@ -23,7 +23,10 @@ function placeOf({ system: { type, program } }: Scene): string | undefined {
   return runsInRealTime(type) ? REAL_TIME : program;
 }
 
-/** @param programs starts the programs that scenes name by their absolute paths */
+/**
+ * Creates a pool of workers for scenes that may run programs.
+ * @param programs starts the programs that scenes name by their absolute paths
+ */
 export function createPoolFor(options: PoolOptions, programs: () => Programs): WorkerPool {
   const { scenes, size } = options;
   const begin = (place: string | undefined): WorkerPool => {

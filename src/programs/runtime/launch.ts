@@ -42,7 +42,10 @@ export interface Launched extends Program {
   terminate(): void;
 }
 
-/** @param command the program and its arguments; a program with a slash is a path in the folder */
+/**
+ * Creates the function that starts an instance of a program, in a process group of its own.
+ * @param command the program and its arguments; a program with a slash is a path in the folder
+ */
 export function launcher(
   [file, ...args]: readonly [string, ...string[]],
   folder: string,

@@ -32,7 +32,10 @@ export interface Performance {
   stored(failure: SceneFailure | undefined): Promise<StoredRun>;
 }
 
-/** @throws ProgramError if a program doesn't start as it should */
+/**
+ * A function that runs a scene once against real processes.
+ * @throws ProgramError if a program doesn't start as it should
+ */
 export type Perform = (scene: Scene, seed: number, signal: AbortSignal) => Promise<Performance>;
 
 /**

@@ -8,7 +8,7 @@ import { accessesOf, type Answer, type Request } from '../../simulation/catalog/
 import { serverOf } from './client-process.ts';
 import type { Links } from './links.ts';
 
-/** Each finding is a few sentences. */
+/** What an audit found out about the effect of a run's faults. Each finding is a few sentences. */
 export interface AuditFindings {
   /** Signs that servers got around a fault. */
   readonly evaded: readonly string[];

@@ -72,7 +72,10 @@ function socketsOf(groups: readonly number[]): ReadonlyMap<string | undefined, n
   return owners;
 }
 
-/** For macOS and the BSDs. A line `p123` is followed by lines such as `n127.0.0.1:50001->127.0.0.1:40001`. */
+/**
+ * Lists the TCP connections of process groups with `lsof`, for macOS and the BSDs. A line `p123` is followed by lines
+ * such as `n127.0.0.1:50001->127.0.0.1:40001`.
+ */
 export async function connectionsByLsof(groups: readonly number[]): Promise<readonly Connection[]> {
   const owners = groupsByProcess(groups);
   if (owners.size === 0) return [];

@@ -20,7 +20,10 @@ import { ServiceRun, type CreateService } from './service-run.ts';
 export const performWithService: Perform = (scene, seed, signal) =>
   performScene(scene, seed, (settings, links) => new Cluster(scene.system, settings, links), realClock(), signal);
 
-/** @throws ProgramError if the service doesn't start as it should */
+/**
+ * Runs a scene once against a real service.
+ * @throws ProgramError if the service doesn't start as it should
+ */
 export async function performScene(
   scene: Scene,
   seed: number,

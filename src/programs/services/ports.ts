@@ -10,7 +10,11 @@ export const HOST = '127.0.0.1';
 const CHOSEN = [20_000, 32_000] as const;
 const MAX_TRIES = 100;
 
-/** @param port 0 for any free one @returns the port */
+/**
+ * Makes a server listen on the loopback address.
+ * @param port 0 for any free one
+ * @returns the port
+ */
 export async function listen(server: Server, port = 0): Promise<number> {
   await once(server.listen(port, HOST), 'listening');
   return (server.address() as AddressInfo).port;
@@ -42,7 +46,11 @@ export async function objectionTo(port: number): Promise<string | undefined> {
   return process.platform !== 'linux' && (await isListening(port)) ? `port ${port} is taken` : undefined;
 }
 
-/** @param first of consecutive ports; free ones are chosen by default @throws ProgramError that names a taken port */
+/**
+ * Chooses ports that are free.
+ * @param first of consecutive ports; free ones are chosen by default
+ * @throws ProgramError that names a taken port
+ */
 export async function choosePorts(count: number, first?: number): Promise<readonly number[]> {
   const ports = new Set<number>();
   for (let tries = 0; ports.size < count; tries++) {

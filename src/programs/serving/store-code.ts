@@ -12,7 +12,10 @@ export interface StoreCode {
   readonly groups: number;
 }
 
-/** @throws Error with a message for users */
+/**
+ * Prepares a learner's store, and checks that it can serve clients.
+ * @throws Error with a message for users
+ */
 export async function readStoreCode(folder: string, builder: ProgramBuilder): Promise<StoreCode> {
   const program = await prepareProgram(folder, builder);
   if (!mentions(program, 'onRequest'))

@@ -54,7 +54,10 @@ export interface FlowCall {
   readonly withoutKeys?: boolean;
 }
 
-/** Each accepted request changes every record once, makes every call once, and publishes the event. */
+/**
+ * What a flow should achieve, and under which faults. Each accepted request changes every record once, makes every call
+ * once, and publishes the event.
+ */
 export interface IntendedEffect {
   readonly records: readonly FlowRecord[];
   readonly calls: readonly FlowCall[];

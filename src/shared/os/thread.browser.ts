@@ -54,7 +54,7 @@ export const startThread: typeof inNode.startThread = ({ script, input }) => {
 
 let start: Start | undefined;
 
-/** In a worker: waits for its first message, and loads the module that it names. */
+/** Waits for a worker's first message, and loads the module that it names. */
 export function serveThread(modules: Readonly<Record<string, () => Promise<unknown>>>): void {
   // As in Node, a rejection that nobody handles fails the thread.
   self.onunhandledrejection = ({ reason }) => self.reportError(reason);

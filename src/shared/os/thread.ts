@@ -51,7 +51,7 @@ function restored(thrown: unknown): Error {
   return problem === undefined ? thrown : new UserError(problem, remedy);
 }
 
-/** In a thread: the `input` that it was started with. */
+/** The `input` that the current thread was started with. */
 export function threadInput(): unknown {
   return workerData;
 }

@@ -19,7 +19,11 @@ export function writeWhole(file: string, content: Content): void {
   }
 }
 
-/** @param files by their paths in the folder, which doesn't exist yet @throws UserError that names it and a remedy */
+/**
+ * Writes a folder by way of a draft, so that it appears whole or not at all.
+ * @param files by their paths in the folder, which doesn't exist yet
+ * @throws UserError that names it and a remedy
+ */
 export function writeWholeFolder(folder: string, files: Iterable<readonly [string, Content]>): void {
   try {
     viaDraft(path.resolve(folder), (draft) => {

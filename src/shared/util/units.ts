@@ -23,7 +23,7 @@ export const PERIOD_ADVERBS: ReadonlyMap<string, number> = new Map([
   ['yearly', PERIODS.year],
 ]);
 
-/** Each is 1,000 times the one before. */
+/** The decimal prefixes of units, each 1,000 times the one before. */
 export const PREFIXES = ['', 'K', 'M', 'G', 'T', 'P', 'E'];
 const PREFIX_NAMES = ['', 'kilo', 'mega', 'giga', 'tera', 'peta', 'exa'];
 

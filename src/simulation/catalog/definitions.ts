@@ -5,7 +5,10 @@ import type { SimulationName } from './saved.ts';
 
 const FOLDER_NAME = /^[a-z0-9-]+$/;
 
-/** @throws UserError for an unknown type, and for a design that can't be read */
+/**
+ * Loads a simulation's definition on demand.
+ * @throws UserError for an unknown type, and for a design that can't be read
+ */
 export async function definitionOf({ type, design }: SimulationName): Promise<SimulationDefinition<unknown>> {
   if (design === undefined) return definitionOfType(type);
   return (await import('./design/definition.ts')).designSimulation(design);

@@ -65,7 +65,8 @@ export function nameOfSimulation(type: string): string {
 }
 
 /**
- * Undefined if there is none, or if several packs have one and the text is in none of these packs.
+ * Finds a pack's simulation by its full or short name. Undefined if there is none, or if several packs have one and the
+ * text is in none of these packs.
  * @param near the absolute path of the file or folder that contains the name
  */
 export function ownSimulationNamed(name: string, near?: string): KnownSimulation | undefined {

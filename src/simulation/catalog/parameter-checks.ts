@@ -10,7 +10,7 @@ import { simulations } from './registry.ts';
 /** Throws a UserError that says what is wrong with the parameters. */
 type Check = (written: WrittenValues) => void;
 
-/** By type of simulation. */
+/** The check of each simulation's parameters, by its type. */
 export function parameterChecks(): ReadonlyMap<string, Check> {
   return new Map([...simulations].map(([type, definition]) => [type, checkFor(definition)]));
 }

@@ -23,7 +23,10 @@ export function valuesOf(definitions: readonly ParameterDefinition[], changes: V
 /** Values as authors write them: choices by name, such as `swim`, or by position. */
 export type WrittenValues = Readonly<Record<string, number | string>>;
 
-/** @throws UserError for a name that isn't among the choices; it lists them */
+/**
+ * Turns the written values of parameters into numbers; a choice becomes its position.
+ * @throws UserError for a name that isn't among the choices; it lists them
+ */
 export function numbersOf(definitions: readonly ParameterDefinition[], written: WrittenValues): Values {
   return Object.fromEntries(
     Object.entries(written).map(([name, value]) => {

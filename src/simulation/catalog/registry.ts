@@ -89,12 +89,18 @@ const RUNNING_PROGRAMS = [
   serviceSimulation,
 ] as readonly SimulationDefinition<unknown>[];
 
-/** @throws UserError for an unknown type, and for a design that can't be read */
+/**
+ * The definition of a simulation, by its type or from its design.
+ * @throws UserError for an unknown type, and for a design that can't be read
+ */
 export function simulationOf({ type, design }: SimulationName): SimulationDefinition<unknown> {
   return design === undefined ? simulationOfType(type) : designSimulation(design);
 }
 
-/** @throws UserError for an unknown type; it lists the known ones */
+/**
+ * The definition of a built-in simulation, or of a pack's.
+ * @throws UserError for an unknown type; it lists the known ones
+ */
 export function simulationOfType(type: string): SimulationDefinition<unknown> {
   const simulation =
     RUNNING_PROGRAMS.find((each) => each.type === type) ?? simulations.get(type) ?? ownSimulation(type)?.definition;

@@ -5,7 +5,10 @@ import { valuesOf } from './parameters.ts';
 import { simulationOf } from './registry.ts';
 import { buildSystem } from './system.ts';
 
-/** @throws UserError for an unknown type, and for parameters that are unknown, out of range, or don't go together */
+/**
+ * Builds the system on which a scene runs with one seed.
+ * @throws UserError for an unknown type, and for parameters that are unknown, out of range, or don't go together
+ */
 export function stageFor(
   { system: { type, design, parameters, undisturbed, searched } }: Scene,
   seed: number,

@@ -5,7 +5,10 @@ import type { System } from '../../engine/sim/system.ts';
 import type { SimulationDefinition, Values } from './kit/definition.ts';
 import { valuesOf } from './parameters.ts';
 
-/** @throws UserError for bounds that are unknown or out of range, and for a simulation without a search */
+/**
+ * A simulation's search problem for these parameters and bounds.
+ * @throws UserError for bounds that are unknown or out of range, and for a simulation without a search
+ */
 export function searchProblem<Message>(
   { search, title }: SimulationDefinition<Message>,
   values: Values,

@@ -33,7 +33,10 @@ export function isAbout(comment: Comment, target: Target): boolean {
   return comment.about === 'arrow' && comment.from === target.from && comment.to === target.to;
 }
 
-/** @param names of one box or arrow. A new comment gets the first */
+/**
+ * The edits that replace items in the comments about a box or an arrow.
+ * @param names of one box or arrow. A new comment gets the first
+ */
 export function commentEdits(
   { text, comments }: Source,
   names: readonly [Target, ...Target[]],
@@ -57,7 +60,10 @@ function withReplacement(lists: readonly string[][], { isOutdated, phrase }: Rep
   return replaced;
 }
 
-/** Without a kind, the box is left out. Settings that the new kind doesn't have are outdated. */
+/**
+ * The replacement that states a box's kind in its comment. Without a kind, the box is left out. Settings that the new
+ * kind doesn't have are outdated.
+ */
 export function kindReplacement(kind: Kind | undefined, former: Kind | undefined): Replacement {
   const used = kind ? settingsUsedBy(kind) : [];
   const isOutdated = (item: string): boolean => {
@@ -90,7 +96,10 @@ export function settingEdits(
   return { edits: edit ? [edit] : [], replacements };
 }
 
-/** @param kind undefined for an arrow */
+/**
+ * The replacement that states a setting in a comment, or removes it if there is no value.
+ * @param kind undefined for an arrow
+ */
 export function settingReplacement(kind: Kind | undefined, name: SettingName, value: Value | undefined): Replacement {
   const used = kind ? settingsUsedBy(kind) : CALL_SETTINGS;
   const phrase = value === undefined ? undefined : formatPhrase(name, value);

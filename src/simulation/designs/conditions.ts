@@ -19,7 +19,10 @@ export function underConditions(text: string, conditions: Conditions): string {
   return writeMermaid(withConditions(runnable(readModel(text)), conditions));
 }
 
-/** @throws UserError that says why the text is no design */
+/**
+ * Reads the design in a text.
+ * @throws UserError that says why the text is no design
+ */
 export function designIn(text: string): Design {
   const reading = readDesign(text);
   if (!reading.isDesign) throw new UserError(reading.why);

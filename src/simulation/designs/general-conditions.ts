@@ -18,7 +18,10 @@ const FAILURES: Conditions['failures'] = [
   { when: 'an outside service is slow', meanwhile: [] },
 ];
 
-/** @throws UserError that says why the text is no design */
+/**
+ * The conditions for a design without a question, which come from its own text.
+ * @throws UserError that says why the text is no design
+ */
 export function generalConditions(text: string): Conditions {
   return ownConditions(runnable(readModel(text)));
 }

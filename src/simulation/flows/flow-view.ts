@@ -17,7 +17,10 @@ import { VOCABULARY } from './vocabulary.ts';
 
 const NO_BLOCK = { firstLine: 0, start: 0, end: 0, lines: [] };
 
-/** @param asked a question's effect */
+/**
+ * Compiles a design's first flow into what the panel shows of it.
+ * @param asked a question's effect
+ */
 export function viewOfFlow(text: string, reading: DesignReading, asked?: IntendedEffect): FlowView {
   const boxes = new Boxes(reading);
   const block = flowBlocksIn(text)[0] ?? NO_BLOCK;

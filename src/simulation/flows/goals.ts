@@ -2,7 +2,7 @@
 import type { FlowCall, FlowRecord, IntendedEffect, Rule } from '../../shared/contract/flow.ts';
 import { boundOf } from './effect-text.ts';
 
-/** Each with the lines that state it. */
+/** The ready-made goals of a flow by title, each with the lines that state it. */
 export const GOALS: Readonly<Record<string, readonly string[]>> = {
   'One buyer per seat': ['record seat: one holder, "seat 14C"', 'faults: race, lock expiry, failover'],
   'One buyer per seat, who pays once': [

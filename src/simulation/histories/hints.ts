@@ -18,6 +18,7 @@ export interface Hint {
 }
 
 /**
+ * Suggests another interpretation under which a history would be correct, if there is one.
  * @param told the options already given, which aren't questioned
  * @param judge returns the verdict for another interpretation
  */

@@ -45,7 +45,10 @@ interface About {
   readonly details: Readonly<Record<string, unknown>>;
 }
 
-/** @throws HistoryFormatError or UserError that says what is wrong with the text, or with the options for it */
+/**
+ * Parses a recorded history, and checks it against a model.
+ * @throws HistoryFormatError or UserError that says what is wrong with the text, or with the options for it
+ */
 export function judgeHistory(text: string, options: JudgeOptions): Judged {
   const { format } = options;
   const read = readEvents(text, format === undefined ? {} : { format });

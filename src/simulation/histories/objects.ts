@@ -29,7 +29,7 @@ export interface Limits {
 
 type Check = (workload: Workload, limits: Limits) => HistoryFinding;
 
-/** By name, the strongest first. */
+/** The check for each consistency model of objects, by name, the strongest first. */
 export const OBJECT_CONSISTENCIES: Readonly<Record<string, Check>> = {
   linearizable,
   sequential: (workload, limits) =>

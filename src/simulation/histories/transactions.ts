@@ -16,7 +16,10 @@ export function isLevel(name: string): name is Level {
 /** The dependencies of transactions take more memory than the operations of an object. */
 export const MAX_TRANSACTIONS = 250_000;
 
-/** @throws UserError for an invalid history, TextError at an invalid transaction or the first one beyond the limit */
+/**
+ * Checks a history of transactions against an isolation level.
+ * @throws UserError for an invalid history, TextError at an invalid transaction or the first one beyond the limit
+ */
 export function checkIsolation(
   operations: readonly RawOperation[],
   level: Level,

@@ -12,10 +12,11 @@ export const HOST = 'page-host.js';
 /** Written by the build, from its metafile. */
 export const CATALOG_CHUNKS = 'catalog-chunks.json';
 
-/** For each chunk that only some pages need, the type of its simulation. No page needs the registry, which has null. */
+/** The type of simulation for each chunk that only some pages need. No page needs the registry, which has null. */
 export type CatalogChunks = Readonly<Record<string, string | null>>;
 
 /**
+ * Collects the built modules that an exported page needs.
  * @param folder `dist`
  * @param types the simulations to include
  * @returns each module by the name under which the others now import it

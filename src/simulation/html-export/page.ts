@@ -10,7 +10,7 @@ export interface Heading {
   readonly words: string;
 }
 
-/** It opens at its session's cursor. */
+/** A run in an exported page, which opens at its session's cursor. */
 export interface PageRun extends Pick<StoredRun, 'session' | 'learner'> {
   readonly setting: Pick<SimulationView, 'title' | 'guide' | 'scene' | 'cards'>;
   readonly guideStep?: number;

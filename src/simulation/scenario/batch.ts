@@ -65,7 +65,7 @@ export function seedsIn(stretch: Stretch): readonly number[] {
   return Array.from({ length: countOf(stretch) }, (_, position) => stretch.first + position * stretch.step);
 }
 
-/** For each scene, the seeds that belong to a shard. */
+/** The seeds of each scene that belong to a shard. */
 export function sharesOf(all: readonly Seeds[], { index, of }: Shard): readonly Stretch[] {
   let before = 0;
   return all.map((seeds) => {
@@ -76,7 +76,10 @@ export function sharesOf(all: readonly Seeds[], { index, of }: Shard): readonly 
   });
 }
 
-/** In the order of the sequence. @param size the most trials per batch */
+/**
+ * Splits the scenes' seeds into batches, in the order of the sequence.
+ * @param size the most trials per batch
+ */
 export function batchesOf(shares: readonly Stretch[], size: number): readonly Batch[] {
   return shares.flatMap(({ first, last, step }, scene) => {
     const count = countOf({ first, last, step });
@@ -94,7 +97,10 @@ export function carryOutBatch(scenes: readonly Scene[], { scene, seeds }: Batch)
   );
 }
 
-/** @param all the trials of the batch */
+/**
+ * Sums up the trials of a batch.
+ * @param all the trials of the batch
+ */
 export function batchResult(scene: number, all: readonly CoveredTrial[]): BatchResult {
   const trials = all.map(({ trial }) => trial);
   const hasFailed = ({ failures }: Trial) => failures.length > 0;

@@ -31,7 +31,10 @@ export function coveredLine({ steps, faults, operations, observations }: Coverag
   return `Covered: ${inWords(counts, 'and')}${shown}.`;
 }
 
-/** @param verdict a service's, which has its own line on what it covered */
+/**
+ * The lines of a report that say what the runs covered, and what they left untested.
+ * @param verdict a service's, which has its own line on what it covered
+ */
 export function coverageLines(coverage: Coverage | undefined, verdict: readonly string[] = []): readonly string[] {
   if (!coverage) return [];
   return [

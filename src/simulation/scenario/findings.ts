@@ -18,7 +18,7 @@ export interface PointTally {
   readonly tally: Tally;
 }
 
-/** Undefined for a scenario without sweeps and plots. */
+/** The result of a scene's sweeps and plots; undefined if it has neither. */
 export function sweepResult(scene: Scene, tallies: readonly PointTally[]): SweepResult | undefined {
   const subject = sweepSubjectOf(scene);
   return (

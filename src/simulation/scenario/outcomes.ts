@@ -6,6 +6,7 @@ import type { Origin } from './origin.ts';
 import { carryOut, type Trial } from './trial.ts';
 
 /**
+ * Runs a scenario once, and evaluates claims about it.
  * @param run a scenario that runs up to the moment in question
  * @returns for each claim, whether it holds
  * @throws ScenarioError for a text with mistakes; Error if a claim can't be decided, or the scenario fails
@@ -15,7 +16,10 @@ export function evaluateClaims(run: string, claims: readonly string[]): readonly
   return claimResults(carryOut(scene, scene.seeds.first), scene, claims);
 }
 
-/** @throws ScenarioError for a text with mistakes */
+/**
+ * Compiles a scenario with claims appended.
+ * @throws ScenarioError for a text with mistakes
+ */
 export function sceneWith(run: string, claims: readonly string[], origin?: Origin): Scene {
   return sceneOf(`${run}\n${claims.join('\n')}\n`, origin);
 }

@@ -18,7 +18,10 @@ export interface Places {
   readonly claims: readonly ClaimPlace[];
 }
 
-/** For a text with mistakes, finds the places in the readable parts. */
+/**
+ * Where a scenario's title and claims are in its text. For a text with mistakes, finds the places in the readable
+ * parts.
+ */
 export function placesOf(text: string): Places {
   const { scenario } = parse(text);
   const title = GrammarUtils.findNodeForProperty(scenario.$cstNode, 'title');

@@ -30,7 +30,7 @@ export function positionOf(text: string, offset: number): Position {
   return { line: before.length, column: (before.at(-1) ?? '').length + 1 };
 }
 
-/** For example `3:7: There is no …` */
+/** A problem with its line and column, as in `3:7: There is no …` */
 export function describeProblem(text: string, { start, message }: Problem): string {
   const { line, column } = positionOf(text, start);
   return `${line}:${column}: ${message}`;

@@ -46,7 +46,10 @@ const WORDS: Readonly<Record<string, readonly [property: string, kind: ShownKind
   Fire: ['timer', 'timer'],
 };
 
-/** In the order of the text; none if the compiler knows the words of the system. */
+/**
+ * The words of a program that a scenario uses, in the order of the text; none if the compiler knows the words of the
+ * system.
+ */
 export function usedWords(parsed: Parsed, setting = analyse(parsed).setting): readonly UsedWord[] {
   if (!setting?.vocabulary.isOpen) return [];
   const { parts } = parsed.scenario;
@@ -90,7 +93,7 @@ export function unshownOf<Word extends Pick<UsedWord, 'kind' | 'name'>>(
   });
 }
 
-/** Undefined if the word has been shown. */
+/** The objection to a word that a program has never shown; undefined if it has. */
 export function judge(
   { kind, name }: Pick<UsedWord, 'kind' | 'name'>,
   shown: readonly ShownWord[],

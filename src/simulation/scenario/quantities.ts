@@ -20,7 +20,10 @@ const SIGNS: Readonly<Record<string, readonly [unit: Unit, shift: number, times:
   min: ['duration', 6, 60],
 };
 
-/** @param text a token DURATION, PERCENT or NUMBER */
+/**
+ * Parses an amount into its value and unit.
+ * @param text a token DURATION, PERCENT or NUMBER
+ */
 export function readAmount(text: string): Amount {
   const [, digits = '', exponent = '0', sign = ''] = /^(-?[\d.]+)(?:e([+-]?\d+))?(\D*)$/.exec(text) ?? [];
   const [unit, shift, times] = SIGNS[sign] ?? ['number', 0, 1];
@@ -28,7 +31,7 @@ export function readAmount(text: string): Amount {
   return { unit, value: Number(`${digits}e${Number(exponent) + shift}`) * times };
 }
 
-/** In the largest unit that gives an exact number: `1.204s`, `15ms`, `0s`. */
+/** Writes a duration in the largest unit that gives an exact number: `1.204s`, `15ms`, `0s`. */
 export function writeDuration(time: Micros): string {
   const size = Math.abs(time);
   if (!Number.isSafeInteger(time) || (size > 0 && size < 1_000)) return `${time}us`;
@@ -40,7 +43,7 @@ export function writeDuration(time: Micros): string {
   return `${time < 0 ? '-' : ''}${Math.floor(size / unit)}${fraction === '' ? '' : `.${fraction}`}${sign}`;
 }
 
-/** As a percentage if that is exact, otherwise as a number. */
+/** Writes a probability as a percentage if that is exact, otherwise as a number. */
 export function writeProbability(probability: number): string {
   const share = `${Number((probability * 100).toPrecision(15))}%`;
   return readAmount(share).value === probability ? share : String(probability);
@@ -58,7 +61,11 @@ const ESCAPES: Readonly<Record<string, string>> = {
   '/': '/',
 };
 
-/** @param text a token TEXT or QUOTED @throws UserError that names an unknown escape sequence */
+/**
+ * Removes a text's quotes, and resolves its escape sequences.
+ * @param text a token TEXT or QUOTED
+ * @throws UserError that names an unknown escape sequence
+ */
 export function readText(text: string): string {
   return text
     .slice(1, -1)

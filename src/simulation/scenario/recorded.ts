@@ -8,7 +8,10 @@ import { valuesOf } from '../catalog/parameters.ts';
 import { print } from './print/print.ts';
 import { SEED } from './setting.ts';
 
-/** @throws UserError for an unknown system or parameter */
+/**
+ * Writes a recorded run as a scenario.
+ * @throws UserError for an unknown system or parameter
+ */
 export function scenarioOfRun(title: string, run: RecordedRun): string {
   return print(sceneOfRun(title, run));
 }

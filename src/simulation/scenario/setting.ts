@@ -25,7 +25,10 @@ export interface Setting {
   readonly properties: readonly Property[];
 }
 
-/** @throws UserError for an unknown type, and for parameters that are unknown, out of range, or don't go together */
+/**
+ * What a scenario can refer to in its system, such as nodes and vocabulary.
+ * @throws UserError for an unknown type, and for parameters that are unknown, out of range, or don't go together
+ */
 export function settingOf({ type, design, program, parameters, searched }: Scene['system']): Setting {
   const definition = simulationOf({ type, design });
   const values = valuesOf(definition.parameters, parameters);

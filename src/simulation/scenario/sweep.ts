@@ -66,7 +66,7 @@ export interface Measure {
   readonly unit: 'number' | 'duration';
 }
 
-/** Undefined for a scene without sweeps and plots. */
+/** The axes and plots of a scene; undefined if it has no sweeps and no plots. */
 export function sweepSubjectOf({ title, system, sweeps, plots }: Scene): SweepSubject | undefined {
   if (sweeps.length === 0 && plots.length === 0) return undefined;
   return {
@@ -123,7 +123,10 @@ export interface SweepResult extends SweepSubject {
   readonly points: readonly PointResult[];
 }
 
-/** @param tallies for the scenes of the points, in their order */
+/**
+ * Combines the tallies of a sweep's points into its result.
+ * @param tallies for the scenes of the points, in their order
+ */
 export function resultOf(subject: SweepSubject, tallies: readonly Tally[]): SweepResult {
   const { axes, plots } = subject;
   return {

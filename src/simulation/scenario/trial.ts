@@ -43,7 +43,7 @@ export function trialOf(scene: Scene, seed: number): Trial {
   return trialIn(carryOut(scene, seed), scene, seed);
 }
 
-/** Only the sum of many trials' coverage is kept. */
+/** A trial with what it covered. Only the sum of many trials' coverage is kept. */
 export interface CoveredTrial {
   readonly trial: Trial;
   readonly coverage: Coverage;

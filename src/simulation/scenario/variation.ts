@@ -13,7 +13,7 @@ export function combinationsOf(sweeps: readonly Sweep[]): readonly Values[] {
   );
 }
 
-/** In equal steps. A last step beyond the end is left out. */
+/** The values of a range, in equal steps. A last step beyond the end is left out. */
 export function valuesBetween(from: number, to: number, step: number): readonly number[] {
   // Binary fractions are inexact: 0.1 + 0.2 would be slightly more than 0.3.
   const rounded = (value: number) => Number(value.toPrecision(12));

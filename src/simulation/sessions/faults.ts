@@ -13,7 +13,10 @@ import type { MessageDescription, NameOf, Narration } from '../catalog/kit/defin
 import { formatDuration, formatTime } from '../catalog/kit/format.ts';
 import { describeQuality } from './link-quality.ts';
 
-/** @param describe the simulation's description of a message */
+/**
+ * Narrates a fault, or another event that is the same in every simulation.
+ * @param describe the simulation's description of a message
+ */
 export function narrateFault(
   event: TraceEvent,
   nameOf: NameOf,
@@ -97,7 +100,10 @@ export function nameAction(action: Action, nameOf: NameOf): string {
   return `${nameOf(action.node)}: ${action.kind === 'fire' ? `${action.timer} timer` : action.command}`;
 }
 
-/** @param message what to call the message */
+/**
+ * The label of an action on a message, such as a delay.
+ * @param message what to call the message
+ */
 export function nameMessageAction(action: Extract<Action, { readonly message: number }>, message: string): string {
   return `${MESSAGE_FAULTS[action.kind].verb} ${message}${action.kind === 'delay' ? ` by ${formatDuration(action.by)}` : ''}`;
 }

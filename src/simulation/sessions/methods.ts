@@ -3,7 +3,10 @@ import type { PanelModel } from '../../shared/contract/channel.ts';
 import type { SimulationContract, SimulationView } from '../../shared/contract/simulation.ts';
 import type { Session } from './session.ts';
 
-/** @param named adds what only the panel knows to a session's view */
+/**
+ * The handlers of a panel's requests to its session.
+ * @param named adds what only the panel knows to a session's view
+ */
 export function methodsOfSession(session: Session, named: (view: Promise<SimulationView>) => Promise<SimulationView>) {
   return {
     seek: (target) => named(session.seek(target)),

@@ -11,6 +11,7 @@ import { replayOf, resumedSession, sessionOf, type Replay, type Session } from '
 import { readStoredRun, type StoredRun } from './stored-run.ts';
 
 /**
+ * Loads a simulation, and starts a new session of it.
  * @param simulation its type is enough, unless it is a design
  * @param changes parameters that differ from their initial values
  * @throws UserError for an unknown type, and for values that `Session.configure` refuses
@@ -24,7 +25,10 @@ export async function createSession(
   return sessionOf(definition, numbersOf(definition.parameters, changes), yieldToEventLoop);
 }
 
-/** @throws UserError for data that isn't a saved session; it says what is wrong */
+/**
+ * Loads a saved session's simulation, and resumes it.
+ * @throws UserError for data that isn't a saved session; it says what is wrong
+ */
 export async function restoreSession(data: unknown, yieldToEventLoop?: YieldToEventLoop): Promise<Session> {
   const saved = readSavedSession(data);
   return resumedSession(await definitionOf(saved), saved, yieldToEventLoop);
@@ -62,7 +66,10 @@ export async function restoreRecorded(
   return session;
 }
 
-/** @throws UserError for data that isn't a saved session; it says what is wrong */
+/**
+ * Validates a saved session, and adapts it to this version of the engine.
+ * @throws UserError for data that isn't a saved session; it says what is wrong
+ */
 export function readSavedSession(data: unknown): SavedSession {
   const parsed = v.safeParse(SavedSession, data);
   if (!parsed.success)

@@ -19,6 +19,7 @@ import { STORED_RUN_FORMAT, STORED_RUN_VERSION, StoredEvent, StoredRun } from '.
 export { StoredEvent, StoredRun };
 
 /**
+ * A saved session with the fingerprints by which its replay is verified.
  * @param traces one for each branch, in order
  * @param interval events between two digests. The default is small enough to locate a deviation.
  */
@@ -27,7 +28,10 @@ export function storedRun(session: SavedSession, traces: readonly TraceView[], i
   return { format: STORED_RUN_FORMAT, version: STORED_RUN_VERSION, session, fingerprints };
 }
 
-/** @throws UserError that says what is wrong with the data, and where */
+/**
+ * Validates the data of a stored run.
+ * @throws UserError that says what is wrong with the data, and where
+ */
 export function readStoredRun(data: unknown): StoredRun {
   const parsed = v.safeParse(StoredRun, data);
   if (parsed.success) return parsed.output;

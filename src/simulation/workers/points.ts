@@ -8,6 +8,7 @@ import type { WorkerPool } from './worker-pool.ts';
 const BATCH = 5;
 
 /**
+ * Runs all seeds of each point of a sweep, and tallies the results.
  * @param pool has the points' scenes in the same order. If it is stopped, the result covers the finished runs
  * @param onProgress receives the number of finished runs
  * @returns the results for each point, in the same order

@@ -29,6 +29,7 @@ export const MAX_CHARACTERS = 8_000;
 export const MAX_BYTES = 256 * 1024;
 
 /**
+ * A link that contains a whole run, compressed.
  * @param base such as `vscode://publisher.name`
  * @returns null if the run is too large for a link
  */
@@ -42,12 +43,13 @@ export function linkOf(base: string, run: StoredRun): string | null {
   return data.length > MAX_CHARACTERS ? null : `${base}${LINK_PATH}?v=${LINK_VERSION}&data=${data}`;
 }
 
-/** For a run that is shared without the other branches, so that this one becomes the first. */
+/** A branch's bookmarks, renumbered for a run that is shared without the other branches. */
 export function bookmarksOfBranch(bookmarks: readonly Bookmark[], branch: number): Bookmark[] {
   return bookmarks.flatMap((bookmark) => (bookmark.branch === branch ? [{ ...bookmark, branch: 0 }] : []));
 }
 
 /**
+ * Makes the link for sharing one branch.
  * @param branch the branch of the run
  * @returns a link that includes the branch's bookmarks if they fit; null if the run is too large for a link
  */

@@ -91,7 +91,10 @@ export function createPool({ size, ...thread }: PoolOptions): WorkerPool {
   return poolOf(() => new PoolThread(thread), size);
 }
 
-/** @param size the most workers */
+/**
+ * Creates a pool of the workers that `begin` starts.
+ * @param size the most workers
+ */
 export function poolOf(begin: () => PoolWorker, size: number): WorkerPool {
   return new Pool(begin, size);
 }

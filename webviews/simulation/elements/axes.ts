@@ -12,7 +12,7 @@ export interface Axis {
 /** A chart is small, so this many steps lie between its ticks at most. */
 const STEPS = { values: 3, time: 5 };
 
-/** From zero to the first tick that isn't below `top`. Each label has the unit. */
+/** An axis from zero to the first tick that isn't below `top`. Each label has the unit. */
 export function valueAxis(top: number, unit: SeriesUnit): Axis {
   const step = roundStep(Math.max(top / STEPS.values, FINEST[unit]));
   const steps = Math.ceil(top / step - 1e-9) || 1;
@@ -32,7 +32,7 @@ const TIME_UNITS = [
   { name: 'ms', micros: 1_000, from: 0 },
 ];
 
-/** From the last tick that isn't after `from`, to `to`. The unit is for the axis' title. */
+/** A time axis from the last tick that isn't after `from`, to `to`. The unit is for the axis' title. */
 export function timeAxis(from: number, to: number): Axis & { readonly unit: string } {
   const { name, micros } = TIME_UNITS.find((unit) => to >= unit.from)!;
   const step = roundStep(Math.max((to - from) / micros / STEPS.time, to / micros / 1_000, 0.1)) * micros;

@@ -19,7 +19,7 @@ export function Insets({ insets }: { readonly insets: readonly DrawnInset[] }) {
   );
 }
 
-/** Most steps change no inset. */
+/** An inset with its title and note. It is memoized, because most steps change no inset. */
 export const Inset = memo(
   ({ inset }: { readonly inset: DrawnInset }) => (
     <div class="inset">

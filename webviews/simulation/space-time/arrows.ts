@@ -15,7 +15,10 @@ export interface Arrow {
 /** A message that was lost as soon as it was sent is drawn up to this share of its path. */
 const LOST_AT_ONCE = 0.4;
 
-/** @param present the latest known moment. Messages in flight are drawn up to where they are then */
+/**
+ * The arrow of a message in the diagram.
+ * @param present the latest known moment. Messages in flight are drawn up to where they are then
+ */
 export function arrowOf(columns: Columns, view: Viewport, send: number, present: number): Arrow {
   const sentAt = columns.timeOf(columns.originOf(send));
   const from: Arrow['from'] = [alongOf(view, sentAt), acrossOf(view, columns.lineOf(send))];

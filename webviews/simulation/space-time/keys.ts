@@ -7,7 +7,7 @@ const STEP = 0.12;
 const PAGE = 0.9;
 const ZOOM = 1.3;
 
-/** For the panel's help. */
+/** The diagram's keyboard shortcuts, for the panel's help. */
 export const DIAGRAM_KEYS: readonly (readonly [keys: readonly string[], meaning: string])[] = [
   [['arrow keys', 'Page ↑', 'Page ↓'], 'In the diagram: move through time'],
   [['+', '−', '0'], 'In the diagram: zoom in, zoom out, show the whole run'],

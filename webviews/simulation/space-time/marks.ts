@@ -30,7 +30,7 @@ const ofMessage = (word: string, way: EventMark['way'], shape: Shape, ink: Ink):
 const FAULT = mark('fault or repair', 'bolt', 'red', true);
 const NOTE = mark('note', 'diamond', 'purple');
 
-/** In the order of the legend. */
+/** The marks for the kinds of events, in the order of the legend. */
 export const MARKS: readonly EventMark[] = [
   mark('start', 'triangle', 'green', true),
   mark('restart', 'triangle-hollow', 'green', true),

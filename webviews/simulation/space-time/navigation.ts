@@ -3,7 +3,11 @@ import { NONE, type Columns } from './columns.ts';
 
 export type Move = 'next' | 'previous' | 'later' | 'earlier' | 'other-end' | 'line-after' | 'line-before';
 
-/** @param from NONE before the first event @returns the event to go to; null if there is none */
+/**
+ * Where a move leads from an event.
+ * @param from NONE before the first event
+ * @returns the event to go to; null if there is none
+ */
 export function destinationOf(columns: Columns, from: number, move: Move): number | null {
   // Before anything has happened, only the first event can follow.
   if (from === NONE) return within(columns, 0);

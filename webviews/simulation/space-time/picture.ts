@@ -40,7 +40,10 @@ export function wholeRun(columns: Columns, view: Viewport, until: number): Secti
   return { view: whole, remark };
 }
 
-/** @param scene with the part of the run to draw */
+/**
+ * Draws the diagram as an SVG.
+ * @param scene with the part of the run to draw
+ */
 export function svgOf(scene: Scene, palette: Palette, title: string): string {
   const pen = new SvgPen(palette);
   paint(pen, forPicture(scene));

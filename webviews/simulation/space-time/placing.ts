@@ -17,7 +17,9 @@ export interface Placed {
 }
 
 /**
- * @param from @param to positions on the line
+ * Places the marks of a line's events, and moves crowded ones aside.
+ * @param from
+ * @param to positions on the line
  * @param along returns the coordinate of a time
  * @param room how far from the line marks may be
  */

@@ -55,7 +55,7 @@ export interface Drawn {
   readonly detailed: boolean;
 }
 
-/** In the picture's pixels. */
+/** A rectangle in the picture's pixels. */
 export interface Box {
   readonly x: number;
   readonly y: number;

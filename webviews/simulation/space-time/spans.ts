@@ -4,7 +4,7 @@ import type { Columns } from './columns.ts';
 import { MARKS } from './marks.ts';
 import { firstWhere } from './numbers.ts';
 
-/** In virtual time; `to` is infinity while it lasts. */
+/** A span of virtual time; `to` is infinity while it lasts. */
 export interface Span {
   readonly from: number;
   to: number;

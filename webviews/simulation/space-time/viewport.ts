@@ -122,12 +122,18 @@ export function centred(view: Viewport, time: number, until: Micros): Viewport {
   return bounded({ ...view, start: time - plotOf(view).length / 2 / view.scale }, until);
 }
 
-/** @param pixels how far the content moves toward the start */
+/**
+ * The viewport, moved along the time axis.
+ * @param pixels how far the content moves toward the start
+ */
 export function panned(view: Viewport, pixels: number, until: Micros): Viewport {
   return bounded({ ...view, start: view.start + pixels / view.scale }, until);
 }
 
-/** @param along the position that doesn't move */
+/**
+ * The viewport, zoomed by a factor within its limits.
+ * @param along the position that doesn't move
+ */
 export function zoomed(view: Viewport, factor: number, along: number, until: Micros): Viewport {
   const scale = Math.min(LARGEST_SCALE, Math.max(Math.min(view.scale, fittingScale(view, until)), view.scale * factor));
   const held = timeAt(view, along);

@@ -4,7 +4,10 @@ import type { Columns } from './columns.ts';
 import { MARKS } from './marks.ts';
 import { formatMoment } from '../time.ts';
 
-/** @param title as in the event list; null while it is unknown */
+/**
+ * Describes the selected event and its causal reach.
+ * @param title as in the event list; null while it is unknown
+ */
 export function describeSelected(columns: Columns, event: number, title: string | null, reach: Reach | null): string {
   return `${nameOf(columns, event, title)}; ${describeReach(reach)}.`;
 }

@@ -12,7 +12,7 @@ const BREAKS = [
 ];
 
 /**
- * As many lines as there is room for, such as "1 charged" and "0 refunded".
+ * Breaks a node's summary into as many lines as there is room for, such as "1 charged" and "0 refunded".
  * @param more used if the first room is too small
  */
 export function captionOf(summary: string, { halfWidth, height }: CaptionRoom, more?: CaptionRoom): readonly string[] {

@@ -22,7 +22,10 @@ export interface Flight {
   readonly stand: number | null;
 }
 
-/** @param calm whether messages stand still in the middle of their path instead of moving */
+/**
+ * The flights in which messages are drawn on the stage.
+ * @param calm whether messages stand still in the middle of their path instead of moving
+ */
 export function flightsOf(messages: readonly MessageView[], layout: Layout, calm: boolean): readonly Flight[] {
   const standing = new Map<string, number>();
   return messages.map((message) => {

@@ -28,8 +28,9 @@ const HALF_LINE = 7;
 const SHARES = [0.4, 0.5, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9, 0];
 
 /**
- * By rate, those with traffic first. Uses the first free position, with as much text as fits. If none is free, the link
- * gets no label, since two on top of each other say nothing. One label is enough to name what all links transfer.
+ * Places the labels of rates, those with traffic first. Each gets the first free position, with as much text as fits.
+ * If none is free, the link gets no label, since two on top of each other say nothing. One label is enough to name what
+ * all links transfer.
  */
 export function placeLabels(rates: readonly RateView[], layout: Layout): ReadonlyMap<RateView, RateLabel> {
   const titles = layout.frames.map(({ name, x, y }): Box => ({

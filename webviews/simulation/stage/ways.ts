@@ -59,7 +59,7 @@ export function crossedAt(layout: Layout, from: number, to: number): number {
   return PEAKS.find((share) => isClear(along(way, share))) ?? 0.5;
 }
 
-/** For the attribute `d`. */
+/** A way as an SVG path, for the attribute `d`. */
 export function pathOf({ start, control, end }: Way): string {
   const text = ({ x, y }: Point): string => `${x.toFixed(1)} ${y.toFixed(1)}`;
   return `M${text(start)}Q${text(control)} ${text(end)}`;

@@ -19,7 +19,11 @@ const TICKS = 5;
 /** Up to this time, labels are in milliseconds. */
 const LONG = 10_000_000;
 
-/** @param shortest @param longest the axis must include both */
+/**
+ * A linear time axis with round ticks.
+ * @param shortest
+ * @param longest the axis must include both
+ */
 export function linearAxis(shortest: number, longest: number): Axis {
   // Even if all times are nearly the same, the ticks must have different labels.
   const step = roundStep(Math.max(longest - shortest, longest / 10, 1_000) / TICKS);

@@ -9,7 +9,10 @@ export interface CurvePoint {
 
 type Measured = Pick<MeasurementView, 'curve' | 'ended'>;
 
-/** Up to the end of the axis. If some trials never finished, the line stays below 100%. */
+/**
+ * The points of a measurement's curve, up to the end of the axis. If some trials never finished, the line stays below
+ * 100%.
+ */
 export function lineOf({ curve, ended }: Measured, { begin, end }: Pick<Axis, 'begin' | 'end'>): readonly CurvePoint[] {
   const points = pointsOf({ curve, ended });
   const shown = points.filter(({ time }) => time <= end);

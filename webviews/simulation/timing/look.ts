@@ -23,7 +23,7 @@ const LOOKS: readonly SeriesLook[] = (
   ] as const
 ).map(([dash, shape], place) => ({ place, dash, shape }));
 
-/** Each measurement keeps its look while it is visible, and no two look the same. */
+/** The look of each measurement, by its id. Each keeps its look while it is visible, and no two look the same. */
 export function looksOf(measurements: readonly Pick<MeasurementView, 'id'>[]): ReadonlyMap<number, SeriesLook> {
   const looks = new Map<number, SeriesLook>();
   for (const { id } of measurements) {

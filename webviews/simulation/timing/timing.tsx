@@ -51,7 +51,7 @@ function Results({ timing, view }: { readonly timing: TimingModel; readonly view
   );
 }
 
-/** For screen readers. Leaves out the progress, which would be read out constantly. */
+/** Announces a measurement to screen readers, without the progress, which would be read out constantly. */
 export function MeasuringAnnouncement({ timing }: { readonly timing: TimingModel }) {
   const latest = timing.view.value?.measurements.at(-1);
   const text = timing.job.value?.running ? 'Measuring.' : latest ? `Measured: ${latest.label}.` : '';

@@ -56,7 +56,7 @@ const KINDS: readonly Kind[] = [
 ];
 
 /**
- * In the order of the text, without duplicates and changes that don't compile.
+ * The mutations of a solution, in the order of the text, without duplicates and those that don't compile.
  * @param given the starter, whose code is left alone where the solution took it over
  */
 export async function changesOf(

@@ -54,6 +54,7 @@ export interface GapOptions {
 }
 
 /**
+ * Mutates each exercise's solution, and reports the changes that its tests miss.
  * @param names ids of exercises; empty for all
  * @throws UserError with a message for users if the pack can't be loaded or has no such exercise
  */

@@ -1,7 +1,10 @@
 /** Puts gaps together that one new case would probably close. */
 import type { Change } from './change.ts';
 
-/** In the order of the text. The first change of each group is the largest, because it says the most. */
+/**
+ * Groups changes under the largest one that covers them, which comes first because it says the most. The groups are in
+ * the order of the text.
+ */
 export function grouped(changes: readonly Change[]): readonly (readonly Change[])[] {
   const groups: Change[][] = [];
   for (const change of changes.toSorted((one, other) => sizeOf(other) - sizeOf(one))) {

@@ -26,7 +26,10 @@ export interface Mentions {
   readonly words: readonly Word[];
 }
 
-/** @param skipped nodes within it that don't count */
+/**
+ * Collects the references and words in a syntax tree.
+ * @param skipped nodes within it that don't count
+ */
 export function mentionsIn(root: Node, skipped: ReadonlySet<Node> = new Set()): Mentions {
   const references: Reference[] = [];
   const words: Word[] = [];

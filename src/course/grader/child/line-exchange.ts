@@ -11,7 +11,10 @@ import { openThread } from './thread-exchange.ts';
 const CHUNK = 65_536;
 const NEWLINE = 10;
 
-/** @param script this process's own program, which also runs the thread that Windows needs */
+/**
+ * Starts a program, and opens a blocking exchange of lines with it.
+ * @param script this process's own program, which also runs the thread that Windows needs
+ */
 export function openLineExchange(command: ProgramCommand, script: string): LineExchange {
   return process.platform === 'win32' ? openThread(command, script) : openPipes(command);
 }

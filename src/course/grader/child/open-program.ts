@@ -19,7 +19,11 @@ export interface OpenProgram {
   close(): void;
 }
 
-/** @param script the grader's child, which also runs the thread that Windows needs @throws CodeError */
+/**
+ * Opens a job's code: as a process if it has a command, and otherwise as compiled scripts.
+ * @param script the grader's child, which also runs the thread that Windows needs
+ * @throws CodeError
+ */
 export function openProgram(
   { program: command, sources, modules, entry, root }: Pick<Job, 'program' | 'sources' | 'modules' | 'entry' | 'root'>,
   script = process.argv[1] ?? '',

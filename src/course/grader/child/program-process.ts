@@ -18,7 +18,10 @@ export interface LineExchange {
 /** The longest line that a program may write, in bytes. One event may write hundreds of orders, each time all of them. */
 export const LONGEST_LINE = 100_000_000;
 
-/** @throws ProgramEnded */
+/**
+ * Starts the process of a learner's program.
+ * @throws ProgramEnded
+ */
 export function start({ file, args, folder, env }: ProgramCommand): ChildProcess & { stdin: Socket; stdout: Socket } {
   // Node would pass this process's permission flags on in NODE_OPTIONS, which an older Node refuses to start with. But
   // programs run with the user's rights, in JavaScript as in any other language.
@@ -48,7 +51,7 @@ export async function exitOf(program: ChildProcess): Promise<string | undefined>
   return describeExit(program.exitCode, program.signalCode);
 }
 
-/** Such as "exit code 3". */
+/** How a process ended, such as "exit code 3"; undefined if that isn't known. */
 export function describeExit(code: number | null, signal: NodeJS.Signals | null): string | undefined {
   return signal ? `signal ${signal}` : code === null ? undefined : `exit code ${code}`;
 }

@@ -11,6 +11,7 @@ import { openProgram } from './open-program.ts';
 import { checkRepeats } from './repeat-check.ts';
 
 /**
+ * Opens the sandbox in which the child process runs a job's code.
  * @param onProgram called with the process that runs code in another language than TypeScript
  * @throws CodeError
  */

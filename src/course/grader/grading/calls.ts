@@ -29,7 +29,10 @@ export function createCall<Value>(task: Task, name: string, wait: () => void): C
   };
 }
 
-/** @throws LearnerError */
+/**
+ * Decodes the result of a settled call.
+ * @throws LearnerError
+ */
 export function valueOf<Value>(settled: Settled): Value {
   return decode(textOf(settled)) as Value;
 }

@@ -3,7 +3,11 @@ import type { Details, Expect } from './api.ts';
 import { ExpectationError, show } from './failures.ts';
 import type { IsSame } from './same.ts';
 
-/** @param lastCall the export or method that was called last @param thrown what calls have thrown, and mistakes that stopped nothing */
+/**
+ * Creates the assertions that grading tests use.
+ * @param lastCall the export or method that was called last
+ * @param thrown what calls have thrown, and mistakes that stopped nothing
+ */
 export function createExpect(
   lastCall: () => string | undefined,
   thrown: () => readonly LearnerError[],

@@ -3,7 +3,10 @@ import { isDeepStrictEqual } from 'node:util';
 
 export type IsSame = (actual: unknown, expected: unknown) => boolean;
 
-/** @param nullEqualsUndefined for languages that can't tell null, undefined and a missing field apart */
+/**
+ * Creates the deep equality that assertions use.
+ * @param nullEqualsUndefined for languages that can't tell null, undefined and a missing field apart
+ */
 export function comparison({ nullEqualsUndefined = false }: { readonly nullEqualsUndefined?: boolean }): IsSame {
   if (!nullEqualsUndefined) return isDeepStrictEqual;
   return (actual, expected) =>

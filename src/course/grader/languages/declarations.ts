@@ -10,7 +10,10 @@ export function ownerPattern(language: Language | null, name: string): RegExp {
   return new RegExp(`(?:${fill(type, name)})|(?:${fill(plain, nameIn(language, name))})`);
 }
 
-/** @param language null for TypeScript */
+/**
+ * A pattern that finds a method's declaration in a language.
+ * @param language null for TypeScript
+ */
 export function memberPattern(language: Language | null, owner: string, name: string): RegExp {
   const { method } = declarationsIn(language);
   return new RegExp(fill(method, nameIn(language, name)).replaceAll('{owner}', () => escapeRegExp(owner)));

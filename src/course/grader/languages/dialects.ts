@@ -117,5 +117,5 @@ const go: Dialect = {
   records: { type: /^type (\w+) struct ?\{(.*\}$|[^]*?^\})/gm, field: /(?:^|;)[\t ]*([A-Z]\w*(?:, [A-Z]\w*)*) +\S/gm },
 };
 
-/** By the id of the language. */
+/** The dialect of each language other than TypeScript, by its id. */
 export const dialects: Readonly<Record<string, Dialect | undefined>> = { python, java, go };

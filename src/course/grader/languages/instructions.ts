@@ -7,6 +7,7 @@ import { wordingOf, type Wording } from './wording.ts';
 export const LANGUAGE_IDS: readonly string[] = languages.map(({ id }) => id);
 
 /**
+ * Adapts the wording of an exercise's texts to the learner's language.
  * @param language undefined for TypeScript
  * @param entry the file that the texts name
  * @param sources the learner's code, or the starter

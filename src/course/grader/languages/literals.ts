@@ -8,7 +8,10 @@ export type Literal =
   | { readonly kind: 'list' | 'set'; readonly items: readonly Literal[] }
   | { readonly kind: 'object' | 'map'; readonly entries: readonly Entry[] };
 
-/** Without a value, it is a name alone as in `{ term, command }`, or stands for entries that were left out. */
+/**
+ * An entry of an object literal. Without a value, it is a name alone as in `{ term, command }`, or stands for entries
+ * that were left out.
+ */
 export type Entry = readonly [key: Literal, value?: Literal];
 
 export const LEFT_OUT = '…';

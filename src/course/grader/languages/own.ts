@@ -15,7 +15,10 @@ const OwnLanguage = v.strictObject({
   env: v.exactOptional(v.record(v.string(), v.string())),
 });
 
-/** @throws UserError that says what is wrong with the text */
+/**
+ * Parses the JSON with which a learner describes a language of their own.
+ * @throws UserError that says what is wrong with the text
+ */
 export function parseOwnLanguage(text: string): Language {
   let parsed: unknown;
   try {

@@ -16,6 +16,7 @@ const guestScript = new Script(guestSource, { filename: GUEST_FILE });
 const drainScript = new Script('', { filename: GUEST_FILE });
 
 /**
+ * Compiles a program's modules into V8 scripts.
  * @param nameOf the name of a module's script. For a debugger, it is the file's address on disk
  * @throws CodeError
  */
@@ -40,7 +41,10 @@ export function compileProgram(
   return program;
 }
 
-/** @throws CodeError */
+/**
+ * Compiles one module into a V8 script.
+ * @throws CodeError
+ */
 export function compileModule({ path, code }: CompiledModule, filename: string): Script {
   try {
     return new Script(wrapped(code), { filename, columnOffset: -PREFIX.length });

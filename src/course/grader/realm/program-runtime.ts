@@ -8,7 +8,7 @@ import type { Program, Runtime } from './runtime.ts';
 /** A line to the program, and the line that it answers. */
 export type Exchange = (line: string) => string;
 
-/** Nothing more can come from the program. The message says why, if that is known. */
+/** The error for a program from which nothing more can come. Its message says why, if that is known. */
 export class ProgramEnded extends Error {
   /** Finds out how the process ended, such as "exit code 3"; undefined if it is still running. */
   readonly exit: (() => Promise<string | undefined>) | undefined;
@@ -66,7 +66,10 @@ interface Lives {
   ended: number[];
 }
 
-/** @param files the learner's files by the names that the program gives them */
+/**
+ * A program that runs in another process, behind an exchange.
+ * @param files the learner's files by the names that the program gives them
+ */
 export function processProgram(exchange: Exchange, entry: string, files: ReadonlyMap<string, string>): Program {
   const all: Lives = { last: 0, ended: [] };
   return { entry, files, nullEqualsUndefined: true, start: (host) => startProgram(exchange, host, all) };

@@ -4,6 +4,7 @@ import type { Frame } from '../verdict.ts';
 const FRAME = /^\s+at (?:(?:async )?(.*?) \()?(.*?):(\d+):(\d+)\)?$/;
 
 /**
+ * The frames of a stack trace that are in the learner's code.
  * @param files the script names of the learner's modules, and the path of each
  * @returns innermost first
  */

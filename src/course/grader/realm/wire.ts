@@ -92,7 +92,10 @@ export class ErrorValue {
   }
 }
 
-/** @throws Misuse for functions (use `t.callback`) and symbols, which can't be passed to learner code */
+/**
+ * Serializes a value for learner code, with tags for what JSON lacks.
+ * @throws Misuse for functions (use `t.callback`) and symbols, which can't be passed to learner code
+ */
 export function encode(value: unknown): string {
   switch (typeof value) {
     case 'string':

@@ -22,7 +22,10 @@ export interface Bytecode {
 /** Begins when the worker starts, which is often long before its job comes. */
 const compiling = WebAssembly.compile(binary);
 
-/** @throws CodeError */
+/**
+ * Compiles a program's modules into QuickJS bytecode.
+ * @throws CodeError
+ */
 export async function compileBytecode(modules: readonly CompiledModule[]): Promise<Bytecode> {
   const wasm = await compiling;
   const compiler = await QuickJS.create({ wasm });

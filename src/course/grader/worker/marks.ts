@@ -14,7 +14,7 @@ const NONE = 'dsim$none';
 export const OPENING = `{ let ${LAST}, ${NONE} = []; ${PREFIX}`;
 export const CLOSING = '\n}) }';
 
-/** As Babel counts: lines from 1, and columns from 0. */
+/** A position in source code, as Babel counts: lines from 1, and columns from 0. */
 export interface Position {
   readonly line: number;
   readonly column: number;
@@ -35,6 +35,7 @@ export interface Insertion {
 }
 
 /**
+ * The insertions that mark the position of a call or a `this`.
  * @param path the nodes around it, the innermost first
  * @returns what to insert before the marks of its children, and what after them
  */

@@ -10,6 +10,7 @@ import { SLOWDOWN } from './protocol.ts';
 import { QuickJsEngine } from './quickjs-engine.ts';
 
 /**
+ * Opens the QuickJS sandbox in which the worker runs a job's code.
  * @param onOutOfMemory has to end the run, as the end of a child process would
  * @throws CodeError
  */

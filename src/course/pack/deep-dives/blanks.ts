@@ -15,7 +15,10 @@ const SCALES = [
   [1e6, 'million'],
 ] as const;
 
-/** @throws UserError if a blank has no value, or a formula no result */
+/**
+ * Fills in a text's blanks, and corrects "a" or "an" before them.
+ * @throws UserError if a blank has no value, or a formula no result
+ */
 export function fill(text: string, blanks: Blanks): string {
   return text.replaceAll(BLANK, (_, article: string | undefined, formula: string) => {
     const words = wordsFor(formula.trim(), blanks);
@@ -29,7 +32,10 @@ export function formulasIn(text: string): string[] {
   return [...text.matchAll(BLANK)].map(({ groups }) => groups?.['formula'] ?? '');
 }
 
-/** @throws UserError if a blank has no value, or the result isn't a positive number */
+/**
+ * Evaluates a formula over the values of blanks.
+ * @throws UserError if a blank has no value, or the result isn't a positive number
+ */
 export function numberFor(formula: string, blanks: Blanks): number {
   const result = calculate(formula, (name) => {
     const value = blanks.get(name);
@@ -42,7 +48,7 @@ export function numberFor(formula: string, blanks: Blanks): number {
   throw new UserError(`"${formula}" comes to ${result}.`, 'Choose numbers that give a positive result.');
 }
 
-/** As people say it, to three digits: `12,500`, `30 million`. */
+/** A number as people say it, to three digits: `12,500`, `30 million`. */
 export function spokenNumber(value: number): string {
   const rounded = Number(value.toPrecision(3));
   const [size, word] = SCALES.find(([least]) => rounded >= least) ?? [1, ''];

@@ -3,7 +3,10 @@ import { UserError } from '../../../shared/util/user-error.ts';
 
 const TOKEN = /\d+(?:\.\d+)?|[A-Za-z]\w*|\S/g;
 
-/** @throws UserError if it isn't a formula */
+/**
+ * Evaluates an arithmetic formula.
+ * @throws UserError if it isn't a formula
+ */
 export function calculate(formula: string, valueOf: (name: string) => number): number {
   const tokens = [...(formula.match(TOKEN) ?? [])];
   const take = (...wanted: string[]): string | undefined =>

@@ -30,7 +30,7 @@ export interface Registers {
   readonly writes: ReadonlyMap<string, readonly number[]>;
 }
 
-/** For each event, the number of the write whose value it returned, or `INITIAL` or `OPEN`. */
+/** The source of each event: the number of the write whose value it returned, or `INITIAL` or `OPEN`. */
 export type Sources = Int32Array;
 /** The read found that nothing was written. */
 export const INITIAL = -1;

@@ -51,6 +51,7 @@ export class Dns extends Actor<BalancingMessage> {
 }
 
 /**
+ * Parses a command that adds a server to DNS or removes it.
  * @param names of all servers
  * @returns the server's position among them
  * @throws UserError for anything but `add s2` or `remove s2`, or for an unknown server

@@ -60,7 +60,7 @@ export const MAX_EJECTED = 0.1;
 /** How long an error counts as an unanswered request. */
 export const ERROR_COUNTS_FOR: Micros = 5 * SECOND;
 
-/** If fewer servers than this share are healthy, a balancer that panics ignores their health, as in Envoy. */
+/** The share of healthy servers below which a balancer that panics ignores their health, as in Envoy. */
 export const PANIC_THRESHOLD = 0.5;
 
 /** The share of the work that remains if a request's key is in memory. */

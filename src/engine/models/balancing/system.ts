@@ -25,7 +25,10 @@ export interface BalancingParameters extends BalancerOptions, ServerOptions {
 /** Whether a node with this name is one of the identical servers. */
 export const isServerName = (name: string): boolean => /^s\d+$/.test(name);
 
-/** @throws UserError if there are no balancers or no servers */
+/**
+ * Builds a system of servers behind load balancers.
+ * @throws UserError if there are no balancers or no servers
+ */
 export function balancingSystem(parameters: BalancingParameters): System<BalancingMessage> {
   const { balancers, servers, load, checks, addressLifetime, latency } = parameters;
   if (!(balancers >= 1 && servers >= 1))

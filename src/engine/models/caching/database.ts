@@ -46,7 +46,7 @@ interface VolatileState {
   queries: number;
 }
 
-/** Every row starts with version 1. */
+/** A row's version on disk. Every row starts with version 1. */
 export const versionIn = (disk: Pick<DurableStore, 'get'>, key: Key): Version => (disk.get(key) as Version) ?? 1;
 
 export class Database extends Metered<CachingMessage, CachingNote> {

@@ -28,7 +28,10 @@ const GROUPS = 2;
 export const CACHE = 2 * GROUPS;
 export const DATABASE = CACHE + 1;
 
-/** @throws UserError if there are no keys */
+/**
+ * Builds a system with a cache in front of a database.
+ * @throws UserError if there are no keys
+ */
 export function cachingSystem(parameters: CachingParameters): System<CachingMessage> {
   const { load, updates, workers, latency, writes } = parameters;
   if (!(parameters.keys >= 1)) throw new UserError(`There is at least one key, not ${parameters.keys}.`);

@@ -6,7 +6,10 @@ export type Settings<Options> = Readonly<
   Record<string, { readonly example: string; read(value: string): Partial<Options> | undefined }>
 >;
 
-/** @throws UserError that lists the valid commands, or that names a limit */
+/**
+ * Parses a command that changes a setting.
+ * @throws UserError that lists the valid commands, or that names a limit
+ */
 export function readSetting<Options>(command: string, settings: Settings<Options>): Partial<Options> {
   const [name = '', value = ''] = command.trim().split(' ');
   const change = Object.hasOwn(settings, name) ? settings[name]!.read(value) : undefined;

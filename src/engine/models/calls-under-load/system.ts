@@ -19,7 +19,10 @@ export const CLIENTS = 0;
 export const SERVICE = 1;
 export const DEPENDENCY = 2;
 
-/** @throws UserError that names the parameter out of range */
+/**
+ * Builds a system of callers, a service and its optional dependency.
+ * @throws UserError that names the parameter out of range
+ */
 export function callsSystem(parameters: CallsParameters): System<CallsMessage> {
   validate(parameters);
   const { hasDependency } = parameters;

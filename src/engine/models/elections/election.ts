@@ -49,7 +49,10 @@ export interface Election {
 const PAST: Term = 1;
 const LEADER: NodeId = 0;
 
-/** @throws UserError that says what is wrong with the setting */
+/**
+ * Simulates one Raft election.
+ * @throws UserError that says what is wrong with the setting
+ */
 export function holdElection(setting: ElectionSetting, seed: number): Election {
   const { servers, patience } = setting;
   const { clockStart, schedule } = electionCrashes(setting, seed);

@@ -14,7 +14,10 @@ export interface Neighbors {
   readonly tables: Readonly<Record<TableName, NodeId>>;
 }
 
-/** @throws UserError that lists the releases */
+/**
+ * Parses a "deploy" command into its release.
+ * @throws UserError that lists the releases
+ */
 export function readDeployment(command: string): Release {
   const [verb, name = '', ...others] = command.trim().split(' ');
   const release = verb === 'deploy' && others.length === 0 ? releaseNamed(name) : undefined;

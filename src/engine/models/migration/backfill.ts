@@ -6,7 +6,10 @@ import { SECOND } from '../../sim/time.ts';
 import type { MigrationMessage, MigrationNote, Row } from './messages.ts';
 import type { TableName } from './releases.ts';
 
-/** @throws UserError for anything but "copy" */
+/**
+ * Checks a command for the backfill.
+ * @throws UserError for anything but "copy"
+ */
 export function readBackfillCommand(command: string): void {
   if (command.trim() !== 'copy') throw new UserError(`The command is "copy", not "${command}".`);
 }

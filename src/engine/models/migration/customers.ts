@@ -31,7 +31,10 @@ export type CustomerCommand =
   | { readonly kind: 'read' | 'change'; readonly key: Key; readonly server: string | undefined }
   | { readonly kind: 'set'; readonly options: Partial<CustomerOptions> };
 
-/** @throws UserError that lists the commands, or that names a limit */
+/**
+ * Parses a command for the customers, such as "read k1".
+ * @throws UserError that lists the commands, or that names a limit
+ */
 export function readCustomerCommand(command: string): CustomerCommand {
   const [, verb, key = '', server] = /^(read|change) (k[1-9]\d*)(?: at (\w+))?$/.exec(command.trim()) ?? [];
   if (verb === 'read' || verb === 'change') return { kind: verb, key, server };

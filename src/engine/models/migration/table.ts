@@ -101,7 +101,10 @@ export class Table extends Actor<MigrationMessage, MigrationNote> {
 
 export const isDropped = (disk: Pick<DurableStore, 'get'>): boolean => disk.get('dropped') === true;
 
-/** @throws UserError for anything but a setting or "drop" */
+/**
+ * Parses a command for a table into the settings that it changes.
+ * @throws UserError for anything but a setting or "drop"
+ */
 export function readTableCommand(command: string): Partial<TableOptions> {
   if (command.trim() === 'drop') return {};
   return readSetting(command, TABLE_SETTINGS);

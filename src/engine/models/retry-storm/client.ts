@@ -116,7 +116,10 @@ export class QueryClients implements Process<QueryMessage> {
   }
 }
 
-/** @throws UserError that says what was expected */
+/**
+ * Parses "load N" into queries a second.
+ * @throws UserError that says what was expected
+ */
 export function parseLoad(command: string): number {
   const [, load = ''] = /^load (\d+(?:\.\d+)?)$/.exec(command.trim()) ?? [];
   if (load === '') throw new UserError(`A command is "load N", for N queries a second; "${command}" is none.`);

@@ -50,7 +50,10 @@ export const PUBLISHED_STORM: StormSetting = {
 const SERVER = 0;
 const CLIENTS = 1;
 
-/** @throws UserError that says what is wrong with the setting */
+/**
+ * Builds a system of a queueing server and clients that retry.
+ * @throws UserError that says what is wrong with the setting
+ */
 export function stormSystem(setting: StormSetting): System<QueryMessage> {
   validate(setting);
   const serviceTime = Math.round(SECOND / setting.capacity);

@@ -24,7 +24,10 @@ export interface ReadAfterWrite {
   readonly reads: number;
 }
 
-/** @throws UserError for impossible quorums */
+/**
+ * Simulates one quorum write, and a read after it.
+ * @throws UserError for impossible quorums
+ */
 export function readAfterWrite(setting: QuorumSetting, seed: number): ReadAfterWrite {
   const { replicas, readQuorum, writeQuorum, write, other, between = 0 } = setting;
   if (!(readQuorum >= 1 && readQuorum <= replicas && writeQuorum >= 1 && writeQuorum <= replicas))

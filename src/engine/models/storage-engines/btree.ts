@@ -21,7 +21,10 @@ export const BTREE_SETTINGS: Settings<BTreeOptions> = {
 
 export type BTreeCommand = 'checkpoint' | 'fail next write' | Partial<BTreeOptions>;
 
-/** @throws UserError that lists the commands, or that names a limit */
+/**
+ * Parses a command for the B-tree.
+ * @throws UserError that lists the commands, or that names a limit
+ */
 export function readBTreeCommand(command: string): BTreeCommand {
   const told = command.trim();
   return told === 'checkpoint' || told === 'fail next write' ? told : readSetting(told, BTREE_SETTINGS);

@@ -5,13 +5,13 @@
 import type { Key, Version } from './messages.ts';
 import type { Compaction } from './settings.ts';
 
-/** Sorted by key. Files never change once they are written. */
+/** A file of an LSM tree, sorted by key. It never changes once it is written. */
 export interface Run {
   readonly keys: readonly Key[];
   readonly versions: readonly Version[];
 }
 
-/** Newest run first in each level. */
+/** The runs in each level of an LSM tree, the newest first. */
 export type Levels = readonly (readonly Run[])[];
 
 export interface Shape {
@@ -41,8 +41,9 @@ export function lastLevelFor(rows: number, buffer: number, ratio: number): numbe
 }
 
 /**
- * With leveled compaction, each level except the first has a single run, and incoming runs are merged with it. With
- * tiered compaction, a level collects as many runs as the ratio, and then merges them into one run of the next level.
+ * The merge that is due, if any. With leveled compaction, each level except the first has a single run, and incoming
+ * runs are merged with it. With tiered compaction, a level collects as many runs as the ratio, and then merges them
+ * into one run of the next level.
  */
 export function nextMerge(levels: Levels, { compaction, ratio, buffer, last }: Shape): Merge | undefined {
   if (compaction === 'tiered') {
@@ -77,7 +78,10 @@ export function merged(inputs: readonly Run[]): Run {
   });
 }
 
-/** @param result replaces the inputs of the merge. Runs that arrived in the meantime stay */
+/**
+ * The levels once a merge has finished.
+ * @param result replaces the inputs of the merge. Runs that arrived in the meantime stay
+ */
 export function afterMerge(levels: Levels, { inputs, into }: Merge, result: Run): Levels {
   const rest = Array.from({ length: Math.max(levels.length, into + 1) }, (_, level) =>
     (levels[level] ?? []).filter((run) => !inputs.includes(run)),
@@ -87,7 +91,7 @@ export function afterMerge(levels: Levels, { inputs, into }: Merge, result: Run)
 
 export const withRun = ([fresh = [], ...others]: Levels, run: Run): Levels => [[run, ...fresh], ...others];
 
-/** Undefined if the run doesn't have the key. */
+/** A key's version in a run; undefined if the run doesn't have the key. */
 export function versionIn({ keys, versions }: Run, key: Key): Version | undefined {
   let [from, to] = [0, keys.length];
   while (from < to) {

@@ -23,7 +23,7 @@ import { COMPACTIONS, MEMORY, ROWS, ROWS_PER_PAGE, type LsmOptions } from './set
 
 /** Half of the memory takes new rows while the other half is being written to a file. */
 export const BUFFER = MEMORY / 2;
-/** With this many files in level 0, writes stall. */
+/** The number of files in level 0 at which writes stall. */
 export const MAX_RUNS = 12;
 /** The probability that a filter wrongly reports a key as present, at 10 bits per key. */
 const FALSE_POSITIVES = 0.01;

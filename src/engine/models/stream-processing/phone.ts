@@ -18,7 +18,10 @@ export interface PhoneOptions {
 
 export const CLICK = 'click';
 
-/** @throws UserError for anything else */
+/**
+ * Checks that a command for a phone is a click.
+ * @throws UserError for anything else
+ */
 export function readPhoneCommand(command: string): void {
   if (command.trim() !== CLICK) throw new UserError(`A user can only "${CLICK}", not "${command}".`);
 }

@@ -24,7 +24,10 @@ export interface StreamParameters extends JobOptions, BillOptions {
 export const PHONES = 3;
 export const [LOG, JOB, BILL] = [PHONES, PHONES + 1, PHONES + 2];
 
-/** @throws UserError if transactions time out before the next checkpoint */
+/**
+ * Builds a system that processes a stream of clicks.
+ * @throws UserError if transactions time out before the next checkpoint
+ */
 export function streamSystem(parameters: StreamParameters): System<StreamMessage> {
   const { clicks, partitions, uploadInterval, latency, output, checkpointInterval, transactionTimeout } = parameters;
   if (output === 'transactions' && transactionTimeout <= checkpointInterval)

@@ -23,7 +23,10 @@ export interface SupermarketSetting {
 const SERVICE_TIME: Micros = SECOND;
 const DISPATCHER = 0;
 
-/** @throws UserError that says what is wrong with the setting */
+/**
+ * Builds the supermarket model, in which each job joins the shortest of a few random queues.
+ * @throws UserError that says what is wrong with the setting
+ */
 export function supermarketSystem({ queues, choices, load }: SupermarketSetting): System<QueueMessage> {
   if (!Number.isInteger(queues) || queues < 1) throw new UserError(`There is at least one queue, not ${queues}.`);
   if (choices > queues) throw new UserError(`A job can't choose among ${choices} different queues of ${queues}.`);

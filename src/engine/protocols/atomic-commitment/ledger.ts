@@ -32,7 +32,10 @@ export const NO_STANDING: Standing = {
   participants: undefined,
 };
 
-/** @param entries of a log; damaged ones are skipped */
+/**
+ * Rebuilds the standing of each transaction from a log.
+ * @param entries of a log; damaged ones are skipped
+ */
 export function ledgerOf(entries: Iterable<unknown>): Ledger {
   const ledger = new Map<TransactionId, Standing>();
   for (const entry of entries) {

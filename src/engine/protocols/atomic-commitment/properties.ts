@@ -196,6 +196,7 @@ export const TERMINATION: Goal<unknown> = {
 };
 
 /**
+ * The liveness property that no node that is up stays in doubt.
  * @param within the steps it may take once nothing else goes wrong
  * @param down how many nodes may stay down
  */

@@ -5,7 +5,10 @@
 import type { Symmetry } from '../../check/search/model.ts';
 import type { NodeId } from '../../sim/process.ts';
 
-/** For protocols in which every number in messages, states and records is a node, and every list of numbers a set. */
+/**
+ * The symmetry of interchangeable participants, for protocols in which every number in messages, states and records is
+ * a node, and every list of numbers a set.
+ */
 export function participantsAlike<Message>(participants: readonly NodeId[]): Symmetry<Message> {
   return {
     nodes: participants,

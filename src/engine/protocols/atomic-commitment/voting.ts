@@ -34,7 +34,10 @@ export interface Voting {
 
 type VotingContext = Pick<Context<VotingMessage, VotingNote>, 'send' | 'note' | 'setTimer'>;
 
-/** @param timeout after which the timer `votes` of the transaction fires */
+/**
+ * Begins the voting on a transaction by sending `prepare` to each participant.
+ * @param timeout after which the timer `votes` of the transaction fires
+ */
 export function askForVotes(
   context: VotingContext,
   transaction: TransactionId,

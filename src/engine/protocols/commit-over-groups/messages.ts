@@ -11,7 +11,7 @@ export interface GroupTransaction extends Transaction {
   readonly coordinator: GroupId;
 }
 
-/** Between groups. These go to all members of the other group, and its leader acts on them. */
+/** A message between groups. It goes to all members of the other group, and its leader acts on it. */
 export type CommitMessage = GroupTransaction &
   (
     | { readonly type: 'prepare' }
@@ -39,7 +39,10 @@ export type GroupMessage = LogMessage | CommitMessage;
  */
 export type GroupRecord = GroupTransaction & { readonly record: 'prepare' | Decision | 'end' };
 
-/** @param entry of a member's log; undefined for one that can't be read or belongs to Raft itself */
+/**
+ * The commit protocol's record in a Raft entry.
+ * @param entry of a member's log; undefined for one that can't be read or belongs to Raft itself
+ */
 export function recordIn(entry: unknown): GroupRecord | undefined {
   const known = entry as Entry | undefined;
   return known?.kind === 'record' ? (known.record as unknown as GroupRecord) : undefined;

@@ -139,6 +139,7 @@ export const GROUP_INVARIANTS = GROUP_PROPERTIES.map(({ id, meaning }): Invarian
 }));
 
 /**
+ * The liveness property that no member that is up stays in doubt.
  * @param within the steps it may take once nothing else goes wrong
  * @param down how many members may stay down
  */

@@ -28,7 +28,10 @@ export interface Call {
 const ACTION = /^(?:get ([a-z][\w-]{0,20})|put ([a-z][\w-]{0,20}) ([\w-]{1,20})(?: if ([\w-]{1,20}))?)$/;
 const MODES = { transact: 'transaction', batch: 'batch' } as const;
 
-/** @throws UserError that lists the valid commands */
+/**
+ * Parses a client's command into a single action, a batch or a transaction.
+ * @throws UserError that lists the valid commands
+ */
 export function parseCall(text: string): Call {
   const [, prefix, rest = ''] = /^(?:(transact|batch) )?(.+)$/.exec(text.trim().replace(/\s+/g, ' ')) ?? [];
   const actions = rest.split(/ ?, ?/).map(parseAction);

@@ -28,7 +28,7 @@ const ASKS_AFTER = SECOND;
 
 type MessageOf<Type> = Extract<TransactionMessage, { readonly type: Type }>;
 
-/** Its whole state is on disk. */
+/** The storage node that carries out the actions on an item. Its whole state is on disk. */
 export class ItemLeader extends Actor<TransactionMessage, TransactionNote> {
   state = {};
 

@@ -21,7 +21,10 @@ export function budgetOf(operation: Operation): Budget {
   return COST[operation].budget;
 }
 
-/** @throws UserError for an impossible item size */
+/**
+ * The capacity units that an operation on one item consumes.
+ * @throws UserError for an impossible item size
+ */
 export function unitsOf(operation: Operation, itemBytes: number): number {
   if (!(itemBytes > 0 && itemBytes <= LARGEST_ITEM))
     throw new UserError(`An item has up to ${LARGEST_ITEM} bytes, not ${itemBytes}.`);

@@ -22,7 +22,10 @@ const MAX_REQUESTS = 10_000_000;
 /** The first key of the popular partition key's items. */
 const POPULAR = 0x5a * COLLECTION_SIZE;
 
-/** @param second since the client began. With the pattern `in-order`, each second requests the next item */
+/**
+ * The rates at which a workload requests ranges of keys in one second.
+ * @param second since the client began. With the pattern `in-order`, each second requests the next item
+ */
 export function flowsOf({ rate, pattern }: Workload, second: number): readonly Flow[] {
   const item = (sortKey: number): readonly Flow[] => [
     { from: POPULAR + sortKey, to: POPULAR + sortKey + 1, amount: rate },

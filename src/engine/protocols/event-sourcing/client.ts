@@ -141,7 +141,10 @@ export class BankClient extends Actor<BankMessage, BankNote, ClientOptions> {
 
 const MAX_DOLLARS = 1_000_000;
 
-/** @throws UserError that lists the valid requests, or for too much money */
+/**
+ * Parses a client's command into a request to the bank.
+ * @throws UserError that lists the valid requests, or for too much money
+ */
 export function parseRequest(text: string): Request {
   const [kind, account, amount, ...rest] = text.trim().split(/\s+/);
   const name = ACCOUNTS.find((each) => each === account);

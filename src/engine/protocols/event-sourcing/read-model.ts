@@ -219,7 +219,10 @@ export class ReadModel extends Actor<BankMessage, BankNote, ReadModelOptions> {
 
 const newTable = (number: number): Table => ({ number, rows: EMPTY_ROWS, position: 0, page: [] });
 
-/** @throws UserError for anything else */
+/**
+ * Checks that a command asks the read model to rebuild.
+ * @throws UserError for anything else
+ */
 export function parseRebuild(command: string): void {
   if (command.trim() !== REBUILD)
     throw new UserError(`The read model knows one command, "${REBUILD}", not "${command}".`);

@@ -36,7 +36,10 @@ const REFERENCE: BankFactory = {
   readModel: (context, options) => new ReadModel(context, options),
 };
 
-/** In the drawing, the store is opposite the clients, and the handlers are between them. */
+/**
+ * The node ids of the command handlers. In the drawing, the store is opposite the clients, and the handlers are between
+ * them.
+ */
 export const HANDLERS = [0, 2] as const;
 export const STORE = 1;
 export const READ_MODEL = 3;
@@ -49,7 +52,10 @@ export const HISTORY: readonly Recorded[] = [
   { account: 'B', version: 1, position: 2, event: { type: 'deposited', amount: 50 }, command: null },
 ];
 
-/** @throws UserError for a system without clients */
+/**
+ * Builds the event-sourced bank: handlers, a store, a read model and clients.
+ * @throws UserError for a system without clients
+ */
 export function bankSystem(parameters: BankParameters, factory: Partial<BankFactory> = {}): System<BankMessage> {
   const { clients, latency, loss, duplication } = parameters;
   if (!Number.isInteger(clients) || clients < 1)

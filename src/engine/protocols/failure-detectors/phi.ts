@@ -40,6 +40,7 @@ interface Rhythm {
 }
 
 /**
+ * The mean and standard deviation of the time between heartbeats.
  * @param intervals between heartbeats, at least one
  * @param minimum the smallest deviation. Below it, every small delay would raise an alarm
  */

@@ -19,7 +19,10 @@ export interface ClusterParameters extends DetectorOptions {
   readonly duplication: number;
 }
 
-/** @throws UserError that says which parameter is out of range */
+/**
+ * Builds a cluster whose members run a failure detector.
+ * @throws UserError that says which parameter is out of range
+ */
 export function clusterSystem({
   detector: Kind,
   members,

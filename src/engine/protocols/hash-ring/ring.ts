@@ -20,7 +20,7 @@ interface Arc {
   readonly owners: readonly NodeId[];
 }
 
-/** In ascending order. Keys after the last arc belong to the first one. */
+/** The arcs of a hash ring, in ascending order. Keys after the last arc belong to the first one. */
 export type Ring = readonly Arc[];
 
 /** The number of keys. They are numbered from 0. */
@@ -42,7 +42,11 @@ export function ownersFrom(tokens: readonly Token[], first: number, replicas: nu
   return owners;
 }
 
-/** @param sorted by position @returns the index of the first item at or after the position; 0 if there is none */
+/**
+ * Finds a position's successor on the ring by binary search.
+ * @param sorted by position
+ * @returns the index of the first item at or after the position; 0 if there is none
+ */
 export function firstFrom<Item>(sorted: readonly Item[], position: number, positionOf: (item: Item) => number): number {
   let low = 0;
   let high = sorted.length;

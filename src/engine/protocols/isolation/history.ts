@@ -40,7 +40,7 @@ export interface Step {
       };
 }
 
-/** In the order in which the steps took effect. */
+/** The steps of a history, in the order in which they took effect. */
 export type Steps = readonly Step[];
 
 export function withNote(steps: Steps, at: Micros, note: DatabaseNote): Steps {

@@ -39,7 +39,10 @@ export type LevelName = keyof typeof LEVELS;
 
 export const LEVEL_NAMES = Object.keys(LEVELS) as readonly LevelName[];
 
-/** @throws UserError for anything but `isolation LEVEL` */
+/**
+ * Parses the command that sets the isolation level.
+ * @throws UserError for anything but `isolation LEVEL`
+ */
 export function parseLevel(command: string): LevelName {
   const name = /^isolation ([\w-]+)$/.exec(command.trim())?.[1];
   const level = LEVEL_NAMES.find((known) => known === name);

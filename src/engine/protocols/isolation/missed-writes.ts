@@ -29,7 +29,10 @@ function hasMissed(reader: Footprint, writer: Footprint): boolean {
   );
 }
 
-/** @param committed all committed transactions that were concurrent with this one, in order */
+/**
+ * The first concurrent transaction whose write the committing one has missed, or null.
+ * @param committed all committed transactions that were concurrent with this one, in order
+ */
 export function missedBy(committing: Footprint, committed: readonly Footprint[]): TransactionId | null {
   return committed.find((other) => hasMissed(committing, other))?.id ?? null;
 }

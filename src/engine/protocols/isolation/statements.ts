@@ -119,6 +119,7 @@ export function isWithin(key: Key, range: Range): boolean {
 }
 
 /**
+ * Checks an application's next statements against its earlier ones.
  * @param before the application's statements so far
  * @returns why the next ones make no sense after them, in a sentence; undefined if they do
  */

@@ -163,7 +163,10 @@ export class FrontEnd extends Actor<KinesisMessage, KinesisNote> {
 
 type FleetChange = { readonly kind: 'restart' } | { readonly kind: 'add' | 'remove'; readonly count: number };
 
-/** @throws UserError that lists the valid commands, or for too many servers */
+/**
+ * Parses a command that resizes or restarts the front-end fleet.
+ * @throws UserError that lists the valid commands, or for too many servers
+ */
 export function readFleetChange(command: string): FleetChange {
   const [kind, amount, ...rest] = command.trim().split(/\s+/);
   if (kind === 'restart' && amount === undefined) return { kind };

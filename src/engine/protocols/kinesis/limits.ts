@@ -17,7 +17,7 @@ export const READ_BYTES = AWS.K1.readBytes;
 /** How long records are kept by default (K5). */
 export const RETENTION = AWS.K5.hours * 60 * MINUTE;
 
-/** In on-demand mode, a shard that gets more bytes per second than this is split within fifteen minutes (K6). */
+/** The bytes per second above which a shard in on-demand mode is split within fifteen minutes (K6). */
 export const ON_DEMAND_BYTES = AWS.K6.bytes;
 
 /** How many times UpdateShardCount can be used within any 24 hours (K10). */

@@ -51,6 +51,7 @@ export function endOf({ segments }: Shard): number {
 }
 
 /**
+ * Writes records to a shard, as far as its limits allow.
  * @param tick the period that the flows cover
  * @returns the share of records that it accepts, and the limit that refuses the others
  */
@@ -108,7 +109,7 @@ export interface Read {
   readonly writtenAt: Micros | null;
 }
 
-/** Up to `most` records after a position, or from the first record that hasn't expired. */
+/** Reads up to `most` records after a position, or from the first record that hasn't expired. */
 export function read(shard: Shard, position: number, most: number): Read {
   const after = Math.max(position, shard.segments[0]?.after ?? endOf(shard));
   const until = Math.min(endOf(shard), after + most);

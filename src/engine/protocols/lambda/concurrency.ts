@@ -73,7 +73,10 @@ export function environmentsFor(time: Micros, span: Micros): number {
   return span === 0 ? 1 : Math.min(1, time / span);
 }
 
-/** @param left the concurrency that the function may still use */
+/**
+ * Places invocations in warm environments first, and then in new ones.
+ * @param left the concurrency that the function may still use
+ */
 export function place(
   { environments, state: { reserved } }: LambdaFunction,
   left: number,

@@ -17,7 +17,10 @@ export interface LeaseBounds {
   readonly crashes: number;
 }
 
-/** @throws UserError if there are no clients */
+/**
+ * The bounded lease system whose states a search explores.
+ * @throws UserError if there are no clients
+ */
 export function leaseProblem(
   parameters: LeaseParameters,
   { clients, pieces, timers, crashes }: LeaseBounds,

@@ -9,7 +9,10 @@ export interface Hold {
   readonly attempt: number;
 }
 
-/** @param last null for the first delivery */
+/**
+ * A consumer's hold on a message for its next delivery.
+ * @param last null for the first delivery
+ */
 export function nextHold(last: Hold | null, consumer: NodeId, now: Micros, timeout: Micros): Hold {
   return { consumer, until: now + timeout, attempt: (last?.attempt ?? 0) + 1 };
 }

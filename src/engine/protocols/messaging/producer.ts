@@ -117,7 +117,10 @@ export function outboxIn(disk: Cells): readonly Order[] {
   return (disk.get('outbox') as readonly Order[] | undefined) ?? [];
 }
 
-/** @throws UserError that lists the valid orders */
+/**
+ * Parses a producer's command into an order.
+ * @throws UserError that lists the valid orders
+ */
 export function parseOrder(command: string): Omit<Order, 'id'> {
   const [, customer, malformed] = /^order ([A-Z])( malformed)?$/.exec(command.trim()) ?? [];
   if (customer === undefined)

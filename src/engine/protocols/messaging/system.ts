@@ -75,7 +75,10 @@ export function placesOf({
   };
 }
 
-/** @throws UserError if there are fewer consumers than groups */
+/**
+ * Builds a system in which a producer's orders reach groups of consumers.
+ * @throws UserError if there are fewer consumers than groups
+ */
 export function messagingSystem(parameters: MessagingParameters): System<MessagingMessage> {
   const { consumers, groups, publishing, acknowledges, recognizedBy, latency, loss, duplication, redeliveryTimeout } =
     parameters;

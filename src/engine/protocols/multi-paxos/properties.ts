@@ -202,7 +202,7 @@ export function describe(value: Value): string {
   return isKeyValue(command) ? `"${formatKeyValue(command)}"` : "a client's command";
 }
 
-/** For a value that isn't the same as `other`. Two requests may read alike. */
+/** Describes a value so that it can be told from `other`, since two different requests may read alike. */
 export function describeApart(value: Value, other: Value): string {
   return describe(value) === describe(other) ? 'another request that reads the same' : describe(value);
 }

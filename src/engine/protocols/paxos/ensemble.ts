@@ -19,12 +19,12 @@ const ROLES_BY_LETTER = {
 
 type Letter = keyof typeof ROLES_BY_LETTER;
 
-/** Every node plays all roles, as in a real system. */
+/** A layout in which every node plays all roles, as in a real system. */
 export function combinedRoles(nodes: number): readonly NodeRoles[] {
   return nodesNamed('n', nodes);
 }
 
-/** Every role has its own nodes, as in the paper. */
+/** A layout in which every role has its own nodes, as in the paper. */
 export function separateRoles({
   proposers,
   acceptors,
@@ -53,7 +53,10 @@ export interface Ensemble {
   readonly learners: readonly NodeId[];
 }
 
-/** @throws UserError if there are no proposers or no acceptors */
+/**
+ * The proposers, acceptors and learners of a layout.
+ * @throws UserError if there are no proposers or no acceptors
+ */
 export function ensembleOf(layout: readonly NodeRoles[]): Ensemble {
   const playing = (role: Role) => layout.flatMap(({ roles }, node) => (roles.includes(role) ? [node] : []));
   const ensemble = { proposers: playing('proposer'), acceptors: playing('acceptor'), learners: playing('learner') };

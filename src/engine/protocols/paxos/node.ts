@@ -7,7 +7,7 @@ import type { PaxosMessage, PaxosNote } from './messages.ts';
 
 export type PaxosContext = Context<PaxosMessage, PaxosNote>;
 
-/** Each role gets every message and takes the ones that concern it. */
+/** The process for each role that a node plays. Each role gets every message and takes the ones that concern it. */
 export type Roles = Readonly<Partial<Record<Role, Process<PaxosMessage>>>>;
 
 /** The state of each role in memory. */

@@ -360,7 +360,7 @@ function including<Part extends 'issued' | 'acceptances' | 'learned'>(
   return items.some((known) => isSame(known, item)) ? account : { ...account, [part]: [...items, item] };
 }
 
-/** If nothing was proposed, the goal is reached. */
+/** The goal that a value is chosen and learned. If nothing was proposed, the goal is reached. */
 export function chosenAndLearned(layout: readonly NodeRoles[]): Goal<PaxosMessage> {
   const ensemble = ensembleOf(layout);
   return {

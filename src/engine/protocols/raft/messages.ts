@@ -114,7 +114,9 @@ export interface InstallSnapshotReply {
   readonly round: number;
 }
 
-/** From a leader that hands over: run for election now (dissertation, section 3.10). */
+/**
+ * The message with which a leader that hands over tells a server to run for election now (dissertation, section 3.10).
+ */
 export interface TimeoutNow {
   readonly type: 'TimeoutNow';
   readonly term: Term;

@@ -4,7 +4,7 @@ import { isKeyValue } from '../key-value/commands.ts';
 import { RaftClient } from './client.ts';
 import type { RaftMessage } from './messages.ts';
 
-/** There is a leader, and it commits and answers commands that clients send from now on. */
+/** Raft's goal: there is a leader, and it commits and answers commands that clients send from now on. */
 export const RAFT_PROGRESS: Goal<RaftMessage> = {
   property: {
     id: 'progress',

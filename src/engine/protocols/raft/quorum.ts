@@ -75,7 +75,7 @@ export function sameConfiguration(one: Configuration, other: Configuration): boo
   return one.length === other.length && one.every((group, position) => sameGroup(group, other[position]!));
 }
 
-/** Without duplicates, in ascending order. */
+/** The servers as a group: without duplicates, in ascending order. */
 export function sorted(servers: readonly NodeId[]): Group {
   return [...new Set(servers)].sort((one, other) => one - other);
 }

@@ -34,6 +34,7 @@ export type SearchedOptions = Partial<Pick<RaftOptions, 'batch' | 'preVote' | 's
 const NOT_IN_TIME = { reads: 'log', leaderStickiness: false, spares: 0, sessionLimit: 0 } as const;
 
 /**
+ * The bounded Raft cluster whose states a search explores.
  * @param create as for `raftSystem`
  * @throws UserError that says which number is out of range
  */

@@ -12,7 +12,10 @@ const GROUPS: ReadonlySet<string> = new Set(['votes']);
 const CONFIGURATIONS: ReadonlySet<string> = new Set(['configuration']);
 const BY_NODE: ReadonlySet<string> = new Set(['nextIndex', 'matchIndex', 'acknowledged', 'outgoing']);
 
-/** For servers that are all members from the start, with no commands that change members or hand over leadership. */
+/**
+ * The symmetry of interchangeable servers. All have to be members from the start, with no commands that change members
+ * or hand over leadership.
+ */
 export function serversAlike(servers: readonly NodeId[]): Symmetry<RaftMessage> {
   return {
     nodes: servers,

@@ -14,7 +14,10 @@ export const COMMANDS = {
 export type Operated = keyof typeof COMMANDS;
 export type Command<Part extends Operated> = (typeof COMMANDS)[Part][number];
 
-/** @throws UserError that lists the valid commands */
+/**
+ * Parses an operator's command for one part of the system.
+ * @throws UserError that lists the valid commands
+ */
 export function readCommand<Part extends Operated>(part: Part, text: string): Command<Part> {
   const wanted = text.trim().replaceAll(/\s+/g, ' ');
   const command = (COMMANDS[part] as readonly Command<Part>[]).find((each) => each === wanted);

@@ -28,7 +28,7 @@ interface State {
 
 const FIRST: State = { unconfigured: 0, removed: [], hasFailover: true, past: null };
 
-/** Its knowledge about its instances survives a crash. */
+/** A load balancer, whose knowledge about its instances survives a crash. */
 export class LoadBalancer extends Actor<OutageMessage, OutageNote> {
   state = {};
 

@@ -26,7 +26,10 @@ export function nextDot({ seen }: Dotted<Dot>, replica: NodeId): Dot {
   return { replica, count: (seen[replica] ?? 0) + 1 };
 }
 
-/** @param entries the remaining ones, and new ones with their own dots */
+/**
+ * Replaces the entries of a dotted value, and marks their dots as seen.
+ * @param entries the remaining ones, and new ones with their own dots
+ */
 export function withEntries<Entry extends Dot>({ seen }: Dotted<Entry>, entries: readonly Entry[]): Dotted<Entry> {
   return {
     entries: inOrder(entries),

@@ -19,6 +19,7 @@ interface Update {
 }
 
 /**
+ * Finds the reads of a counter or a set that missed updates.
  * @param ids the operations on one key, which is a counter or a set
  * @param judged the only read to judge; all of them by default
  */

@@ -23,7 +23,11 @@ export function isOfOperations({ kind, payload }: Pick<TraceEvent, 'kind' | 'pay
   return kind === 'note' && ['invoked', 'completed', 'failed'].includes((payload as StoreNote).note);
 }
 
-/** @param operations in the order of invocation @returns them with a client's note added */
+/**
+ * Records that an operation was invoked, completed or failed.
+ * @param operations in the order of invocation
+ * @returns them with a client's note added
+ */
 export function withNote(
   operations: readonly StoreOperation[],
   client: NodeId,
@@ -41,7 +45,10 @@ export function withNote(
   return position < 0 ? operations : operations.with(position, { ...operations[position]!, outcome });
 }
 
-/** @param events those for which `isOfOperations` is true, in order */
+/**
+ * Collects the clients' operations from a trace.
+ * @param events those for which `isOfOperations` is true, in order
+ */
 export function operationsOf(
   events: Iterable<Pick<TraceEvent, 'time' | 'node' | 'payload'>>,
 ): readonly StoreOperation[] {
@@ -69,7 +76,7 @@ export function historyOf(operations: readonly StoreOperation[]): History<StoreC
   });
 }
 
-/** For checkers that only know registers; undefined if clients have used counters or sets. */
+/** The operations as a history of registers; undefined if clients have used counters or sets. */
 export function registerHistoryOf(operations: readonly StoreOperation[]): RegisterHistory | undefined {
   return registersOf(historyOf(operations));
 }

@@ -19,7 +19,10 @@ const WITH_KEY = /^(get|add) (\S{1,40})$/;
 /** More than S3 accepts, so S3 itself can refuse it. */
 const LARGEST = 1_000_000;
 
-/** @throws UserError that lists the valid commands, or for a size that is out of range */
+/**
+ * Parses a command for an S3 client.
+ * @throws UserError that lists the valid commands, or for a size that is out of range
+ */
 export function parseCommand(text: string): Command {
   const plain = text.trim().replace(/\s+/g, ' ');
   if (plain === 'list') return { op: 'list' };

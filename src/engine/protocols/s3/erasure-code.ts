@@ -32,7 +32,10 @@ export function encode(text: string, { shards, needed }: Code): readonly Shard[]
   return Array.from({ length: shards }, (_, place) => pieces[place] ?? shardAt(place, pieces));
 }
 
-/** @param shards as many different ones as needed, in any order */
+/**
+ * Reconstructs the data from its erasure-coded shards.
+ * @param shards as many different ones as needed, in any order
+ */
 export function decode(shards: readonly Shard[]): string {
   const pieces = shards.map((_, place) => shards.find((shard) => shard.place === place) ?? shardAt(place, shards));
   const symbols = pieces.flatMap((piece) => piece.symbols).filter((symbol) => symbol !== PADDING);

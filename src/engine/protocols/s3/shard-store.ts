@@ -108,7 +108,7 @@ export class ShardStore extends Actor<S3Message, S3Note, ShardStoreOptions> {
   }
 }
 
-/** Undefined if it is missing or damaged. */
+/** Reads a shard from a disk; undefined if it is missing or damaged. */
 export function shardOn(disk: { get(key: string): unknown }, data: string): Shard | undefined {
   return (disk.get(`shard ${data}`) as Shard | undefined) ?? chunkOn(disk, data);
 }

@@ -40,7 +40,10 @@ export interface SoftUpdatesState<Task> {
 
 type Disk = { get(key: string): unknown };
 
-/** @param Task the work that continues once a shard is on disk */
+/**
+ * Writes shards to disk in steps, whose order decides what a crash leaves behind.
+ * @param Task the work that continues once a shard is on disk
+ */
 export class SoftUpdates<Task> extends Stateful {
   state: SoftUpdatesState<Task>;
   private readonly context: Context<S3Message, S3Note>;
@@ -82,7 +85,7 @@ export class SoftUpdates<Task> extends Stateful {
   }
 }
 
-/** Undefined if the tree doesn't list the shard. */
+/** Reads a shard from its chunk; undefined if the tree doesn't list it. */
 export function chunkOn(disk: Disk, data: string): Shard | undefined {
   return namesOn(disk).includes(data) ? (disk.get(`chunk ${data}`) as Shard | undefined) : undefined;
 }

@@ -79,7 +79,10 @@ function isOutcome(standing: Placed['standing'] | undefined): boolean {
   return standing === undefined || standing === 'completed' || standing === 'cancelled';
 }
 
-/** @throws UserError that lists the valid orders */
+/**
+ * Parses a customer's command into the details of an order.
+ * @throws UserError that lists the valid orders
+ */
 export function parseOrder(command: string): Details {
   const [verb, ...troubles] = command.trim().split(/\s+/);
   if (verb !== BUY || troubles.some((trouble) => !(TROUBLES as readonly string[]).includes(trouble))) {

@@ -22,7 +22,10 @@ export interface Items {
   readonly sold: number;
 }
 
-/** @param items the initial stock */
+/**
+ * Counts the items that are free, on hold and sold.
+ * @param items the initial stock
+ */
 export function countItems(ledger: readonly LedgerEntry[], items: number): Items {
   const [reserved, released, sold] = [
     countOf(ledger, 'reserve'),

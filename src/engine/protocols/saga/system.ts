@@ -52,7 +52,10 @@ const SERVICES: Readonly<Record<Action, NodeId>> = {
   ship: SHIPPING,
 };
 
-/** @throws UserError if there are no customers, or if the stock is negative */
+/**
+ * Builds a shop that handles its customers' orders as sagas.
+ * @throws UserError if there are no customers, or if the stock is negative
+ */
 export function sagaSystem(parameters: SagaParameters, factory: Partial<SagaFactory> = {}): System<SagaMessage> {
   const { customers, items, retryTimeout, latency, loss, duplication } = parameters;
   if (!Number.isInteger(customers) || customers < 1)

@@ -12,7 +12,10 @@ import { parseScripted, type ScriptedOperation } from './commands.ts';
 /** Clients send nothing. */
 export type NoMessage = never;
 
-/** It writes the same notes as clients of a replicated store, so its history is read in the same way. */
+/**
+ * A scripted client's note. Clients of a replicated store write the same ones, so both histories are read in the same
+ * way.
+ */
 export type ScriptedNote = Extract<StoreNote, { readonly note: 'invoked' | 'completed' }>;
 
 interface ClientState {

@@ -15,7 +15,10 @@ const COMMAND = /^(read|write) (\w+) (nothing|-?\d+) for (\d+) ?ms$/;
 
 const LONGEST = 1_000_000;
 
-/** @throws UserError that lists the valid commands, or for too large a number */
+/**
+ * Parses a scripted client's command into an operation.
+ * @throws UserError that lists the valid commands, or for too large a number
+ */
 export function parseScripted(text: string): ScriptedOperation {
   const [, op, key, given, lasts] = COMMAND.exec(text.trim().replace(/\s+/g, ' ')) ?? [];
   const value = given === undefined || given === 'nothing' ? null : integerIn(given)!;

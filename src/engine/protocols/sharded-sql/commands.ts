@@ -3,6 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { CUSTOMERS, shardName, type Query } from './orders.ts';
 
 /**
+ * Parses a client's command into a query.
  * @param newOrder the number that a new order gets
  * @throws UserError for an unknown command, or for an unknown customer
  */
@@ -19,7 +20,10 @@ export function queryOf(command: string, newOrder: number): Query {
   return verb === 'buy' ? { kind: 'insert', order: newOrder, customer } : { kind: 'by-customer', customer };
 }
 
-/** @throws UserError for an unknown command, or for an unknown shard */
+/**
+ * Parses the admin's "move" command into the number of its shard.
+ * @throws UserError for an unknown command, or for an unknown shard
+ */
 export function shardToMove(command: string, shards: number): number {
   const name = /^move (?:shard )?(\w+)$/.exec(tidy(command))?.[1]?.toUpperCase();
   if (name === undefined)

@@ -21,7 +21,7 @@ type Of<Type> = Extract<SqlMessage, { readonly type: Type }>;
 
 const BATCH = 5;
 
-/** Undefined for a server that has never had a shard. */
+/** What a server's disk says about its shard; undefined if it has never had one. */
 export const holdingOn = (disk: Pick<DurableStore, 'get'>) => disk.get('shard') as Holding | undefined;
 
 export class Database extends Actor<SqlMessage, SqlNote, Layout> {

@@ -21,7 +21,10 @@ const REFERENCE: ThreePhaseFactory = {
   participant: (context, options) => new Participant(context, options),
 };
 
-/** @throws UserError that says which parameter is out of range */
+/**
+ * Builds a system that runs three-phase commit.
+ * @throws UserError that says which parameter is out of range
+ */
 export function threePhaseSystem(
   parameters: ThreePhaseParameters,
   factory: Partial<ThreePhaseFactory> = {},

@@ -15,6 +15,7 @@ export type State =
   | 'recovering';
 
 /**
+ * Decides how to finish a transaction after its coordinator has failed.
  * @param states of all nodes that haven't crashed since they voted, and of others as far as known
  * @returns the decision; `precommit` if uncertain nodes must first be told that it will be a commit
  */

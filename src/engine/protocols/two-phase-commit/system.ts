@@ -19,7 +19,10 @@ const REFERENCE: TwoPhaseFactory = {
   participant: (context, options) => new Participant(context, options),
 };
 
-/** @throws UserError that says which parameter is out of range */
+/**
+ * Builds a system that runs two-phase commit.
+ * @throws UserError that says which parameter is out of range
+ */
 export function twoPhaseSystem(
   parameters: TwoPhaseParameters,
   factory: Partial<TwoPhaseFactory> = {},

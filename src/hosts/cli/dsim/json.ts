@@ -232,7 +232,11 @@ function storedSweep(
   };
 }
 
-/** @param name the report's name in errors @throws UsageError */
+/**
+ * Parses a JSON report that this version of the engine wrote.
+ * @param name the report's name in errors
+ * @throws UsageError
+ */
 export function readReport(text: string, name: string): Report {
   const { engine, shard, scenarios, sweeps } = parsed(text, name);
   if (engine !== ENGINE_VERSION)

@@ -11,7 +11,10 @@ import { UsageError } from '../usage-error.ts';
 const ALL_GO = 0;
 const SOME_FAIL = 1;
 
-/** @throws UsageError if a picture is requested and there is nothing to draw */
+/**
+ * Checks that a requested plot has data.
+ * @throws UsageError if a picture is requested and there is nothing to draw
+ */
 export function checkPlot({ plot }: Pick<Outputs, 'plot'>, sweeps: Report['sweeps']): void {
   if (plot !== undefined && sweeps.length === 0)
     throw new UsageError('There is nothing to plot. Use "sweep" to vary a parameter, and "plot" to measure a value.');

@@ -46,6 +46,7 @@ export interface Exercise extends Given {
 }
 
 /**
+ * Loads the exercise that the command line names.
  * @param name a folder with an exercise.json, or the id of an exercise in the built-in pack
  * @throws UsageError that lists the exercises, or says what is wrong with this one
  */

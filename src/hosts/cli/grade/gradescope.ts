@@ -2,7 +2,10 @@
 import { detailsOf } from '../../../course/grader/story.ts';
 import { descriptionOf, reasonOf, worthOf, type Grades } from './grades.ts';
 
-/** There is only one submission, because Gradescope calls its autograder for each. */
+/**
+ * Writes a grade in Gradescope's format. There is only one submission, because Gradescope calls its autograder for
+ * each.
+ */
 export function gradescopeOf({ exercise, grades: [grade] }: Grades): string {
   const tests = exercise.cases.map((each) => {
     const result = grade?.cases.find(({ id }) => id === each.id);

@@ -51,7 +51,11 @@ export function readOne(place: string): HandedIn {
   };
 }
 
-/** @param place a folder or an archive @throws UserError if it can't be read */
+/**
+ * Reads the submissions of a class.
+ * @param place a folder or an archive
+ * @throws UserError if it can't be read
+ */
 export async function readClass(place: string): Promise<readonly HandedIn[]> {
   const files = await filesAt(place);
   const root = await rootOf(files);

@@ -25,7 +25,7 @@ const CANVAS =
  */
 const MOODLE = /^(?<folder>(?<learner>.+?)(?:_(?<id>\d+))?_assignsubmission_[a-z]+)_?(?<file>.*)$/;
 
-/** Null if the name comes from no platform that is known here. */
+/** Whose submission a file is, going by the name that Moodle or Canvas gave it; null for any other name. */
 export function ownerOf(name: string): Owner | null {
   const {
     anonymous = '',

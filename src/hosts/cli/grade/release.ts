@@ -10,7 +10,11 @@ export type Release = (typeof STAGES)[number];
 
 type Case = Exercise['cases'][number];
 
-/** @param text the value of `--release` @throws UsageError */
+/**
+ * Parses the stage that the release of results has reached.
+ * @param text the value of `--release`
+ * @throws UsageError
+ */
 export function releaseOf(text = 'visible'): Release {
   const release = STAGES.find((stage) => stage === text);
   if (release === undefined)

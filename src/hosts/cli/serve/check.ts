@@ -16,7 +16,11 @@ import { CHECK_SECONDS, FILES, readmeOf, scenarioOf } from './texts.ts';
 
 const DEFAULT_NAME = 'raft-store';
 
-/** @param wanted the folder to write @returns the exit code */
+/**
+ * Checks a learner's store as real servers, with a generated scenario.
+ * @param wanted the folder to write
+ * @returns the exit code
+ */
 export async function checkStore(
   { program, groups }: StoreCode,
   folder: string,

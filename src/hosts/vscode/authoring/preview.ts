@@ -12,7 +12,10 @@ export interface PreviewServices {
   readonly panels: Pick<Panels, 'lesson' | 'questions' | 'simulation' | 'openScenario'>;
 }
 
-/** @param file a topic's file; by default, the one being edited */
+/**
+ * Shows an author the preview of a pack's file.
+ * @param file a topic's file; by default, the one being edited
+ */
 export async function preview(
   { vscode, course, panels }: PreviewServices,
   file: vscode.Uri | undefined,

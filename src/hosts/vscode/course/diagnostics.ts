@@ -7,7 +7,7 @@ import type { VsCode } from '../host.ts';
 import type { CourseService } from './course-service.ts';
 import { linkTo, pageFor } from './documentation.ts';
 
-/** Only shows packs in the user's own folders, because the user can fix those. */
+/** Shows the problems of packs as diagnostics, but only for the user's own folders, because the user can fix those. */
 export function publishProblems(vscode: VsCode, course: CourseService): Disposable {
   const disposables = new Disposables();
   const collection = disposables.add(vscode.languages.createDiagnosticCollection('distributedSystemsMastery'));

@@ -7,7 +7,11 @@ import { interviewDate, withInterview } from '../../../course/progress/progress.
 import type { VsCode } from '../host.ts';
 import type { ProgressService } from './progress-service.ts';
 
-/** Nothing changes unless every question is answered. @returns whether the learner has set a date */
+/**
+ * Asks the learner about their interview, and stores or clears its date. Nothing changes unless every question is
+ * answered.
+ * @returns whether the learner has set a date
+ */
 export async function setInterviewDate(
   vscode: VsCode,
   progress: ProgressService,

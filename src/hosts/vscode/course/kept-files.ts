@@ -8,7 +8,7 @@ import path from 'node:path';
 import * as v from 'valibot';
 import { writeWhole } from '../../../shared/os/write-whole.ts';
 
-/** Like VS Code's Memento. */
+/** A store of values by key, like VS Code's Memento. */
 export interface Kept {
   /** In the order of writing, the latest last. */
   keys(): readonly string[];
@@ -27,7 +27,10 @@ export interface KeptFiles extends Kept {
 const ENDING = '.json';
 const Entry = v.object({ key: v.string(), value: v.unknown() });
 
-/** @param name of the folder in the extension's storage */
+/**
+ * A store that keeps each value in a file of its own.
+ * @param name of the folder in the extension's storage
+ */
 export function keptFiles(storage: string, name: string): KeptFiles {
   // Hashed, because keys contain any characters, and some file systems ignore case.
   const fileOf = (key: string): string =>

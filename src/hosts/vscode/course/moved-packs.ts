@@ -5,7 +5,10 @@ import type { PackResult } from '../../../course/pack/model.ts';
 import { findPackFolders } from '../../../course/pack/node-files.ts';
 import { settingId } from '../settings.ts';
 
-/** @param known the folders that are already in use */
+/**
+ * Adds to the result of a pack whose folder is gone where it may have moved.
+ * @param known the folders that are already in use
+ */
 export async function withNewPlace(result: PackResult, known: readonly string[]): Promise<PackResult> {
   const { kind, root, origin, problems } = result;
   if (kind !== 'faulty' || origin.kind !== 'folder' || existsSync(root)) return result;

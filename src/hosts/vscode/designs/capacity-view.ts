@@ -4,7 +4,10 @@ import { formatNumber } from '../../../shared/util/numbers.ts';
 import type { Waits } from '../../../simulation/designs/answers/answers.ts';
 import type { CapacityReport, PartCapacity } from '../../../simulation/designs/capacity/report.ts';
 
-/** @param waits what a run of the same design has measured, if one has ended */
+/**
+ * What the panel shows of a capacity report.
+ * @param waits what a run of the same design has measured, if one has ended
+ */
 export function viewOfCapacity(
   { parts, sizing, limits, notes }: CapacityReport,
   waits: readonly Waits[],

@@ -17,7 +17,10 @@ interface Start extends vscode.QuickPickItem {
 
 const BLANK = 'flowchart LR\n';
 
-/** @throws CancellationError if the user chooses none */
+/**
+ * Lets the user start a design, from a blank whiteboard or a solution of the course.
+ * @throws CancellationError if the user chooses none
+ */
 export async function newDesign(vscode: VsCode, questions: readonly Question[]): Promise<DesignSubject> {
   const { window, workspace, l10n } = vscode;
   const chosen = await window.showQuickPick<Start>(

@@ -2,7 +2,10 @@
 import type * as vscode from 'vscode';
 import type { VsCode } from '../host.ts';
 
-/** @param data the text of an SVG, or a PNG in base64 */
+/**
+ * Asks where to save the picture of a drawing, and writes it there.
+ * @param data the text of an SVG, or a PNG in base64
+ */
 export async function savePicture(
   { window, workspace }: VsCode,
   drawing: vscode.Uri,

@@ -22,6 +22,7 @@ interface Origin {
 }
 
 /**
+ * Chooses the code from which an exercise starts, if it continues an earlier one.
  * @param isRepeat whether the learner starts the exercise again, and so may want other code this time
  * @returns undefined if the learner doesn't start it now
  */

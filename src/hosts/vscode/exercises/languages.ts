@@ -10,7 +10,7 @@ import { readSetting, SETTINGS_SECTION } from '../settings.ts';
 
 const TYPESCRIPT = 'typescript';
 
-/** Undefined for TypeScript. */
+/** An exercise's language; undefined for TypeScript. */
 export function languageOf({ language }: Pick<Exercise, 'language'>): Language | undefined {
   return languages.find(({ id }) => id === language);
 }

@@ -24,7 +24,10 @@ export function writeManifest({ packId, topicId, itemId }: ItemRef, id: string, 
   return `${JSON.stringify(manifest, null, 2)}\n`;
 }
 
-/** @throws UserError that says what is wrong with the text */
+/**
+ * Parses the manifest of a learner's copy of an exercise.
+ * @throws UserError that says what is wrong with the text
+ */
 export function parseManifest(text: string): Manifest {
   const result = v.safeParse(Manifest, JSON.parse(text));
   if (result.success) return result.output;

@@ -5,7 +5,10 @@ import { runDsimTask } from '../dsim-task.ts';
 import type { VsCode } from '../host.ts';
 import { saveSources } from './sources.ts';
 
-/** @throws UserError in a workspace that isn't trusted */
+/**
+ * Runs or checks the learner's code as real servers, in a terminal.
+ * @throws UserError in a workspace that isn't trusted
+ */
 export async function serveInTerminal(
   vscode: VsCode,
   extensionUri: vscode.Uri,

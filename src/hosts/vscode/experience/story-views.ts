@@ -83,7 +83,7 @@ export function openFields(round: Round): Field[] {
   return followUp ? [fieldOf(round, followUp.field, followUp.ask)] : starFields(round, `${position.question}/`);
 }
 
-/** Undefined once all is answered. */
+/** What the panel shows of a round's current question; undefined once all is answered. */
 export function viewOfQuestion(
   { l10n }: VsCode,
   round: Round,

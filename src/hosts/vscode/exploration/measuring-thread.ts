@@ -14,7 +14,10 @@ export type MeasuringThread = WorkThread<Measurement>;
 /** Enough for the durations of all trials, and for one run at a time. */
 const HEAP_MEGABYTES = 512;
 
-/** @param script the bundle of worker.ts */
+/**
+ * Starts a measurement on a thread of its own.
+ * @param script the bundle of worker.ts
+ */
 export function startMeasuring(
   script: string | URL,
   input: MeasuringInput,

@@ -4,7 +4,7 @@ import type { HomeContract } from '../../../shared/contract/home.ts';
 import type { PanelKind } from '../panels/content.ts';
 import type { HomeServices } from './services.ts';
 
-/** There is only one Home. */
+/** The subject of the Home panel, which is empty because there is only one Home. */
 export type HomeSubject = Record<never, never>;
 
 export function homePanel(services: HomeServices): PanelKind<HomeContract, HomeSubject> {

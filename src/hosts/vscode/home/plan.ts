@@ -27,7 +27,7 @@ interface PlanLine extends Line {
   readonly skips?: readonly ItemKey[];
 }
 
-/** From today on; undefined if no interview is ahead. */
+/** The days of the study plan, from today on; undefined if no interview is ahead. */
 export async function planDays({ vscode, course, progress, written }: PlanServices): Promise<PlanDay[] | undefined> {
   const { packs } = await course.catalog();
   const now = progress.clock();

@@ -3,7 +3,7 @@ import { messageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { VsCode } from '../host.ts';
 
-/** Undefined unless the error says what kind it is. */
+/** A language model's error, explained for users; undefined unless the error says what kind it is. */
 export function knownProblem({ l10n, LanguageModelError }: VsCode, error: unknown): UserError | undefined {
   if (!(error instanceof Error)) return undefined;
   // The API has no codes for these two. Copilot marks them by name, and VS Code's own chat relies on that.

@@ -32,7 +32,10 @@ export type SavedExploration = v.InferOutput<typeof SavedExploration>;
 
 const NOTHING_MEASURED: SavedExploration = { values: null, measurements: [], nextId: 1 };
 
-/** @param saved the value of `PanelExploration.saved`; data in another version's format is ignored */
+/**
+ * Restores a panel's measurements.
+ * @param saved the value of `PanelExploration.saved`; data in another version's format is ignored
+ */
 export function readExploration(saved: unknown): SavedExploration {
   const read = v.safeParse(SavedExploration, saved);
   return read.success ? read.output : NOTHING_MEASURED;

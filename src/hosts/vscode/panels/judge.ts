@@ -8,7 +8,10 @@ export type QuestionJudge = typeof import('../../../course/practice/questions.ts
   evaluateClaims(scenario: string, claims: readonly string[], packId: string): Promise<readonly boolean[]>;
 };
 
-/** @param runService runs the programs of packs */
+/**
+ * Loads the code that judges answers to questions.
+ * @param runService runs the programs of packs
+ */
 export async function judgmentWith(runService: Pick<RunService, 'create'>): Promise<QuestionJudge> {
   return {
     ...(await import('../../../course/practice/questions.ts')),

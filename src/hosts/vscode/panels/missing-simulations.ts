@@ -9,7 +9,10 @@ import type { CourseService } from '../course/course-service.ts';
 import type { FoundTopic } from '../course/catalog.ts';
 import type { VsCode } from '../host.ts';
 
-/** @param imageUrl the address from which the panel loads a file of the pack */
+/**
+ * The simulations in a lesson that can't run, because they are the pack's own and the workspace isn't trusted.
+ * @param imageUrl the address from which the panel loads a file of the pack
+ */
 export async function missingSimulations(
   { workspace, Uri }: VsCode,
   { current }: Pick<CourseService, 'current'>,

@@ -17,7 +17,10 @@ export interface Preview<Subject> {
 
 export type Previewable<Subject> = Subject | Preview<Subject>;
 
-/** @param preview the same kind of panel, with the progress of previews */
+/**
+ * Extends a kind of panel so that it also opens previews.
+ * @param preview the same kind of panel, with the progress of previews
+ */
 export function previewable<C extends PanelContract, Subject extends object>(
   own: PanelKind<C, Subject>,
   preview: PanelKind<C, Subject>,

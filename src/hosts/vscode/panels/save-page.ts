@@ -4,7 +4,10 @@ import type { PageContent } from '../../../simulation/html-export/page.ts';
 import type { VsCode } from '../host.ts';
 import { nameOf, saveAs } from './run-files.ts';
 
-/** @param folder `dist` */
+/**
+ * Asks for a title and a file, and saves the content as a standalone HTML page.
+ * @param folder `dist`
+ */
 export async function savePage(
   vscode: VsCode,
   folder: string,

@@ -18,7 +18,10 @@ export type SavedSearch = v.InferOutput<typeof SavedSearch>;
 
 const NOT_SEARCHED: SavedSearch = { job: null, found: null };
 
-/** @param saved the value of `PanelSearch.saved`; data in another version's format is ignored */
+/**
+ * Restores a panel's search.
+ * @param saved the value of `PanelSearch.saved`; data in another version's format is ignored
+ */
 export function readSearch(saved: unknown): SavedSearch {
   const read = v.safeParse(SavedSearch, saved);
   return read.success ? read.output : NOT_SEARCHED;

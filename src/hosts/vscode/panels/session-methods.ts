@@ -8,7 +8,10 @@ import type { PanelSearch } from './search.ts';
 
 type Methods = PanelModel<SimulationContract>['methods'];
 
-/** @param named adds what only the panel knows to a session's view */
+/**
+ * The handlers of a panel's requests to its session, search and exploration.
+ * @param named adds what only the panel knows to a session's view
+ */
 export function sessionMethods(
   session: Session,
   search: PanelSearch,

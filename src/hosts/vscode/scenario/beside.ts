@@ -8,7 +8,10 @@ export function unsavedText({ workspace }: VsCode, file: vscode.Uri): string | u
   return workspace.textDocuments.find(({ uri, isDirty }) => isDirty && uri.toString() === file.toString())?.getText();
 }
 
-/** @throws Error that says why the file can't be read, and what to do */
+/**
+ * Reads a file that a scenario names, including unsaved changes.
+ * @throws Error that says why the file can't be read, and what to do
+ */
 export async function readBeside(vscode: VsCode, scenario: vscode.Uri, name: string): Promise<string> {
   const file = vscode.Uri.joinPath(scenario, '..', relativePath(name));
   const unsaved = unsavedText(vscode, file);

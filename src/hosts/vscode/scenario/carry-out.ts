@@ -8,6 +8,7 @@ import { spareThreads } from '../computer.ts';
 import type { RunService } from './run-service.ts';
 
 /**
+ * Runs a scene at each point of its sweeps, in a pool of workers.
  * @param signal stops it; the result then covers the finished runs
  * @param onProgress receives the number of finished runs, and of all
  * @returns the results for each point, in the order of `pointsOf`

@@ -19,6 +19,7 @@ import type { ProgramWords } from './program-words.ts';
 const PAST = 'git';
 
 /**
+ * Starts the language server for scenarios, and its client.
  * @param script the server's bundle
  * @param words names that programs have shown; the server completes them, and checks scenarios against them
  * @param course whose packs may bring simulations

@@ -8,7 +8,10 @@ import type { VsCode } from '../host.ts';
 import { LANGUAGE } from './files.ts';
 import type { ProgramWords } from './program-words.ts';
 
-/** @param start its result is disposed of with the rest */
+/**
+ * Calls `start` once, as soon as a scenario is open.
+ * @param start its result is disposed of with the rest
+ */
 export function withFirstScenario(
   { workspace }: VsCode,
   log: Pick<vscode.LogOutputChannel, 'error'>,

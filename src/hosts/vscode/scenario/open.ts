@@ -19,6 +19,7 @@ import { LANGUAGE } from './files.ts';
 const SLICE = 500;
 
 /**
+ * The document of the scenario that a command applies to.
  * @param file the scenario's file; the active editor's by default
  * @throws UserError with a message for users if there is no scenario
  */
@@ -174,6 +175,7 @@ function inRealTime<T>(
 }
 
 /**
+ * Compiles a scenario's text into a scene.
  * @param file the scenario's own file, beside which its program or design is looked for
  * @param design the text that its design had earlier
  * @throws UserError with a message for users if the text has mistakes

@@ -30,7 +30,7 @@ export async function reportOnScenario(
   return { ...findingsOf(scene, tallies, text), plots: result ? plotsOf(result) : [] };
 }
 
-/** Each as a picture and as a table. */
+/** The plots of a sweep, each as a picture and as a table. */
 export function plotsOf(result: SweepResult): ScenarioPlot[] {
   const [svgs, tables] = [svgsOf(result), tablesOf(result)];
   return chartsOf(result).map(({ title }, plot) => ({

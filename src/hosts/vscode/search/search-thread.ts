@@ -23,7 +23,10 @@ export type SearchThread = WorkThread<SearchEnded>;
 /** For the states of nodes and messages, of which there are few. Worlds are stored outside the heap. */
 const HEAP_MEGABYTES = 1_024;
 
-/** @param script the bundle of worker.ts */
+/**
+ * Starts a search on a thread of its own.
+ * @param script the bundle of worker.ts
+ */
 export function startSearch(
   script: string | URL,
   input: SearchInput,

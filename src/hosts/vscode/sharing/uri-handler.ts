@@ -7,7 +7,10 @@ import type { SimulationSubject } from '../panels/simulation/subject.ts';
 
 const MAX_CHARACTERS_SHOWN = 400;
 
-/** @param open shows a run in a panel */
+/**
+ * The handler of links to the extension, which shows their errors to the user.
+ * @param open shows a run in a panel
+ */
 export function uriHandler(vscode: VsCode, open: (subject: SimulationSubject) => Promise<void>): vscode.UriHandler {
   return {
     handleUri: async (uri) => {

@@ -11,7 +11,7 @@ const Column = v.object({ size: v.number(), groups: v.optional(v.never()) });
 /** Any other layout is the learner's own. */
 const TwoColumns = v.object({ orientation: v.literal(0), groups: v.strictTuple([Column, Column]) });
 
-/** If the code beside a panel is too narrow, closes the side bar and gives the code the larger column. */
+/** Widens the code beside a panel if it is too narrow: closes the side bar, and gives the code the larger column. */
 export async function widenCodeBeside(
   { commands, window, ViewColumn }: VsCode,
   panelColumn: vscode.ViewColumn,

@@ -10,6 +10,7 @@ import { DEBUGGERS, TYPESCRIPT_DEBUGGER } from './debuggers.ts';
 import type { Debugging } from './run.ts';
 
 /**
+ * Creates the function that sets up a debugger for a test run.
  * @param failed the test that failed, which can also be repeated in a terminal
  * @throws UserError that says why the exercise can't be debugged here
  */

@@ -34,7 +34,7 @@ export const TYPESCRIPT_DEBUGGER: EditorDebugger = {
   }),
 };
 
-/** By the id of a language. */
+/** The editor's debugger for each language, by the language's id. */
 export const DEBUGGERS: Readonly<Record<string, EditorDebugger>> = {
   python: {
     title: 'Python Debugger',

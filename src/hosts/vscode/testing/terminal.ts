@@ -9,7 +9,10 @@ import { readSetting } from '../settings.ts';
 import type { LearnerRun } from './failing-runs.ts';
 import type { GradableCopy } from './items.ts';
 
-/** @throws UserError if the learner's copy isn't on disk */
+/**
+ * Repeats one case with its seed, in a terminal.
+ * @throws UserError if the learner's copy isn't on disk
+ */
 export async function repeatInTerminal(
   vscode: VsCode,
   extensionUri: vscode.Uri,

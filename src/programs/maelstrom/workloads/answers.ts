@@ -31,7 +31,10 @@ export function listIn(operation: Success, field: string): readonly unknown[] {
   return value as readonly unknown[];
 }
 
-/** @throws MalformedAnswer */
+/**
+ * Reads a whole number from a field of a response.
+ * @throws MalformedAnswer
+ */
 export function integerIn(operation: Success, field: string): number {
   const value = operation.response[field];
   if (!Number.isSafeInteger(value)) throw new MalformedAnswer(operation, `"${field}" has to be a whole number`);

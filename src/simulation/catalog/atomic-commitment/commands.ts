@@ -22,6 +22,7 @@ export interface CommitmentCommands {
 }
 
 /**
+ * The commands that the nodes of a commit protocol take.
  * @param letter that the names of participants start with; all other nodes begin transactions
  * @param participant the word for a participant
  */

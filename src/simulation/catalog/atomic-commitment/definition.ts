@@ -78,7 +78,7 @@ interface Kinds {
   timeToDecide(values: Values): Micros;
 }
 
-/** For protocols between single nodes. */
+/** The shared parts of a simulation's definition, for commit protocols between single nodes. */
 export function commitProtocol<Message>({
   beginners,
   participants,

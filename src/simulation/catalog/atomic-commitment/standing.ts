@@ -119,7 +119,10 @@ export function firstBlocked<Doubt extends { readonly transaction: TransactionId
   return first && { ...first, what: canNotFinish(first.left.map(nameOf), first.doubt.transaction, others.length) };
 }
 
-/** @param more how many transactions are stuck elsewhere */
+/**
+ * The sentence that says which nodes can't finish a transaction.
+ * @param more how many transactions are stuck elsewhere
+ */
 export function canNotFinish(names: readonly string[], transaction: TransactionId, more: number): string {
   return `${inWords(names, 'and')} can't finish ${transaction}${more > 0 ? `, and ${more} more can't be finished elsewhere` : ''}.`;
 }

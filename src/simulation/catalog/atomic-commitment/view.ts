@@ -30,6 +30,7 @@ export function describeCommitLog(
 }
 
 /**
+ * The latest entries of a log, as the panel shows them.
  * @param settled the number of entries at the beginning that are drawn as settled
  * @param describe called only for readable entries
  */
@@ -122,7 +123,10 @@ export function titleWhileDownWith(doubts: readonly TransactionId[]): Title {
 
 export const FREE_PARTICIPANT: Title = { role: 'participant', badge: 'P', summary: 'resource free' };
 
-/** @param open a summary of each open transaction */
+/**
+ * A coordinator's role, badge and summary.
+ * @param open a summary of each open transaction
+ */
 export function titleOfCoordinator(open: readonly string[]): Title {
   const summary = open.length > 1 ? `${open.length} transactions open` : (open[0] ?? 'nothing open');
   return { role: 'coordinator', badge: 'C', summary };

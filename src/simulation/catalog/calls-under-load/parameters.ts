@@ -13,7 +13,10 @@ export const WORKERS = 10;
 
 const BREAKERS = ['none', 'attempts', 'calls', 'dependency'] as const;
 
-/** They start at 70% utilization and three immediate retries, both common in practice. */
+/**
+ * The parameters of calls under load. They start at 70% utilization and three immediate retries, both common in
+ * practice.
+ */
 export const CALLS_PARAMETERS = [
   count(
     'load',

@@ -29,7 +29,10 @@ const LEAVES_OUT = [
 /** Every seed of a scenario asks for the same design. */
 let last: SimulationDefinition<DesignMessage> | undefined;
 
-/** @throws UserError for a text that is no design; it says why, and what to do */
+/**
+ * The simulation of a design's text. The latest one is cached.
+ * @throws UserError for a text that is no design; it says why, and what to do
+ */
 export function designSimulation(text: string): SimulationDefinition<DesignMessage> {
   if (last?.design === text) return last;
   const reading = readDesign(text);

@@ -18,7 +18,10 @@ export function isRoutine({ kind, payload }: TraceEvent): boolean {
   return kind === 'sync' || (kind === 'timer' && ROUTINE_TIMERS.test(String(payload)));
 }
 
-/** @param plan with the labels that sentences use */
+/**
+ * Narrates how a design is doing at a moment of its run.
+ * @param plan with the labels that sentences use
+ */
 export function situationOf(plan: Plan, { simulator: { nodes, now } }: RunMoment<unknown>): Narration {
   const { parts } = plan;
   const nameOf = (node: number): string => parts[node]!.box.label;

@@ -90,7 +90,7 @@ function summaryOfLeader(disk: TableNode['disk']): string {
 
 const titleOf = ({ id, call }: Task): string => `T${id}, ${nameOf(call)}`;
 
-/** In the order in which a request passes through them. */
+/** The groups of nodes, in the order in which a request passes through them. */
 export function groupsOf(nodes: readonly TableNode[]): GroupView[] {
   const named = (name: string, isIn: (node: TableNode) => boolean): GroupView => ({
     kind: 'fleet',

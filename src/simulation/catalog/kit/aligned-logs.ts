@@ -12,7 +12,7 @@ interface LogLook {
   cellOf(entry: LogEntryView): Cell;
 }
 
-/** Nothing for a cluster that is too large. */
+/** An inset with the servers' logs aligned by index; none for a cluster that is too large. */
 export function alignedLogs(
   { simulator, logOf }: PicturedMoment<unknown>,
   { title, note, columns, cellOf }: LogLook,

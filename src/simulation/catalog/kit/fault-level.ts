@@ -32,7 +32,11 @@ export function faultsStop(values: Values): Micros | undefined {
   return values['faults'] ? values['faultsUntil'] : undefined;
 }
 
-/** @param nodes that can fail @param bystanders that never fail, but are sometimes cut off from some of the others */
+/**
+ * Draws the random faults of the level that the parameters choose.
+ * @param nodes that can fail
+ * @param bystanders that never fail, but are sometimes cut off from some of the others
+ */
 export function drawFaults(values: Values, nodes: readonly NodeId[], bystanders: readonly NodeId[]): Schedule {
   const level = FAULT_LEVELS[(values['faults'] ?? 0) - 1];
   const until = faultsStop(values);

@@ -44,7 +44,10 @@ export interface FieldsOf<Subject> {
   rows(show: Show<Subject, readonly Field[]>): NodeField;
 }
 
-/** @param subjectOf what the fields are read from; undefined for a node that doesn't have them */
+/**
+ * Creates the builders of a node's fields.
+ * @param subjectOf what the fields are read from; undefined for a node that doesn't have them
+ */
 export function fieldsFrom<Subject>(subjectOf: (node: Node<unknown>) => Subject | undefined): FieldsOf<Subject> {
   const rows: FieldsOf<Subject>['rows'] = (show) => ({
     rows(node, nameOf) {
@@ -83,12 +86,12 @@ export function fieldsFrom<Subject>(subjectOf: (node: Node<unknown>) => Subject 
   };
 }
 
-/** For nodes that run this kind of process. */
+/** The builders of fields for nodes that run this kind of process. */
 export function fieldsOf<Life>(Kind: abstract new (...args: never[]) => Life): FieldsOf<Life> {
   return fieldsFrom(({ life }) => (life instanceof Kind ? life : undefined));
 }
 
-/** For what a node keeps on its disk, which can also be read while the node is down. */
+/** The builders of fields for what a node keeps on its disk, which can also be read while the node is down. */
 export function fieldsOnDisk(isAt: (node: Node<unknown>) => boolean): FieldsOf<Node<unknown>['disk']> {
   return fieldsFrom((node) => (isAt(node) ? node.disk : undefined));
 }

@@ -19,7 +19,7 @@ export function formatCount(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
-/** For amounts that may be fractional. */
+/** Formats an amount that may be fractional as a rounded count. */
 export const whole = (amount: number): string => formatCount(Math.round(amount));
 
 /** `1 record`, `5,000 records`, `2 entries` */

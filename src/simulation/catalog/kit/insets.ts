@@ -35,7 +35,10 @@ export function strips(title: string, rows: readonly CellRow[], note = ''): Inse
   return grid(title, [], rows, note);
 }
 
-/** @param full the value that fills the track */
+/**
+ * One bar of an inset.
+ * @param full the value that fills the track
+ */
 export function bar(name: string, value: number, full: number, text = whole(value), tone: Tone = 'active'): Bar {
   const length = full > 0 ? Math.min(1, Math.max(0, value / full)) : 0;
   return { name, text, tone, length, limit: null };

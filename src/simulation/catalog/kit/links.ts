@@ -1,12 +1,12 @@
 /** Says who talks to whom, so the picture has no lines that no message ever takes. */
 import type { NodeId } from '../../../engine/sim/process.ts';
 
-/** Each of these nodes talks to each of the others. */
+/** The links from each of these nodes to each of the others. */
 export function linksBetween(these: readonly NodeId[], others: readonly NodeId[]): [NodeId, NodeId][] {
   return these.flatMap((one) => others.flatMap((other): [NodeId, NodeId][] => (one === other ? [] : [[one, other]])));
 }
 
-/** Each node talks to all nodes of the next tier. */
+/** The links from each node to all nodes of the next tier. */
 export function linksThrough(...tiers: readonly (readonly NodeId[])[]): [NodeId, NodeId][] {
   return tiers.flatMap((tier, place) => linksBetween(tier, tiers[place + 1] ?? []));
 }

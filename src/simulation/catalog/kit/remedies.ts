@@ -31,7 +31,7 @@ export function remediesFor(prevention: Prevention | undefined, broken: BrokenRu
   );
 }
 
-/** For protocols whose nodes can break a rule. The first remedy is to keep it. */
+/** The prevention for protocols whose nodes can break a rule. The first remedy is to keep it. */
 export function preventionByRules({ flawOf, paper = '', remedies = [], ...rest }: Advice): Prevention {
   return {
     ...rest,
@@ -82,7 +82,10 @@ export function whereDisksWereLost({ schedule }: Pick<BrokenRun, 'schedule'>): B
   };
 }
 
-/** For protocols that keep their promises on disk, and in which a majority decides. */
+/**
+ * Explains failures that no setting prevents, for protocols that keep their promises on disk, and in which a majority
+ * decides.
+ */
 export function beyondMajorities(reference: Reference): (broken: BrokenRun) => Beyond | undefined {
   const waiting = {
     text: 'Waiting is what keeps it safe here: if two groups both went on without a majority, they could make different decisions. With more servers, more of them may be down: F of 2F + 1.',

@@ -7,7 +7,7 @@ export type Points = SeriesView['points'];
 /** More points wouldn't make a chart sharper, and the panel gets all of them with each step. */
 const MAX_POINTS = 200;
 
-/** Without a name for its chart, the line gets a chart of its own. */
+/** A line of a chart, without its points. Unless it names a chart, it gets one of its own. */
 export type Line = Omit<SeriesView, 'points' | 'chart' | 'limit'> & Partial<Pick<SeriesView, 'chart' | 'limit'>>;
 
 export function series(line: Line, points: Points): SeriesView {

@@ -87,7 +87,7 @@ function whyNoAnswer(
   return ` ${name} believes that it leads, but reaches ${others.length === 0 ? 'nobody else' : `only ${inWords(others.map(nameOf), 'and')}`}. It needs ${needed}.`;
 }
 
-/** For a client that numbers its commands and has a damaged disk. */
+/** Says why a client that numbers its commands has stopped after damage to its disk. */
 export function outOfNumbers({ name }: Node<unknown>): string {
   return `${name} can't read the number of its last command from its disk. It sends no more commands, because it must never use a number twice.`;
 }

@@ -24,7 +24,7 @@ export interface QuorumWords {
   readonly member: string;
 }
 
-/** Undefined if some leader reaches a quorum. */
+/** Explains that a run is stuck for lack of a quorum; undefined if some leader reaches one. */
 export function stuckWithoutQuorum(
   ensemble: Ensemble,
   words: QuorumWords,

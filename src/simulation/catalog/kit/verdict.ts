@@ -36,6 +36,7 @@ const MAX_TOLD = 12;
 let latest: { readonly history: string; readonly verdict: VerdictView } | undefined;
 
 /**
+ * The verdict on a history of registers. The latest one is cached.
  * @param clientOf names the client of an operation, given its position
  * @returns null if nothing has happened yet
  */

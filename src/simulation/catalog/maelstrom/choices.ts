@@ -6,7 +6,10 @@ export const MAELSTROM = 'maelstrom';
 /** The property that checks the workload's results. */
 export const WORKLOAD = 'workload';
 
-/** In the order of the "Gossip Glomers" challenges, then those of Maelstrom's own guide. */
+/**
+ * What each workload checks, by name: in the order of the "Gossip Glomers" challenges, then those of Maelstrom's own
+ * guide.
+ */
 export const WORKLOAD_NAMES = {
   echo: 'Each answer repeats what was sent.',
   'unique-ids': 'No id is issued twice.',

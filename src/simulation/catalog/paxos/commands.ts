@@ -21,7 +21,10 @@ export function commandForm(node: NodeId, { nodes }: Nodes, told: readonly Comma
   };
 }
 
-/** @throws UserError if it isn't a single word, or if the proposer already has a value */
+/**
+ * Checks the value that a proposer is told to propose.
+ * @throws UserError if it isn't a single word, or if the proposer already has a value
+ */
 export function checkCommand({ node, command }: Command, { nodes }: Nodes, told: readonly Command[]): void {
   if (!/^\S{1,20}$/.test(command))
     throw new UserError(`A value is one word of at most 20 characters, such as x; not "${command}".`);

@@ -53,7 +53,10 @@ const NOTHING: Tallies & Clients = {
   measure: () => undefined,
 };
 
-/** @param faultsStop the time from which claims with "eventually" have to come true */
+/**
+ * Checks the claims of a pack's simulation while it runs.
+ * @param faultsStop the time from which claims with "eventually" have to come true
+ */
 export class ClaimMonitor<Message> extends Stateful implements Monitor<Message> {
   private readonly claims: readonly WatchedClaim[];
   private readonly vocabulary: Vocabulary<Message>;

@@ -40,7 +40,10 @@ export interface ThrownError {
 /** Values of the parameters that the program's author has added, by name. Times are in milliseconds. */
 export type Settings = Readonly<Record<string, number | string>>;
 
-/** @param settings undefined if the author has added no parameters */
+/**
+ * A function that starts one life of a program's node.
+ * @param settings undefined if the author has added no parameters
+ */
 export type StartProgram = (
   context: Context<EncodedMessage, unknown>,
   life: number,

@@ -24,7 +24,10 @@ export interface OwnSimulation {
   readonly claims?: readonly Claim[];
 }
 
-/** @throws DescriptionError */
+/**
+ * Builds the definition of a pack's simulation from its description.
+ * @throws DescriptionError
+ */
 export function describedSimulation(
   own: Pick<OwnSimulation, 'type' | 'description' | 'claims'>,
 ): SimulationDefinition<EncodedMessage> {

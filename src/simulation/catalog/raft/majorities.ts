@@ -21,7 +21,10 @@ import type { NameOf, RunMoment } from '../kit/definition.ts';
 import { inWords } from '../kit/format.ts';
 import { electorsOf, type Elector } from './electors.ts';
 
-/** Undefined if all servers use the same single group, because then there is nothing to compare. */
+/**
+ * The view of the groups in which Raft's servers need a majority. Undefined if all servers use the same single group,
+ * because then there is nothing to compare.
+ */
 export function majoritiesOfRaft(moment: RunMoment<RaftMessage>): MajoritiesView | undefined {
   // Oldest first, so that a group keeps its letter during a change.
   const electors = electorsOf(moment)

@@ -29,7 +29,10 @@ export interface Damage {
 
 type Column = readonly [title: string, cellOf: (operations: readonly StoreOperation[]) => string];
 
-/** @param operations all of them, because a read may be stale with respect to a write from before the partition */
+/**
+ * The table that compares what clients saw on each side of a partition.
+ * @param operations all of them, because a read may be stale with respect to a write from before the partition
+ */
 export function tableOfSides(
   { groups, from, to }: Partition,
   operations: readonly StoreOperation[],

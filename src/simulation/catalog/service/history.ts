@@ -29,7 +29,10 @@ function spansOf(operations: readonly Operation[], timeOf: (event: TraceEvent) =
 /** Events of the same microsecond have an order, too. */
 const byOrder = ({ id }: TraceEvent): number => id;
 
-/** @param operations the telling ones */
+/**
+ * A service's operations as a history of registers.
+ * @param operations the telling ones
+ */
 export function registersOf(operations: readonly Operation[], timeOf = byOrder): RegisterHistory {
   const spans = spansOf(operations, timeOf);
   return operations.map(({ request, answer }, position) => {

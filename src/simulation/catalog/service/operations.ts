@@ -11,7 +11,10 @@ export type Access =
 
 export type Request = Access | { readonly type: 'transaction'; readonly accesses: readonly Access[] };
 
-/** After `fail`, the request has certainly not taken effect. After `unknown`, it may have, or may still do so. */
+/**
+ * A service's answer to a request. After `fail`, the request has certainly not taken effect. After `unknown`, it may
+ * have, or may still do so.
+ */
 export type Answer =
   | { readonly type: 'ok'; readonly values: readonly Content[] }
   | { readonly type: 'fail' | 'unknown'; readonly error: string };
@@ -36,7 +39,10 @@ export function isOfOperation({ kind, payload }: TraceEvent): boolean {
   return (kind === 'send' ? 'msg_id' : 'in_reply_to') in (payload as Envelope<Message>).message;
 }
 
-/** @param events those of operations, in order. An answer counts until its client asks again */
+/**
+ * Pairs the requests in a trace with their answers.
+ * @param events those of operations, in order. An answer counts until its client asks again
+ */
 export function operationsIn(events: readonly TraceEvent[]): readonly Operation[] {
   const operations: Operation[] = [];
   const open = new Map<NodeId, { readonly id: unknown; readonly position: number }>();

@@ -58,7 +58,7 @@ export function mapLabel({ servers }: ShardMap, nameOf: NameOf): string {
   return servers.map((server, shard) => `${shardName(shard)} on ${nameOf(server)}`).join(', ');
 }
 
-/** Null after a timeout. */
+/** A call's result in words; null after a timeout. */
 export function resultOf({ query, rows }: EndedCall): string | null {
   if (rows === null) return null;
   return query.kind === 'insert' ? 'ok' : rowCount(rows);

@@ -26,7 +26,10 @@ type Pair<Item> = readonly [Item, Item];
 /** One number is clearly better than another from this factor on. */
 const CLEARLY = 1.2;
 
-/** @throws UserError that says why one of them can't run */
+/**
+ * Compares two designs under the load of the first.
+ * @throws UserError that says why one of them can't run
+ */
 export function compare(
   one: Design,
   other: Design,

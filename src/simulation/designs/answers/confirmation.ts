@@ -87,7 +87,10 @@ export function dependsOnScale({ failure, trial, start }: Incident, { symptom }:
   return trial.everywhere([start, trial.now]).some(isStrained);
 }
 
-/** Undefined if there is nothing to check: the run was exact, or only an exact run saw the harm. */
+/**
+ * What a scaled-down run claims about a failure's harm. Undefined if there is nothing to check: the run was exact, or
+ * only an exact run saw the harm.
+ */
 export function claimOf(estimate: Incident, { symptom, size, harm }: Effect): Claim | undefined {
   const { failure, usual, trial, start } = estimate;
   if (!symptom || trial.scale === 1) return undefined;

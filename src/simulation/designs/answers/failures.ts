@@ -56,8 +56,8 @@ export function failuresOf(plan: Plan): readonly Failure[] {
 }
 
 /**
- * Those that reach the most requests come first, and of these, those that leave nothing of a box.
- * The second failure of a sort counts half and the third a third, so that a few of them show a variety.
+ * Sorts failures by importance. Those that reach the most requests come first, and of these, those that leave nothing
+ * of a box. The second failure of a sort counts half and the third a third, so that a few of them show a variety.
  */
 export function byImportance(failures: readonly Failure[], plan: Plan): readonly Failure[] {
   const traffic = trafficOf(plan);
@@ -76,7 +76,10 @@ export function byImportance(failures: readonly Failure[], plan: Plan): readonly
     .map(({ failure }) => failure);
 }
 
-/** @param start the second at which it strikes */
+/**
+ * The schedule of actions that cause a failure, and repair it.
+ * @param start the second at which it strikes
+ */
 export function scheduleOf({ blows, lasts }: Failure, start: number): Schedule {
   return blows.flatMap((blow) =>
     actionsOf(blow).map((action, index) => ({ at: (start + index * lasts) * SECOND, action })),
@@ -230,7 +233,7 @@ function hasLaggingCopies({ box, behavior, settings }: Part): boolean {
   return KINDS[box.kind].isManaged && behavior === 'store' && settings.replicas > 0 && !settings.synchronous;
 }
 
-/** Those that some request reaches. */
+/** The parts that some request reaches, without the users. */
 export function usedParts(plan: Plan): readonly Part[] {
   const crowds = plan.parts.filter(({ behavior }) => behavior === 'users');
   const reached = plan.requests.flatMap((_, kind) => crowds.flatMap(({ node }) => [...reachOf(plan, kind, node)]));

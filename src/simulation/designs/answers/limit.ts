@@ -107,7 +107,10 @@ export function tellBacklogs(test: LoadTest): readonly string[] {
   });
 }
 
-/** Those who wait for a saturated part fill up, too, so the bottleneck is the last one on the way. */
+/**
+ * The part that limits a load test, if any. Those who wait for a saturated part fill up, too, so the bottleneck is the
+ * last one on the way.
+ */
 export function bottleneckOf(test: LoadTest): Part | undefined {
   const strained = awaitedParts(test.trial.plan).filter((part) => busyShare(test, part) >= STRAINED);
   const isHeldUp = (part: Part): boolean =>

@@ -131,7 +131,7 @@ export function busyShare({ trial, span }: LoadTest, part: Part): number {
   return Math.max(trial.mean(part, 'busy', span), ...pools);
 }
 
-/** By how many messages a second a queue's backlog grows; 0 if its consumers keep up. */
+/** The growth of a queue's backlog, in messages a second; 0 if its consumers keep up. */
 export function backlogGrowth({ trial, span }: LoadTest, queue: Part): number {
   // Slow consumers take a while to fill up, and what they have taken is no backlog.
   const backlogs = (queue.behavior === 'queue' ? trial.seconds(queue, span) : []).map(({ queue: all, arrows }) =>

@@ -30,7 +30,7 @@ const MAX_LINKS = 3;
 const WHILE = 3;
 const FULL = 0.9;
 
-/** In the order of cause and effect. */
+/** How a failure spread, in the order of cause and effect. */
 export function spreadOf(incident: Incident): readonly Link[] {
   const { failure, start, repair, trial } = incident;
   const surge = surgeIn(incident, [start, failure.lasts > 0 ? repair : trial.now]);

@@ -8,7 +8,10 @@ import { groupBy } from '../../../shared/util/group-by.ts';
 /** A pair costs little, and each of the two deserves its row. */
 const MIN_TWINS = 3;
 
-/** By color refinement: boxes keep the same color as long as their settings, callees and callers have the same. */
+/**
+ * Groups interchangeable parts by color refinement: boxes keep the same color as long as their settings, callees and
+ * callers have the same.
+ */
 export function twinsIn({ parts }: Plan): readonly (readonly Part[])[] {
   let colors = colorsOf(
     parts.map(({ box, settings, charges, shares }) => [

@@ -19,7 +19,7 @@ export interface Version {
 
 const VERSION_LINE = /^[ \t]*%% version (\d+) (?:"(.*)"|\| (.*))[ \t]*(?:\r?\n|\r|$)/gm;
 
-/** None if the drawing has only one. */
+/** The versions that a drawing's comments store; none if it has only one. */
 export function versionsIn(text: string): readonly (Version & { readonly isShown: boolean })[] {
   const comments = [...text.matchAll(VERSION_LINE)].map(([, number, title, line]) => ({ number, title, line }));
   return comments.flatMap(({ number, title }) => {
@@ -33,7 +33,10 @@ export function versionsIn(text: string): readonly (Version & { readonly isShown
 
 export const withoutVersions = (text: string): string => text.replace(VERSION_LINE, '');
 
-/** @param shown from 0 */
+/**
+ * The text of a drawing that shows one version, and keeps the others in comments.
+ * @param shown from 0
+ */
 export function showing(versions: readonly Version[], shown: number): string {
   const comments = versions.flatMap(({ title, text }, index) => {
     const lines = index === shown ? [] : text.trimEnd().split(/\r?\n/);

@@ -19,7 +19,10 @@ export function viewOfDrawing(text: string): DrawingView {
   return { obstacle, isBlank: isBlank(text), problems, boxes, arrows, board: boardOf(text), kinds };
 }
 
-/** @param firstLine the line of the file on which the drawing begins */
+/**
+ * What the panel shows of how a drawing was read.
+ * @param firstLine the line of the file on which the drawing begins
+ */
 export function viewOfReading(reading: Reading, firstLine: number): ReadingView {
   const inFile = ({ line, message }: Problem): string => `Line ${firstLine + line + 1}: ${message}`;
   const boxes = reading.boxes.map(({ id, label, kind = null, why, isGuess, numbers, shardKey = null }) => ({

@@ -28,7 +28,7 @@ export const RECORD_BYTES = 1_000;
 const DAY = 86_400;
 
 /**
- * For every box but the users, in the order of the design.
+ * The capacity of every box but the users, in the order of the design.
  * @throws UserError that says what is wrong with the design
  */
 export function capacityOf(design: Design): readonly BoxCapacity[] {
@@ -38,7 +38,10 @@ export function capacityOf(design: Design): readonly BoxCapacity[] {
 /** Sizes, limits and runs all begin with a plan's own load. */
 const atOwnLoad = new WeakMap<Plan, readonly BoxCapacity[]>();
 
-/** @param factor of the design's own load */
+/**
+ * The capacity of each box at some load.
+ * @param factor of the design's own load
+ */
 export function capacityAt(plan: Plan, factor: number): readonly BoxCapacity[] {
   if (factor !== 1) return calculate(plan, factor);
   if (!atOwnLoad.has(plan)) atOwnLoad.set(plan, calculate(plan, 1));
@@ -66,7 +69,7 @@ function calculate(plan: Plan, factor: number): readonly BoxCapacity[] {
   });
 }
 
-/** By node. */
+/** Each part with its traffic and connections at a multiple of the design's load, by node. */
 export function loadedAt(plan: Plan, factor: number): readonly Loaded[] {
   const traffic = trafficOf(plan, factor);
   return plan.parts.map((part) => ({ part, traffic: traffic[part.node]!, connections: factor * part.clients.count }));

@@ -45,7 +45,10 @@ const SECONDS = HOURS * 3_600;
 const GB = 1_024 * 1_024 * 1_024;
 const TB = 1_024 * GB;
 
-/** @param factor of the design's own load */
+/**
+ * Estimates what a design costs at some load.
+ * @param factor of the design's own load
+ */
 export function costOf(design: Design, factor = 1): Cost {
   const all = loadedAt(planOf(autoscaled(withPlainLabels(design))), factor);
   const bills = [...all.flatMap((box) => billOf(box, all)), ...transferBill(all)];

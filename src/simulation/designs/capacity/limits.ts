@@ -56,7 +56,10 @@ const OUT_OF_REACH = 10 * SETTINGS.rate.most;
 const total = ({ reads, writes }: Rates): number => reads + writes;
 const takes = (rate: number, utilization: number): string => `about ${about(rate / utilization)}`;
 
-/** In no order, and some with a utilization of 0. @param all by node */
+/**
+ * The limits of a box, in no order, and some with a utilization of 0.
+ * @param all by node
+ */
 export function limitsOf(box: Loaded, all: readonly Loaded[]): readonly Limit[] {
   const { behavior, box: drawn } = box.part;
   if (behavior === 'users') return [];

@@ -22,7 +22,10 @@ export const isDynamoDB = ({ kind, service, label }: Box): boolean =>
 
 const onAws = (name: string, value: number, used: number): Quota => ({ provider: 'AWS', name, value, used });
 
-/** None if the drawing states a limit of its own. @param concurrency the requests that the box works on */
+/**
+ * The provider's quotas that apply to a box; none if the drawing states a limit of its own.
+ * @param concurrency the requests that the box works on
+ */
 export function quotasOf({ box }: Part, traffic: Traffic, concurrency: number): readonly Quota[] {
   const { kind, service, label, settings } = box;
   const { reads, writes, bytes } = traffic;

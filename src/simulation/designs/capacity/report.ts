@@ -43,7 +43,10 @@ export interface Shortage {
   readonly why: string;
 }
 
-/** @throws UserError that says what is wrong with the design */
+/**
+ * Calculates a design's utilization, sizing and limits, without a run.
+ * @throws UserError that says what is wrong with the design
+ */
 export function capacityReportOf(drawn: Design): CapacityReport {
   const design = withPlainLabels(drawn);
   const plan = planOf(design);

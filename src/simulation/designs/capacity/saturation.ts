@@ -13,8 +13,8 @@ const MIN_FACTOR = 1e-6;
 const PRECISION = 1.01;
 
 /**
- * Undefined if there is none up to the horizon. Autoscalers, rate limits and write-behind caches keep utilization from
- * growing in proportion to the load, so this is a bisection.
+ * The load at which the first box is full. Undefined if there is none up to the horizon. Autoscalers, rate limits and
+ * write-behind caches keep utilization from growing in proportion to the load, so this is a bisection.
  */
 export function saturationOf(plan: Plan): Saturation | undefined {
   const busiestAt = (factor: number) => greatest(capacityAt(plan, factor), ({ utilization }) => utilization);

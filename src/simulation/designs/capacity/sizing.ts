@@ -20,7 +20,10 @@ export interface Count {
 /** A balancer sends more to a box that has grown, so its twins' needs change. They settle within a few rounds. */
 const MAX_ROUNDS = 8;
 
-/** @param factor of the design's own load */
+/**
+ * The numbers of servers and partitions that boxes need at some load.
+ * @param factor of the design's own load
+ */
 export function countsFor(design: Design, factor = 1): readonly Count[] {
   const servers = serverCountsFor(design, factor);
   const counts = [...servers, ...partitionCountsFor(sized(design, servers), factor)];

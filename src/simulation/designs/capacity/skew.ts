@@ -92,7 +92,7 @@ function isAssumedPrimary({ resource, id }: Ceiling, plan: Plan): boolean {
 }
 
 /**
- * For a drawing that suggests no hot spot: what skew would change the answer.
+ * Says what skew would change the answer, for a drawing that suggests no hot spot.
  * @param plan with enough servers
  */
 export function tellDecisiveSkew(plan: Plan, ceilings: readonly Ceiling[]): readonly string[] {

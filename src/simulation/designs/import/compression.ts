@@ -38,7 +38,7 @@ export class Unpacker {
   }
 }
 
-/** Of a string that has one character for each byte. */
+/** The bytes of a string that has one character for each byte. */
 export function bytesOf(binary: string): Uint8Array {
   const bytes = new Uint8Array(binary.length);
   for (let at = 0; at < bytes.length; at++) bytes[at] = binary.charCodeAt(at);
@@ -50,7 +50,10 @@ export function binaryOf(bytes: Uint8Array): string {
   return new TextDecoder('utf-16le').decode(Uint16Array.from(bytes));
 }
 
-/** @throws ImportError if `decode` throws */
+/**
+ * Decodes a text, and reports a failure as a damaged file.
+ * @throws ImportError if `decode` throws
+ */
 export function decoded<T>(decode: (text: string) => T, text: string): T {
   try {
     return decode(text);

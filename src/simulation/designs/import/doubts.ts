@@ -9,7 +9,10 @@ const MAX_CHARACTERS = 40;
 /** It stays until the import is confirmed, even if nothing else is in doubt. */
 const UNCONFIRMED = 'This is our reading of an imported drawing. Compare it with the original.';
 
-/** @param ids of the boxes, containers and notes that are written */
+/**
+ * What the user should check in an imported drawing.
+ * @param ids of the boxes, containers and notes that are written
+ */
 export function checksOf(graph: Graph, ids: ReadonlyMap<Figure, string>): readonly Check[] {
   const { boxes, notes, arrows, guesses, ties, missing, doubts } = graph;
   const check = (about: Check['about'], figures: readonly (Figure | undefined)[], text: string): Check => ({

@@ -23,7 +23,10 @@ export interface Cell {
 
 const OBJECTS = new Set(['object', 'UserObject']);
 
-/** @throws ImportError */
+/**
+ * Parses the pages of a draw.io file, and unpacks the compressed ones.
+ * @throws ImportError
+ */
 export function pagesIn(xml: string, unpacker: Unpacker): readonly Page[] {
   const pages: Page[] = [];
   let object: Attributes = {};

@@ -15,7 +15,10 @@ const isEdge = ({ attributes }: Cell): boolean => attributes['edge'] === '1';
 const isVertex = ({ attributes }: Cell): boolean => attributes['vertex'] === '1';
 const idOf = ({ attributes }: Cell): string => attributes['id'] ?? '';
 
-/** @throws ImportError */
+/**
+ * Reads a draw.io file into one sketch for each page.
+ * @throws ImportError
+ */
 export function readDrawio(xml: string, unpacker: Unpacker): readonly Sketch[] {
   return pagesIn(xml, unpacker).map(({ name, cells }) => ({
     ...new Model(cells).contents(),

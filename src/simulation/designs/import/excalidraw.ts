@@ -44,7 +44,10 @@ const Envelope = v.object({ encoded: v.string(), compressed: v.boolean() });
 /** A line whose ends are this close is a polygon: in pixels, or as a share of its size if it is drawn freehand. */
 const CLOSED = { pixels: 8, share: 0.3 };
 
-/** @throws ImportError */
+/**
+ * Reads an Excalidraw file into a sketch.
+ * @throws ImportError
+ */
 export function readExcalidraw(json: string, unpacker: Unpacker): Sketch {
   const elements = elementsIn(json, unpacker);
   const ids = new Set(elements.map(({ id }) => id));

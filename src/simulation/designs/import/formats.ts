@@ -5,7 +5,7 @@ export const isDrawingFile = (name: string): boolean => /\.(?:excalidraw(?:\.md)
 
 export type Format = 'excalidraw' | 'drawio' | 'svg' | 'obsidian';
 
-/** Only looks at the beginning. Undefined for Mermaid, plain Markdown and everything else. */
+/** A drawing's format, going by its beginning. Undefined for Mermaid, plain Markdown and everything else. */
 export function formatOf(text: string): Format | undefined {
   const start = text.slice(0, 4_000).trimStart();
   if (start.startsWith('---'))

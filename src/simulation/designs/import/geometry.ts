@@ -29,7 +29,10 @@ export function lengthOf(path: readonly Point[]): number {
   return path.slice(1).reduce((sum, point, index) => sum + distance(point, path[index]!), 0);
 }
 
-/** @param rects at least one */
+/**
+ * The smallest rectangle that contains all of these.
+ * @param rects at least one
+ */
 export function around(rects: readonly Rect[]): Rect {
   return rects.reduce((one, other) => {
     const [x, y] = [Math.min(one.x, other.x), Math.min(one.y, other.y)];
@@ -55,7 +58,7 @@ export function shareWithin(inner: Rect, outer: Rect): number {
   return (Math.max(0, overlapX(inner, outer)) * Math.max(0, overlapY(inner, outer))) / areaOf(inner);
 }
 
-/** From inside or outside. */
+/** The distance from a point to a rectangle's outline, from inside or outside. */
 export function gapToOutline({ x, y }: Point, rect: Rect): number {
   const inside = Math.min(x - rect.x, rect.x + rect.width - x, y - rect.y, rect.y + rect.height - y);
   return inside > 0 ? inside : gapBetween(rectAt({ x, y }), rect);

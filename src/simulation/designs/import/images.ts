@@ -25,7 +25,10 @@ export function drawingInPng(bytes: Uint8Array, unpacker: Unpacker): string {
   throw damaged();
 }
 
-/** @throws ImportError */
+/**
+ * Extracts the drawing that Excalidraw or draw.io embedded in an SVG.
+ * @throws ImportError
+ */
 export function drawingInSvg(svg: string): string {
   const [, payload] = /<!-- payload-start -->([^<]*)/.exec(svg) ?? [];
   if (payload !== undefined) {

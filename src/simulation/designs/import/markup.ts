@@ -14,7 +14,10 @@ export interface Visitor {
 const MAX_DEPTH = 200;
 const MAX_HTML = 10_000;
 
-/** @throws ImportError if the text ends before its root element does */
+/**
+ * Calls a visitor for each tag and text of an XML document.
+ * @throws ImportError if the text ends before its root element does
+ */
 export function walkXml(xml: string, visitor: Visitor): void {
   let depth = 0;
   new Parser(

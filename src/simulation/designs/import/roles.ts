@@ -27,7 +27,7 @@ export function isSchema({ label, shape, isTable }: Figure): boolean {
   return isListing && shape !== 'cylinder' && !namesComponent(label);
 }
 
-/** Of every figure that is no container. A figure without a role is decoration. */
+/** The role of every figure that is no container. A figure without a role is decoration. */
 export function rolesOf(figures: readonly Figure[], arrows: readonly Arrow[]): ReadonlyMap<Figure, Role> {
   const ends = new Set(arrows.flatMap(({ from, to }) => [from, to]));
   const joinedFrames = [...ends].filter(({ isFrame }) => isFrame);

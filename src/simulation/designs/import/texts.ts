@@ -66,7 +66,7 @@ function headOf(label: string): Term | undefined {
     .find(({ senses }) => likeliest(senses) !== 'note');
 }
 
-/** Undefined unless the label begins with a name that we know. */
+/** A label's likeliest meaning; undefined unless it begins with a name that we know. */
 export function meaningOf(label: string): Meaning | undefined {
   const head = headOf(label);
   return head && likeliest(head.senses);

@@ -17,7 +17,7 @@ interface Part {
   readonly title: Figure | undefined;
 }
 
-/** From the top left. A graph with one design gives one. */
+/** Splits a graph into the versions of its design, from the top left. A graph with one design gives one. */
 export function versionsOf(graph: Graph): readonly Graph[] {
   const parts = partsOf(graph).toSorted((one, other) => other.boxes.length - one.boxes.length);
   const asides = parts.slice(1).filter(({ title }) => title && isNoteTitle(title.label));

@@ -20,7 +20,10 @@ const BUSY_CACHE = 0.8;
 /** The share of failed calls from which a box is in trouble. */
 const NOTICEABLE = 0.01;
 
-/** @param states by node */
+/**
+ * A snapshot of what a run measured in one second.
+ * @param states by node
+ */
 export function measuredSnapshot({ parts }: Plan, scale: number, states: readonly BoxState[]): Snapshot {
   const ofUsers = parts.flatMap(({ node, behavior }) => (behavior === 'users' && states[node]!.second) || []);
   const users = experienceOf(ofUsers);

@@ -31,7 +31,10 @@ export interface Experiment {
 const AFTERMATH = 15;
 const MAX_STEPS = 1_500_000;
 
-/** @throws UserError if no request would notice it */
+/**
+ * The story of one failure in a design, for playback.
+ * @throws UserError if no request would notice it
+ */
 export function storyOf(drawn: Design, { target, fault, factor }: Experiment): Story {
   const design = withPlainLabels(drawn);
   const failure = failuresOf(planOf(design)).find(({ key, place }) =>

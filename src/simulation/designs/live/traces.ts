@@ -33,6 +33,7 @@ export function tracesOf(plan: Plan): readonly Trace[] {
 }
 
 /**
+ * The drawing with the path of a named request written into it.
  * @param path boxes in the order in which the request reaches them. Each is called by the latest one that can.
  * @throws UserError if no arrow leads to one of them
  */

@@ -3,7 +3,10 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { outOfRange } from '../reading/values.ts';
 import type { RunnableModel, SettingChange } from './model.ts';
 
-/** @throws UserError if a value is out of range */
+/**
+ * The model with some settings changed.
+ * @throws UserError if a value is out of range
+ */
 export function withChanges(
   model: RunnableModel,
   origin: SettingChange['origin'],

@@ -89,7 +89,10 @@ export interface SettingChange {
   readonly origin: Exclude<Origin, 'drawn'>;
 }
 
-/** @throws UserError that says why it can't run */
+/**
+ * Narrows a model to one that can run.
+ * @throws UserError that says why it can't run
+ */
 export function runnable(model: DesignModel): RunnableModel {
   if (!model.design) throw new UserError(model.obstacle);
   return model;
@@ -100,7 +103,7 @@ export function holdsData(role: Role): boolean {
   return ['cache', 'database', 'object store', 'queue', 'pub/sub'].includes(role);
 }
 
-/** Its name, and what tells it from a namesake. */
+/** A component's name, and what tells it from a namesake. */
 export function titleOf(component: Component, { components }: DesignModel): string {
   const { id, name } = component;
   const namesakes = [...components.values()].filter((other) => other.id !== id && other.name === name);

@@ -27,7 +27,7 @@ export interface PlacedRole extends Role {
   readonly place: string;
 }
 
-/** By id. */
+/** The role of each box, by its id. */
 export type Roles = ReadonlyMap<string, PlacedRole>;
 
 const PLANNED = /^(?:future|planned) |\((?:future|planned)\)/i;

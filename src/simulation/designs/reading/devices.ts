@@ -3,7 +3,10 @@ import type { Call } from './call.ts';
 import { assumedNumbers, overridden, settingsIn } from './numbers.ts';
 import type { BoxReading } from './reading.ts';
 
-/** In `Users --> Browser --> API`, the browser sends the users' requests. They mustn't count twice. */
+/**
+ * The boxes, with the users' load on their devices. In `Users --> Browser --> API`, the browser sends the users'
+ * requests. They mustn't count twice.
+ */
 export function onDevices(boxes: readonly BoxReading[], calls: readonly Call[]): readonly BoxReading[] {
   const result = new Map(boxes.map((box) => [box.id, box]));
   const isUsers = (id: string): boolean => boxes.some((box) => box.id === id && box.kind === 'users');

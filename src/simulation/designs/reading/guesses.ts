@@ -28,7 +28,10 @@ const SIGN_IN: Guess = {
   share: FEW,
 };
 
-/** @param isQuestion whether its label asks for something, as "miss" does */
+/**
+ * Guesses what an arrow means from the boxes around it.
+ * @param isQuestion whether its label asks for something, as "miss" does
+ */
 export function guessAbout(edge: Edge, graph: Graph, isQuestion: boolean): Guess | undefined {
   const { from, to, link } = edge;
   if (graph.kind(from) === 'cache' && graph.kind(to) === 'service')

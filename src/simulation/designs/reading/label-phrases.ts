@@ -95,7 +95,10 @@ const TOKEN = new RegExp(String.raw`(?<![\w.:-])${QUANTITY.source}|[+&=]|[^\s+&=
 const MAX_TOKENS = 60;
 const LONGEST_PHRASE = 6;
 
-/** @param owners what a phrase may be about. The first that accepts it gets it. */
+/**
+ * Finds the phrases of a label that state settings.
+ * @param owners what a phrase may be about. The first that accepts it gets it.
+ */
 export function phrasesIn<Owner extends { readonly subject: Subject }>(
   label: string,
   owners: readonly Owner[],

@@ -8,7 +8,7 @@ const ENTITIES: ReadonlyMap<string, string> = new Map(
 const ICON = /\bfa[bklrs]?:fa-[\w-]+/g;
 const EMOJI = /[\p{Extended_Pictographic}\p{Emoji_Modifier}\p{Regional_Indicator}]|\u200d|\ufe0f|\u20e3/gu;
 
-/** Its lines, joined by `\n`. */
+/** A label without markup, icons and emoji, with its lines joined by `\n`. */
 export function plainText(written: string): string {
   return written
     .slice(0, LIMITS.line)

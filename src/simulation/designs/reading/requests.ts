@@ -6,7 +6,10 @@ import { formatQuantity, quantityIn } from './quantities.ts';
 
 const MAX_REQUESTS = 20;
 
-/** @param drawn the kinds that the drawing suggests. They count unless comments state others. */
+/**
+ * The kinds of requests in a design.
+ * @param drawn the kinds that the drawing suggests. They count unless comments state others.
+ */
 export function requestsIn(
   comments: readonly Comment[],
   drawn: readonly RequestKind[],

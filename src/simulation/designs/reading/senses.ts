@@ -17,7 +17,10 @@ export type Senses = Readonly<Partial<Record<Meaning, number>>>;
  */
 export type Use = 'product' | 'telling' | 'last' | 'generic' | 'qualifier';
 
-/** In its list, case, spaces, accents and plurals don't matter, and `{a|b} c` stands for `a c, b c`. */
+/**
+ * A list of names with their use and senses. In its list, case, spaces, accents and plurals don't matter, and `{a|b} c`
+ * stands for `a c, b c`.
+ */
 export type Entry = readonly [use: Use, senses: Senses, list: string];
 
 export function behaviorOf(meaning: Meaning | undefined): Behavior | undefined {

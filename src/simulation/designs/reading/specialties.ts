@@ -42,7 +42,11 @@ const SPECIALTIES: readonly Specialty[] = [
 
 export const generalKind = (kind: Kind): Kind => SPECIALTIES.find((each) => each.kind === kind)?.of[0] ?? kind;
 
-/** @param callees the labels of the boxes that its arrows lead to @param isStated whether a comment gives the kind */
+/**
+ * Refines a box's kind if its label names a specialty.
+ * @param callees the labels of the boxes that its arrows lead to
+ * @param isStated whether a comment gives the kind
+ */
 export function specialKind(kind: Kind, label: string, callees: readonly string[], isStated: boolean): Kind {
   const specialty = SPECIALTIES.find(({ of, words }) => of.includes(kind) && words.test(label));
   if (!specialty || (isStated && !specialty.isOneOfThem)) return kind;

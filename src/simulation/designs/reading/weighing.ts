@@ -52,7 +52,10 @@ export function beliefsAbout(chart: Flowchart, stated: Drawing['stated']): Reado
   );
 }
 
-/** For the boxes whose kind no comment states. Neighbors may not be what they say either, so there is a second round. */
+/**
+ * Decides the kind of each box for which no comment states one. Neighbors may not be what they say either, so there is
+ * a second round.
+ */
 export function decisionsAbout({ chart, stated, beliefs, edges }: Drawing): ReadonlyMap<string, Decision> {
   const open = [...chart.nodes.values()].filter(({ id }) => !stated.has(id));
   const clues = new Map(open.map((node) => [node.id, cluesOf(node, chart)]));

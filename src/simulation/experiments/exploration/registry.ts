@@ -10,12 +10,15 @@ const explorations: ReadonlyMap<string, () => Promise<Exploration>> = new Map<st
   ['replicated-store', async () => (await import('./staleness.ts')).STALENESS],
 ]);
 
-/** Undefined if the simulation has no exploration. */
+/** Loads a simulation's exploration; undefined if it has none. */
 export async function explorationOf(type: string): Promise<Exploration | undefined> {
   return explorations.get(type)?.();
 }
 
-/** @throws UserError if there is none */
+/**
+ * Returns an exploration that has to exist.
+ * @throws UserError if there is none
+ */
 export function offered(exploration: Exploration | undefined): Exploration {
   if (!exploration) throw new UserError('This simulation has nothing to measure.');
   return exploration;

@@ -15,7 +15,10 @@ export interface OpenedTrial {
   readonly session: SavedSession;
 }
 
-/** @throws UserError if the simulation can't run such a trial; it says why */
+/**
+ * Repeats the median or slowest trial of a measurement as a run to look at.
+ * @throws UserError if the simulation can't run such a trial; it says why
+ */
 export function openedTrial<Message>(
   definition: SimulationDefinition<Message>,
   exploration: Exploration,

@@ -28,7 +28,10 @@ export interface KeptMeasurement extends Measurement {
   readonly id: number;
 }
 
-/** @param values of the parameters; those of the first preset by default */
+/**
+ * What the panel shows of an exploration and its measurements.
+ * @param values of the parameters; those of the first preset by default
+ */
 export function viewExploration(
   exploration: Exploration,
   values: Values | null,

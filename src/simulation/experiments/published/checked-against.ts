@@ -4,7 +4,7 @@ import { formatClaim, formatDeviation, formatQuantity, formatTolerance } from '.
 import { describeSample, type ResultRow, type Results, type ResultTable } from './results.ts';
 import { storedResults } from './stored.ts';
 
-/** Null if there are no published figures for the simulation. */
+/** The published figures that a simulation was compared with; null if there are none. */
 export function checkedAgainst(model: string, results: Results = storedResults()): CheckedAgainst | null {
   const tables = results.tables.filter((table) => table.model === model);
   return tables.length === 0

@@ -46,12 +46,12 @@ export function shareOf(quantity: string): number | undefined {
   return Object.entries(PERCENTILES).find(([name]) => name === quantity)?.[1];
 }
 
-/** Null if the sample is too small to give a bound. */
+/** The bounds of a confidence interval. A bound is null if the sample is too small to give it. */
 export type Margin = [low: number | null, high: number | null];
 
 /**
- * For each quantity of `summary`, the range in which 95% of samples of this size would have it. Percentiles use order
- * statistics, which is valid for any distribution.
+ * The margin of each quantity of `summary`: the range in which 95% of samples of this size would have it. Percentiles
+ * use order statistics, which is valid for any distribution.
  */
 export function margins(times: readonly Micros[]): Readonly<Record<string, Margin>> {
   const sorted = ascending(times);

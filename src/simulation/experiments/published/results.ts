@@ -43,7 +43,10 @@ export const Results = v.object({
 });
 export type Results = v.InferOutput<typeof Results>;
 
-/** @param check the result with the sample size for checks */
+/**
+ * An experiment's measurement in the form in which it is stored.
+ * @param check the result with the sample size for checks
+ */
 export function resultOf(
   { id, parameters, unit, samples: sizes }: Experiment,
   samples: number,
@@ -63,6 +66,7 @@ export function resultOf(
 }
 
 /**
+ * Puts the measured value beside each published figure.
  * @param date of the measurement
  * @throws RangeError that names a row and its quantity if the quantity wasn't measured
  */

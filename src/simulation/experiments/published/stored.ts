@@ -5,7 +5,10 @@ import { Results } from './results.ts';
 
 let parsed: Results | undefined;
 
-/** @throws v.ValiError if the file doesn't match this version's format */
+/**
+ * The measured results that ship with the product.
+ * @throws v.ValiError if the file doesn't match this version's format
+ */
 export function storedResults(): Results {
   return (parsed ??= v.parse(Results, data));
 }

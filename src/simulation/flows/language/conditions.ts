@@ -64,7 +64,10 @@ export interface Condition {
   readonly catches: readonly Failure[];
 }
 
-/** @param variables which keep their own meaning */
+/**
+ * Reads a condition that may be in plain words, and the failures that it catches.
+ * @param variables which keep their own meaning
+ */
 export function readCondition(written: string, variables: ReadonlySet<string>): Condition {
   let text = written;
   const catches: Failure[] = [];

@@ -30,7 +30,10 @@ const FAILURE = { from: 400, to: 599 };
 /** The rows of a table that is named outside any query get a scope beyond those of the queries. */
 const FIRST_FREE_SCOPE = 8;
 
-/** @param isGiven whether a question supplies it, so that it may name a call that the flow doesn't make yet */
+/**
+ * Parses a line that states an invariant.
+ * @param isGiven whether a question supplies it, so that it may name a call that the flow doesn't make yet
+ */
 export function readInvariant(assembly: Assembly, service: string, line: string, isGiven: boolean): Invariant {
   const [, word = '', rest = ''] = INVARIANT.exec(line)!;
   const keyword = word.toLowerCase();

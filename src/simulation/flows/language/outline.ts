@@ -15,7 +15,7 @@ export interface Sentence extends SourceLine {
 export const unquoted = (text: string): string =>
   text.replace(/'[^']*'|"[^"]*"/g, (quoted) => '~'.repeat(quoted.length));
 
-/** Also blanks out what is in parentheses. */
+/** The text with whatever is in quotes or parentheses blanked out. */
 export function masked(text: string): string {
   let depth = 0;
   return unquoted(text).replace(/./g, (character) => {
@@ -47,7 +47,7 @@ function continues(before: string, line: string): boolean {
   return /^select\b/i.test(line) ? /insert into \w+ ?(?:\([^)]*\))?$/i.test(bare) : CLAUSE.test(line);
 }
 
-/** Without remarks and numbering, and with a statement that spans lines on one. */
+/** The statements of the lines, each on one line, without remarks and numbering. */
 export function joined(lines: readonly SourceLine[]): readonly SourceLine[] {
   const statements: SourceLine[] = [];
   for (const { text: written, line } of lines) {

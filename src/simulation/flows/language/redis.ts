@@ -19,7 +19,10 @@ const MAX_LEASE_SECONDS = 3_599;
 const TTL = /,? (?:with )?(ex|px|ttl)(?:[ =]+(\d+) ?(ms|s|m|h|d)?(?:ec|in|our|ay)?\w*?)?(?=,| |$)/i;
 const SECONDS: Readonly<Record<string, number>> = { px: 0.001, ms: 0.001, m: 60, h: 3_600, d: 86_400 };
 
-/** @param name the word before the command, which may name its box */
+/**
+ * The table that holds the keys of the Redis box that a command goes to.
+ * @param name the word before the command, which may name its box
+ */
 export function keysOf({ assembly, service }: Pick<Emitter, 'assembly' | 'service'>, name = ''): Table {
   const { boxes } = assembly;
   const box = [boxes.named(name), ...boxes.fitting('lock', service)].find((each) => each && isInMemory(each));
@@ -52,7 +55,7 @@ export interface RedisCommand {
   readonly variable: string | undefined;
 }
 
-/** Its statements leave the reply in `_reply`. */
+/** Parses a Redis command. Its statements leave the reply in `_reply`. */
 export function readRedisCommand(out: Emitter, text: string): RedisCommand {
   const [, place, command = '', spaced, enclosed] = REDIS_COMMAND.exec(text)!;
   const name = command.toLowerCase();

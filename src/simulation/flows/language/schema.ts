@@ -16,7 +16,10 @@ const FORM = "table booking (id primary key, status default 'held', room, night,
 const TYPE =
   /^(?:(?:big|small|tiny)?int\w*|text|string|(?:var)?char|bool\w*|uuid|numeric|number|decimal|float|real|money|date\w*|time\w*|jsonb?|unsigned|null)$/;
 
-/** @throws UserError if it isn't known before a run */
+/**
+ * Evaluates a constant expression.
+ * @throws UserError if it isn't known before a run
+ */
 export function constantOf(expression: Expression): Value {
   if (expression.kind === 'value') return expression.value;
   if (expression.kind === 'serial') return expression.table.rows.length + 1;

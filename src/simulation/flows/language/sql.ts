@@ -20,7 +20,10 @@ const REPLICA =
   /,? (?:on|via|in|from|at) (?:the |a )?(?:read )?replica\b(?!\.)| \((?:on |read )?replica\)|\breplica\./i;
 const CONSISTENT = /,? (?:with )?(?:strongly )?consistent(?:ly| ?_?read)?(?: ?[=:] ?true)?$/i;
 
-/** @param targets the variables on the left of an equals sign */
+/**
+ * Parses a line of SQL, and emits its steps.
+ * @param targets the variables on the left of an equals sign
+ */
 export function compileSql(out: Emitter, written: string, targets: readonly string[] = []): void {
   const [text] = splitAt(written.replace(REPLICA, ''), CONSISTENT);
   const parser = out.parser(text);
@@ -84,7 +87,7 @@ function parseAssignments(parser: Parser, table: Table): readonly Assignment[] {
   });
 }
 
-/** After "insert". There is one statement for each row. */
+/** Parses what follows "insert" into one statement for each row. */
 export function parseInsert(parser: Parser, { assembly }: Emitter): readonly (Statement & { kind: 'insert' })[] {
   const { tokens } = parser;
   const ignores = tokens.take('ignore', 'or ignore');

@@ -12,6 +12,7 @@ export function isDesignFile(name: string): boolean {
 }
 
 /**
+ * Finds the design that a scenario refers to.
  * @param written what the scenario has in quotes: a path, or a flowchart
  * @returns the design's Mermaid text
  * @throws UserError that says what is wrong, and where

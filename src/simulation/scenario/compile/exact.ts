@@ -39,7 +39,10 @@ function sendingOf({ type, from, to, sentBy }: MessagePattern, kind: SceneAction
   return sentBy;
 }
 
-/** In the order in which the nodes are written. @throws UserError for nodes that only the run knows */
+/**
+ * The nodes of a set, in the order in which they are written.
+ * @throws UserError for nodes that only the run knows
+ */
 export function members(set: NodeSet, place: Place, groups: Groups): readonly NodeId[] {
   const { nodes } = place.setting;
   switch (set.kind) {

@@ -66,6 +66,7 @@ function compileKind(is: ast.Is, { setting: { vocabulary }, problems }: Place): 
 }
 
 /**
+ * Compiles tests of fields, and reports unknown fields.
  * @param fields the existing fields; undefined if they are unknown
  * @param whose the owner of the fields, for messages
  */

@@ -14,7 +14,10 @@ import { onlyOne } from './problems.ts';
 /** Without times, faults leave the last quarter of the run for recovery. */
 const SHARE_WITH_FAULTS = 3 / 4;
 
-/** @param end that of the scenario */
+/**
+ * Compiles a scenario's random faults.
+ * @param end that of the scenario
+ */
 export function compileFaults(faults: ast.RandomFaults, end: Micros, groups: Groups, place: Place): RandomFaults {
   const { problems } = place;
   const { clauses } = faults;

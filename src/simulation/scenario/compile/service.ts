@@ -30,7 +30,10 @@ const OPERATIONS = ['read', 'write'];
 
 const EXAMPLE = 'client http { read: GET "/kv/{key}", write: PUT "/kv/{key}" with "{value}" }';
 
-/** @param scene the scenario without its client */
+/**
+ * Adds a service's client to its scene.
+ * @param scene the scenario without its client
+ */
 export function withClient(
   scene: Scene,
   system: ast.System,

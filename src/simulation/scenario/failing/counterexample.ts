@@ -42,7 +42,10 @@ export interface FailureRef {
   readonly position: number;
 }
 
-/** @throws UserError if there is no such failure */
+/**
+ * Repeats a failing run as a counterexample, shrunk on request.
+ * @throws UserError if there is no such failure
+ */
 export function counterexampleOf(
   scene: Scene,
   { seed, position }: Pick<FailureRef, 'seed' | 'position'>,

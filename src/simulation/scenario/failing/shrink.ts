@@ -55,6 +55,7 @@ const MIN_TRIES = 50;
 const MAX_TRIES = 2_000;
 
 /**
+ * Shrinks a failing run to a smaller one with the same failure.
  * @param run the run with this seed
  * @param failure one of its failures
  * @param mostSteps the most steps for all tried runs together

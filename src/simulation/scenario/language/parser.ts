@@ -31,7 +31,7 @@ const MAX_MISTAKES = 8;
 const SHORTEST_MEANT = 3;
 const meaningfulWords = [...keywords].filter((word) => word.length >= SHORTEST_MEANT);
 
-/** Never throws. Mistakes in the text are in `problems`. */
+/** Parses a scenario. It never throws: mistakes in the text are in `problems`. */
 export function parse(text: string): Parsed {
   const { tokens, errors } = dsim.parser.Lexer.tokenize(text);
   if (errors.length === 0 && tooDeepAt(tokens) === undefined) {

@@ -10,7 +10,10 @@ const SHAPES = [
   'M-1.5 -5h3v3.5h3.5v3h-3.5v3.5h-3v-3.5h-3.5v-3h3.5Z',
 ] as const;
 
-/** @param line position of the line. After the last shape they repeat as hollow ones */
+/**
+ * The SVG marker of a point on a plot's line.
+ * @param line position of the line. After the last shape they repeat as hollow ones
+ */
 export function shapeAt(line: number, x: number, y: number, color: string): string {
   const isHollow = Math.floor(line / SHAPES.length) % 2 === 1;
   return `<path transform="translate(${Number(x.toFixed(1))} ${Number(y.toFixed(1))})" d="${SHAPES[line % SHAPES.length]}" fill="${isHollow ? 'none' : color}" stroke="${color}"/>`;

@@ -5,7 +5,10 @@ import type { Setting } from '../setting.ts';
 import { writeWord } from '../spelling.ts';
 import { writeCondition } from './conditions.ts';
 
-/** @param text the claim as readers see it. It is omitted if it equals the claim as written */
+/**
+ * Writes a claim in the scenario language.
+ * @param text the claim as readers see it. It is omitted if it equals the claim as written
+ */
 export function writeClaim(claim: Claim['claim'], setting: Setting, text?: string): string {
   const title = text === undefined ? '' : ` ${writeText(text)}`;
   switch (claim.kind) {

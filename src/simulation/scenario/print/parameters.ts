@@ -33,7 +33,7 @@ export function writeParameterValue(parameter: ParameterDefinition, value: numbe
   }
 }
 
-/** For example `nodes 5, loss 10%`. */
+/** Writes the values of parameters, as in `nodes 5, loss 10%`. */
 export function writeValues(simulation: SimulationName, values: Values): string {
   return Object.entries(values)
     .map(([name, value]) => writeParameter(parameterOf(simulation, name), value))
@@ -64,7 +64,10 @@ function isSame(one: readonly number[], other: readonly number[]): boolean {
   return one.length === other.length && one.every((value, position) => value === other[position]);
 }
 
-/** @throws UserError for an unknown parameter */
+/**
+ * Finds a simulation's parameter by its name.
+ * @throws UserError for an unknown parameter
+ */
 export function parameterOf(simulation: SimulationName, name: string): ParameterDefinition {
   const parameter = simulationOf(simulation).parameters.find((each) => each.name === name);
   if (!parameter) throw new UserError(`There is no parameter "${name}" of ${simulation.type}.`);

@@ -22,6 +22,7 @@ export interface Exported {
 const MAX_EVENTS = 100_000;
 
 /**
+ * Writes an excerpt of a run in an export format.
  * @param branch the name of the excerpt's branch
  * @param stored the whole run, with the excerpt's branch as `branch`; called only if the format contains it
  * @throws UserError if the excerpt is too long for the format

@@ -5,7 +5,11 @@ import { savedRun, type SavedSession } from '../../catalog/saved.ts';
 import { buildSystem } from '../../catalog/system.ts';
 import type { FoundViolation } from './task.ts';
 
-/** @param values of all parameters @param bounds of the search */
+/**
+ * A saved session that replays the violation that a search found.
+ * @param values of all parameters
+ * @param bounds of the search
+ */
 export function foundSession<Message>(
   definition: SimulationDefinition<Message>,
   values: Values,

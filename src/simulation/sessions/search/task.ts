@@ -55,7 +55,10 @@ const READINESS = { faults: 0.2, timers: 0.15 };
 const WALK_SLICE = 2_000;
 const BREADTH_SLICE = 200;
 
-/** @throws UserError for bounds that are unknown or out of range */
+/**
+ * Prepares a search of a simulation's states.
+ * @throws UserError for bounds that are unknown or out of range
+ */
 export function searchTask<Message>(
   definition: SimulationDefinition<Message>,
   values: Values,

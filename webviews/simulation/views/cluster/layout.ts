@@ -9,7 +9,7 @@ export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number
     : (dividers.findLast((divider) => divider <= sender && divider > receiver) ?? receiver + 0.8);
 }
 
-/** On which side of its hub a wire has room for its label: -1 for left, 1 for right, and 0 for neither. */
+/** The side of its hub on which a wire has room for its label: -1 for left, 1 for right, and 0 for neither. */
 export function labelSideOf({ hub, hops }: Wire, dividers: readonly number[]): number {
   const reaches = hops.map((hop) => {
     if (hop.sender === hub) return endOf(hop, dividers) - hub - 0.5;

@@ -9,7 +9,8 @@ interface Effects {
 }
 
 /**
- * If one of them waits, swapping them changes the moment at which the other takes effect, and other code may see that.
+ * Whether the order of two statements may matter. If one of them waits, swapping them changes the moment at which the
+ * other takes effect, and other code may see that.
  */
 export function isOrdered(first: Statement, second: Statement, source: Source): boolean {
   if ([first, second].some((statement) => /\bawait\b/.test(source.textOf(statement)))) return true;

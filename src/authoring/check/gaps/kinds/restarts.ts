@@ -18,7 +18,7 @@ export const ignoreAfterRestart: Kind = (spot, source) => {
   });
 };
 
-/** Only a second crash shows this. */
+/** A mutation that skips a `sync()` once the node has restarted. Only a second crash shows it. */
 export const skipSyncAfterRestart: Kind = (spot, source) => {
   const { node } = spot;
   if (node.type !== 'AwaitExpression' || !source.textOf(node).endsWith('.sync()')) return [];

@@ -11,7 +11,10 @@ const STEPS = 20;
 /** The most steps in all attempts at shrinking. Each of them may include many waits. */
 const SHRINKING = 4_000;
 
-/** @throws the failure of the smallest history */
+/**
+ * Runs one random history, and shrinks it if it fails.
+ * @throws the failure of the smallest history
+ */
 export function runHistory(random: Random, { steps = STEPS, run }: HistoriesOptions, attempts: Attempts): void {
   const swarm = new Swarm(random);
   const runOf =

@@ -43,6 +43,7 @@ type Found =
   | { readonly kind: 'nothing'; readonly report: SearchReport };
 
 /**
+ * Searches the states of the learner's nodes for a failure, breadth first or by random walks.
  * @param telling receives a sentence for each step to the failure, and the run to look at
  * @returns a report, if nothing was found
  * @throws ExpectationError or LearnerError for the failure, after its steps were told; also whatever a check throws

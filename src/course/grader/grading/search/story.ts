@@ -48,7 +48,11 @@ function follow(
   return world;
 }
 
-/** @param isAtRest whether only faults can still happen @throws the failure of a check */
+/**
+ * Checks the invariants in one state, and also the final conditions if it is at rest.
+ * @param isAtRest whether only faults can still happen
+ * @throws the failure of a check
+ */
 export function checkWorld(
   { invariants = {}, atRest = {} }: SearchOptions,
   world: WorldView<string>,

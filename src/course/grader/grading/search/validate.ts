@@ -3,7 +3,10 @@ import type { SearchOptions } from '../api.ts';
 
 const BOUNDS = ['crashes', 'crashable', 'restarts', 'losses', 'duplications', 'timers', 'synchronous'];
 
-/** @throws Misuse if the options make no sense */
+/**
+ * Checks the options of a search.
+ * @throws Misuse if the options make no sense
+ */
 export function validate({ nodes, process, commands = [], bounds = {}, breadthFirst, walk }: SearchOptions): void {
   // Tests run without a type check, and a search without its crashes would pass a wrong program.
   const unknown = Object.keys(bounds).find((name) => !BOUNDS.includes(name));

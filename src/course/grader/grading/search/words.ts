@@ -6,7 +6,10 @@ import { decode } from '../../realm/wire.ts';
 import { shown } from '../words.ts';
 import type { Step } from './steps.ts';
 
-/** @param after the world after the step; undefined if a node's code threw */
+/**
+ * Describes one step of a search in a sentence.
+ * @param after the world after the step; undefined if a node's code threw
+ */
 export function sentence(step: Step, before: WorldView<string>, after: WorldView<string> | undefined): string {
   const text = happening(step, before) + (after ? sending(step, before, after) : ' and throws');
   return `${text.slice(0, 1).toUpperCase()}${text.slice(1)}.`;

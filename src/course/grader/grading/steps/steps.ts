@@ -25,7 +25,10 @@ export function randomPlan<Step, Setting>(random: Random, options: StepsOptions<
   };
 }
 
-/** @throws the failure of the smallest run */
+/**
+ * Runs the steps of a plan, and shrinks them if they fail.
+ * @throws the failure of the smallest run
+ */
 export function runSteps<Step, Setting>(plan: Plan, options: StepsOptions<Step, Setting>, attempts: Attempts): void {
   const runOf =
     ({ setting, steps }: Plan) =>

@@ -10,7 +10,10 @@ import type { VsCode } from '../../host.ts';
 import { compileScenario } from '../../scenario/open.ts';
 import { playedScene, type FigureSource, type Played } from './runs.ts';
 
-/** Undefined if the question has no run. @param missed the wrong prediction that the question repeats */
+/**
+ * The figure that plays a question's run; undefined if it has none.
+ * @param missed the wrong prediction that the question repeats
+ */
 export function questionFigure(
   vscode: VsCode,
   question: Question,

@@ -35,7 +35,10 @@ export const experiments: readonly Experiment[] = [
   ...serverExperiments,
 ];
 
-/** @throws UserError for an unknown name */
+/**
+ * Finds an experiment by its id.
+ * @throws UserError for an unknown name
+ */
 export function experimentOf(id: string): Experiment {
   const experiment = experiments.find((each) => each.id === id);
   if (!experiment) throw new UserError(`There is no experiment "${id}".`);

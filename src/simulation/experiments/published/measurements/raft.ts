@@ -57,7 +57,9 @@ export const LAN_RANGES: readonly Range[] = [
   [100, 200],
 ];
 
-/** Sorted by published median, the shortest first: 30, 147, 171 and 287 ms, and over 10 s. */
+/**
+ * Ranges of election timeouts, sorted by published median, the shortest first: 30, 147, 171 and 287 ms, and over 10 s.
+ */
 export const LAN_ORDER: readonly Range[] = [
   [12, 24],
   [150, 200],
@@ -77,7 +79,7 @@ export const SPLIT_VOTES: readonly SplitVote[] = [
   { servers: 9, alive: 7, latency: 0.2 },
 ];
 
-/** Every message takes the same time. */
+/** The setting for measuring split votes, in which every message takes the same time. */
 export function splitVoteSetting({ servers, alive, latency }: SplitVote): ElectionSetting {
   const range = SECOND;
   return {

@@ -20,7 +20,10 @@ export const PUBLISHED_MARKETS: readonly SupermarketSetting[] = [
   { queues: FEW, choices: 2, load: 0.95 },
 ];
 
-/** With one choice, queues are independent of each other, so their number doesn't matter. */
+/**
+ * The settings that are compared with the fluid limit. With one choice, queues are independent of each other, so their
+ * number doesn't matter.
+ */
 export const FLUID_MARKETS: readonly SupermarketSetting[] = [
   { queues: FEW, choices: 1, load: 0.5 },
   { queues: FEW, choices: 1, load: 0.9 },
