@@ -24,7 +24,7 @@ const fixed = [
   ...['htmlLabels', 'layout', 'theme', 'themeVariables', 'themeCSS', 'darkMode', 'fontFamily'],
 ];
 
-/** Throws mermaid's own error, with the line, if the source is invalid. */
+/** Renders a Mermaid diagram. Throws mermaid's own error, with the line, if the source is invalid. */
 export async function draw(source: string, theme: DiagramTheme): Promise<Drawing> {
   mermaid.initialize({
     startOnLoad: false,

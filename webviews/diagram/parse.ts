@@ -2,7 +2,7 @@
 import DOMPurify from 'dompurify';
 import mermaid from 'mermaid';
 
-/** Throws mermaid's own error if the source is invalid. */
+/** Checks the syntax of a Mermaid diagram. Throws mermaid's own error if the source is invalid. */
 export async function parse(source: string): Promise<void> {
   // Mermaid sanitizes labels while it parses. Without a page, that is neither possible nor necessary.
   Object.assign(DOMPurify, { addHook: () => undefined, sanitize: (label: string) => label });

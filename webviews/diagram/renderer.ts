@@ -27,7 +27,10 @@ export interface DiagramRenderer {
   draw(source: string, theme: DiagramTheme): Promise<Picture>;
 }
 
-/** `script` is the address of the diagram bundle, `nonce` that of the page's policy. */
+/**
+ * Creates a page's renderer of diagrams. `script` is the address of the diagram bundle, `nonce` that of the page's
+ * policy.
+ */
 export function createRenderer(script: string, nonce: string): DiagramRenderer {
   const waiting = new Map<number, (reply: DrawReply) => void>();
   let port: Promise<MessagePort> | undefined;

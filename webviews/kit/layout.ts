@@ -3,7 +3,10 @@
  * layout.
  */
 
-/** @returns cancels it, if it hasn't run yet */
+/**
+ * Runs some work once an element has been laid out.
+ * @returns cancels it, if it hasn't run yet
+ */
 export function whenLaidOut(element: HTMLElement, work: (element: HTMLElement) => void): () => void {
   // A new observer always reports the element's size.
   const observer = new ResizeObserver(() => {

@@ -1,6 +1,6 @@
 /** Breaks text into lines. The layout needs the size of every box before anything is drawn. */
 
-/** The whiteboard’s art.css has the same sizes. */
+/** The fonts of texts in drawings. The whiteboard’s art.css has the same sizes. */
 export const FONTS = {
   name: { size: 13, weight: 600, line: 15 },
   small: { size: 11, weight: 400, line: 13 },

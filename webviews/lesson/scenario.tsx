@@ -8,7 +8,7 @@ import { Plots, Report } from '../kit/report.tsx';
 import { followScrolling } from '../kit/scrollers.ts';
 import type { LessonLook } from './look.ts';
 
-/** Scenarios are identified by their number in the lesson. */
+/** What a lesson can do with its scenarios, which are identified by their number in it. */
 export interface ScenarioActions {
   run(place: number, signal: AbortSignal): Promise<ScenarioReport>;
   open(place: number): void;

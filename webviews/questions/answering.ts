@@ -15,7 +15,10 @@ type Schema = v.GenericSchema<AnsweringState>;
 
 export type AnsweringPanel = Panel<{ state: Schema; methods: ReturnType<typeof answeringMethods<Schema>> }>;
 
-/** The compiler can't see that a panel with more methods is also one with fewer. */
+/**
+ * Narrows a panel to its part for answering. The compiler can't see that a panel with more methods is also one with
+ * fewer.
+ */
 export function answeringPart(panel: { readonly state: { readonly value: AnsweringState } }): AnsweringPanel {
   return panel as AnsweringPanel;
 }

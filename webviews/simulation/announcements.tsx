@@ -11,7 +11,7 @@ import { summarizeSearch } from './search.tsx';
 import { MeasuringAnnouncement } from './timing/timing.tsx';
 import { announceViolation } from './violation.tsx';
 
-/** While playing, steps are too fast to be read out. */
+/** The live regions that tell screen readers about the run. While playing, steps are too fast to be read out. */
 export function Announcements({ model }: { readonly model: SimulationModel }) {
   const view = model.view.value;
   return (

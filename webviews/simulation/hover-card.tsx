@@ -4,7 +4,7 @@ import type { FieldView } from '../../src/shared/contract/simulation.ts';
 /** The distance between the card and its subject. */
 const GAP = 14;
 
-/** @returns the position as styles in pixels. The card is on the sides where the picture has more room */
+/** A card's position beside a point, as styles in pixels. It is on the sides where the picture has more room. */
 export function besidePoint(
   { x, y }: { readonly x: number; readonly y: number },
   { width, height }: { readonly width: number; readonly height: number },

@@ -10,7 +10,10 @@ const DONE_ONCE_CLICKED = ['button', 'vscode-button', 'input[type=checkbox]', 's
   .map((control) => `${control}:not(dialog *)`)
   .join();
 
-/** @returns stops listening */
+/**
+ * Handles the panel's keyboard shortcuts.
+ * @returns stops listening
+ */
 export function listenForShortcuts(model: SimulationModel, openHelp: () => void): () => void {
   const listening = new AbortController();
   releaseClicked(listening);

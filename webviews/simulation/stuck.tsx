@@ -3,7 +3,10 @@ import { WarningIcon } from '../kit/icons.tsx';
 import type { SimulationModel } from './model.ts';
 import { PreventButton } from './violation-ways.tsx';
 
-/** The region stays on the page while it is empty, so screen readers announce its content when it appears. */
+/**
+ * The banner for a run that makes no progress. The region stays on the page while it is empty, so screen readers
+ * announce its content when it appears.
+ */
 export function Stuck({ model }: { readonly model: SimulationModel }) {
   const { stuck } = model.view.value;
   return (

@@ -11,7 +11,7 @@ export interface Rect extends Point, Size {}
 
 export type Rects = ReadonlyMap<string, Rect>;
 
-/** Along which the arrows of a drawing mostly point. */
+/** The axis along which the arrows of a drawing mostly point. */
 export type Axis = 'x' | 'y';
 
 export const centerOf = ({ x, y, width, height }: Rect): Point => ({ x: x + width / 2, y: y + height / 2 });

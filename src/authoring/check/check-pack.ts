@@ -80,7 +80,10 @@ export interface CheckOptions {
   readonly onSlowLoading?: () => void;
 }
 
-/** @returns the problems in the order of files and lines; none if the pack is fine */
+/**
+ * Loads a pack, and checks its content.
+ * @returns the problems in the order of files and lines; none if the pack is fine
+ */
 export async function checkPack(files: PackFiles, options: CheckOptions): Promise<readonly PackProblem[]> {
   const environment = { simulations: parameterChecks(), checkOwn, builtIn: options.builtIn };
   const loading = loadPack(files, { kind: 'folder', folder: files.root }, environment);

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { createContext, runInContext } from 'node:vm';
 
-/** Rejects with Mermaid's own error. */
+/** A function that parses a diagram, and rejects with Mermaid's own error. */
 export type ParseDiagram = (source: string) => Promise<void>;
 
 /**

@@ -21,7 +21,7 @@ const REMEDIES: Readonly<Record<GuideProblem['field'], string>> = {
   set: 'Correct the parameters.',
 };
 
-/** @returns a check for each guide that is tied to its run */
+/** A check for each guide that is tied to its run. */
 export function checksOfGuides(
   files: PackFiles,
   topic: DistributedSystemsTopic,

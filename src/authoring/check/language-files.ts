@@ -21,7 +21,10 @@ export interface Translation {
 
 type Tell = (file: string, message: string, remedy: string) => void;
 
-/** @returns the languages whose files are complete enough to run */
+/**
+ * Checks an exercise's files in other languages.
+ * @returns the languages whose files are complete enough to run
+ */
 export function translationsOf(exercise: Exercise, inventory: Inventory, report: Report): readonly Translation[] {
   return exercise.languages.flatMap((id) => {
     const folder = joinPath(exercise.folder, LANGUAGES, id);

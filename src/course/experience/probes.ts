@@ -116,7 +116,7 @@ export function sentences(text: string): string[] {
   return sentencesOf(text).map((sentence) => sentence.text);
 }
 
-/** Dictated text may have no punctuation, so one sentence can be a whole answer. */
+/** Cuts a text off after some words. Dictated text may have no punctuation, so one sentence can be a whole answer. */
 export function shortened(text: string, mostWords: number): string {
   const words = text.trim().split(/\s+/u);
   return words.length > mostWords ? `${words.slice(0, mostWords).join(' ')}…` : words.join(' ');

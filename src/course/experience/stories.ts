@@ -53,12 +53,15 @@ export function titleOf(story: Story): string {
   return textOf(story, 'title') || 'Untitled story';
 }
 
-/** A draft doesn't close a gap. */
+/** The complete stories that show a principle. A draft doesn't close a gap. */
 export function storiesShowing({ id }: Principle, stories: readonly Story[]): Story[] {
   return stories.filter((story) => isComplete(story) && story.principles.includes(id));
 }
 
-/** The situation is left out: "we" is right there, and its numbers and failures aren't the candidate's. */
+/**
+ * What an interviewer would probe in a story. The situation is left out: "we" is right there, and its numbers and
+ * failures aren't the candidate's.
+ */
 export function probesOf({ action, result }: Star): StoryProbe[] {
   return [
     {

@@ -12,7 +12,10 @@ export interface Preparation {
   readonly debug?: DebugOptions | undefined;
 }
 
-/** @returns an outcome if the code can't be run */
+/**
+ * Turns a grading request into a job that is ready to run.
+ * @returns an outcome if the code can't be run
+ */
 export async function prepare(
   request: GradeRequest,
   { programBuilder, onSlowMachine, debug }: Preparation,

@@ -12,7 +12,10 @@ const UNQUOTED = /^\s*(?:import|export|\})[^'"]*\bfrom\s+(?=[^'"\s])/;
 
 const NAMESPACE = /^(\s*(?:\/\*.*?\*\/\s*)*(?:export\s+)?)(?:namespace|module)\s+[\w$.]+\s*\{/;
 
-/** Sucrase's errors have the position, and repeat it at the end of the message. */
+/**
+ * The message and position of a syntax error. Sucrase's errors have the position, and repeat it at the end of the
+ * message.
+ */
 export function syntaxProblem(error: unknown, text: string): Problem {
   const { message, loc } = error as { message: string; loc?: { line: number; column: number } };
   const quote = openQuote(text);

@@ -44,7 +44,7 @@ export function watchTime(pid: number, seconds: number, onOver: () => void, time
   };
 }
 
-/** @returns seconds */
+/** The processor time that a process has used, in seconds. */
 export async function processorTime(pid: number): Promise<number> {
   if (process.platform === 'linux') {
     const text = await readFile(`/proc/${pid}/stat`, 'utf8');

@@ -18,7 +18,10 @@ export function canSplit({ language, cases, seed, record, replay, untilFailure }
   return language !== undefined && cases.length > 2 && seed === undefined && !record && !replay && !untilFailure;
 }
 
-/** The events come in the order of the cases, as if there were one process. */
+/**
+ * Splits the cases of a request between two processes. The events come in the order of the cases, as if there were one
+ * process.
+ */
 export async function runInTwoProcesses(
   request: GradeRequest,
   options: GradeOptions,

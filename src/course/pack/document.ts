@@ -65,7 +65,10 @@ export function givenTwice(name: unknown, position: Position): Flaw {
   return { ...position, message: `"${String(name)}" is given twice in this object.`, remedy: 'Remove one of the two.' };
 }
 
-/** Line breaks are LF or CRLF. Positions count UTF-16 units, like editors. */
+/**
+ * Creates a function that turns an offset into a line and column. Line breaks are LF or CRLF. Positions count UTF-16
+ * units, like editors.
+ */
 export function positionFinder(text: string): (offset: number) => Position {
   const starts = [0];
   for (let at = text.indexOf('\n'); at >= 0; at = text.indexOf('\n', at + 1)) starts.push(at + 1);

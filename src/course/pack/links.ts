@@ -11,7 +11,10 @@
 import type { LessonLink } from '../../shared/contract/lesson.ts';
 import { BUILT_IN_ID, resolveTopic } from './built-in.ts';
 
-/** The topic is null if it is the lesson's own. The item is null for topics and questions. */
+/**
+ * The target of a lesson's link within its pack. The topic is null if it is the lesson's own. The item is null for
+ * topics and questions.
+ */
 export interface PackLink {
   readonly kind: LessonLink['kind'];
   readonly topicId: string | null;

@@ -11,7 +11,7 @@ import { validate } from './validate.ts';
 
 export type ParameterCheck = (parameters: Readonly<Record<string, number | string>>) => void;
 
-/** Packs are checked against this. */
+/** The simulations and the built-in pack that other packs are checked against. */
 export interface LoadEnvironment {
   /**
    * The existing simulations by type. Each function takes the parameters that a topic sets, and throws a UserError

@@ -65,7 +65,7 @@ export type PackOrigin =
   | { readonly kind: 'folder'; readonly folder: string }
   | { readonly kind: 'extension'; readonly extensionId: string };
 
-/** A pack's topics are grouped into ordered modules, such as Fundamentals or Consensus. */
+/** An ordered group of a pack's topics, such as Fundamentals or Consensus. */
 export interface CourseModule extends Written<PackFile['modules'][number], 'topics'> {
   readonly moduleId: string;
   readonly topics: readonly DistributedSystemsTopic[];

@@ -17,7 +17,7 @@ const BEHAVIORAL: Task = { kind: 'behavioral', minutes: BEHAVIORAL_MINUTES + 5 }
 const PROJECT: Task = { kind: 'project', minutes: 40 };
 const BRIEF: Task = { kind: 'brief', minutes: 5 };
 
-/** A company may have behavioral questions in every round, whichever rounds the learner has named. */
+/** The goal with a behavioral round added, if its company asks such questions in every round. */
 export function withCompanyRounds(goal: Goal, packs: readonly Pack[]): Goal {
   return opensEveryRound(goal, packs)
     ? { ...goal, rounds: [...new Set([...goal.rounds, 'behavioral' as const])] }

@@ -13,7 +13,10 @@ export interface Mastery {
   readonly missed: number;
 }
 
-/** A topic is mastered once its lesson and scenes are finished or skipped, and its quiz is known. */
+/**
+ * How well a learner knows a topic. It is mastered once its lesson and scenes are finished or skipped, and its quiz is
+ * known.
+ */
 export function masteryOf(progress: Progress, topic: DistributedSystemsTopic): Mastery {
   const onPath = stateOnPath(progress, topic);
   const steps = requiredSteps(topic);

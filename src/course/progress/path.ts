@@ -37,7 +37,7 @@ export function stepState(progress: Progress, { kind, items }: Step): ItemState 
   return items.every((key) => itemState(progress, key) === 'new') ? 'new' : 'in-progress';
 }
 
-/** A topic is done with its core, unless the learner has skipped all of that. */
+/** A topic's state on the learning path. It is done with its core, unless the learner has skipped all of that. */
 export function stateOnPath(progress: Progress, topic: DistributedSystemsTopic): ItemState | 'skipped' {
   const core = itemsOf(coreOf(topic));
   if (core.length === 0) return topicState(progress, topic);

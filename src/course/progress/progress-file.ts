@@ -35,6 +35,7 @@ export function writeProgressFile({ progress: { version, items }, written, predi
 }
 
 /**
+ * Parses a file of exported progress.
  * @returns the reason why the file is invalid, or its content with the number of entries that this version can't read
  */
 export function readProgressFile(text: string): ProgressFileFault | (LearnerRecord & { readonly leftOut: number }) {

@@ -42,7 +42,10 @@ export function replay(entries: readonly JournalEntry[]): Replayed {
   return { items, removedAt };
 }
 
-/** Two windows may have written these without knowing of each other, so this keeps every answer and test result. */
+/**
+ * Merges two records of one item. Two windows may have written these without knowing of each other, so this keeps every
+ * answer and test result.
+ */
 export function joined(id: string, earlier: ItemProgress | undefined, later: ItemProgress): ItemProgress {
   if (earlier?.kind === 'exercise' && later.kind === 'exercise') {
     return {

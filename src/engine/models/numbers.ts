@@ -18,7 +18,7 @@ export function binomial(from: number, chosen: number): number {
   return ways;
 }
 
-/** 0 if there are no values. */
+/** The arithmetic mean; 0 if there are no values. */
 export function mean(values: readonly number[]): number {
   return values.length === 0 ? 0 : values.reduce((sum, value) => sum + value, 0) / values.length;
 }

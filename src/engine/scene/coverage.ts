@@ -48,7 +48,10 @@ export function lackOfOperations(claim: Claim, counts: Partial<OperationCounts>)
   return counts.operations === 0 && isAboutLatency ? 'No operation completed, so there is no latency.' : undefined;
 }
 
-/** A fault may wait for a role that no node gets, for example. @param taken the actions of the run */
+/**
+ * Reports that none of a scene's faults happened. A fault may wait for a role that no node gets, for example.
+ * @param taken the actions of the run
+ */
 export function missingFaults({ strands }: Scene, taken: Schedule): readonly Untested[] {
   const hasFaults = (part: unknown): boolean => contains(part, ({ kind }) => FAULTS.includes(kind as string));
   const text =

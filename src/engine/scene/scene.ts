@@ -13,7 +13,10 @@ import type { Schedule } from '../sim/schedule.ts';
 import type { Micros } from '../sim/time.ts';
 import type { EventId } from '../sim/trace.ts';
 
-/** Goes up whenever scenes can contain something that readers of the previous version don't understand. */
+/**
+ * The version of the scene format. It goes up whenever scenes can contain something that readers of the previous
+ * version don't understand.
+ */
 export const SCENE_VERSION = 6;
 
 export interface Scene {
@@ -329,7 +332,10 @@ export type Term =
    */
   | { readonly kind: 'operations'; readonly what: OperationMeasure; readonly at: NodeSet | null };
 
-/** A message is lost if the network loses it, if the link is cut, if the receiver is down, or if an action drops it. */
+/**
+ * What has happened to a message. It is lost if the network loses it, if the link is cut, if the receiver is down, or
+ * if an action drops it.
+ */
 export type MessageFate = 'sent' | 'delivered' | 'lost';
 
 export type OperationMeasure = 'completed' | 'shortest' | 'median' | 'longest';

@@ -171,7 +171,7 @@ export function onlyAt(nodes: readonly NodeId[], profile: ChaosProfile): ChaosPr
   return { ...profile, nodes, bystanders: [], spared, maximumDown: Math.max(1, profile.maximumDown) };
 }
 
-/** @returns faults between `from` and `until`, and at `until` the repair of all of them */
+/** Draws faults between `from` and `until`, and at `until` the repair of all of them. */
 export function randomSchedule(random: Random, profile: ChaosProfile): Schedule {
   const { nodes, bystanders = [], interval, from, until, weights = CRASHES_AND_PARTITIONS } = profile;
   const kinds = Object.keys(weights) as FaultKind[];

@@ -39,7 +39,8 @@ const NO_PROGRAMS =
   'This scenario names a program, and only a person may start one. Use a simulation that dsim_describe_simulation lists. Or show the scenario to the user, who can save it as a .dsim file and run it.';
 
 /**
- * A model may only repeat what some web page told it, so its scenarios start no programs and read no files.
+ * Compiles a scenario that an assistant wrote. A model may only repeat what some web page told it, so its scenarios
+ * start no programs and read no files.
  * @throws UserError that says what to write instead
  */
 export function read(text: string, design?: string): Scene {

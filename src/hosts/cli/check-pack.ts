@@ -19,7 +19,11 @@ ${GRADING_USAGE}
 
 exit code: 0 no problems, 1 problems found, 2 invalid input, 130 interrupted`;
 
-/** @returns the exit code @throws UsageError */
+/**
+ * Runs `dsim check-pack`.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export async function checkPacks(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(
     args,

@@ -50,7 +50,10 @@ export const OVERVIEW = `usage: dsim COMMAND …
 
 "dsim COMMAND --help" lists a command's options.`;
 
-/** @returns the exit code */
+/**
+ * Runs the `dsim` command that the first argument names.
+ * @returns the exit code
+ */
 export async function dsim([name, ...args]: readonly string[], context: CommandContext): Promise<number> {
   try {
     if (name === undefined || name === '--help' || name === '-h') {

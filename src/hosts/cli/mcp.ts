@@ -34,7 +34,11 @@ interface Manifest {
   readonly version: string;
 }
 
-/** @returns the exit code, once the assistant hangs up @throws UsageError */
+/**
+ * Serves the tools for assistants over MCP.
+ * @returns the exit code, once the assistant hangs up
+ * @throws UsageError
+ */
 export async function serveTools(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(
     args,

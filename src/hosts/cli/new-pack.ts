@@ -22,7 +22,11 @@ const NEW_PACK_USAGE = `usage: dsim new-pack TITLE [options]
 
 exit code: 0 written, 2 invalid input`;
 
-/** @returns the exit code @throws Error with a message for users */
+/**
+ * Runs `dsim new-pack`.
+ * @returns the exit code
+ * @throws Error with a message for users
+ */
 export async function newPack(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(
     args,

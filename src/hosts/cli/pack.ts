@@ -20,7 +20,11 @@ const PACK_USAGE = `usage: dsim pack FOLDER [options]
 
 exit code: 0 written, 2 invalid input`;
 
-/** @returns the exit code @throws Error with a message for users */
+/**
+ * Runs `dsim pack`.
+ * @returns the exit code
+ * @throws Error with a message for users
+ */
 export async function pack(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(
     args,

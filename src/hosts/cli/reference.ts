@@ -12,7 +12,11 @@ const REFERENCE_USAGE = `usage: dsim reference [NAME]
 
 exit code: 0 printed, 2 unknown name`;
 
-/** @returns the exit code @throws UsageError */
+/**
+ * Runs `dsim reference`.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export function reference(args: readonly string[], { print, readFile, types }: CommandContext): number {
   const { values, positionals } = parsed(args, { help: { type: 'boolean', short: 'h' } }, REFERENCE_USAGE);
   if (values.help) {

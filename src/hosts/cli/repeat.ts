@@ -29,7 +29,11 @@ const REPEAT_USAGE = `usage: dsim repeat EXERCISE FOLDER CASE [options]
 
 exit code: 0 the test passes, 1 it fails, 2 invalid input, 130 interrupted`;
 
-/** @returns the exit code @throws UsageError */
+/**
+ * Runs `dsim repeat`.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export async function repeat(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(
     args,

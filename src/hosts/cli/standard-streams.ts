@@ -5,8 +5,8 @@ import { notWritten } from '../../shared/os/write-whole.ts';
 const BAD_INPUT = 2;
 
 /**
- * A reader may leave early, as in `dsim … | head -1`. The command goes on, because it may have files to write, and its
- * exit code still counts. Any other failure, such as a full disk, is reported.
+ * Handles errors of stdout and stderr. A reader may leave early, as in `dsim … | head -1`. The command goes on, because
+ * it may have files to write, and its exit code still counts. Any other failure, such as a full disk, is reported.
  */
 export function handleWriteErrors(): void {
   let lost: Error | undefined;

@@ -17,7 +17,7 @@ export interface DocumentAnalysis extends Analysis {
   readonly doubts: readonly Problem[];
 }
 
-/** Called when more is known about programs or packs than before. */
+/** Clears the cached analyses, once more is known about programs or packs than before. */
 export function forgetAnalyses(): void {
   analyses = new WeakMap();
 }

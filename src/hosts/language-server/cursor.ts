@@ -96,7 +96,7 @@ const settings = new Map<string, Setting | undefined>();
 /** For the texts edited most recently. */
 const MAX_SETTINGS = 16;
 
-/** Called when the known systems or a design have changed. */
+/** Clears the cached settings, after the known systems or a design have changed. */
 export function forgetSettings(): void {
   settings.clear();
 }

@@ -47,7 +47,7 @@ export class DocumentFactory extends DefaultLangiumDocumentFactory {
   }
 }
 
-/** Documents come only from the editor: the open ones, with any URI scheme. */
+/** Keeps the server's documents up to date. Documents come only from the editor: the open ones, with any URI scheme. */
 export class Updates extends DefaultDocumentUpdateHandler {
   private readonly documents: LangiumDocuments;
 

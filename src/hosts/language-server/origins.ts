@@ -18,7 +18,7 @@ export function fetchFilesWith(fetchFile: (file: BesideParams) => Promise<string
   editor = { fetchFile, onArrived };
 }
 
-/** Called when a design may have changed. */
+/** Clears the files fetched from the editor, after a design may have changed. */
 export function forgetFetched(): void {
   fetched.clear();
 }

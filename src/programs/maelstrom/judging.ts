@@ -55,7 +55,10 @@ function unavailability(
   };
 }
 
-/** The failure is at the step that completed the last of the contradicting operations. */
+/**
+ * The failure to record for a violation, or null. It is at the step that completed the last of the contradicting
+ * operations.
+ */
 export function failureOf(
   { verdict, message, operations, names: called }: WorkloadJudgment,
   { names }: Layout,

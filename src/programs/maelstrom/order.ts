@@ -44,8 +44,8 @@ export function latencyOf({ kind, mean }: Order['latency']): Latency {
 const AT_ONCE: LinkQuality = { latency: { kind: 'constant', value: 0 }, loss: 0, duplication: 0 };
 
 /**
- * Clients are right next to their nodes, as in Maelstrom: a delay on their way would hide anomalies. After a request was
- * forwarded, any node may answer it.
+ * The network of a Maelstrom run. Clients are right next to their nodes, as in Maelstrom: a delay on their way would
+ * hide anomalies. After a request was forwarded, any node may answer it.
  */
 export function networkOf({ latency, loss }: Pick<Order, 'latency' | 'loss'>, layout: Layout): NetworkSpec {
   return {

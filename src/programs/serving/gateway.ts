@@ -24,7 +24,10 @@ export interface Confirmation {
   readonly value: string;
 }
 
-/** @returns the node's reply; undefined if none came in time */
+/**
+ * A function that sends a request to a node.
+ * @returns the node's reply; undefined if none came in time
+ */
 export type Ask = (node: NodeId, request: Operation & Session) => Promise<unknown>;
 
 export class Gateway {

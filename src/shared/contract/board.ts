@@ -21,7 +21,7 @@ export type Place = v.InferOutput<typeof Place>;
 export const Home = v.object({ id: text, frame: v.nullable(text) });
 export type Home = v.InferOutput<typeof Home>;
 
-/** A zone or a region can fail as a whole. A group only keeps boxes together. */
+/** What a frame around boxes stands for. A zone or a region can fail as a whole. A group only keeps boxes together. */
 export const FrameRole = v.picklist(['zone', 'region', 'group']);
 export type FrameRole = v.InferOutput<typeof FrameRole>;
 

@@ -37,7 +37,7 @@ function isPair(value: unknown, isFirst: (first: unknown) => boolean): boolean {
   return Array.isArray(value) && isFirst(value[0]) && isChange(value[1]);
 }
 
-/** @returns null if they are equal */
+/** The change that turns one value into another; null if they are equal. */
 export function changeOf(before: unknown, after: unknown): Change | null {
   if (before === after) return null;
   if (Array.isArray(before) && Array.isArray(after)) return changeOfList(before, after);
@@ -58,7 +58,7 @@ export function changed(before: unknown, change: Change | null): unknown {
   return after;
 }
 
-/** @returns data equal to `after` that reuses the objects of `before` for all unchanged parts */
+/** Data equal to `after` that reuses the objects of `before` for all unchanged parts. */
 export function sharing<Data>(before: unknown, after: Data): Data {
   return changed(before, changeOf(before, after)) as Data;
 }

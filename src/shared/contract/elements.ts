@@ -125,7 +125,10 @@ export const ArrangementView = v.object({
 });
 export type ArrangementView = v.InferOutput<typeof ArrangementView>;
 
-/** `mark` must fit into a small square. A `settled` entry is drawn filled, because it is done or safe. */
+/**
+ * An entry in a lane. `mark` must fit into a small square. A `settled` entry is drawn filled, because it is done or
+ * safe.
+ */
 export const LaneEntryView = v.object({
   label: v.string(),
   mark: v.string(),

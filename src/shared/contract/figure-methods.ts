@@ -5,8 +5,8 @@ import { Change } from './changes.ts';
 const micros = v.pipe(v.number(), v.integer(), v.minValue(0));
 
 /**
- * The schemas of a simulation would double the size of a lesson's script. So what is unknown here is validated by the
- * code for figures on either side.
+ * The requests that a panel's figures make. The schemas of a simulation would double the size of a lesson's script. So
+ * what is unknown here is validated by the code for figures on either side.
  */
 export const figureMethods = {
   /** Runs a figure's scene unless that has happened, and gives its `SimulationView`. */

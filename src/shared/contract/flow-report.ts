@@ -105,6 +105,6 @@ export function tellFaultResults({ faults = [], failure }: FlowReport): readonly
   return needsTwo ? [...lines, 'It takes two kinds of fault together to break it.'] : lines;
 }
 
-/** A flow is only "eventually right" where its intended effect allows that. */
+/** Whether a flow's verdict is a pass. It is only "eventually right" where its intended effect allows that. */
 export const passes = ({ verdict }: Pick<FlowReport, 'verdict'>): boolean =>
   verdict === 'safe' || verdict === 'eventually right';

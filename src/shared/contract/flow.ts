@@ -155,7 +155,7 @@ export interface Handler {
   readonly steps: readonly Step[];
 }
 
-/** The first handler is that of the request. */
+/** The handlers of a flow. The first is that of the request. */
 export type Flow = readonly Handler[];
 
 /** What can be wrong once everything has settled. */

@@ -73,7 +73,7 @@ export const PICTURE_FORMATS = ['svg', 'png'] as const;
 export const PictureFormat = v.picklist(PICTURE_FORMATS);
 export type PictureFormat = v.InferOutput<typeof PictureFormat>;
 
-/** Larger pictures are refused. */
+/** The size above which a picture is refused. */
 export const LARGEST_PICTURE = 30_000_000;
 
 /** A picture to save: SVG as text, PNG in base 64. */

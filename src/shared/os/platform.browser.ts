@@ -4,7 +4,10 @@ declare const navigator: { readonly hardwareConcurrency: number };
 
 export const IN_BROWSER: typeof inNode.IN_BROWSER = true;
 
-/** A browser calls the files of a local folder `file`, too, but only VS Code can read them. */
+/**
+ * Whether a file can be read directly: never in a browser. It calls the files of a local folder `file`, too, but only
+ * VS Code can read them.
+ */
 export const isOnDisk: typeof inNode.isOnDisk = () => false;
 
 export const homeFolder: typeof inNode.homeFolder = () => '/';

@@ -40,7 +40,7 @@ function rowsByPs(): readonly string[] {
   return (stdout as string | null)?.split('\n') ?? [];
 }
 
-/** Processes and their files may go away while we look. */
+/** The result of `read`, or undefined if it throws. Processes and their files may go away while we look. */
 export function unlessGone<T>(read: () => T): T | undefined {
   try {
     return read();

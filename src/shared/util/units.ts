@@ -69,9 +69,9 @@ function lookupIn(table: Table): (word: string) => number | undefined {
   return (word) => patterns.find(([pattern]) => pattern.test(word))?.[1];
 }
 
-/** 1,000 for `k`. Undefined unless the word is a scale. */
+/** The factor that a word stands for, such as 1,000 for `k`; undefined unless it is a scale. */
 export const scaleNamed = lookupIn(SCALES);
-/** 60 for `min`. Undefined unless the word is a unit of time. */
+/** The seconds in a unit of time, such as 60 for `min`; undefined for any other word. */
 export const secondsIn = lookupIn(TIMES);
 
 const DATA = new RegExp(

@@ -15,7 +15,7 @@ export async function definitionOf({ type, design }: SimulationName): Promise<Si
 }
 
 /**
- * A simulation's folder is named after its type.
+ * Loads a simulation's definition from the folder that is named after its type.
  * @throws UserError for an unknown type; it lists the known ones
  * @throws Error if the definition exists but can't be loaded; it says why
  */

@@ -53,7 +53,7 @@ export function rootOfPack(packId: string): string | undefined {
   return ownSimulations().find(({ type }) => type.startsWith(`${packId}/`))?.root;
 }
 
-/** The short name of `queues/rumor` is `rumor`. */
+/** A simulation's type without its pack: `rumor` for `queues/rumor`. */
 export function shortName(type: string): string {
   return type.slice(type.lastIndexOf('/') + 1);
 }

@@ -13,7 +13,7 @@ export const SAVED_VERSION = 2;
 /** The type of a design's simulation. Its text comes along with the type, wherever that goes. */
 export const DESIGN = 'design';
 
-/** A saved run is repeated only this far, because the file can come from anywhere and claim any length. */
+/** The most steps of a saved run that are repeated, because the file can come from anywhere and claim any length. */
 export const MAX_SAVED_STEPS = 1_000_000;
 
 /** Each branch is a separate run in memory, so their number is limited. */

@@ -46,7 +46,7 @@ function isWritten(output: unknown, initial: Content): boolean {
   return Array.isArray(output) ? output.length > 0 : output !== null && output !== initial;
 }
 
-/** A violation needs no more evidence than itself. */
+/** Makes a passing verdict undecided if nothing was observed. A violation needs no more evidence than itself. */
 export function unlessVacuous(finding: HistoryFinding, observations: number): HistoryFinding {
   if (finding.verdict !== 'holds' || observations > 0) return finding;
   return {

@@ -10,7 +10,10 @@ import { playMoves } from './attempt.ts';
 import { PlayedRun } from './played-run.ts';
 import { Playground } from './playground.ts';
 
-/** @returns the first problem in a sentence, or undefined if there is none */
+/**
+ * Checks a scene's puzzle or controls.
+ * @returns the first problem in a sentence, or undefined if there is none
+ */
 export async function checkPlayground(
   scene: Scene,
   pause: YieldToEventLoop = async () => {},

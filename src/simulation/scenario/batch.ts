@@ -119,7 +119,10 @@ export function verdictIn({ failed, noted }: Tally): readonly string[] {
   return (failed[0] ?? noted[0])?.verdict ?? [];
 }
 
-/** The order of results doesn't matter. @returns a tally for each scene */
+/**
+ * Combines the results of batches. The order of results doesn't matter.
+ * @returns a tally for each scene
+ */
 export function joined(scenes: number, results: Iterable<BatchResult>): readonly Tally[] {
   const tallies = Array.from({ length: scenes }, () => ({
     done: 0,

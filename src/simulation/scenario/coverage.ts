@@ -2,7 +2,10 @@
 import type { Coverage, Untested } from '../../engine/scene/coverage.ts';
 import { counted, formatCount, inWords } from '../catalog/kit/format.ts';
 
-/** Something is untested only if no run has tested it. Undefined without any coverage. */
+/**
+ * The combined coverage of several runs. Something is untested only if no run has tested it. Undefined without any
+ * coverage.
+ */
 export function totalOf(parts: readonly { readonly coverage?: Coverage | undefined }[]): Coverage | undefined {
   const all = parts.flatMap(({ coverage }) => coverage ?? []);
   const [first] = all;

@@ -36,7 +36,7 @@ export function describeProblem(text: string, { start, message }: Problem): stri
   return `${line}:${column}: ${message}`;
 }
 
-/** The text isn't a valid scenario. */
+/** The error for a text that isn't a valid scenario. */
 export class ScenarioError extends UserError {
   readonly problems: readonly Problem[];
 

@@ -9,7 +9,7 @@ import { actionsOn } from './guide-run.ts';
 import type { Investigations } from './investigations.ts';
 import { describeRun } from './view.ts';
 
-/** @returns a function that describes the session as it is when called */
+/** Creates a function that describes the session as it is when called. */
 export function sessionViewer(
   branches: Branches,
   cursor: Cursor,

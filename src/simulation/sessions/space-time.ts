@@ -20,7 +20,7 @@ type Page = Omit<SpaceTimePage, 'branch'>;
 const { send, duplicate, delay, note, timer, command, partition, cut, mend, heal } = EVENT_CODES;
 const CHANGES_CUTS: ReadonlySet<number> = new Set([partition, cut, mend, heal]);
 
-/** @returns at most `count` events, starting with event `from` */
+/** A page of the space-time diagram: at most `count` events, starting with event `from`. */
 export function spaceTimePage(
   definition: SimulationDefinition<unknown>,
   system: System<unknown>,

@@ -3,10 +3,7 @@ import type { ArrangedOperation, ArrangementView } from '../../../src/shared/con
 
 type Frame = Pick<ArrangementView, 'end' | 'grid'>;
 
-/**
- * @returns the operations with one changed; undefined if it would leave the timeline or overlap another one of its
- * client
- */
+/** The operations with one changed; undefined if it would leave the timeline or overlap another one of its client. */
 export function changed(
   operations: readonly ArrangedOperation[],
   place: number,

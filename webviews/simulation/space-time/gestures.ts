@@ -14,7 +14,10 @@ interface Point {
   readonly y: number;
 }
 
-/** @returns stops listening */
+/**
+ * Handles pointer gestures on the diagram.
+ * @returns stops listening
+ */
 export function listenForGestures(host: HTMLElement, diagram: Diagram): () => void {
   const pointers = new Map<number, Point>();
   let dragged = false;

@@ -17,7 +17,10 @@ export const DIAGRAM_KEYS: readonly (readonly [keys: readonly string[], meaning:
   [['M'], 'In the diagram: go to the other end of the message'],
 ];
 
-/** @returns false if the key has no function here */
+/**
+ * Runs the diagram's command for a key.
+ * @returns false if the key has no function here
+ */
 export function pressKey({ key, shiftKey, altKey, ctrlKey, metaKey }: KeyboardEvent, diagram: Diagram): boolean {
   if (altKey || ctrlKey || metaKey) return false;
   const run = (shiftKey ? commandWithShift(key, diagram) : undefined) ?? commandOf(key, diagram);

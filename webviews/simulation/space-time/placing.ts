@@ -18,8 +18,7 @@ export interface Placed {
 
 /**
  * Places the marks of a line's events, and moves crowded ones aside.
- * @param from
- * @param to positions on the line
+ * @param from a position on the line, like `to`
  * @param along returns the coordinate of a time
  * @param room how far from the line marks may be
  */

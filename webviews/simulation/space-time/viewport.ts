@@ -94,7 +94,7 @@ export function spanning(view: Viewport, { from, to }: { readonly from: number; 
   return { ...view, start: from, scale: Math.min(LARGEST_SCALE, plotOf(view).length / Math.max(1, to - from)) };
 }
 
-/** @returns `along` and `across` for a point in the picture */
+/** A point of the picture as coordinates along and across the time axis. */
 export function axesOf(
   { orientation }: Viewport,
   x: number,

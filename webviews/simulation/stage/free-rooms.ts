@@ -10,7 +10,7 @@ const BETWEEN = 4;
 type Placed = Pick<Layout, 'places' | 'frames' | 'width' | 'height' | 'captionRoom'>;
 
 /**
- * Captions don't overlap, even if each fills its room.
+ * The room for each node's caption. Captions don't overlap, even if each fills its room.
  * @param edge the distance of a caption from its node's center
  */
 export function freeRooms(layout: Placed, edge: number): readonly CaptionRoom[] {

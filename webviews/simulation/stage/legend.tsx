@@ -102,7 +102,7 @@ export function describeCuts(view: SimulationView, nameOf: (id: number) => strin
   return `Cut: ${view.cuts.map(({ from, to }) => `${nameOf(from)} → ${nameOf(to)}`).join(', ')}`;
 }
 
-/** @returns the changed links; if there are many, only the first few */
+/** Describes the changed links; if there are many, only the first few. */
 export function describeChanges({ nodes, changedLinks }: SimulationView, nameOf: (id: number) => string): string {
   const [first] = changedLinks;
   if (

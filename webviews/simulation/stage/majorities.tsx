@@ -81,7 +81,7 @@ function Letters({ groups, layout }: { readonly groups: MajoritiesView['groups']
   );
 }
 
-/** @returns for example `A: 2 of n1, n2, n3. B: …`, with the nodes that use each group, and the consequence */
+/** Describes the majority of each group, as in `A: 2 of n1, n2, n3. B: …`, followed by the view's explanation. */
 export function describeMajorities({ groups, explanation }: MajoritiesView, nameOf: (id: number) => string): string {
   const decided = groups.map(
     ({ name, members, majority }) => `${name}: ${majority} of ${members.map(nameOf).join(', ')}.`,

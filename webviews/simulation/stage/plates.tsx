@@ -13,7 +13,9 @@ const PADDING = 4;
 /** Names such as `s1` and `lb2`, which don't say what the node is. */
 const ABBREVIATED = /^[a-z]{1,2}\d*$/;
 
-/** An abbreviated name is followed by what it stands for, if there is room: "n1 leader". */
+/**
+ * The plate with a node's name. An abbreviated name is followed by what it stands for, if there is room: "n1 leader".
+ */
 export function NamePlate({ node, layout }: { readonly node: NodeView; readonly layout: Layout }) {
   const room = 2 * (layout.captionRoom.halfWidth - PADDING);
   const noun = ABBREVIATED.test(node.name) ? ` ${node.noun ?? node.role}` : '';

@@ -23,7 +23,8 @@ const PROBE = 6;
 const controls = new WeakMap<Layout, Map<number, Point>>();
 
 /**
- * The two directions of a link are drawn side by side: `offset` moves each way to its own right.
+ * The curve from one node to another. The two directions of a link are drawn side by side: `offset` moves each way to
+ * its own right.
  * @param offset distance from the middle of the link
  */
 export function wayBetween(layout: Layout, from: number, to: number, offset: number): Way {

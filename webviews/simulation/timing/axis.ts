@@ -21,8 +21,8 @@ const LONG = 10_000_000;
 
 /**
  * A linear time axis with round ticks.
- * @param shortest
- * @param longest the axis must include both
+ * @param shortest a time that the axis must include
+ * @param longest another such time
  */
 export function linearAxis(shortest: number, longest: number): Axis {
   // Even if all times are nearly the same, the ticks must have different labels.
@@ -34,7 +34,7 @@ export function linearAxis(shortest: number, longest: number): Axis {
   return { ticks, begin, end, place: (time) => (time - begin) / (end - begin), ...written(end) };
 }
 
-/** Equal factors have equal distances. */
+/** A logarithmic time axis, on which equal factors have equal distances. */
 export function logarithmicAxis(shortest: number, longest: number): Axis {
   const [low, high] = [Math.max(1, shortest), Math.max(2, longest)];
   const begin = roundTimes(low / 10, low).at(-1) ?? low;

@@ -37,7 +37,11 @@ export function valueOf<Value>(settled: Settled): Value {
   return decode(textOf(settled)) as Value;
 }
 
-/** @returns wire text @throws LearnerError */
+/**
+ * The result of a settled call, still encoded.
+ * @returns wire text
+ * @throws LearnerError
+ */
 export function textOf(settled: Settled): string {
   if (settled.kind === 'threw') throw settled.error;
   return settled.text;

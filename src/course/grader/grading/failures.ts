@@ -2,7 +2,7 @@ import { inspectValue } from '../inspect.ts';
 import { GradingError } from '../realm/grading-error.ts';
 import { LearnerError } from '../realm/learner-error.ts';
 
-/** The learner's code doesn't do what the case asks. */
+/** The error for learner code that doesn't do what the case asks. */
 export class ExpectationError extends GradingError {
   readonly expected: string | undefined;
   readonly actual: string | undefined;

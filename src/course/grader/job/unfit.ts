@@ -9,7 +9,7 @@ import { counted } from './output.ts';
 import { ProgramEnded } from '../realm/program-runtime.ts';
 import type { RunContext } from './sandbox.ts';
 
-/** The learner's code can't be judged, or not any further. */
+/** The error for learner code that can't be judged, or not any further. */
 export class Unfit extends Error {
   readonly outcome: GradingOutcome;
   constructor(outcome: GradingOutcome) {

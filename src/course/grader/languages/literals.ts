@@ -24,7 +24,10 @@ const KEYWORD = /(?:-?(?:\d[\d.]*(?:e[+-]?\d+)?n?|Infinity)|true|false|null|unde
 const NAME = /[\w$]+/y;
 const MAX_DEPTH = 20;
 
-/** @returns undefined if no value begins there */
+/**
+ * Parses the literal at a position of a text.
+ * @returns undefined if no value begins there
+ */
 export function literalAt(text: string, start: number): { readonly value: Literal; readonly end: number } | undefined {
   const reader = new Reader(text, start);
   const value = reader.value(0);

@@ -23,7 +23,7 @@ export function recordsIn(sources: readonly SourceFile[], { type, field }: Recor
   );
 }
 
-/** `etag`, `ETag` and `e_tag` are the same name. */
+/** Whether two names differ at most in case and separators, as `etag`, `ETag` and `e_tag` do. */
 export function isSameName(one: string, other: string): boolean {
   const plain = (name: string): string => name.replace(/[-_]/g, '').toLowerCase();
   return plain(one) === plain(other);

@@ -13,7 +13,10 @@ const functions: Readonly<Record<string, (x: number, y: number) => number>> = {
   pow,
 };
 
-/** @returns NaN if there is no such function */
+/**
+ * Calls a function of `Math` by name, in a version that gives the same result on every runtime.
+ * @returns NaN if there is no such function
+ */
 export function deterministicMath(name: string, x: number, y: number): number {
   return Object.hasOwn(functions, name) ? (functions[name]?.(x, y) ?? NaN) : NaN;
 }

@@ -9,7 +9,7 @@ export interface CompiledModule {
   readonly code: string;
 }
 
-/** The learner's code isn't valid JavaScript. */
+/** The error for learner code that isn't valid JavaScript. */
 export class CodeError extends UserError {
   readonly location: Location;
   constructor(message: string, location: Location) {

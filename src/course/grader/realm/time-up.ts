@@ -1,2 +1,2 @@
-/** The time limit is over. */
+/** The error that ends a run at its time limit. */
 export class TimeUp extends Error {}

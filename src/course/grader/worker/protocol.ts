@@ -2,7 +2,7 @@
 import type { GradeEvent, GradeRequest, GradingOutcome } from '../verdict.ts';
 
 /**
- * All cases together get this many times the exercise's time limit. QuickJS is an interpreter: most built-in solutions
+ * The factor on an exercise's time limit, for all cases together. QuickJS is an interpreter: most built-in solutions
  * take two or three times as long as in Node, and the worst takes seven times as long.
  */
 export const SLOWDOWN = 20;

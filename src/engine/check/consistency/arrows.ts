@@ -12,7 +12,7 @@ export function readsFrom(reads: readonly number[], sources: Sources): Arrow[] {
   return reads.flatMap((to) => (sources[to]! >= 0 ? [{ from: sources[to]!, to, kind: 'reads-from' as const }] : []));
 }
 
-/** Per process and key: the writes in program order. */
+/** The arrows that put each process's writes to a key in program order. */
 export function versionChains(registers: Registers): Arrow[] {
   return registers.sessions.flatMap((session) => {
     const last = new Map<string, number>();

@@ -20,7 +20,10 @@ interface RegisterWrite {
 
 export type RegisterOperation = RegisterRead | RegisterWrite;
 
-/** A read's output is the value it returned, or null if nothing was written yet. A write's output is ignored. */
+/**
+ * A history of reads and writes. A read's output is the value it returned, or null if nothing was written yet. A
+ * write's output is ignored.
+ */
 export type RegisterHistory = History<RegisterOperation, Value>;
 
 /** The same as a model, for the linearizability checker. */

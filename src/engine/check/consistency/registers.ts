@@ -38,8 +38,8 @@ export const INITIAL = -1;
 export const OPEN = -2;
 
 /**
- * Reads of unknown outcome say nothing and are left out. Writes of unknown outcome stay. Each is the last event of its
- * session, so it has no effect unless it was read.
+ * Prepares a history of registers for the consistency checks. Reads of unknown outcome say nothing and are left out.
+ * Writes of unknown outcome stay. Each is the last event of its session, so it has no effect unless it was read.
  * @throws UserError for an invalid history
  */
 export function registersOf(history: RegisterHistory): Registers {

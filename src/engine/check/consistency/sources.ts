@@ -40,8 +40,8 @@ export function decideEach(
 }
 
 /**
- * A violation among some reads is a violation among all, so this starts with a few reads and adds more: small patterns
- * are found early.
+ * Decides whether the reads can be matched with writes in a way that the judge accepts. A violation among some reads is
+ * a violation among all, so this starts with a few reads and adds more: small patterns are found early.
  * @param reads those whose sources matter to the judge, each with at least one candidate, the earliest first
  */
 export function decideSources(registers: Registers, reads: readonly number[], judge: Judge, meter: Meter): Consistency {

@@ -32,7 +32,7 @@ function arithmetic(calculate: (one: number, other: number) => number): Operator
   };
 }
 
-/** An array is a sorted list in a text, so that equal arrays are equal values. */
+/** The items of an array value. An array is a sorted list in a text, so that equal arrays are equal values. */
 export const itemsOf = (array: Value | undefined): string[] => (array ? String(array).split(',') : []);
 
 export const arrayOf = (items: readonly Value[]): string => items.map(String).toSorted().join(',');

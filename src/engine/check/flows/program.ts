@@ -8,7 +8,7 @@ export type Fact = 'uuid' | 'retried' | 'awaited' | 'overtaken' | 'offset' | 'de
 
 export type Aggregate = 'count' | 'count distinct' | 'sum' | 'min' | 'max' | 'array_agg';
 
-/** A `scope` is the depth of the query whose current row is meant. */
+/** A compiled expression of a flow. A `scope` is the depth of the query whose current row is meant. */
 export type Expression =
   | { readonly kind: 'value'; readonly value: Value }
   | { readonly kind: 'variable'; readonly index: number }
@@ -126,7 +126,7 @@ export interface Step {
 
 export type Assignment = readonly [column: number, value: Expression];
 
-/** `into` has the variables for the outputs of the first row. */
+/** A compiled SQL statement. `into` has the variables for the outputs of the first row. */
 export type Statement = { readonly query: Query; readonly into: readonly number[] } & (
   | { readonly kind: 'select' | 'delete' }
   | { readonly kind: 'update'; readonly set: readonly Assignment[] }

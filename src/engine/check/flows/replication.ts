@@ -26,7 +26,7 @@ export function recordCommit(scene: Scene, box: string, replaced: readonly Versi
   scene.committedTo = box;
 }
 
-/** Once a lock is released, it makes no difference whether the replica knew of it. */
+/** Removes a released lock from the unreplicated commits: it no longer matters whether the replica knew of it. */
 export function forgetLock(world: World, name: number): void {
   world.unreplicated = world.unreplicated.flatMap((commit) => {
     if (commit.lock !== name) return commit;

@@ -21,7 +21,10 @@ function nodeAt(root: Trie, path: Row): Trie {
   return node;
 }
 
-/** A slot is the place of one key in one table, whether or not a row is there. */
+/**
+ * Assigns numbers to slots, rows and values. A slot is the place of one key in one table, whether or not a row is
+ * there.
+ */
 export class Slots {
   private readonly places: { readonly table: number; readonly key: Row }[] = [];
   private readonly keys: Trie[] = [];

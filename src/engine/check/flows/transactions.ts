@@ -32,7 +32,10 @@ export function close(attempt: Attempt, transaction: Transaction): void {
   if (!transaction.isImplicit) attempt.locks = attempt.locks.filter(({ lasts }) => lasts !== 'transaction');
 }
 
-/** @returns false if serializable isolation rolls it back instead */
+/**
+ * Commits a transaction.
+ * @returns false if serializable isolation rolls it back instead
+ */
 export function commit(scene: Scene, attempt: Attempt, transaction: Transaction): boolean {
   const { program, world } = scene;
   const { box, writes, level } = transaction;
@@ -100,7 +103,10 @@ function closesChain(scene: Scene, { reads, writes, concurrent }: Transaction, b
   });
 }
 
-/** PostgreSQL may track a read by its page or its table, and may abort before the commit. */
+/**
+ * Whether a serializable transaction aborts as a precaution. PostgreSQL may track a read by its page or its table, and
+ * may abort before the commit.
+ */
 export function abortsCautiously(scene: Scene, transaction: Transaction): boolean {
   return closesChain(scene, transaction, 'tables') && scene.strikes('cautious abort');
 }

@@ -4,7 +4,10 @@ import type { Value } from './functions.ts';
 import type { Level, Program } from './program.ts';
 import { ABSENT } from './slots.ts';
 
-/** An answer is an HTTP status, or one of these. A client that is gone got no answer, and won't ask again. */
+/**
+ * The answer to a request that hasn't been sent. An answer is an HTTP status, or one of these. A client that is gone
+ * got no answer, and won't ask again.
+ */
 export const UNSENT = 0;
 export const WAITING = 1;
 export const GONE = 2;
@@ -21,7 +24,7 @@ export interface Version {
 
 export const MODES = ['shared', 'exclusive', 'gap', 'insert'] as const;
 
-/** A range is a slot, or all of a table. */
+/** The range that stands for all of a table. Any other range is a slot. */
 export const wholeTable = (table: number): number => -1 - table;
 
 export interface RowLock {
@@ -104,7 +107,10 @@ export interface Unreplicated {
   readonly lock: number;
 }
 
-/** Arrays are shared between worlds, so a move replaces them. Only the attempt that moves is copied and changed. */
+/**
+ * One state in the search of a flow. Arrays are shared between worlds, so a move replaces them. Only the attempt that
+ * moves is copied and changed.
+ */
 export interface World {
   /** The number of the committed row in each slot. */
   rows: readonly number[];

@@ -1,7 +1,7 @@
 /** Errors in history files written by other tools. */
 import { UserError } from '../../../shared/util/user-error.ts';
 
-/** The text isn't a history, or it is a history of another kind of object than expected. */
+/** The error for a text that isn't a history, or is one of another kind of object than expected. */
 export class HistoryFormatError extends UserError {}
 
 /** A position in a text; line and column start at 1. */

@@ -1,6 +1,9 @@
 /** The fields of an operation, and the names that people and tools give them. */
 
-/** The first name is ours. If a record has several names of a field, the earliest in the list counts. */
+/**
+ * The names that each field may have in an imported history. The first name is ours. If a record has several names of a
+ * field, the earliest in the list counts.
+ */
 export const FIELD_NAMES = {
   process: ['process', 'client', 'client_id', 'process_id', 'thread', 'thread_id', 'worker', 'session', 'pid'],
   f: ['f', 'op', 'operation', 'action', 'method', 'command', 'cmd', 'function', 'kind'],

@@ -9,7 +9,9 @@ export const NEMESIS = 'faults of the nemesis';
 
 const MICRO_OPERATIONS: readonly unknown[] = ['append', 'r', 'read', 'w', 'write'];
 
-/** `[[:append 3 1] [:r 3 nil]]` is a transaction, whatever its `:f` says. */
+/**
+ * Whether a value is a list of micro-operations. `[[:append 3 1] [:r 3 nil]]` is a transaction, whatever its `:f` says.
+ */
 export function areMicroOperations(value: Value): boolean {
   return (
     Array.isArray(value) &&

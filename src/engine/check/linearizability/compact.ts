@@ -24,7 +24,7 @@ function numbering(): (value: Content) => number {
 
 const NEVER_READ = -1;
 
-/** A list is the pair of its beginning and its last element. */
+/** A model of a list whose states are numbers. A list is the pair of its beginning and its last element. */
 export function compactList(
   history: History<ListInput, readonly Value[]>,
 ): CompactModel<number, ListInput, readonly Value[]> {

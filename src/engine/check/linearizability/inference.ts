@@ -86,7 +86,10 @@ export function orderOfText<Input>(
   return order;
 }
 
-/** @returns what splits a text into these values, and a rest that is none of them; undefined if that is ambiguous */
+/**
+ * Creates a function that splits a text into these values, and a rest that is none of them; undefined if that is
+ * ambiguous.
+ */
 export function splitterFor(values: readonly string[]): ((text: string) => readonly string[]) | undefined {
   const known = new Set(values);
   const lengths = [...new Set(values.map(({ length }) => length))].sort((one, other) => one - other);

@@ -2,7 +2,7 @@
 import type { History } from '../history.ts';
 import type { Model } from './model.ts';
 
-/** @returns the first operation that returned such a value; undefined if there is none */
+/** Finds the first operation that returned a value that nobody wrote; undefined if there is none. */
 export function findUnwritten<State, Input, Output>(
   model: Pick<Model<State, Input, Output>, 'initial' | 'key' | 'values'>,
   history: History<Input, Output>,

@@ -80,7 +80,7 @@ export function judge<Message>(
   );
 }
 
-/** @returns the first goal that a world doesn't lead to, if any */
+/** The first goal that a world doesn't lead to, if any. */
 export function missedFrom<Message>(
   space: Space<Message>,
   goals: SearchGoals<Message>,

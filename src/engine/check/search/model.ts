@@ -101,7 +101,7 @@ export interface WorldView<Message> {
   readonly messages: readonly SentMessage<Message>[];
 }
 
-/** Must hold in every reachable world. */
+/** A property that must hold in every reachable world. */
 export interface Invariant<Message> {
   readonly id: string;
   readonly meaning: string;

@@ -19,7 +19,7 @@ export interface Pass<Case, Failure> {
   propose(present: Case, failure: Failure): Generator<Case, void, Failure | undefined>;
 }
 
-/** @returns how a case fails; undefined if it doesn't fail for the expected reason */
+/** A function that says how a case fails; undefined if it doesn't fail for the expected reason. */
 export type Judge<Case, Failure> = (candidate: Case) => Sliced<Failure | undefined>;
 
 export interface Simplest<Case, Failure> {
@@ -36,7 +36,10 @@ export type ShrinkResult<Case, Failure> =
   /** The budget ended the search. */
   | ({ readonly kind: 'cut short' } & Simplest<Case, Failure>);
 
-/** Cases are plain data: two with the same JSON count as the same case. */
+/**
+ * Simplifies a failing case, within a budget of tries. Cases are plain data: two with the same JSON count as the same
+ * case.
+ */
 export class Shrinker<Case, Failure> {
   tries = 0;
   /** The current pass; undefined before the first one. */

@@ -5,7 +5,7 @@
  */
 import { UserError } from '../../../shared/util/user-error.ts';
 
-/** The number 1 and the text "1" are different keys and different values. */
+/** A key in a history of transactions. The number 1 and the text "1" are different keys and different values. */
 export type Key = string | number;
 export type Value = string | number;
 

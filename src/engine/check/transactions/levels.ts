@@ -43,10 +43,10 @@ export interface LevelDefinition {
 }
 
 /**
- * Weaker levels come before stronger ones. Two rules differ from Adya, for whom reads must return some written version
- * and transactions must read their own writes. Here the first applies to all levels. The second, as in Elle, applies
- * only to levels at which a transaction sees one state of the database. Cursor stability protects only updates that
- * follow a read through a cursor; here every read counts as one.
+ * The definition of each isolation level. Weaker levels come before stronger ones. Two rules differ from Adya, for whom
+ * reads must return some written version and transactions must read their own writes. Here the first applies to all
+ * levels. The second, as in Elle, applies only to levels at which a transaction sees one state of the database. Cursor
+ * stability protects only updates that follow a read through a cursor; here every read counts as one.
  */
 export const LEVELS: Readonly<Record<Level, LevelDefinition>> = {
   // Adya's PL-1.

@@ -21,7 +21,7 @@ interface View {
   hasWritten: boolean;
 }
 
-/** @returns the reads with known values, in order */
+/** A transaction's reads with known values, in order. */
 export function readsOf(operations: readonly MicroOperation[]): OwnRead[] {
   const views = new Map<Key, View>();
   const reads: OwnRead[] = [];

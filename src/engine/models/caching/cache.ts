@@ -20,7 +20,7 @@ export const CACHE_SETTINGS: Settings<CacheOptions> = {
   'early-refresh': { example: 'on', read: onOrOff((refreshesEarly) => ({ refreshesEarly })) },
 };
 
-/** An expired entry stays until it is replaced, as in memcached. */
+/** A cached value. Once expired, it stays until it is replaced, as in memcached. */
 export interface Entry {
   readonly version: Version;
   readonly expires: Micros;

@@ -41,7 +41,7 @@ export const PUBLISHED_CONTENTION = {
 const STORE = 0;
 
 /**
- * The first node is the store, the others are clients.
+ * Builds a system of clients that contend for one row. The first node is the store, the others are clients.
  * @throws UserError for an invalid number of clients or invalid limits
  */
 export function contentionSystem({ clients, strategy, latency, base, cap }: ContentionSetting): System<RowMessage> {

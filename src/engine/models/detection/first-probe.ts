@@ -12,7 +12,7 @@ const CRASHED = 0;
 /** Any time will do: members probe once per period from the start, each at its own offset. */
 const CRASHES_AT: Micros = 1;
 
-/** @returns how many periods after its crash a member is first probed, counting the one in which it happens */
+/** How many periods after its crash a member is first probed, counting the one in which it happens. */
 export function periodsUntilProbed(cluster: ClusterParameters, seed: number): number {
   const { period } = cluster;
   let probedAt: Micros | undefined;

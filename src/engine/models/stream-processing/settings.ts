@@ -20,7 +20,7 @@ export interface JobOptions {
   readonly output: Output;
 }
 
-/** A partition without new clicks for this long is idle. */
+/** The time without new clicks after which a partition is idle. */
 export const IDLE_AFTER = 5 * SECOND;
 
 const seconds = (change: (duration: Micros) => Partial<JobOptions>) => whole((value) => change(value * SECOND));

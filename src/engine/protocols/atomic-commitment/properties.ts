@@ -160,7 +160,7 @@ function findingsIn({ nodes }: WorldView<unknown>): readonly Finding[] {
   return [...committed].flatMap((transaction) => findingOf(ledgers, transaction) ?? []);
 }
 
-/** Must hold in every world of a search. */
+/** The safety properties of atomic commitment, which must hold in every world of a search. */
 export const COMMITMENT_INVARIANTS = (['agreement', 'stability', 'validity'] as const).map(
   (id): Invariant<unknown> => ({
     id,
@@ -169,7 +169,10 @@ export const COMMITMENT_INVARIANTS = (['agreement', 'stability', 'validity'] as 
   }),
 );
 
-/** Must hold when nothing is left to do. Two-phase commit violates this, and can't avoid it. */
+/**
+ * The property that no node that is up is in doubt when nothing is left to do. Two-phase commit violates it, and can't
+ * avoid that.
+ */
 export const NONBLOCKING: Invariant<unknown> = {
   id: ATOMIC_COMMITMENT.nonblocking.id,
   meaning: ATOMIC_COMMITMENT.nonblocking.meaning,

@@ -5,7 +5,7 @@ import type { Entry, RaftMessage, Term } from '../raft/messages.ts';
 /** A group's position: group a is 0. */
 export type GroupId = number;
 
-/** Here, the participants are groups. */
+/** A transaction whose participants and coordinator are groups. */
 export interface GroupTransaction extends Transaction {
   /** The group that decides. */
   readonly coordinator: GroupId;
@@ -24,7 +24,8 @@ export type CommitMessage = GroupTransaction &
   );
 
 /**
- * Within a group, to replicate its log with Raft. Membership never changes, and there are no clients and no snapshots.
+ * A message within a group, which replicates its log with Raft. Membership never changes, and there are no clients and
+ * no snapshots.
  */
 export type LogMessage = Extract<
   RaftMessage,

@@ -123,7 +123,7 @@ function readingOf(node: NodeView): Standing {
   return reading;
 }
 
-/** Must hold in every world of a search. */
+/** The groups' safety properties, which must hold in every world of a search. */
 export const GROUP_INVARIANTS = GROUP_PROPERTIES.map(({ id, meaning }): Invariant<GroupMessage> => ({
   id,
   meaning,

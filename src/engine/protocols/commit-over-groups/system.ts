@@ -29,8 +29,9 @@ export type MemberFactory = (
 ) => Process<GroupMessage>;
 
 /**
- * The members a1, a2, … of group a come first, followed by those of b. The first member of each group is its initial
- * leader. A command to a member begins a transaction, and that member's group coordinates it.
+ * Builds a system that commits transactions across Raft groups. The members a1, a2, … of group a come first, followed
+ * by those of b. The first member of each group is its initial leader. A command to a member begins a transaction, and
+ * that member's group coordinates it.
  * @param create creates a member, so that a flawed one can replace the reference
  * @throws UserError that says which parameter is out of range
  */

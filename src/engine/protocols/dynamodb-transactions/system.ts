@@ -19,7 +19,7 @@ type TransactionContext = Context<TransactionMessage, TransactionNote>;
 /** Creates the leaders, so that flawed ones can replace the reference. */
 export type LeaderFactory = (context: TransactionContext) => Process<TransactionMessage>;
 
-/** Applications come first, then the coordinator, then the leaders. */
+/** Builds the system for DynamoDB's transactions. Applications come first, then the coordinator, then the leaders. */
 export function transactionSystem(
   parameters: TransactionParameters,
   leader: LeaderFactory = (context) => new ItemLeader(context),

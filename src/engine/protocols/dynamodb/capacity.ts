@@ -2,7 +2,7 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import { BYTES_PER_UNIT, LARGEST_ITEM, PARTITION_CEILING } from './limits.ts';
 
-/** Reads and writes have separate budgets, and are throttled independently. */
+/** A kind of capacity. Reads and writes have separate budgets, and are throttled independently. */
 export type Budget = 'read' | 'write';
 
 export type Operation = 'eventual read' | 'strong read' | 'transactional read' | 'write' | 'transactional write';

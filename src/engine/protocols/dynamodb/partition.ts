@@ -12,8 +12,8 @@ import { BURST_SECONDS, PARTITION_CEILING } from './limits.ts';
 import { TokenBucket } from './token-bucket.ts';
 
 /**
- * Amazon doesn't publish how busy a partition must be, for how long, or how long a split takes. These are the model's
- * own values.
+ * The thresholds for splitting a hot partition. Amazon doesn't publish how busy a partition must be, for how long, or
+ * how long a split takes. These are the model's own values.
  */
 export const SPLIT = { busy: 0.9, busyMinutes: 2, minutes: 3, mostInOneHalf: 0.9 } as const;
 

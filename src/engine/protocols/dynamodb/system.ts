@@ -56,8 +56,8 @@ const REFERENCE: DynamoFactory = {
 };
 
 /**
- * Clients come first, then routers, global admission control if there is any, storage nodes, the index and the metadata
- * service.
+ * Builds the model of DynamoDB. Clients come first, then routers, global admission control if there is any, storage
+ * nodes, the index and the metadata service.
  * @throws UserError that says which parameter is out of range
  */
 export function dynamoSystem(

@@ -11,7 +11,7 @@ export interface Claim {
   readonly incarnation: number;
 }
 
-/** A probe is identified by its sender and time. */
+/** A probe, identified by its sender and time. */
 export interface Probe {
   readonly from: NodeId;
   readonly at: Micros;

@@ -2,7 +2,7 @@
 import type { NodeId } from '../../sim/process.ts';
 import type { Ring } from './ring.ts';
 
-/** Rings are numbered in the order in which the operator creates them. */
+/** A ring with its version. Rings are numbered in the order in which the operator creates them. */
 export interface NumberedRing {
   readonly version: number;
   readonly ring: Ring;

@@ -17,7 +17,7 @@ export interface RingParameters extends Placement {
 export type ServerFactory = (...args: ConstructorParameters<typeof RingServer>) => RingServer;
 
 /**
- * Servers come first, then the operator and the client.
+ * Builds a store on a hash ring. Servers come first, then the operator and the client.
  * @throws UserError that says which parameter is out of range
  */
 export function ringSystem(

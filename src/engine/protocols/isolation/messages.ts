@@ -2,7 +2,7 @@
 import type { NodeId } from '../../sim/process.ts';
 import type { Key, Range } from './statements.ts';
 
-/** T1 is the first transaction of the run. T0 wrote the initial rows. */
+/** A transaction's number. T1 is the first transaction of the run. T0 wrote the initial rows. */
 export type TransactionId = number;
 
 /** A row as a transaction found it. `version` is unique to each write, and null if the row doesn't exist. */

@@ -23,5 +23,5 @@ export const ON_DEMAND_BYTES = AWS.K6.bytes;
 /** How many times UpdateShardCount can be used within any 24 hours (K10). */
 export const UPDATES = { most: AWS.K10.most, period: AWS.K10.hours * 60 * MINUTE } as const;
 
-/** A lease is free if it hasn't been renewed for this long (K11). */
+/** The time after which a lease that hasn't been renewed is free (K11). */
 export const LEASE_LASTS = AWS.K11.seconds * SECOND;

@@ -3,7 +3,10 @@ import type { Plain } from '../../sim/process.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Flow, Span } from '../dynamodb/key-space.ts';
 
-/** Shards are numbered in the order of their creation, so a child has a higher number than its parents. */
+/**
+ * A shard's number. Shards are numbered in the order of their creation, so a child has a higher number than its
+ * parents.
+ */
 export type ShardId = number;
 
 /** A consumer's position in a shard: the number of records from its beginning. */

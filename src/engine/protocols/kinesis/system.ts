@@ -35,8 +35,8 @@ export interface KinesisFactory {
 const REFERENCE: KinesisFactory = { stream: (context, options) => new Stream(context, options) };
 
 /**
- * The producer, the stream, the lease table and the results come first, followed by the workers of each application, and
- * the front end if there is one.
+ * Builds the model of Kinesis. The producer, the stream, the lease table and the results come first, followed by the
+ * workers of each application, and the front end if there is one.
  */
 export function kinesisSystem(
   parameters: KinesisParameters,

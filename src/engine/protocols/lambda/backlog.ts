@@ -7,7 +7,7 @@ export interface Backlog {
   readonly count: number;
 }
 
-/** One value per second is enough for a chart. */
+/** Adds a sample to the backlog's history. One value per second is enough for a chart. */
 export function backlogAfter(past: Past<Backlog> | null, latest: Backlog): Past<Backlog> {
   return past && latest.at - past.latest.at < SECOND ? past : { latest, before: past };
 }

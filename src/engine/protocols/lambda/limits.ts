@@ -5,7 +5,7 @@ import * as AWS from '../aws-facts.ts';
 /** How many invocations an account can run at the same time in a region by default (L1). */
 export const DEFAULT_QUOTA = AWS.L1.concurrency;
 
-/** A function gets this many new environments at once, and as many again over ten seconds (L3). */
+/** How many new environments a function gets at once. It gets as many again over ten seconds (L3). */
 export const NEW_ENVIRONMENTS = {
   atOnce: AWS.L3.environments,
   perSecond: AWS.L3.environments / AWS.L3.seconds,
@@ -20,7 +20,7 @@ export const UNRESERVED = AWS.L9.unreserved;
 /** How long Lambda waits before each retry of an asynchronous event on which the function failed (L8). */
 export const RETRY_DELAYS = AWS.L8.retryMinutes.map((minutes) => minutes * MINUTE);
 
-/** A throttled event is retried after a second at first; the wait grows up to five minutes (L8). */
+/** The wait before a throttled event is retried: a second at first, growing up to five minutes (L8). */
 export const THROTTLED_EVENT = { soonest: SECOND, latest: 5 * MINUTE } as const;
 
 /** How many records of a stream a function gets at a time (L13). */

@@ -51,8 +51,8 @@ const REFERENCE: LambdaFactory = {
 };
 
 /**
- * First comes one application per function, then Lambda, then the event source, the database and the queues of all
- * tenants, if there are any.
+ * Builds the model of Lambda. First comes one application per function, then Lambda, then the event source, the
+ * database and the queues of all tenants, if there are any.
  * @throws UserError that says which parameter is out of range
  */
 export function lambdaSystem(

@@ -16,6 +16,7 @@ export type StampedEvent =
   | { readonly note: 'merged'; readonly timestamp: number; readonly own: number; readonly carried: number };
 
 /**
+ * Parses a command for a process.
  * @returns the receiver of `send p2`, or null for `work`
  * @throws UserError for any other text, or for a receiver that isn't one of the other processes
  */

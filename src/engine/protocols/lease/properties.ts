@@ -162,8 +162,8 @@ function clientsOf(nodes: readonly Node<LeaseMessage>[]): { readonly name: strin
 }
 
 /**
- * Must hold in every world of a search. Time stands still there, so nothing can be said about which client believes
- * that it holds the lock.
+ * The lease's properties that must hold in every world of a search. Time stands still there, so nothing can be said
+ * about which client believes that it holds the lock.
  */
 export const LEASE_INVARIANTS = [LEASE_PROPERTIES.order, LEASE_PROPERTIES.updates].map(
   ({ id, meaning }): Invariant<LeaseMessage> => ({

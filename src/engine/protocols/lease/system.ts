@@ -50,7 +50,8 @@ export const STORE = 1;
 export const FIRST_CLIENT = 2;
 
 /**
- * The lock service is node 0, the store node 1, and the others are clients. Any command to a client is a piece of work.
+ * Builds a system of clients that write to a store under a lease. The lock service is node 0, the store node 1, and the
+ * others are clients. Any command to a client is a piece of work.
  * @throws UserError that says which parameter is out of range, or which two don't go together
  */
 export function leaseSystem(parameters: LeaseParameters, factory: Partial<LeaseFactory> = {}): System<LeaseMessage> {

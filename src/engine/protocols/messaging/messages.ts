@@ -1,6 +1,6 @@
 /** The messages between a producer, brokers, consumers and their database, and their notes in the trace. */
 
-/** `A1` is the first order of customer A. */
+/** An order's id, such as `A1` for the first order of customer A. */
 export type OrderId = string;
 
 export interface Order {

@@ -159,7 +159,7 @@ export class Chosen {
   }
 }
 
-/** @returns what is wrong with the slots that a server has executed or deleted */
+/** What is wrong with the slots that a server has executed or deleted, if anything. */
 export function findingIn(
   { name, executed, records, collected, covered }: Standing,
   chosen: Chosen,

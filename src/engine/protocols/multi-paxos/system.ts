@@ -23,7 +23,7 @@ type MultiPaxosContext = Context<MultiPaxosMessage, MultiPaxosNote>;
 export type MultiPaxosFactory = (context: MultiPaxosContext, options: MultiPaxosOptions) => Process<MultiPaxosMessage>;
 
 /**
- * Servers s1, s2, … are the first nodes, followed by clients c1, c2, …
+ * Builds a Multi-Paxos cluster. Servers s1, s2, … are the first nodes, followed by clients c1, c2, …
  * @throws UserError that says which parameter is out of range, or which two don't go together
  */
 export function multiPaxosSystem(

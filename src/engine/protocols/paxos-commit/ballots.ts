@@ -27,7 +27,10 @@ export function proposalFor(instance: NodeId, accepted: readonly Accepted[]): Va
   return highest?.value ?? 'aborted';
 }
 
-/** @returns undefined while the outcome is open: a commit needs every instance, an abort only one */
+/**
+ * The decision that follows from the chosen votes.
+ * @returns undefined while the outcome is open: a commit needs every instance, an abort only one
+ */
 export function outcomeOf(participants: readonly NodeId[], chosen: ReadonlyMap<NodeId, Value>): Decision | undefined {
   const values = participants.map((participant) => chosen.get(participant));
   if (values.includes('aborted')) return 'abort';

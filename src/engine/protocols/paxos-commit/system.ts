@@ -31,8 +31,8 @@ const REFERENCE: PaxosCommitFactory = {
 };
 
 /**
- * Servers come first, then resource managers. A transaction begins with a command to a server, which starts with the
- * transaction's name.
+ * Builds a system that runs Paxos Commit. Servers come first, then resource managers. A transaction begins with a
+ * command to a server, which starts with the transaction's name.
  * @throws UserError that says which parameter is out of range
  */
 export function paxosCommitSystem(

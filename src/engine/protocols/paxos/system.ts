@@ -41,7 +41,7 @@ const REFERENCE: PaxosFactory = {
 };
 
 /**
- * A command to a proposer is the value to propose.
+ * Builds a system that runs single-decree Paxos. A command to a proposer is the value to propose.
  * @throws UserError that says which parameter is invalid
  */
 export function paxosSystem(parameters: PaxosParameters, factory: Partial<PaxosFactory> = {}): System<PaxosMessage> {

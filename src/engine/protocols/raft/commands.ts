@@ -52,7 +52,7 @@ export function serversOf(command: UserCommand): readonly NodeId[] {
   return 'server' in command && command.server !== null ? [command.server] : [];
 }
 
-/** Servers are the first nodes of a cluster and are called n1, n2 and so on. */
+/** A server's name. Servers are the first nodes of a cluster and are called n1, n2 and so on. */
 export function serverName(server: NodeId): string {
   return `n${server + 1}`;
 }

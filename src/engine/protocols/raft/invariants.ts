@@ -25,7 +25,7 @@ export interface ServerView {
 /** Nodes in the same state are the same object, so each state is read only once. */
 const readings = new WeakMap<NodeView, ServerView>();
 
-/** Clients have no log, so nothing is ever wrong with them. */
+/** What the invariants read of a node, cached. Clients have no log, so nothing is ever wrong with them. */
 export function viewOf(node: NodeView): ServerView {
   let reading = readings.get(node);
   if (!reading) readings.set(node, (reading = read(node)));

@@ -166,7 +166,7 @@ export class RaftLog extends Stateful {
   }
 }
 
-/** Entries are never copied, so the same entry is nearly always the same object. */
+/** Whether two log entries are equal. Entries are never copied, so the same entry is nearly always the same object. */
 export function sameEntry(one: Entry, other: Entry): boolean {
   if (one === other) return true;
   if (one.term !== other.term) return false;

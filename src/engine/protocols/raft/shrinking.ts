@@ -17,7 +17,10 @@ export function withoutRaftNode(
   return servers - spares > 1 ? { servers: servers - 1, spares, clients, readers } : undefined;
 }
 
-/** @returns undefined if the command names a server that is gone */
+/**
+ * Renames the servers in a command.
+ * @returns undefined if the command names a server that is gone
+ */
 export function renameRaftCommand(text: string, rename: (node: NodeId) => NodeId | undefined): string | undefined {
   const command = renamed(parseCommand(text), rename);
   return command && formatCommand(command);

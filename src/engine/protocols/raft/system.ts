@@ -50,7 +50,7 @@ export const DEFAULT_RAFT: RaftParameters = {
 export type ServerFactory = (context: Context<RaftMessage, RaftNote>, options: RaftOptions) => Process<RaftMessage>;
 
 /**
- * Servers n1, n2, … are the first nodes, followed by clients c1, c2, …
+ * Builds a Raft cluster. Servers n1, n2, … are the first nodes, followed by clients c1, c2, …
  * @param create makes a server, so that a flawed one or a learner's can replace the reference
  * @throws UserError that says which parameter is out of range, or which two don't go together
  */

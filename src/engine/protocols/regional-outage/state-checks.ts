@@ -5,7 +5,7 @@
  */
 import { MINUTE, type Micros } from '../../sim/time.ts';
 
-/** Amazon doesn't publish the number of hosts or any of these times. */
+/** The number of hosts in the model. Amazon doesn't publish it, or any of these times. */
 export const HOSTS = 1_000;
 const LEASE: Micros = 60 * MINUTE;
 const CHECKS_PER_MINUTE = 40;

@@ -20,13 +20,13 @@ export interface StoreParameters extends Omit<ReplicaOptions, 'replicas' | 'plac
   readonly duplication: number;
 }
 
-/** Includes its kind, because that determines what clients can ask for. */
+/** A store's system with its kind, which determines what clients can ask for. */
 export interface StoreSystem extends System<StoreMessage> {
   readonly kind: StoreKind;
 }
 
 /**
- * Replicas come first, then the clients in the same order.
+ * Builds a store that is replicated across regions. Replicas come first, then the clients in the same order.
  * @throws UserError if the preset doesn't have this many regions
  */
 export function storeSystem(parameters: StoreParameters): StoreSystem {

@@ -56,8 +56,8 @@ const REFERENCE: S3Factory = {
 };
 
 /**
- * Applications come first, then the source of other traffic if there is any, then front ends, index, witness and shard
- * stores.
+ * Builds the model of S3. Applications come first, then the source of other traffic if there is any, then front ends,
+ * index, witness and shard stores.
  */
 export function s3System(parameters: S3Parameters, factory: Partial<S3Factory> = {}): System<S3Message> {
   const { clients, frontEnds, code, hasWitness, diskWrites, prefixes, rate, operation } = parameters;

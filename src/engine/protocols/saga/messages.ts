@@ -1,7 +1,7 @@
 /** The messages between customers, the orchestrator and the services, their records, and their notes in the trace. */
 import type { NodeId } from '../../sim/process.ts';
 
-/** `c1-1` is the first order of customer c1. */
+/** An order's id, such as `c1-1` for the first order of customer c1. */
 export type OrderId = string;
 
 /** The details of an order, which is always for one item. */

@@ -27,7 +27,7 @@ export interface Saga extends Details {
   readonly isCompensating: boolean;
 }
 
-/** @returns null if nothing is left to do */
+/** A saga's next action or compensation; null if nothing is left to do. */
 export function nextAction({ done, isCompensating }: Saga, steps: readonly Step[]): Action | null {
   if (!isCompensating) return steps[done]?.action ?? null;
   return steps.slice(0, done).findLast(({ undo }) => undo !== null)?.undo ?? null;

@@ -18,7 +18,7 @@ export interface Call {
   readonly from: Micros;
 }
 
-/** `rows` is null after a timeout. */
+/** A call that has ended. `rows` is null after a timeout. */
 export type EndedCall = Call & { readonly to: Micros; readonly rows: number | null };
 
 const TIMEOUT = SECOND;

@@ -17,7 +17,10 @@ type QueryMessage =
   | { readonly type: 'get-map' }
   | ({ readonly type: 'map' } & ShardMap);
 
-/** `version` is the map that the move leads to. It tells a late message of an earlier move from one of this move. */
+/**
+ * A message about moving a shard. `version` is the map that the move leads to. It tells a late message of an earlier
+ * move from one of this move.
+ */
 export type MoveMessage = { readonly version: number } & (
   | { readonly type: 'copy-more'; readonly shard: number; readonly source: NodeId }
   | { readonly type: 'pull'; readonly position: number }

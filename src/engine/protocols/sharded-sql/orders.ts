@@ -10,13 +10,13 @@ export type Query =
 export const CUSTOMERS = 12;
 const ORDERS_EACH = 5;
 
-/** Customer 1 has orders 1 to 5, customer 2 the next five, and so on. */
+/** The initial orders. Customer 1 has orders 1 to 5, customer 2 the next five, and so on. */
 export const ORDERS_AT_FIRST: readonly Order[] = Array.from({ length: CUSTOMERS * ORDERS_EACH }, (_, place) => ({
   order: place + 1,
   customer: Math.floor(place / ORDERS_EACH) + 1,
 }));
 
-/** Shards are called A, B, C and so on. */
+/** A shard's name: A, B, C and so on. */
 export const shardName = (shard: number): string => String.fromCodePoint(65 + shard);
 
 /** Stands in for a hash, so that learners can work it out. */

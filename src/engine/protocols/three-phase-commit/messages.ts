@@ -16,7 +16,7 @@ export type ThreePhaseMessage =
   | { readonly type: 'inquiry'; readonly transaction: TransactionId }
   | { readonly type: 'state'; readonly transaction: TransactionId; readonly state: State };
 
-/** All records are synced. */
+/** A log record of three-phase commit. All records are synced. */
 export type ThreePhaseRecord =
   | PrepareRecord
   /** By the coordinator. Without this record, no participant can have been told to precommit, let alone to commit. */

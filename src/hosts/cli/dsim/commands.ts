@@ -4,7 +4,11 @@ import { merge } from './merge.ts';
 import { mergeOptions, runOptions, USAGE } from './options.ts';
 import { run } from './run.ts';
 
-/** @returns the exit code @throws UsageError */
+/**
+ * Runs `dsim run`.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export async function runScenarios(args: readonly string[], context: CommandContext): Promise<number> {
   const options = runOptions(args);
   // Removes duplicates, in case a file is named and also matches a pattern.
@@ -13,7 +17,11 @@ export async function runScenarios(args: readonly string[], context: CommandCont
   return 0;
 }
 
-/** @returns the exit code @throws UsageError */
+/**
+ * Runs `dsim merge`.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export async function mergeReports(args: readonly string[], context: CommandContext): Promise<number> {
   const options = mergeOptions(args);
   if (options) return merge({ ...options, reports: options.reports.flatMap(context.expand) }, context);

@@ -12,7 +12,10 @@ interface NamedReport extends Report {
   readonly name: string;
 }
 
-/** @returns the exit code */
+/**
+ * Merges the reports of shards, and writes the result.
+ * @returns the exit code
+ */
 export function merge(options: MergeOptions, context: CommandContext): number {
   const reports = options.reports.map((name): NamedReport => ({
     name,

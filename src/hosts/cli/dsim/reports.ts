@@ -20,7 +20,10 @@ export function checkPlot({ plot }: Pick<Outputs, 'plot'>, sweeps: Report['sweep
     throw new UsageError('There is nothing to plot. Use "sweep" to vary a parameter, and "plot" to measure a value.');
 }
 
-/** @returns the exit code */
+/**
+ * Prints a report, and writes it in the requested formats.
+ * @returns the exit code
+ */
 export function writeReports(
   report: Report,
   { json, junit, plot }: Outputs,

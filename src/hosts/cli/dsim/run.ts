@@ -29,7 +29,10 @@ const BATCHES_PER_JOB = 8;
 const LARGEST_BATCH = 10;
 const MAX_BATCHES = 100_000;
 
-/** @returns the exit code */
+/**
+ * Runs the scenarios in some files, and reports on them.
+ * @returns the exit code
+ */
 export async function run(options: RunOptions, context: CommandContext): Promise<number> {
   await registerPacksOf(options.files, context);
   const { subjects, scenes, sweeps } = planOf(options, context);

@@ -49,7 +49,11 @@ ${GRADING_USAGE}
 
 exit code: 0 all submissions passed, 1 some failed, 2 invalid input, 130 interrupted`;
 
-/** @returns the exit code @throws UsageError */
+/**
+ * Runs `dsim grade`.
+ * @returns the exit code
+ * @throws UsageError
+ */
 export async function grade(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(
     args,

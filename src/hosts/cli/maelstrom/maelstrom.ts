@@ -20,7 +20,11 @@ type Machine = (command: readonly [string, ...string[]]) => { readonly launch: L
 
 const thisMachine: Machine = (command) => ({ launch: launcher(command, process.cwd()), clock: realClock() });
 
-/** @returns the exit code @throws UsageError, and ProgramError if the program doesn't start as it should */
+/**
+ * Tests a Maelstrom program from the command line.
+ * @returns the exit code
+ * @throws UsageError, and ProgramError if the program doesn't start as it should
+ */
 export async function runMaelstrom(args: readonly string[], context: Terminal, machine = thisMachine): Promise<number> {
   const { values, command } = optionsIn(args);
   const { print, complain, writeFile, progress } = context;

@@ -66,7 +66,11 @@ const OPTIONS = {
 
 type Values = ReturnType<typeof parsed<typeof OPTIONS>>['values'];
 
-/** @returns also the program with its arguments, which is empty if none is named @throws UsageError */
+/**
+ * Parses the options for testing a Maelstrom program.
+ * @returns also the program with its arguments, which is empty if none is named
+ * @throws UsageError
+ */
 export function optionsIn(args: readonly string[]): { readonly values: Values; readonly command: readonly string[] } {
   const { values, positionals } = parsed(inOurWords(args), OPTIONS, USAGE);
   // `test` is Maelstrom's command. It's also a program on every Unix, which nobody means.

@@ -10,8 +10,9 @@ export interface Conclusion {
 const [PASSED, FAILED, UNDECIDED] = [0, 1, 3];
 
 /**
- * Timers are real, so on a busy machine correct servers miss their heartbeats and elect nobody. Only two things are the
- * code's fault on every machine: a wrong answer, and an exception.
+ * The exit code and message for a check of real servers. Timers are real, so on a busy machine correct servers miss
+ * their heartbeats and elect nobody. Only two things are the code's fault on every machine: a wrong answer, and an
+ * exception.
  * @param files the paths of the learner's files
  */
 export function conclusionOf(

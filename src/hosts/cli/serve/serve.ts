@@ -36,7 +36,11 @@ const OPTIONS = {
   help: { type: 'boolean', short: 'h' },
 } as const;
 
-/** @returns the exit code @throws Error with a message for users */
+/**
+ * Runs `dsim serve`.
+ * @returns the exit code
+ * @throws Error with a message for users
+ */
 export async function serve(args: readonly string[], context: CommandContext): Promise<number> {
   const { values, positionals } = parsed(args, OPTIONS, USAGE);
   if (values.help) {

@@ -21,7 +21,10 @@ import { chooseFolder, choosePack, type AuthoringServices } from './own-packs.ts
 /** The workspace folder for new packs. The editor's schemas look for them there. */
 const PACKS_FOLDER = 'packs';
 
-/** @returns the first file to edit, like the other functions here; undefined if the user cancelled */
+/**
+ * Lets an author create a pack.
+ * @returns the first file to edit, like the other functions here; undefined if the user cancelled
+ */
 export async function newPack(services: AuthoringServices): Promise<vscode.Uri | undefined> {
   const { vscode } = services;
   const { Uri, l10n, workspace } = vscode;

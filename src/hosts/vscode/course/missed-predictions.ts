@@ -5,7 +5,7 @@ import type { ItemKey } from '../../../course/progress/progress.ts';
 import { SavedSession } from '../../../simulation/catalog/saved.ts';
 import type { Kept } from './kept-files.ts';
 
-/** The latest ones are kept. */
+/** The most missed predictions that are kept. The oldest go first. */
 export const MAX_KEPT = 200;
 
 const MissedPrediction = v.object({
@@ -95,7 +95,7 @@ function keyOf({ packId, topicId }: Pick<MissedPrediction, 'packId' | 'topicId'>
   return `${packId}/${topicId}/${questionId}`;
 }
 
-/** Used as a question's id. It contains a space, which ids in packs can't. */
+/** The question id for a missed prediction. It contains a space, which ids in packs can't. */
 export function missedId({ simulation, question }: Pick<MissedPrediction, 'simulation' | 'question'>): string {
   return `${simulation}: ${question}`;
 }

@@ -11,7 +11,7 @@ export async function packFiles({ root }: Pick<Pack, 'root'>): Promise<PackFiles
   return (await import('../../../course/pack/node-files.ts')).nodeFiles(root);
 }
 
-/** The built-in pack comes from its index. */
+/** Creates the function that loads packs from disk. The built-in pack comes from its index. */
 export function packReader(
   _: VsCode,
   { extensionPath }: Pick<vscode.ExtensionContext, 'extensionPath' | 'extensionUri'>,

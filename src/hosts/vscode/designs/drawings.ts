@@ -17,7 +17,7 @@ export interface Drawing {
   readonly indent: string;
 }
 
-/** A Mermaid file is one drawing, whatever it contains. */
+/** The drawings in a file. A Mermaid file is one drawing, whatever it contains. */
 export function drawingsIn(file: TextFile): readonly Drawing[] {
   const fileName = file.uri.path.split('/').at(-1)!;
   if (isMermaid(file)) {

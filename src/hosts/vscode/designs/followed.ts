@@ -11,7 +11,7 @@ import { drawingsIn, editOf, successorOf, type Drawing } from './drawings.ts';
 
 const TYPING_PAUSE_MS = 300;
 
-/** Enough to find a drawing again. `count` is the number of flowcharts that its file had. */
+/** What it takes to find a drawing again. `count` is the number of flowcharts that its file had. */
 export const Place = v.object({ file: v.string(), index: v.number(), text: v.string(), count: v.number() });
 export type Place = v.InferOutput<typeof Place>;
 

@@ -9,7 +9,7 @@ import type { VsCode } from '../host.ts';
 import type { DesignSubject } from './subject.ts';
 
 /**
- * All of them are in one document, so that *Compare with…* finds the others.
+ * Opens one of a question's designs. All of them are in one document, so that *Compare with…* finds the others.
  * @param index a position in `designsOf(question)`
  */
 export async function shownDesign(vscode: VsCode, question: Question, index: number): Promise<DesignSubject> {

@@ -33,7 +33,10 @@ export function inUsualLanguage(vscode: VsCode, found: FoundExercise): FoundExer
   return found.exercise.languages.includes(usual) && !IN_BROWSER ? inLanguage(found, usual) : found;
 }
 
-/** @returns undefined if the user cancelled */
+/**
+ * Chooses the language in which the learner does an exercise.
+ * @returns undefined if the user cancelled
+ */
 export async function chooseLanguage(host: VsCode, found: FoundExercise): Promise<FoundExercise | undefined> {
   const { window, workspace, l10n, ConfigurationTarget } = host;
   const { exercise } = found;

@@ -7,7 +7,11 @@ import { OWN_LANGUAGE_FILE, parseOwnLanguage } from '../../../course/grader/lang
 import type { VsCode } from '../host.ts';
 import { exists } from '../new-files.ts';
 
-/** @returns undefined if the learner's folder names no language of its own @throws UserError that says what is wrong there */
+/**
+ * Reads the language that a learner has described in their folder.
+ * @returns undefined if the learner's folder names no language of its own
+ * @throws UserError that says what is wrong there
+ */
 export async function readOwnLanguage(host: VsCode, folder: vscode.Uri): Promise<Language | undefined> {
   const file = host.Uri.joinPath(folder, OWN_LANGUAGE_FILE);
   if (!(await exists(host, file))) return undefined;

@@ -40,7 +40,10 @@ export interface StartServices extends EarlierWorkServices {
 /** The user's choice if the exercise's folder already exists. */
 type Choice = 'open' | 'complete' | 'beside';
 
-/** @returns the folder with the exercise; undefined if the user cancelled */
+/**
+ * Starts an exercise by copying it into the workspace.
+ * @returns the folder with the exercise; undefined if the user cancelled
+ */
 export async function startExercise(services: StartServices, original: FoundExercise): Promise<vscode.Uri | undefined> {
   const { vscode, copies, progress } = services;
   const workspaceFolder = await chooseWorkspaceFolder(vscode, {

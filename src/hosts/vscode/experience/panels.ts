@@ -18,7 +18,7 @@ export function storiesPanel(services: ExperienceServices): PanelKind<StoriesCon
   };
 }
 
-/** `at` is when it was begun. */
+/** The panel for a candidate's project, which is identified by the time `at` which it was begun. */
 export function projectPanel(services: ExperienceServices): PanelKind<ProjectContract, { at: number }> {
   return {
     name: 'project',

@@ -135,7 +135,10 @@ async function saveExport(vscode: VsCode, text: string, fileName: string): Promi
   if (answer === open) await window.showTextDocument(file);
 }
 
-/** @returns the file that the user chose; undefined if they cancelled */
+/**
+ * Asks where to save some bytes, and writes them there.
+ * @returns the file that the user chose; undefined if they cancelled
+ */
 export async function saveAs(
   vscode: VsCode,
   bytes: Uint8Array,

@@ -68,7 +68,7 @@ export function hasFailingRun({ hasRun, story }: CaseResult): boolean {
 const DATA = /^(-?\d[\d.e+_]*$|[[{]|(?:[A-Z][\w.]*|map|set)[([{])/;
 
 /**
- * A failure has one message, because VS Code gives each its own row.
+ * The message for a failed case. There is only one, because VS Code gives each its own row.
  * @param printed the program's output in this case
  * @param wording writes the hint for the learner's language
  */

@@ -42,7 +42,7 @@ export function progressOf(parties: readonly Party[]): InsetView[] {
     : latest.map((each) => inset(`Votes and decisions on ${each}`, each));
 }
 
-/** Logs have no common order, so those count as the latest that are nearest to the end of one. */
+/** The latest transactions. Logs have no common order, so these are the ones nearest to the end of a log. */
 export function latestIn(parties: readonly Party[]): readonly string[] {
   const aged = parties.flatMap(({ records }) =>
     (records ?? []).toReversed().map(({ transaction }, age) => ({ transaction, age })),

@@ -57,7 +57,7 @@ export function formatRecord({ record, transaction, participants, coordinator }:
   return `${record} ${transaction}${of}${whose}`;
 }
 
-/** The diagram has room for two names: `p1, p2`, `3 votes`. */
+/** Names up to two nodes, and counts more, to fit the diagram: `p1, p2`, `3 votes`. */
 export function shortly(nodes: readonly NodeId[], nameOf: NameOf, several: string): string {
   return nodes.length > 2 ? `${nodes.length} ${several}` : nodes.map(nameOf).join(', ');
 }

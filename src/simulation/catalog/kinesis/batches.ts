@@ -11,7 +11,7 @@ import { deliveriesUntil } from '../kit/deliveries.ts';
 export type KinesisMoment = PicturedMoment<KinesisMessage>;
 export type Batch = Shard['segments'][number];
 
-/** The first batch is written after one second. */
+/** The second in which a batch was written. The first batch is written after one second. */
 export const secondOf = ({ at }: { readonly at: Micros }): number => Math.floor(at / SECOND);
 
 export function nodeNamed(
@@ -26,7 +26,9 @@ export function shardsOf(moment: KinesisMoment): readonly Shard[] {
   return life instanceof Stream ? life.state.shards : ((disk.get('shards') as readonly Shard[] | undefined) ?? []);
 }
 
-/** A read may end inside a batch. The batch counts for the read that has its middle. */
+/**
+ * Whether a batch is before a position. A read may end inside a batch, which counts for the read that has its middle.
+ */
 export const isBefore = ({ after, until }: Batch, position: number): boolean => (after + until) / 2 < position;
 
 export interface BatchRead extends Pick<Reading, 'application'> {

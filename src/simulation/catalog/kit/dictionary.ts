@@ -79,7 +79,7 @@ type Words<Message> = Pick<
   'vocabulary' | 'describeMessage' | 'answers' | 'narrate' | 'isRoutine'
 >;
 
-/** @returns the members of a definition that follow from the dictionary, to spread into it */
+/** The members of a definition that follow from the dictionary, to spread into it. */
 export function wordsFrom<Message extends { readonly type: string }, Note extends { readonly note: string }>(
   entries: Entries<Message, Note>,
 ): Words<Message> {

@@ -4,7 +4,7 @@ import type { Bar, Cell, CellRow, InsetView, Tone } from '../../../shared/contra
 import type { Node } from '../../../engine/sim/node.ts';
 import { whole } from './format.ts';
 
-/** More rows than this don't fit beside the network. */
+/** The most rows that fit beside the network. */
 export const MAX_ROWS = 12;
 const MAX_UPRIGHT = 12;
 
@@ -44,7 +44,10 @@ export function bar(name: string, value: number, full: number, text = whole(valu
   return { name, text, tone, length, limit: null };
 }
 
-/** The limit is in the middle of the track, so the lines of several gauges align and an excess has room. */
+/**
+ * A bar that shows a value against its limit. The limit is in the middle of the track, so the lines of several gauges
+ * align and an excess has room.
+ */
 export function gauge(name: string, value: number, limit: number, text: string): Bar {
   return { ...bar(name, value, 2 * limit, text), limit: 0.5 };
 }

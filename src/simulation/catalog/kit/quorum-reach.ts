@@ -4,7 +4,7 @@
  */
 import type { NodeId } from '../../../engine/sim/process.ts';
 
-/** A `lost` node can't take part anymore, whatever is repaired. */
+/** Whether a node can take part, or why not. A `lost` node can't take part anymore, whatever is repaired. */
 export type Condition = 'up' | 'crashed' | 'paused' | 'lost';
 
 export interface Ensemble {

@@ -29,7 +29,7 @@ export function isStarved({ state: { hasCollapsed, past } }: Tally): boolean {
   return hasCollapsed ? 3 * answered < 2 * begun : answered === 0 && begun > 1;
 }
 
-/** Per second, averaged over the last few seconds. */
+/** A tally's rate per second, averaged over the last few seconds. */
 export function recently(tally: Tally, what: 'answered' | 'paid' | 'retries'): number {
   return recentMean(tally.state.past, (second) => second[what]);
 }

@@ -2,7 +2,7 @@
 import type { FieldWord } from '../../../engine/scene/vocabulary.ts';
 import { MILLISECOND, type Micros } from '../../../engine/sim/time.ts';
 
-/** Fields are numbers, so they give durations in milliseconds. */
+/** A duration in milliseconds, for fields, which are plain numbers. */
 export function milliseconds(duration: Micros | null | undefined): number | undefined {
   return typeof duration === 'number' ? duration / MILLISECOND : undefined;
 }

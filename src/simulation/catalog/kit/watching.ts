@@ -21,7 +21,10 @@ interface Watch<Message> {
   };
 }
 
-/** @returns members to spread into a definition. Extend `shrinking` if the simulation needs more */
+/**
+ * The members of a definition that watch its properties, to spread into it. Extend `shrinking` if the simulation needs
+ * more.
+ */
 export function watchedFor<Message>({ properties, monitor, progress }: Watch<Message>): Pick<
   SimulationDefinition<Message>,
   'properties' | 'watched' | 'monitor'

@@ -8,7 +8,10 @@ import type { Values } from '../kit/definition.ts';
 import { FAULT_PARAMETERS } from '../kit/fault-level.ts';
 import { NETWORK_PARAMETERS, networkOf } from '../kit/network-parameters.ts';
 
-/** The initial values are the engine's, because it also builds Raft clusters inside other protocols and models. */
+/**
+ * Raft's parameters. The initial values are the engine's, because it also builds Raft clusters inside other protocols
+ * and models.
+ */
 export const RAFT_PARAMETERS = [
   count('nodes', 'Servers', 'Servers in the cluster. Every election and every commit takes a majority of them.', {
     initial: DEFAULT_RAFT.servers,

@@ -16,7 +16,7 @@ import { versionText } from './view.ts';
 /** Both are in the first page. */
 const FOLLOWED: readonly Key[] = [1, 2];
 
-/** The engine may be down: its log and its disk are there all the same. */
+/** The table of where an engine keeps its keys. The engine may be down: its log and its disk are there all the same. */
 export function placesIn({ name, life, disk }: Node<StorageMessage>): TableView {
   const isTree = name === 'btree';
   const inMemory = (key: Key): Version | undefined =>

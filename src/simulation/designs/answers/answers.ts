@@ -6,7 +6,7 @@ import type { Micros } from '../../../engine/sim/time.ts';
 import type { Cost } from '../capacity/cost.ts';
 import type { Count } from '../capacity/sizing.ts';
 
-/** Enough to repeat a run of the design, and to open it at the moment in question. */
+/** What it takes to repeat a run of the design, and to open it at the moment in question. */
 export interface Replay {
   /** How many requests each simulated one stands for. */
   readonly scale: number;

@@ -131,7 +131,10 @@ function delaysOf(incident: Incident): Effect | undefined {
   };
 }
 
-/** A tight goal can be missed by less than people notice. Errors matter more than delays. */
+/**
+ * The goal that a trial misses by clearly more than usual, if any. A tight goal can be missed by less than people
+ * notice. Errors matter more than delays.
+ */
 export function missedLevel(usual: Baseline, trial: Trial, span: Span): Level | undefined {
   const missed = levelsOf(trial, span).filter(
     ({ isMet, value }, goal) => !isMet && value > 1.5 * usual.levels[goal]!.value,

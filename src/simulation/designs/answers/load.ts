@@ -165,7 +165,7 @@ export function levelsOf(trial: Trial, span: Span): readonly Level[] {
   return goals.map((goal) => ({ goal, ...judge(trial.design, goal, seconds) }));
 }
 
-/** `p99 is 84 ms` */
+/** Says what was measured for a goal, as in `p99 is 84 ms`. */
 export function tellLevel({ goal, value }: Level): string {
   if (goal.kind === 'latency')
     return `p${goal.percentile}${goal.request === undefined ? '' : ` of "${goal.request}"`} is ${duration(value)}`;

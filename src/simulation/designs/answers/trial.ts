@@ -38,7 +38,7 @@ type NumbersOf<Of> = { [Field in keyof Of]: Of[Field] extends number ? Field : n
 
 /** The busy share from which a part can't keep up. */
 export const SATURATED = 0.98;
-/** Below this busy share, a part isn't the reason for anything. */
+/** The busy share below which a part isn't the reason for anything. */
 export const STRAINED = 0.7;
 
 const STEPS_FOR_A_SECOND = 10;

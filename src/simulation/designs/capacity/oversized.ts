@@ -3,7 +3,7 @@ import type { Part } from '../../../engine/designs/part.ts';
 import { SERVICES } from '../../../engine/designs/services.ts';
 import { volume } from '../words.ts';
 
-/** `Uploads gets payloads of 12 MB, and API Gateway accepts at most 10 MB.` Undefined if all of them fit. */
+/** Says that a box gets larger payloads than its service accepts; undefined if all of them fit. */
 export function tellOversized({ box, oversized }: Part): string | undefined {
   const bytes = Math.max(...oversized);
   if (!box.service || bytes === 0) return undefined;

@@ -19,7 +19,9 @@ export function holderOf(figure: Figure, candidates: readonly Figure[]): Figure 
   return nearest(candidates, (other) => (other !== figure && holds(other) ? areaOf(other.bounds) : Infinity));
 }
 
-/** Afterward, `isFrame` marks every container, and no other figure has anything in it. */
+/**
+ * Finds the containers of a sketch. Afterward, `isFrame` marks every container, and no other figure has anything in it.
+ */
 export function withContainers(sketch: Sketch): Sketch {
   const shapes = sketch.figures.filter((figure) => !isText(figure));
   const contents = groupBy(sketch.figures, (figure) => holderOf(figure, shapes));

@@ -46,7 +46,7 @@ export function around(rects: readonly Rect[]): Rect {
 const overlapX = (a: Rect, b: Rect): number => Math.min(a.x + a.width, b.x + b.width) - Math.max(a.x, b.x);
 const overlapY = (a: Rect, b: Rect): number => Math.min(a.y + a.height, b.y + b.height) - Math.max(a.y, b.y);
 
-/** 0 if they touch or overlap. */
+/** The distance between two rectangles; 0 if they touch or overlap. */
 export function gapBetween(one: Rect, other: Rect): number {
   const [x, y] = [Math.min(0, overlapX(one, other)), Math.min(0, overlapY(one, other))];
   return Math.sqrt(x * x + y * y);

@@ -8,7 +8,10 @@ const PNG_KEYWORDS = new Set(['application/vnd.excalidraw+json', 'mxfile', 'mxGr
 
 export const isPng = (bytes: Uint8Array): boolean => binaryOf(bytes.subarray(0, 8)) === PNG_SIGNATURE;
 
-/** A chunk is its length, its type, its data and a checksum. @throws ImportError */
+/**
+ * Extracts the drawing that is embedded in a PNG. A chunk is its length, its type, its data and a checksum.
+ * @throws ImportError
+ */
 export function drawingInPng(bytes: Uint8Array, unpacker: Unpacker): string {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   for (let at = PNG_SIGNATURE.length; at + 12 <= bytes.length; at += 12 + view.getUint32(at)) {

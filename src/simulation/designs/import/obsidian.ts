@@ -2,7 +2,11 @@
 import type { Unpacker } from './compression.ts';
 import { damaged } from './sketch.ts';
 
-/** The note above the drawing may have code blocks too, so the last one counts. @throws ImportError */
+/**
+ * Extracts the Excalidraw scene from an Obsidian note. The note above the drawing may have code blocks too, so the last
+ * one counts.
+ * @throws ImportError
+ */
 export function sceneInObsidian(markdown: string, unpacker: Unpacker): string {
   const opening = [...markdown.matchAll(/^```(compressed-)?json[ \t]*\r?$/gm)].at(-1);
   const start = opening ? opening.index + opening[0].length : -1;

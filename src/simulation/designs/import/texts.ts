@@ -54,7 +54,7 @@ export function isNoteTitle(label: string): boolean {
 export const isVersionTitle = (label: string): boolean => VERSION.test(bareTitle(label));
 export const isSectionTitle = (label: string): boolean => isNoteTitle(label) || DESIGN_SECTION.test(bareTitle(label));
 
-/** "Write path" and "Read path" are views of one design. */
+/** Whether a label is the title of a path or flow. "Write path" and "Read path" are views of one design. */
 export const isPathTitle = (label: string): boolean => /\b(?:path|flow)$/i.test(bareTitle(label));
 
 /** The known term that says what the name stands for. People break short names into lines. */
@@ -75,7 +75,10 @@ export function meaningOf(label: string): Meaning | undefined {
 export const namesUsers = (label: string): boolean => ['users', 'frontend'].includes(meaningOf(label) ?? '');
 export const namesStore = (label: string): boolean => holdsData(meaningOf(label));
 
-/** "Order service" and "Redis" can only be components. "User", "Video" and "Orders table" may be entities. */
+/**
+ * Whether a label clearly names a component. "Order service" and "Redis" can only be components. "User", "Video" and
+ * "Orders table" may be entities.
+ */
 export function namesComponent(label: string): boolean {
   const { use = 'last', senses = {} } = headOf(titleOf(label)) ?? {};
   const isEntity = use === 'generic' && ['users', 'object-store'].includes(likeliest(senses) ?? '');

@@ -9,7 +9,9 @@ import type { Value } from '../reading/values.ts';
 import { distinctionOf } from '../words.ts';
 import type { Clauses } from './mentions.ts';
 
-/** The question has given a fact, the candidate has drawn or confirmed it, or we have assumed it. */
+/**
+ * Where a fact comes from: the question has given it, the candidate has drawn or confirmed it, or we have assumed it.
+ */
 export type Origin = 'given' | 'drawn' | 'confirmed' | 'assumed';
 
 export type DesignModel = RunnableModel | UnrunnableModel;

@@ -119,7 +119,10 @@ const KIND_NAMES = new Map<string, Kind | typeof LEFT_OUT>([
 export const kindNamed = (text: string): Kind | typeof LEFT_OUT | undefined =>
   KIND_NAMES.get(wordsOf(text).replace(/^an? /, ''));
 
-/** `requests` are the names of the kinds of requests, to one of which a goal may be limited. */
+/**
+ * Parses a goal in a design's comment. `requests` are the names of the kinds of requests, to one of which a goal may be
+ * limited.
+ */
 export function parseGoal(written: string, requests: readonly string[]): Goal | undefined {
   const [quoted = '', name] = /["“](.+)["”]/.exec(written) ?? [];
   const request = requests.find((each) => each.toLowerCase() === name?.toLowerCase());

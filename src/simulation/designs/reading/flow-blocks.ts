@@ -20,7 +20,10 @@ export interface FlowBlock {
 const OPENING = /^flow(?![\w-])/i;
 const CLOSING = /^end[ -]?flow$/i;
 
-/** An opening without an end is an ordinary comment, as `%% Flow of an order` is. */
+/**
+ * The blocks of comments that hold a drawing's flows. An opening without an end is an ordinary comment, as `%% Flow of
+ * an order` is.
+ */
 export function flowBlocksIn(text: string): readonly FlowBlock[] {
   const blocks: FlowBlock[] = [];
   let open: (Omit<FlowBlock, 'end'> & { lines: FlowLine[] }) | undefined;

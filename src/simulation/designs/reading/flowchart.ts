@@ -93,7 +93,7 @@ export class FlowchartError extends UserError {
   }
 }
 
-/** The first two are Mermaid's own: it draws nothing larger. */
+/** The limits on a flowchart's size. The first two are Mermaid's own: it draws nothing larger. */
 export const LIMITS = { characters: 50_000, arrows: 500, boxes: 100, line: 1_000 } as const;
 
 /** The subgraphs around a node or a subgraph, the innermost first. */

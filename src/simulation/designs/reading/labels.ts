@@ -54,7 +54,7 @@ export function isOperations({ from, link }: Edge, edges: readonly Edge[]): bool
   return OPERATIONS.test(wordsOf(link.label));
 }
 
-/** "server 1" and "server n" are copies of "server". */
+/** A label without the number of its copy. "server 1" and "server n" are copies of "server". */
 export const withoutNumber = (words: string): string => words.replace(/ \d+\b| [a-z]$/g, '');
 
 /** Words for a call that reports back later. */

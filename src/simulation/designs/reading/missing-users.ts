@@ -26,7 +26,10 @@ export function missingUsers({ chart }: Source, { isDesign, boxes, arrows }: Rea
   return id && entries.length > 0 ? { id, entries: entries.map((entry) => entry.id) } : undefined;
 }
 
-/** Their line isn't in the text, so they point at that of the box that they call. */
+/**
+ * The reading with the added users explained as an assumption. Their line isn't in the text, so they point at that of
+ * the box that they call.
+ */
 export function withUsersAssumed(reading: DesignReading, { id, entries }: AddedUsers): DesignReading {
   const { line, label } = reading.boxes.find((box) => box.id === entries[0])!;
   const why = `The drawing has none, so we send the load to "${label}", where the arrows start.`;

@@ -103,7 +103,10 @@ export function loadIn(label: string, arrows: readonly string[]): readonly Numbe
   return [{ name: 'rate', ...limited(value), isStated: false, source }];
 }
 
-/** `usual` are the numbers that the box or arrow has, and `owner` is how a message names it. */
+/**
+ * The settings that a comment's items state. `usual` are the numbers that the box or arrow has, and `owner` is how a
+ * message names it.
+ */
 export function saidInItems(
   items: readonly Item[],
   subject: Subject,

@@ -9,7 +9,7 @@ import { presetOf, type Exploration } from './exploration.ts';
 import { formatMargin, pointsOf, publishedOf, viewPublished } from './figures.ts';
 import type { Measurement, TrialOf } from './measurement.ts';
 
-/** Once there are more measurements than this, the oldest is dropped. */
+/** The most measurements that are kept. The oldest is dropped first. */
 export const KEPT_MEASUREMENTS = 6;
 
 /** The columns of a measurement. Each one can only be computed if a certain share of the trials has finished. */

@@ -5,7 +5,10 @@
 import type { FlowCall, FlowRecord, IntendedEffect } from '../../../shared/contract/flow.ts';
 import { allows, applied, countOf, INITIAL, MISSING, REQUESTS, withCount, type Request, type Value } from './values.ts';
 
-/** "pending" is a promise to do it later. A client that is "gone" got no answer, and won't ask again. */
+/**
+ * What a client has been told. "pending" is a promise to do it later. A client that is "gone" got no answer, and won't
+ * ask again.
+ */
 export type Answer = 'unsent' | 'waiting' | 'pending' | 'accepted' | 'refused' | 'gone';
 
 /** What one box has of a record, a side effect or an event. */

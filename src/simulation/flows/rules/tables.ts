@@ -42,7 +42,10 @@ export function tablesFor({ records, requests }: IntendedEffect, units = 1): str
   ].join('\n');
 }
 
-/** A total doesn't say whose requests it counts, so there is one reading for each way to share it out. */
+/**
+ * What the tables may hold of each request. A total doesn't say whose requests it counts, so there is one reading for
+ * each way to share it out.
+ */
 export function possibleHoldings(
   assembly: Assembly,
   { records, calls }: IntendedEffect,

@@ -3,7 +3,7 @@ import type { Rule } from '../../../shared/contract/flow.ts';
 
 export type Value = number;
 
-/** Requests are numbered from 0. Under "highest wins", a later number offers more. */
+/** A request's number, from 0. Under "highest wins", a later number offers more. */
 export type Request = number;
 
 export const REQUESTS: readonly Request[] = [0, 1];

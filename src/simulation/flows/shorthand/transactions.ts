@@ -7,7 +7,10 @@ export function openTransaction(steps: readonly Step[]): Step | undefined {
   return last?.action === 'begin' ? last : undefined;
 }
 
-/** An event in an outbox or a change stream names a queue, but is stored with the transaction. */
+/**
+ * Whether a step acts outside the box of its transaction. An event in an outbox or a change stream names a queue, but
+ * is stored with the transaction.
+ */
 export const isOutside = ({ action, box }: Step, begin: Step): boolean =>
   box !== undefined && box !== begin.box && action !== 'outbox' && action !== 'stream changes';
 

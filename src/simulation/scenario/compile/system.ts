@@ -188,7 +188,7 @@ export function amountOf(written: Pick<Written, 'quantity'>, definition: NumberD
   return amount.value;
 }
 
-/** A share may also be written as a number. */
+/** Whether an amount has the wanted unit. A share may also be written as a number. */
 export function isOfUnit({ unit }: Amount, wanted: Unit): boolean {
   return unit === wanted || (wanted === 'probability' && unit === 'number');
 }

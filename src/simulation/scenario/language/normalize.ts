@@ -45,7 +45,10 @@ export interface NormalizedText {
   readonly offsets: readonly number[];
 }
 
-/** @returns undefined if the text can be read as it is */
+/**
+ * Replaces code fences and unusual characters in a scenario, and keeps track of the original offsets.
+ * @returns undefined if the text can be read as it is
+ */
 export function normalized(typed: string): NormalizedText | undefined {
   if (!UNUSUAL.test(typed)) return undefined;
   const source = typed.replace(FENCE, (fence) => ' '.repeat(fence.length));

@@ -81,7 +81,7 @@ function createServices(): LangiumCoreServices {
   return services;
 }
 
-/** Used to read texts, and as the base of editor services. */
+/** The language's core services, which read texts, and on which those for editors are based. */
 export const dsim = createServices();
 
 /**

@@ -10,7 +10,7 @@ const DELAY = 900;
 /** The position of the duration among the arguments. */
 const TIMERS: Readonly<Record<string, number>> = { sleep: 0, setTimer: 0, setTimeout: 1, setInterval: 1 };
 
-/** A timer or a message comes late. That holds a lock for longer, for example. */
+/** A mutation that makes a timer or a message come late. That holds a lock for longer, for example. */
 export const takeLonger: Kind = ({ node, around }, source) => {
   // How long to pause after an error is nearly always up to the learner.
   if (node.type !== 'CallExpression' || around.some(({ type }) => type === 'CatchClause')) return [];

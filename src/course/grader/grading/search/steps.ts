@@ -14,7 +14,7 @@ export function stepsOf(space: Space<string>, codes: readonly number[]): readonl
   return codes.map((code) => stepOf(space, code));
 }
 
-/** @returns the code of the choice that takes this step; undefined if this world doesn't offer it */
+/** The code of the choice that takes this step; undefined if this world doesn't offer it. */
 export function codeOf(space: Space<string>, world: Int32Array, step: Step): number | undefined {
   const open = new IntegerList();
   space.choices(world, open);

@@ -30,7 +30,10 @@ interface Block {
   readonly last: number | undefined;
 }
 
-/** @returns undefined if the verdict depends on which write of a value a read saw */
+/**
+ * Decides the linearizability of appends and reads without a search.
+ * @returns undefined if the verdict depends on which write of a value a read saw
+ */
 export function decideAppends<Input, Output, Value>(
   history: History<Input, Output>,
   object: Appends<Input, Output, Value>,

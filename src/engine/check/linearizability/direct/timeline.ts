@@ -47,7 +47,10 @@ export function contradiction(
   return { kind: 'contradiction', anomaly, culprit, operations: operations.sort((one, other) => one - other) };
 }
 
-/** Times are positions among the events, so no two are equal. */
+/**
+ * When each operation of a history is invoked, takes effect and returns. Times are positions among the events, so no
+ * two are equal.
+ */
 export class Timeline {
   /** From `eventsOf`. */
   readonly events: Int32Array;

@@ -21,7 +21,10 @@ import type { SavedPanel } from './subject.ts';
 /** The shortest time between two updates of a job's progress, because each one sends the whole state. */
 const PROGRESS_INTERVAL_MS = 150;
 
-/** Definitions of simulations are general. The topic adds the name and the guide. */
+/**
+ * The content of a simulation's panel. Definitions of simulations are general, so the topic adds the name and the
+ * guide.
+ */
 export async function simulationContent(
   services: SimulationPanelServices & { readonly inTime: InTime },
   opened: Opened,

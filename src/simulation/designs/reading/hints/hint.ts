@@ -17,7 +17,7 @@ export const HOLDERS: Meanings = [...STORES, 'cache', 'queue', 'log'];
 
 export const isHolder = ({ meaning }: Place): boolean => holdsData(meaning) && meaning !== 'cdn';
 export const isQueue = ({ meaning }: Place): boolean => behaviorOf(meaning) === 'queue';
-/** A "Store" may as well be a shop. */
+/** Whether a box is clearly a database or key-value store. A "Store" may as well be a shop. */
 export const isDatabase = (box: Place): boolean => among(['database', 'key-value-store'])(box) && box.weight > 6;
 export const isOutside = among(['outside-service']);
 export const isWorker = among(['worker']);
