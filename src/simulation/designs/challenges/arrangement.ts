@@ -103,9 +103,7 @@ export class Arrangement {
       return drawnUses(box, callers, this.model);
     });
     // A label may be meant for another problem, so one that doesn't apply needs no note.
-    const fitting = drawn.filter(
-      (use) => this.maxOf(use) > 0 && (use.mechanism !== 'rate-limit' || this.mayWaitAt(use.box)),
-    );
+    const fitting = drawn.filter((use) => this.isMeantForThis(use));
     for (const use of fitting) if (!Number.isNaN(use.value)) this.use(use);
     for (const { mechanism, box: id, value: typed = '' } of mechanisms) {
       const [box, value] = [this.model.components.get(id), parseAmount(mechanism, typed)];
@@ -151,7 +149,11 @@ export class Arrangement {
     }
   }
 
-  private mayWaitAt(box: Component): boolean {
+  private isMeantForThis(drawn: Use): boolean {
+    const { mechanism, box } = drawn;
+    if (this.maxOf(drawn) === 0) return false;
+    if (mechanism === 'timeout') return box === this.struck;
+    if (mechanism !== 'rate-limit') return true;
     return this.routes.some(({ traffic, stops }) => traffic.mayWait && stops.some((stop) => stop.box === box));
   }
 

@@ -72,10 +72,12 @@ export function measure(traffic: Traffic, numbers: Numbers, trial: Trial, span: 
   const users = experienceOf(trial.users(span), kind);
   const succeeded = users.requests * (1 - users.errors);
   const counter = trial.plan.parts.find(({ box }) => box.id === counterId(traffic));
+  // A job's writes count however long they have waited.
+  const answered = counter && traffic.from !== undefined ? Infinity : succeeded / (span[1] - span[0]);
   const values: Record<Level, number> = {
     errors: succeeded > 0 ? users.errors : 1,
     p99: succeeded > 0 ? users.percentile(99) / SECOND : Infinity,
-    rate: Math.min(succeeded / (span[1] - span[0]), counter ? trial.mean(counter, 'arrivals', span) : Infinity),
+    rate: Math.min(answered, counter ? trial.mean(counter, 'arrivals', span) : Infinity),
     done: oldestIn(trial.everywhere([0, trial.now]), kind) / SECOND,
   };
   const levels = levelsOf(traffic, numbers);

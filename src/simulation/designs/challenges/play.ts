@@ -1,5 +1,6 @@
 /** Runs a load or an incident on a candidate's drawing, and says what was measured. */
 import { NO_BOX, SOMETHING_ELSE, type ChallengeResult } from '../../../shared/contract/challenge.ts';
+import { listed } from '../../../shared/util/text.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import { SATURATED, Trial } from '../answers/trial.ts';
 import { about, duration, percent } from '../words.ts';
@@ -51,6 +52,7 @@ function run(arrangement: Arrangement): ChallengeResult {
     ...(held && replication ? ['A standby took over, and we measured from then on.'] : []),
     ...(held ? [] : tellBottleneck(arrangement, rig, trial)),
     ...(held ? measurements : missed).map(({ sentence }) => sentence),
+    ...(held ? [tellBasis(arrangement)] : []),
   ]
     .join(' ')
     .trim();
@@ -67,6 +69,12 @@ function run(arrangement: Arrangement): ChallengeResult {
     costs: [...new Set(uses.map(({ mechanism }) => MECHANISMS[mechanism].cost))],
     playback: playbackOf(arrangement, rig, trial, fact),
   };
+}
+
+/** A run that holds says nothing beyond what it ran. */
+function tellBasis({ stakes }: Arrangement): string {
+  const boxes = listed([...new Set(stakes.values())].map(({ name }) => name));
+  return `We ran only the paths to ${boxes}, with the stated limits.`;
 }
 
 /** Never calling a dependency would contain any failure of it, so a guard has to let a normal day's calls through. */

@@ -8,7 +8,7 @@ import { SETTINGS, type Settings } from '../../../engine/designs/settings.ts';
 import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
 import type { Component } from '../model/model.ts';
 import { drawnConcurrency, mayCopyLocally, type Arrangement } from './arrangement.ts';
-import type { Capacity } from './challenge.ts';
+import type { Traffic } from './challenge.ts';
 import { counterId, patienceOf } from './goals.ts';
 import { roleIn } from './questions.ts';
 import { chainTo, isCacheFor, type Route, type Stop } from './routes.ts';
@@ -18,6 +18,8 @@ const NEVER: Micros = SETTINGS.timeout.most;
 const REDELIVERY: Micros = 5 * SECOND;
 /** Seconds of work that a box with a rate takes in at a time. The rest waits in line, where priority can reorder it. */
 const INTAKE = 0.25;
+/** Each unit of work holds a worker for a millisecond, and workers mustn't become the limit. */
+const MIN_INTAKE = 0.005;
 
 const UNLIMITED: Partial<Settings> = {
   servers: 1,
@@ -110,19 +112,39 @@ export class Rig {
 
   /** All servers of a box share one line, so they run as one large server. */
   private limitsOf(box: Component): Partial<Settings> {
-    const capacity: Capacity<number> = this.arrangement.capacityOf(box);
+    const capacity = this.arrangement.capacityOf(box);
     const { rate, concurrency, seconds, quota } = capacity;
     const servers = capacity.servers ?? this.arrangement.valueOf('servers', box) ?? 1;
+    // A queue's window is for each server, so a consumer keeps its count.
+    const count = this.kindOf(box) === 'service' && rate === undefined ? Math.min(servers, SETTINGS.servers.most) : 1;
     return {
-      ...(rate !== undefined && this.pacedAt(rate * servers)),
-      ...(concurrency !== undefined && { servers: 1, workers: concurrency * servers }),
+      ...(rate !== undefined && this.pacedAt(rate * servers, this.meanWorkAt(box))),
+      ...(concurrency !== undefined && { servers: count, workers: (concurrency * servers) / count }),
       ...(seconds !== undefined && { time: seconds * SECOND, writeTime: seconds * SECOND }),
       ...(quota !== undefined && { rateLimit: quota }),
     };
   }
 
-  private pacedAt(rate: number): Partial<Settings> {
-    const workers = Math.ceil(rate * (INTAKE + this.slowestCall));
+  private meanWorkAt(box: Component): number {
+    const { routes, numbers } = this.arrangement;
+    const passing = routes.filter(({ stops }) => stops.some((stop) => stop.box === box)).map(({ traffic }) => traffic);
+    const requests = passing.reduce((sum, { rate }) => sum + numbers.of(rate), 0);
+    return passing.reduce((sum, traffic) => sum + numbers.of(traffic.rate) * this.workAt(box, traffic), 0) / requests;
+  }
+
+  /** The units of work that one request causes at a box. */
+  private workAt(box: Component, { work = {} }: Traffic): number {
+    const { arrangement } = this;
+    const factors = arrangement.stakesAt(box).map(({ id }) => work[id] ?? 1);
+    return (
+      factors.reduce<number>((product, factor) => product * arrangement.numbers.of(factor), 1) /
+      (arrangement.valueOf('batch', box) ?? 1)
+    );
+  }
+
+  /** @param rate of units of work, of which a request has `work` */
+  private pacedAt(rate: number, work = 1): Partial<Settings> {
+    const workers = Math.ceil(rate * (Math.max(MIN_INTAKE, INTAKE / work) + this.slowestCall));
     return { servers: 1, cores: 1, cpuTime: SECOND / rate, writeCpuTime: SECOND / rate, workers, blocking: false };
   }
 
@@ -165,7 +187,13 @@ export class Rig {
       return ids.slice(1).map((to, place) => {
         const from = ids[place]!;
         const isLast = to === stop.box.id;
-        this.arrows.set(`${from} ${to}`, { from, to, waits: true, settings: {}, ...(isLast && this.callTo(stop)) });
+        this.arrows.set(`${from} ${to}`, {
+          from,
+          to,
+          waits: true,
+          settings: {},
+          ...(isLast && this.callTo(stop, traffic)),
+        });
         return { from, to, ...(place === 0 && { share: this.missRateBefore(stop, route) }) };
       });
     });
@@ -173,11 +201,7 @@ export class Rig {
       const last = stakes.get(traffic.reaches.at(-1)!)!;
       way.push({ from: last.id, to: this.addHidden(counterId(traffic), last, 'service', {}) });
     }
-    const work = new Map(stops.map(({ box }) => [box.id, 1 / (this.arrangement.valueOf('batch', box) ?? 1)]));
-    for (const [stake, amount] of Object.entries(traffic.work ?? {})) {
-      const { id } = stakes.get(stake)!;
-      work.set(id, (work.get(id) ?? 1) * numbers.of(amount));
-    }
+    const work = new Map(stops.map(({ box }) => [box.id, this.workAt(box, traffic)]));
     const writes = traffic.does === 'writes';
     // As a charge, a write is followed all the way to an outside service.
     return { name: traffic.name, share: 1, writes, charges: writes && this.tracksLoss, way, work };
@@ -188,8 +212,7 @@ export class Rig {
     const { box, buffer, caller } = stop;
     const limitOf = (each: Component): number | undefined => this.arrangement.valueOf('rate-limit', each);
     if (!buffer) {
-      const isExempt = !traffic.mayWait && this.arrangement.challenge.traffic.some(({ mayWait }) => mayWait);
-      const rateLimit = isExempt || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
+      const rateLimit = this.isExempt(traffic) || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
       return rateLimit === undefined ? [] : [this.addHidden(`limiter ${box.id}`, box, 'service', { rateLimit })];
     }
     if (buffer !== caller?.box) return [];
@@ -207,7 +230,12 @@ export class Rig {
     ];
   }
 
-  private callTo({ box, caller, buffer }: Stop): Partial<Arrow> {
+  /** Whether limits are meant for another operation. */
+  private isExempt({ mayWait }: Traffic): boolean {
+    return !mayWait && this.arrangement.challenge.traffic.some((other) => other.mayWait);
+  }
+
+  private callTo({ box, caller, buffer }: Stop, traffic: Traffic): Partial<Arrow> {
     const { arrangement } = this;
     if (!caller) return {};
     const isDotted = arrangement.model.connections.some(
@@ -218,7 +246,7 @@ export class Rig {
       waits: !(isDotted && this.tracksLoss),
       settings: { timeout, breaker: arrangement.valueOf('breaker', box) !== undefined },
       containment: {
-        bulkhead: arrangement.valueOf('bulkhead', box) ?? Infinity,
+        bulkhead: this.isExempt(traffic) ? Infinity : (arrangement.valueOf('bulkhead', box) ?? Infinity),
         hasFallback: arrangement.valueOf('fallback', box) !== undefined,
       },
     };
