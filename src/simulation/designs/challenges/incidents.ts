@@ -53,6 +53,7 @@ function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
     id: 'failover',
     title: `${box.name} loses its primary`,
     subject: 'Failover',
+    dive: 'replication',
     situation: `At ${formatNumber(load)} req/s, the primary of your database dies for good. Promoting a standby takes 20 s.`,
     boxes: [stakeFor(box)],
     traffic: writes(load, { errors: 0.01, kept: true }),
@@ -68,6 +69,7 @@ function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
     id: 'slow-dependency',
     title: `${box.name} is slow`,
     subject: 'Slow dependencies',
+    dive: 'side-effects',
     situation: 'Your outside service starts to take 20 s for each call. Your users still need an answer in time.',
     boxes: [
       { ...stakeFor(box), takes: { seconds: Math.min(0.2, Math.max(0.02, p99 / 4)) }, allows: { fallback: true } },
@@ -85,6 +87,7 @@ function outageOf(box: Component, { load }: StatedGoals): RunChallenge {
     id: 'consumer-down',
     title: `${box.name} is down`,
     subject: 'Durable messaging',
+    dive: 'backpressure',
     situation: 'A bad deployment takes your consumer down for 20 s. Whatever you accept meanwhile has to be processed.',
     boxes: [stakeFor(box)],
     traffic: writes(load, { errors: 0.01, kept: true }),
