@@ -31,10 +31,10 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
       </div>
       <div class="home-side">
         <Today {...state} act={act} />
+        <Weakest {...state} act={act} />
         <Solved {...state} act={act} />
         <Targets title="Course targets" targets={state.targets} act={act} />
         <Targets title="Interview readiness" targets={state.readiness} act={act} />
-        <Weakest {...state} act={act} />
         <Interviews {...state} act={act} />
       </div>
     </main>

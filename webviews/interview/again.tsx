@@ -5,7 +5,7 @@ import type { Panel } from '../kit/panel.tsx';
 
 export function Again({ panel }: { readonly panel: Panel<InterviewContract> }) {
   return (
-    <div class="walkthrough-actions">
+    <div class="review-again">
       <Button appearance="secondary" onClick={() => void panel.attempt('again', null)}>
         Try again
       </Button>

@@ -37,12 +37,16 @@ export function Solution({ feedback, rubric, panel, onOpenDesign }: SolutionProp
         <>
           <h3>Your numbers</h3>
           <dl class="mistakes">
-            {estimates.map(({ ask, given, right, because }) => (
+            {estimates.map(({ ask, given, right, isAssumed, because }) => (
               <div key={ask}>
                 <dt>
-                  {right === null ? null : <span aria-hidden="true">{right ? '✓ ' : '✗ '}</span>}
+                  {right === null || (right && isAssumed) ? null : (
+                    <span aria-hidden="true">{right ? '✓ ' : '✗ '}</span>
+                  )}
                   {ask}: {given ?? 'left empty'}
-                  {right === null ? null : <span class="visually-hidden">{right ? ', right' : ', not right'}</span>}
+                  {right && isAssumed
+                    ? ' (your assumption)'
+                    : right !== null && <span class="visually-hidden">{right ? ', right' : ', not right'}</span>}
                 </dt>
                 <dd>{because}</dd>
               </div>

@@ -37,6 +37,7 @@ export function checkEstimates(
       ask,
       given: said === null ? null : inWords({ value: said, unit }),
       right: said === null ? null : said >= expected * below * least && said <= expected * above * most,
+      ...(isChoice && { isAssumed: true }),
       because: [
         isChoice || times.length + over.length === 1 ? `${result}.` : `${way} = ${result}.`,
         ...(below === above ? [] : ['It depends on a number that you left empty, so other results are right, too.']),

@@ -36,6 +36,11 @@ describe('readiness for a design round', () => {
       [mock(1, 'unsolved', { dive: 'hot' }), mock(1, 'held', { dive: 'hot', questionId: 'd1' })],
       0,
     ],
+    [
+      'a deep dive that an own question just had',
+      [mock(1, 'held', { dive: 'hot', own: 'A kiosk' }), mock(1, 'held', { dive: 'hot' })],
+      0,
+    ],
     ["an earlier version's Hire, and a mock right after it", [hired, mock(1, 'held')], 0],
   ] as const)
     it(`is ${done} after ${name}`, () => assert.deepEqual(designReadiness(past, topics), { done, of: 24 }));

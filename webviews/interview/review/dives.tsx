@@ -15,7 +15,7 @@ export function DiveReview({ panel, dive }: PanelProps & { readonly dive: DiveOu
           <strong>{question}</strong>
           <Evidence
             outcome={OUTCOMES[result]}
-            text={`${quote ? `You said “${quote}”` : 'You passed'}${result === 'hinted' ? ' (solved with help)' : ''}`}
+            text={`${quote ? `You said “${quote}”` : 'You gave no answer'}${result === 'hinted' ? ' (solved with help)' : ''}`}
           />
           <p class="muted">{explanation}</p>
         </div>

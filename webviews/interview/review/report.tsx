@@ -44,7 +44,7 @@ function Comparison({ panel, report }: ReportProps) {
               <p class="stage-note">{own || '(nothing)'}</p>
             </div>
             {model !== '' && (
-              <div>
+              <div class="review-wide">
                 <p class="muted">A model answer</p>
                 <Illustrated panel={answeringPart(panel)} html={model} />
               </div>

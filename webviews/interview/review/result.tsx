@@ -32,7 +32,7 @@ export function Result({ panel, report }: PanelProps & { readonly report: Report
       </p>
       <div class="review-columns">
         {estimates.length + miscalculations.length > 0 && (
-          <div>
+          <div class="review-wide">
             <h3>Estimates</h3>
             {estimates.map((estimate, place) => (
               <Evidence key={place} {...observationOn(estimate)} />
@@ -66,8 +66,9 @@ export function Result({ panel, report }: PanelProps & { readonly report: Report
   );
 }
 
-function observationOn({ ask, given, right }: CheckedEstimate): Observation {
+function observationOn({ ask, given, right, isAssumed }: CheckedEstimate): Observation {
   if (right === null) return { text: `${ask}: no number to check`, outcome: 'unchecked' };
+  if (right && isAssumed) return { text: `${ask}: you assumed ${given}`, outcome: 'unchecked' };
   return right
     ? { text: `${ask}: ${given}`, outcome: 'met' }
     : { text: `${ask}: you said ${given}`, outcome: 'missed' };

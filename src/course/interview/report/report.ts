@@ -45,7 +45,9 @@ function caveatOn({ set, state, isGuided }: Interview): string {
 }
 
 function viewOfChallenge(record: ChallengeRecord): ReportedChallenge {
-  const { id, title, defining, standing, fact, mistake, run, flow, dive } = record;
+  const { id, title, defining, standing, mistake, run, flow, dive } = record;
+  // An approach that we can't run doesn't undo what an earlier run has shown.
+  const fact = standing === 'not checked' && mistake ? `${record.fact} Before that: ${mistake}` : record.fact;
   const isNews = mistake !== undefined && !fact.includes(mistake);
   return {
     id,

@@ -1,4 +1,5 @@
 /** What we can say about a stage in a guided round or a drill. Only what was checked gets a tick. */
+import type { CheckedEstimate } from '../../../shared/contract/questions.ts';
 import type { Observation, ReviewArea } from '../../../shared/contract/scorecard.ts';
 import type { Stage, StageFeedback } from '../../../shared/contract/stages.ts';
 import { counts } from '../../../shared/contract/judgment.ts';
@@ -72,14 +73,16 @@ function ofQuestions({ question, unasked }: Stages): Observation[] {
 function ofEstimates(stages: Stages): Observation[] {
   const { text = '', numbers = [] } = stages.workOf('estimates') ?? {};
   return [
-    ...checkEstimates(stages.question.estimates, numbers, new Map()).map(
-      ({ ask, given, right, because }): Observation => ({
-        text: right ? `${ask}: ${given}` : `${ask}: you ${given ? `said ${given}` : 'left it empty'}. ${because}`,
-        outcome: right ? 'met' : 'missed',
-      }),
-    ),
+    ...checkEstimates(stages.question.estimates, numbers, new Map()).map(ofEstimate),
     ...wrongNumbers(text).map((wrong): Observation => ({ text: wrong, outcome: 'missed' })),
   ];
+}
+
+function ofEstimate({ ask, given, right, isAssumed, because }: CheckedEstimate): Observation {
+  if (!right)
+    return { text: `${ask}: you ${given ? `said ${given}` : 'left it empty'}. ${because}`, outcome: 'missed' };
+  if (isAssumed) return { text: `${ask}: you assumed ${given}`, outcome: 'unchecked' };
+  return { text: `${ask}: ${given}`, outcome: 'met' };
 }
 
 function ofText(text: string | undefined, name: string): Observation[] {

@@ -54,6 +54,12 @@ describe('the review of a design interview', () => {
     assert.doesNotMatch(JSON.stringify([view(), summaryOf(interview()), interview().saved]), /hire/i);
   });
 
+  it('keeps a failed run in sight when the fix is unchecked', () => {
+    const challenges = [{ ...records('not checked')[0], mistake: 'All failed.' }];
+    const { report } = open(context, { ...finished([]).interview().state, challenges }).view();
+    assert.equal(report.challenges[0].fact, 'Seen. Before that: All failed.');
+  });
+
   it('shows unread text for comparison', () =>
     assert.deepEqual(finished([]).view().report.comparisons[0], { title: 'API', own: 'GET /stuff', model: '' }));
 

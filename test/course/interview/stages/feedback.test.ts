@@ -59,6 +59,11 @@ describe('the feedback on a stage', () => {
   ])
     it(title, () => assert.match(feedbackOn(stage, work), expected));
 
+  it('gives a plausible assumption no tick', () => {
+    const question = { ...QUESTION, estimates: [{ ...QUESTION.estimates[0], times: [100], within: [0.1, 10] }] };
+    assert.equal(feedbackOn('estimates', { numbers: ['500'] }, { question }), 'unchecked: Peak: you assumed 500');
+  });
+
   it('leaves the drawing of a whole round to the challenges', () => {
     assert.equal(feedbackOn('design', drawn(PLAIN), { format: { mode: 'guided' } }), '');
   });
