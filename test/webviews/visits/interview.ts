@@ -1,4 +1,5 @@
 /** The interview panel: questions without stages, a challenge, the review and a conversation. */
+import { BLANK_QUESTION } from '../../../src/shared/contract/any-question.ts';
 import { interviewContract } from '../../../src/shared/contract/interview.ts';
 import type { Decision } from '../../../src/shared/contract/questions.ts';
 import { feedback, question, results } from './questions.ts';
@@ -85,6 +86,7 @@ const scorecard = {
   remarks: ['It is slow.'],
 };
 
+const posing = { ...BLANK_QUESTION, prompt: 'A kiosk', subjects: [{ id: 'hot', title: 'Hot keys' }] };
 const report = {
   headline: '2 challenges: 1 held and 1 unsolved.',
   caveat: 'The rest is unread.',
@@ -179,7 +181,9 @@ export const interview = script(
     ['then it had no design', { interview: { ...going, isOver: true }, runs: undefined }],
     ['then it had challenges', { report }],
     'audit; click Open the lesson; click Compare answers; audit',
-    ['then a model can talk', { report: undefined, interview: going, ...to(0), ...talk({ said: [] }) }],
+    ['then a question is posed', { report: undefined, interview: going, posing }],
+    'fill Peak load = 5k; click Hot keys; audit; click Start',
+    ['then a model can talk', { posing: undefined, interview: going, ...to(0), ...talk({ said: [] }) }],
     ['click Talk with Ada', talk({ isAnswering: true })],
     ['click Stop', talk({ problem: 'No quota.' })],
     'click Try again',
