@@ -10,5 +10,6 @@ export function describeOmissions(rights: readonly boolean[], chosen: readonly n
   const wrong = chosen.length - found;
   if (found === 0 || found === all) return undefined;
   const missed = `you missed ${all - found} of the ${all} right answers`;
-  return wrong === 0 ? missed : `${missed}, and chose ${wrong === 1 ? 'a wrong one' : `${wrong} wrong ones`}`;
+  const wrongOnes = wrong === 1 ? 'a wrong one' : `${wrong} wrong ones`;
+  return wrong === 0 ? missed : `${missed}, and chose ${wrongOnes}`;
 }

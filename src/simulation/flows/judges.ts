@@ -159,10 +159,10 @@ function eventsIn({ program: { queues, operations }, world: { log } }: Scene): r
   const outgoing = all.filter(
     (queue) => !operations.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue),
   );
-  return (outgoing.length > 0 ? outgoing : [all.at(-1) ?? '']).map((queue) => ({
-    box: queues.get(queue),
-    value: log
-      .filter((each) => each.queue === queue)
-      .reduce((value, { request }) => withCount(value, request, 1), INITIAL),
-  }));
+  const judged = outgoing.length > 0 ? outgoing : [all.at(-1) ?? ''];
+  return judged.map((queue) => {
+    const messages = log.filter((each) => each.queue === queue);
+    const value = messages.reduce((counts, { request }) => withCount(counts, request, 1), INITIAL);
+    return { box: queues.get(queue), value };
+  });
 }

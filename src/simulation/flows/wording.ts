@@ -17,7 +17,8 @@ export const amountOf = (request: Request): number => 10 * (request + 1);
 const nounOf = ({ name, example }: FlowRecord): string => example ?? `the ${name}`;
 
 const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
-const timesOf = (count: number): string => (count === 2 ? 'twice' : `${count === 3 ? 'three' : count} times`);
+const TIMES: Readonly<Record<number, string>> = { 2: 'twice', 3: 'three times' };
+const timesOf = (count: number): string => TIMES[count] ?? `${count} times`;
 
 export function tellValue(rule: Rule, value: Value, units = 1): string {
   if (value === MISSING) return 'nothing';
@@ -35,7 +36,8 @@ export function tellValue(rule: Rule, value: Value, units = 1): string {
     case 'last write wins':
       return last === undefined ? 'the old value' : `${clientOf(last)}'s value`;
     case 'one per request':
-      return total === 0 ? 'none' : total === 1 ? 'stored' : `stored ${timesOf(total)}`;
+      if (total === 0) return 'none';
+      return total === 1 ? 'stored' : `stored ${timesOf(total)}`;
   }
 }
 
@@ -85,8 +87,10 @@ const STUCK = {
   'needless refusal': "'s request is refused although nothing stands in its way.",
 } as const;
 
-const nameOf = (part: Part): string =>
-  'record' in part ? part.record.name : part.kind === 'call' ? part.call.name : `"${part.name}" event`;
+function nameOf(part: Part): string {
+  if ('record' in part) return part.record.name;
+  return part.kind === 'call' ? part.call.name : `"${part.name}" event`;
+}
 
 function presence(part: Part, request: Request, boxes: Boxes): string {
   const [client, box] = [clientOf(request), boxes.label(part.box)];

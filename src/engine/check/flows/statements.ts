@@ -228,11 +228,11 @@ export class Execution extends Evaluator {
   }
 
   private sharesUniqueValue({ uniques }: Table, row: Row, other: Row): boolean {
-    return uniques.some(
-      ({ columns, where }) =>
-        columns.every((column) => row[column] !== null && compare(row[column]!, other[column]!) === 0) &&
-        (!where || (this.valueAt(row, 0, where) && this.valueAt(other, 0, where))),
-    );
+    const isShared = (column: number): boolean => row[column] !== null && compare(row[column]!, other[column]!) === 0;
+    return uniques.some(({ columns, where }) => {
+      const isIndexed = (each: Row): boolean => !where || Boolean(this.valueAt(each, 0, where));
+      return columns.every(isShared) && isIndexed(row) && isIndexed(other);
+    });
   }
 
   /** Without a primary key, a row takes its request's first free slot. */

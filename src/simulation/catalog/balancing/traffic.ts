@@ -92,11 +92,9 @@ function serverOf({ nameOf }: Moment, { id, life }: Node<BalancingMessage>, bala
   if (requests === 0 && balancers.some(({ health }) => health.troubleOf(id)))
     return { ...server, load, status: status('warning', 'out of rotation') };
   const isFailing = 2 * errors > requests;
-  const words = [
-    gets,
-    ...(waiting.length > 0 ? [`${whole(waiting.length)} queued`] : []),
-    ...(errors > 0 ? [errors >= requests ? 'all fail' : `${whole(errors)} fail`] : []),
-  ];
+  const words = [gets];
+  if (waiting.length > 0) words.push(`${whole(waiting.length)} queued`);
+  if (errors > 0) words.push(errors >= requests ? 'all fail' : `${whole(errors)} fail`);
   return { ...server, load, isFailing, status: status(errors > 0 ? 'bad' : 'plain', words.join(', ')) };
 }
 

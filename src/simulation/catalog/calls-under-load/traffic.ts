@@ -109,13 +109,12 @@ function dependencyOf(moment: Moment, { lookups, results, answered, paid }: Rate
   const breaker = breakerAt(moment, SERVICE);
   const pages = answered - paid;
   const isInTime = latency !== undefined && latency < moment.values['timeout']!;
-  const traffic =
-    breaker?.state === 'open'
-      ? wire(['active', pages, 'calls'], ['rejected', pages, 'skipped'])
-      : wire(
-          ['active', lookups, 'calls'],
-          isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'timed out'],
-        );
+  const skipped = wire(['active', pages, 'calls'], ['rejected', pages, 'skipped']);
+  const attempted = wire(
+    ['active', lookups, 'calls'],
+    isInTime ? ['success', results, 'answered'] : ['failure', lookups, 'timed out'],
+  );
+  const traffic = breaker?.state === 'open' ? skipped : attempted;
   return stationOf(moment, DEPENDENCY, {
     icon: 'service',
     ...(latency !== undefined && {

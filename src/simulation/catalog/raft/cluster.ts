@@ -53,9 +53,10 @@ function describeServer(node: Node<RaftMessage>, { logOf, nameOf }: Moment): Ser
     return { role: 'follower', isLeader: false, holds, remarks: [], countdown: null };
   const { role, votedFor } = node.life.state;
   const last = logOf(node.id).at(-1);
-  const remark: Remark = last
-    ? { text: `${last.settled ? 'committed' : 'uncommitted'}: ${last.label}`, tone: last.settled ? 'good' : 'warning' }
-    : { text: votedFor === null ? 'hasn’t voted' : `voted for ${nameOf(votedFor)}`, tone: 'plain' };
+  const vote = votedFor === null ? 'hasn’t voted' : `voted for ${nameOf(votedFor)}`;
+  let remark: Remark = { text: vote, tone: 'plain' };
+  if (last?.settled) remark = { text: `committed: ${last.label}`, tone: 'good' };
+  else if (last) remark = { text: `uncommitted: ${last.label}`, tone: 'warning' };
   const timer = node.timerNamed('election');
   // All bars have the same scale, so that the shortest one runs out first.
   const longest = node.life.options.electionTimeoutMax;

@@ -19,6 +19,8 @@ const MAX_LEASE_SECONDS = 3_599;
 const TTL = /,? (?:with )?(ex|px|ttl)(?:[ =]+(\d+) ?(ms|s|m|h|d)?(?:ec|in|our|ay)?\w*?)?(?=,| |$)/i;
 const SECONDS: Readonly<Record<string, number>> = { px: 0.001, ms: 0.001, m: 60, h: 3_600, d: 86_400 };
 
+const secondsOf = (amount: string, unit: string): number => Number(amount) * (SECONDS[unit.toLowerCase()] ?? 1);
+
 /**
  * The table that holds the keys of the Redis box that a command goes to.
  * @param name the word before the command, which may name its box
@@ -40,7 +42,10 @@ export function keyOf(written: string, isKnown: (name: string) => boolean): stri
     .split(/(\$?\{:?[\w.]+\}|<[\w.]+>|(?:\$|(?<!\w|\}):)[a-z_][\w.]*|\b\w+[._](?:id|key)\b)/i);
   const values = parts.map((part, position) => {
     const name = part.replace(/[^\w.]/g, '');
-    return position % 2 === 1 && (name !== part || isKnown(name.toLowerCase())) ? `:${name}` : `'${part}'`;
+    const isCaptured = position % 2 === 1;
+    const isMarked = name !== part;
+    const isVariable = isCaptured && (isMarked || isKnown(name.toLowerCase()));
+    return isVariable ? `:${name}` : `'${part}'`;
   });
   return `concat('', ${values.join(', ')})`;
 }
@@ -62,8 +67,9 @@ export function readRedisCommand(out: Emitter, text: string): RedisCommand {
   const [operands, box] = splitAt(spaced ?? enclosed!, / (?:in|from|on) (?=\w+$)/i);
   const table = keysOf(out, box ?? place);
   const [written, after = ''] = splitAt(operands, /, ?| = |(?<![+|]) (?![+|])/);
-  const rest =
-    name === 'setex' || name.endsWith('expire') ? ` ${name === 'pexpire' ? 'px' : 'ex'} ${after}` : ` ${after}`;
+  const beginsWithTtl = name === 'setex' || name.endsWith('expire');
+  const impliedUnit = name === 'pexpire' ? 'px' : 'ex';
+  const rest = beginsWithTtl ? ` ${impliedUnit} ${after}` : ` ${after}`;
   const [, unit, amount = '1', suffix] = TTL.exec(rest) ?? [];
   const CONDITION = /,? (nx|xx|if not exists)(?:=true)?\b/i;
   const condition = name === 'setnx' ? 'nx' : CONDITION.exec(rest)?.[1]?.toLowerCase();
@@ -73,8 +79,7 @@ export function readRedisCommand(out: Emitter, text: string): RedisCommand {
     .replace(/^[ ,]+/, '');
   const key = keyOf(written, (each) => out.lookUp(each) !== undefined);
 
-  const isLease =
-    unit !== undefined && Number(amount) * (SECONDS[(suffix ?? unit).toLowerCase()] ?? 1) <= MAX_LEASE_SECONDS;
+  const isLease = unit !== undefined && secondsOf(amount, suffix ?? unit) <= MAX_LEASE_SECONDS;
   const lease = isLease ? out.assembly.leases.push({ table: table.name, key: written }) : 0;
   const ttl = unit ? `concat('${lease} ', :_request)` : 'null';
   const statements = statementsFor({ name, table: table.name, key, value, ttl, condition, written });

@@ -86,7 +86,8 @@ export function queueOf({ boxes, queues }: Assembly, text: string, service?: str
   if (!box) throw new UserError('The drawing has no queue.', 'Draw one, such as Kafka or SQS, with its arrows.');
   const topic = words.find((word) => !isCalled(box, word));
   const others = [...queues.keys()].filter((each) => queues.get(each) === box.id);
-  const implied = queues.has(box.id) ? box.id : (topic ?? (others.length === 1 ? others[0]! : box.id));
+  const soleQueue = others.length === 1 ? others[0] : undefined;
+  const implied = queues.has(box.id) ? box.id : (topic ?? soleQueue ?? box.id);
   const queue = words.find((word) => queues.has(word)) ?? implied;
   if (!queues.has(queue)) queues.set(queue, box.id);
   return queue;

@@ -30,8 +30,7 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
   const kind = parser.tokens.expect('select', 'insert', 'update', 'delete');
   parser.tokens.form = FORMS[kind];
   parser.isSql = true;
-  const statements =
-    kind === 'insert' ? parseInsert(parser, out) : kind === 'select' ? [] : [parseChange(parser, kind)];
+  const statements = kind === 'select' ? [] : parseWrites(parser, out, kind);
   const selection = statements[0] ? parseReturning(parser, statements[0].query) : parser.select();
   const { table } = selection.query;
   const place = parser.tokens.take('in', 'on', 'via') && out.assembly.boxes.named(parser.tokens.name());
@@ -56,7 +55,12 @@ export function compileSql(out: Emitter, written: string, targets: readonly stri
   out.emit(statement);
   if (selection.names.length === 0) out.assign(targets[0], ROW_COUNT);
   noteResult(out, statement, selection.names);
-  allowMishaps(out, statement, isOnReplica ? 'replica' : CONSISTENT.test(written) ? 'consistent' : 'default');
+  const onPrimary = CONSISTENT.test(written) ? 'consistent' : 'default';
+  allowMishaps(out, statement, isOnReplica ? 'replica' : onPrimary);
+}
+
+function parseWrites(parser: Parser, out: Emitter, kind: 'insert' | 'update' | 'delete'): readonly Statement[] {
+  return kind === 'insert' ? parseInsert(parser, out) : [parseChange(parser, kind)];
 }
 
 function parseChange(parser: Parser, kind: 'update' | 'delete'): Statement {
@@ -72,18 +76,15 @@ function parseAssignments(parser: Parser, table: Table): readonly Assignment[] {
     const index = columnOf(table, parser.tokens.name());
     const sign = parser.tokens.expect('=', '+=', '-=');
     const value = parser.expression();
-    if (
-      value.kind === 'column' &&
-      value.scope === 0 &&
-      value.index === index &&
-      sign === '=' &&
-      parser.scopes.length === 1
-    )
+    const isSameColumn = value.kind === 'column' && value.scope === 0 && value.index === index;
+    if (isSameColumn && sign === '=' && parser.scopes.length === 1)
       throw new UserError(
         `This sets the column ${table.columns[index]} to itself.`,
         `Write :${table.columns[index]} for the value that the operation has.`,
       );
-    return [index, sign === '=' ? value : apply(sign === '+=' ? '+' : '-', { kind: 'column', scope: 0, index }, value)];
+    if (sign === '=') return [index, value];
+    const operator = sign === '+=' ? '+' : '-';
+    return [index, apply(operator, { kind: 'column', scope: 0, index }, value)];
   });
 }
 
@@ -232,12 +233,9 @@ function allowMishaps(out: Emitter, statement: Statement, consistency: 'default'
       'Select it first, and update it "where version = :version".',
     );
   if (box.kind !== 'database') {
-    if (
-      subqueries.length > 0 ||
-      (lock && statement.kind === 'select') ||
-      table.uniques.length > 0 ||
-      (lock && !key && table.rows.length > 1)
-    )
+    const locksRows = lock && statement.kind === 'select';
+    const mayChangeSeveralRows = lock && !key && table.rows.length > 1;
+    if (locksRows || subqueries.length > 0 || table.uniques.length > 0 || mayChangeSeveralRows)
       notModeled.add(
         `the flow uses row locks, subqueries, unique columns or changes of several rows in ${boxes.label(box.id)}`,
       );

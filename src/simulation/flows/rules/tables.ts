@@ -19,6 +19,12 @@ const COLUMNS: Readonly<Record<Rule, string>> = {
   'one per request': 'request_id',
 };
 
+/** What a record's `COLUMNS` hold at first, in SQL. */
+function initialValues(rule: Rule, units: number): string {
+  if (rule === 'one holder') return 'null';
+  return rule === 'limited stock' ? `0, ${units}` : '0';
+}
+
 const identifierOf = (name: string): string => name.toLowerCase().replace(/\W+/g, '_');
 
 /** Whether only shorthand steps can meet a rule of the effect. */
@@ -31,7 +37,7 @@ export const needsShorthand = ({ records }: IntendedEffect): boolean =>
  */
 export function tablesFor({ records, requests }: IntendedEffect, units = 1): string {
   const lines = records.flatMap(({ name, rule }) => {
-    const first = rule === 'one holder' ? 'null' : rule === 'limited stock' ? `0, ${units}` : '0';
+    const first = initialValues(rule, units);
     const table = `table ${identifierOf(name)} (id primary key, ${COLUMNS[rule]})`;
     return rule === 'one per request' ? table : [table, `insert into ${identifierOf(name)} values (1, ${first})`];
   });

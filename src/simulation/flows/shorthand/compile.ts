@@ -227,12 +227,15 @@ class HandlerCompiler {
     const begin = this.beginOf(position);
     const store = layout.assembly.boxes.get(this.steps[begin]?.box);
     out.atomicIn = store && !hasInteractiveTransactions(store.kind) ? store.id : undefined;
+    const actsOnTransaction = action === 'commit' || action === 'outbox';
+    const target = actsOnTransaction ? store?.id : step.box;
+    const canBeInterleaved = !IMMEDIATE.has(action) && out.atomicIn === undefined;
     const marker: Marker = {
       kind: 'step',
       text: action.startsWith('reply') ? '' : formatStep({ ...step, box: undefined }),
       line: step.line,
-      box: action === 'ack' ? handler.source : action === 'commit' || action === 'outbox' ? store?.id : step.box,
-      pauses: position === 0 || (!IMMEDIATE.has(action) && out.atomicIn === undefined),
+      box: action === 'ack' ? handler.source : target,
+      pauses: position === 0 || canBeInterleaved,
       leads: action === 'begin',
       mishaps: [],
       isCompound: true,

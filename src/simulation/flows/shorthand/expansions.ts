@@ -35,15 +35,14 @@ const seen = ({ layout, step }: Context, field = 'requests'): string => layout.m
 
 const keyOf = (context: Context): string => (recordOf(context).rule === 'one per request' ? ':user' : '1');
 
+function consistencyClause(context: Context): string {
+  if (has(context, 'via replica')) return ' on replica';
+  return has(context, 'consistently') ? ' consistent' : '';
+}
+
 function load(context: Context, locks: boolean): Lines {
   const { layout, step } = context;
-  const suffix = locks
-    ? ' for update'
-    : has(context, 'via replica')
-      ? ' on replica'
-      : has(context, 'consistently')
-        ? ' consistent'
-        : '';
+  const suffix = locks ? ' for update' : consistencyClause(context);
   const from = (box: string | undefined): string =>
     `requests, held, closed, version, fence = select requests, held, closed, version, fence from ${layout.rowsOf({ ...step, box })} where id = ${keyOf(context)}`;
   const isOverRows = has(context, 'over rows');

@@ -38,7 +38,8 @@ export const NODES = 0;
 export function looseness(set: NodeSet): number {
   switch (set.kind) {
     case 'union':
-      return set.of.length > 1 ? UNION : set.of.length === 1 ? looseness(set.of[0]!) : NODES;
+      if (set.of.length === 0) return NODES;
+      return set.of.length === 1 ? looseness(set.of[0]!) : UNION;
     case 'pick':
       return PICK;
     case 'where':

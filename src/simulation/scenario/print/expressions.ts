@@ -54,13 +54,13 @@ function writeBare(set: NodeSet, setting: Setting): string {
       return `${write(set.of, EXCEPT, setting)} except ${writeExcluded(set.without, setting)}`;
     case 'union': {
       const last = set.of.length - 1;
-      return last < 0
-        ? 'nobody'
-        : set.of
-            .map((part, position) =>
-              write(part, last === 0 ? UNION : position < last && endsInExcept(part) ? NODES : PICK, setting),
-            )
-            .join(', ');
+      if (last < 0) return 'nobody';
+      if (last === 0) return write(set.of[0]!, UNION, setting);
+      const parts = set.of.map((part, position) => {
+        const wouldExcludeNext = position < last && endsInExcept(part);
+        return write(part, wouldExcludeNext ? NODES : PICK, setting);
+      });
+      return parts.join(', ');
     }
   }
 }
@@ -93,12 +93,9 @@ export function writeQuantified(set: NodeSet, count: number, setting: Setting): 
     case 'role': {
       const plural = pluralOf(set.role);
       const role = writeRole(set.role);
-      return role === set.role &&
-        count !== 1 &&
-        findRole(plural, setting.vocabulary) === role &&
-        writeRole(plural) === plural
-        ? plural
-        : role;
+      if (count === 1 || role !== set.role) return role;
+      const pluralReadsBack = findRole(plural, setting.vocabulary) === role && writeRole(plural) === plural;
+      return pluralReadsBack ? plural : role;
     }
     case 'except':
       return `${set.of.kind === 'where' ? write(set.of, EXCEPT, setting) : writeQuantified(set.of, count, setting)} except ${writeExcluded(set.without, setting)}`;

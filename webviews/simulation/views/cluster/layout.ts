@@ -1,12 +1,18 @@
 /** The geometry of the cluster view: the way of a message, and which rows of the history fit. */
 import type { HistoryRow, Hop, Wire } from '../../../../src/shared/contract/views/cluster.ts';
 
+/** The places in a column at which a message can end, as shares of its width. */
+const IN_COLUMN = { left: 0.2, center: 0.5, right: 0.8 };
+
 /** Where a message ends, in column widths from the left. A lost one stops at the partition, or short of its receiver. */
 export function endOf({ sender, receiver, fate }: Hop, dividers: readonly number[]): number {
-  if (fate !== 'lost') return receiver + 0.5;
-  return sender < receiver
-    ? (dividers.find((divider) => divider > sender && divider <= receiver) ?? receiver + 0.2)
-    : (dividers.findLast((divider) => divider <= sender && divider > receiver) ?? receiver + 0.8);
+  if (fate !== 'lost') return receiver + IN_COLUMN.center;
+  if (sender < receiver) {
+    const partition = dividers.find((divider) => divider > sender && divider <= receiver);
+    return partition ?? receiver + IN_COLUMN.left;
+  }
+  const partition = dividers.findLast((divider) => divider <= sender && divider > receiver);
+  return partition ?? receiver + IN_COLUMN.right;
 }
 
 /** The side of its hub on which a wire has room for its label: -1 for left, 1 for right, and 0 for neither. */

@@ -115,10 +115,15 @@ function placeLabel(label: Phrase, arrows: readonly Arrow[], marks: readonly Box
   const preferred = Math.max(sheet.width / sheet.lanes / 2, box.width / 2 + CLEARANCE);
   const reach = Math.max(...arrows.map((arrow) => Math.abs(laneX(arrow.to, sheet) - laneX(arrow.from, sheet))));
   const best = moved(box, start + direction * Math.min(preferred, reach / 2), sheet);
-  const besideMarks = marks
-    .flatMap(({ x, width }) => [-1, 1].map((side) => x + side * ((width + box.width) / 2 + CLEARANCE)))
-    .filter((x) => (x - start) * direction >= CLEARANCE && (x - start) * direction <= reach - CLEARANCE)
-    .map((x) => moved(box, x, sheet));
+  const isAlongArrow = (x: number): boolean => {
+    const distance = (x - start) * direction;
+    return distance >= CLEARANCE && distance <= reach - CLEARANCE;
+  };
+  const centersBesideMarks = marks.flatMap(({ x, width }) => {
+    const offset = (width + box.width) / 2 + CLEARANCE;
+    return [x - offset, x + offset];
+  });
+  const besideMarks = centersBesideMarks.filter(isAlongArrow).map((x) => moved(box, x, sheet));
   const free = [best, ...besideMarks].find((place) => marks.every((mark) => areApart(place, mark)));
   const lift = free ? 1 : Math.max(...marks.map(({ height }) => height / 2)) + 1;
   return { ...(free ?? best), y: -lift - box.height / 2 };

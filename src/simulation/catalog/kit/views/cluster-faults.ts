@@ -61,8 +61,10 @@ export function faultsUntil({ trace, step, nameOf }: TracedMoment<unknown>, serv
     if (ofNode) add(event, row.node, ofNode);
     else if (row.code === EVENT_CODES.clock) {
       const { offset, drift } = row.detail as ClockSetting;
-      const text = drift === 0 ? sayOffset(offset) : `clock runs ${drift > 0 ? 'fast' : 'slow'}`;
-      add(event, row.node, { text, tone: offset === 0 && drift === 0 ? 'plain' : 'warning' });
+      const pace = drift > 0 ? 'fast' : 'slow';
+      const text = drift === 0 ? sayOffset(offset) : `clock runs ${pace}`;
+      const isAccurate = offset === 0 && drift === 0;
+      add(event, row.node, { text, tone: isAccurate ? 'plain' : 'warning' });
     } else if (row.code === EVENT_CODES.partition) {
       blocked.clear();
       for (const from of servers) {
