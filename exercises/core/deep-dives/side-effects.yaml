@@ -63,8 +63,8 @@ probes:
     wrong:
       - text: A fresh UUID that it saves before its own call.
         note: To the other side, a new key is a new request.
-      - text: The record's ID plus the attempt number, for a full audit trail.
-        note: The attempt number has changed, so the key has too.
+      - text: The record's ID plus the retry counter, for a full audit trail.
+        note: The retry counter has changed, so the key has too.
       - text: A hash of the request body and the current timestamp.
         note: The second worker has a different timestamp.
     hint: The other side has to see the two calls as the same one.
