@@ -69,7 +69,7 @@ async function* round(editor: Editor, format, changes = {}, moveAt = expertMove)
   for (let { stages } = await state(); stages.stage; { stages } = await state()) {
     const { stage, feedback, opening } = stages;
     if ((await state()).challenge) {
-      yield* challenges(editor, { inDive: (step) => moveAt(step, dives) });
+      yield* challenges(editor, { says: { links: 'db' }, inDive: (step) => moveAt(step, dives) });
     } else if (feedback) {
       yield* feedback.observations.map(({ outcome, text }) => `  ${outcome}: ${text}`);
       yield `  model answer: ${plain(feedback.model).slice(0, 90)}…`;
