@@ -19,7 +19,7 @@ approaches:
   - id: by-document
     name: By document
     says: I hash the posts over shards that each have their own inverted index. A search asks all of them, and merges their best results.
-    when: Right for even load and simple routing. Every search pays for every shard, so it takes many replicas and hedging.
+    when: Right for even load and simple routing, but only with a far larger budget. Every search pays for every shard, so it takes many replicas and hedging.
     probes: [fan-out, stragglers, likes, postings, intersect]
 
   - id: by-term

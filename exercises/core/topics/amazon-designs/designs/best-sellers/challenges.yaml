@@ -5,7 +5,7 @@ challenges:
     title: Every category page shows a list
     subject: Derived data
     dive: top-k
-    situation: Shoppers view {views} lists a second, across 20,000 categories. In the last 24 hours, an average category had {sales} sales of 1,000 products, and a product sold in 20 different minutes. Lists have to be fresh, so a cache of responses can answer only 90% of the views.
+    situation: Shoppers view {views} lists a second, across 20,000 categories. In the last 24 hours, an average category had {sales} sales across 1,000 products, and each product's sales fell into 20 different minutes. Lists have to be fresh, so a cache of responses can answer only 90% of the views.
     numbers: { views: [30000, 25000, 35000], sales: [40000, 30000, 50000] }
     seconds: 20
     boxes:
@@ -65,7 +65,7 @@ challenges:
     title: The deal of the day
     subject: Hot keys
     dive: hot-writes
-    situation: For several hours, one product has {sales} sales a second. The lists may only be a minute old, so the counting has to keep up.
+    situation: For several hours, one product has {sales} sales a second. The lists may be at most a minute old, so the counting has to keep up.
     numbers: { sales: [2000, 3000, 4000] }
     seconds: 40
     boxes:
@@ -81,7 +81,7 @@ challenges:
         ask: How does a sale get into that box?
         options:
           - id: increment
-            label: As an atomic increment of the product's total, sharded by product
+            label: As an atomic increment of the product's total or score
             numbers: { skew: 1, writes: 1 }
             means: Each sale is one update of the product's total.
           - id: minute
@@ -89,12 +89,12 @@ challenges:
             numbers: { skew: 1, writes: 1 }
             means: All of the product's current sales go to the same bucket.
           - id: sums
-            label: As part of a sum or a list that workers write every few seconds
+            label: As part of a running result that workers write every few seconds
             words: [pre aggregat*]
             numbers: { skew: 1, writes: { times: [20], over: [sales] } }
             means: Even 100 workers that each write every 5 s make only 20 updates a second for the product.
           - id: rows
-            label: As a row under its own ID, which a job or the store sums later
+            label: As a row under its own ID, so that the sales can be added up later
             numbers: { skew: 0, writes: 1 }
             means: No two sales share a key. This run doesn't check what the sums cost.
     traffic:

@@ -51,7 +51,7 @@ challenges:
       - { name: edit, does: writes, rate: edits, reaches: [store], words: [listing, live, seller service, seller api], goals: { errors: 0.01, done: 5 } }
       - { name: feed row, does: writes, rate: rows, mayWait: true, from: intake, reaches: [store], words: [feed, bulk, import*], goals: { rate: 700 } }
     because:
-      servers: That is all the write capacity that you pay for, and a faster feed would use up any more.
+      servers: That is all the write capacity that you pay for, and a faster feed would use up whatever you add.
       batch: Each row changes a different offer, so a batch only saves round trips.
     hint: Where does an edit wait behind the feed's rows, and how fast does the feed really have to go?
     cost: A feed takes hours, so shoppers see a mix of old and new prices. One of its rows can also arrive after a newer edit, and must not overwrite it.

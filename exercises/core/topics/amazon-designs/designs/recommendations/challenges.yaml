@@ -23,7 +23,7 @@ challenges:
       servers: Every server has the same release, and is just as slow.
       local-copy: Each shopper's list is different. Showing a shared or older list instead is a fallback.
     hint: How long can you wait before you give up, and what does the page show then?
-    cost: Popular products sell less than personal ones, and a tight timeout also drops some healthy answers. Pages show no errors, so you have to alert on the fallback rate.
+    cost: A generic list sells less than a personalized one, and a tight timeout also drops some healthy answers. Pages show no errors, so you have to alert on the fallback rate.
     proofs:
       tempting:
         drawing: |

@@ -25,4 +25,5 @@ deepDives:
       urgent: checkout pages
     unfit:
       buffer: The page waits 150 ms. By the time a queued request is scored, the shopper has moved on.
+      isolate: That protects some pages, but {arrivals - capacity} requests a second still wait in the other pools. Every page needs something to show within 150 ms.
       admission: A page can't wait for its turn. It needs something to show within 150 ms.

@@ -23,7 +23,7 @@ challenges:
     traffic:
       - { name: add an item, does: writes, rate: changes, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }
-    hint: How many zones have the item at the moment when the shopper sees "added"?
+    hint: How many zones have the item at the moment the shopper sees "added"?
     cost: Every change waits for a second zone, and you pay for three copies. With a leader, writes pause during its election. Without one, you have to merge conflicting carts.
     proofs:
       tempting:

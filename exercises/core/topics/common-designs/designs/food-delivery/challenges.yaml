@@ -12,7 +12,7 @@ challenges:
     title: Every courier is on the road
     subject: Capacity
     dive: proximity
-    situation: At dinner time, {couriers} couriers each report a location every five seconds. A customer's map may be ten seconds behind, which leaves you five. You can afford 40 servers for the locations.
+    situation: At dinner time, {couriers} couriers each report a location every five seconds. A customer's map may be ten seconds behind, so you have five seconds to store each report. You can afford 40 servers for the locations.
     numbers: { couriers: [1500000, 1200000, 2000000] }
     seconds: 40
     boxes:

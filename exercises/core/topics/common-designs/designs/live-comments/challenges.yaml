@@ -24,11 +24,11 @@ challenges:
             numbers: { deliveries: viewers }
             means: Each of the {comments} comments a second is delivered {viewers} times.
           - id: compressed
-            label: Each second's comments, compressed to a fifth of their size
+            label: Each second's comments, compressed to a fifth of the size
             numbers: { deliveries: { times: [viewers, 0.2] }, each: { times: [comments, 0.04] } }
             means: Each of the {viewers} viewers still gets {each} kB a second.
           - id: sample
-            label: Ten of each second's comments, and it never gets the others live
+            label: Ten of each second's comments, chosen for it by the servers
             words: [sampl*]
             numbers: { deliveries: { times: [viewers, 10], over: [comments] } }
             means: Each of the {viewers} viewers gets 2 kB a second, however many comments are posted.
@@ -36,15 +36,15 @@ challenges:
         ask: Which server does a viewer connect to?
         options:
           - id: owner
-            label: The one that owns the stream, found by consistent hashing
+            label: The stream's owner, found by a hash ring or a registry
             numbers: { hottest: 1 }
             means: The stream is one key, so one server has all of its viewers unless you split it.
           - id: any
-            label: The least loaded one, which then follows that stream
+            label: The least loaded one, which then subscribes to the stream
             numbers: { hottest: 0 }
             means: All servers share the stream's viewers.
           - id: spill
-            label: One that already has the stream, or the next if that's full
+            label: The first with room in the stream's server list
             words: [spill*]
             numbers: { hottest: 0 }
             means: The stream takes as many servers as it needs.
@@ -72,7 +72,7 @@ challenges:
     title: A bad deployment drops the audience
     subject: Overload
     dive: real-time
-    situation: Several servers crash together, and {dropped} viewers lose their connections. The other 80 servers have room for them, but each new connection takes a TLS handshake and a token check. The 10,000 viewers a second who join for the first time mustn't notice.
+    situation: Several servers crash together, and {dropped} viewers lose their connections. The other 80 servers have room for them, but each new connection takes a TLS handshake and a token check. The 10,000 viewers a second who join for the first time must not notice.
     numbers: { dropped: [500000, 400000, 600000] }
     seconds: 35
     boxes:
@@ -94,11 +94,11 @@ challenges:
             numbers: { window: 1 }
             means: All {dropped} apps wait equally long, so they still arrive within about a second.
           - id: brief
-            label: After five seconds, plus a random part of one more
+            label: After five seconds, plus a random delay of up to one second
             numbers: { window: 1 }
             means: Only the random part spreads the {dropped} apps, so they all arrive within a second.
           - id: spread
-            label: After anything from zero to ten seconds, picked by the app
+            label: After a random delay of anywhere from zero to ten seconds
             words: [jitter]
             numbers: { window: 10 }
             means: The {dropped} reconnects are spread over ten seconds.

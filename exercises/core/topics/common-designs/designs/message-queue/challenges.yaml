@@ -51,19 +51,19 @@ challenges:
         ask: What decides where a message is stored?
         options:
           - id: queue
-            label: Its queue's name, on a ring with virtual nodes
+            label: Its queue's name or ID, on a ring with virtual nodes
             numbers: { hottest: 0.33 }
             means: The busy queue is one key, with about {sends} operations a second.
           - id: producer
-            label: Its queue and producer, which keeps their order
+            label: Its queue and producer, to preserve their order
             numbers: { hottest: 0.33 }
             means: The busy queue has one producer, so one key gets about {sends} operations a second.
           - id: minute
-            label: Its queue and minute, so that the load moves on
+            label: Its queue and minute, so that the load rotates
             numbers: { hottest: 0.33 }
             means: While consumers keep up, the current minute's key gets about {sends} operations a second.
           - id: any
-            label: Its ID or round robin, and receives have to search
+            label: Its own ID, with the partitions read in parallel
             words: [any partition, random partition]
             numbers: { hottest: 0 }
             means: The busy queue's messages are spread evenly. Each costs three operations.

@@ -28,12 +28,12 @@ challenges:
             numbers: { entries: { times: [band, 2] } }
             means: A search reads two strips of the globe, or about {entries} entries, before it can intersect them.
           - id: cells
-            label: One index on the ID of a grid cell, with a lookup for each nearby cell
+            label: One index on the ID of a grid cell, reading nearby cells in parallel
             words: [geohash, h3, s2]
             numbers: { entries: { times: [inside, 3] } }
             means: Nine cells of 2 km cover about three times the circle, or {entries} entries.
           - id: tree
-            label: One tree of nested rectangles, with a visit to each that overlaps
+            label: One tree of nested rectangles, visiting those that overlap the circle
             words: [quadtree, r tree, bkd, gist]
             numbers: { entries: { times: [inside, 1.5] } }
             means: We assume that the overlapping leaves cover 1.5 times the circle, or {entries} entries.
@@ -45,7 +45,7 @@ challenges:
             numbers: { busiest: 0.3 }
             means: New York's square is one key, so one server gets 30% of the searches.
           - id: metro
-            label: The places in some metro areas, by consistent hashing
+            label: The places in some states or metro areas, by a hash ring
             numbers: { busiest: 0.3 }
             means: New York is one key, so one server gets 30% of the searches.
           - id: ids

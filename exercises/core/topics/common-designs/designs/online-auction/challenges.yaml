@@ -78,7 +78,7 @@ challenges:
     traffic:
       - { name: bid, does: writes, rate: bids, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }
-    hint: Which machines know the highest bid at the moment when you accept it?
+    hint: Which machines know the highest bid at the moment you accept it?
     cost: Each bid holds the auction's lock for a round trip to another zone. Bids fail during the failover, so you have to extend the auctions that were about to close.
     proofs:
       tempting:

@@ -5,7 +5,7 @@ challenges:
     title: Searching five years of posts
     subject: Partitioning
     dive: inverted-index
-    situation: The index fills 1,000 shards. Each second brings {searches} searches for the newest posts with two given words, and 3,000 new posts of 30 words each. For 95% of the searches, all 20 results are less than a week old.
+    situation: The index fills 1,000 shards, and you can afford 4,000 cores for it. Each second brings {searches} searches for the newest posts with two given words, and 3,000 new posts of 30 words each. For 95% of the searches, all 20 results are less than a week old.
     numbers: { searches: [4000, 5000, 3500] }
     seconds: 30
     boxes:
@@ -23,9 +23,9 @@ challenges:
             numbers: { perSearch: 1000, perPost: 1 }
             means: Any shard can have a match, so a search asks all 1,000.
           - id: author
-            label: By a hash of the author, with hedged requests to slow shards
+            label: By a hash of the author or their region, with hedged requests
             numbers: { perSearch: 1000, perPost: 1 }
-            means: A search names no author, so it asks all 1,000 shards.
+            means: A search names neither, so it asks all 1,000 shards.
           - id: all-weeks
             label: By week and then post ID, searching the weeks in parallel
             numbers: { perSearch: 1000, perPost: 1 }
@@ -38,8 +38,8 @@ challenges:
           - id: term
             label: By a hash of the word, intersecting the lists in a service
             words: [by term, by keyword]
-            numbers: { perSearch: 2, perPost: 30 }
-            means: A search asks two shards, and a post changes 30. This run doesn't count the long lists that cross the network, or a trending word.
+            numbers: { perSearch: 180, perPost: 30 }
+            means: A word that's in 1% of posts has a 3.6 GB list. We assume that the 5% of searches that go further back each fetch one, at 1 MB per shard request. That's 180 requests on average.
     traffic:
       - { name: search, does: reads, rate: searches, hitRate: 0.3, reaches: [index], work: { index: perSearch }, words: [query], goals: { errors: 0.01, p99: 0.5 } }
       - { name: post, does: writes, rate: 3000, reaches: [index], work: { index: perPost }, words: [ingest*, indexer, indexing, index worker, cdc], goals: { errors: 0.01 } }
@@ -47,17 +47,18 @@ challenges:
       servers: At 10 ms for each shard request, the cluster already has 4,000 cores. That is the budget.
       batch: A shard still has to run each search in a batch.
     hint: Multiply the searches by the shards that each one asks. How many of those shards contribute to the page?
-    cost: By time, the newest shards take all new posts and need many replicas, and a rare word still asks every shard. By word, a post changes dozens of shards, and a trending word makes one hot.
+    cost: The newest shards take all new posts and need many replicas, and a rare word still asks every shard. Sorting by likes needs a separate index of popular posts.
     proofs:
       tempting:
         drawing: |
           flowchart LR
             users[Users] --> api[API] --> cache[(Redis)] & index[(Elasticsearch x200)]
-        answers: { sharding: all-weeks }
+        answers: { sharding: term }
       alternative:
         drawing: |
           flowchart LR
-            users[Users] --> api[API] --> index[(Cassandra inverted index, by keyword)]
+            users[Users] --> api[API] --> index[(OpenSearch weekly indexes)]
+        answers: { sharding: newest-first }
 
   - { id: matching, kind: dive, defining: true, title: Two words among 180 billion posts, subject: Indexing, dive: inverted-index }
 

@@ -44,7 +44,7 @@ challenges:
       servers: One symbol's orders take turns, however many servers there are.
       split: With two books for one symbol, an order can miss the best price.
     hint: One book handles one order at a time. What does each order wait for during its turn, and could that happen beforehand?
-    cost: One symbol can never use more than one core. A book in memory has to be rebuilt by replay, so matching has to be deterministic, without clocks or random numbers.
+    cost: Matching one symbol is limited to one core. A book in memory has to be rebuilt by replay, so matching has to be deterministic, without clocks or random numbers.
     proofs:
       tempting:
         drawing: |

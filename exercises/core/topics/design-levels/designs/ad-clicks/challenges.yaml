@@ -9,7 +9,7 @@ challenges:
 
   - id: popular-ad
     kind: load
-    title: One ad runs during the final
+    title: One ad runs during the World Cup final
     subject: Hot keys
     dive: hot-writes
     situation: One ad gets {clicks} clicks a second for a whole evening. Its advertiser is watching the chart, so the counting has to keep up.
@@ -50,7 +50,7 @@ challenges:
       servers: One key lives on one shard, however many shards there are.
       fallback: A click that you skip is missing from the chart.
     hint: A queue absorbs a burst, but this load doesn't stop. Does the chart need one update for each click?
-    cost: Pre-aggregation delays the chart by one interval, and a replay mustn't add a sum twice. With split counters or raw rows, every query has more to add up.
+    cost: Pre-aggregation delays the chart by one interval, and a replay must not add a sum twice. With split counters or raw rows, every query has more to add up.
     proofs:
       tempting:
         drawing: |

@@ -13,7 +13,7 @@ challenges:
     seconds: 240
     boxes:
       - id: provider
-        ask: Which box do you ask first to ring a phone?
+        ask: Which box is the provider that normally places your calls?
         by: [outside service]
         words: [twilio, pagerduty, telephone, phone, voice, provider]
         takes: { seconds: 1 }

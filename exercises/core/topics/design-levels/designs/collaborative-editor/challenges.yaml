@@ -27,7 +27,7 @@ challenges:
             numbers: { written: 250, read: 50 }
             means: Each typist causes 5 × 50 kB of writes a second.
           - id: autosave
-            label: The whole text every five seconds, if it has changed since
+            label: The whole text every five seconds, if there are unsaved edits
             numbers: { written: 10, read: 50 }
             means: Each typist causes 50 kB ÷ 5 s = 10 kB of writes a second.
           - id: log
@@ -46,7 +46,7 @@ challenges:
       servers: That is the budget.
       batch: The limit is in bytes, and a batch has just as many.
       local-copy: These are the documents that no server has open.
-    hint: Count the bytes twice, for one second of typing and for opening a document with a long history.
+    hint: How many bytes does a second of typing write? And how many do you read to open a document with a long history?
     cost: A snapshot has to name its exact place in the log, and a job has to remove old ones. You can't trim edits that an offline browser still needs for its merge.
     proofs:
       tempting:

@@ -24,7 +24,7 @@ challenges:
             numbers: { fetches: requests, calls: 40 }
             means: Each of the {requests} requests a second makes 40 calls.
           - id: request
-            label: Every flag's value for one customer, when a request starts
+            label: Every flag's value for one customer, when a request or job starts
             numbers: { fetches: requests, calls: 1 }
             means: Each of the {requests} requests a second makes one call.
           - id: customer
@@ -32,7 +32,7 @@ challenges:
             numbers: { fetches: { times: [requests, 0.5] }, calls: 1 }
             means: Even with sticky sessions, every other request misses, which makes {fetches} calls a second.
           - id: rules
-            label: Every flag's definition, polled or pushed within five seconds
+            label: Every flag's rules for all customers, at most five seconds old
             words: [local evaluation, evaluates + locally]
             numbers: { fetches: { times: [servers], over: [5] }, calls: 1 }
             means: Servers evaluate the rules themselves, so they need about {fetches} calls a second, however many requests they get.
@@ -40,8 +40,8 @@ challenges:
       - { name: fetch flags, does: reads, rate: fetches, from: product, reaches: [source], work: { source: calls }, goals: { errors: 0.01, p99: 1 } }
     because:
       servers: That is the budget.
-      batch: Your answer on what one call gets already decides the batching.
-      local-copy: Your answer on what one call gets already decides what a server can reuse.
+      batch: You've already chosen how much one call fetches.
+      local-copy: What a server can reuse depends on what one call fetches, which you've already chosen.
       fallback: A default ignores the rollout percentage and the kill switch.
     hint: How large are the rules of all 3,000 flags together, and how often do they change?
     cost: You maintain an SDK for each language, and all of them have to put a customer in the same bucket. Servers disagree for a few seconds after a change.
@@ -71,7 +71,7 @@ challenges:
       - { id: source, ask: "Which box does it get flags from, over the network?", by: [server, gateway, cdn, cache, database, object store, queue, pub/sub], words: [cdn, relay, stream, flag service, redis] }
     choices:
       - id: expiry
-        ask: If a server keeps what it has fetched, when does it drop that?
+        ask: If a server caches flags, when does it discard its copy?
         options:
           - id: ttl
             label: After ten seconds, so that every change arrives in time
@@ -82,7 +82,7 @@ challenges:
             numbers: { usable: 0 }
             means: The first failed refresh leaves the server without flags.
           - id: replaced
-            label: When a refresh succeeds, however stale it is by then
+            label: When a refresh succeeds, so that it holds a single version
             words: [last known]
             numbers: { usable: 1 }
             means: An in-process cache of the rules can then answer every check. The run only has one if you draw or add it.

@@ -18,7 +18,7 @@ challenges:
     numbers: { saves: [300, 900], failover: [10, 15] }
     seconds: 40
     boxes:
-      - { id: record, ask: Which box records a file's new version before you confirm the save?, by: [database, cache, queue], words: [metadata, journal, version, file] }
+      - { id: record, ask: Which box records that a file has a new version?, by: [database, cache, queue], words: [metadata, journal, version, file] }
     traffic:
       - { name: commit, does: writes, rate: saves, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }

@@ -5,7 +5,7 @@ challenges:
     title: Everybody wants the same product
     subject: Hot keys
     dive: flash-stock
-    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move, and customers who order anything else mustn't notice it.
+    situation: It's noon, and {orders} buyers a second try to reserve the console. They may wait their turn, but the sale has to move, and customers who order anything else must not notice it.
     numbers: { orders: [8300, 5000, 7000], row: [500, 400, 450] }
     seconds: 40
     boxes:
@@ -46,7 +46,7 @@ challenges:
 
   - id: failover
     kind: incident
-    title: The stock's primary dies mid-sale
+    title: The inventory database dies mid-sale
     subject: Failover
     dive: reservations
     situation: You're confirming {orders} reservations a second when the machine that records them dies for good. Promoting a standby takes {failover} s. A forgotten reservation is a console that is sold twice.
@@ -57,7 +57,7 @@ challenges:
     traffic:
       - { name: console order, does: writes, rate: orders, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }
-    hint: Which machines have the reservation at the moment when the buyer sees "reserved"?
+    hint: Which machines have the reservation at the moment the buyer sees "reserved"?
     cost: Each commit holds its row lock for a round trip to another zone, so a hot row gets slower. Orders still fail until the standby is promoted.
     proofs:
       tempting:

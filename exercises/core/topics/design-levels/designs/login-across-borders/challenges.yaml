@@ -25,7 +25,7 @@ challenges:
     because:
       fallback: Accepting a code without checking it lets the thief in.
       local-copy: One server's memory doesn't know which codes the others accepted.
-    hint: Which machines know that the code was used at the moment when you create the session?
+    hint: Which machines know that the code was used at the moment you create the session?
     cost: Each attempt waits for a second data center, which has to be in the same region. Logins still fail until the standby is promoted.
     proofs:
       tempting:

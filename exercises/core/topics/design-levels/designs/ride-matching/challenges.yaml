@@ -106,7 +106,7 @@ challenges:
     traffic:
       - { name: ride, does: writes, rate: rides, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }
-    hint: A lost location comes again in four seconds. Where would a lost assignment come from?
+    hint: A lost location is replaced in four seconds. How would you recover a lost assignment?
     cost: Every assignment waits for a second zone, and the cities on that shard get no new matches until the standby is promoted.
     proofs:
       tempting:

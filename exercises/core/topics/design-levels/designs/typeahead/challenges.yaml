@@ -25,7 +25,7 @@ challenges:
             numbers: { lookups: 100 }
             means: The range is sorted by text, so a request ranks 100,000 queries on average. That costs as much as 100 lookups.
           - id: subtree
-            label: It walks a trie to the prefix, and collects the best ten in a heap
+            label: It finds the prefix in a trie or radix tree, and ranks its subtree
             numbers: { lookups: 100 }
             means: Finding the node is quick, but the 100,000 queries below it cost as much as 100 lookups.
           - id: scatter
@@ -38,14 +38,14 @@ challenges:
             numbers: { lookups: 1 }
             means: A request is one lookup, however many queries match.
           - id: bounded
-            label: It ranks up to 1,000 matches, and uses a cached result beyond that
+            label: It ranks up to 1,000 matches, and caches the result if there are more
             numbers: { lookups: 2 }
             means: A request is one lookup, plus at most as much again for ranking.
     traffic:
       - { name: suggest, does: reads, rate: keystrokes, reaches: [index], work: { index: lookups }, goals: { errors: 0.01, p99: 0.1 } }
     because:
       servers: That is the budget.
-      local-copy: If your service keeps the results in its memory, name it as the box, and say so in what it does for each request.
+      local-copy: If your service keeps the results in its memory, name it as the box, and choose what it does for each request.
     hint: Everybody who types "s" gets the same answer for an hour. When does the ranking have to happen, and how many servers does the rest take?
     cost: Stored lists take memory, and are only as fresh as their last build. An offensive suggestion can't wait for the next one, so you also need a filter.
     proofs:

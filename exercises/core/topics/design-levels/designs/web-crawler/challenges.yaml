@@ -26,7 +26,7 @@ challenges:
             numbers: { reads: 1 }
             means: The index takes a terabyte, so we count one disk read for each check.
           - id: confirmed
-            label: In a Bloom filter, and on disk if the filter has it
+            label: In a Bloom filter, confirming each hit on disk
             numbers: { reads: 0.8 }
             means: The filter only rules out new URLs. The four in five that are known still cost a disk read.
           - id: filter

@@ -5,7 +5,7 @@ challenges:
     title: Two people send at once
     subject: Ordering
     hint: Can message 8 become visible before message 7? And how does the store tell a resend from a new message?
-    cost: A conversation's writes are serialized, so at 10 ms per commit it takes 100 messages a second. You also store and index the client's ID for every message.
+    cost: A conversation's writes are serialized, so at 10 ms per commit it's limited to 100 messages a second. You also store and index the client's ID for every message.
 
   - { id: delivery, kind: dive, defining: true, title: The recipient is on another server, subject: Real-time delivery, dive: real-time }
 
@@ -33,16 +33,16 @@ challenges:
             numbers: { copies: 1, shards: 64, hottest: 0 }
             means: A conversation's messages can be anywhere, so catching up queries all 64 shards.
           - id: hour
-            label: The hour of sending, so that new messages are together
+            label: The hour or day it was sent, so that new messages stay together
             numbers: { copies: 1, shards: 1, hottest: 1 }
-            means: All {sends} writes a second go to the shard of the current hour.
+            means: All {sends} writes a second go to the newest shard.
           - id: conversation
-            label: The conversation's ID, with one copy for all members
+            label: The conversation's ID, so that members share one copy
             words: [by conversation, per conversation, by chat, by channel]
             numbers: { copies: 1, shards: 1, hottest: 0.001 }
             means: A send writes to one shard, and catching up is one range read.
           - id: member
-            label: The member's ID, with one copy for each member
+            label: The member's ID, so that each member has their own copy
             words: [by recipient]
             numbers: { copies: 5, shards: 1, hottest: 0.001 }
             means: A send writes five copies on average, and catching up is one range read.

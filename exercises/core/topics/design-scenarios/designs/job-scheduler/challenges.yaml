@@ -5,7 +5,7 @@ challenges:
     title: The clock strikes nine
     subject: Capacity
     dive: scheduling
-    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. You can afford 300 workers, but only those that are already running count.
+    situation: At 9:00, {runs} runs become due in the same second, a third of them for one customer's project. Here, a run is done once it starts. A worker makes 500 calls at a time, which take about a second each. You can afford 300 workers, but only those that are already running count.
     numbers: { runs: [830000, 750000, 800000] }
     seconds: 30
     boxes:
@@ -27,21 +27,21 @@ challenges:
         ask: What decides a run's partition in the box that you search?
         options:
           - id: minute
-            label: Its due minute, so that one range read finds all due runs
+            label: Its due minute, with one range read that finds all of the due runs
             numbers: { hottest: 1 }
             means: All {runs} runs have the same key.
           - id: customer
-            label: Its customer, so that tenants don't delay each other
+            label: Its customer or project, with a poller for each partition
             words: [by customer, by tenant]
             numbers: { hottest: 0.33 }
             means: A third of the runs have the same key.
           - id: job
-            label: Its job ID or a random number, and all partitions are read
+            label: A hash of its job ID, with all partitions polled in parallel
             words: [by job]
             numbers: { hottest: 0 }
             means: The runs are spread evenly, so no key is hot.
           - id: ahead
-            label: Its due minute, and it's loaded into a timer five minutes early
+            label: Its due minute, so that timers can load it five minutes early
             words: [prefetch]
             numbers: { hottest: 0, early: { times: [runs], over: [300] } }
             means: Loading ahead takes {early} runs a second from that key, so it isn't hot at 9:00.

@@ -79,7 +79,7 @@ challenges:
     traffic:
       - { name: transfer, does: writes, rate: transfers, reaches: [record], goals: { errors: 0.01, kept: true } }
     incident: { box: record, fault: failover, seconds: failover }
-    hint: Which machines have the transfer at the moment when the customer sees "sent"?
+    hint: Which machines have the transfer at the moment the customer sees "sent"?
     cost: Each commit holds its account locks for a round trip to another zone. You need a second standby, or losing the first one blocks every transfer.
     proofs:
       tempting:

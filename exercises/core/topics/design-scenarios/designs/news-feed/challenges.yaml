@@ -5,7 +5,7 @@ challenges:
     title: Awards night
     subject: Fan-out
     dive: fan-out
-    situation: During an awards show, people open {opens} feeds and write 350 posts a second. Once a second, the author is a celebrity with {followers} followers. Other accounts have 200 followers, and follow 200. You can afford 16 servers for the feeds.
+    situation: During an awards show, people open {opens} feeds and write 350 posts a second. Once a second, the author is a celebrity with {followers} followers. An ordinary account has 200 followers and follows 200 accounts. You can afford 16 servers for the feeds.
     numbers: { opens: [18000, 15000, 20000], followers: [30000000, 10000000, 20000000] }
     seconds: 30
     boxes:
@@ -34,7 +34,7 @@ challenges:
             numbers: { reads: 200, writes: 1 }
             means: Each feed reads the lists of 200 authors.
           - id: hybrid
-            label: It's pushed or pulled, by the author's follower count
+            label: Workers push it if the author has few followers, and readers pull the rest
             words: [hybrid, celebrit*]
             numbers: { reads: 6, writes: 200 }
             means: An ordinary post is written to 200 lists. Each feed reads its own list and those of about five celebrities.
@@ -65,7 +65,7 @@ challenges:
     title: One post goes viral
     subject: Hot keys
     dive: hot-reads
-    situation: One post is in every feed and embedded on news sites, and it's loaded {reads} times a second. Its text may be a second out of date.
+    situation: One public post is embedded on news sites, and is loaded by its URL {reads} times a second. Its text may be a second out of date.
     numbers: { reads: [300000, 200000, 500000] }
     seconds: 30
     boxes:

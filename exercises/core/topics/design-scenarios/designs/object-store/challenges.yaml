@@ -39,7 +39,7 @@ challenges:
             numbers: { reads: 1 }
             means: A download reads one disk. But three copies take 30 PB, which fills all 1,500 disks.
           - id: by-size
-            label: Files from 1 MB up get 7 data and 5 parity fragments, others three copies
+            label: Files under 1 MB get three copies, others 7 data and 5 parity fragments
             numbers: { reads: 1.6 }
             means: Nine in ten downloads read one disk, and the tenth reads seven.
           - id: packed
@@ -51,7 +51,7 @@ challenges:
       - { name: download, does: reads, rate: downloads, reaches: [disks], work: { disks: reads }, goals: { errors: 0.01, p99: 1 } }
     because:
       servers: These are all the disks that you have today.
-      batch: Unrelated files lie in different places, so each needs its own seek.
+      batch: Unrelated files are stored in different places, so each needs its own seek.
       local-copy: These downloads have already missed every cache.
     hint: A hard disk runs out of seeks before it runs out of bandwidth. How many disks does one small download touch?
     cost: Full copies store 3 bytes per byte instead of 1.7. Shared blocks need compaction before a delete frees any space. Deciding by size leaves you with two storage paths.

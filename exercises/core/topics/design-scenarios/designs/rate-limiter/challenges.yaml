@@ -5,7 +5,7 @@ challenges:
     title: One customer ignores every 429
     subject: Hot keys
     dive: rate-limits
-    situation: On top of the usual 200,000 requests a second, one customer's retry loop sends {flood}. Nearly all of those will be rejected, but the limiter has to keep up with deciding that. You can afford 16 shards.
+    situation: On top of the usual 200,000 requests a second, one customer's retry loop sends {flood} more. Nearly all of those will be rejected, but the limiter still has to decide on each one. You can afford 16 shards.
     numbers: { flood: [100000, 150000, 200000] }
     seconds: 30
     boxes:

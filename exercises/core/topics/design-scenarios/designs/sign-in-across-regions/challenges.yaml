@@ -8,7 +8,7 @@ challenges:
     title: A botnet tries stolen passwords
     subject: Overload
     dive: token-revocation
-    situation: At night, a botnet drives one region to {attempts} sign-in attempts a second. Each password hash takes 250 ms of CPU time, and the fleet that computes them has 640 cores. Sign-ins may fail for now, but people who are already signed in make 20,000 requests a second there. Those take 0.1 ms each to check, and have to keep working.
+    situation: At night, a botnet drives one region to {attempts} sign-in attempts a second. Each password hash takes 250 ms of CPU time, and the fleet that computes them has 640 cores. Sign-ins may fail for now, but people who are already signed in make 20,000 requests a second there. Those take 0.1 ms of CPU time each to check, and have to keep working.
     numbers: { attempts: [10000, 8000, 15000] }
     seconds: 30
     boxes:

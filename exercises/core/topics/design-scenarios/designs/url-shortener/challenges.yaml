@@ -24,7 +24,7 @@ challenges:
     incident: { box: links, fault: failover, seconds: failover }
     because:
       fallback: A link that isn't stored leads nowhere, and its code can be given to another URL.
-    hint: Which machines know a code at the moment when the user copies it?
+    hint: Which machines know a code at the moment the user copies it?
     cost: Creating a link waits for another zone, while redirects pay nothing. Losing the whole region can still lose the newest links, unless each commit also waits for another region.
     proofs:
       tempting:

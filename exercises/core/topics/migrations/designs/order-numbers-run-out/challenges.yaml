@@ -6,7 +6,7 @@ challenges:
     title: Converting 1.9 billion rows while the store is open
     subject: Migrations
     dive: live-migration
-    situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and mustn't notice. The schedule gives this table a little over a week.
+    situation: You start converting the existing orders, with a job that can send {rows} rows a second. Customers read and write {live} rows a second in the same database, and must not notice. The schedule gives this table a little over a week.
     numbers: { rows: [20000, 15000, 12000], live: [500, 800, 1000], capacity: [6200, 6500, 6800] }
     seconds: 20
     boxes:

@@ -69,7 +69,7 @@ challenges:
     title: The new shards go down mid-migration
     subject: Migrations
     dive: live-migration
-    situation: The old database is still the source of truth, with {writes} writes a second, when the new shards become unreachable for {outage} s. Buyers mustn't notice, and the shards have to end up with every change.
+    situation: The old database is still the source of truth, with {writes} writes a second, when the new shards become unreachable for {outage} s. Buyers must not notice, and the shards have to end up with every change.
     numbers: { writes: [1000, 800], outage: [20, 25] }
     boxes:
       - { id: old, ask: Which box is the old database?, by: [database], words: [old, legacy, source] }
