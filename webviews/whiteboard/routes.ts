@@ -221,7 +221,10 @@ function lengthOf(points: readonly Point[]): number {
   return points.slice(1).reduce((sum, { x, y }, at) => sum + Math.hypot(x - points[at]!.x, y - points[at]!.y), 0);
 }
 
-/** Near the middle, where it covers the least of boxes, and then of labels and other arrows. */
+/**
+ * Near the middle, where it covers the least of boxes, and then of labels and other arrows. One that would hide its
+ * whole arrow goes above or below the boxes.
+ */
 function labelOn(
   points: readonly Point[],
   { label }: Connector,
@@ -236,7 +239,7 @@ function labelOn(
   const near = taken.filter((rect) => overlap(rect, reach) > 0);
   const crossing = lines.filter((point) => has(grown(reach, LANE_GAP), point));
   const spots = points.map((point, index) => ({ rect: around(point, size), away: Math.abs(index - middle) / middle }));
-  return cheapest(
+  const best = cheapest(
     spots,
     ({ rect, away }) =>
       near.reduce((sum, other) => sum + overlap(rect, other) * (boxes.has(other) ? 4 : 1), 0) +
@@ -244,6 +247,11 @@ function labelOn(
       40 * crossing.filter((point) => has(grown(rect, LANE_GAP), point)).length +
       60 * away,
   )!.rect;
+  const hidesArrow = points.every((point) => has(best, point));
+  if (!hidesArrow) return best;
+  const covered = boundsOf([best, ...near.filter((rect) => overlap(rect, best) > 0)]);
+  const beside = [covered.y - best.height, covered.y + covered.height].map((y) => ({ ...best, y }));
+  return beside.find((spot) => taken.every((rect) => overlap(rect, spot) < 1)) ?? best;
 }
 
 function headAt({ x, y }: Point, along: Point): string {

@@ -226,6 +226,11 @@ describe('the details of a route', () => {
     assert.deepEqual(rect, { x: 250 - 23, y: 30 - 8, width: 46, height: 16 });
   });
 
+  it('lift a label that would hide its whole arrow above the boxes', () => {
+    const { label: rect } = routesFor({ a: A, b: box(130, 0) }, [labeled('ab')]).get('ab');
+    assert.equal(rect.y + rect.height, A.y);
+  });
+
   it('move a label away from another label, and from an arrow that crosses', () => {
     const pair = routesFor({ a: A, b: B }, [labeled('ab'), labeled('ba')]);
     assert.equal(overlap(pair.get('ab').label, pair.get('ba').label), 0);
