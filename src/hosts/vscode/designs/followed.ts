@@ -8,6 +8,7 @@ import { Debounce } from '../debounce.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';
 import { drawingsIn, editOf, successorOf, type Drawing } from './drawings.ts';
+import { isMermaid } from './files.ts';
 
 const TYPING_PAUSE_MS = 300;
 
@@ -74,11 +75,15 @@ export class FollowedDrawing implements Disposable {
     if (this.isGone) throw new UserError(goneFrom(this.vscode, this.file));
     const text = change(this.drawing.text);
     if (text === this.drawing.text) return;
+    const hadTab = hasTab(this.vscode, this.file);
     if (!(await workspace.applyEdit(editOf(this.vscode, this.file, this.drawing, text))))
       throw new UserError(
         l10n.t("{0} couldn't be changed. If it's read-only, work on a copy.", workspace.asRelativePath(this.file)),
       );
-    this.follow(await workspace.openTextDocument(this.file));
+    const document = await workspace.openTextDocument(this.file);
+    this.follow(document);
+    // VS Code would open a second tab for the unsaved text.
+    if (!hadTab && document.isDirty && !document.isUntitled && isMermaid(document)) await document.save();
   }
 
   dispose(): void {
@@ -93,6 +98,13 @@ export class FollowedDrawing implements Disposable {
     if (drawing) [this.drawing, this.count] = [drawing, drawings.length];
     else this.reading = { isDesign: false, why: goneFrom(this.vscode, this.file), boxes: [], arrows: [], problems: [] };
   }
+}
+
+function hasTab({ window }: VsCode, file: vscode.Uri): boolean {
+  return window.tabGroups.all
+    .flatMap(({ tabs }) => tabs)
+    .map(({ input }) => input as Partial<vscode.TabInputText & vscode.TabInputTextDiff> | undefined)
+    .some((input) => (input?.uri ?? input?.modified)?.toString() === file.toString());
 }
 
 function goneFrom({ l10n, workspace }: VsCode, file: vscode.Uri): string {

@@ -7,7 +7,7 @@ import { underConditions } from '../../../simulation/designs/conditions.ts';
 import { parseFlowchart } from '../../../simulation/designs/reading/parser.ts';
 import type { VsCode } from '../host.ts';
 import type { DesignSubject } from './subject.ts';
-import { unsavedDesign } from './unsaved.ts';
+import { createDesignFile } from './new-document.ts';
 
 interface Start extends vscode.QuickPickItem {
   /** Of its file, without the extension. */
@@ -34,7 +34,7 @@ export async function newDesign(vscode: VsCode, questions: readonly Question[]):
   if (!chosen) throw new vscode.CancellationError();
   const text = chosen.text?.() ?? BLANK;
   const folder = workspace.workspaceFolders?.[0]?.uri;
-  if (folder) return unsavedDesign(vscode, vscode.Uri.joinPath(folder, chosen.name ?? 'design'), text);
+  if (folder) return createDesignFile(vscode, vscode.Uri.joinPath(folder, chosen.name ?? 'design'), text);
   // Without a folder the document has no file name, and VS Code has no language for Mermaid.
   const content = `# ${chosen.label}\n\n\`\`\`mermaid\n${text.trimEnd()}\n\`\`\`\n`;
   const document = await workspace.openTextDocument({ language: 'markdown', content });

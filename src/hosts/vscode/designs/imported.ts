@@ -6,7 +6,7 @@ import { importDrawing } from '../../../simulation/designs/import/import.ts';
 import { checkSize } from '../../../simulation/designs/import/sketch.ts';
 import type { VsCode } from '../host.ts';
 import type { DesignSubject } from './subject.ts';
-import { unsavedDesign } from './unsaved.ts';
+import { unsavedDesign } from './new-document.ts';
 
 /**
  * Shows the flowchart in an unsaved document, which *Save* puts beside the original.

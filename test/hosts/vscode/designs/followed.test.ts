@@ -38,6 +38,20 @@ describe('a drawing that a panel follows', () => {
     assert.deepEqual([followed.reading.isDesign, followed.drawing.text, desk.written], [true, SHOP, []]);
   });
 
+  for (const [title, name, hasTab, expected] of [
+    ['is saved after an edit if only the whiteboard shows it', 'shop.mmd', false, 1],
+    ['is left unsaved if its text has a tab', 'shop.mmd', true, 0],
+    ['is left unsaved if it is part of a longer document', 'shop.md', false, 0],
+  ] as const)
+    it(title, async () => {
+      const { document, fake } = await follow(name, name.endsWith('.md') ? fenced(SHOP) : SHOP);
+      let saves = 0;
+      Object.assign(document, { isDirty: true, save: async () => saves++ });
+      Object.assign(fake.vscode.window, { tabGroups: { all: [{ tabs: [{ input: hasTab ? document : undefined }] }] } });
+      await apply({ action: 'remove', target: 'db' });
+      assert.equal(saves, expected);
+    });
+
   it('keeps the margin of a quotation', async () => {
     const quoted = (text: string): string => fenced(text).replaceAll(/^(?=.)/gm, '> ');
     const desk = await follow('notes.md', quoted(SHOP));

@@ -46,6 +46,17 @@ describe('Draw a Design', () => {
 
   it('offers a blank whiteboard first', async () => assert.equal((await chartAfterChoosing(0)).trim(), 'flowchart LR'));
 
+  it('makes one file in the folder, overwrites none, and opens no text editor', async () => {
+    const { vscode, files } = createFake();
+    files.set('/home/design.mmd', 'mine');
+    Object.assign(vscode, { QuickPickItemKind: { Separator: -1 } });
+    Object.assign(vscode.window, { showQuickPick: async (items) => items[0], showTextDocument: assert.fail });
+    Object.assign(vscode.workspace, { workspaceFolders: [{ uri: FakeUri.file('/home') }], textDocuments: [] });
+    await newDesign(vscode, []);
+    assert.equal((await newDesign(vscode, [])).file, 'file:///home/design-2.mmd');
+    assert.deepEqual([...files.values()], ['mine', 'flowchart LR\n']);
+  });
+
   it("opens a solution of the course with its question's load", async () => {
     const { boxes } = designOf(await chartAfterChoosing(-1));
     assert.deepEqual([boxes.map(({ id }) => id), boxes[0].settings.rate], [['users', 'api', 'db'], 5]);
