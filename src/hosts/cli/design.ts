@@ -236,8 +236,7 @@ function versionOf(file: string, text: string, digits: string | undefined, conte
 export function designIn(argument: string, context: CommandContext): Found {
   const readings = chartsIn(argument, context).map((chart) => ({ ...chart, reading: readDesign(chart.text) }));
   const [first, ...others] = readings.flatMap(({ reading, ...rest }) => (reading.isDesign ? { ...rest, reading } : []));
-  if (!first)
-    throw new UsageError(readings.map(({ name, reading }) => `${name} isn’t a design. ${whyOf(reading)}`).join('\n'));
+  if (!first) throw new UsageError(readings.map(explainRefusal).join('\n'));
   const { file } = first;
   for (const { line, message } of first.reading.problems)
     context.complain(`${file}:${first.offset + line + 1}: ${message}`);
@@ -258,8 +257,10 @@ function withFlowchart(markdown: string, { line, endLine, indent }: FencedFlowch
   return [...lines.slice(0, line + 1), ...drawn, ...lines.slice(endLine)].join('');
 }
 
-function whyOf(reading: Reading): string {
-  return reading.isDesign ? '' : reading.why;
+/** An import may well be a design that we misread. */
+function explainRefusal({ name, text, reading }: { name: string; text: string; reading: Reading }): string {
+  const verdict = isUnconfirmedImport(text) ? 'can’t run as we imported it' : 'isn’t a design';
+  return `${name} ${verdict}. ${reading.isDesign ? '' : reading.why}`;
 }
 
 export function textOf(file: string, context: CommandContext): string {

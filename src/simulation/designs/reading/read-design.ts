@@ -6,7 +6,7 @@ import type { SettingName } from '../../../engine/designs/settings.ts';
 import type { Call } from './call.ts';
 import { callsOf, withEventsOfReads } from './arrows.ts';
 import { rolesOf, type Role, type Roles } from './boxes.ts';
-import { checksIn } from './checks.ts';
+import { checksIn, isUnconfirmedImport } from './checks.ts';
 import { kindNamed, resolverOf, stopsOf, type Comment, type Item, type Report } from './comments.ts';
 import { onDevices } from './devices.ts';
 import { doubtsAbout } from './doubts.ts';
@@ -95,6 +95,7 @@ class Reader {
   private readonly chart: Flowchart;
   private readonly comments: readonly Comment[];
   private readonly loadSources: readonly string[];
+  private readonly isImport: boolean;
   private readonly locate: Locator;
   private readonly problems: Problem[] = [];
   private readonly report: Report = (span, message) => {
@@ -105,6 +106,7 @@ class Reader {
     this.chart = chart;
     this.comments = comments;
     this.loadSources = loadSources;
+    this.isImport = isUnconfirmedImport(text);
     this.locate = locatorOf(text);
   }
 
@@ -143,7 +145,7 @@ class Reader {
     this.reportStrays(arrowReadings);
 
     const isClaimed = [...roles.values()].some(({ isStated }) => isStated);
-    const why = whyNoDesign(chart, readings, design, isClaimed);
+    const why = whyNoDesign(chart, readings, design, { isClaimed, isImport: this.isImport });
     const problems = this.problems.toSorted((one, other) => one.line - other.line || one.column - other.column);
     if (why !== undefined) return { isDesign: false, why, boxes: readings, arrows: arrowReadings, problems };
     const reached = reachedIn(design);

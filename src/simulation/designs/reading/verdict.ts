@@ -33,7 +33,7 @@ export function whyNoDesign(
   chart: Flowchart,
   readings: readonly BoxReading[],
   design: Design,
-  isClaimed: boolean,
+  { isClaimed, isImport }: { readonly isClaimed: boolean; readonly isImport: boolean },
 ): string | undefined {
   if (readings.length === 0) return `The flowchart has no boxes yet. Add a line such as: ${EXAMPLE}`;
   const other = isClaimed ? undefined : otherSubject(chart, readings);
@@ -70,6 +70,8 @@ export function whyNoDesign(
     entries[0] ??
     components[0];
   const target = entry?.id ?? 'api[API]';
+  if (users.length > 0 && isImport)
+    return `What we read may not be what you drew. We found no arrow from "${users[0]!.label}" to a component, and may have dropped a loose one. Attach both of its ends in the original, or draw it on the whiteboard.`;
   if (users.length > 0)
     return `No arrow leads from "${users[0]!.label}" to a component. Add a line such as: ${users[0]!.id} --> ${target}`;
   const orElse =
