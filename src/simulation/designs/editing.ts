@@ -6,7 +6,8 @@ import { UserError } from '../../shared/util/user-error.ts';
 import { wordsOf } from '../../shared/util/words.ts';
 import type { Kind } from '../../engine/designs/kinds.ts';
 import type { SettingName } from '../../engine/designs/settings.ts';
-import { freeId, withStatements } from './board/statements.ts';
+import { memberEdit } from './board/frames.ts';
+import { freeId, statementEdits, withStatements } from './board/statements.ts';
 import {
   commentEdits,
   isAbout,
@@ -20,11 +21,12 @@ import {
 import { commentsOf } from './reading/comments.ts';
 import type { Flowchart, FlowNode } from './reading/flowchart.ts';
 import { TIMES } from './reading/label-phrases.ts';
-import { writtenLabel } from './reading/labels.ts';
+import { plainText, writtenLabel } from './reading/labels.ts';
+import { unwrapName } from './reading/line-breaks.ts';
 import { parseFlowchart } from './reading/parser.ts';
-import { readDesign } from './reading/read-design.ts';
+import { interpret, readDesign } from './reading/read-design.ts';
 import type { BoxReading, Reading } from './reading/reading.ts';
-import { parseSource, type Source } from './reading/source.ts';
+import { chartWithBox, parseSource, type Source } from './reading/source.ts';
 import { idiomIn } from './reading/statements.ts';
 import { outOfRange, type Value } from './reading/values.ts';
 import { without } from './removing.ts';
@@ -68,16 +70,18 @@ export function withShardKey(text: string, id: string, key: string): string {
   return withItems(source, [id], [{ isOutdated: (item) => keyIn(item) !== undefined, phrase }]);
 }
 
-const BRACKETS: Partial<Record<Kind, readonly [string, string]>> = {
-  cache: ['[(', ')]'],
-  database: ['[(', ')]'],
-  'key-value-store': ['[(', ')]'],
-  'document-store': ['[(', ')]'],
-  'in-memory-store': ['[(', ')]'],
-  'object-store': ['[(', ')]'],
-  'search-index': ['[(', ')]'],
-  queue: ['[[', ']]'],
-  log: ['[[', ']]'],
+const BRACKETS = { cylinder: ['[(', ')]'], subroutine: ['[[', ']]'], other: ['[', ']'] } as const;
+
+const SHAPES: Partial<Record<Kind, keyof typeof BRACKETS>> = {
+  cache: 'cylinder',
+  database: 'cylinder',
+  'key-value-store': 'cylinder',
+  'document-store': 'cylinder',
+  'in-memory-store': 'cylinder',
+  'object-store': 'cylinder',
+  'search-index': 'cylinder',
+  queue: 'subroutine',
+  log: 'subroutine',
 };
 
 /** Words that Mermaid, or one of our comments, would take for something else. */
@@ -87,19 +91,38 @@ const RESERVED =
 /**
  * Adds a box, and returns the new text and the box's id.
  * @param from the box from which an arrow leads to it
+ * @param frame the frame that it goes into
  */
-export function withBox(text: string, label: string, kind: Kind, from?: string): { text: string; id: string } {
+export function withBox(
+  text: string,
+  label: string,
+  kind: Kind,
+  from?: string,
+  frame?: string,
+): { text: string; id: string } {
   const drawing = text.trim() === '' ? 'flowchart LR\n' : text;
-  const chart = parseFlowchart(drawing);
+  const source = parseSource(drawing);
+  const { chart } = source;
   const words =
     wordsOf(label.replace(TIMES, '').normalize('NFD').replace(/\p{M}/gu, '')).match(/\b[a-z\d]{2,}\b/g) ?? [];
   const name = words.slice(0, 3).join('_');
   const stem = RESERVED.test(name) ? kind.replaceAll('-', '_') : name;
   const id = freeId(stem, [...chart.nodes.keys(), ...chart.subgraphs.keys()]);
-  const [open, close] = BRACKETS[kind] ?? ['[', ']'];
+  const shape = SHAPES[kind] ?? 'other';
+  const [open, close] = BRACKETS[shape];
+  const written = writtenLabel(checked(label));
   const arrow = from === undefined ? '' : `${nodeOf(chart, from).id} --> `;
-  const added = withStatements(drawing, [`${arrow}${id}${open}${writtenLabel(checked(label))}${close}`]);
-  return { text: withKind(added, id, kind), id };
+  const edits = [
+    ...statementEdits(drawing, chart, [`${arrow}${id}${open}${written}${close}`]),
+    ...(frame === undefined ? [] : [memberEdit(drawing, chart, frame, id)]),
+  ];
+
+  const node = { id, shape, label: unwrapName(plainText(written)) };
+  const grown = chartWithBox(source, node, from === undefined ? [] : [{ from, to: id }]);
+  const added = { ...source, chart: grown, comments: commentsOf(drawing, grown) };
+  const box = boxOf(interpret(added).reading, id);
+  const isEvident = box?.kind === kind && !box.isGuess;
+  return { text: withItems(added, [id], isEvident ? [] : [kindReplacement(kind, box?.kind)], edits), id };
 }
 
 /** An arrow that is already there is replaced if it is drawn differently. */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { briefOf } from '../../../src/course/experience/project.ts';
 import { conditionsOf, inputOf, targetsOf, withProbed } from '../../../src/course/experience/weak-spots.ts';
 import { PROJECTS } from '../../../src/course/experience/work.ts';
-import { withPlaces } from '../../../src/simulation/designs/board/places.ts';
+import { readDraft, withPlaces, writeDraft } from '../../../src/simulation/designs/board/places.ts';
 import { DRAWING, PROJECT } from './invented.ts';
 
 const project = (texts) => ({ ...PROJECTS.blank(1), texts: { drawing: DRAWING, ...texts } });
@@ -57,7 +57,7 @@ describe('what a system of your own is judged against', () => {
 
 describe('a run of a system of your own', () => {
   it('is outdated by another load, but not by moving a box', () => {
-    const moved = withPlaces(DRAWING, [{ id: 'api', x: 10, y: 20 }]);
+    const moved = writeDraft(withPlaces(readDraft(DRAWING), [{ id: 'api', x: 10, y: 20 }]));
     assert.equal(inputOf(project({ drawing: moved })), inputOf(project({})));
     assert.notEqual(inputOf(project({ load: '7' })), inputOf(project({})));
   });

@@ -2,10 +2,9 @@
 import type { SingleEdit } from '../../../shared/contract/design.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { isBlank } from '../../../simulation/designs/board/board.ts';
-import { withHome } from '../../../simulation/designs/board/frames.ts';
 import { notesIn, withNote, withNoteChanged } from '../../../simulation/designs/board/notes.ts';
 import { withPasted } from '../../../simulation/designs/board/pasting.ts';
-import { placesIn, withMorePlaces } from '../../../simulation/designs/board/places.ts';
+import { readDraft, withMorePlaces, withoutPlace, type Draft } from '../../../simulation/designs/board/places.ts';
 import { freeId } from '../../../simulation/designs/board/statements.ts';
 import { withArrow, withBox, withoutBox } from '../../../simulation/designs/editing.ts';
 import { formatOf } from '../../../simulation/designs/import/formats.ts';
@@ -22,9 +21,9 @@ interface Added {
   readonly id: string;
 }
 
-export function withNewBox(text: string, { kind: named, label, from }: Action<'add'>): Added {
+export function withNewBox(text: string, { kind: named, label, from, frame }: Action<'add'>): Added {
   const kind = named === undefined ? kindCalled(text, label ?? '', from) : kindOf(named);
-  return withBox(text, freeLabel(text, label?.trim() ?? KINDS[kind].title), kind, from);
+  return withBox(text, freeLabel(text, label?.trim() ?? KINDS[kind].title), kind, from, frame);
 }
 
 /** As a box with this label would be read, there in the drawing. */
@@ -35,30 +34,32 @@ function kindCalled(text: string, label: string, from: string | undefined): Kind
   return interpret({ ...source, chart }).reading.boxes.find((each) => each.id === id)?.kind ?? 'service';
 }
 
-export function placed({ text, id }: Added, spot: Partial<Pick<Action<'frame'>, 'at' | 'size' | 'frame'>>): string {
-  const { at, size, frame } = spot;
-  const housed = frame === undefined ? text : withHome(text, id, frame);
-  return at ? withMorePlaces(housed, [{ id, ...at, size }]) : housed;
+/** The draft with something new, and with its place if it has one. */
+export function placed(draft: Draft, { text, id }: Added, { at, size }: Pick<Action<'frame'>, 'at' | 'size'>): Draft {
+  return withMorePlaces({ ...draft, text }, at ? [{ id, ...at, size }] : []);
 }
 
 /** A flowchart, also in a Markdown fence, or a drawing of Excalidraw or draw.io is copied in. Other text becomes a note. */
-export function pasted(text: string, edit: Action<'paste'>): string {
+export function pasted(draft: Draft, edit: Action<'paste'>): Draft {
+  const { text } = draft;
   const source = formatOf(edit.text)
     ? importDrawing(edit.text)
     : (/^\s*```+ *mermaid\s*\n([^]*?)```/.exec(edit.text)?.[1] ?? edit.text);
-  if (!isFlowchart(source)) return placed(withNote(text, source), edit);
-  return isBlank(text) && !edit.only ? `${source.trim()}\n` : withPasted(text, { ...edit, text: source });
+  if (!isFlowchart(source)) return placed(draft, withNote(text, source), edit);
+  return isBlank(text) && !edit.only ? readDraft(`${source.trim()}\n`) : withPasted(draft, { ...edit, text: source });
 }
 
 /** A box as a note, or a note as a box, in the same place. */
-export function converted(text: string, { id, from, to }: Action<'convert'>): string {
+export function converted(draft: Draft, { id, from, to }: Action<'convert'>): Draft {
+  const { text, places } = draft;
+  const rest = withoutPlace(draft, id);
   const chart = parseFlowchart(text);
-  const place = placesIn(text, chart).find((each) => each.id === id);
+  const place = places.find((each) => each.id === id);
   const at = place && { x: place.x, y: place.y };
   const note = notesIn(text, chart).find((each) => each.id === id);
-  if (!note) return placed(withNote(withoutBox(text, id), chart.nodes.get(id)?.label ?? id), { at });
+  if (!note) return placed(rest, withNote(withoutBox(text, id), chart.nodes.get(id)?.label ?? id), { at });
   const box = withNewBox(withNoteChanged(text, note, ''), { action: 'add', label: note.text.split('\n')[0]!, from });
-  return placed({ ...box, text: to === undefined ? box.text : withArrow(box.text, box.id, to, true) }, { at });
+  return placed(rest, { ...box, text: to === undefined ? box.text : withArrow(box.text, box.id, to, true) }, { at });
 }
 
 function freeLabel(text: string, title: string): string {

@@ -15,6 +15,7 @@ import { withSizes } from '../../../simulation/designs/capacity/sizing.ts';
 import { snapshotAt } from '../../../simulation/designs/live/snapshot.ts';
 import { tracesOf } from '../../../simulation/designs/live/traces.ts';
 import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
+import { cacheRecent } from '../../../simulation/designs/reading/recent.ts';
 import { viewOfFlow } from '../../../simulation/flows/flow-view.ts';
 import { withPlainLabels } from '../../../simulation/designs/words.ts';
 import type { Design } from '../../../engine/designs/design.ts';
@@ -47,6 +48,9 @@ import type { DesignSubject } from './subject.ts';
 
 /** The shortest time between two progress reports. */
 const PROGRESS_MS = 200;
+
+/** The drawing before and after an edit, the one being measured, and those of the three answers. */
+const MAX_COMPARED_TEXTS = 6;
 
 /** The overview is quick, so it is measured again. */
 const Saved = v.object({ place: Place, breaks: v.nullable(FoundBreaks), comparison: v.nullable(FoundComparison) });
@@ -118,6 +122,7 @@ class DesignContent implements PanelContent<DesignContract> {
   private measured: string | undefined;
   /** A progress report asks for the state five times a second, so it is calculated once for each design. */
   private readonly calculated = new WeakMap<Design, Calculated>();
+  private readonly fingerprintOf = cacheRecent(fingerprintOf, MAX_COMPARED_TEXTS);
   /** The text when the panel opened, and whenever it was asked a question since. */
   private readonly milestones: string[];
   private readonly player: Player;
@@ -204,9 +209,7 @@ class DesignContent implements PanelContent<DesignContract> {
   private isCurrent(text: string | undefined): boolean {
     const { drawing, reading } = this.followed;
     if (text === undefined || !reading.isDesign) return false;
-    if (text === drawing.text) return true;
-    const other = readDesign(text);
-    return other.isDesign && JSON.stringify(other.design) === JSON.stringify(reading.design);
+    return this.fingerprintOf(text) === this.fingerprintOf(drawing.text);
   }
 
   private calculatedFor(design: Design): Calculated {
@@ -324,6 +327,12 @@ class DesignContent implements PanelContent<DesignContract> {
     const { topics } = await this.services.course.catalog();
     return topics.find(({ topic }) => topic.topicId === KINDS[kindOf(kind)].topic)?.topic;
   }
+}
+
+/** A value that is the same for all texts of one design. */
+function fingerprintOf(text: string): string {
+  const reading = readDesign(text);
+  return reading.isDesign ? JSON.stringify(reading.design) : '';
 }
 
 /** @throws UserError that says why the text is no design */

@@ -3,9 +3,21 @@ import type { Edit, SingleEdit, Target } from '../../../shared/contract/design.t
 import { UserError } from '../../../shared/util/user-error.ts';
 import { withArrowLabel } from '../../../simulation/designs/board/arrow-labels.ts';
 import { isBlank } from '../../../simulation/designs/board/board.ts';
-import { withFrame, withFrameTitle, withHome, withoutFrame } from '../../../simulation/designs/board/frames.ts';
+import {
+  withFrame,
+  withFrameTitle,
+  withHome,
+  withMembers,
+  withoutFrame,
+} from '../../../simulation/designs/board/frames.ts';
 import { notesIn, withNote, withNoteChanged, type Note } from '../../../simulation/designs/board/notes.ts';
-import { placesIn, withMorePlaces, withPlaces } from '../../../simulation/designs/board/places.ts';
+import {
+  readDraft,
+  withoutPlace,
+  withPlaces,
+  writeDraft,
+  type Draft,
+} from '../../../simulation/designs/board/places.ts';
 import { withoutVersions, withVersion } from '../../../simulation/designs/board/versions.ts';
 import type { Ends } from '../../../simulation/designs/comment-edits.ts';
 import {
@@ -48,43 +60,45 @@ export function applyEdit(written: string, edit: Edit, first = FIRST_DESIGN): st
   }
   const edits = edit.action === 'several' ? edit.edits : [edit];
   const begun = written.trim() === '' ? 'flowchart LR\n' : withUsersDrawn(written);
-  const text = edits.reduce((before, each) => editedOnce(before, each, first), begun);
+  const text = writeDraft(edits.reduce((draft, each) => editedOnce(draft, each, first), readDraft(begun)));
   // Refuses a text that has grown past a limit.
   parseFlowchart(text);
   return text;
 }
 
-function editedOnce(text: string, edit: SingleEdit, first: string): string {
+function editedOnce(draft: Draft, edit: SingleEdit, first: string): Draft {
+  const { text } = draft;
+  const rewritten = (changed: string): Draft => ({ ...draft, text: changed });
   switch (edit.action) {
     case 'begin':
-      return isBlank(text) ? first : text;
+      return isBlank(text) ? readDraft(first) : draft;
     case 'add':
-      return placed(withNewBox(text, edit), edit);
+      return placed(draft, withNewBox(text, edit), edit);
     case 'frame': {
-      const added = withFrame(text, edit.role);
-      const filled = edit.around.reduce((before, id) => withHome(before, id, added.id), added.text);
-      return placed({ ...added, text: filled }, edit);
+      const { id, text: framed } = withFrame(text, edit.role);
+      const filled = withMembers(framed, id, edit.around);
+      return placed(draft, { id, text: edit.frame === undefined ? filled : withHome(filled, id, edit.frame) }, edit);
     }
     case 'note':
-      return placed(withNote(text, edit.text), edit);
+      return placed(draft, withNote(text, edit.text), edit);
     case 'paste':
-      return pasted(text, edit);
+      return pasted(draft, edit);
     case 'checked':
-      return withoutChecks(edit.only ? text : withoutVersions(text), edit.only);
+      return rewritten(withoutChecks(edit.only ? text : withoutVersions(text), edit.only));
     case 'version':
-      return withVersion(text, edit.number);
+      return readDraft(withVersion(writeDraft(draft), edit.number));
     case 'convert':
-      return converted(text, edit);
+      return converted(draft, edit);
     case 'place':
-      return withPlaces(text, edit.places);
+      return withPlaces(draft, edit.places);
     case 'move': {
-      const places = placesIn(text, parseFlowchart(text)).filter(({ id }) => id !== edit.id);
-      return withHome(edit.needsPlace ? withPlaces(text, places) : text, edit.id, edit.frame);
+      const moved = rewritten(withHome(text, edit.id, edit.frame));
+      return edit.needsPlace ? withoutPlace(moved, edit.id) : moved;
     }
     case 'connect': {
       const { from, to } = arrowIn(text, edit) ?? edit;
       const result = withArrow(text, from, to, edit.waits);
-      if (arrowIn(result, edit)?.arrow?.waits !== !edit.waits) return result;
+      if (arrowIn(result, edit)?.arrow?.waits !== !edit.waits) return rewritten(result);
       throw new UserError('This arrow stands for several that are drawn.', 'Change them in the text.');
     }
     case 'label': {
@@ -92,29 +106,30 @@ function editedOnce(text: string, edit: SingleEdit, first: string): string {
       const [shown = edit, ...others] = arrowsIn(text, edit);
       const labeled = others.filter(({ from, label }) => from !== shown.from && label !== '');
       const rest = labeled.reduce((before, { from, to }) => withArrowLabel(before, from, to, ''), text);
-      return withArrowLabel(rest, shown.from, shown.to, edit.label);
+      return rewritten(withArrowLabel(rest, shown.from, shown.to, edit.label));
     }
     case 'rename': {
       const { note, isFrame } = thingIn(text, edit.id);
-      if (note) return withNoteChanged(text, note, edit.label);
-      return (isFrame ? withFrameTitle : withLabel)(text, edit.id, edit.label.trim());
+      if (!note) return rewritten((isFrame ? withFrameTitle : withLabel)(text, edit.id, edit.label.trim()));
+      const changed = rewritten(withNoteChanged(text, note, edit.label));
+      return edit.label.trim() === '' ? withoutPlace(changed, edit.id) : changed;
     }
     case 'correct':
-      return withKind(text, edit.id, edit.kind === null ? undefined : kindOf(edit.kind));
+      return rewritten(withKind(text, edit.id, edit.kind === null ? undefined : kindOf(edit.kind)));
     case 'set':
-      return withTyped(text, edit.target, settingOf(edit.name), edit.value);
+      return rewritten(withTyped(text, edit.target, settingOf(edit.name), edit.value));
     case 'path':
-      return withPath(text, edit.name, edit.boxes);
+      return rewritten(withPath(text, edit.name, edit.boxes));
     case 'flow':
-      return withFlowEdit(text, edit);
+      return rewritten(withFlowEdit(text, edit));
     case 'shard':
-      return withShardKey(text, edit.id, edit.key);
+      return rewritten(withShardKey(text, edit.id, edit.key));
     case 'remove': {
       const { target } = edit;
-      if (typeof target !== 'string') return withoutArrow(text, target.from, target.to);
+      if (typeof target !== 'string') return rewritten(withoutArrow(text, target.from, target.to));
       const { note, isFrame } = thingIn(text, target);
       const rest = note ? withNoteChanged(text, note, '') : (isFrame ? withoutFrame : withoutBox)(text, target);
-      return withMorePlaces(rest, []);
+      return withoutPlace(rewritten(rest), target);
     }
   }
 }

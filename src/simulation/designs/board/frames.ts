@@ -9,7 +9,7 @@ import { parseFlowchart } from '../reading/parser.ts';
 import { roleOf } from '../reading/subgraphs.ts';
 import { without } from '../removing.ts';
 import { applied, breakAt, lineAfter, removal, type TextEdit } from '../text-edits.ts';
-import { freeId, withStatements } from './statements.ts';
+import { freeId, statementEdits } from './statements.ts';
 
 const HEADER = /subgraph[ \t]*((?:"[^"]*"|[^[;\r\n])*)(?:\[(?:"[^"]*"|[^\]])*\])?/y;
 
@@ -26,7 +26,7 @@ export function withFrame(text: string, role: FrameRole): { text: string; id: st
   while (titles.has(TITLES[role](count))) count++;
   const title = TITLES[role](count);
   const id = freeId(wordsOf(title).replace(' ', '_'), [...chart.nodes.keys(), ...chart.subgraphs.keys()]);
-  return { text: withStatements(text, [`subgraph ${id}[${title}]`, 'end']), id };
+  return { text: applied(text, statementEdits(text, chart, [`subgraph ${id}[${title}]`, 'end'])), id };
 }
 
 /** A zone stays a zone, and a region a region, whatever it is called. */
@@ -62,17 +62,34 @@ export function withoutFrame(written: string, id: string): string {
 
 /** Puts a box or a frame into a frame, or with null outside all of them. */
 export function withHome(text: string, id: string, home: string | null): string {
+  return withMembers(text, home, [id]);
+}
+
+/** Does the same for several boxes and frames. */
+export function withMembers(text: string, home: string | null, ids: readonly string[]): string {
+  if (ids.length === 0) return text;
   const chart = parseFlowchart(text);
   if (home !== null) frameOf(chart, home);
-  const frame = chart.subgraphs.get(id);
-  if (!frame && !chart.nodes.has(id)) throw new UserError(`The drawing has no box "${id}".`);
-  if (((frame ? frame.parent : chart.nodes.get(id)!.subgraph) ?? null) === home) return text;
-  if (subgraphsAround(chart, home ?? undefined).some((around) => around === frame))
+  const moving = [...new Set(ids)].filter((id) => homeOf(chart, id) !== home);
+  const frames = moving.flatMap((id) => chart.subgraphs.get(id) ?? []);
+  const boxes = moving.filter((id) => chart.nodes.has(id));
+  if (subgraphsAround(chart, home ?? undefined).some((around) => frames.includes(around)))
     throw new UserError('A frame can’t be inside itself.');
   const isAffected = (chain: Chain): boolean =>
-    frame ? contains(frame, chain) : chain.groups.flat().some((mention) => mention.id === id);
+    frames.some((frame) => contains(frame, chain)) || chain.groups.flat().some(({ id }) => boxes.includes(id));
   const plain = withArrowsOutside(text, chart, isAffected);
-  return frame ? withFrameMoved(plain, id, home) : withBoxMoved(plain, id, home);
+  const edits = boxes.flatMap((id) => boxMoveEdits(plain, id, home));
+  return frames.reduce((before, { id }) => withFrameMoved(before, id, home), applied(plain, edits));
+}
+
+/** The edit that lists a new box in a frame. */
+export function memberEdit(text: string, chart: Flowchart, home: string, id: string): TextEdit {
+  return into(text, frameOf(chart, home), [id]);
+}
+
+function homeOf({ nodes, subgraphs }: Flowchart, id: string): string | null {
+  if (!nodes.has(id) && !subgraphs.has(id)) throw new UserError(`The drawing has no box "${id}".`);
+  return nodes.get(id)?.subgraph ?? subgraphs.get(id)?.parent ?? null;
 }
 
 const isLone = ({ groups }: Chain): boolean => groups.flat().length === 1;
@@ -100,7 +117,7 @@ function withArrowsOutside(text: string, chart: Flowchart, isAffected: (chain: C
   return applied(text, edits);
 }
 
-function withBoxMoved(text: string, id: string, home: string | null): string {
+function boxMoveEdits(text: string, id: string, home: string | null): readonly TextEdit[] {
   const chart = parseFlowchart(text);
   const { subgraph, mentions } = chart.nodes.get(id)!;
   const framed = chart.chains.filter(
@@ -114,7 +131,7 @@ function withBoxMoved(text: string, id: string, home: string | null): string {
     home === null
       ? below(text, subgraphsAround(chart, subgraph).at(-1)!, ...lines)
       : into(text, frameOf(chart, home), lines);
-  return applied(text, [...framed.map((chain) => removal(text, chain)), arrival]);
+  return [...framed.map((chain) => removal(text, chain)), arrival];
 }
 
 function withFrameMoved(text: string, id: string, home: string | null): string {

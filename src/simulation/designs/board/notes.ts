@@ -25,11 +25,16 @@ export function notesIn(text: string, { comments }: Flowchart): readonly Note[] 
 /** @throws UserError if it is empty or too long */
 export function withNote(text: string, words: string): { text: string; id: string } {
   const chart = parseFlowchart(text);
-  const taken = new Set([...chart.subgraphs.keys(), ...notesIn(text, chart).map(({ id }) => id)]);
+  const id = freeNoteId(text, chart);
+  return { text: applied(text, [lineAfter(text, chart, text.trimEnd().length, noteComment(id, words))]), id };
+}
+
+/** The first id of a note that is neither in the drawing nor reserved. */
+export function freeNoteId(text: string, chart: Flowchart, reserved: Iterable<string> = []): string {
+  const taken = new Set([...reserved, ...chart.subgraphs.keys(), ...notesIn(text, chart).map(({ id }) => id)]);
   let number = 1;
   while (taken.has(`note ${number}`)) number++;
-  const id = `note ${number}`;
-  return { text: applied(text, [lineAfter(text, chart, text.trimEnd().length, noteComment(id, words))]), id };
+  return `note ${number}`;
 }
 
 /** Without words, the note is removed. */

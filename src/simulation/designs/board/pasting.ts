@@ -5,10 +5,11 @@ import { commentsOf } from '../reading/comments.ts';
 import { subgraphsAround, type FlowNode } from '../reading/flowchart.ts';
 import { writtenLabel } from '../reading/labels.ts';
 import { parseFlowchart } from '../reading/parser.ts';
+import { applied, withLines } from '../text-edits.ts';
 import { writtenLink } from './arrow-labels.ts';
-import { notesIn, withNote } from './notes.ts';
-import { placesIn, withMorePlaces } from './places.ts';
-import { freeId, withStatements } from './statements.ts';
+import { freeNoteId, noteComment, notesIn } from './notes.ts';
+import { placesIn, withMorePlaces, type Draft } from './places.ts';
+import { freeId, statementEdits } from './statements.ts';
 
 export interface Pasted {
   /** A flowchart. */
@@ -20,7 +21,8 @@ export interface Pasted {
 }
 
 /** The copies get ids of their own, and keep their settings and the arrows between them. */
-export function withPasted(text: string, { text: source, only, at }: Pasted): string {
+export function withPasted(draft: Draft, { text: source, only, at }: Pasted): Draft {
+  const { text, lineBreak } = draft;
   const [target, chart] = [parseFlowchart(text), parseFlowchart(source)];
   const isTaken = (id: string): boolean => only?.includes(id) ?? true;
   const ids = new Map<string, string>();
@@ -52,17 +54,15 @@ export function withPasted(text: string, { text: source, only, at }: Pasted): st
     return `%% ${named.map((id) => ids.get(id)).join(' -> ')}: ${comment.items.map((item) => item.text).join(', ')}`;
   });
 
-  let result = withStatements(text, [...contentOf(undefined), ...arrows, ...settings]);
-  for (const note of notesIn(source, chart).filter(({ id }) => isTaken(id))) {
-    const added = withNote(result, note.text);
-    result = added.text;
-    ids.set(note.id, added.id);
-  }
+  const notes = notesIn(source, chart).filter(({ id }) => isTaken(id));
+  for (const { id } of notes) ids.set(id, freeNoteId(text, target, ids.values()));
+  const noteLines = notes.map((note) => noteComment(ids.get(note.id)!, note.text));
   const known = itemsToCheck(text).map(checkComment);
   const checks = itemsToCheck(only ? '' : source)
     .map((check) => checkComment({ ...check, ids: check.ids.map((id) => ids.get(id) ?? id) }))
     .filter((check) => !known.includes(check));
-  result = withStatements(result, checks);
+  const edits = statementEdits(text, target, [...contentOf(undefined), ...arrows, ...checks, ...settings]);
+  const result = { ...draft, text: withLines(applied(text, edits), noteLines, lineBreak) };
   if (!at) return result;
   const places = placesIn(source, chart).filter(({ id }) => ids.has(id));
   const [left, top] = [Math.min(...places.map(({ x }) => x)), Math.min(...places.map(({ y }) => y))];

@@ -5,10 +5,35 @@
 import type { Place } from '../../../shared/contract/board.ts';
 import type { Flowchart } from '../reading/flowchart.ts';
 import { parseFlowchart } from '../reading/parser.ts';
-import { applied, breakBeforeStatement, removal, withLines } from '../text-edits.ts';
+import { breakBeforeStatement, withLines } from '../text-edits.ts';
 import { notesIn } from './notes.ts';
 
 const PLACE = /^%% at (-?\d{1,6}),(-?\d{1,6})(?: (\d{1,6})x(\d{1,6}))? (.+)$/;
+
+/** A drawing during an edit. Its places are data until `writeDraft`, so changing them needs no parse. */
+export interface Draft {
+  /** The places in it may be outdated. */
+  readonly text: string;
+  readonly places: readonly Place[];
+  /** With the indentation of a statement. */
+  readonly lineBreak: string;
+}
+
+/** Begins an edit. @throws FlowchartError */
+export function readDraft(text: string): Draft {
+  const chart = parseFlowchart(text);
+  return { text, places: placesIn(text, chart), lineBreak: breakBeforeStatement(text, chart) };
+}
+
+/** The text of a draft with its places. */
+export function writeDraft({ text, places, lineBreak }: Draft): string {
+  const isPlace = (line: string): boolean => PLACE.test(line.trim());
+  const lines = text.split(/(?<=\n|\r(?!\n))/);
+  const written = lines.filter(isPlace).map((line) => line.trim());
+  const comments = places.map(commentOf);
+  if (written.toSorted().join('\n') === comments.toSorted().join('\n')) return text;
+  return withLines(lines.filter((line) => !isPlace(line)).join(''), comments, lineBreak);
+}
 
 /** The last place of everything that the drawing still has. */
 export function placesIn(text: string, chart: Flowchart): readonly Place[] {
@@ -21,19 +46,22 @@ export function placesIn(text: string, chart: Flowchart): readonly Place[] {
 }
 
 /** Replaces all places. */
-export function withPlaces(text: string, places: readonly Place[]): string {
-  const chart = parseFlowchart(text);
-  const old = chart.comments.filter(({ start, end }) => PLACE.test(text.slice(start, end).trimEnd()));
-  const rest = applied(
-    text,
-    old.map((comment) => removal(text, comment)),
-  );
-  return withLines(rest, ofDrawn(places, text, chart).map(commentOf), breakBeforeStatement(text, chart));
+export function withPlaces(draft: Draft, places: readonly Place[]): Draft {
+  return { ...draft, places: ofDrawn(places, draft.text, parseFlowchart(draft.text)) };
 }
 
-/** Adds or replaces some places, and drops those of things that are gone. */
-export function withMorePlaces(text: string, places: readonly Place[]): string {
-  return withPlaces(text, [...placesIn(text, parseFlowchart(text)), ...places]);
+/** Adds or replaces some places. */
+export function withMorePlaces(draft: Draft, places: readonly Place[]): Draft {
+  return { ...draft, places: lastOfEach([...draft.places, ...places]) };
+}
+
+/** Drops the place of a box, a frame or a note. */
+export function withoutPlace(draft: Draft, id: string): Draft {
+  return { ...draft, places: draft.places.filter((place) => place.id !== id) };
+}
+
+function lastOfEach(places: readonly Place[]): readonly Place[] {
+  return [...new Map(places.map((place) => [place.id, place])).values()];
 }
 
 function ofDrawn(places: readonly Place[], text: string, chart: Flowchart): readonly Place[] {
@@ -42,7 +70,7 @@ function ofDrawn(places: readonly Place[], text: string, chart: Flowchart): read
     ...chart.subgraphs.keys(),
     ...notesIn(text, chart).map(({ id }) => id),
   ]);
-  return [...new Map(places.map((place) => [place.id, place])).values()].filter(({ id }) => drawn.has(id));
+  return lastOfEach(places).filter(({ id }) => drawn.has(id));
 }
 
 function commentOf({ id, x, y, size }: Place): string {

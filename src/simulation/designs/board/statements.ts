@@ -1,22 +1,23 @@
 /** Adds statements to a flowchart's text. */
+import type { Flowchart } from '../reading/flowchart.ts';
 import { parseFlowchart } from '../reading/parser.ts';
-import { applied, lineAfter } from '../text-edits.ts';
+import { applied, lineAfter, type TextEdit } from '../text-edits.ts';
 
-/** Outside all subgraphs, and after all arrows, because `linkStyle` counts them. */
+/** Adds statements. @throws FlowchartError if they take the drawing past a limit */
 export function withStatements(text: string, statements: readonly string[]): string {
-  const chart = parseFlowchart(text);
+  const result = applied(text, statementEdits(text, parseFlowchart(text), statements));
+  parseFlowchart(result);
+  return result;
+}
+
+/** The edits that add statements: outside all subgraphs, and after all arrows, because `linkStyle` counts them. */
+export function statementEdits(text: string, chart: Flowchart, statements: readonly string[]): readonly TextEdit[] {
   const last = Math.max(
     chart.header.end,
     chart.chains.at(-1)?.end ?? 0,
     ...[...chart.subgraphs.values()].map(({ end }) => end),
   );
-  const result = applied(
-    text,
-    statements.map((statement) => lineAfter(text, chart, last, statement)),
-  );
-  // Refuses an edit that would take the drawing past a limit.
-  parseFlowchart(result);
-  return result;
+  return statements.map((statement) => lineAfter(text, chart, last, statement));
 }
 
 /** `stem`, with a number if it is taken in any letter case. */

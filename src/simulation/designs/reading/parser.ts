@@ -90,7 +90,8 @@ const NAMED_SHAPES: readonly (readonly [RegExp, Shape])[] = [
   [/^(?:text|comment|braces?|brace-[lr])$/, 'note'],
 ];
 
-class Parser {
+/** One pass over a text. Call `parseFlowchart`, which shares the result. */
+export class Parser {
   private readonly text: string;
   private at = 0;
   private readonly chains: Chain[] = [];

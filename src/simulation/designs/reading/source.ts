@@ -56,11 +56,11 @@ export function textWithUsers({ text, addedUsers }: Source): string {
 /** The chart with one more box and its arrows, which aren't in the text. */
 export function chartWithBox(
   { text, chart }: Source,
-  { id, label }: Pick<FlowNode, 'id' | 'label'>,
+  { id, label, shape = 'other' }: Pick<FlowNode, 'id' | 'label'> & Partial<Pick<FlowNode, 'shape'>>,
   arrows: readonly Pick<Edge, 'from' | 'to'>[],
 ): Flowchart {
   const atEnd = { start: text.length, end: text.length };
-  const node: FlowNode = { id, label, shape: 'other', icons: '', classes: [], mentions: [{ id, ...atEnd }] };
+  const node: FlowNode = { id, label, shape, icons: '', classes: [], mentions: [{ id, ...atEnd }] };
   const link: Link = { ...atEnd, stroke: 'solid', heads: 'one', label: '' };
   return {
     ...chart,

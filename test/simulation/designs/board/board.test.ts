@@ -4,7 +4,7 @@ import { boardOf } from '../../../../src/simulation/designs/board/board.ts';
 import { withFrame, withFrameTitle, withHome, withoutFrame } from '../../../../src/simulation/designs/board/frames.ts';
 import { notesIn, withNote, withNoteChanged } from '../../../../src/simulation/designs/board/notes.ts';
 import { withPasted } from '../../../../src/simulation/designs/board/pasting.ts';
-import { withMorePlaces } from '../../../../src/simulation/designs/board/places.ts';
+import { readDraft, withMorePlaces, writeDraft } from '../../../../src/simulation/designs/board/places.ts';
 import { freeId, withStatements } from '../../../../src/simulation/designs/board/statements.ts';
 import { showing, withVersion } from '../../../../src/simulation/designs/board/versions.ts';
 import { viewOfDrawing } from '../../../../src/simulation/designs/board/view.ts';
@@ -56,19 +56,19 @@ describe('the text of a whiteboard', () => {
     });
   });
 
+  const place = (text, places) => writeDraft(withMorePlaces(readDraft(text), places));
+
   it('has one place for each thing that is drawn, in whole pixels', () => {
     const before = chart('subgraph z', 'a --> b', 'end', '%% at 1,1 a', '%% at 2,2 b', '%% at 3,3 gone');
     const frame = { id: 'z', x: 0, y: 0, size: { width: 30, height: 20 } };
-    const text = withMorePlaces(before, [{ id: 'a', x: -7.6, y: -9.2 }, frame]);
+    const text = place(before, [{ id: 'a', x: -7.6, y: -9.2 }, frame]);
     assert.deepEqual(boardOf(text).places, [{ id: 'a', x: -8, y: -9 }, { id: 'b', x: 2, y: 2 }, frame]);
     assert.equal(text.match(/%% at/g).length, 3);
   });
 
   it('reads and replaces a place with spaces at the end of its line', () => {
     for (const ending of ['\n', '\r\n']) {
-      const text = withMorePlaces(chart('a --> b', '%% at 1,2 a  ').replaceAll('\n', ending), [
-        { id: 'b', x: 3, y: 4 },
-      ]);
+      const text = place(chart('a --> b', '%% at 1,2 a  ').replaceAll('\n', ending), [{ id: 'b', x: 3, y: 4 }]);
       assert.equal(text, chart('a --> b', '%% at 1,2 a', '%% at 3,4 b').replaceAll('\n', ending));
     }
   });
@@ -338,7 +338,9 @@ describe('the text of a whiteboard', () => {
       '%% at 300,20 db',
       '%% at 100,90 note 1',
     );
-    const pasted = withPasted(text, { text, only: ['api', 'db', 'note 1'], at: { x: 1_000, y: 500 } });
+    const pasted = writeDraft(
+      withPasted(readDraft(text), { text, only: ['api', 'db', 'note 1'], at: { x: 1_000, y: 500 } }),
+    );
     assert.deepEqual(
       linesOf(pasted).filter((line) => !linesOf(text).includes(line)),
       [
@@ -356,7 +358,7 @@ describe('the text of a whiteboard', () => {
   });
 
   it('gives no two pasted boxes the same id', () => {
-    assert.deepEqual(linesOf(withPasted(chart('a'), { text: chart('a --> a2') })).at(-1), 'a2 --> a22');
+    assert.deepEqual(linesOf(withPasted(readDraft(chart('a')), { text: chart('a --> a2') }).text).at(-1), 'a2 --> a22');
   });
 
   it('keeps the edits of a version while another is shown, and has no further ones', () => {

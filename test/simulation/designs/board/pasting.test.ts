@@ -1,15 +1,18 @@
 import assert from 'node:assert/strict';
 import { boardOf } from '../../../../src/simulation/designs/board/board.ts';
 import { withPasted } from '../../../../src/simulation/designs/board/pasting.ts';
+import { readDraft, writeDraft } from '../../../../src/simulation/designs/board/places.ts';
 import { chart } from '../drawings.ts';
 
 /** The lines that pasting adds. */
 function added(target, source, rest = {}) {
-  const lines = withPasted(chart(...target), { text: chart(...source), ...rest })
+  const lines = paste(chart(...target), { text: chart(...source), ...rest })
     .trim()
     .split(/\s*\n\s*/);
   return lines.slice(1).filter((line) => line === 'end' || !target.includes(line));
 }
+
+const paste = (text, pasted) => writeDraft(withPasted(readDraft(text), pasted));
 
 describe('pasting into a drawing', () => {
   const NESTED = ['subgraph r[Region 1]', 'subgraph z[Zone A]', 'a[A]', 'end', 'end'];
@@ -51,7 +54,7 @@ describe('pasting into a drawing', () => {
 
   it('keeps the size of a frame', () => {
     const text = chart('subgraph z', 'end', '%% at 1,2 30x40 z');
-    assert.deepEqual(boardOf(withPasted(chart(), { text, at: { x: 5, y: 6 } })).places, [
+    assert.deepEqual(boardOf(paste(chart(), { text, at: { x: 5, y: 6 } })).places, [
       { id: 'z', x: 5, y: 6, size: { width: 30, height: 40 } },
     ]);
   });
@@ -60,7 +63,7 @@ describe('pasting into a drawing', () => {
     const target = ['a', '%% to check: Compare it.'];
     const source = ['a[A]', '%% to check: Compare it.', '%% to check (box a): A guess.'];
     assert.deepEqual(added(target, source), ['a2[A]', '%% to check (box a2): A guess.']);
-    assert.equal(withPasted(chart(...target), { text: chart(...source) }).match(/Compare/g).length, 1);
+    assert.equal(paste(chart(...target), { text: chart(...source) }).match(/Compare/g).length, 1);
     assert.deepEqual(added(target, source, { only: ['a'] }), ['a2[A]']);
   });
 });

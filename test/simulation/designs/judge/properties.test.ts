@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { noteComment } from '../../../../src/simulation/designs/board/notes.ts';
 import { withPasted } from '../../../../src/simulation/designs/board/pasting.ts';
+import { readDraft } from '../../../../src/simulation/designs/board/places.ts';
 import { capacityOf } from '../../../../src/simulation/designs/capacity/capacity.ts';
 import { designIn } from '../../../../src/simulation/designs/conditions.ts';
 import { importDrawing } from '../../../../src/simulation/designs/import/import.ts';
@@ -121,6 +122,6 @@ describe('the verdict on any drawing', () => {
   it('rests on the same model after the drawing is copied as Mermaid and pasted on an empty board', () =>
     always(designs, (design) => {
       const text = chart(...linesOf(design), `%% b0: ${design.load} requests a second`);
-      assert.deepEqual(designIn(withPasted(chart(), { text })), designIn(text));
+      assert.deepEqual(designIn(withPasted(readDraft(chart()), { text }).text), designIn(text));
     }));
 });
