@@ -88,6 +88,14 @@ describe('the model of the simulation panel', () => {
     ]);
   });
 
+  it('follows the slider again after each answer', async () => {
+    const { model, outcome } = playing();
+    for (const time of [5, 0, 9]) {
+      model.scrub(time);
+      assert.deepEqual((await outcome()).asks, [`seek ${time}`]);
+    }
+  });
+
   describe('plays on', () => {
     const missing = { report: 0, of: 'events', place: 1 };
     const plays = { plays: true };

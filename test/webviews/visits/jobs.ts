@@ -103,6 +103,8 @@ export const timing = simulation(
       'click Timing',
       'click Settings; fill Servers = 10; click Settings; enter Measure',
       'fill Servers = 4; click Settings; click Measure',
+      'fill Servers = 7',
+      'fill Servers = 4; click Measure',
       'choose Setting = 5 up; click Measure',
       ['then it measures', { exploration: { ...job, running: { done: 1_000, total: 2_000 } } }],
       ['enter Measure; enter Cancel', { exploration: { ...job, failure: 'It broke.' } }],

@@ -63,6 +63,7 @@ export const mouse: typeof design = {
   steps: [
     'hover Users,; drag .board [data-box=users] .react-flow__handle-top = 0 -20; hover Redis,; drop',
     'doubleclick API,; type Shop\n',
+    'doubleclick Users,; type Buyers; click API,',
     'click .board-labels g',
     'doubleclick .board-labels g; type get\n',
     'rightclick Redis,',
