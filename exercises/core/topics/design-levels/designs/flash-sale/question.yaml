@@ -189,7 +189,10 @@ mistakes:
   - answer: Keep the stock in a single row, which each order decrements.
     why: It's correct, but the row takes 500 updates a second. 8,300 orders a second queue for its lock, and nearly all of them time out.
     design:
-      changes: "- %% stock: 20 partitions"
+      changes: |
+        - shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire<br/>split into 20 rows")]
+        + shop -- writes --> stock[("Stock table<br/>conditional update, reservations expire")]
+        - %% stock: 20 partitions
       misses: errors below 1%
   - answer: Read the stock, check that it is above zero, and write it back.
     why: Two buyers both read 1, both write 0, and both are confirmed.
