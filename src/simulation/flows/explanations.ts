@@ -46,6 +46,7 @@ export function explanationsOf(counterexample: Counterexample, runnable: Runnabl
   const explanations = [
     ...(damage?.kind === 'invariant' ? tellTables(damage.invariant.tables, new Scene(program, end), runnable) : []),
     ...(repair ? [`${tellRepairs([repair])} Here, it has to be right at once.`] : []),
+    ...secondRequest(counterexample, runnable),
     ...blockedSteps(counterexample, runnable),
     ...refusedRetry(counterexample),
     ...lostWrites(counterexample, boxes),
@@ -53,6 +54,12 @@ export function explanationsOf(counterexample: Counterexample, runnable: Runnabl
     ...outsideTransactions(runnable),
   ];
   return [...new Set(explanations)];
+}
+
+/** An invariant that was written for one request breaks without any race or fault. */
+function secondRequest({ events, needsRace }: Counterexample, { doubled }: Runnable): readonly string[] {
+  if (doubled === undefined || needsRace || events.some(({ fault }) => fault)) return [];
+  return [`"${doubled}" is the only operation, so it runs twice. To check one request, write "${doubled} x1:".`];
 }
 
 function blockedSteps({ damage, events, end }: Counterexample, runnable: Runnable): readonly string[] {

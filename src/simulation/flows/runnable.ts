@@ -27,6 +27,8 @@ export interface Runnable {
   readonly origins: Shorthand['origins'];
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled: readonly string[];
+  /** The operation that runs twice by default, which the flow's own invariants may not expect. */
+  readonly doubled?: string | undefined;
 }
 
 export type Preparation =
@@ -135,7 +137,17 @@ function prepareStatements(
       ? ruleJudge(effect, units, (scene) => possibleHoldings(assembly, effect, scene))
       : undefined;
     const judge = invariantJudge(program, invariants, effect, rules);
-    variants.push({ program, judge, effect, boxes, units, origins: new Map(), notModeled: [...assembly.notModeled] });
+    const doubled = givenOf(effect) === '' ? assembly.doubled : undefined;
+    variants.push({
+      program,
+      judge,
+      effect,
+      boxes,
+      units,
+      origins: new Map(),
+      notModeled: [...assembly.notModeled],
+      doubled,
+    });
   }
   return { kind: 'ready', variants };
 }

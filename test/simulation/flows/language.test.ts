@@ -152,6 +152,16 @@ describe('statements: calls, messages and invariants', () => {
   ]);
 });
 
+describe('statements: an operation without a count', () => {
+  const reportOn = (heading) => check([], 'race', `${STOCK}\n${heading}:\n  ${TAKE}\nfinally: stock.units = 0`);
+
+  it('says why it ran twice, and how to run it once', () => {
+    assert.match(reportOn('buy').details.join(), /runs twice.*"buy x1:"/);
+    assert.doesNotMatch(reportOn('buy x2').details.join(), /runs twice/);
+    assert.equal(reportOn('buy x1').verdict, 'safe');
+  });
+});
+
 describe('statements: loops and cleanup', () => {
   const leaves = (units) => ({ invariant: `stock.units = ${units}` });
   const FAIL = 'insert into stock (id) values (2)';
@@ -193,6 +203,10 @@ describe('statements outside the subset', () => {
     [/"seat_id" has no value/, 'select units from stock where id = :seat_id'],
     [/No row of stock has/, 'update stock set units = 0 where id = :user'],
     [/Can't read "group by id". Write it like this: select/, 'select units from stock group by id'],
+    [/Write "if timeout retry"/, `retry up to 3 times on timeout:\n  ${TAKE}`],
+    [/between "begin" and "commit"/, `${READ}\nwith transaction:\n  ${TAKE}`],
+    [/can't use Redis's TTL/, 'redis incr hits', { invariant: 'redis ttl hits != -1' }],
+    ['unsafe', TAKE, { faults: 'reordering' }],
     [/There are no loops/, 'for each row:'],
     [/never committed/, `begin\n${TAKE}`],
     [/^Undecided: the flow compares times/, `${TAKE} and units > 0 and version < now()\nif rows = 0 return 409`],

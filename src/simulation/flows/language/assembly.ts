@@ -49,6 +49,8 @@ export class Assembly {
   readonly askedCalls: FlowCall[] = [];
   /** The box of the tables that name none, if the flow has chosen one. */
   home: string | undefined = undefined;
+  /** The operation that runs twice although its heading doesn't say so. */
+  doubled: string | undefined = undefined;
   readonly facts = new Set<Fact | 'published'>();
   /** What keeps a search without a failure from meaning "safe". */
   readonly notModeled = new Set<string>();

@@ -32,6 +32,8 @@ const LOOP = /^(?:for|while|loop|repeat)\b/i;
 const REFUSAL = /^\W*(?:error|fail|false|conflict|refus|reject|denied|sold|busy)/i;
 
 const HINTS: readonly (readonly [RegExp, string])[] = [
+  [/^retry\b/i, 'Write "if timeout retry" after the statement, or "repeat 3 times:" with a "break".'],
+  [/^with\b/i, 'Put the statements between "begin" and "commit", or between "lock NAME" and "unlock NAME".'],
   [/^(?:begin|start)\b/i, 'Write "begin", and maybe "read committed", "repeatable read" or "serializable".'],
   [
     /^(?:redis\W+)?(?:b?[lr]p(?:ush|op)|xadd)/i,

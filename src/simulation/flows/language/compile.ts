@@ -211,6 +211,7 @@ function addOperation(
   const isAlone = !draft.isLast && all.filter((each) => each.source === undefined && !each.isLast).length === 1;
   const variants = Math.max(1, ...[...draft.parameters.values()].map(({ length }) => length));
   const count = Math.max(variants, draft.count ?? (isAlone ? effect.requests : 1));
+  if (draft.count === undefined && count > variants) assembly.doubled = name;
   for (let copy = 0; copy < count; copy++) {
     const number = assembly.requests.length;
     const client = CLIENTS[number];

@@ -24,6 +24,7 @@ export interface Invariant {
 }
 
 const FORM = "finally: count(booking where status = 'paid') <= 1 and calls(charge) = succeeded(pay)";
+const OTHER_REDIS_READ = /^redis[ .](p?ttl|exists|scard|sismember|hget|llen)[ (](?!is |in |and |or )['"\w]/i;
 const SUCCESS = { from: 200, to: 399 };
 const FAILURE = { from: 400, to: 599 };
 
@@ -109,6 +110,12 @@ class Results implements Names {
 
   special(parser: Parser): Expression | undefined {
     const { tokens } = parser;
+    const [, command] = OTHER_REDIS_READ.exec(tokens.rest) ?? [];
+    if (command)
+      throw new UserError(
+        `An invariant can't use Redis's ${command.toUpperCase()}.`,
+        'It can read the value of a key, as in "get(lock:1) is null".',
+      );
     if (tokens.take('redis get', 'cache get', 'redis') || (!tokens.sees('get (') && tokens.take('get')))
       return this.key(this.word(tokens), parser);
     const name = tokens.peek()?.kind === 'name' ? tokens.peek()!.value : '';

@@ -22,6 +22,8 @@ export interface Sections {
 
 const HOME = /^tables in /i;
 const NO_HEADING = /^begin\b/i;
+/** Inside an operation, these are meant as blocks, and must not become operations that race with it. */
+const FOREIGN_BLOCK = /^(?:retry|with)\b/i;
 
 /** Whether a "finally:" belongs to a "try:" of the operation. At the level of the headings, it begins invariants. */
 function endsTry(source: SourceLine, operation: Section | undefined, headingIndent: number): boolean {
@@ -49,6 +51,8 @@ export function sectionsOf(lines: readonly SourceLine[]): Sections {
     else if (INVARIANT.test(text)) sections.invariants.push({ text, line });
     else if (HOME.test(text)) sections.homes.push({ text: text.replace(HOME, ''), line });
     else if (DECLARATION.test(text)) sections.declarations.push({ text, line });
+    else if (sections.operations.length > 0 && indentOf(source) > headingIndent && FOREIGN_BLOCK.test(text))
+      body.push(source);
     else if (isHeading && !OPENER.test(head) && !NO_HEADING.test(head)) {
       const isSetup = /^(?:setup|init|initially)$/i.test(head);
       headingIndent = indentOf(source);
