@@ -17,7 +17,7 @@ import { feedbackOf, pageNamesOf, runFileOf } from './feedback.ts';
 import { enterGrades, openGradebook } from './gradebook.ts';
 import { gradescopeOf } from './gradescope.ts';
 import { isPassed, type Grade, type Grades } from './grades.ts';
-import { jsonOf, junitOf, tableOf } from './outputs.ts';
+import { firstFailureOf, jsonOf, junitOf, tableOf } from './outputs.ts';
 import { lookLikeTeams } from './platforms.ts';
 import { chosen } from './regrade.ts';
 import { noticeOfUnreleased, releaseOf, type Release } from './release.ts';
@@ -163,6 +163,7 @@ function withoutTeamNumbers(
 }
 
 interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gradescope', string>>> {
+  readonly single?: boolean;
   readonly semicolons?: boolean;
   readonly isUpdate: boolean;
 }
@@ -173,6 +174,8 @@ interface Outputs extends Readonly<Partial<Record<'json' | 'csv' | 'junit' | 'gr
  */
 function report(grades: Grades, outputs: Outputs, earlier: Sheet | undefined, context: CommandContext): void {
   context.print(tableOf(grades));
+  const failure = outputs.single && firstFailureOf(grades);
+  if (failure) context.print(`\n${failure}`);
   for (const [file, write] of [
     [outputs.json, jsonOf],
     [outputs.junit, junitOf],

@@ -7,6 +7,7 @@ import { detailsOf } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
 import { hasPoints, isPassed, isPublished, pointsOf, type Grade, type Grades } from './grades.ts';
+import { isShown } from './release.ts';
 import { groupsOf } from './similar.ts';
 
 const GRADES_FORMAT = 'distributed-systems-mastery/grades';
@@ -58,6 +59,15 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
     ...(similarities.pairs.length > 0 ? [...similarOf(similarities.pairs), ''] : []),
     summary,
   ].join('\n');
+}
+
+/** The first failure in full, which the table cuts off. Only a case that its learner may see at once is told. */
+export function firstFailureOf({ exercise, grades }: Grades): string | undefined {
+  const visible = exercise.cases.filter((each) => isShown(each, 'visible')).map(({ id }) => id);
+  const failure = grades[0]?.cases.find(({ id, state }) => state === 'failed' && visible.includes(id));
+  if (!failure) return undefined;
+  const lines = `${failure.message}\n${detailsOf(failure)}`.trim().split('\n');
+  return [`First failure (${failure.id}):`, ...lines.map((line) => `  ${inLine(line)}`.trimEnd())].join('\n');
 }
 
 /** Chinese, Japanese and Korean characters take two columns of a terminal. */

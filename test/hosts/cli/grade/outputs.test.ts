@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { feedbackOf } from '../../../../src/hosts/cli/grade/feedback.ts';
 import { gradescopeOf } from '../../../../src/hosts/cli/grade/gradescope.ts';
-import { jsonOf, junitOf, tableOf } from '../../../../src/hosts/cli/grade/outputs.ts';
+import { firstFailureOf, jsonOf, junitOf, tableOf } from '../../../../src/hosts/cli/grade/outputs.ts';
 import { chosen } from '../../../../src/hosts/cli/grade/regrade.ts';
 import { enterGrades, readSheet } from '../../../../src/hosts/cli/grade/gradebook.ts';
 import { csvOf } from '../../../../src/hosts/cli/grade/spreadsheet.ts';
@@ -33,6 +33,11 @@ Failures by test case:
 
 0 of 2 submissions pass.`,
     ));
+
+  it('have the first failure in full, unless its case is hidden', () => {
+    assert.match(firstFailureOf(grades), /^First failure \(counts\):\n.*\n {2}Where: counter.ts:3\n[^]*Seed: 7$/);
+    assert.equal(firstFailureOf({ ...grades, grades: [{ ...HOSTILE, cases: HOSTILE.cases.slice(1) }] }), undefined);
+  });
 
   it('come with submissions that are nearly the same, and with copies of the published solution', () => {
     const pairs = [
