@@ -16,7 +16,7 @@ export interface Place {
   /** Remembers the called function, for failures without a place of their own. */
   called(name: string): void;
   /** Receives the errors that calls throw. */
-  threw?(error: LearnerError): void;
+  threw?(error: LearnerError, name: string): void;
   /** Records what happens. */
   readonly journal?: Journal;
 }
@@ -96,7 +96,7 @@ function createCallers(
     const task = begin(name, values);
     task.whenSettled((settled) => {
       journal?.end(call, settled);
-      if (settled.kind === 'threw') place.threw?.(settled.error);
+      if (settled.kind === 'threw') place.threw?.(settled.error, prefix + name);
     });
     return createCall<Value>(task, prefix + name, () => place.wait(task, prefix + name));
   };

@@ -83,6 +83,8 @@ export class Tester implements Grading, Place, Disturbed {
   private lastCall: string | undefined;
   private simulated = false;
   private found = false;
+  /** Whether the learner's code is reacting to a promise that the test has rejected. */
+  private isRejecting = false;
   /** The events of this test. After `t.seeds` and the like, it is the journal of the last run. */
   journal = new Journal();
 
@@ -177,9 +179,14 @@ export class Tester implements Grading, Place, Disturbed {
         promise.onSettled?.({ value });
         life.settlePromise(promise.id, `v${encode(value)}`);
       },
-      reject(error) {
+      reject: (error) => {
         promise.onSettled?.({ error });
-        life.settlePromise(promise.id, `t${encode(new Error(error))}`);
+        this.isRejecting = true;
+        try {
+          life.settlePromise(promise.id, `t${encode(new Error(error))}`);
+        } finally {
+          this.isRejecting = false;
+        }
       },
     };
   }
@@ -329,7 +336,8 @@ export class Tester implements Grading, Place, Disturbed {
     this.lastCall = name;
   }
 
-  threw(error: LearnerError): void {
+  threw(error: LearnerError, name: string): void {
+    if (this.isRejecting) error.gaveUpIn = name;
     if (this.thrown.length < MAX_THROWN) this.thrown.push(error);
   }
 

@@ -69,6 +69,12 @@ function isMistake({ thrown, frames: [innermost] }: LearnerError, sources: Sourc
   );
 }
 
+/** By itself, the error of a dependency reads as if the test had broken down. */
+function explainGivingUp(failure: LearnerError, sources: Sources): string {
+  if (failure.gaveUpIn === undefined || isMistake(failure, sources)) return '';
+  return `\n\n${failure.gaveUpIn}() gave up when one of its calls failed, but the test expects it to recover. Unless the request itself is invalid, catch the error, and retry or answer as the task says.`;
+}
+
 function describeThrown(failure: LearnerError, sources: Sources, lastCall: string | undefined): Failure {
   const stack = sources.refineAll(failure.frames);
   const [innermost] = failure.frames;
@@ -79,7 +85,7 @@ function describeThrown(failure: LearnerError, sources: Sources, lastCall: strin
       : sources.declarationOf(lastCall);
   return {
     state: 'failed',
-    message: failure.message,
+    message: failure.message + explainGivingUp(failure, sources),
     ...(location ? { location } : {}),
     ...(stack.length > 0 ? { stack } : {}),
   };

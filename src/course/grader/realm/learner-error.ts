@@ -9,6 +9,8 @@ export class LearnerError extends GradingError {
   readonly frames: readonly Frame[];
   /** The circumstances, which follow the message. */
   readonly where: string;
+  /** The export or method that ended with this error at the moment when the test failed one of its calls. */
+  gaveUpIn: string | undefined;
 
   constructor(thrown: ErrorValue, frames: readonly Frame[], where = '') {
     super(`${thrown.name}: ${thrown.message}${where}`);

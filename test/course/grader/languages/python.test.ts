@@ -59,6 +59,24 @@ describe('a solution in Python', function () {
     assert.equal(resultOf(await grade(COUNTER, CASES, { exports: ['Till'] }), 'adds').state, 'passed');
   });
 
+  it('reads fields as attributes or as keys without annotations', async () => {
+    const untyped = COUNTER.replace(': Callable[[Sale], Awaitable[Sale]]', '').replace('sale: Sale', 'sale');
+    const text = untyped.replace('confirmed.cents', 'confirmed.cents * (sale.product_name == sale["productName"])');
+    assert.equal(resultOf(await grade(text), 'adds').state, 'passed');
+    const misspelled = resultOf(await grade(untyped.replace('.cents', '.cent')), 'adds');
+    assert.match(misspelled.message, /no attribute 'cent'.*annotate the parameter/);
+  });
+
+  it("doesn't take every unannotated object with sync() for a store", async () => {
+    const cases = `syncs: (t) => t.expect.equal(t.learner.call('flush', { sync: t.callback(() => ({ size: 3 })) }), 3, ''),`;
+    assert.equal(resultOf(await grade('def flush(file): return file.sync().size', cases), 'syncs').state, 'passed');
+  });
+
+  it('is told which method gave up after a failed call', async () => {
+    const cases = CASES.replace(/t\.after\(.*\}\)/, "t.failAfter(10, 'no answer')");
+    assert.match(resultOf(await grade(COUNTER, cases), 'adds').message, /no answer\n\nTill\.add_sale\(\) gave up/);
+  });
+
   it('fails with the names and the line of its own code', async () => {
     const { message, actual, location } = await failureWith('+= confirmed', '+= 1 + confirmed');
     assert.deepEqual([message, actual], ['add_sale() adds what is confirmed.', '4']);

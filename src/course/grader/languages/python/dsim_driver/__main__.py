@@ -7,7 +7,6 @@ import functools
 import gc
 import inspect
 import itertools
-import json
 import random
 import sys
 import typing
@@ -20,7 +19,7 @@ from . import awaits, virtual, wire
 from .life import Context, Life, Store
 from .loop import Task
 from .modules import Program
-from .values import Fit, camel, dumps_result, fitter, revived, revivers, snake
+from .values import Fit, camel, dumps_result, fitter, read_fields, revived, revivers, snake
 
 _EVENTS_BETWEEN_COLLECTIONS = 10_000
 
@@ -158,7 +157,7 @@ def handle(event: dict[str, Any]) -> dict[str, Any]:
 
 def answer(line: str) -> str:
     global present
-    event = json.loads(line)
+    event = read_fields(line)
     for life in event.get("ended", ()):
         end(life)
     if "begin" in event:

@@ -59,6 +59,22 @@ def kind_of(cls: type) -> str:
     return "".join(f"-{each.lower()}" if each.isupper() else each for each in cls.__name__).lstrip("-")
 
 
+class Fields(dict):
+    """An object of the tests. Code that has dropped the starter's annotations still reads `payment.amount`."""
+
+    __slots__ = ()
+
+    def __getattr__(self, name: str) -> Any:
+        if not name.startswith("_") and camel(name) in self:
+            return self[camel(name)]
+        raise AttributeError(
+            f"'dict' object has no attribute '{name}'. To get an instance of a class, annotate the parameter with it."
+        )
+
+
+read_fields = json.JSONDecoder(object_hook=Fields).decode
+
+
 def revived(value: Any) -> Any:
     """Plain data in which objects with a `$` stand for something else."""
     if isinstance(value, list):
@@ -67,11 +83,11 @@ def revived(value: Any) -> Any:
         return value
     if "$" in value:
         return revivers.get(value["$"], lambda content: content)(revived(value["v"]))
-    return {key: revived(item) for key, item in value.items()}
+    return type(value)({key: revived(item) for key, item in value.items()})
 
 
-def loads(text: str) -> Any:
-    value = json.loads(text)
+def loads(text: str, read: Callable[[str], Any] = json.loads) -> Any:
+    value = read(text)
     return revived(value) if '"$"' in text else value
 
 
@@ -237,7 +253,7 @@ def _with_functions(value: Any) -> Any:
     """Code without types calls `store.get(…)` as well."""
     if not isinstance(value, dict) or not any(map(callable, value.values())):
         return value
-    return _Disk(value, object) if "sync" in value else _Service(value, object)
+    return _Disk(value, object) if {"get", "sync"} <= value.keys() else _Service(value, object)
 
 
 def _plain_class(cls: type) -> Fit:

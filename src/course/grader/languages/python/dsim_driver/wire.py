@@ -8,7 +8,7 @@ import sys
 from types import FrameType, ModuleType
 from typing import Any
 
-from .values import dumps, dumps_result, loads
+from .values import dumps, dumps_result, loads, read_fields
 
 _input = sys.stdin.buffer
 _output = os.dup(1)
@@ -50,7 +50,7 @@ def write(reply: str) -> None:
 def ask(question: dict[str, Any]) -> Any:
     """Asks the tests something in the middle of an event."""
     write(dumps_result(question))
-    answer = loads(read())
+    answer = loads(read(), read_fields)
     if "error" in answer:
         raise answer["error"]
     return answer.get("value")
