@@ -23,11 +23,22 @@ function expectDistinct(t: Grading, sketch: LearnerObject, precision: number, ex
   // Among a handful of items, one collision is already a large share.
   const margin = Math.max(2, Math.ceil(exact * error));
   const estimate = sketch.call('estimate');
-  t.expect.ok(
-    typeof estimate === 'number' && Math.abs(estimate - exact) <= margin,
-    `There are ${exact} different items. With precision ${precision}, the estimate is within five standard errors of that.`,
-    { expected: `${Math.max(0, exact - margin)} to ${exact + margin}`, actual: estimate },
+  if (typeof estimate === 'number' && Math.abs(estimate - exact) <= margin) return;
+  t.expect.fail(
+    `There are ${exact} different items. With precision ${precision}, the estimate is within five standard errors of that.${explainRegisters(t, sketch, exact)}`,
+    { expected: `${Math.max(0, exact - margin)} to ${exact + margin}`, actual: estimate, at: 'HyperLogLog.estimate' },
   );
+}
+
+/** Says so if far more registers are empty than evenly spread items would leave. */
+function explainRegisters(t: Grading, sketch: LearnerObject, items: number): string {
+  const registers = t.untold(() => sketch.call('registers'));
+  if (!Array.isArray(registers)) return '';
+  const empty = registers.filter((register) => register === 0).length;
+  let expected = registers.length;
+  for (let item = 0; item < items; item++) expected *= 1 - 1 / registers.length;
+  if (empty <= expected + registers.length / 4) return '';
+  return ` ${empty} of ${registers.length} registers are still 0, instead of about ${Math.round(expected)}. So the fault is in how registers are chosen or updated, before estimate() reads them.`;
 }
 
 /** Sketches on each side of the two conditions for linear counting. `counts` says how many registers are 0, 1, 2 and so on. */

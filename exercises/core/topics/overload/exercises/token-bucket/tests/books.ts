@@ -9,6 +9,8 @@ interface Bucket {
 /** For the errors of floating-point numbers, in milliseconds. */
 const TINY = 0.02;
 const at = 'RateLimiter.take';
+const EVICTED_EARLY =
+  'A bucket was evicted before it was full again, so its client got a new, full one. Keep a bucket until it has refilled: an empty one takes burst / rate seconds.';
 
 export class Books {
   /** What the clock of the learner's limiter says, in milliseconds. */
@@ -18,6 +20,7 @@ export class Books {
   private readonly rate: number;
   private readonly burst: number;
   private readonly buckets = new Map<string, Bucket>();
+  private readonly requests: { clock: number; client: string; cost: number }[] = [];
   private time = -Infinity;
 
   constructor(t: Grading, rate: number, burst: number, clock = 1_000_000) {
@@ -44,6 +47,7 @@ export class Books {
   /** @param rule what is wrong where the answer doesn't fit the books @returns whether the request may pass */
   take(rule: string, client = 'ann', cost = 1): boolean {
     const bucket = this.bucketOf(client);
+    this.requests.push({ clock: this.clock, client, cost });
     const wait = this.limiter.call<number>('take', client, cost);
     const details = {
       at,
@@ -58,7 +62,11 @@ export class Books {
     );
     if (wait === 0) {
       if (right > TINY)
-        this.t.expect.fail(rule, { at, expected: `a rejection: ${details.expected}`, actual: 'the request may pass' });
+        this.t.expect.fail(this.evictsEarly() ? EVICTED_EARLY : rule, {
+          at,
+          expected: `a rejection: ${details.expected}`,
+          actual: 'the request may pass',
+        });
       bucket.tokens = Math.max(0, bucket.tokens - cost);
       return true;
     }
@@ -90,7 +98,7 @@ export class Books {
   expectSize(): void {
     const buckets = [...this.buckets.values()];
     const used = buckets.filter((bucket) => this.time - bucket.at <= this.untilFull * 1.05 + 1).length;
-    const missing = buckets.filter((bucket) => this.tokensOf(bucket) < this.burst - (TINY * this.rate) / 1000).length;
+    const missing = this.countRefilling();
     const size = this.limiter.get<number>('size');
     this.t.expect.ok(
       size <= used,
@@ -101,6 +109,28 @@ export class Books {
       expected: `size is ${missing} at least`,
       actual: size,
       at,
+    });
+  }
+
+  private countRefilling(): number {
+    const full = this.burst - (TINY * this.rate) / 1000;
+    return [...this.buckets.values()].filter((bucket) => this.tokensOf(bucket) < full).length;
+  }
+
+  /**
+   * Whether the limiter had too few buckets at the last request. That request has hidden the gap with a new bucket, so
+   * another limiter gets the same requests, the last one from a stranger.
+   */
+  private evictsEarly(): boolean {
+    return this.t.untold(() => {
+      const replay = new Books(this.t, this.rate, this.burst, this.requests[0]!.clock);
+      for (const request of this.requests) {
+        replay.clock = request.clock;
+        replay.limiter.attempt('take', request === this.requests.at(-1) ? 'stranger' : request.client, request.cost);
+      }
+      // The starter's size is always 0.
+      const size = replay.limiter.get<number>('size');
+      return size > 0 && size < this.countRefilling() + 1;
     });
   }
 

@@ -79,11 +79,15 @@ export class Replicas {
     const before = this.sent.get(key) ?? [];
     const twin = before.find(({ clock }) => knows(clock, version.clock) && knows(version.clock, clock));
     if (!twin) this.sent.set(key, [...before, version]);
-    else if (twin.value !== version.value)
+    else if (twin.value !== version.value) {
+      const cause = before.some(({ value }) => value === version.value)
+        ? `"${version.value}" was sent with another clock before. A version keeps its clock, so give it a copy that later writes can't change.`
+        : 'Each put() counts as a write, even if it fails: a replica may have it all the same.';
       this.t.expect.fail(
-        `"${twin.value}" and "${version.value}" have the same clock, so nobody can tell which one is newer. Each put() counts as a write, even if it fails: a replica may have it all the same.`,
+        `"${twin.value}" and "${version.value}" have the same clock, so nobody can tell which one is newer. ${cause}`,
         { expected: 'a clock of its own for each version', actual: version.clock, at: 'QuorumStore.put' },
       );
+    }
   }
 
   private answer(replica: number, key: string, work: () => readonly Version[] | void) {

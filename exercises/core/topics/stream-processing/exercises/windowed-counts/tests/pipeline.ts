@@ -136,10 +136,14 @@ export class Pipeline {
   private refuseRepetition({ ad, minute, clicks }: Entry): never {
     const billed = (number: number): string => `bill("${ad}", ${inWords(minute)}, ${number})`;
     const right = this.rightBill().get(`${ad}, ${inWords(minute)}`) ?? clicks;
+    const cause =
+      clicks === 1 && right > 1
+        ? " This count seems to have started over. Keep a minute's counts until its end is more than an hour before the latest click."
+        : '';
     const [rule, expected] =
       right === clicks
         ? ['Without a crash, the bill gets each number only once.', 'nothing, because the bill has this number']
-        : ['After a late click, the bill gets the new number of all clicks in that minute.', billed(right)];
+        : [`After a late click, the bill gets the new number of all clicks in that minute.${cause}`, billed(right)];
     return this.t.expect.fail(rule, { expected, actual: billed(clicks), at: 'ClickCounter.count' });
   }
 

@@ -147,7 +147,8 @@ class Life {
           hint: HINTS.receive,
         });
       counter ??= stamp.counter;
-      t.expect.equal(stamp, { counter, process } satisfies Timestamp, RULES[kind], {
+      const rule = overlaps ? `${RULES[kind]} ${OVERLAP}` : RULES[kind];
+      t.expect.equal(stamp, { counter, process } satisfies Timestamp, rule, {
         at,
         hint: overlaps ? HINTS.overlap : HINTS[kind],
       });
@@ -165,6 +166,8 @@ class Life {
       });
   }
 }
+
+const OVERLAP = 'This call overlapped with another one, which can change the counter during a wait.';
 
 const RULES = {
   tick: 'Every event advances the counter by one, in the order in which the methods are called.',
