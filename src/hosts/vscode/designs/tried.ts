@@ -47,7 +47,7 @@ const GROWTH = 10;
 /** Undefined if the pool was stopped. @throws Error that says why the design can't run */
 export async function tried(
   pool: DesignPool,
-  { design, sized = design, change, conditions = generalConditions(design) }: Entry,
+  { design, sized = design, change, hardParts = [], conditions = generalConditions(design) }: Entry,
   onProgress: (progress: Progress) => void,
 ): Promise<Tried | undefined> {
   const whole = await pool.tryOut(sized, conditions, onProgress);
@@ -56,7 +56,7 @@ export async function tried(
   const found = {
     design,
     texts: [tryout.text],
-    summary: summaryOf(tryout),
+    summary: tellLeftOut(hardParts) + summaryOf(tryout),
     results: [...goalsIn(tryout, conditions), ...failuresIn(tryout)],
   };
   if (change !== '') return found;
@@ -83,6 +83,12 @@ const isSurvived = ({ missed, users, data, recovers }: TriedFailure): boolean =>
 
 const USERS = { served: 'yes', delayed: 'slowly', failed: 'not all' };
 const DATA = { kept: 'none seen', lost: 'yes', unchecked: 'not checked' };
+
+function tellLeftOut(hardParts: readonly string[]): string {
+  if (hardParts.length === 0) return '';
+  const titles = listed(hardParts.map((title) => `“${title}”`));
+  return `This run leaves out the scenario's hard part, ${titles}. A mock interview tests that. `;
+}
 
 function summaryOf({ overview, failures }: Tryout): string {
   if (failures.length === 0) return overview.summary;

@@ -14,13 +14,13 @@ describe('what is told of the runs of a design', () => {
   });
 
   /** With a pool whose every run gives this. */
-  async function told({ missed = [], failures = [] }) {
+  async function told({ missed = [], failures = [], hardParts = [] }) {
     const ran: [string, number][] = [];
     const tryOut = async (text: string, { load }: { load: number }) => {
       ran.push([text, load]);
       return { text, overview: { summary: 'It runs.', goals: [] }, missed, failures };
     };
-    const { results, summary } = await tried({ tryOut }, entry, () => undefined);
+    const { results, summary } = await tried({ tryOut }, { ...entry, hardParts }, () => undefined);
     return { ran, results, summary, lines: results.map(({ headline, details }) => `${headline}: ${details}`) };
   }
 
@@ -29,6 +29,13 @@ describe('what is told of the runs of a design', () => {
       [sized, 5],
       [sized, 50],
     ]);
+  });
+
+  it('begins with the hard part that it leaves out', async () => {
+    assert.match(
+      (await told({ hardParts: ['The hot row'] })).summary,
+      /^This run leaves out .*“The hot row”.* It runs\.$/,
+    );
   });
 
   it('names the part that fills first', async () => {
