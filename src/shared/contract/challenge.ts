@@ -103,7 +103,7 @@ export interface ChallengeResult {
   readonly outcome: 'held' | 'broke' | 'unchecked';
   /** What was measured, or why nothing was. It claims no more than that. */
   readonly fact: string;
-  /** What the run left out or capped, and why. */
+  /** What the run rests on, and what it left out or capped. */
   readonly notes: readonly string[];
   /** What each mechanism in the run costs. */
   readonly costs: readonly string[];

@@ -116,7 +116,7 @@ export function Verdict({ view, trial, move, isOther, isBusy }: VerdictProps) {
   if (isOther || setup.questions.some(({ answer }) => answer?.value === SOMETHING_ELSE))
     return (
       <Ask text="We can't run that, so this challenge stays unchecked. That isn't a failure.">
-        <Button onClick={making({ kind: 'discuss' })}>Talk it through</Button>
+        <Button onClick={making({ kind: 'discuss' })}>Continue</Button>
       </Ask>
     );
   const obstacle = isBusy ? 'Finish the path, and press Done.' : obstacleOf(trial);

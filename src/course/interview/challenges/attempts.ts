@@ -107,11 +107,13 @@ export function recordOfTrial(trial: Heading, state: TrialState): ChallengeRecor
   const { text, approach, result } = last;
   const hasRun = (trial.kind === 'load' || trial.kind === 'incident') && result.outcome !== 'unchecked';
   const isPredicted = first.predicted !== undefined && first.result.outcome !== 'unchecked';
+  // A run only holds on what was stated and assumed.
+  const basis = hasRun && result.outcome === 'held' ? result.notes : [];
   const rows = broken?.result.report?.failure?.story.rows;
   return {
     ...common,
     standing: standingOf(state, result),
-    fact: result.fact,
+    fact: [result.fact, ...basis].join(' '),
     ...(broken && { mistake: broken.result.fact }),
     ...(isPredicted && { wasForeseen: first.predicted === first.result.outcome }),
     ...(hasRun && { run: { text, approach } }),

@@ -109,7 +109,9 @@ function discuss(agenda: Agenda, round: Round, { trial, state }: OpenTrial): Rou
   const fact = "You proposed an approach that we can't run.";
   const closed = close(round, { ...recordOfTrial(trial, state), standing: 'not checked', fact });
   const dives = divesBesides(agenda, round.challenges);
-  return begin(agenda, closed, dives.find(({ dive }) => dive === trial.dive) ?? dives[0]);
+  // A load or an incident names the dive on its subject, and any other would be beside the point.
+  const isRun = trial.kind === 'load' || trial.kind === 'incident';
+  return begin(agenda, closed, isRun ? dives.find(({ dive }) => dive === trial.dive) : dives[0]);
 }
 
 function close(round: Round, record: ChallengeRecord): Round {

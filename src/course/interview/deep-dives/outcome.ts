@@ -45,6 +45,7 @@ function mistakeIn(dive: Dive, { rejected, answers, contradictions }: DiveState)
   const answer = answers.find(({ result }) => result === 'missed') ?? answers.find(({ result }) => result === 'hinted');
   if (!answer) return contradictions.find(({ isResolved }) => !isResolved)?.text;
   const [first] = answer.said;
-  const wasWrong = first !== undefined && (answer.result === 'missed' || answer.said.length > 1);
+  if (first === undefined && answer.result === 'missed') return `Asked “${answer.question}” you gave no answer.`;
+  const wasWrong = answer.result === 'missed' || answer.said.length > 1;
   return `Asked “${answer.question}” you ${wasWrong ? `answered “${first}”` : 'needed help.'}`;
 }

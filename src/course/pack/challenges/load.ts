@@ -4,6 +4,7 @@ import {
   isRunChallenge,
   variantsOf,
   type Challenge,
+  type Option,
   type RunChallenge,
 } from '../../../simulation/designs/challenges/challenge.ts';
 import { Numbers } from '../../../simulation/designs/challenges/numbers.ts';
@@ -73,7 +74,8 @@ export function problemOfRun(challenge: RunChallenge): Problem | undefined {
 
 function problemWithNames({ kind, boxes, choices, traffic, incident }: RunChallenge): Problem | undefined {
   const named = traffic.flatMap(({ from = [], reaches, work = {} }) => [from, reaches, Object.keys(work)].flat());
-  const unknown = named.find((name) => !boxes.some(({ id }) => id === name));
+  const needed = choices.flatMap(({ options }) => options.flatMap(({ needs = {} }) => Object.keys(needs)));
+  const unknown = [...named, ...needed].find((name) => !boxes.some(({ id }) => id === name));
   if (unknown !== undefined) return [`There is no box "${unknown}".`, 'Add it to "boxes", or correct the id.'];
   const repeated = [[...boxes, ...choices].map(({ id }) => id), traffic.map(({ name }) => name)].flatMap((names) =>
     names.filter((name, at) => names.indexOf(name) < at),
@@ -90,7 +92,7 @@ function problemWithNames({ kind, boxes, choices, traffic, incident }: RunChalle
 
 /** For each variant and each combination of choices. @throws UserError for an unknown name */
 function allNumbersOf(challenge: RunChallenge): readonly Numbers[] {
-  let combinations: (readonly RunChallenge['choices'][number]['options'][number][])[] = [[]];
+  let combinations: (readonly Option[])[] = [[]];
   for (const { options } of challenge.choices)
     combinations = combinations.flatMap((chosen) => options.map((option) => [...chosen, option]));
   return combinations.flatMap((chosen) =>

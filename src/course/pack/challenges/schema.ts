@@ -40,11 +40,19 @@ const Allowed = v.strictObject({
   fallback: optional(v.boolean(), 'Whether a request can do without its answer.'),
 });
 
+const Need = v.strictObject({
+  what: text('Completes "That needs …", such as "a wide-column store".', 120),
+  by: v.optional(list(v.picklist(ROLES), 'The kinds of boxes that qualify.', 0, ROLES.length), []),
+  words: words('Terms on a label that qualify a box of another kind.'),
+  unless: words('Terms in a name that rule a box out.'),
+});
+
 const Stake = v.strictObject({
   id: slug('Names the box within the challenge.'),
   ask: text('Such as "Which box holds the stock count?"', 150),
   by: list(v.picklist(ROLES), 'The kinds of boxes that it can be.', 1, ROLES.length),
   words: words('Terms on its label, the most telling first. They only propose an answer.'),
+  needs: optional(Need, 'What the named box has to be. Any other breaks the challenge.'),
   takes: v.optional(described(Capacity, 'Its limits. It has no others.'), {}),
   inMemory: optional(Capacity, 'Its limits instead, if it is a cache.'),
   allows: v.optional(described(Allowed, 'Splitting, batching and fallbacks only apply where they are listed.'), {}),
@@ -54,6 +62,7 @@ const Option = v.strictObject({
   id: slug('Names the option.'),
   label: text('As a candidate would say it.', 120),
   words: words('Terms in a drawing that propose it.'),
+  needs: optional(v.record(v.string(), Need), 'What the boxes have to be for it, by their ids.'),
   numbers: described(Amounts, 'The numbers that follow from it.'),
   means: text('Says after the run what follows from it. {name} stands for a number.'),
 });

@@ -5,21 +5,26 @@ import type { Component, DesignModel } from '../model/model.ts';
 import { readModel } from '../model/read-model.ts';
 import type { Capacity, ChallengeInput, RunChallenge, Stake } from './challenge.ts';
 import { drawnUses, MECHANISMS, parseAmount, tellUse, type Use } from './mechanisms.ts';
+import { mismatchOf } from './needs.ts';
 import { Numbers } from './numbers.ts';
-import { Questions, roleIn, type Replication } from './questions.ts';
+import { Questions, tellReplication, type Replication } from './questions.ts';
+import { roleIn } from './roles.ts';
 import { chainTo, routeOf, type Route, type Stop } from './routes.ts';
 
+/** A challenge as it applies to one drawing and its author's answers. */
 export class Arrangement {
   readonly challenge: RunChallenge;
   readonly model: DesignModel;
   readonly numbers: Numbers;
-  /** By the id of a stake. */
+  /** The boxes at stake, by the id of a stake. */
   readonly stakes = new Map<string, Component>();
-  /** Empty while a box or a choice is open. */
+  /** The route of each operation. Empty while a box or a choice is open. */
   readonly routes: readonly Route[] = [];
-  /** Of the box that fails over. */
+  /** How the box that fails over replicates. */
   readonly replication: Replication | undefined;
-  /** What follows from the choices, and what was capped or left out. */
+  /** Why a box can't do what the candidate says it does. */
+  readonly mismatch: string | undefined;
+  /** What the candidate stated, what follows from it, and what was capped or left out. */
   readonly notes: string[] = [];
   private readonly asking: Questions;
   private readonly used = new Map<string, Use>();
@@ -37,12 +42,14 @@ export class Arrangement {
     }
     const chosen = choices.flatMap((choice) => this.asking.askChoice(choice) ?? []);
     if (this.stakes.size < boxes.length || chosen.length < choices.length) return;
-    for (const { numbers, means } of chosen) {
+    this.mismatch = boxes.map((stake) => mismatchOf(this.stakes.get(stake.id)!, stake, chosen)).find(Boolean);
+    for (const { label, numbers, means } of chosen) {
       this.numbers.define(numbers);
-      this.notes.push(this.numbers.fill(means));
+      this.notes.push(`You chose “${label}”. ${this.numbers.fill(means)}`);
     }
     this.routes = traffic.map((each) => routeOf(each, traffic, this.stakes, this.model, approach));
     if (incident?.fault === 'failover') this.replication = this.asking.askReplication(this.struck!);
+    if (this.replication) this.notes.push(tellReplication(this.replication));
     this.useMechanisms(approach);
     for (const use of [...this.askServers(), ...this.askTimeout(), ...this.askPace()]) this.use(use);
   }
@@ -59,7 +66,7 @@ export class Arrangement {
     return this.routes.flatMap(({ stops }) => stops);
   }
 
-  /** Those on any route. */
+  /** The boxes on any route. */
   get boxes(): readonly Component[] {
     return [...new Set(this.stops.map(({ box }) => box))];
   }
@@ -69,7 +76,7 @@ export class Arrangement {
     return this.challenge.incident && this.stakes.get(this.challenge.incident.box);
   }
 
-  /** Undefined if the box doesn't have the mechanism. */
+  /** The number of a mechanism at a box. Undefined if the box doesn't have it. */
   valueOf(mechanism: MechanismId, { id }: Component): number | undefined {
     return this.used.get(`${mechanism} ${id}`)?.value;
   }
@@ -211,6 +218,7 @@ function withoutCounts(model: DesignModel): DesignModel {
   return { ...model, components: new Map(renamed) };
 }
 
+/** Whether an in-process cache may answer an operation. */
 export function mayCopyLocally({ traffic: { hitRate, cachedBy } }: Route): boolean {
   return hitRate !== undefined && (cachedBy?.includes('local copy') ?? true);
 }

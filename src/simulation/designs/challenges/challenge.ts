@@ -18,7 +18,7 @@ interface Coaching {
   readonly cost: string;
 }
 
-/** The scenario's flow. */
+/** A challenge that searches the scenario's flow. */
 export interface RaceChallenge extends Heading, Coaching {
   readonly kind: 'race';
 }
@@ -32,6 +32,7 @@ export interface DiveChallenge extends Heading {
 export type Amount = Factor | { readonly times: readonly Factor[]; readonly over?: readonly Factor[] };
 type Factor = number | string;
 
+/** A load or an incident, which runs on the drawing. */
 export interface RunChallenge extends Heading, Coaching {
   readonly kind: 'load' | 'incident';
   readonly situation: string;
@@ -60,6 +61,7 @@ export interface Stake {
   readonly words: readonly string[];
   /** The id in the drawing, for a challenge that was made from it. */
   readonly box?: string;
+  readonly needs?: Need;
   readonly takes: Capacity;
   readonly inMemory?: Capacity;
   readonly allows: {
@@ -70,7 +72,7 @@ export interface Stake {
   };
 }
 
-/** What is left out has no limit. */
+/** The limits of a box. What is left out has no limit. */
 export interface Capacity<Value = Amount> {
   /** What its rates count. */
   readonly unit?: string;
@@ -82,19 +84,35 @@ export interface Capacity<Value = Amount> {
   readonly quota?: Value;
 }
 
+/** A decision that sets numbers, such as a partition key. */
 export interface Choice {
   readonly id: string;
   readonly ask: string;
-  readonly options: readonly {
-    readonly id: string;
-    readonly label: string;
-    readonly words: readonly string[];
-    readonly numbers: Readonly<Record<string, Amount>>;
-    /** What follows from it. The result says so. */
-    readonly means: string;
-  }[];
+  readonly options: readonly Option[];
 }
 
+/** One answer to a choice. */
+export interface Option {
+  readonly id: string;
+  readonly label: string;
+  readonly words: readonly string[];
+  /** What the boxes have to be for it, by the id of a stake. */
+  readonly needs?: Readonly<Record<string, Need>>;
+  readonly numbers: Readonly<Record<string, Amount>>;
+  /** What follows from it. The result says so. */
+  readonly means: string;
+}
+
+/** What a box has to be: of a kind in `by`, or labeled with a term in `words`, and not named with one in `unless`. */
+export interface Need {
+  /** Such as "a wide-column store". */
+  readonly what: string;
+  readonly by: readonly Role[];
+  readonly words: readonly string[];
+  readonly unless: readonly string[];
+}
+
+/** An operation, with its load and goals. */
 export interface Traffic {
   readonly name: string;
   readonly does: 'reads' | 'writes';
@@ -112,7 +130,7 @@ export interface Traffic {
   readonly goals: Goals;
 }
 
-/** Times are in seconds. */
+/** What an operation has to achieve. Times are in seconds. */
 export interface Goals {
   readonly errors?: Amount;
   readonly p99?: Amount;
@@ -128,6 +146,7 @@ export interface Incident {
   readonly seconds: Amount;
 }
 
+/** A design with its answers, which tests the challenge. */
 export interface Proof extends Approach {
   readonly drawing: string;
 }
@@ -144,7 +163,7 @@ export function isRunChallenge(challenge: Challenge): challenge is RunChallenge 
   return challenge.kind === 'load' || challenge.kind === 'incident';
 }
 
-/** How many sets of numbers it has. */
+/** How many sets of numbers a challenge has. */
 export function variantsOf({ numbers }: RunChallenge): number {
   return Math.max(1, ...Object.values(numbers).map((values) => [values].flat().length));
 }

@@ -45,7 +45,7 @@ const LEVELS = {
   },
   done: {
     goal: (limit: number) => `done within ${seconds(limit)}`,
-    met: (limit: number) => `no work was pending for ${seconds(limit)}`,
+    met: (limit: number) => `work was done within ${seconds(limit)}`,
     missed: (value: number) => `work was still pending after ${seconds(value)}`,
   },
 };
@@ -59,14 +59,14 @@ function levelsOf({ goals }: Traffic, numbers: Numbers): readonly { level: Level
   });
 }
 
-/** Empty for an operation that only adds load. */
+/** An operation's goals in words. Empty for one that only adds load. */
 export function tellGoals(traffic: Traffic, numbers: Numbers): readonly string[] {
   const levels = levelsOf(traffic, numbers).map(({ level, limit }) => LEVELS[level].goal(limit));
   const goals = [...levels, ...(traffic.goals.kept ? ['no confirmed write lost'] : [])];
   return goals.length === 0 ? [] : [`“${traffic.name}”: ${listed(goals)}`];
 }
 
-/** Names the first goal that was missed, or else all. @param span in which its users' requests count */
+/** Measures an operation's goals, and names the first miss, or else all. @param span in which requests count */
 export function measure(traffic: Traffic, numbers: Numbers, trial: Trial, span: Span): readonly Measurement[] {
   const kind = trial.plan.requests.findIndex(({ name }) => name === traffic.name);
   const users = experienceOf(trial.users(span), kind);

@@ -4,7 +4,7 @@ import type { Role } from '../../../shared/contract/conditions.ts';
 import type { Component } from '../model/model.ts';
 import { readModel } from '../model/read-model.ts';
 import type { RunChallenge, Stake } from './challenge.ts';
-import { roleIn } from './questions.ts';
+import { roleIn } from './roles.ts';
 
 export interface StatedGoals {
   /** Requests a second. */
@@ -15,7 +15,7 @@ export interface StatedGoals {
 
 const COMMON = { kind: 'incident', defining: false, numbers: {}, seconds: 60, choices: [], because: {} } as const;
 
-/** At most one each for a database, an outside service and the consumer of a queue. */
+/** A drawing's incidents: at most one each for a database, an outside service and the consumer of a queue. */
 export function incidentsIn(text: string, goals: StatedGoals): readonly RunChallenge[] {
   const { components, connections } = readModel(text);
   const calls = connections.map(({ from, to }) => ({ caller: components.get(from)!, box: components.get(to)! }));
@@ -51,15 +51,15 @@ function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
   return {
     ...COMMON,
     id: 'failover',
-    title: `${box.name} loses its primary`,
+    title: `${box.name} loses a node`,
     subject: 'Failover',
     dive: 'replication',
-    situation: `At ${formatNumber(load)} req/s, the primary of your database dies for good. Promoting a standby takes 20 s.`,
+    situation: `At ${formatNumber(load)} req/s, a database node that takes writes dies for good. A failover takes 20 s.`,
     boxes: [stakeFor(box)],
     traffic: writes(load, { errors: 0.01, kept: true }),
     incident: { box: 'struck', fault: 'failover', seconds: 20 },
     hint: 'Which machines have a write at the moment when you confirm it?',
-    cost: 'Every commit waits for a second zone, and writes still fail until the standby is promoted.',
+    cost: 'Every commit waits for a second zone, and with a single leader, writes still fail until a replica has taken over.',
   };
 }
 

@@ -27,6 +27,9 @@ interface Mechanism {
   readonly cost: string;
 }
 
+/** Buckets that aren't the parts of a key. */
+const OTHER_BUCKETS = /\b(?:token|leaky|time|minute|hour|hourly|s3)[ -]buckets?/gi;
+
 const CALLS = { where: 'On calls to', target: 'call' } as const;
 const ANYWHERE = { where: 'At', target: 'path' } as const;
 
@@ -94,14 +97,14 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
   },
 };
 
-/** Undefined unless the text is a number that the mechanism can have. */
+/** The number that was typed for a mechanism. Undefined unless the mechanism can have it. */
 export function parseAmount(mechanism: MechanismId, typed: string): number | undefined {
   if (MECHANISMS[mechanism].unit === undefined) return 1;
   const value = mechanism === 'timeout' ? parseValue('timeout', typed) : parseNumber(typed);
   return typeof value === 'number' && value >= 1 && Number.isFinite(value) ? Math.round(value) : undefined;
 }
 
-/** Such as "Timeout on calls to Stripe: 2 s". */
+/** A mechanism at a box in words, such as "Timeout on calls to Stripe: 2 s". */
 export function tellUse({ mechanism, box, value }: Use): string {
   const { label, where, unit } = MECHANISMS[mechanism];
   const amount = mechanism === 'timeout' ? duration(value) : `${formatNumber(value)} ${unit}`;
@@ -140,7 +143,7 @@ export function drawnUses(
 function amountIn(labels: readonly string[], mechanism: MechanismId): number | undefined {
   const { words = [], unit } = MECHANISMS[mechanism];
   const phrases = labels.flatMap((label) => label.split(/[\n;()]|, /));
-  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase), words));
+  const naming = phrases.filter((phrase) => affirms(clausesOf(phrase.replaceAll(OTHER_BUCKETS, '')), words));
   if (naming.length === 0) return undefined;
   if (unit === undefined) return 1;
   // In "Batch worker x4", the number counts servers.

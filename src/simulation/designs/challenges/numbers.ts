@@ -16,7 +16,7 @@ export class Numbers {
     for (const [name, amount] of Object.entries(amounts)) this.values.set(name, this.of(amount));
   }
 
-  /** @throws UserError for an unknown name */
+  /** The value of an amount. @throws UserError for an unknown name */
   of(amount: Amount): number {
     if (typeof amount === 'number') return amount;
     if (typeof amount === 'object') return this.product(amount.times) / this.product(amount.over ?? []);

@@ -25,7 +25,8 @@ export function playChallenge(input: ChallengeInput): ChallengeResult {
   const gap = answered(NO_BOX);
   if (gap) return withoutRun('broke', `You had no box for this: “${gap.text}”`);
   const obstacle = obstacleIn(arrangement, input.approach);
-  return obstacle === undefined ? run(arrangement) : withoutRun('unchecked', obstacle);
+  if (obstacle !== undefined) return withoutRun('unchecked', obstacle);
+  return arrangement.mismatch === undefined ? run(arrangement) : withoutRun('broke', arrangement.mismatch);
 }
 
 function withoutRun(outcome: ChallengeResult['outcome'], fact: string): ChallengeResult {
@@ -49,7 +50,7 @@ function run(arrangement: Arrangement): ChallengeResult {
   const held = missed.length === 0;
   const fact = [
     tellIncident(arrangement),
-    ...(held && replication ? ['A standby took over, and we measured from then on.'] : []),
+    ...(held && replication ? ['We measured once its replicas had taken over.'] : []),
     ...(held ? [] : tellBottleneck(arrangement, rig, trial)),
     ...(held ? measurements : missed).map(({ sentence }) => sentence),
     ...(held ? [tellBasis(arrangement)] : []),
@@ -58,9 +59,7 @@ function run(arrangement: Arrangement): ChallengeResult {
     .trim();
   const cached = rig.design.requests.flatMap(({ name, way }) => {
     const missRate = Math.min(...way.map(({ share = 1 }) => share));
-    return missRate < 1
-      ? `A cache on the path answered ${percent(1 - missRate)} of “${name}”, as the scenario allows.`
-      : [];
+    return missRate < 1 ? `We assumed a cache hit rate of ${percent(1 - missRate)} for “${name}”.` : [];
   });
   return {
     outcome: held ? 'held' : 'broke',
@@ -100,7 +99,7 @@ function checkGuards(arrangement: Arrangement): readonly Measurement[] {
 function trackWrites(arrangement: Arrangement): readonly Measurement[] {
   const tracked = new Set(arrangement.routes.filter(({ traffic }) => traffic.goals.kept).map(usersId));
   if (tracked.size === 0) return [];
-  if (arrangement.replication === 'none') return [{ isMet: false, sentence: 'It had no standby to take over.' }];
+  if (arrangement.replication === 'none') return [{ isMet: false, sentence: 'It had no replica to take over.' }];
   const rig = new Rig(arrangement, true);
   const boxes = rig.design.boxes.map((box) => ({
     ...box,
@@ -117,7 +116,8 @@ function tellBottleneck(arrangement: Arrangement, rig: Rig, trial: Trial): reado
     const part = trial.plan.parts[rig.nodeOf(box.id)]!;
     const seconds = trial.seconds(part, [0, trial.now]);
     if (seconds.filter(({ busy }) => busy >= SATURATED).length < seconds.length / 4) return [];
-    return part.settings.blocking ? `${box.name} ran out of threads.` : `${box.name} was at its limit.`;
+    if (part.settings.blocking) return `${box.name} ran out of threads.`;
+    return rig.isLimitedByKey(box) ? `The hot key in ${box.name} was at its limit.` : `${box.name} was at its limit.`;
   });
   return sentences.slice(-1);
 }

@@ -22,11 +22,15 @@ export function playbackOf(arrangement: Arrangement, rig: Rig, trial: Trial, fac
   return { chain: [cause, { text: fact, boxes: [], second: worst }], note: '', seconds };
 }
 
-/** Empty for a load. */
+/** What the incident did, as a sentence. Empty for a load. */
 export function tellIncident({ challenge: { incident }, struck, numbers }: Arrangement): string {
   if (!incident || !struck) return '';
   const time = duration(numbers.of(incident.seconds) * SECOND);
-  const what = { down: `was down for ${time}`, slow: `took ${time} for each call`, failover: 'lost its primary' };
+  const what = {
+    down: `was down for ${time}`,
+    slow: `took ${time} for each call`,
+    failover: 'lost a node that took writes',
+  };
   return `${struck.name} ${what[incident.fault]}.`;
 }
 

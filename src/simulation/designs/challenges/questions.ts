@@ -8,29 +8,28 @@ import {
   type ChallengeQuestion,
   type MechanismId,
 } from '../../../shared/contract/challenge.ts';
-import type { Role } from '../../../shared/contract/conditions.ts';
 import { KINDS, settingsOf } from '../../../engine/designs/kinds.ts';
 import { affirms } from '../model/mentions.ts';
 import { titleOf, type Component, type DesignModel } from '../model/model.ts';
-import type { Choice, Stake } from './challenge.ts';
+import type { Choice, Option, Stake } from './challenge.ts';
 import { MECHANISMS, parseAmount, type Use } from './mechanisms.ts';
+import { meets } from './needs.ts';
+import { roleIn } from './roles.ts';
 
 export type Replication = 'none' | 'asynchronous' | 'synchronous';
 
 const REPLICATION: readonly { readonly id: Replication; readonly label: string }[] = [
   { id: 'none', label: 'Once it is on its own disk; backups run every night' },
-  { id: 'asynchronous', label: 'Once the primary has it; a standby follows within a second' },
+  { id: 'asynchronous', label: 'Once one node has it; a replica follows within a second' },
   { id: 'synchronous', label: 'Once a standby or a quorum has it too' },
 ];
 
 const OTHER = { id: SOMETHING_ELSE, label: 'Something else' };
 
-/** Redis is in memory, whether it's drawn as a cache or as a store. */
-export function roleIn({ kind, kindOrigin, role, words }: Component): Role {
-  const isNamedSo =
-    (role === 'database' || (role === 'queue' && kindOrigin === 'assumed')) &&
-    affirms(words.slice(0, 1), ['redis', 'valkey', 'memcached', 'in memory']);
-  return kind === 'in-memory-store' || isNamedSo ? 'cache' : role;
+/** The candidate's statement on replication, which a run takes on trust. */
+export function tellReplication(replication: Replication): string {
+  const { label } = REPLICATION.find(({ id }) => id === replication)!;
+  return `We took your word for when it confirms a write: “${label}”.`;
 }
 
 export function optionFor(box: Component, model: DesignModel): ChallengeOption {
@@ -47,7 +46,7 @@ export class Questions {
     this.answers = new Map(Object.entries(answers));
   }
 
-  askBox({ id, ask, by, words, box }: Stake): Component | undefined {
+  askBox({ id, ask, by, words, box, needs }: Stake): Component | undefined {
     const { model } = this;
     const pinned = box === undefined ? undefined : model.components.get(box);
     if (pinned) return pinned;
@@ -57,13 +56,17 @@ export class Questions {
     const able = [
       ...new Set([...fitting, ...all.filter(({ kindOrigin, role }) => kindOrigin === 'assumed' && role !== 'client')]),
     ];
-    const named = words.map((word) => fitting.find((each) => affirms(each.words, [word]))).find(Boolean);
+    // "Location store" is likelier to have the data than "Location service".
+    const likely = needs
+      ? by.flatMap((role) => fitting.filter((each) => roleIn(each) === role && meets(each, needs)))
+      : fitting;
+    const named = words.map((word) => likely.find((each) => affirms(each.words, [word]))).find(Boolean);
     const proposed = named ?? (fitting.length === 1 ? fitting[0] : undefined);
     const options = [...able.map((each) => optionFor(each, model)), { id: NO_BOX, label: 'None of my boxes' }, OTHER];
     return model.components.get(this.ask({ id, kind: 'box', text: ask, options }, proposed?.id) ?? NO_BOX);
   }
 
-  askChoice({ id, ask, options }: Choice): Choice['options'][number] | undefined {
+  askChoice({ id, ask, options }: Choice): Option | undefined {
     const { components, connections } = this.model;
     const labels = [...components.values(), ...connections];
     const named = options.filter(({ words }) => labels.some((each) => affirms(each.words, words)));

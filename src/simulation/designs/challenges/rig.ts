@@ -10,7 +10,7 @@ import type { Component } from '../model/model.ts';
 import { drawnConcurrency, mayCopyLocally, type Arrangement } from './arrangement.ts';
 import type { Traffic } from './challenge.ts';
 import { counterId, patienceOf } from './goals.ts';
-import { roleIn } from './questions.ts';
+import { roleIn } from './roles.ts';
 import { chainTo, isCacheFor, type Route, type Stop } from './routes.ts';
 
 const NEVER: Micros = SETTINGS.timeout.most;
@@ -66,6 +66,30 @@ export class Rig {
     return [...this.boxes.keys()].indexOf(id);
   }
 
+  /** Whether a box's hot key reaches its limit before the box as a whole does. */
+  isLimitedByKey(box: Component): boolean {
+    const { arrangement } = this;
+    const { numbers, routes } = arrangement;
+    const { keyRate = Infinity, rate = Infinity } = arrangement.capacityOf(box);
+    let [load, hotLoad] = [0, 0];
+    for (const route of routes) {
+      const { traffic, stops } = route;
+      const stop = stops.find((each) => each.box === box);
+      if (!stop) continue;
+      const missRate = Math.min(...chainTo(stop).map((each) => this.missRateBefore(each, route)));
+      const work = numbers.of(traffic.rate) * missRate * this.workAt(box, traffic);
+      load += work;
+      hotLoad += work * numbers.of(traffic.hot ?? 0);
+    }
+    const keys = arrangement.valueOf('split', box) ?? 1;
+    const keyUtilization = hotLoad / (keyRate * keys);
+    return keyUtilization > 0 && keyUtilization >= load / (rate * this.serversOf(box));
+  }
+
+  private serversOf(box: Component): number {
+    return this.arrangement.capacityOf(box).servers ?? this.arrangement.valueOf('servers', box) ?? 1;
+  }
+
   private boxFor(box: Component): Box {
     const { arrangement } = this;
     const { rate, keyRate } = arrangement.capacityOf(box);
@@ -112,9 +136,8 @@ export class Rig {
 
   /** All servers of a box share one line, so they run as one large server. */
   private limitsOf(box: Component): Partial<Settings> {
-    const capacity = this.arrangement.capacityOf(box);
-    const { rate, concurrency, seconds, quota } = capacity;
-    const servers = capacity.servers ?? this.arrangement.valueOf('servers', box) ?? 1;
+    const { rate, concurrency, seconds, quota } = this.arrangement.capacityOf(box);
+    const servers = this.serversOf(box);
     // A queue's window is for each server, so a consumer keeps its count.
     const count = this.kindOf(box) === 'service' && rate === undefined ? Math.min(servers, SETTINGS.servers.most) : 1;
     return {

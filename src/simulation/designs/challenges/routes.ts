@@ -5,7 +5,7 @@ import { linksIn, PathFinder } from '../judge/paths.ts';
 import { affirms } from '../model/mentions.ts';
 import { holdsData, type Component, type DesignModel } from '../model/model.ts';
 import type { Traffic } from './challenge.ts';
-import { roleIn } from './questions.ts';
+import { roleIn } from './roles.ts';
 
 export interface Route {
   readonly traffic: Traffic;

@@ -39,7 +39,7 @@ export function scheduleOf({ challenge: { incident }, numbers, routes, struck }:
   }
 }
 
-/** An outage counts while it lasts. Nobody can serve writes during a failover, so only the time after it counts. */
+/** The seconds in which requests count: those of an outage, or those after a failover, which may pause writes. */
 export function spanOf(traffic: Traffic, { challenge: { incident, seconds }, numbers }: Arrangement): Span {
   if (!incident) return [0, seconds];
   const over = Math.ceil(ONSET + numbers.of(incident.seconds) + patienceOf(traffic, numbers)) + 1;

@@ -28,6 +28,7 @@ export function isAnswerTo({ id }: { readonly id: string }, answerId: string): b
 }
 
 /**
+ * Plays one challenge, and returns its result with what it rests on.
  * @param answers `ID.QUESTION`, `ID.MECHANISM BOX` or `ID.path OPERATION`, each with its value
  * @throws UserError for an answer that the challenge doesn't take
  */

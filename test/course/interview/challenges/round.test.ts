@@ -12,7 +12,7 @@ const dives = ['a', 'b'].map((dive) => sampleDive({ dive }));
 const agenda = agendaWith(dives, { challenges: [HOT] });
 const RUN = { kind: 'run', predicted: 'held' };
 const RESULTS = {
-  held: { outcome: 'held', fact: 'Fast.' },
+  held: { outcome: 'held', fact: 'Fast.', notes: [] },
   broke: { outcome: 'broke', fact: 'Slow.' },
   unreadable: { outcome: 'unchecked', report: { verdict: 'invalid' } },
   crashed: undefined,
@@ -69,6 +69,17 @@ describe('a challenge that code decides', () => {
   });
 
   it('leads from "Something else" to its deep dive', () => assert.equal(play('discuss').open.state.dive, 'b'));
+
+  it('leads from "Something else" to no deep dive on another subject', () => {
+    const challenges = agenda.challenges.map((each) => (each.kind === 'dive' ? each : { ...each, dive: undefined }));
+    assert.equal(makeMove({ ...agenda, challenges }, play('draw'), { kind: 'discuss' }, 'a').open, undefined);
+  });
+
+  it('records what a run that held rests on', () => {
+    const round = makeMove(agenda, play('draw'), RUN, 'a');
+    const open = finishRun(round.open, { ...RESULTS.held, notes: ['If cached.'] });
+    assert.equal(makeMove(agenda, { ...round, open }, { kind: 'next' }, 'a').challenges[0].fact, 'Fast. If cached.');
+  });
 
   it('keeps a corrected path until the drawing shows another one', () => {
     const routed = makeMove(agenda, play('draw'), { kind: 'route', operation: 'buy', path: ['x'] }, 'a');

@@ -61,7 +61,7 @@ describe('the outcome of a deep dive', () => {
       { answers: [answer('hinted', 'How?', 'Right.')] },
       'Asked “How?” you needed help.',
     ],
-    ['the need for help after a miss without an attempt', { answers: [MISSED] }, 'Asked “Why?” you needed help.'],
+    ['a pass, without claiming any help', { answers: [MISSED] }, 'Asked “Why?” you gave no answer.'],
   ] as const)
     it(`names as the mistake ${name}`, () => assert.equal(outcomeWith(changes).mistake, mistake));
 

@@ -42,7 +42,7 @@ describe('an interview about any question', () => {
     await until(async () => (await panel.state()).challenge.task.result, 'the run has ended');
     await move({ kind: 'next' });
     const [failover, slow] = (await move({ kind: 'next' })).report.challenges;
-    assert.deepEqual([failover.title, slow.title], ['PostgreSQL loses its primary', 'Stripe is slow']);
+    assert.deepEqual([failover.title, slow.title], ['PostgreSQL loses a node', 'Stripe is slow']);
     const { playback } = await panel.methods.replay({ id: failover.id }, signal);
     assert.equal(playback.chain.at(-1).text, failover.fact);
     assert.equal(pastInterviews(learner.written.all)[0].title, 'Design a kiosk');

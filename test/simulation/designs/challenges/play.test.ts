@@ -58,7 +58,7 @@ describe('a load on a hot key', () => {
   it('breaks however many shards there are, and names the box', () => {
     const { outcome, fact } = play(hotRow({}), `${PLAIN}\n%% db: 100 shards`);
     assert.equal(outcome, 'broke');
-    assert.match(fact, /^PostgreSQL was at its limit\. For “order”, \d+% of requests failed/);
+    assert.match(fact, /^The hot key in PostgreSQL was at its limit\. For “order”, \d+% of requests failed/);
   });
 
   it('holds once the key has enough parts, added or drawn', () => {
@@ -71,6 +71,20 @@ describe('a load on a hot key', () => {
     const salted = PLAIN.replace('PostgreSQL', 'PostgreSQL, salted keys');
     assertOutcome('unchecked', hotRow({ split: 9 }), salted);
     assertOutcome('held', hotRow({ split: 9 }), salted, { answers: { 'split db': '8' } });
+  });
+
+  it('blames the box where it fills up before its hot key', () => {
+    const row = stake('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
+    assert.match(
+      play(challengeOf([row], [traffic('order', 40, ['row'], { hot: 0.1 })]), PLAIN).fact,
+      /^PostgreSQL was at/,
+    );
+  });
+
+  it('takes no token bucket for a split', () => {
+    const obstacleWith = (label) => setUp(hotRow({ split: 9 }), PLAIN.replace('--> db', `-- ${label} --> db`)).obstacle;
+    assert.equal(obstacleWith('Lua token bucket'), undefined);
+    assert.match(obstacleWith('random bucket'), /Split/);
   });
 
   it('batches only as far as the challenge allows, and says why', () => {
@@ -102,6 +116,37 @@ describe('a load on a hot key', () => {
       ['u api', 'api db'],
     );
   });
+});
+
+describe('what a box has to be', () => {
+  const needs = { what: 'a store', by: ['database'], words: ['memory'], unless: ['mysql'] };
+  const lists = { ...stake('lists', ['database', 'server']), words: ['list'] };
+  const views = [traffic('view', 5, ['lists'])];
+  const option = { id: 'kept', label: 'It keeps them', words: [], numbers: {}, means: '', needs: { lists: needs } };
+  const byOption = challengeOf([lists], views, { choices: [{ id: 'how', ask: 'How?', options: [option] }] });
+  const byStake = challengeOf([{ ...lists, needs }], views);
+  const answers = { lists: 'box', how: 'kept' };
+
+  for (const [box, outcome] of [
+    ['[API]', 'broke'],
+    ['[(MySQL)]', 'broke'],
+    ['[(Cassandra)]', 'held'],
+    ['[API, lists in memory]', 'held'],
+    ['[Foo]', 'held'],
+  ])
+    it(`${outcome} with ${box}`, () => {
+      for (const challenge of [byOption, byStake])
+        assertOutcome(outcome, challenge, `u[Users] --> box${box}`, { answers });
+    });
+
+  it('is named when it breaks', () =>
+    assert.equal(
+      play(byOption, 'u[Users] --> box[API]', { answers }).fact,
+      'You chose “It keeps them”. That needs a store, and your drawing doesn’t show API as one.',
+    ));
+
+  it('guides the proposal', () =>
+    assert.equal(setUp(byStake, 'u[Users] --> api[List API] --> db[(List table)]').questions[0].answer.value, 'db'));
 });
 
 describe('the numbers of a challenge', () => {
@@ -137,7 +182,7 @@ describe('the numbers of a challenge', () => {
     });
     assertOutcome('held', challenge, PLAIN, { answers: { 'servers db': '1', index: '1' } });
     const { outcome, notes } = play(challenge, PLAIN, { answers: { 'servers db': '1', index: '50' } });
-    assert.deepEqual([outcome, notes], ['broke', ['It reads 50 rows.']]);
+    assert.deepEqual([outcome, notes], ['broke', ['You chose “50”. It reads 50 rows.']]);
   });
 
   it('give a cache the stated hit rate, once', () => {

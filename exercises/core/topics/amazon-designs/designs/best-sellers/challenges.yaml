@@ -12,7 +12,8 @@ challenges:
       - id: lists
         ask: Which box is a list read from, if the response isn't cached?
         by: [database, cache, object store, server]
-        words: [top + table, sorted set, zset, olap, top]
+        needs: { what: a store or a service that keeps the lists in memory, by: [database, cache, object store], words: [memory, local cache, precomputed, heap, flink, top + service] }
+        words: [top + table, sorted set, zset, olap, list, top]
         takes: { unit: rows or entries, rate: 15000000, servers: 1 }
     choices:
       - id: query
@@ -32,6 +33,8 @@ challenges:
             means: Each list reads the totals of 1,000 products.
           - id: sorted
             label: The category's first entries in a sorted set or an index of totals
+            needs:
+              lists: { what: a box with a sorted index, by: [database, cache, server] }
             words: [sorted set, zset]
             numbers: { rows: 100 }
             means: Each list reads 100 entries. This run doesn't check how old sales leave the totals.

@@ -13,6 +13,7 @@ challenges:
       - id: nodes
         ask: Which box stands for the cache nodes?
         by: [cache, database, server]
+        needs: { what: a store or a service that keeps the entries in memory, by: [database, cache], words: [memory, cache, node, shard] }
         words: [cache node, lru, shard, node, cache]
         takes: { unit: gets, keyRate: { times: [1250000], over: [size] } }
         allows: { split: 40 }

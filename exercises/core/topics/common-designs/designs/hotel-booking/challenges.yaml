@@ -66,7 +66,6 @@ challenges:
     kind: incident
     title: The booking database dies
     subject: Failover
-    dive: room-inventory
     situation: You're confirming {bookings} bookings a second when the machine that records them dies for good. A failover takes {failover} s. If you forget a booking, its guest finds out at the front desk.
     numbers: { bookings: [100, 200], failover: [10, 15] }
     seconds: 40

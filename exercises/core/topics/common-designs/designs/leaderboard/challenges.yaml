@@ -12,6 +12,7 @@ challenges:
       - id: ranks
         ask: Which box works out a player's rank?
         by: [cache, database, server]
+        needs: { what: a store or a service that keeps the ranking in memory, by: [database, cache], words: [memory, rank*, tree, fenwick, skip list, sorted set, histogram] }
         words: [sorted set, zset, redis, rank*]
         takes: { unit: entries, rate: 5000000, servers: 10 }
     choices:
@@ -37,6 +38,8 @@ challenges:
             means: With just two levels of 1,000 ranges, an average lookup adds up 1,000 counts. A deeper tree needs fewer.
           - id: sorted-set
             label: It looks up the player's position in a sorted set of all scores
+            needs:
+              ranks: { what: a box with sorted sets, by: [database, cache, server], unless: [postgres*, postgis, mysql, aurora, cassandra, scylla*, dynamodb, mongo*, elasticsearch] }
             words: [sorted set, zset, zrevrank]
             numbers: { entries: 100 }
             means: Each link of the skip list records how many players it skips, so a lookup visits at most about 100 entries.
@@ -71,7 +74,6 @@ challenges:
     kind: incident
     title: A machine dies in the season's last hour
     subject: Failover
-    dive: index-freshness
     situation: You're acknowledging {results} results a second when the machine that records them dies for good. A failover takes {failover} s. Game servers don't resend what you've acknowledged, and prizes depend on every point.
     numbers: { results: [2000, 3000], failover: [10, 15] }
     seconds: 40

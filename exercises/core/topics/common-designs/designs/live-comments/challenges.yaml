@@ -12,6 +12,7 @@ challenges:
       - id: edge
         ask: Which box sends comments to the viewers?
         by: [server, gateway, cdn]
+        needs: { what: a CDN or a server for live connections, by: [cdn], words: [persistent connection, connection, gateway, edge, push, realtime, real time, live, comment, stream*, delivery, fan out, fanout, poll*] }
         words: [sse, websocket, connection, realtime, gateway]
         takes: { unit: deliveries, rate: 500000, keyRate: 500000 }
         allows: { servers: 120, split: 120 }
@@ -79,6 +80,7 @@ challenges:
       - id: edge
         ask: Which box accepts the viewers' connections?
         by: [server, gateway, cdn]
+        needs: { what: a CDN or a server for live connections, by: [cdn], words: [persistent connection, connection, gateway, edge, push, realtime, real time, live, comment, stream*, delivery, fan out, fanout, poll*] }
         words: [sse, websocket, connection, realtime, gateway]
         takes: { unit: new connections, servers: 80, rate: 1000 }
     choices:

@@ -33,11 +33,15 @@ challenges:
             means: By noon, a search scans 12 hours of ten services, or 216 GB.
           - id: labels
             label: The files with a given source label and range of timestamps
+            needs:
+              search: { what: a query engine or a column store, by: [database], words: [query, querier, search*, scan*, loki, trino, presto, athena], unless: [postgres*, postgis, mysql, aurora] }
             words: [label index, loki, by service + time]
             numbers: { scanned: 1.8 }
             means: A search scans one hour of one service, or 1.8 GB.
           - id: words
             label: The lines with a given word or field, in an index for each day
+            needs:
+              search: { what: an inverted index, by: [database], words: [index, lucene, search*, query], unless: [postgres*, postgis, mysql, aurora] }
             words: [inverted index, elasticsearch, opensearch]
             numbers: { scanned: 0.18 }
             means: We count a tenth of the 1.8 GB for postings and matches. Indexing a million lines a second needs further servers, which this run leaves out.

@@ -13,6 +13,7 @@ challenges:
       - id: store
         ask: Which box has a message when you confirm the send?
         by: [database, queue, cache, server]
+        needs: { what: a store or a service that keeps the messages, by: [database, cache, queue], words: [broker, storage, node, partition, log, leader, disk, queue] }
         words: [storage, broker, leader, message, log]
     traffic:
       - { name: send, does: writes, rate: sends, reaches: [store], goals: { errors: 0.01, kept: true } }
@@ -43,6 +44,7 @@ challenges:
       - id: store
         ask: Which box stores the messages?
         by: [database, queue, cache, server]
+        needs: { what: a store or a service that keeps the messages, by: [database, cache, queue], words: [broker, storage, node, partition, log, leader, disk, queue] }
         words: [storage, broker, leader, message, log]
         takes: { unit: operations, rate: 8000, keyRate: 8000 }
         allows: { servers: 30, split: 30, batch: 10 }

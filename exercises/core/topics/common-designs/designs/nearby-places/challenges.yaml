@@ -12,6 +12,7 @@ challenges:
       - id: index
         ask: Which box finds the places within the radius?
         by: [database, cache, server]
+        needs: { what: a store or a service that keeps the index in memory, by: [database, cache], words: [memory, index, tree, quadtree, geo*, h3, s2] }
         words: [geospatial, quadtree, geohash, postgis, elasticsearch, opensearch, search index, geo]
         takes: { unit: index entries, servers: 16, rate: 10000000, keyRate: 10000000 }
         allows: { split: 16 }
@@ -34,6 +35,8 @@ challenges:
             means: Nine cells of 2 km cover about three times the circle, or {entries} entries.
           - id: tree
             label: One tree of nested rectangles, visiting those that overlap the circle
+            needs:
+              index: { what: a box with a spatial tree, by: [database, cache, server], unless: [redis, valkey, memcached, dynamodb, cassandra] }
             words: [quadtree, r tree, bkd, gist]
             numbers: { entries: { times: [inside, 1.5] } }
             means: We assume that the overlapping leaves cover 1.5 times the circle, or {entries} entries.

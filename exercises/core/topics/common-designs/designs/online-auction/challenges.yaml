@@ -66,7 +66,6 @@ challenges:
     kind: incident
     title: A database dies on Sunday evening
     subject: Failover
-    dive: contention
     situation: You're accepting {bids} bids a second when the machine that records them dies for good. A failover takes {failover} s. If you forget a bid, a lower one can win.
     numbers: { bids: [2000, 1000], failover: [10, 15] }
     seconds: 40

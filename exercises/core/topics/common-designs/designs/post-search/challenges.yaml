@@ -12,6 +12,7 @@ challenges:
       - id: index
         ask: Which box finds the posts that contain a word?
         by: [database, cache, server]
+        needs: { what: an inverted index, words: [index, inverted, posting, lucene, elasticsearch, opensearch, solr, vespa, gin, full text, shard, search + node, search + cluster, search + engine] }
         words: [inverted, elasticsearch, opensearch, search index]
         takes: { unit: shard requests, servers: 1, rate: 400000 }
     choices:
@@ -70,7 +71,7 @@ challenges:
     situation: The index is unreachable for {outage} s, while people write {posts} posts a second. Posting has to work as usual, and none of those posts may be missing from the results afterward.
     numbers: { posts: [3000, 4000], outage: [20, 25] }
     boxes:
-      - { id: index, ask: Which box finds the posts that contain a word?, by: [database, cache, server], words: [inverted, elasticsearch, opensearch, search index] }
+      - { id: index, ask: Which box finds the posts that contain a word?, by: [database, cache, server], needs: { what: a store or a service that keeps the index, by: [database, cache], words: [memory, index, lucene, shard, search + node] }, words: [inverted, elasticsearch, opensearch, search index] }
     traffic:
       - { name: post, does: writes, rate: posts, reaches: [index], words: [ingest*, indexer, indexing, index worker, cdc], goals: { errors: 0.01, p99: 1, kept: true } }
     incident: { box: index, fault: down, seconds: outage }

@@ -31,10 +31,14 @@ challenges:
             means: Locking, reading, writing and unlocking take four round trips, which allows {capacity} turns a second.
           - id: commit
             label: One thread matches in memory, and commits each result before the next
+            needs:
+              book: { what: a matching engine, words: [match*, engine, book, single writer, lmax], unless: [postgres*, postgis, mysql, aurora, cassandra, scylla*, dynamodb, mongo*, elasticsearch] }
             numbers: { capacity: 500 }
             means: The thread spends its time waiting for commits, and finishes {capacity} a second.
           - id: log
             label: One thread matches in memory, and reads its orders from a committed log
+            needs:
+              book: { what: a matching engine, words: [match*, engine, book, single writer, lmax], unless: [postgres*, postgis, mysql, aurora, cassandra, scylla*, dynamodb, mongo*, elasticsearch] }
             words: [sequencer + log, lmax]
             numbers: { capacity: 100000 }
             means: The log commits many orders at once, and the thread never waits for I/O. At 10 µs each, it matches {capacity} a second.
@@ -61,7 +65,6 @@ challenges:
     kind: incident
     title: A machine dies during trading
     subject: Failover
-    dive: order-matching
     situation: You're acknowledging {orders} orders a second when the machine that records them dies for good. Trading may halt for the {failover} s of a failover, but brokers have already acted on every acknowledgment.
     numbers: { orders: [50000, 10000], failover: [5, 10] }
     seconds: 40
@@ -69,6 +72,7 @@ challenges:
       - id: record
         ask: Which box has an order when you acknowledge it?
         by: [database, cache, queue, server]
+        needs: { what: a store or a service that keeps a log, by: [database, cache, queue], words: [log, journal, sequencer, wal, raft, match*, engine] }
         words: [order log, journal, wal, sequencer, log]
     traffic:
       - { name: order, does: writes, rate: orders, reaches: [record], goals: { errors: 0.01, kept: true } }

@@ -63,7 +63,6 @@ challenges:
     kind: incident
     title: A machine dies after "Saved"
     subject: Failover
-    dive: ordering
     situation: A machine that records {edits} edits a second dies for good, and its documents move to another one in {failover} s. Browsers resend pending edits, but they have discarded those that you acknowledged.
     numbers: { edits: [5000, 8000], failover: [5, 10] }
     seconds: 40

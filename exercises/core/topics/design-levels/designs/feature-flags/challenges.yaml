@@ -9,10 +9,11 @@ challenges:
     numbers: { servers: [5000, 8000, 4000], requests: [500000, 800000, 400000] }
     seconds: 30
     boxes:
-      - { id: product, ask: Which box runs the products' code?, by: [server, client], words: [product, sdk, app, application] }
+      - { id: product, ask: Which box runs the products' code?, by: [server, client], needs: { what: a product server, by: [server], words: [sdk, product, app, application, server, service] }, words: [product, sdk, app, application] }
       - id: source
         ask: Which box does it get flags from, over the network?
         by: [server, gateway, cdn, cache, database, object store, queue, pub/sub]
+        needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }
         words: [cdn, relay, stream, flag service, redis]
         takes: { unit: calls, servers: 1, rate: 100000 }
     choices:
@@ -67,8 +68,8 @@ challenges:
     numbers: { outage: [60, 45], requests: [500000, 800000] }
     seconds: 90
     boxes:
-      - { id: product, ask: Which box runs the products' code?, by: [server, client], words: [product, sdk, app, application] }
-      - { id: source, ask: "Which box does it get flags from, over the network?", by: [server, gateway, cdn, cache, database, object store, queue, pub/sub], words: [cdn, relay, stream, flag service, redis] }
+      - { id: product, ask: Which box runs the products' code?, by: [server, client], needs: { what: a product server, by: [server], words: [sdk, product, app, application, server, service] }, words: [product, sdk, app, application] }
+      - { id: source, ask: "Which box does it get flags from, over the network?", by: [server, gateway, cdn, cache, database, object store, queue, pub/sub], needs: { what: a store or a service for flags, by: [cdn, cache, database, object store, queue, pub/sub], words: [flag, config*, rule, relay, stream*, sse, distribut*, delivery, eval*, sidecar, agent, proxy, edge, control plane] }, words: [cdn, relay, stream, flag service, redis] }
     choices:
       - id: expiry
         ask: If a server caches flags, when does it discard its copy?

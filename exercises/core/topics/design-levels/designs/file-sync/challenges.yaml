@@ -13,7 +13,6 @@ challenges:
     kind: incident
     title: The bytes are safe, but a database dies
     subject: Failover
-    dive: delta-sync
     situation: One shard commits {saves} new versions a second when its primary dies for good. Replacing it takes {failover} s. The uploaded bytes survive, but a laptop that shows "Up to date" won't commit its version again.
     numbers: { saves: [300, 900], failover: [10, 15] }
     seconds: 40

@@ -48,7 +48,6 @@ challenges:
     kind: incident
     title: The inventory database dies mid-sale
     subject: Failover
-    dive: reservations
     situation: You're confirming {orders} reservations a second when the machine that records them dies for good. Promoting a standby takes {failover} s. A forgotten reservation is a console that is sold twice.
     numbers: { orders: [400, 300], failover: [10, 15] }
     seconds: 40

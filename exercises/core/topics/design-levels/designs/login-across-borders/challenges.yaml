@@ -13,7 +13,6 @@ challenges:
     kind: incident
     title: A machine dies during the morning logins
     subject: Failover
-    dive: contention
     situation: One region is accepting {codes} codes a second when the machine that records them dies for good. Promoting a standby takes {failover} s, and a code is valid for longer than that. A thief who saw one must not be able to use it again.
     numbers: { codes: [700, 1000], failover: [10, 15] }
     seconds: 40

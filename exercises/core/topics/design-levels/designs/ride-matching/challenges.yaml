@@ -12,7 +12,8 @@ challenges:
       - id: locations
         ask: Which box keeps each driver's latest location?
         by: [cache, database, server]
-        words: [redis + geo*, redis + location, location + store, location + db, postgis, location]
+        needs: { what: a store or a service that keeps locations in memory, by: [database, cache], words: [memory, location, geo*, h3, s2, quadtree, index, tracking] }
+        words: [redis + geo*, redis + location, location + store, location + db, postgis, h3, quadtree, geo + index, location]
         takes: { unit: updates, rate: capacity, keyRate: capacity }
         allows: { servers: 40, split: 40 }
     choices:
@@ -21,19 +22,27 @@ challenges:
         options:
           - id: row
             label: It updates the driver's row and a spatial index, in one transaction
+            needs:
+              locations: { what: a database or a search index, by: [database] }
             words: [postgis]
             numbers: { capacity: 4000 }
             means: Each update is logged and changes an index on disk, so we allow a server {capacity} a second.
           - id: document
             label: It replaces the driver's document in a search index with a geo field
+            needs:
+              locations: { what: a database or a search index, by: [database] }
             numbers: { capacity: 4000 }
             means: Each update reindexes a document, so we allow a server {capacity} a second.
           - id: wide-column
             label: It writes the driver under a grid cell in a wide-column table, with a TTL
+            needs:
+              locations: { what: a wide-column store, by: [database], unless: [postgres*, postgis, mysql, aurora, elasticsearch, opensearch] }
             numbers: { capacity: 15000 }
             means: Each update is appended to a log and compacted later, so we allow a server {capacity} a second.
           - id: memory
             label: It overwrites the driver's entry in a geospatial index in memory
+            needs:
+              locations: { what: an index in memory, by: [database, cache, server], unless: [postgres*, postgis, mysql, aurora, cassandra, scylla*, dynamodb, mongo*, elasticsearch] }
             words: [cells in memory, redis + geo*, geoadd]
             numbers: { capacity: 50000 }
             means: No update waits for a disk, so we allow a server {capacity} a second.
@@ -94,7 +103,6 @@ challenges:
     kind: incident
     title: A database dies with drivers on their way
     subject: Failover
-    dive: reservations
     situation: Drivers are accepting {rides} rides a second when the machine that records the assignments dies for good. A failover takes {failover} s. If you forget an assignment, that driver gets a second rider.
     numbers: { rides: [800, 500], failover: [10, 15] }
     seconds: 40

@@ -12,6 +12,7 @@ challenges:
       - id: index
         ask: Which box finds the ten suggestions for a prefix?
         by: [server, cache, database]
+        needs: { what: a store or a service that keeps the index in memory, by: [database, cache], words: [memory, trie, fst, index, prefix, suggest*, typeahead, autocomplete] }
         words: [top ten, top 10, redis + prefix, elasticsearch, trie + server, trie + service, trie + cache, prefix]
         takes: { unit: lookups, rate: 10000 }
         inMemory: { unit: lookups, rate: 100000 }

@@ -35,6 +35,8 @@ challenges:
             means: A check reads no disk. With 12 GB of memory, the filter mistakes about 1% of new URLs for known ones.
           - id: hashes
             label: In a set of the URLs' 64-bit hashes, in memory
+            needs:
+              seen: { what: a set in memory, by: [database, cache, server], unless: [postgres*, postgis, mysql, aurora, cassandra, scylla*, dynamodb, mongo*, elasticsearch] }
             words: [exact hashes]
             numbers: { reads: 0 }
             means: A check reads no disk. The hashes need at least 80 GB of memory, which this run doesn't check.

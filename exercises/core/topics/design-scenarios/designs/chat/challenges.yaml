@@ -72,7 +72,6 @@ challenges:
     kind: incident
     title: A machine dies after the check mark
     subject: Failover
-    dive: duplicates
     situation: One shard takes {sends} messages a second when its primary dies for good. Replacing it takes {failover} s. A phone that has shown the check mark never sends that message again.
     numbers: { sends: [440, 600], failover: [5, 10] }
     seconds: 40

@@ -12,6 +12,7 @@ challenges:
       - id: due
         ask: Which box do you search for runs that are due?
         by: [database, queue, cache]
+        needs: { what: a store that can find runs by their due time, by: [database, cache, queue], unless: [kafka, kinesis] }
         words: [due, run, execution, schedule, job]
         takes: { unit: runs, keyRate: 10000 }
         inMemory: { unit: runs, keyRate: 50000 }
@@ -19,6 +20,7 @@ challenges:
       - id: workers
         ask: Which box calls the customers' URLs?
         by: [server]
+        needs: { what: a pool of workers, by: [server], unless: [api] }
         words: [worker, executor, runner]
         takes: { unit: runs, rate: 500 }
         allows: { servers: 300 }

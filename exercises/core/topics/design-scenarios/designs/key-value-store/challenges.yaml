@@ -13,6 +13,7 @@ challenges:
       - id: nodes
         ask: Which box stands for the storage servers?
         by: [database, server, cache]
+        needs: { what: a store or a service that keeps the data, by: [database, cache], words: [storage, node, replica, shard, partition, leader, follower, kv] }
         words: [storage, store, replica, node, leader]
         takes: { unit: operations, rate: 20000 }
         allows: { servers: 60 }

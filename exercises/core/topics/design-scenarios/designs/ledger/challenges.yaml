@@ -67,7 +67,6 @@ challenges:
     kind: incident
     title: The ledger's primary dies
     subject: Failover
-    dive: duplicates
     situation: You're confirming {transfers} transfers a second when the machine that records them dies for good. You may refuse transfers for the {failover} s of a failover, but payees have already handed over goods for those that you confirmed.
     numbers: { transfers: [1200, 600], failover: [10, 15] }
     seconds: 40

@@ -20,6 +20,7 @@ challenges:
       - id: disks
         ask: Which box holds the contents of the files?
         by: [object store, database, server]
+        needs: { what: a store or a service that keeps files on its disks, by: [database, object store], words: [storage, disk, node, chunk, data, volume, blob] }
         words: [storage node, data node, block, chunk, blob, disk]
         takes: { unit: disk reads, servers: 1, rate: 100000 }
     choices:

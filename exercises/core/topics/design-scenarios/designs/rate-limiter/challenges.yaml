@@ -12,6 +12,7 @@ challenges:
       - id: counters
         ask: Which box has the count that all servers share?
         by: [cache, database, server]
+        needs: { what: a store or a service that keeps the counts in memory, by: [database, cache], words: [memory, count*, limit*, bucket, quota] }
         words: [counter, redis, bucket, memcached]
         takes: { unit: updates, rate: 50000, keyRate: 50000 }
         allows: { servers: 16, batch: 20, split: 10 }
@@ -44,7 +45,7 @@ challenges:
     numbers: { calls: [200000, 300000], slow: [400, 300] }
     seconds: 30
     boxes:
-      - { id: counters, ask: Which box has the count that all servers share?, by: [cache, database, server], words: [counter, redis, bucket, memcached], takes: { seconds: 0.0005 }, allows: { fallback: true } }
+      - { id: counters, ask: Which box has the count that all servers share?, by: [cache, database, server], needs: { what: a store or a service that keeps the counts in memory, by: [database, cache], words: [memory, count*, limit*, bucket, quota] }, words: [counter, redis, bucket, memcached], takes: { seconds: 0.0005 }, allows: { fallback: true } }
     traffic:
       - { name: call, does: reads, rate: calls, reaches: [counters], goals: { errors: 0.01, p99: 0.05 } }
     incident: { box: counters, fault: slow, seconds: { times: [slow], over: [1000] } }

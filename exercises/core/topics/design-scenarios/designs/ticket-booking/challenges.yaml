@@ -23,8 +23,8 @@ challenges:
         takes: { unit: updates, rate: capacity, servers: 1 }
         inMemory: { unit: updates, rate: 50000, servers: 1 }
     traffic:
-      - { name: checkout, does: writes, rate: 100, reaches: [seats], words: [customer, fan, checkout, order], goals: { errors: 0.01, done: 2 } }
-      - { name: hold, does: writes, rate: attempts, mayWait: true, reaches: [seats], words: [customer, fan, waiting room, admission, hold], goals: { rate: 30 } }
+      - { name: checkout, does: writes, rate: 100, reaches: [seats], words: [customer, fan, checkout, order, booking, reservation], goals: { errors: 0.01, done: 2 } }
+      - { name: hold, does: writes, rate: attempts, mayWait: true, reaches: [seats], words: [customer, fan, waiting room, admission, hold, booking, reservation], goals: { rate: 30 } }
     because:
       servers: That rate is all that you can afford for one concert.
       split: The attempts are already spread over 10,000 seats.

@@ -13,7 +13,6 @@ challenges:
     kind: incident
     title: The machine with the newest links dies
     subject: Failover
-    dive: multi-region
     situation: You're handing out {links} links a second when the machine that stores them dies for good. Promoting a standby takes {failover} s. Creating links may pause, but people have already shared the ones that they got.
     numbers: { links: [40, 100], failover: [15, 10] }
     seconds: 40
