@@ -3,6 +3,7 @@ import { inProject } from '../../../scripts/lib/project.ts';
 import { openCheck } from '../../../src/course/practice/syllabus.ts';
 import { marked, lessonKey } from '../../../src/course/progress/progress.ts';
 import { linesOf } from '../../harness/expected.ts';
+import { challenges } from './candidates.ts';
 import type { Editor } from './editor.ts';
 
 export async function* interviewPlans(editor: Editor): AsyncIterable<string> {
@@ -66,6 +67,7 @@ async function designTickets(editor: Editor): Promise<void> {
   const text = Array.from({ length: 10 }, (_, point) => `This is point ${point}.`).join(' ');
   await quietly(editor.runs('mockInterview', 'Design a ticketing system for concerts with assigned seats'));
   for (let step = 0; step < 3; step++) await quietly(editor.asks('answer', { kind: 'text', text }));
+  await quietly(challenges(editor));
   await quietly(editor.asks('show', { question: 0 }));
   await quietly(editor.asks('judge', { marks: [true, false, true, true, false, true, true, true, false, true] }));
 }
