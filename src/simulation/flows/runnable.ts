@@ -6,7 +6,7 @@ import type { Program } from '../../engine/check/flows/program.ts';
 import type { FlowBlock } from '../designs/reading/flow-blocks.ts';
 import type { Boxes } from './boxes.ts';
 import { hasRules, isEffectLine } from './effect-text.ts';
-import { readEffect, readFlow, type WrittenFlow } from './flow-text.ts';
+import { readEffect, readFlow, SEPARATOR, type WrittenFlow } from './flow-text.ts';
 import { invariantJudge, ruleJudge, type Flaw } from './judges.ts';
 import { compileStatements, type Compilation } from './language/compile.ts';
 import { indentOf, type SourceLine } from './language/outline.ts';
@@ -43,6 +43,13 @@ const STATEMENT =
 
 const SHORTHAND = /^(?:reply|read|write|check|claim|hold|look up)\b/i;
 
+/** No statement looks like this. */
+const ONLY_SHORTHAND =
+  /^(?:read|write|check|claim|hold|confirm|look up|number|copy) [\w ,]+$|^update \w+(?: in \w+)?,? with key$/i;
+
+const NEEDS_STATEMENTS =
+  'This question takes statements on its tables, not shorthand steps. Write out the conditions, as in "update … set … where …" and "if rows = 0 return 409".';
+
 export const codeOf = ({ lines }: FlowBlock): readonly SourceLine[] =>
   lines
     .filter(({ text }) => !isEffectLine(text))
@@ -52,16 +59,22 @@ export function hasStatements(block: FlowBlock, effect: IntendedEffect, boxes: B
   const code = codeOf(block)
     .map(({ text }) => text.trim())
     .filter((text) => !text.startsWith('#'));
-  if (effect.given !== undefined && !hasRules(effect)) return true;
+  if (effect.given !== undefined) return true;
   const written = readFlow(block, boxes, effect);
   const isShorthand = hasRules(effect) && written.problems.length === 0 && locatedProblems(written, boxes).length === 0;
   if (isShorthand || code.some((text) => STATEMENT.test(text))) return !isShorthand;
   // What is only half typed gets the messages of the form that the editor has offered.
   const isIndented = new Set(codeOf(block).map(indentOf)).size > 1;
-  return (
-    (effect.given !== undefined || (isIndented && !needsShorthand(effect))) &&
-    !code.some((text) => SHORTHAND.test(text))
-  );
+  return isIndented && !needsShorthand(effect) && !code.some((text) => SHORTHAND.test(text));
+}
+
+/** Replaces the problems of a flow that answers a question's tables in shorthand with the one that matters. */
+function explainShorthand(block: FlowBlock, problems: readonly FlowProblem[]): readonly FlowProblem[] {
+  const code = codeOf(block).filter(({ text }) => !text.trim().startsWith('#'));
+  const steps = code.flatMap(({ text }) => text.trim().split(SEPARATOR));
+  const isShorthand =
+    !steps.some((step) => STATEMENT.test(step)) && steps.some((step) => step === 'reply' || ONLY_SHORTHAND.test(step));
+  return isShorthand ? [{ message: NEEDS_STATEMENTS, line: code[0]!.line! }] : problems;
 }
 
 /** What a question or the flow's own rules supply to a flow of statements. */
@@ -130,7 +143,7 @@ function prepareStatements(
   const variants: Runnable[] = [];
   for (const units of stocks) {
     const { program, assembly, invariants, problems } = compileBlock(block, boxes, effect, units);
-    if (!program) return { kind: 'invalid', problems };
+    if (!program) return { kind: 'invalid', problems: effect.given ? explainShorthand(block, problems) : problems };
     if (program.requests.length === 0) return { kind: 'no steps' };
     if (!usesRules && invariants.length === 0) return { kind: 'no goal' };
     const rules = usesRules

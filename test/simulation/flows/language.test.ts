@@ -239,11 +239,13 @@ describe('a flow of statements', () => {
     assert.equal(examineTask(withEffect(drawingWith([], 'none', RACY), effect)).verdict, 'unsafe');
   });
 
-  it("is the only way to meet a question's invariants, though shorthand steps can still fail its rules", () => {
+  it("is the only way to answer a question's tables, which any shorthand is told at once", () => {
     const task = { ...effectOf('record stock: limited stock', 'faults: race'), given: effect.given };
-    const verdictOf = (steps) => examineTask(drawingWith([], 'none', steps), task).verdict;
-    assert.equal(verdictOf('update stock with key\nreply'), 'undecided');
-    assert.equal(verdictOf('read stock\ncheck stock\nwrite stock\nreply'), 'unsafe');
+    for (const steps of ['update stock with key\nreply', 'update orders -> reply', 'read stock\nwrite stock']) {
+      const { problems } = examineTask(drawingWith([], 'none', steps), task);
+      assert.equal(problems.length, 1);
+      assert.match(problems[0].message, /^This question takes statements on its tables/);
+    }
   });
 
   it("moves a question's tables, and its transactions with them", () => {

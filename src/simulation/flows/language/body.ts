@@ -39,7 +39,10 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
     /^(?:redis\W+)?(?:b?[lr]p(?:ush|op)|xadd)/i,
     'For a list of jobs, write "publish to queue" and "consumer of queue:".',
   ],
-  [/^redis\b/i, 'Use GET, SET, DEL, EXISTS, INCR, DECR, EXPIRE, SADD, SREM, SISMEMBER, SCARD, WATCH, MULTI or EXEC.'],
+  [
+    /^redis\b/i,
+    'Use GET, SET, DEL, EXISTS, INCR, DECR, EXPIRE, SADD, SREM, SISMEMBER, SCARD, ZINCRBY, ZSCORE, WATCH, MULTI or EXEC.',
+  ],
   [
     /^(?:read|write|check|claim|hold|look up|save)\b/i,
     "Shorthand steps can't be mixed with statements. Use select, update, insert and if.",

@@ -6,6 +6,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import type { Value } from '../../../engine/check/flows/functions.ts';
 import { within } from '../../../engine/check/flows/liveness.ts';
 import type { Program, Trigger } from '../../../engine/check/flows/program.ts';
+import type { Box } from '../../../engine/designs/design.ts';
 import type { Boxes } from '../boxes.ts';
 import { can } from '../capabilities.ts';
 import { isUnordered } from '../stores.ts';
@@ -70,6 +71,7 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
     (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
   const headless = isHeadless && given.operations.length > 0 ? own.preamble.splice(0) : [];
   for (const { text, line } of own.homes) guard(line, () => (assembly.home = storeFor(top, 'the tables', text)));
+  if (own.homes.length === 0) assembly.home = reachableHome(top, own, guard);
   setUp(top, given, guard);
   setUp(top, own, guard);
 
@@ -97,6 +99,21 @@ export function compileStatements(source: Source, boxes: Boxes): Compilation {
     addTimer(assembly, { text: `${key} expires`, box: assembly.table(table).box, rows, statement: `delete ${rows}` });
   }
   return { assembly, invariants, problems, program: assembly.finish(source.effect.faults, false) };
+}
+
+/** Another store for the tables, if every heading names a service and none of them reaches the likeliest one. */
+function reachableHome(top: Emitter, { operations }: Sections, guard: Guard): string | undefined {
+  const { boxes } = top.assembly;
+  const services: string[] = [];
+  for (const { text, line } of operations)
+    guard(line, () => {
+      const { service } = readHeading(top, text);
+      if (service) services.push(service);
+    });
+  if (services.length < operations.length) return undefined;
+  const isUsable = ({ id }: Box): boolean => !boxes.primaryOf(id) && services.some((each) => boxes.reaches(each, id));
+  const [likeliest] = boxes.fitting('update', top.service);
+  return likeliest && isUsable(likeliest) ? undefined : boxes.fitting('update', services[0]).find(isUsable)?.id;
 }
 
 function setUp(top: Emitter, { declarations, preamble }: Sections, guard: Guard): void {
