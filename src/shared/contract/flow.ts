@@ -62,7 +62,7 @@ export interface IntendedEffect {
   readonly records: readonly FlowRecord[];
   readonly calls: readonly FlowCall[];
   readonly event?: string;
-  /** Tables, operations and invariants. Only statements can meet them, though the rules above can fail shorthand steps. */
+  /** Tables, operations and invariants. They replace the records' rules, and take statements only. */
   readonly given?: string;
   /** The name of the request. */
   readonly operation?: string;

@@ -18,6 +18,7 @@ import { Boxes } from './boxes.ts';
 import { explanationsOf, tellFlaw } from './explanations.ts';
 import type { Flaw } from './judges.ts';
 import { prepare, type Runnable } from './runnable.ts';
+import { isOtherSql } from './stores.ts';
 import { probeOf, storyOf } from './story.ts';
 import { terminalsOf } from './terminals.ts';
 import { tellBounds, tellFaults, tellRepairs, tellStates } from './wording.ts';
@@ -32,12 +33,8 @@ const NOTHING = { details: [], problems: [], failure: null };
 
 const MISSING: FlowReport = { ...NOTHING, verdict: 'missing', summary: 'The flow has no steps yet.' };
 
-const NEEDS_STATEMENTS: FlowReport = {
-  ...NOTHING,
-  verdict: 'undecided',
-  summary:
-    "Undecided: shorthand steps can't be checked against this question's invariants. Write statements on its tables, such as select, update, if and return.",
-};
+const OTHER_SQL_REMEDY =
+  'To get a result, replace that name in the label with "PostgreSQL" or "MySQL", whichever isolation you rely on.';
 
 const NO_GOAL =
   'The flow doesn\'t say what it has to achieve. Add a line such as "finally: count(booking) <= 1" or "record seat: one holder".';
@@ -97,10 +94,10 @@ const invalid = (problems: readonly FlowProblem[]): FlowReport => ({
   problems,
 });
 
-const beyondModel = (reason: string): FlowReport => ({
+const beyondModel = (reason: string, remedy = 'To get a result, write the flow without that.'): FlowReport => ({
   ...NOTHING,
   verdict: 'undecided',
-  summary: `Undecided: ${reason}, which the checker doesn't model.`,
+  summary: `Undecided: ${reason}, which the checker doesn't model. ${remedy}`,
 });
 
 function examine(
@@ -187,15 +184,22 @@ export function reportOnFailure(counterexample: Counterexample<Flaw>, runnable: 
   };
 }
 
+/** Whether a statement runs in this box. Shorthand steps name their isolation themselves. */
+function isUsed(box: string, { program, origins }: Runnable): boolean {
+  const instructions = program.operations.flatMap((operation) => operation.instructions);
+  return origins.size === 0 && instructions.some((each) => 'query' in each && each.query.table.box === box);
+}
+
 function reportOn(result: FlowResult<Flaw>, runnable: Runnable): FlowReport {
-  const { effect, program, notModeled, origins } = runnable;
+  const { effect, program, notModeled, boxes } = runnable;
   const { verdict } = result;
   if (verdict === 'unsafe') return reportOnFailure(result.counterexample, runnable);
-  if (effect.given !== undefined && origins.size > 0) return NEEDS_STATEMENTS;
+  const otherSql = boxes.all.find((box) => isOtherSql(box) && isUsed(box.id, runnable));
+  if (otherSql) return beyondModel(`${boxes.label(otherSql.id)} has isolation rules of its own`, OTHER_SQL_REMEDY);
   if (notModeled[0]) return beyondModel(notModeled[0]);
   const clients = program.requests.filter(({ operation }) => program.operations[operation]!.trigger.kind === 'request');
   const requests = Math.max(...clients.map(({ group }) => clients.filter((each) => each.group === group).length));
-  const bounds = { requests, faults: effect.faults };
+  const bounds = { requests, faults: effect.faults.filter((each) => each === 'race' || result.applied.has(each)) };
   const covered = [
     `Searched ${tellStates(result.states)}, with these faults: ${tellFaults({ faults: effect.faults.filter((each) => result.applied.has(each)) })}.`,
   ];

@@ -134,7 +134,7 @@ export function tellRepairs(repairs: readonly Repair[]): string {
   )}.`;
 }
 
-/** "two concurrent requests and up to two faults" */
+/** "two concurrent requests and up to two faults (timeout, failover)" */
 export function tellBounds(
   { requests, faults }: Pick<IntendedEffect, 'faults'> & { readonly requests: number },
   mostFaults = FLOW_LIMITS.faults,
@@ -145,8 +145,9 @@ export function tellBounds(
       : faults.includes('race')
         ? `${COUNTS[requests]} concurrent requests`
         : `${COUNTS[requests]} requests in a row`;
-  if (mostFaults === 0 || faults.every((fault) => fault === 'race')) return `${who} without faults`;
-  return `${who} and up to ${COUNTS[mostFaults]} ${mostFaults === 1 ? 'fault' : 'faults'}`;
+  const kinds = faults.filter((fault) => fault !== 'race');
+  if (mostFaults === 0 || kinds.length === 0) return `${who} without faults`;
+  return `${who} and up to ${COUNTS[mostFaults]} ${mostFaults === 1 ? 'fault' : 'faults'} (${kinds.join(', ')})`;
 }
 
 export const tellFaults = ({ faults }: Pick<IntendedEffect, 'faults'>): string => faults.join(', ') || 'none';

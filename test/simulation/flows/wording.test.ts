@@ -71,9 +71,9 @@ describe('damage in words:', () => {
 describe('what a pass covers:', () => {
   for (const [requests, faults, most, expected] of [
     [2, ['race'], 2, 'two concurrent requests without faults'],
-    [2, ['race', 'timeout'], 1, 'two concurrent requests and up to one fault'],
+    [2, ['race', 'timeout'], 1, 'two concurrent requests and up to one fault (timeout)'],
     [2, ['timeout'], 0, 'two requests in a row without faults'],
-    [1, ['race', 'timeout'], 2, 'one request and up to two faults'],
+    [1, ['race', 'timeout'], 2, 'one request and up to two faults (timeout)'],
   ])
     it(expected, () => assert.equal(tellBounds({ requests, faults }, most), expected));
 

@@ -1,4 +1,4 @@
-/** Redis commands, as statements on a table of keys. A set is an array in its key's value. */
+/** Redis commands, as statements on a table of keys. A set is an array in its key's value, and a sorted set a table. */
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Table } from '../../../engine/check/flows/program.ts';
 import { isInMemory } from '../stores.ts';
@@ -6,7 +6,7 @@ import type { Emitter } from './emitter.ts';
 import { splitAt } from './outline.ts';
 
 const COMMANDS =
-  'get|getdel|set|setnx|setex|del|delete(?! from| \\w+ where)|unlink|invalidate|exists|incr|decr|incrby|decrby|p?expire|sadd|srem|sismember|scard|watch';
+  'get|getdel|set|setnx|setex|del|delete(?! from| \\w+ where)|unlink|invalidate|exists|incr|decr|incrby|decrby|p?expire|sadd|srem|sismember|scard|zincrby|zscore|watch';
 
 export const REDIS_COMMAND = new RegExp(
   `^(?:call )?(?:(\\w+)(?:[ .]|: ))??(${COMMANDS})(?: (?![=(])(.+)|\\((.+)\\))$`,
@@ -67,6 +67,9 @@ export function readRedisCommand(out: Emitter, text: string): RedisCommand {
   const [operands, box] = splitAt(spaced ?? enclosed!, / (?:in|from|on) (?=\w+$)/i);
   const table = keysOf(out, box ?? place);
   const [written, after = ''] = splitAt(operands, /, ?| = |(?<![+|]) (?![+|])/);
+  if (name.startsWith('z')) return readSortedSetCommand(out, name, sortedSetOf(out, written, table.box), after);
+  if (isSortedSet(out.assembly.findTable(tableNameOf(written)), table.box))
+    throw new UserError(`In Redis, the table ${written} is a sorted set.`, 'Use ZINCRBY, ZSCORE, or another key.');
   const beginsWithTtl = name === 'setex' || name.endsWith('expire');
   const impliedUnit = name === 'pexpire' ? 'px' : 'ex';
   const rest = beginsWithTtl ? ` ${impliedUnit} ${after}` : ` ${after}`;
@@ -91,6 +94,40 @@ export function readRedisCommand(out: Emitter, text: string): RedisCommand {
     statements,
     variable: name === 'get' && /^\w+$/.test(written) ? written.toLowerCase() : undefined,
   };
+}
+
+const tableNameOf = (key: string): string => key.replace(/['"]/g, '').toLowerCase();
+
+const isSortedSet = (table: Table | undefined, box: string): table is Table =>
+  table?.box === box && table.columns.length === 2 && table.key.length === 1 && table.key[0] === 0;
+
+/** The table of members and scores that a key names. */
+function sortedSetOf({ assembly }: Emitter, key: string, box: string): Table {
+  const table = assembly.findTable(tableNameOf(key));
+  if (isSortedSet(table, box)) return table;
+  const known = assembly.tables.find((each) => isSortedSet(each, box));
+  const declaration = `declare one: table ranks (member primary key, points) in ${box}`;
+  throw new UserError(
+    `${assembly.boxes.label(box)} has no sorted set "${key}".`,
+    known ? `Use "${known.name}", or ${declaration}` : `Move the tables with "tables in ${box}", or ${declaration}`,
+  );
+}
+
+function readSortedSetCommand(out: Emitter, name: string, table: Table, operands: string): RedisCommand {
+  const isRead = name === 'zscore';
+  const [value, member] = isRead ? ['', operands] : splitAt(operands, /, ?| /);
+  if (!member || splitAt(member, / /)[1] !== undefined)
+    throw new UserError(
+      `Can't read the operands of ${name.toUpperCase()}.`,
+      `Write "zincrby ${table.name} 1 :user" or "zscore ${table.name} :user".`,
+    );
+  const key = /^\d+$/.test(member) ? member : keyOf(member, (each) => out.lookUp(each) !== undefined);
+  const [members, score] = table.columns;
+  const increment = `on conflict do update set ${score} = ${score} + _operand returning ${score}`;
+  const statements = isRead
+    ? [`_reply = select ${score} from ${table.name} where ${members} = ${key}`]
+    : [`_operand = ${value}`, `_reply = insert into ${table.name} values (${key}, _operand) ${increment}`];
+  return { table, name, key, value, statements, variable: undefined };
 }
 
 type Parts = Readonly<Record<'name' | 'table' | 'key' | 'value' | 'ttl' | 'written', string>> & {

@@ -2,6 +2,7 @@
 import { UserError } from '../../../shared/util/user-error.ts';
 import { FUNCTIONS, type Value } from '../../../engine/check/flows/functions.ts';
 import type { Expression, Table } from '../../../engine/check/flows/program.ts';
+import { KINDS } from '../../../engine/designs/kinds.ts';
 import { can } from '../capabilities.ts';
 import { isMySql } from '../stores.ts';
 import { apply, constant } from './assembly.ts';
@@ -70,14 +71,16 @@ function addTable(out: Emitter, name: string, place: string | undefined): Table 
   return assembly.ensureTable(name, storeFor(out, `the table ${name}`, place ?? assembly.home));
 }
 
-/** The id of the box with this name, or else of the likeliest store. */
+/** The id of the box with this name or of this kind, or else of the likeliest store. */
 export function storeFor(
   { assembly: { boxes }, service }: Emitter,
   contents: string,
   place: string | undefined,
 ): string {
   const stores = [...boxes.fitting('update', service), ...boxes.fitting('write', service)];
-  const box = place === undefined ? stores[0] : boxes.named(place);
+  const box = place === undefined ? stores[0] : (boxes.named(place) ?? stores.find(({ kind }) => kind === place));
+  if (!box && place && Object.hasOwn(KINDS, place))
+    throw new UserError(`No ${place.replace(/-(?=\w+$)/, ' ')} can keep ${contents}.`, 'Draw one, and an arrow to it.');
   if (!box || !can(box.kind, 'write') || boxes.primaryOf(box.id))
     throw new UserError(
       `No box${place ? ` called "${place}"` : ''} can keep ${contents}.`,

@@ -3,7 +3,7 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { expressionsOf, within } from '../../../engine/check/flows/liveness.ts';
 import type { Assignment, Conflict, Expression, Query, Statement, Table } from '../../../engine/check/flows/program.ts';
 import { traitsOf } from '../capabilities.ts';
-import { isMySql, isOtherSql, readsStale, writesStale } from '../stores.ts';
+import { isMySql, readsStale, writesStale } from '../stores.ts';
 import { apply, constant } from './assembly.ts';
 import { ROW_COUNT, type Emitter } from './emitter.ts';
 import { columnOf, type Parser, type Selection } from './expressions.ts';
@@ -226,7 +226,6 @@ function allowMishaps(out: Emitter, statement: Statement, consistency: 'default'
     for (const step of out.moveStarts()) step.staleIn = box.id;
   }
   if (out.isExpanding) return;
-  if (isOtherSql(box)) notModeled.add(`${boxes.label(box.id)} has isolation rules of its own`);
   if (box.kind === 'object-store' && statement.kind === 'update' && !isCompareAndSet(statement))
     throw new UserError(
       `${boxes.label(box.id)} can only replace an object, or do so if it's unchanged.`,

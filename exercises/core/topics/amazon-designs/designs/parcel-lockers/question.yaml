@@ -58,20 +58,36 @@ conditions:
     ask: Two customers want a site's last slot at once, and apps retry. Walk me through one reservation.
     operation: reserve
     replaces: [never-overbook]
-    records: [{ name: capacity, rule: limited stock, example: the capacity }]
+    records: [{ name: capacity, rule: limited stock, example: the last slot }]
     faults: [race, crash with retry, lock expiry, failover]
+    given: |
+      table capacity (id primary key, taken, allotment)
+      insert into capacity values (1, 0, 1)
+      # Take the site's last slot, or refuse.
+      reserve x2:
+      finally: succeeded(reserve) <= 1 else "Ana and Ben both get the last slot."
+      finally: capacity[1].taken <= succeeded(reserve) else "More slots are taken than customers were promised."
+      finally: capacity[1].taken >= succeeded(reserve) else "A customer was promised a slot that still counts as free."
     tests:
       fail:
         - |
           # Stock: a conditional update, which refuses its own retry.
-          request:
+          reserve:
+            update capacity set taken = taken + 1 where id = 1 and taken < allotment
+            if rows = 0 return 409
+        - |
+          # Tempting: deduplicates outside the transaction.
+          table reservation (id primary key)
+          reserve:
+            insert into reservation values (:request_id) on conflict do nothing
+            if rows = 0 return 201
             update capacity set taken = taken + 1 where id = 1 and taken < allotment
             if rows = 0 return 409
       pass:
         - |
           # Locks the row.
           table seen (id primary key)
-          request:
+          reserve:
             begin
             insert into seen values (:request_id) on conflict do nothing
             if rows = 0 return 200
@@ -120,14 +136,16 @@ mistakes:
     why: Two customers both see the last slot, and the courier finds the site full.
     flow:
       steps: |
-        request on booking:
-        begin
-        claim ID in db
-        read capacity from db
-        check capacity
-        write capacity to db
-        commit
-        reply
+        table reservation (id primary key)
+        reserve on booking:
+          begin
+          insert into reservation values (:request_id) on conflict do nothing
+          if rows = 0 return 201
+          select taken, allotment from capacity where id = 1
+          if taken >= allotment return 409
+          update capacity set taken = taken + 1 where id = 1
+          commit
+          return 201
 followUps:
   - An order is canceled while its parcel is in an offline site. Can the customer still open the door?
   - The power fails between opening a door and recording it. What does the site do when it restarts?

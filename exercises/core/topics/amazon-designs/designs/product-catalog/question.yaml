@@ -95,26 +95,54 @@ conditions:
     replaces: [propagate]
     records: [{ name: price, rule: last write wins, copied: true }]
     faults: [race, crash without retry, redelivery]
+    given: |
+      table product (id primary key, price, version)
+      insert into product values (1, 5, 0)
+      table search_entry (id primary key, price, version) in search-index
+      insert into search_entry values (1, 5, 0)
+      # Store :new_price, and get it into search. "consumer of product:" reads the table's change stream.
+      reprice(new_price = 10 | 20):
+      finally: succeeded(reprice) > 0 only if product[1].price != 5 else "An accepted price is never stored."
+      finally: search_entry[1].price = product[1].price else "Search keeps showing another price than the product has."
+      sometimes: product[1].price = 10 and succeeded(reprice) = 2 else "Ana's price never replaces Ben's."
+      sometimes: product[1].price = 20 and succeeded(reprice) = 2 else "Ben's price never replaces Ana's."
+    tests:
+      fail:
+        - |
+          # Tempting: compares the versions in a separate read.
+          reprice on listing:
+            update product set price = :new_price, version = version + 1 where id = 1
+            return 200
+          consumer of product on indexer:
+            select version from search_entry where id = 1
+            if version < message.version: update search_entry set price = message.price, version = message.version where id = 1
+      pass:
+        - |
+          # One consumer for each product, which takes its changes in order.
+          reprice on listing:
+            update product set price = :new_price, version = version + 1 where id = 1
+            return 200
+          consumer of product on indexer, single writer:
+            update search_entry set price = message.price where id = 1
 mistakes:
   - answer: Write to the database and then to the search index, in the same request.
     why: That's a dual write. A crash in between leaves the old price in search, and two updates can reach the index in the wrong order.
     flow:
       adds: listing --> index
       steps: |
-        request on listing:
-        write price to products
-        copy price to index
-        reply
+        reprice on listing:
+          update product set price = :new_price, version = version + 1 where id = 1
+          update search_entry set price = :new_price where id = 1
+          return 200
   - answer: Stream the changes, and index each one as it arrives.
     why: A redelivered or delayed event overwrites a newer price, unless the index compares versions.
     flow:
       steps: |
-        request on listing:
-        write price to products
-        stream changes to changes
-        reply
-        consumer of changes on indexer:
-        copy price to index
+        reprice on listing:
+          update product set price = :new_price, version = version + 1 where id = 1
+          return 200
+        consumer of product on indexer:
+          update search_entry set price = message.price where id = 1
   - answer: Store a product and all of its offers in one item.
     why: Each price change rewrites the whole item, sellers conflict with each other, and a popular product outgrows DynamoDB's 400 KB limit.
 followUps:

@@ -85,16 +85,24 @@ conditions:
     replaces: [count-once]
     records: [{ name: score, rule: counter }]
     faults: [race, crash with retry, timeout, failover]
+    given: |
+      table score (id primary key, total)
+      insert into score values (1, 0)
+      # Each result adds one point for player 1. In Redis, this table is the sorted set "score".
+      report x2:
+      finally: sum(score.total) <= succeeded(report) else "The player has more points than accepted results."
+      finally: sum(score.total) >= succeeded(report) else "An accepted result is missing from the score."
+      sometimes: succeeded(report) = 2 else "Only one of the two results is ever accepted."
     tests:
       fail:
         - |
           # Stock: an atomic increment.
-          request:
+          report:
             update score set total = total + 1 where id = 1
         - |
           # Tempting: deduplicates outside the transaction.
           table seen (id primary key)
-          request:
+          report:
             insert into seen values (:request_id) on conflict do nothing
             if rows = 0 return 200
             update score set total = total + 1 where id = 1
@@ -102,7 +110,7 @@ conditions:
         - |
           # Stores each result, and recounts.
           table seen (id primary key)
-          request:
+          report:
             insert into seen values (:request_id) on conflict do nothing
             n = select count(*) from seen
             update score set total = :n where id = 1 and total < :n
@@ -111,9 +119,9 @@ mistakes:
     why: An atomic increment isn't idempotent. If only the response was lost, the retry adds the points again.
     flow:
       steps: |
-        request on intake:
-        update score in scores
-        reply
+        report on intake:
+          update score set total = total + 1 where id = 1
+          return 200
   - answer: Acknowledge a result once the primary has it, and replicate asynchronously.
     why: A failover loses the latest results, and the game servers won't send them again.
     design:

@@ -85,17 +85,32 @@ conditions:
     operation: login at home
     records: [{ name: code, rule: one holder, example: the one-time code }]
     faults: [race, crash with retry, lock expiry]
+    given: |
+      table code (id primary key, holder)
+      insert into code values (1, null)
+      # Use up code 1, in this table or in a Redis key, or refuse. :user is the device that entered it.
+      login x2:
+      finally: succeeded(login) <= 1 else "Ana and Ben both log in with the same one-time code."
+      finally: succeeded(login) >= 1 else "Nobody gets in, although the code was valid."
     tests:
       fail:
         - |
           # Stock: a conditional update, which refuses its own retry.
-          request:
+          login:
             update code set holder = :user where id = 1 and holder is null
             if rows = 0 return 409
+        - |
+          # Tempting: a transaction, which locks nothing that it reads.
+          login:
+            begin
+            select holder from code where id = 1
+            if holder is not null and holder != :user return 409
+            update code set holder = :user where id = 1
+            commit
       pass:
         - |
           # Locks the row.
-          request:
+          login:
             begin
             select holder from code where id = 1 for update
             if holder is not null and holder != :user return 409
@@ -122,11 +137,11 @@ mistakes:
     why: Both requests read the account before either writes, so the code works twice.
     flow:
       steps: |
-        request on euLogin:
-        read code from euAccounts
-        check code with key
-        write code to euAccounts
-        reply
+        login on euLogin:
+          select holder from code where id = 1
+          if holder is not null and holder != :user return 409
+          update code set holder = :user where id = 1
+          return 200
 followUps:
   - Someone enters ten wrong codes for a neighbor's account every morning. What do you do?
   - Codes change every 30 s, and the phone's clock is slow. Which do you accept?

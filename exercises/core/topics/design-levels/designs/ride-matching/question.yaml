@@ -104,17 +104,32 @@ conditions:
     replaces: [one-rider]
     records: [{ name: driver, rule: one holder, example: the nearest driver }]
     faults: [race, crash with retry, lock expiry]
+    given: |
+      table driver (id primary key, holder)
+      insert into driver values (1, null)
+      # Reserve driver 1 for :user, in this table or in a Redis key, or refuse.
+      reserve x2:
+      finally: succeeded(reserve) <= 1 else "Ana and Ben both get the nearest driver."
+      finally: succeeded(reserve) >= 1 else "Both riders are refused, although the driver was free."
     tests:
       fail:
         - |
           # Stock: a conditional update, which refuses its own retry.
-          request:
+          reserve:
             update driver set holder = :user where id = 1 and holder is null
             if rows = 0 return 409
+        - |
+          # Tempting: a transaction, which locks nothing that it reads.
+          reserve:
+            begin
+            select holder from driver where id = 1
+            if holder is not null and holder != :user return 409
+            update driver set holder = :user where id = 1
+            commit
       pass:
         - |
           # Locks the row.
-          request:
+          reserve:
             begin
             select holder from driver where id = 1 for update
             if holder is not null and holder != :user return 409
@@ -142,13 +157,14 @@ mistakes:
     why: The lock can expire while a matcher is paused after its check. Another matcher assigns the driver, and then the first one wakes up and assigns the same driver again.
     flow:
       steps: |
-        request on matcher:
-        lock driver in locks
-        read driver from rides
-        check driver with key
-        write driver to rides
-        unlock driver in locks
-        reply
+        reserve on matcher:
+          lock driver in locks
+          select holder from driver where id = 1
+          free = holder is null or holder = :user
+          if free: update driver set holder = :user where id = 1
+          unlock driver in locks
+          if not free return 409
+          return 200
       adds: matcher --> locks[(Redis)]
 followUps:
   - A driver will finish a ride two streets away in a minute. Do you offer them the next one?

@@ -78,21 +78,46 @@ conditions:
     operation: send
     records: [{ name: message, rule: one per request, ordered: true }]
     faults: [race, crash with retry, timeout, failover]
+    given: |
+      table conversation (id primary key, last_seq)
+      insert into conversation values (1, 0)
+      table message (id primary key, seq)
+      table phone (id primary key, seen_seq, fetched)
+      insert into phone values (1, 0, 0)
+      # Store one message with its sequence number, from 1 up.
+      post x2:
+      # The third phone. Next time, it asks only for what follows seen_seq.
+      fetch:
+        newest, total = select max(seq), count(*) from message
+        if total > 0: update phone set seen_seq = :newest, fetched = :total where id = 1
+      finally: count(message) <= succeeded(post) else "More messages are stored than were accepted."
+      finally: count(message) >= succeeded(post) else "An accepted message is missing."
+      finally: count(distinct message.seq) = count(message) else "A message has no sequence number of its own."
+      finally: count(message where seq <= phone[1].seen_seq) <= phone[1].fetched else "A message appears behind the phone's cursor, so the phone never fetches it."
+      finally: count(message where seq <= phone[1].seen_seq) >= phone[1].fetched else "A message gets a new number after the phone has fetched it."
+      sometimes: succeeded(post) = 2 else "Only one of the two messages is ever accepted."
     tests:
       fail:
         - |
-          # Stock: numbers outside the write, and ignores retries.
-          request on chat:
-          number message in store
-          write message to store
-          reply
+          # Stock: ignores retries.
+          post on chat:
+            begin
+            update conversation set last_seq = last_seq + 1 where id = 1 returning last_seq
+            insert into message values (uuid(), :last_seq)
+            commit
+        - |
+          # Tempting: takes the highest number plus one, in a transaction.
+          post on chat:
+            begin
+            newest = select coalesce(max(seq), 0) from message
+            insert into message values (:request_id, :newest + 1) on conflict do nothing
+            commit
       pass:
         - |
           # One owner for each conversation.
-          request on chat, single writer:
-          number message in store
-          write message to store with key
-          reply
+          post on chat, single writer:
+            update conversation set last_seq = last_seq + 1 where id = 1 returning last_seq
+            insert into message values (:request_id, :last_seq) on conflict do nothing
   responsibilities:
     - id: keep-messages
       does: keeps the messages durably
@@ -150,10 +175,10 @@ mistakes:
     why: Message 8 can become visible before message 7. A device that has fetched 8 never asks for 7.
     flow:
       steps: |
-        request on chat:
-        number message in store
-        write message to store with key
-        reply
+        post on chat:
+          update conversation set last_seq = last_seq + 1 where id = 1 returning last_seq
+          insert into message values (:request_id, :last_seq) on conflict do nothing
+          return 200
 followUps:
   - What changes for a channel with a million readers?
   - A user deletes a message. Who still has it?

@@ -62,8 +62,35 @@ conditions:
     ask: A customer has one token left, and two servers want it at once. Walk me through one check.
     operation: call
     replaces: [atomic-update]
-    records: [{ name: bucket, rule: limited stock, mayOvercount: true, example: the bucket }]
+    records: [{ name: bucket, rule: limited stock, mayOvercount: true, example: the last token }]
     faults: [race]
+    given: |
+      table bucket (id primary key, taken, allotment)
+      insert into bucket values (1, 0, 1)
+      # Take the last token, or refuse. To keep it in a Redis key instead, put "set tokens 1" above your heading.
+      admit x2:
+      finally: succeeded(admit) <= 1 else "Ana and Ben both get the last token."
+      finally: succeeded(admit) >= 1 else "Both requests are refused, although a token was left."
+    tests:
+      fail:
+        - |
+          # Stock: checks, and then increments atomically.
+          admit:
+            select taken, allotment from bucket where id = 1
+            if taken >= allotment return 429
+            update bucket set taken = taken + 1 where id = 1
+        - |
+          # Tempting: increments, and then reads the count.
+          admit:
+            update bucket set taken = taken + 1 where id = 1
+            select taken, allotment from bucket where id = 1
+            if taken > allotment return 429
+      pass:
+        - |
+          # Counts refused requests too, as INCR does.
+          admit:
+            update bucket set taken = taken + 1 where id = 1 returning taken, allotment
+            if taken > allotment return 429
   responsibilities:
     - id: enforce
       does: decides whether a request is within the customer's limit
@@ -106,11 +133,11 @@ mistakes:
     why: Between the read and the write, another server does the same. Both see 99, and both let a request through.
     flow:
       steps: |
-        request on api:
-        read bucket from counters
-        check bucket
-        write bucket to counters
-        reply
+        admit on api:
+          select taken, allotment from bucket where id = 1
+          if taken >= allotment return 429
+          update bucket set taken = :taken + 1 where id = 1
+          return 200
   - answer: Ask one Redis server for a token before each request.
     why: Redis runs one script at a time. At 20 µs each, it can handle 50,000 a second, but we need 200,000.
     design:
