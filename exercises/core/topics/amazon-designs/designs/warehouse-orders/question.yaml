@@ -184,14 +184,25 @@ mistakes:
     why: Two orders both read one unit, and both reserve it.
     flow:
       steps: |
-        request on api:
-        begin
-        claim ID in stock
-        read stock from stock
-        check stock
-        write stock to stock
-        commit
-        reply
+        reserve on api:
+          begin
+          insert into reservation values (:order_id, 'held') on conflict do nothing
+          if rows = 0:
+            select state from reservation where order_id = :order_id
+            if state = 'held' return 200
+            return 409
+          select available from stock where id = 1
+          if available = 0 return 409
+          update stock set available = available - 1 where id = 1
+          commit
+          return 200
+        cancel on api:
+          begin
+          insert into reservation values (:order_id, 'canceled') on conflict do nothing
+          update reservation set state = 'canceled' where order_id = :order_id and state = 'held'
+          if rows = 1: update stock set available = available + 1 where id = 1
+          commit
+          return 200
 followUps:
   - A customer cancels while the picker is walking to the shelf. Who decides whether the parcel ships?
   - How do you choose among five warehouses that all have the product?

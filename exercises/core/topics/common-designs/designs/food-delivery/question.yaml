@@ -145,16 +145,20 @@ mistakes:
     why: A worker that crashes after the call gets its message again, and puts a second hold on the card.
     flow:
       steps: |
-        request on api:
-        begin on orders
-        claim ID in orders
-        write order to orders
-        outbox to events
-        commit
-        reply pending
-        consumer of events on worker:
-        call authorization
-        ack
+        table outbox (id primary key)
+        accept on api:
+          update orders set state = 'accepted' where id = 'o1' and state in ('authorized', 'accepted')
+          if rows = 0 return 409
+          return 200
+        place on api:
+          begin
+          insert into orders (id, state) values (:request_id, 'placed') on conflict do nothing
+          if rows = 0 return 202
+          insert into outbox values (:request_id)
+          commit
+          return 202
+        consumer of outbox on worker:
+          call provider authorization
   - answer: Wait for the restaurant with a timer in the order service's memory.
     why: A deployment loses the timer. The order is never canceled, and the hold stays on the customer's card.
   - answer: Write courier locations to the order database.

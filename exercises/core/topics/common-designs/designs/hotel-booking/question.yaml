@@ -175,21 +175,40 @@ mistakes:
     why: At read committed, a plain read locks nothing. Both guests see one room left, and both commit.
     flow:
       steps: |
-        request on booking:
-        begin on db
-        claim ID in db
-        read inventory from db
-        check inventory
-        write inventory to db
-        commit
-        reply
+        book on booking:
+          begin
+          insert into booking values (:request_id, 'held') on conflict do nothing
+          if rows = 0 return 201
+          free = select count(*) from inventory where night in (:arrival, :arrival + 1) and taken < allotment
+          if free < 2 return 409
+          update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1)
+          commit
+          return 201
+        pay on worker:
+          update booking set status = 'paying' where id = 'b1' and status = 'held'
+          select status from booking where id = 'b1'
+          if status = 'expired' return 409
+          call provider charge, idempotency key 'b1'
+          update booking set status = 'confirmed' where id = 'b1'
+          return 200
   - answer: Use a conditional update, and disable the button after the first click.
     why: A retry after a lost response still arrives. The retry reserves a second room, or the guest who just got the last room is told that it's sold out.
     flow:
       steps: |
-        request on booking:
-        update inventory in db
-        reply
+        book on booking:
+          begin
+          insert into booking values (uuid(), 'held')
+          update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1) and taken < allotment
+          if rows < 2 return 409
+          commit
+          return 201
+        pay on worker:
+          update booking set status = 'paying' where id = 'b1' and status = 'held'
+          select status from booking where id = 'b1'
+          if status = 'expired' return 409
+          call provider charge, idempotency key 'b1'
+          update booking set status = 'confirmed' where id = 'b1'
+          return 200
   - answer: Check that the hold is still valid, charge the card, and then confirm.
     why: The sweeper can expire the hold while the provider is charging the card. The guest has then paid for a room that is back on sale.
     flow:

@@ -142,11 +142,16 @@ mistakes:
     why: Bids of $110 and $105 both beat $100. If the $105 write lands last, the lower bid wins.
     flow:
       steps: |
-        request on bids:
-        read bid from db
-        check bid
-        write bid to db
-        reply
+        bid on bids:
+          begin
+          insert into bids values (:request_id, :amount) on conflict do nothing
+          if rows = 0 return 200
+          select price from auction where id = 1
+          if price >= :amount return 409
+          update auction set price = :amount where id = 1 and not ended
+          if rows = 0 return 409
+          commit
+          return 200
   - answer: Accept a bid once the primary has it, and replicate asynchronously.
     why: After a failover, the new primary lacks the latest bids. A bidder who was told that they lead loses to a lower bid.
     design:
@@ -159,13 +164,20 @@ mistakes:
     why: The lock can expire while its holder is paused. A higher bid is accepted in the meantime, and the old holder then overwrites it.
     flow:
       steps: |
-        request on bids:
-        lock bid in cache
-        read bid from db
-        check bid with key
-        write bid to db
-        unlock bid in cache
-        reply
+        bid on bids:
+          lock auction in cache
+          try:
+            begin
+            insert into bids values (:request_id, :amount) on conflict do nothing
+            if rows = 0 return 200
+            select price from auction where id = 1
+            if price >= :amount return 409
+            update auction set price = :amount where id = 1 and not ended
+            if rows = 0 return 409
+            commit
+          finally:
+            unlock auction in cache
+          return 200
       adds: bids --> cache
 followUps:
   - Bidders can now set a secret maximum. What does the row hold?

@@ -166,12 +166,13 @@ mistakes:
     why: A device that gets no acknowledgment resends its click, and a consumer that crashes replays some. Duplicates look like new clicks, so the advertiser pays twice.
     flow:
       steps: |
-        request on api:
-        publish to clicks
-        reply pending
+        tables in state
+        click on api:
+          publish to clicks
+          return 202
         consumer of clicks on counter:
-        update count in sums
-        ack
+          update ad set total = total + 1 where id = 1
+          ack
     design:
       changes: "- %% devices: idempotency key"
       misses: no click stored twice
@@ -180,13 +181,14 @@ mistakes:
     why: That's a dual write. If the worker crashes between the two, the redelivered click looks like a duplicate, and is never counted.
     flow:
       steps: |
-        request on api:
-        publish to clicks
-        reply pending
+        tables in state
+        click on api:
+          publish to clicks
+          return 202
         consumer of clicks on counter:
-        claim ID in seen
-        update count in sums
-        ack
+          added = redis sadd seen :request_id
+          if added: update ad set total = total + 1 where id = 1
+          ack
       adds: counter --> seen[(Redis)]
 followUps:
   - Half of an ad's clicks come from three computers. Who pays for them?

@@ -180,30 +180,31 @@ mistakes:
     why: A worker that crashes after the charge never acknowledges its message. The queue redelivers it, and the card is charged again.
     flow:
       steps: |
-        request on shop:
-        begin on orders
-        claim ID in orders
-        write order to orders
-        outbox to paying
-        commit
-        reply pending
-        consumer of paying on worker:
-        call charge
-        ack
+        table outbox (id primary key)
+        pay on shop:
+          begin
+          insert into orders values (:request_id) on conflict do nothing
+          if rows = 0 return 202
+          insert into outbox values (:request_id)
+          commit
+          return 202
+        consumer of outbox on worker:
+          call provider charge
+          ack
   - answer: Commit the order, and then publish the payment to the queue.
     why: That's a dual write. After a crash between the two, the retry finds the order and reports success, but no worker ever charges the card.
     flow:
       steps: |
-        request on shop:
-        begin on orders
-        claim ID in orders
-        write order to orders
-        commit
-        publish to paying
-        reply pending
+        pay on shop:
+          begin
+          insert into orders values (:request_id) on conflict do nothing
+          if rows = 0 return 202
+          commit
+          publish to paying
+          return 202
         consumer of paying on worker:
-        call charge with key
-        ack
+          call provider charge, idempotency key :request_id
+          ack
       adds: shop --> paying
 followUps:
   - A customer closes the tab and comes back an hour later. What do they see?

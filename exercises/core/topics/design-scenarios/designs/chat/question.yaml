@@ -88,6 +88,7 @@ conditions:
       post x2:
       # The third phone. Next time, it asks only for what follows seen_seq.
       fetch:
+        reply 200
         newest, total = select max(seq), count(*) from message
         if total > 0: update phone set seen_seq = :newest, fetched = :total where id = 1
       finally: count(message) <= succeeded(post) else "More messages are stored than were accepted."

@@ -180,12 +180,13 @@ mistakes:
     why: If the worker crashes in between, the run is never retried.
     flow:
       steps: |
-        request on api:
-        publish to due
-        reply
-        consumer of due on worker:
-        ack
-        call endpoint with key
+        work on worker:
+          update run set state = 'running', attempt = attempt + 1 where id = 1 and state = 'due' returning attempt
+          if rows = 0 return 409
+          update run set state = 'done' where id = 1 and attempt = :attempt
+          if rows = 0 return 409
+          call targets endpoint, idempotency key 'run-1'
+          return 200
 followUps:
   - Job B may only start when A has succeeded. What do you add?
   - A customer deletes a job at 13:59:59. What do you promise?

@@ -156,13 +156,17 @@ mistakes:
     why: Two concurrent transfers read the same balance, both pass the check, and the account is overdrawn.
     flow:
       steps: |
-        begin
-        claim ID in ledger
-        read balance from ledger
-        check balance
-        write balance to ledger
-        commit
-        reply
+        table transfers (id primary key)
+        transfer on api:
+          begin
+          insert into transfers values (:request_id) on conflict do nothing
+          if rows = 0 return 200
+          select balance from account where id = 1
+          if balance < 80 return 409
+          update account set balance = balance - 80 where id = 1
+          update account set balance = balance + 80 where id = 2
+          commit
+          return 200
   - answer: Use a blockchain.
     why: A blockchain orders writes among parties that don't trust each other. Here, one company writes, and an append-only table gives auditors what they need.
   - answer: Keep a balance for the fee account, as for any other.

@@ -174,13 +174,16 @@ mistakes:
     why: If the worker crashes before it calls the provider, the sign-in code is lost.
     flow:
       steps: |
-        request on api:
-        write notification to store with key
-        publish to urgent
-        reply
+        notify on api:
+          insert into notification values (:id, 'queued') on conflict do nothing
+          publish to urgent
+          return 202
         consumer of urgent on quick:
-        ack
-        call email
+          ack
+          select state from notification where id = :id
+          if state = 'sent' return
+          call provider email
+          update notification set state = 'sent' where id = :id
 followUps:
   - How do quiet hours work, and what happens when they end at 8:00?
   - The provider accepts an email, but it never arrives. How would you notice?

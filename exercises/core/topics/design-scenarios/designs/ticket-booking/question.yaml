@@ -192,14 +192,18 @@ mistakes:
     why: Two buyers both pass the check, and both pay for the same seat.
     flow:
       steps: |
-        request on api:
-        read seat from seats
-        check seat
-        publish to paying
-        reply pending
+        hold on api:
+          select state, holder from seat where id = 1
+          if state != 'free' and holder != :user return 409
+          update seat set state = 'held', holder = :user where id = 1
+          return 201
+        pay on api:
+          publish to paying
+          return 202
         consumer of paying on worker:
-        call charge with key
-        write seat to seats
+          call provider charge, idempotency key 'order-1'
+          update seat set state = 'sold' where id = 2 and holder = 'Kim'
+          if rows = 0: call provider refund, idempotency key 'order-1'
 followUps:
   - A group wants four seats next to each other. What changes?
   - Scalpers hold thousands of seats with bots and let the holds expire. What do you do?
