@@ -198,18 +198,42 @@ mistakes:
     why: Two buyers both read 1, both write 0, and both are confirmed.
     flow:
       steps: |
-        request on shop:
-        read stock from stock
-        check stock
-        write stock to stock
-        reply
+        tables in stock
+        reserve on shop:
+          begin
+          insert into reservation values (:request_id, 'held') on conflict do nothing
+          if rows = 0 return 201
+          select available from stock where id = 1
+          if available = 0 return 409
+          update stock set available = :available - 1 where id = 1
+          commit
+          return 201
+        pay on payer:
+          update reservation set state = 'paying' where id = 'r1' and state = 'held'
+          select state from reservation where id = 'r1'
+          if state = 'expired' return 409
+          call provider charge, idempotency key 'r1'
+          update reservation set state = 'sold' where id = 'r1'
+          return 200
   - answer: Decrement the stock atomically, without recording who took the unit.
     why: If the response is lost, the retry can't tell that it already has a console. The buyer gets a second console, or is told that we're sold out.
     flow:
       steps: |
-        request on shop:
-        update stock in stock
-        reply
+        tables in stock
+        reserve on shop:
+          begin
+          insert into reservation values (uuid(), 'held')
+          update stock set available = available - 1 where id = 1 and available > 0
+          if rows = 0 return 409
+          commit
+          return 201
+        pay on payer:
+          update reservation set state = 'paying' where id = 'r1' and state = 'held'
+          select state from reservation where id = 'r1'
+          if state = 'expired' return 409
+          call provider charge, idempotency key 'r1'
+          update reservation set state = 'sold' where id = 'r1'
+          return 200
 followUps:
   - Each customer may buy one. What is a customer?
   - The cart also has a game that is sold out. What happens to the console?
