@@ -15,9 +15,9 @@ function summaryOf(id, store, steps) {
 }
 
 const REDIS = 'r[(Redis)]';
-const DURABLE = `${REDIS}\n%% r: 1 replica, synchronous replication`;
+const DURABLE = 'r[(Redis sorted set)]\n%% r: in-memory store, 1 replica, synchronous replication';
 const PROFILES = `${DURABLE}\nusers --> pages[Profile service] --> profiles[(MongoDB)]`;
-const CLAIM = 'set claim :user nx\nowner = get claim\nif owner != :user return 409';
+const CLAIM = 'ok = set claim :user nx\nif ok return 200\nowner = get claim\nif owner != :user return 409';
 const ADD_ONCE = 'report on api:\n  atomic:\n    added = sadd seen :request_id\n    if added: zincrby score 1 1';
 const TAKE = 'update bucket set taken = 1 where id = 1 and taken = 0\nif rows = 0 return 429';
 

@@ -2,7 +2,7 @@
 import type { Conditions } from '../../../shared/contract/conditions.ts';
 import { passes, type FlowReport } from '../../../shared/contract/flow-report.ts';
 import type { Confirmations, Judgment } from '../../../shared/contract/judgment.ts';
-import { examineTask } from '../../flows/examine.ts';
+import { examineTask, runnablesIn } from '../../flows/examine.ts';
 import { isRunChallenge, type Challenge } from '../challenges/challenge.ts';
 import { playUnattended, type PlayedChallenge } from '../challenges/unattended.ts';
 import { modelOf } from '../model/read-model.ts';
@@ -52,7 +52,7 @@ export function verdictOn(
   { confirmed, requireFlows, challenges = [] }: VerdictOptions,
 ): Verdict {
   const task = conditions.flow;
-  const flow = examineTask(text, task, interpretation.reading);
+  const flow = examineHandedIn(text, task, interpretation);
   const isDecided = passes(flow) || flow.verdict === 'unsafe';
   const judgment = judgeModel(modelOf(interpretation), isDecided ? withoutReplaced(conditions) : conditions, confirmed);
   const played = challenges
@@ -75,6 +75,16 @@ export function verdictOn(
     ...(played.length > 0 && { challenges: played }),
     notChecked: [...dives, LABELS, ...(isDecided ? [] : [unchecked])],
   };
+}
+
+/** A drawing may be older than its question's tables. Its shorthand can't pass, but can still break the records' rules. */
+function examineHandedIn(text: string, task: Conditions['flow'], { reading }: Interpretation): FlowReport {
+  const report = examineTask(text, task, reading);
+  if (report.verdict !== 'invalid' || task?.given === undefined) return report;
+  const { given: _, ...rules } = task;
+  const isShorthand = runnablesIn(text, rules).some(({ origins }) => origins.size > 0);
+  const byRules = isShorthand ? examineTask(text, rules, reading) : report;
+  return byRules.verdict === 'unsafe' ? byRules : report;
 }
 
 /** A drawing may have an answer that we can't read, so a broken run is only a flaw once its author has confirmed it. */

@@ -50,6 +50,13 @@ describe('the verdict on a drawing and its flow', () => {
     assert.deepEqual([outcome, reason], ['flawed', `The flow is unsafe. ${report.summary}`]);
   });
 
+  it("still finds the race in shorthand that is older than its question's tables, but never passes it", () => {
+    const given = 'table seat (id primary key, holder)\nbook x2:\nfinally: succeeded(book) = 1';
+    const conditions = { ...BOOKING, flow: { ...BOOKING.flow, given } };
+    const outcomeOf = (steps) => verdict([LABELED, ...steps], true, conditions).outcome;
+    assert.deepEqual([RACY, SAFE].map(outcomeOf), ['flawed', 'open']);
+  });
+
   it('needs no label for what a safe flow shows', () => {
     assert.equal(verdict([PLAIN]).outcome, 'flawed');
     assert.equal(verdict([PLAIN, ...SAFE], true).outcome, 'sound');

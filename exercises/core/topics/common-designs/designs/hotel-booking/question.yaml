@@ -198,8 +198,9 @@ mistakes:
         book on booking:
           begin
           insert into booking values (uuid(), 'held')
-          update inventory set taken = taken + 1 where night in (:arrival, :arrival + 1) and taken < allotment
-          if rows < 2 return 409
+          for i in 0..1:
+            update inventory set taken = taken + 1 where night = :arrival + :i and taken < allotment
+            if rows = 0 return 409
           commit
           return 201
         pay on worker:

@@ -86,11 +86,10 @@ conditions:
       insert into phone values (1, 0, 0)
       # Store one message with its sequence number, from 1 up.
       post x2:
-      # The third phone. Next time, it asks only for what follows seen_seq.
-      fetch:
-        reply 200
+      # The third phone fetches between the two messages. Next time, it asks only for what follows seen_seq.
+      fetch, single writer:
         newest, total = select max(seq), count(*) from message
-        if total > 0: update phone set seen_seq = :newest, fetched = :total where id = 1
+        if total = 1: update phone set seen_seq = :newest, fetched = 1 where id = 1 and fetched = 0
       finally: count(message) <= succeeded(post) else "More messages are stored than were accepted."
       finally: count(message) >= succeeded(post) else "An accepted message is missing."
       finally: count(distinct message.seq) = count(message) else "A message has no sequence number of its own."
@@ -114,6 +113,16 @@ conditions:
             insert into message values (:request_id, :newest + 1) on conflict do nothing
             commit
       pass:
+        - |
+          # Locks the conversation, and then looks for a resend.
+          post on chat:
+            begin
+            select last_seq from conversation where id = 1 for update
+            select seq from message where id = :request_id
+            if rows = 1 return 200
+            insert into message values (:request_id, :last_seq + 1)
+            update conversation set last_seq = :last_seq + 1 where id = 1
+            commit
         - |
           # One owner for each conversation.
           post on chat, single writer:
