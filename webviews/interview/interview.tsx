@@ -65,11 +65,14 @@ function CurrentChallenge({ panel, view, drafts }: Omit<QuestionsProps, 'moves'>
   // Released versions have stored drafts under this name.
   const typed = (name: string) => drafts.textOf(`${panel.state.value.questions[0]!.id}/probing/${name}`);
   const design = typed('design');
+  // Their walkthrough kept an edit under the name of its step, until it was handed in.
+  const revision = drafts.findText((id) => id.endsWith('/revision'));
   return (
     <Challenge
       key={view.position}
       panel={answeringPart(panel)}
       view={view}
+      initialDesign={revision || view.design}
       design={design}
       reply={typed(view.id)}
       move={(move) => void panel.attempt('move', { step: view.id, move, design: design.value })}

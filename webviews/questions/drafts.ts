@@ -105,6 +105,11 @@ export class Drafts {
     return this.of({ id, options: [], written: '' }).text;
   }
 
+  /** The first text that an earlier page has left under a matching id; empty if there is none. */
+  findText(matches: (id: string) => boolean): string {
+    return Object.entries(this.kept.peek()).find(([id, { text }]) => matches(id) && text !== '')?.[1].text ?? '';
+  }
+
   private keep(id: string, { chosen, order, text, numbers: typed, design, marks }: Draft): void {
     let isAsItWas = true;
     effect(() => {

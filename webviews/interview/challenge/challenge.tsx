@@ -9,13 +9,13 @@ import { Run } from './run.tsx';
 const KINDS = { load: 'Load', incident: 'Incident', race: 'Race', boxes: 'Architecture', dive: 'Deep dive' } as const;
 
 /** Give each challenge a key of its own. */
-export function Challenge(props: ChallengeProps) {
+export function Challenge({ initialDesign, ...props }: ChallengeProps & { readonly initialDesign: string }) {
   const { view, design, move } = props;
   const { title, position, total, task } = view;
   const board = useContext(BoardDefaults);
   const heading = useRef<HTMLHeadingElement>(null);
   useLayoutEffect(() => {
-    design.value ||= view.design;
+    design.value ||= initialDesign;
     if (task.kind !== 'dive') heading.current!.focus();
   }, []);
   // The questions and the paths follow the drawing.
