@@ -2,6 +2,9 @@
 import { REVIEW_AREAS, type ReviewArea } from '../../shared/contract/scorecard.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { escapeXml } from '../../shared/util/xml.ts';
+import type { Challenge } from '../../simulation/designs/challenges/challenge.ts';
+import { tellGoals } from '../../simulation/designs/challenges/goals.ts';
+import { Numbers } from '../../simulation/designs/challenges/numbers.ts';
 import type { Approach, Dive, Probe } from '../pack/deep-dives/dive.ts';
 import { renderSnippet } from '../pack/markdown.ts';
 import { printablePage } from '../pack/printable-page.ts';
@@ -33,7 +36,7 @@ const AREA_NAMES: Readonly<Record<ReviewArea, string>> = {
 type Row = readonly string[];
 
 export function partnerSheet(question: WrittenQuestion, dives: readonly Dive[]): string {
-  const { interview, prompt, turns, mistakes, levels = {} } = question;
+  const { interview, prompt, turns, mistakes, levels = {}, challenges = [] } = question;
   const facts = (interview?.facts ?? []).map((fact): Row => [fact.question, fact.answer]);
   const changes = turns.map((turn) => markdown(turn.prompt) + list(turn.rubric.map((point) => `☐ ${point}`)));
   const sections = {
@@ -41,6 +44,7 @@ export function partnerSheet(question: WrittenQuestion, dives: readonly Dive[]):
     'The whole problem, for you only': interview ? markdown(prompt) : '',
     'Facts to give when asked': table(['If they ask', 'Say'], facts),
     'Estimates to ask for': table(['Ask for', 'Expect'], estimateRows(question)),
+    'Challenges, once they have drawn': challenges.map((each) => challengeOf(each, question, dives)).join(''),
     ...Object.fromEntries(
       dives.filter(({ isRetired }) => !isRetired).map((dive) => [`Deep dive: ${dive.title}`, diveOf(dive)]),
     ),
@@ -66,6 +70,26 @@ function estimateRows({ estimates }: WrittenQuestion): Row[] {
   checkEstimates(estimates, [], usual);
   const given = estimates.map(({ id }) => String(usual.get(id)?.value));
   return checkEstimates(estimates, given, new Map()).map(({ ask, because }) => [ask, because]);
+}
+
+function challengeOf(challenge: Challenge, question: WrittenQuestion, dives: readonly Dive[]): string {
+  const title = challenge.defining ? `${challenge.title} (don't skip this one)` : challenge.title;
+  return `<h3>${escapeXml(title)}</h3>\n${scriptOf(challenge, question, dives).map(paragraph).join('')}`;
+}
+
+function scriptOf(challenge: Challenge, { conditions }: WrittenQuestion, dives: readonly Dive[]): string[] {
+  if (challenge.kind === 'dive')
+    return dives.filter(({ id }) => id === challenge.dive).map(({ title }) => `Follow “Deep dive: ${title}” below.`);
+  const coaching = [`Hint: ${challenge.hint}`, `Ask what their solution costs. A good answer: ${challenge.cost}`];
+  if (challenge.kind === 'race') return conditions?.flow ? [`Say: ${conditions.flow.ask}`, ...coaching] : [];
+  const { situation, traffic, boxes, choices } = challenge;
+  const numbers = new Numbers(challenge, 0);
+  return [
+    `Say: ${numbers.fill(situation)}`,
+    ...traffic.flatMap((each) => tellGoals(each, numbers)).map((goal) => `Goal: ${goal}`),
+    ...[...boxes, ...choices].map(({ ask }) => `Ask: ${ask}`),
+    ...coaching,
+  ];
 }
 
 function diveOf({ opening, hint, approaches }: Dive): string {

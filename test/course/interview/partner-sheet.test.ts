@@ -22,6 +22,21 @@ describe('a partner sheet', () => {
       assert.ok(html.includes(part), part);
   });
 
+  it('lists the challenges in order, with the numbers of the prompt', () => {
+    const coaching = { hint: 'Split it.', cost: 'More rows.' };
+    const load = { situation: '{rate} buyers.', numbers: { rate: [80, 50] }, boxes: [{ ask: 'Where?' }], choices: [] };
+    const traffic = [{ name: 'buy', goals: { errors: 0.01 } }];
+    const challenges = [
+      { kind: 'load', title: 'Noon', defining: true, traffic, ...load, ...coaching },
+      { kind: 'race', title: 'The last one', ...coaching },
+      { kind: 'dive', title: 'Waiting', dive: 'locks' },
+    ];
+    const conditions = { flow: { ask: 'Two want it.' } };
+    const html = partnerSheet({ ...question, challenges, conditions }, [{ ...dive, id: 'locks' }]);
+    assert.match(html, /Noon \(don.*Say: 80 buyers.*Goal: .*1%.*Ask: Where.*Split it.*More rows.*The last one/su);
+    assert.match(html, /Say: Two want it.*Waiting.*Follow “Deep dive: Contention”/su);
+  });
+
   it("leaves out empty sections, and keeps a pack's text as text", () => {
     const markup = '<img src=x>';
     const html = partnerSheet({ ...ownSystem('a shop'), prompt: markup, rubric: [markup] }, [
