@@ -173,8 +173,9 @@ describe('a partition that takes 1,000 writes a second', () => {
     { name: 'customer', words: [], hottest: 0.01 },
     { name: 'country', words: [], hottest: 0.5 },
   ];
-  const partitioning = { responsibility: 'keep', operations: ['order'], keys, chosen: 'country' };
-  const flawsAt = (load, more) => flawsIn(judge(TABLE, { ...ORDERS, load, partitioning, ...more }));
+  const partitioning = { responsibility: 'keep', operations: ['order'], keys };
+  const answers = { 'partition key': 'country' };
+  const flawsAt = (load, more) => flawsIn(judge(TABLE, { ...ORDERS, load, partitioning, answers, ...more }));
 
   it('is hot once its key gets more', () => {
     assert.deepEqual([flawsAt(2_000), flawsAt(2_050)], [[], ['partition key']]);
@@ -187,7 +188,7 @@ describe('a partition that takes 1,000 writes a second', () => {
 
   it("isn't the candidate's fault if every key overloads it", () => assert.deepEqual(flawsAt(200_000), []));
 
-  it("goes by the candidate's answer before the data model", () => {
+  it("isn't hot with a key that spreads the load", () => {
     assert.deepEqual(flawsAt(9_000, { answers: { 'partition key': 'customer' } }), []);
   });
 });
