@@ -4,7 +4,8 @@ import { AS_DRAWN } from '../../../shared/contract/challenge.ts';
 import { DiveOutcome } from '../../../shared/contract/dives.ts';
 import { FlowReport } from '../../../shared/contract/flow-report.ts';
 import { Confirmations } from '../../../shared/contract/judgment.ts';
-import { DiveState } from '../deep-dives/state.ts';
+import { askNext } from '../deep-dives/probes.ts';
+import { DiveState, probeOf, said } from '../deep-dives/state.ts';
 import { challengeFor, type Agenda } from './agenda.ts';
 import { recordOfTrial, startTrial, type TrialState } from './attempts.ts';
 import { BOXES, challengeOfDive, RACE, recordOfDive, type ChallengeRecord, type Heading } from './record.ts';
@@ -65,8 +66,15 @@ export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: P
     design,
     challenges: [...walked, ...raced, ...dived],
     dives: done.map(({ state }) => state),
-    open: isAtFlow ? trial : open && { kind: 'dive', state: open },
+    open: isAtFlow ? trial : open && { kind: 'dive', state: skipFlowProbe(agenda, open, design) },
   };
+}
+
+/** A dive can no longer check a flow, so one that was waiting for that goes on with its next probe. */
+function skipFlowProbe({ dives, claimsIn }: Agenda, state: DiveState, design: string): DiveState {
+  const dive = dives.find(({ id }) => id === state.dive);
+  if (!dive || state.phase !== 'probe' || probeOf(dive, state)?.kind !== 'flow') return state;
+  return askNext(dive, said(state, 'interviewer', "Let's leave the flow as it is."), claimsIn(design));
 }
 
 function recordOfWalkthroughs(walkthroughs: Walkthroughs): ChallengeRecord {

@@ -18,8 +18,6 @@ export interface Dive {
   readonly opening: string;
   readonly hint: string;
   readonly approaches: readonly Approach[];
-  /** The ids of the responsibilities that it examines. */
-  readonly about: readonly string[];
   /** Its numbers that the candidate has estimated earlier in the interview. */
   readonly estimates: readonly SharedEstimate[];
   /** Whether it's the problem that the scenario is about. */
@@ -149,7 +147,6 @@ export function filledDive(template: DeepDiveTemplate, use: Use, estimates: Esti
     opening: fill(use.opening ?? template.opening, blanks),
     hint: fill(template.hint, blanks),
     approaches,
-    about: use.about,
     estimates: shared,
     isDefining: use.defining ?? false,
     isRetired: use.retired ?? false,

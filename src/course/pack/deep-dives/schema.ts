@@ -60,7 +60,7 @@ const Probe = v.strictObject({
   flow: v.exactOptional(
     v.pipe(
       v.literal(true),
-      v.description("The answer is to make the scenario's flow safe. Skipped if it is safe, or if there is none."),
+      v.description('Accepted for older packs. Such a probe is skipped, because the flow is a challenge of its own.'),
     ),
   ),
   hint: text('What the interviewer says to a candidate who is stuck.'),
@@ -100,11 +100,8 @@ export const DeepDiveUse = v.strictObject({
   goals: v.exactOptional(
     named(v.number(), 'The most that the answer to "approach/probe" may be, in its unit, if the approach is to fit.'),
   ),
-  about: v.optional(list(slug('The id of a responsibility.'), 'The responsibilities that it examines.', 0, 12), []),
-  flow: v.optional(
-    v.pipe(v.boolean(), v.description("Whether it examines the flow of the question's conditions.")),
-    false,
-  ),
+  about: v.optional(list(slug('The id of a responsibility.'), 'Accepted for older packs, without effect.', 0, 12), []),
+  flow: v.optional(v.pipe(v.boolean(), v.description('Accepted for older packs, without effect.')), false),
   estimates: v.optional(
     named(slug('The id of an estimate.'), 'Blanks and probes that are the same quantity as an estimate, in its unit.'),
     {},
