@@ -29,7 +29,8 @@ export type InterviewEvent =
 
 export type Effect =
   | { kind: 'keepText'; asked: Asked; text: string }
-  | { kind: 'record'; asked: Asked; isRight: boolean }
+  /** `isRight` is null for an answer that still has to be marked. */
+  | { kind: 'record'; asked: Asked; isRight: boolean | null }
   | { kind: 'keepInterview' }
   /** Leads to `diveRead`. */
   | { kind: 'readDive'; model: string; prompt: string }

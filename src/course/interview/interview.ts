@@ -5,6 +5,7 @@ import type { ChallengeRecord } from './challenges/record.ts';
 import { answerOf, designOf } from './conversation.ts';
 import type { Entry } from './entry.ts';
 import { isWritten } from './material.ts';
+import { areDecisive } from './report/standings.ts';
 import { Stages } from './stages/stages.ts';
 import type { Context, InterviewSet, State } from './state.ts';
 import type { Step } from './steps.ts';
@@ -76,6 +77,11 @@ export class Interview {
 
   get isGuided(): boolean {
     return this.stages?.format.mode === 'guided';
+  }
+
+  /** Whether the marks on the rubric decide the learner's progress on the scenario, because nothing else can. */
+  get isDecidedByMarks(): boolean {
+    return !this.isGuided && !this.state.decision && !areDecisive(this.challenges);
   }
 
   get hasBegun(): boolean {

@@ -15,7 +15,7 @@ import type { Effect, InterviewEvent } from './events.ts';
 import { Interview } from './interview.ts';
 import { isWritten } from './material.ts';
 import { withoutStep } from './model-review.ts';
-import { isCleared } from './report/standings.ts';
+import { areDecisive, isCleared } from './report/standings.ts';
 import { metPoints } from './review.ts';
 import { turnsIn } from './stages/timetable.ts';
 import type { Context, State } from './state.ts';
@@ -187,7 +187,7 @@ function beginReview(interview: Interview, effects: Effect[]): Interview {
     if (isRight !== null) effects.push({ kind: 'record', asked, isRight });
   }
   if (scenario.question.kind === 'design' && !isGuided)
-    effects.push({ kind: 'record', asked: scenario, isRight: isCleared(challenges) });
+    effects.push({ kind: 'record', asked: scenario, isRight: areDecisive(challenges) ? isCleared(challenges) : null });
   const ended = conclude(interview.with({ current: 0, level }), effects);
   if (isSpoken && state.conversation)
     effects.push({ kind: 'review', model: state.conversation.model, level: state.conversation.level });
@@ -217,12 +217,12 @@ function inReview(interview: Interview, event: InterviewEvent, effects: Effect[]
 /** @param covered the points of the rubric that the answer covers */
 function cover(interview: Interview, asked: Asked, covered: readonly number[], effects: Effect[]): Interview {
   const { id, question, isTurn } = asked;
-  if (!isTurn && question.kind !== 'design')
+  if (!isTurn && (question.kind !== 'design' || interview.isDecidedByMarks))
     effects.push({ kind: 'record', asked, isRight: isCovered(question, covered) });
   return interview.with({ covered: { ...interview.state.covered, [id]: [...covered] } });
 }
 
-/** Stores the review. Neither the learner's marks nor a language model's change a result. */
+/** Stores the review. Neither the learner's marks nor a language model's change a standing or a verdict. */
 function conclude(interview: Interview, effects: Effect[]): Interview {
   const { decision, review } = interview.state;
   effects.push({ kind: 'keepInterview' });

@@ -35,7 +35,7 @@ export function viewOfInterview(
   const isOver = phase.kind === 'review';
   const told = isOver ? answers.feedback : [];
   const report = isOver ? reportOn(interview) : undefined;
-  const isRight = report ? isCleared(challenges) : decision && decision.grade === 'hire';
+  const isRight = report && !interview.isDecidedByMarks ? isCleared(challenges) : decision && decision.grade === 'hire';
   const challenge = phase.kind === 'challenges' && viewOfChallenge(agendaOf(interview), interview.state);
   const isReading = reader?.isReading;
   const canRead = isOver && answers.hasWritten;

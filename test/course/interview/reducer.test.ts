@@ -76,6 +76,37 @@ describe('the reducer of an interview', () => {
       result: undefined,
     }));
 
+  describe('the progress on a scenario, after the mock and after marking its rubric', () => {
+    async function resultsAfter(marks, format = MOCK) {
+      const mock = begin(format);
+      while (!mock.interview().isFinished) mock.send(await nextEvent(mock));
+      mock.send({ kind: 'mark', marks });
+      const recorded = mock.effects.filter(({ kind }) => kind === 'record').map(({ isRight }) => isRight);
+      return { recorded, headline: mock.view().report.headline };
+    }
+
+    function removeFlow() {
+      const [scenario] = context.set.questions;
+      scenario.question = { ...scenario.question, conditions: { ...scenario.question.conditions, flow: undefined } };
+    }
+
+    it('goes by the challenges', async () => assert.deepEqual((await resultsAfter([false])).recorded, [true]));
+
+    for (const mark of [true, false])
+      it(`goes by the marks if no challenge can hold, and stays unchecked: ${mark}`, async () => {
+        removeFlow();
+        assert.deepEqual(await resultsAfter([mark]), {
+          recorded: [null, mark],
+          headline: '1 challenge: 1 not checked.',
+        });
+      });
+
+    it("doesn't change in a guided round", async () => {
+      removeFlow();
+      assert.deepEqual((await resultsAfter([true], { mode: 'guided', minutes: 35 })).recorded, []);
+    });
+  });
+
   it('ignores a second click, and the events of other phases', () => {
     const { send, interview } = begin(MOCK);
     send(end('requirements'));

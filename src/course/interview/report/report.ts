@@ -36,11 +36,12 @@ function headlineOf(challenges: readonly ChallengeRecord[]): string {
   return `${challenges.length === 1 ? '1 challenge' : `${challenges.length} challenges`}: ${listed(counts)}.`;
 }
 
-function caveatOn({ set, state, isGuided }: Interview): string {
+function caveatOn({ set, state, isGuided, isDecidedByMarks }: Interview): string {
   const unread = state.review
     ? 'Only a language model has read your API, data model and explanations.'
     : "Your API, data model and explanations weren't read, so there is no hiring verdict.";
   if (set.own !== undefined) return `No check knows what this system has to do. ${unread}`;
+  if (isDecidedByMarks) return `${unread} To count it toward its topic, mark your answer against the rubric.`;
   return isGuided ? `${unread} You saw model answers, so this doesn't count toward readiness.` : unread;
 }
 

@@ -21,3 +21,11 @@ export function isCleared(challenges: readonly Pick<ChallengeRecord, 'standing' 
   const counting = challenges.filter((each) => each.defining || isChecked(each));
   return counting.length > 0 && counting.every(isSolved);
 }
+
+/**
+ * Whether the challenges decide if a scenario counts as answered right. Otherwise the marks on its rubric do, as in a
+ * quiz. The check of the boxes can never hold, so it only decides by finding a gap.
+ */
+export function areDecisive(challenges: readonly Pick<ChallengeRecord, 'standing' | 'kind'>[]): boolean {
+  return challenges.some((each) => each.kind !== 'boxes' || isChecked(each));
+}

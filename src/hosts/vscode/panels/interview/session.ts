@@ -15,7 +15,7 @@ import { INITIAL_STATE, type Context, type InterviewSet, type State } from '../.
 import { summaryOf } from '../../../../course/interview/report/summary.ts';
 import { viewOfInterview } from '../../../../course/interview/view.ts';
 import { interviewGoal } from '../../../../course/practice/goal.ts';
-import { answered, idOf, questionKey } from '../../../../course/progress/progress.ts';
+import { answered, idOf, questionKey, started } from '../../../../course/progress/progress.ts';
 import { SavedTryouts, Tryouts } from '../../designs/tryouts.ts';
 import type { Disposable } from '../../disposables.ts';
 import { inBackground } from '../../errors.ts';
@@ -168,7 +168,10 @@ export class Session implements Disposable {
     else if (this.set.own === undefined) {
       const key = questionKey(effect.asked.topic, effect.asked.question);
       if (effect.kind === 'keepText') await written.keep(idOf(key), effect.text);
-      else await progress.update((before, now) => answered(before, key, effect.isRight, now));
+      else
+        await progress.update((before, now) =>
+          effect.isRight === null ? started(before, key, now) : answered(before, key, effect.isRight, now),
+        );
     }
   }
 
