@@ -107,8 +107,7 @@ export class Choices {
       })),
       ...rounds.map((each) => ({ ...each, ref: each.command })),
     ].toSorted((one, other) => other.at - one.at);
-    const anyQuestion = l10n.t('Any question');
-    const picked = await this.ask<InterviewSubject | InterviewSubject['interview'] | vscode.Command | 'past' | 'any'>(
+    const picked = await this.pick<InterviewSubject | InterviewSubject['interview'] | vscode.Command | 'past' | 'any'>(
       l10n.t('Choose an interview'),
       async () => {
         const [{ topics, assessments }, { designScenarios, fittingScenario, scenarioName }] = await Promise.all([
@@ -152,7 +151,7 @@ export class Choices {
           })),
           // It comes last, so that a search selects it only if nothing else matches.
           {
-            label: anyQuestion,
+            label: l10n.t('Any question'),
             detail: l10n.t("Bring a question that isn't listed, and face incidents on your own drawing"),
             alwaysShow: true,
             ref: 'any',
@@ -160,12 +159,8 @@ export class Choices {
         ];
       },
     );
-    if (picked?.ref === 'any') {
-      const sought = picked.typed.trim();
-      const prompt = anyQuestion.toLowerCase().includes(sought.toLowerCase()) ? '' : sought;
-      return { interview: 'design', posed: { ...BLANK_QUESTION, prompt } };
-    }
-    const chosen = picked?.ref === 'past' ? await this.pastInterview(finished) : picked?.ref;
+    if (picked === 'any') return { interview: 'design', posed: BLANK_QUESTION };
+    const chosen = picked === 'past' ? await this.pastInterview(finished) : picked;
     if (typeof chosen === 'object' && 'command' in chosen) {
       await this.vscode.commands.executeCommand(chosen.command, ...((chosen.arguments ?? []) as unknown[]));
       return undefined;
