@@ -17,7 +17,7 @@ import { stepsOf } from '../practice/interview.ts';
 import { coveredBy, feedbackOn, isCovered } from '../practice/questions.ts';
 import { entryFor, type Entry } from './entry.ts';
 
-/** Each by the id of the question. */
+/** The stored answers and their marks, each by the id of the question. */
 export const SavedAnswers = v.object({
   answers: v.optional(v.record(v.string(), Answer), {}),
   /** The points of the rubric that each written answer covers. */
@@ -27,7 +27,7 @@ export const SavedAnswers = v.object({
 });
 type SavedAnswers = v.InferOutput<typeof SavedAnswers>;
 
-/** For each question about what happens next whose scenario has run: which of its outcomes came true. */
+/** The outcomes that came true, for each question about what happens next whose scenario has run. */
 export type Outcomes = ReadonlyMap<string, readonly boolean[]>;
 
 /** A question or a follow-up. */

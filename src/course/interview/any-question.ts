@@ -23,7 +23,7 @@ export function anyQuestion({ prompt, load, p99 }: PosedQuestion): WrittenQuesti
   return { ...ownSystem(''), prompt: escaped.join('\n\n'), turns: [] };
 }
 
-/** Its first sentence, for lists. */
+/** A question's name in lists: its first sentence. */
 export function nameOfQuestion({ prompt }: PosedQuestion): string {
   const [sentence = ''] = prompt.trim().split(/\.(?:\s|$)|\n/u);
   if (sentence.length <= MAX_NAME_LENGTH) return sentence.trim() || 'Any question';

@@ -8,7 +8,10 @@ import { generalConditions } from '../../simulation/designs/general-conditions.t
 /** It states nothing, so it gets all of the general goals. */
 const PLAIN_DESIGN = 'flowchart LR\n  users[Users] --> api[API] --> db[(Database)]\n';
 
-/** @param conditions undefined if the candidate's drawing will state the load */
+/**
+ * The load, goals and failures that a candidate is told.
+ * @param conditions undefined if the candidate's drawing will state the load
+ */
 export function briefOf(conditions: Conditions | undefined): Brief {
   if (!conditions) {
     const load = 'Whatever you give the users in your drawing. Goals that you write into it replace these.';

@@ -21,7 +21,10 @@ export function isInDeepDives({ minutesLeft, findings }: Situation): boolean {
   return findings !== undefined || minutesLeft <= DEEP_DIVE_MINUTES;
 }
 
-/** @param steps the scenario and its changes */
+/**
+ * The instructions for a language model that plays the interviewer.
+ * @param steps the scenario and its changes
+ */
 export function conversationPrompt(steps: readonly WrittenQuestion[], level: Level, situation: Situation): string {
   const [scenario, ...changes] = steps;
   const facts = scenario?.interview?.facts ?? [];
@@ -61,7 +64,10 @@ export function conversationPrompt(steps: readonly WrittenQuestion[], level: Lev
   ].join('\n\n');
 }
 
-/** It changes with each turn, so it comes last, and a provider can cache what is before it. */
+/**
+ * The message that tells the model where the interview stands. It changes with each turn, so it comes last, and a
+ * provider can cache what is before it.
+ */
 export function situationMessage({ minutesLeft, findings }: Situation): string {
   const time = minutesLeft > 0 ? `(${minutesLeft} minutes are left.)` : '(The time is up.)';
   return findings === undefined

@@ -12,7 +12,10 @@ export const SavedConversation = v.object({
 });
 export type SavedConversation = v.InferOutput<typeof SavedConversation>;
 
-/** @param wrongNumbers the mistakes that our own checks found in the numbers */
+/**
+ * The candidate's turn, as a message to the model.
+ * @param wrongNumbers the mistakes that our own checks found in the numbers
+ */
 export function candidateMessage({ text, sketch }: Said, wrongNumbers: readonly string[]): string {
   return [
     quoted(sketched(text, sketch)),
@@ -24,11 +27,11 @@ export function runMessage({ text }: Said): string {
   return `(This ran, and is open beside the interview.)\n${quoted(text, '|')}`;
 }
 
-/** Follows the instructions if the model doesn't get the whole conversation. */
+/** The note that follows the instructions if the model doesn't get the whole conversation. */
 export const PARTS_LEFT_OUT =
   '(The interview began long ago, and some of its earlier turns are left out. Go on from the last one.)';
 
-/** Ends the conversation if the model has no room for the tools. */
+/** The note at the end of the conversation if the model has no room for the tools. */
 export const NO_EXPERIMENTS = "(Simulations can't run right now. Go on without one.)";
 
 /**
@@ -58,8 +61,9 @@ export function designOf(said: readonly Said[]): string {
 }
 
 /**
- * For a reviewer. The candidate's words are marked as in a written answer, and the interviewer's as somebody else's.
- * The drawings and their runs are left out, because the reviewer gets the last one anyway.
+ * The conversation as a text for a reviewer. The candidate's words are marked as in a written answer, and the
+ * interviewer's as somebody else's. The drawings and their runs are left out, because the reviewer gets the last one
+ * anyway.
  */
 export function transcriptOf(said: readonly Said[]): string {
   return said

@@ -18,7 +18,7 @@ const LINE_OR_NUMBER =
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
 
-/** Lines end sentences as well, because answers contain lists. */
+/** The sentences of an answer. Lines end sentences as well, because answers contain lists. */
 export function sentencesOf(answer: string): Sentence[] {
   return answer
     .split(LINE_OR_NUMBER)

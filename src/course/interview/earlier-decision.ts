@@ -26,6 +26,7 @@ export type Flaw = v.InferOutput<typeof Flaw>;
 const [NO_HIRE, BORDERLINE, HIRE] = [1, 2, 3];
 
 /**
+ * The verdict by the rules of the versions that didn't store one.
  * @param runs the flaws under the scenario, and then under each change; undefined where nothing ran
  * @param isRunNeeded whether something was drawn, or had to be
  */
@@ -62,7 +63,7 @@ export function earlierDecision(
   return { ...counts, grade, points: score, reasons: [...reasons, ...doubts] };
 }
 
-/** A point that is partly met counts half. */
+/** The number of points that are met. A point that is partly met counts half. */
 export function scoreOf(points: readonly ScoredPoint[]): number {
   return points.reduce((sum, { verdict }) => sum + { met: 1, partly: 0.5, missed: 0 }[verdict ?? 'missed'], 0);
 }

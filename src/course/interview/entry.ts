@@ -21,7 +21,8 @@ export interface Entry {
 }
 
 /**
- * Undefined unless it is a design question, or one of its turns that changes the conditions.
+ * A drawing with its question's conditions. Undefined unless it is a design question, or one of its turns that changes
+ * the conditions.
  * @param turn from 0
  */
 export function entryFor(id: string, drawing: string, question: Question, turn?: number): Entry | undefined {

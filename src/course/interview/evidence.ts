@@ -30,7 +30,7 @@ export function isQuoteFrom(text: string, quote: string): boolean {
   );
 }
 
-/** As they are written, with their scales: `1,500` or `2.5 million`. */
+/** The numbers in a text as they are written, with their scales: `1,500` or `2.5 million`. */
 export function numeralsIn(text: string): string[] {
   return text.match(/\d+(?:[,.]\d+)*(?: (?:[mb]|tr)illion)?/gu) ?? [];
 }

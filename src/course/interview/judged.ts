@@ -11,7 +11,10 @@ export type Judged =
   | { readonly judgment: Judgment; readonly conditions: Conditions }
   | { readonly judgment?: undefined; readonly why: string };
 
-/** @param asked undefined if the drawing states its own load and goals */
+/**
+ * The judgment of a drawing, or why there is none.
+ * @param asked undefined if the drawing states its own load and goals
+ */
 export function judgeDrawing(design: string, asked: Conditions | undefined, confirmed = NOTHING_CONFIRMED): Judged {
   const model = readModel(design);
   try {

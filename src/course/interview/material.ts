@@ -33,7 +33,10 @@ export function pointsOf({ rubric, essential = [], areas = {} }: WrittenQuestion
   }));
 }
 
-/** Points are numbered throughout, so a review can name them. */
+/**
+ * The questions, rubrics and answers as a text for a reviewer. Points are numbered throughout, so a review can name
+ * them.
+ */
 export function materialOf(steps: readonly Answered[]): string {
   let point = 0;
   return steps

@@ -25,7 +25,10 @@ const ProbedPanel = v.object({
   }),
 });
 
-/** @param past the oldest first */
+/**
+ * The mistakes from earlier interviews that are still open.
+ * @param past the oldest first
+ */
 export function mistakesIn(past: readonly PastInterview[]): Mistakes {
   const challenges = past.flatMap(({ panel }) => challengesIn(panel));
   const latest = new Map(challenges.flatMap(({ dive }) => dive ?? []).map((each) => [each.dive, each.mistake]));

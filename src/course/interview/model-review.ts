@@ -16,7 +16,7 @@ export const SavedReview = v.object({
 });
 export type SavedReview = v.InferOutput<typeof SavedReview>;
 
-/** The learner's own judgment of a step replaces the model's. Once all are replaced, its opinion is gone, too. */
+/** The model's review without a step that the learner has judged. Once no step is left, its opinion is gone, too. */
 export function withoutStep({ points, opinion, ...review }: SavedReview, step: string): SavedReview {
   const rest = Object.entries(points).filter(([id]) => id !== step);
   return { ...review, points: Object.fromEntries(rest), ...(rest.length > 0 && { opinion }) };

@@ -4,7 +4,10 @@
  */
 import type { WrittenQuestion } from './material.ts';
 
-/** @param typed such as `a parking app` or `Design a parking app.` */
+/**
+ * A design question about a system that the learner names.
+ * @param typed such as `a parking app` or `Design a parking app.`
+ */
 export function ownSystem(typed: string): WrittenQuestion {
   // Markdown's marks would turn the name into something else.
   const words = typed.replaceAll(/[\\`*_[\]<>~\s]+/gu, ' ').trim();

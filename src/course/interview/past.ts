@@ -56,7 +56,10 @@ export function writtenInterview(interview: PastInterview): readonly [key: strin
   return [`${PREFIX}${interview.at}`, JSON.stringify(interview)];
 }
 
-/** The oldest first. @param written all written answers by key */
+/**
+ * The finished interviews, the oldest first.
+ * @param written all written answers by key
+ */
 export function pastInterviews(written: Readonly<Record<string, string>>): PastInterview[] {
   return Object.entries(written)
     .filter(([key]) => key.startsWith(PREFIX))
@@ -69,7 +72,7 @@ export function isSelfAssessed({ panel }: PastInterview): boolean {
   return !v.is(ReviewedPanel, panel);
 }
 
-/** Undefined for a technical round, and for a question of the learner's own. */
+/** The scenario of a past interview. Undefined for a technical round, and for a question of the learner's own. */
 export function scenarioOf({ kind, panel }: PastInterview): ScenarioRef | undefined {
   return kind === 'design' && v.is(ScenarioPanel, panel) ? panel.set.questions[0] : undefined;
 }

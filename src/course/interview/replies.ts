@@ -21,7 +21,10 @@ export function objectsIn(reply: string): JsonObject[] {
   return objects;
 }
 
-/** Follows a reply that can't be used as it is. @param gaps what is missing from it */
+/**
+ * The message that follows a reply that can't be used as it is.
+ * @param gaps what is missing from it
+ */
 export function askAgain(gaps: readonly string[]): string {
   return `Your reply has no usable ${gaps.join(', ')}. Send what is missing as one JSON object in the same format, and nothing else.`;
 }

@@ -51,7 +51,7 @@ export interface Claims {
   readonly summary: string;
 }
 
-/** Where the model says something twice, its last word counts. */
+/** What a language model's replies claim. Where the model says something twice, its last word counts. */
 export function claimsIn(replies: readonly string[]): Claims {
   const objects = replies.flatMap(objectsIn);
   const parts = objects.map((object) => v.parse(Part, object));

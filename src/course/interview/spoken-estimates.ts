@@ -12,7 +12,7 @@ export function askForEstimates(answers: readonly Answered[]): string {
   return `\n- Add "estimates": [{"id": "…", "number": "…", "quote": "…"}] with the candidate's last result for each of these, right or wrong: ${wanted.join('; ')}. Copy "number" from the quote, such as "2.5k". Leave out what they didn't say, or said in another unit.`;
 }
 
-/** By the id of the estimate: the numbers that the candidate really said. */
+/** The numbers that the candidate really said, by the id of the estimate. */
 export function estimatesFound(answers: readonly Answered[], claimed: Claims['estimates']): Record<string, string> {
   const found = spokenIn(answers).flatMap(({ estimate, answer }) => {
     const { number = '', quote = '' } = claimed.findLast(({ id }) => id === estimate.id) ?? {};

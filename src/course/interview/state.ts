@@ -15,7 +15,7 @@ import { Step } from './steps.ts';
 
 export const VERSION = 3;
 
-/** Only `migrate` knows the earlier formats. */
+/** The stored state of an interview. Only `migrate` knows the earlier formats. */
 export const State = v.object({
   version: v.literal(VERSION),
   /** The steps that are left. The first one is the phase, and the last one never ends. */

@@ -17,10 +17,10 @@ export const Step = v.variant('kind', [
 ]);
 export type Step = v.InferOutput<typeof Step>;
 
-/** A technical round has no challenges, so that step ends at once. */
+/** The steps of an interview without stages. A technical round has no challenges, so that step ends at once. */
 export const WRITTEN_STEPS: Step[] = [{ kind: 'questions' }, { kind: 'challenges' }, { kind: 'review' }];
 
-/** The questions remain in case the conversation breaks off. */
+/** The steps of an interview with a language model. The questions remain in case the conversation breaks off. */
 export const CONVERSATION_STEPS: Step[] = [{ kind: 'conversation' }, ...WRITTEN_STEPS];
 
 /** The steps of a mock, a guided round or a drill. */

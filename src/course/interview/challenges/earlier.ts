@@ -12,7 +12,7 @@ import { BOXES, challengeOfDive, RACE, recordOfDive, type ChallengeRecord, type 
 import type { Round } from './round.ts';
 import { resultOfSearch } from './trials.ts';
 
-/** By the id of the question or the change. */
+/** The stored walkthroughs, by the id of the question or the change. */
 export const Walkthroughs = v.record(
   v.string(),
   v.object({
@@ -43,7 +43,9 @@ export const Probing = v.object({
 });
 type Probing = v.InferOutput<typeof Probing>;
 
-/** What has ended becomes records, and what was under way becomes the open challenge. */
+/**
+ * The round of an older interview. What has ended becomes records, and what was under way becomes the open challenge.
+ */
 export function roundFrom(agenda: Agenda, walkthroughs: Walkthroughs, probing: Probing | undefined): Round {
   const rounds = Object.values(walkthroughs);
   const isWalked = rounds[0]?.result !== undefined || probing !== undefined || defensesIn(walkthroughs).length > 0;

@@ -33,7 +33,7 @@ export type ChallengeRecord = v.InferOutput<typeof ChallengeRecord>;
 /** What names a challenge of any kind. */
 export type Heading = Readonly<Pick<ChallengeRecord, 'id' | 'kind' | 'title' | 'subject' | 'defining'>>;
 
-/** A scenario without challenges gets these two, from its responsibilities and its flow. */
+/** The headings of the two challenges that a scenario without any gets, from its responsibilities and its flow. */
 export const BOXES = {
   id: 'the boxes',
   kind: 'boxes',
@@ -59,7 +59,7 @@ export interface DiveChallenge extends Heading {
   readonly dive: string;
 }
 
-/** For a deep dive that no challenge of the scenario names. A pack's ids have no spaces. */
+/** The challenge for a deep dive that the scenario's own don't name. Its id has a space, which no pack's has. */
 export function challengeOfDive(dive: string, title: string, defining = false): DiveChallenge {
   return { id: `dive ${dive}`, kind: 'dive', title, subject: title, defining, dive };
 }

@@ -7,7 +7,7 @@ import { challengeFor, challengesAfter, type Agenda, type Planned } from './agen
 import { countedAttempts, hasChanged, hasHeld } from './attempts.ts';
 import { idOfStep, openDive, openTrial, type OpenTrial, type Round } from './round.ts';
 
-/** Undefined unless a challenge is open. */
+/** What the page shows of the open challenge; undefined if there is none. */
 export function viewOfChallenge(agenda: Agenda, round: Round): ChallengeView | undefined {
   const { challenges, design } = round;
   const viewOf = (challenge: Planned, task: ChallengeView['task']): ChallengeView => ({

@@ -39,7 +39,8 @@ export function againstEarlier(
 }
 
 /**
- * The dive goes on with its own number, which resolves it.
+ * The contradictions between a dive's numbers and the candidate's estimates. The dive goes on with its own numbers,
+ * which resolves them.
  * @param probe the one just answered; undefined for the numbers that the dive starts from
  */
 export function againstEstimates(dive: Dive, claims: Claims, probe?: string): Contradiction[] {

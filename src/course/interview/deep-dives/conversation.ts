@@ -24,7 +24,10 @@ const ANSWERED_BY: Readonly<Record<DiveStep['kind'], DiveMove['kind']>> = {
   draw: 'check',
 };
 
-/** @param seed any text that differs between interviews */
+/**
+ * The state of a dive at its opening question.
+ * @param seed any text that differs between interviews
+ */
 export function startDive(dive: Dive, seed: string): DiveState {
   return {
     dive: dive.id,
@@ -42,7 +45,10 @@ export function startDive(dive: Dive, seed: string): DiveState {
   };
 }
 
-/** @throws UserError if the move doesn't fit the step, or a number can't be read. Neither counts as an attempt. */
+/**
+ * The state of a dive after the candidate's move.
+ * @throws UserError if the move doesn't fit the step, or a number can't be read. Neither counts as an attempt.
+ */
 export function answerDive(dive: Dive, state: DiveState, move: DiveMove, context: DiveContext): DiveState {
   const step = stepOf(dive, state);
   if (!step || !fits(move, step)) throw new UserError("That doesn't answer the current question.");

@@ -8,7 +8,7 @@ import { againstEstimates, isWithin, lacks, withUnit } from './contradictions.ts
 import { freshProbes } from './history.ts';
 import { approachOf, hinted, pointedOut, said, type DiveState } from './state.ts';
 
-/** People round when they calculate aloud. */
+/** The factor by which a number may be off. People round when they calculate aloud. */
 export const NUMBER_FACTOR = 1.3;
 
 interface Attempt {

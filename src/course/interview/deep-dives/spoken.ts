@@ -22,7 +22,10 @@ const Reply = v.object({
   next: v.fallback(v.pipe(v.string(), v.trim()), ''),
 });
 
-/** A choice is an open question until the candidate has answered it in their own words. */
+/**
+ * The step that a spoken dive shows. A choice is an open question until the candidate has answered it in their own
+ * words.
+ */
 export function spokenStepOf(dive: Dive, state: DiveState): DiveStep | undefined {
   const step = stepOf(dive, state);
   const answer = currentAnswer(state);
@@ -32,7 +35,10 @@ export function spokenStepOf(dive: Dive, state: DiveState): DiveStep | undefined
   return step.options.some(({ id }) => id === option) ? { ...step, reading: { option, quote } } : step;
 }
 
-/** @throws UserError like `answerDive` */
+/**
+ * The state of a spoken dive after the candidate's move.
+ * @throws UserError like `answerDive`
+ */
 export function answerAloud(dive: Dive, state: DiveState, move: DiveMove, context: DiveContext): DiveState {
   const words = move.kind === 'say' ? move.text.trim() : '';
   if (words !== '' && spokenStepOf(dive, state)?.kind === 'open') {
@@ -49,7 +55,10 @@ export function answerAloud(dive: Dive, state: DiveState, move: DiveMove, contex
   return { ...next, lines: next.lines.with(-1, { by: 'interviewer', text: reading.wording }) };
 }
 
-/** Undefined unless an answer waits to be read. It has nothing of the rest of the interview, so it stays small. */
+/**
+ * The prompt that has a language model read the last answer. Undefined unless an answer waits to be read. It has
+ * nothing of the rest of the interview, so it stays small.
+ */
 export function readingPrompt(dive: Dive, state: DiveState, claims: Claims): string | undefined {
   const answer = currentAnswer(state);
   const options = optionsOf(dive, state);
@@ -73,7 +82,10 @@ Reply with one JSON object and nothing else: {"option": 0, "quote": "…", "next
 - "next" is the follow-up in your own words, tied to what the candidate said. Keep its meaning and all of its numbers, add no number, and give no hint or judgment.`;
 }
 
-/** A reading without a true quote is dropped, and the candidate picks an option as usual. */
+/**
+ * The state with a language model's reading of the last answer. A reading without a true quote is dropped, and the
+ * candidate picks an option as usual.
+ */
 export function withReading(dive: Dive, state: DiveState, reply: string): DiveState {
   const answer = currentAnswer(state);
   const { success, output } = v.safeParse(Reply, objectsIn(reply).at(-1));

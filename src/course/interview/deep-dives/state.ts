@@ -41,7 +41,7 @@ export const DiveState = v.object({
 });
 export type DiveState = v.InferOutput<typeof DiveState>;
 
-/** No approach has this id, because ids have no spaces. */
+/** The option for an approach that isn't listed. No approach has this id, because ids have no spaces. */
 export const NONE_OF_THESE = { id: 'none of these', text: 'None of these' };
 export const WHICH_APPROACH = 'Which of these is closest to what you described?';
 
@@ -53,7 +53,7 @@ export function probeOf(dive: Dive, state: DiveState): Probe | undefined {
   return approachOf(dive, state)?.probes.find(({ id }) => id === state.probe);
 }
 
-/** Undefined once the dive is over, or if the pack no longer has its current question. */
+/** The step that a dive shows. Undefined once the dive is over, or if the pack no longer has its current question. */
 export function stepOf(dive: Dive, state: DiveState): DiveStep | undefined {
   const canHint = !state.isHinted;
   switch (state.phase) {

@@ -60,7 +60,7 @@ export function conversionsOf(equation: Equation): Quantity[][] {
     .reduce<Quantity[][]>((all, one) => all.concat(all.map((some) => some.concat(one))), [[]]);
 }
 
-/** `86,400`, `30 days` or `12 months a year`, but not `60 ms`. */
+/** Whether a quantity converts units of time: `86,400`, `30 days` or `12 months a year`, but not `60 ms`. */
 export function isTimeFactor({ number, units: [unit] }: Meaning): boolean {
   if (!TIME_FACTORS.some((factor) => isClose(number, factor, 1.06))) return false;
   const isPeriod = (seconds: number): boolean => Object.values(PERIODS).some((period) => isClose(seconds, period, 1.2));

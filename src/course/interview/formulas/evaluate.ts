@@ -30,7 +30,10 @@ export function evaluate(operand: Operand, valueOf: (quantity: Quantity) => Valu
   return power(values[0]!, operand.exponent ?? 1);
 }
 
-/** @param sizeOf what a unit is worth */
+/**
+ * The value of a number with its units.
+ * @param sizeOf what a unit is worth
+ */
 export function valueOfMeaning({ number, units }: Meaning, sizeOf = (unit: Unit): number => unit.size): Value {
   return units.reduce<Value>(
     (value, unit) => apply(value, '×', { number: sizeOf(unit), data: unit.data, time: unit.time }),

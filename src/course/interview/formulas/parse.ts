@@ -4,7 +4,9 @@ import { matchAt, quantityAt, unitAt, type Quantity } from './quantities.ts';
 
 export type Operator = '+' | '−' | '×' | '÷';
 
-/** It is flat, because people don't all follow the same order of operations. */
+/**
+ * Operands with the operators between them. It is flat, because people don't all follow the same order of operations.
+ */
 export interface Expression {
   readonly operands: readonly [Operand, ...Operand[]];
   /** Each stands between two operands. */
@@ -45,7 +47,10 @@ const GOES_ON = /^(?: ?[+–×*·÷/^]|[-:]\S| (?:per|times|squared|cents?)\b| (
 const MAX_OPERANDS = 12;
 const MAX_PARENTHESES = 4;
 
-/** @param sentence with single spaces */
+/**
+ * The formulas in a sentence.
+ * @param sentence with single spaces
+ */
 export function formulasIn(sentence: string): Formula[] {
   const text = sentence.replaceAll(X, '×');
   const formulas: Formula[] = [];

@@ -39,7 +39,10 @@ const FUNCTION_WORD =
   /^(?:\p{L}|an|the|and|or|but|so|if|is|are|was|be|we|it|that|which|then|than|as|at|by|for|from|in|into|of|on|over|to|with|per|every|times|plus|minus|divided|mod|squared|cubed|cents?|dollars?)$/iu;
 const MAX_WORDS = 7;
 
-/** Undefined unless a quantity begins at that position. @param text with single spaces */
+/**
+ * The quantity that begins at a position, if any.
+ * @param text with single spaces
+ */
 export function quantityAt(text: string, start: number): Quantity | undefined {
   const number = matchAt(NUMBER, text, start);
   if (!number) return undefined;
@@ -138,7 +141,10 @@ function singular(word: string): string {
     .replace(/(?:(?<=x|ch|ss)es|(?<!s)s)$/u, '');
 }
 
-/** @param pattern sticky */
+/**
+ * The match that begins at a position, if any.
+ * @param pattern sticky
+ */
 export function matchAt(pattern: RegExp, text: string, position: number): RegExpExecArray | null {
   pattern.lastIndex = position;
   return pattern.exec(text);

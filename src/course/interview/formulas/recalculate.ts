@@ -8,7 +8,10 @@ import type { Meaning, Quantity } from './quantities.ts';
 
 /** Candidates round, and more than once: a day has 100,000 seconds, and 58 a second become 100. */
 const TOLERANCE = 2;
-/** A guess at what the candidate left out has to fit better, or some guess would excuse every mistake. */
+/**
+ * The factor by which a guess at what the candidate left out may be off. It is tight, or some guess would excuse every
+ * mistake.
+ */
 export const GUESS_TOLERANCE = 1.25;
 /** A formula with more ambiguities than this isn't checked. */
 const MAX_READINGS = 64;
@@ -41,7 +44,10 @@ export interface Mistake {
   readonly hasTime: boolean;
 }
 
-/** @returns `unclear` if the units of the two sides don't say how to compare them */
+/**
+ * Checks whether the left side comes to the right one.
+ * @returns `unclear` if the units of the two sides don't say how to compare them
+ */
 export function recalculate(left: Operand, right: Operand, context: Context): Mistake | 'right' | 'unclear' {
   const readings = readingsOf([left, right].flatMap(quantitiesOf));
   const equations = (precedence: Precedence): Equation[] =>

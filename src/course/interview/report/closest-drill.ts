@@ -10,7 +10,10 @@ import type { ChallengeRecord } from '../challenges/record.ts';
 
 const QUALIFIERS = ['ordered', 'closes', 'copied', 'mayOvercount'] as const;
 
-/** It has to achieve about the same, starts from about the same steps, and breaks in the same way. */
+/**
+ * The drill that is most like an unsafe flow. It has to achieve about the same, starts from about the same steps, and
+ * breaks in the same way.
+ */
 export function closestDrill(
   questions: readonly TopicQuestion[],
   unsafe: ChallengeRecord['unsafe'],

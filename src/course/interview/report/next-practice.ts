@@ -11,7 +11,7 @@ import { isChecked } from './standings.ts';
 
 const WORST_FIRST = ['unsolved', 'fixed with a hint', 'fixed when asked'] as const;
 
-/** A challenge comes before the estimates, and those before the clarifying questions. */
+/** What to practice next. A challenge comes before the estimates, and those before the clarifying questions. */
 export function nextPractice(interview: Interview, estimates: readonly CheckedEstimate[]): Report['next'] {
   const { challenges, stages } = interview;
   const [worst] = WORST_FIRST.flatMap((standing) => challenges.filter((each) => each.standing === standing));

@@ -9,7 +9,10 @@ import { opinionInWords } from '../model-review.ts';
 import { modelAnswerTo } from '../stages/feedback.ts';
 import { nextPractice } from './next-practice.ts';
 
-/** Undefined for a technical round, and for an interview that ended with the verdict of an earlier version. */
+/**
+ * The review of a design interview. Undefined for a technical round, and for an interview that ended with the verdict
+ * of an earlier version.
+ */
 export function reportOn(interview: Interview): Report | undefined {
   const { scenario, challenges, answers, level } = interview;
   const { review, decision } = interview.state;

@@ -28,7 +28,7 @@ const SUBJECT_WORDS = new Set(Object.values(SUBJECTS).flatMap((words) => words.s
 /** What a bare "What is the scale?" asks about. */
 const SCALE = ['users', 'traffic'] as const;
 
-/** People ask several questions in one breath. */
+/** The separate questions in a text. People ask several questions in one breath. */
 export function questionsIn(typed: string): string[] {
   return typed
     .split(/(?<=\?)\s+(?!or\b)|\n/iu)
@@ -36,7 +36,7 @@ export function questionsIn(typed: string): string[] {
     .filter((question) => /\p{L}/u.test(question));
 }
 
-/** None, one or two. */
+/** The facts that answer a question: none, one or two. */
 export function factsFor(question: string, facts: readonly Fact[]): Fact[] {
   const lettersOf = (text: string): string => text.toLowerCase().replaceAll(/\P{L}/gu, '');
   const same = facts.find((fact) => lettersOf(fact.question) === lettersOf(question));

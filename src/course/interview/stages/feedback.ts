@@ -34,7 +34,7 @@ export function feedbackOnStage(stage: Stage, stages: Stages): StageFeedback {
   };
 }
 
-/** As sanitized HTML; empty if the pack has none. */
+/** The model answer to a stage, as sanitized HTML; empty if the pack has none. */
 export function modelAnswerTo(stage: Stage, stages: Stages): string {
   return renderSolution(modelAnswer(stage, stages));
 }

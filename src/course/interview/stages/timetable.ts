@@ -14,7 +14,7 @@ const TIMETABLES = {
 /** What a conversation leaves for the challenges. */
 export const CHALLENGE_MINUTES = 20;
 
-/** In milliseconds. */
+/** The stages of a format, with their planned times in milliseconds. */
 export function timetableOf(format: Format): { stage: Stage; planned: number }[] {
   if (format.mode === 'drill') return [{ stage: format.stage, planned: DRILL_MINUTES * MINUTE }];
   return STAGES.map((stage, place) => ({ stage, planned: TIMETABLES[format.minutes].minutes[place]! * MINUTE }));

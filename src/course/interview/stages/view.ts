@@ -3,7 +3,10 @@ import type { Stage, StagesState } from '../../../shared/contract/stages.ts';
 import { feedbackOnStage } from './feedback.ts';
 import type { Stages } from './stages.ts';
 
-/** @param unread the stage whose feedback is shown */
+/**
+ * What the page shows of the stages.
+ * @param unread the stage whose feedback is shown
+ */
 export function viewOfStages(stages: Stages, unread: Stage | undefined): StagesState {
   const { format, current, pace, since, question } = stages;
   const showsFacts = unread === 'requirements' || (current === undefined && format.mode !== 'drill');
