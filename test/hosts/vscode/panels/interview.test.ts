@@ -6,6 +6,8 @@ import type { Answer } from '../../../../src/shared/contract/questions.ts';
 import { pastInterviews } from '../../../../src/course/interview/past.ts';
 import { choosePractice } from '../../../../src/course/practice/choose.ts';
 import { NO_PROGRESS, questionKey, reviewsOf } from '../../../../src/course/progress/progress.ts';
+import { masteryOf } from '../../../../src/course/progress/mastery.ts';
+import { isCompleted } from '../../../../src/course/progress/path.ts';
 import type { PanelContent } from '../../../../src/hosts/vscode/panels/content.ts';
 import type { InterviewSubject } from '../../../../src/hosts/vscode/panels/question-sets.ts';
 import { faceChallenges } from '../../../course/interview/interviewee.ts';
@@ -135,7 +137,7 @@ describe('a mock interview in its panel', () => {
     await panel.methods.answer(answer('10000'), signal);
     assert.deepEqual([panel.isUnderWay?.(), panel.isFinished?.()], [false, true]);
     await Promise.all([nextChange(panel), panel.askedAgain?.()]);
-    assert.deepEqual([(await panel.state()).interview?.isOver, reviews()], [false, [false]]);
+    assert.deepEqual([(await panel.state()).interview?.isOver, reviews()], [false, []]);
   });
 
   it('is read by a language model, which sees only the preview, and nothing without a request', async () => {
@@ -217,11 +219,16 @@ describe('a mock interview in its panel', () => {
     };
     beforeEach(() => prepare({ 'topics/order/questions.yaml': SCENARIO + CONDITIONS }));
 
-    it("stores no verdict, and doesn't let marks record the scenario again", async () => {
+    it('stores no verdict, and lets the marks decide progress where only the boxes were asked about', async () => {
       const panel = await open();
-      await handIn(panel);
+      const text = 'I ask how many orders there are. Then I draw the API and its database.';
+      await panel.methods.answer({ ...answer('5000', '1000'), text, design }, signal);
       const { report } = await finish(panel);
+      const topic = { ...learner.topics[1]!, lesson: null, examples: [], exercises: [] };
+      assert.ok(isCompleted(learner.progress.current, questionKey(topic, topic.questions[0]!)));
+      assert.deepEqual(masteryOf(learner.progress.current, topic), { state: 'in-progress', missed: 0 });
       await panel.methods.judge({ marks: [true, true] }, signal);
+      assert.equal(masteryOf(learner.progress.current, topic).state, 'done');
       const [{ grade, challenges }] = pastInterviews(learner.written.all);
       assert.deepEqual([grade, challenges.length, reviews().length], [undefined, report.challenges.length, 1]);
     });
