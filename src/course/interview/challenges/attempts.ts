@@ -38,7 +38,10 @@ export function countedAttempts({ attempts }: TrialState): Attempt[] {
   return attempts.filter(({ result: { report } }) => report?.verdict !== 'invalid' && report?.verdict !== 'missing');
 }
 
-/** @throws UserError if the move doesn't fit, or if the trial isn't ready to run */
+/**
+ * The trial's state after a move.
+ * @throws UserError if the move doesn't fit, or if the trial isn't ready to run
+ */
 export function moveInTrial(trial: Trial, state: TrialState, move: ChallengeMove, text: string): TrialState {
   if (hasHeld(state)) return state;
   const { approach, variant } = state;
@@ -77,7 +80,7 @@ export function hasChanged({ attempts, approach }: TrialState, text: string): bo
   return last?.text !== text || JSON.stringify(last.approach) !== JSON.stringify(approach);
 }
 
-/** A corrected path stands until the drawing itself shows another one for its operation. */
+/** Drops each corrected path for whose operation the drawing itself now shows another one. */
 export function dropOutdatedPaths(trial: Trial, state: TrialState, before: string, after: string): TrialState {
   const corrected = Object.entries(state.approach.paths);
   if (corrected.length === 0 || before === after) return state;
@@ -92,7 +95,10 @@ export function dropOutdatedPaths(trial: Trial, state: TrialState, before: strin
   );
 }
 
-/** @param result undefined if the run has failed, which doesn't count */
+/**
+ * Ends the run in progress, and adds it to the attempts.
+ * @param result undefined if the run has failed, which doesn't count
+ */
 export function finishRun({ running, ...state }: TrialState, result: TrialResult | undefined): TrialState {
   if (!running || !result) return state;
   const attempts = [...state.attempts, { ...running, result }];

@@ -48,7 +48,7 @@ export function openDive({ dives }: Agenda, { open }: Round): OpenDive | undefin
   return dive && { dive: variantOf(dive, state.numbers, state.approach) ?? dive, state };
 }
 
-/** Tells a move from a second click that was meant for the step before. */
+/** The id of the current step, which tells a move from a second click that was meant for the step before. */
 export function idOfStep({ open }: Round): string {
   return open?.kind === 'dive' ? `dive ${open.state.dive} ${open.state.lines.length}` : (open?.id ?? '');
 }
@@ -59,7 +59,11 @@ export function advance(agenda: Agenda, round: Round): Round {
   return begin(agenda, round, challengesAfter(agenda, round.challenges)[0]);
 }
 
-/** Call `advance` next. @param design as it is on the board @throws UserError if the move doesn't fit the step */
+/**
+ * The round after the candidate's move. Call `advance` next.
+ * @param design as it is on the board
+ * @throws UserError if the move doesn't fit the step
+ */
 export function makeMove(agenda: Agenda, before: Round, move: ChallengeMove, design: string): Round {
   const round = { ...before, design };
   const open = openTrial(agenda, round);

@@ -6,7 +6,7 @@ import type { DiveState } from './state.ts';
 /** The unaided answers that a solid dive takes. One could be a lucky guess. */
 export const SOLID = 2;
 
-/** For a dive that time cut short, too: what wasn't answered earns nothing. */
+/** What a dive has shown, even if time cut it short. What wasn't answered earns nothing. */
 export function outcomeOf(dive: Dive, state: DiveState): DiveOutcome {
   const { ownWords, answers, hints, contradictions } = state;
   const rating = ratingOf(state);
