@@ -44,7 +44,7 @@ function caveatOn({ set, state, isGuided, isDecidedByMarks }: Interview): string
     ? 'Only a language model has read your API, data model and explanations.'
     : "Your API, data model and explanations weren't read, so there is no hiring verdict.";
   if (set.own !== undefined) return `No check knows what this system has to do. ${unread}`;
-  if (isDecidedByMarks) return `${unread} To count it toward its topic, mark your answer against the rubric.`;
+  if (isDecidedByMarks) return `${unread} The marks on the rubric decide your progress in this topic.`;
   return isGuided ? `${unread} You saw model answers, so this doesn't count toward readiness.` : unread;
 }
 
