@@ -55,7 +55,8 @@ export function verdictOn(
   const flow = examineHandedIn(text, task, interpretation);
   const isDecided = passes(flow) || flow.verdict === 'unsafe';
   const judgment = judgeModel(modelOf(interpretation), isDecided ? withoutReplaced(conditions) : conditions, confirmed);
-  const played = challenges
+  const isDrawing = judgment.operations.length + judgment.questions.length > 0;
+  const played = (isDrawing ? challenges : [])
     .filter(isRunChallenge)
     .map((challenge) => playUnattended(text, challenge, confirmed.answers));
   const outcome = afterChallenges(
