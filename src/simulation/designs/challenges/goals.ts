@@ -88,3 +88,18 @@ export function measure(traffic: Traffic, numbers: Numbers, trial: Trial, span: 
   const goal = missed ? ` (goal: ${LEVELS[missed.level].goal(missed.limit)})` : '';
   return levels.length === 0 ? [] : [{ isMet: !missed, sentence: `For “${traffic.name}”, ${listed(seen)}${goal}.` }];
 }
+
+/** How many seconds older the oldest work has to get each second, before we call it growth and not chance. */
+const MIN_GROWTH = 0.08;
+
+/** A miss if an operation's backlog keeps growing. Under a load without end, that passes any deadline after the run. */
+export function measureGrowth({ name, goals }: Traffic, trial: Trial): readonly Measurement[] {
+  if (goals.done === undefined) return [];
+  const kind = trial.plan.requests.findIndex((request) => request.name === name);
+  const quarter = trial.now / 4;
+  const ageIn = (place: number): number =>
+    oldestIn(trial.everywhere([place * quarter, (place + 1) * quarter]), kind) / SECOND;
+  const grows = [2, 3].every((place) => ageIn(place) - ageIn(place - 1) > MIN_GROWTH * quarter);
+  const sentence = `For “${name}”, the backlog kept growing, and was ${seconds(ageIn(3))} behind at the end of the run.`;
+  return grows ? [{ isMet: false, sentence }] : [];
+}

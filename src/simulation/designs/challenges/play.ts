@@ -6,7 +6,7 @@ import { SATURATED, Trial } from '../answers/trial.ts';
 import { about, duration, percent } from '../words.ts';
 import { Arrangement } from './arrangement.ts';
 import type { ChallengeInput } from './challenge.ts';
-import { measure, type Measurement } from './goals.ts';
+import { measure, measureGrowth, type Measurement } from './goals.ts';
 import { MECHANISMS } from './mechanisms.ts';
 import { playbackOf, tellIncident } from './playback.ts';
 import { Rig, usersId } from './rig.ts';
@@ -46,6 +46,9 @@ function run(arrangement: Arrangement): ChallengeResult {
     ...challenge.traffic.flatMap((traffic) => measure(traffic, numbers, trial, spanOf(traffic, arrangement))),
     ...trackWrites(arrangement),
   ];
+  const isEndless = !challenge.incident && challenge.traffic.every(({ seconds }) => seconds === undefined);
+  if (isEndless && measurements.every(({ isMet }) => isMet))
+    measurements.push(...challenge.traffic.flatMap((traffic) => measureGrowth(traffic, trial)));
   const missed = measurements.filter(({ isMet }) => !isMet);
   const held = missed.length === 0;
   const fact = [

@@ -169,6 +169,13 @@ describe('the numbers of a challenge', () => {
     assertOutcome('broke', challenge, PLAIN, shards('3'), 1);
   });
 
+  it('miss a distant deadline if the backlog keeps growing, unless the load ends', () => {
+    const overload = (more) =>
+      challengeOf([store], [traffic('order', 150, ['store'], { goals: { done: 25 }, ...more })]);
+    assert.match(play(overload({}), PLAIN, shards('10')).fact, /the backlog kept growing/);
+    assertOutcome('held', overload({ seconds: 15 }), PLAIN, shards('10'));
+  });
+
   it('follow from a choice, as the work of a request does', () => {
     const options = [1, 50].map((rows) => ({
       id: `${rows}`,

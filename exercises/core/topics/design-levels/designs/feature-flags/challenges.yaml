@@ -86,7 +86,7 @@ challenges:
             label: When a refresh succeeds, so that it holds a single version
             words: [last known]
             numbers: { usable: 1 }
-            means: An in-process cache of the rules can then answer every check. The run only has one if you draw or add it.
+            means: Rules that are kept in an in-process cache can then answer every check.
     traffic:
       - { name: check flags, does: reads, rate: requests, from: product, reaches: [source], hitRate: usable, cachedBy: [local copy], goals: { errors: 0.01, p99: 0.1 } }
     incident: { box: source, fault: down, seconds: outage }
