@@ -184,17 +184,19 @@ describe('a hostile lesson', () => {
   });
 
   it('has only allowed tags and attributes, whatever the source is', () => {
-    const signs = ['[', ']', '(', ')', '](', '![', '<', '>', '"', "'", '`', '\\', '**'];
+    const signs = ['[', ']', '(', ')', '](', '![', '<', '>', '"', "'", '`', '\\', '**', '$', '$$'];
     const blocks = ['```', '```mermaid\n', '```dsim\n', '\n', '\n\n', '# ', '- ', '> ', '| a |\n| - |\n', '[a]: '];
     const targets = ['javascript:', 'https://a.b/', 'simulation:a', '#a'];
     const markup = ['onclick=', '<script>', '&lt;', '&#58;', '%% alt: x'];
     const piece = fc.oneof(fc.string({ maxLength: 8 }), fc.constantFrom(...signs, ...blocks, ...targets, ...markup));
     const ALLOWED =
       /<\/?(?:p|em|strong|s|code|pre|blockquote|ul|ol|li|hr|br|table|thead|tbody|tr|th|td|h[2-6]|a|img|div)(?: (?:id|class|href|src|alt|start|data-kind|data-target|data-diagram|data-scenario)="[^"<>]*")*>/g;
+    const MATHML =
+      /<\/?(?:span|math|semantics|annotation|m(?:row|i|n|o|text|space|sub|sup|subsup))(?: (?:class|xmlns|display|encoding|mathvariant|stretchy|separator|lspace|rspace|linebreak)="[^"<>]*")*>/g;
     fc.assert(
       fc.property(fc.array(piece, { maxLength: 40 }), (pieces) => {
         const rendered = lesson(pieces.join(''));
-        assert.doesNotMatch(rendered.html.replace(ALLOWED, ''), /[<>]/);
+        assert.doesNotMatch(rendered.html.replace(ALLOWED, '').replace(MATHML, ''), /[<>]/);
         for (const [, href = ''] of rendered.html.matchAll(/href="([^"]*)"/g)) assert.match(href, /^(https:\/\/|#)/);
       }),
       { seed: 1, numRuns: seeds(1500) },
