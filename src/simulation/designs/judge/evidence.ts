@@ -40,10 +40,11 @@ export function evidenceFor(
   const isWired = ({ id }: Component): boolean => model.connections.some(({ from, to }) => from === id || to === id);
   const isBelieved = (box: Component): boolean =>
     isWired(box) && isCredible(box, responsibility, finders) && !isSharedQueue(box, responsibility, model, finders);
+  // Without words, a question gives us nothing to compare a name with.
+  const isNamedOtherwise = (box: Component): boolean =>
+    responsibility.words.length > 0 && mayServeOtherPurpose(box, otherWords);
   const credible = firstWithAny(
-    claims.map((some) =>
-      some.filter((box) => isBelieved(box) && (some !== evident || !mayServeOtherPurpose(box, otherWords))),
-    ),
+    claims.map((some) => some.filter((box) => isBelieved(box) && !(some === evident && isNamedOtherwise(box)))),
   );
   const takers = firstWithAny([credible, ...claims]);
 
