@@ -8,7 +8,7 @@ import { drawn, openFile } from '../host/ui/learner.ts';
 import { closeSideBar } from './side-bar.ts';
 
 /** Each box after the one that calls it. */
-export const SHOP = [
+const SHOP = [
   ['Load balancer', 'API x12'],
   ['API x12', 'Orders queue'],
   ['Orders queue', 'Workers x7'],
@@ -21,7 +21,7 @@ const boxOf = (frame: Frame, name: string) =>
 const buttonOf = (frame: Frame, name: string) => frame.getByRole('button', { name, exact: true });
 
 /** A whiteboard with only the users and a load balancer on it. */
-export async function openShop(workbench: Workbench): Promise<Frame> {
+async function openShop(workbench: Workbench): Promise<Frame> {
   const start = 'flowchart LR\n  users[Shoppers] --> lb[Load balancer]\n  %% users: 20,000 requests/s\n';
   await writeFile(path.join(workbench.workspace!, 'shop.mmd'), start);
   await closeSideBar(workbench);
@@ -30,7 +30,7 @@ export async function openShop(workbench: Workbench): Promise<Frame> {
   return drawn(workbench, 'Design: shop.mmd');
 }
 
-export async function addBox(frame: Frame, caller: string, name: string): Promise<void> {
+async function addBox(frame: Frame, caller: string, name: string): Promise<void> {
   await boxOf(frame, caller).click();
   const field = frame.getByPlaceholder(`${caller} →`);
   await field.fill(name);
@@ -38,18 +38,18 @@ export async function addBox(frame: Frame, caller: string, name: string): Promis
   await boxOf(frame, name).waitFor();
 }
 
-export async function tidyUp(frame: Frame): Promise<void> {
+async function tidyUp(frame: Frame): Promise<void> {
   await buttonOf(frame, 'Tidy up').click();
   await frame.getByText('the design meets both goals').waitFor();
 }
 
-export async function openMenuOfCache(frame: Frame): Promise<void> {
+async function openMenuOfCache(frame: Frame): Promise<void> {
   await boxOf(frame, 'Redis').click({ button: 'right' });
   await frame.getByRole('menuitem', { name: 'Crash it' }).waitFor();
 }
 
 /** Stops when the API has run out of threads. */
-export async function crashCache(frame: Frame): Promise<void> {
+async function crashCache(frame: Frame): Promise<void> {
   await frame.getByRole('menuitem', { name: 'Crash it' }).click();
   await frame.getByRole('list', { name: 'Chain of causes' }).getByRole('button').nth(1).click();
 }

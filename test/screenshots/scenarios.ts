@@ -146,17 +146,17 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
   await workbench.command('View: Toggle Maximized Panel');
   await results
     .getByRole('treeitem')
-    .getByText('A term has at most one leader')
+    .getByText('A healthy leader stays')
     .first()
     .click({ position: { x: 5, y: 5 } });
   await results.locator('a', { hasText: 'Open the Failing Run' }).waitFor();
 }
 
-/** The learner's own server, at the moment when a second one is elected. */
+/** The learner's own server, at the moment when the test fails. */
 async function showFailingRun(workbench: Workbench): Promise<void> {
   await showFailingExercise(workbench);
   await workbench.page.locator('.part.panel a', { hasText: 'Open the Failing Run' }).click();
-  const frame = await drawn(workbench, 'Your code: A term has at most one leader');
+  const frame = await drawn(workbench, 'Your code: A healthy leader stays');
   await frame.getByRole('region', { name: 'Violation', exact: true }).waitFor();
   await hideSideBar(workbench);
 }
