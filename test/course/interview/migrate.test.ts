@@ -69,7 +69,10 @@ describe('an interview that an earlier version stored', () => {
   });
 
   it('is undecided if its verdict was waiting for the points', () =>
-    assert.equal(migrate({ answers, tryouts: { seats: { flaws: [] }, 'seats/1': { flaws: [] } } }, context).decision.grade, 'undecided'));
+    assert.equal(
+      migrate({ answers, tryouts: { seats: { flaws: [] }, 'seats/1': { flaws: [] } } }, context).decision.grade,
+      'undecided',
+    ));
 
   it("keeps the verdict from a language model's review", () => {
     const counts = { level: 'mid', points: 2, needed: 2, of: 3 };
