@@ -28,7 +28,7 @@ describe('the flow on the whiteboard', () => {
     await verdict('Unsafe. Ana and Ben both hold seat 14C.');
     await panel.audit();
     await field.fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
-    await verdict('Safe for two concurrent requests and up to two faults (');
+    await verdict('Safe for two concurrent requests without faults.');
     await page.getByRole('tab', { name: 'Flow ✓' }).waitFor();
   });
 

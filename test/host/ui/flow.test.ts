@@ -19,7 +19,7 @@ describe("the last seat's flow, in the window", () => {
     await design
       .getByRole('textbox', { name: 'Statements' })
       .fill('update seat set holder = :user where holder is null\nif rows = 0 return 409\nreturn 201');
-    await design.getByText('Safe for two concurrent requests and up to two faults (').waitFor();
+    await design.getByText('Safe for two concurrent requests without faults.').waitFor();
 
     await openFile(workbench, 'tickets.mmd');
     await workbench.command('File: Save');
