@@ -46,7 +46,7 @@ export const MECHANISMS: Readonly<Record<MechanismId, Mechanism>> = {
     where: 'In',
     target: 'stake',
     unit: 'keys',
-    words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter', 'row per unit'],
+    words: ['split', 'salt', 'salted', 'bucket', 'suffix', 'sharded counter'],
     cost: 'Whatever needs the whole value has to visit every key.',
   },
   batch: {
