@@ -1,4 +1,5 @@
 /** Describes a failure as plain text. */
+import type { Wording } from './languages/wording.ts';
 import type { CaseResult, Story } from './verdict.ts';
 
 /** The steps of a story, numbered and one on each line. */
@@ -21,6 +22,22 @@ export function detailsOf({ location, expected, actual, story, seed }: CaseResul
       text === undefined ? [] : [text.includes('\n') ? `${heading}:\n${text}` : `${heading}: ${text}`],
     )
     .join('\n');
+}
+
+interface Hinted {
+  readonly hints?: readonly string[] | undefined;
+}
+
+/** The hint of the check that failed, or else its case's first one, which doesn't fit an exception or a limit. */
+export function hintOf(result: CaseResult, testCase: Hinted | undefined): string | undefined {
+  if (result.hint === '') return undefined;
+  return result.hint ?? (failsCheck(result) ? testCase?.hints?.[0] : undefined);
+}
+
+/** A failure as its learner reads it. @param wording writes the hint for the learner's language */
+export function failureText(result: CaseResult, testCase: Hinted, wording: Wording): string {
+  const hint = wording(hintOf(result, testCase));
+  return [result.message, hint && `Hint: ${hint}`, detailsOf(result)].filter(Boolean).join('\n');
 }
 
 /** A failure on one line: what is wrong, and the values if they are short. */
