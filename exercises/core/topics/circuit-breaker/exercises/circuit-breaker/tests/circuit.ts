@@ -1,13 +1,6 @@
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-
-export interface Options {
-  readonly failureRate: number;
-  readonly window: number;
-  readonly minimumCalls: number;
-  readonly slowCall: number;
-  readonly openTime: number;
-  readonly probes: number;
-}
+import { hintFor, sayAdmitted, sayRefused } from './diagnosis.ts';
+import { Model, type Options, type Period } from './model.ts';
 
 export const OPTIONS: Options = {
   failureRate: 0.5,
@@ -18,107 +11,188 @@ export const OPTIONS: Options = {
   probes: 3,
 };
 
-/** How a call through the breaker came out. */
-export type Outcome = 'succeeded' | 'failed' | 'refused';
+/** More calls than any half-open breaker admits. One that admits them all acts as if it were closed. */
+export const CROWD = 10;
+/** The duration of an action that fails before it waits for anything. */
+export const AT_ONCE = 0;
 
-/** A call through the breaker that is under way. */
-export interface Attempt {
-  readonly call: Call;
-  /** Whether the breaker has called the action. */
-  readonly called: () => boolean;
+const ERROR = 'the dependency failed';
+const at = 'CircuitBreaker.execute';
+
+export interface Action {
+  readonly fails: boolean;
+  readonly takes: number;
+  readonly result?: unknown;
+  /** Only for an action that fails at once. */
+  readonly errorName?: string;
 }
 
-/** The learner's breaker in front of a dependency that does what the test says. */
+export const success = (takes = 10): Action => ({ fails: false, takes, result: 'result' });
+export const failure = (takes = 10): Action => ({ fails: true, takes });
+
+/** As a function, it learns how many calls of a `CROWD` the breaker admits, which shows the state that it is in. */
+type Hint = string | ((admitted: number) => string);
+
+interface Running {
+  readonly action: Action;
+  readonly call: Call;
+  readonly period: Period;
+  readonly endsAt: number;
+}
+
+/** The learner's breaker next to the model. Both have to admit and refuse the same calls. */
 export class Circuit {
   private readonly t: Grading;
   private readonly breaker: LearnerObject;
+  private readonly model: Model;
+  private readonly running: Running[] = [];
 
   constructor(t: Grading, options: Partial<Options> = {}) {
     this.t = t;
-    this.breaker = t.learner.create('CircuitBreaker', { ...OPTIONS, ...options });
+    this.model = new Model({ ...OPTIONS, ...options });
+    this.breaker = t.learner.create('CircuitBreaker', this.model.options);
   }
 
-  /** Begins a call that succeeds after some time. */
-  startSuccess(milliseconds = 10): Attempt {
-    return this.start(() => this.t.after(milliseconds, 'result'));
+  /** Starts a call, and checks whether it goes through. */
+  execute(action: Action, hint?: Hint): Call {
+    const { t, model } = this;
+    this.settle();
+    const mayPass = model.begin(t.now);
+    const { call, isCalled } = this.send(action);
+    const isRefused = call.error?.is('CircuitOpenError') && !(isCalled && action.errorName);
+    if (!isCalled && !isRefused) this.failUndecided(call);
+    if (isCalled && isRefused)
+      t.expect.fail('execute() ran the action, and then failed with a CircuitOpenError of its own.', {
+        at,
+        hint: 'Decide whether to refuse before you call the action. A call that went through ends as its action does.',
+      });
+    if (isCalled !== mayPass)
+      t.expect.fail(isCalled ? sayAdmitted(model, t.now) : sayRefused(model, t.now), {
+        at,
+        hint: typeof hint === 'function' ? hint(isCalled ? this.countAdmitted() : 0) : (hint ?? hintFor(model)),
+      });
+    if (!isCalled) return call;
+    if (action.takes !== AT_ONCE && call.state === 'returned')
+      t.expect.fail('execute() returned while its action was still running.', {
+        at,
+        hint: 'Wait for the action, and return its result.',
+      });
+    this.running.push({ action, call, period: model.period, endsAt: t.now + action.takes });
+    return call;
   }
 
-  /** Begins a call that fails after some time. */
-  startFailure(milliseconds = 10): Attempt {
-    return this.start(() => this.t.failAfter(milliseconds, 'the dependency failed'));
+  /** Starts calls at the same moment. */
+  start(action: Action, count = 1, hint?: Hint): this {
+    for (let call = 0; call < count; call++) this.execute(action, hint);
+    return this;
   }
 
-  start(action: () => Ref): Attempt {
-    let calls = 0;
-    const dependency = (): Ref => {
-      calls += 1;
-      if (calls > 1)
-        this.t.expect.fail(`The action was called ${calls} times: execute() calls it once.`, {
-          expected: '1 call',
-          actual: `${calls} calls`,
-          at: 'CircuitBreaker.execute',
-        });
-      return action();
-    };
-    return { call: this.breaker.start('execute', this.t.callback(dependency)), called: () => calls > 0 };
+  /** Makes a call, and waits for it. */
+  run(action: Action, hint?: Hint): this {
+    return this.start(action, 1, hint).wait(action.takes);
   }
 
-  /** Makes calls one after the other, each of which takes 10 ms: `S` succeeds, `F` fails. None may be refused. */
-  calls(script: string, why: string): void {
-    [...script].forEach((letter, index) => {
-      const attempt = letter === 'S' ? this.startSuccess() : this.startFailure();
-      this.t.advance(10);
-      this.expectLetThrough(
-        attempt,
-        `${why} So call ${index + 1} of ${script} (F fails, S succeeds) has to be let through.`,
-      );
-    });
+  /** Makes calls one after the other, each of which takes 10 ms: `S` succeeds, `F` fails. */
+  calls(script: string, hint?: Hint): this {
+    for (const letter of script) this.run(letter === 'S' ? success() : failure(), hint);
+    return this;
+  }
+
+  /** Starts one more call, which shows what the breaker has made of the earlier ones. */
+  verify(hint?: Hint): this {
+    return this.start(success(), 1, hint);
+  }
+
+  wait(milliseconds: number): this {
+    this.t.advance(milliseconds);
+    this.settle();
+    return this;
   }
 
   /** Opens the breaker, with calls that take 40 ms in all. */
-  open(): void {
-    this.calls('FFFF', 'Before the fourth call, there are fewer calls in the window than minimumCalls.');
-    this.expectRefusal('After four calls that all failed, the breaker is open.');
+  open(): this {
+    return this.calls('FFFF');
   }
 
   /** Opens the breaker and waits until it is half-open. */
-  halfOpen(): void {
-    this.open();
-    this.t.advance(OPTIONS.openTime + 1);
+  halfOpen(): this {
+    return this.open().wait(OPTIONS.openTime + 1);
   }
 
-  expectLetThrough(attempt: Attempt, message: string): void {
-    this.t.expect.ok(attempt.called(), message, {
-      expected: 'the action is called',
-      actual: `the action is not called, and the call ${endOf(attempt)}`,
+  private send({ fails, takes, result, errorName = 'Error' }: Action): { call: Call; isCalled: boolean } {
+    const { t } = this;
+    let isCalled = false;
+    const dependency = (): Ref => {
+      if (isCalled)
+        t.expect.fail('execute() called the action a second time. It has to call it once.', { at, hint: '' });
+      isCalled = true;
+      if (takes === AT_ONCE) throw Object.assign(new Error(ERROR), { name: errorName });
+      return fails ? t.failAfter(takes, ERROR) : t.after(takes, result);
+    };
+    const call = this.breaker.start('execute', t.callback(dependency));
+    return { call, isCalled };
+  }
+
+  /** Includes the call that has just gone through. */
+  private countAdmitted(): number {
+    const others = this.t.untold(() => Array.from({ length: CROWD - 1 }, () => this.send(success())));
+    return 1 + others.filter(({ isCalled }) => isCalled).length;
+  }
+
+  private failUndecided(call: Call): never {
+    return this.t.expect.fail(`execute() neither called the action nor refused the call: it ${endOf(call)}.`, {
+      at,
+      hint:
+        call.state === 'pending'
+          ? 'The breaker decides immediately. Does this call wait for a timer, or for a lock that another call holds during its action?'
+          : 'Every refusal is a CircuitOpenError, whether the breaker is open or half-open.',
     });
   }
 
-  /** Makes one more call, which has to be refused at once and without the action being called. */
-  expectRefusal(message: string): void {
-    this.expectRefused(this.startSuccess(), message);
+  /** Tells the model about the calls that have ended by now. */
+  private settle(): void {
+    const { t, model, running } = this;
+    running.sort((one, other) => one.endsAt - other.endsAt);
+    while (running[0] && running[0].endsAt <= t.now) {
+      const ended = running.shift()!;
+      const { action, period, endsAt } = ended;
+      const isLate = period !== model.period;
+      const isSlow = action.takes > model.options.slowCall;
+      model.end(period, endsAt, action.fails || isSlow);
+      let hint = 'Record the outcome, and then pass the result or the error on unchanged.';
+      if (isLate) {
+        t.note(`The call that ended at ${endsAt} ms began in an earlier state, so it doesn’t count.`);
+        hint = 'The breaker changed state during this call. It ignores the outcome, but the caller still gets it.';
+      } else if (period !== model.period) {
+        t.note(`After the call that ended at ${endsAt} ms, the breaker should be ${model.period.state}.`);
+        hint = 'This call changes the breaker’s state, but its caller still gets the outcome of the action.';
+      }
+      if (isSlow && !isLate)
+        hint =
+          'slowCall isn’t a timeout. A slow call counts as failed, but its caller still gets the outcome of the action.';
+      this.expectOutcome(ended, hint);
+    }
   }
 
-  expectRefused(attempt: Attempt, message: string): void {
-    if (attempt.called() && outcomeOf(attempt) === 'refused')
-      this.t.expect.fail('A breaker that refuses a call doesn’t run its action.');
-    const refused = !attempt.called() && outcomeOf(attempt) === 'refused';
-    this.t.expect.ok(refused, message, {
-      expected: 'the call is refused at once with a CircuitOpenError',
-      actual: attempt.called() ? 'the action is called' : `the action is not called, and the call ${endOf(attempt)}`,
-    });
+  private expectOutcome({ action, call }: Running, hint: string): void {
+    const { expect } = this.t;
+    if (action.fails) {
+      const isSame = action.errorName
+        ? call.state === 'threw'
+        : call.error?.message === ERROR && !call.error.is('CircuitOpenError');
+      expect.ok(isSame, `The action failed with "${ERROR}", but execute() ${endOf(call)}.`, { at, hint });
+    } else {
+      expect.ok(
+        call.state === 'returned',
+        `The action succeeded after ${action.takes} ms, but execute() ${endOf(call)}.`,
+        { at, hint },
+      );
+      expect.equal(call.value, action.result, 'execute() didn’t return the result of its action.', { at, hint });
+    }
   }
 }
 
-/** Undefined while it is under way. */
-export function outcomeOf({ call }: Attempt): Outcome | undefined {
-  if (call.state === 'pending') return undefined;
-  if (call.state === 'returned') return 'succeeded';
-  return call.error?.is('CircuitOpenError') ? 'refused' : 'failed';
-}
-
-export function endOf({ call }: Attempt): string {
-  if (call.state === 'pending') return 'has not ended';
-  if (call.state === 'returned') return 'has returned';
-  return `was rejected with ${call.error?.name}: ${call.error?.message}`;
+function endOf({ state, error }: Call): string {
+  if (error) return `failed with ${error.name}: "${error.message}"`;
+  return state === 'pending' ? 'is still waiting' : 'returned normally';
 }
