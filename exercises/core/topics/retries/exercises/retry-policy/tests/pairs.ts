@@ -1,8 +1,11 @@
 /** Two other calls come while one is retrying. Whatever their order, the budget has to add up. */
 import type { Grading } from 'dsim/grading';
-import { BUSY, createRetrier, OK, Tried, type Fate, type Request } from './server.ts';
+import { createRetrier, Tried, type Request } from './server.ts';
+import { BUSY, OK, type Fate } from './terms.ts';
 
 const TOKENS = 8;
+/** The exact end of a call doesn't matter here, and each step is a round trip in other languages. */
+const COARSE = 1_000;
 
 export function disturbInPairs(t: Grading): void {
   t.pairs({
@@ -15,7 +18,7 @@ export function disturbInPairs(t: Grading): void {
         return calls.at(-1)!;
       };
       // From now on the bucket has room for what the others earn.
-      call([BUSY, BUSY, BUSY, BUSY, OK]).finish();
+      call([BUSY, BUSY, BUSY, BUSY, OK]).finish(COARSE);
       call([BUSY, 'no answer', { status: 429, retryAfter: 30 }, OK]);
       disturb.advance(300, {
         answered: () => call([OK]),
@@ -25,9 +28,9 @@ export function disturbInPairs(t: Grading): void {
         'throttled with little time': () => call([{ status: 429, retryAfter: 200 }], { deadline: 100 }),
         'out of time': () => call([BUSY], { deadline: 5 }),
       });
-      for (const each of calls) each.finish();
+      for (const each of calls) each.finish(COARSE);
       t.note('One more call uses up what is left of the budget.');
-      call([BUSY]).finish();
+      call([BUSY]).finish(COARSE);
       const retries = calls.reduce((sum, { attempts }) => sum + attempts.length - 1, 0);
       const earned = calls.filter(({ call }) => call.state === 'returned' && call.value.status < 429).length;
       t.expect.equal(

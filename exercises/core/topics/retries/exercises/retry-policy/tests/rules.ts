@@ -1,155 +1,157 @@
-/** The rules of the README, as a judge of calls that have ended. */
-import type { Call, Draw, Grading, History } from 'dsim/grading';
-import { ATTEMPT, createRetrier, FINAL, sayFate, STEP, Tried, type Fate, type Options } from './server.ts';
+/** The rules for a single call. They hold in every case, so a mistake gets the same name wherever it shows first. */
+import type { Call } from 'dsim/grading';
+import {
+  askedBy,
+  isFinal,
+  limitOf,
+  PLENTY,
+  sayFate,
+  STEP,
+  type Answer,
+  type Fate,
+  type Options,
+  type Violation,
+} from './terms.ts';
 
 /** Timers take whole milliseconds. */
 const ROUNDING = 1;
 /** For the errors of floating-point numbers. */
 const TINY = 1e-3;
-/** A failure shows how the last calls have changed the budget. */
-const MOST_BOOKS = 4;
-/** Tokens that no test uses up. */
-const PLENTY = 1_000_000;
-const HOUR = 3_600_000;
 
-/** Whoever makes calls with the same `Retrier`, one after the other, knows how many tokens there are. */
-class Judge {
-  private readonly options: Options;
-  private tokens: number;
-  /** How each call has changed the budget. */
-  private readonly books: string[] = [];
-
-  constructor(options: Options) {
-    this.options = options;
-    this.tokens = options.tokens;
-  }
-
-  /** Checks a call, and keeps books on what it costs and earns. */
-  expectRules(tried: Tried): void {
-    const before = this.tokens;
-    this.expectAttempts(tried);
-    this.expectEnd(tried);
-    const cost = (tried.attempts.length - 1) * this.options.perRetry;
-    const last = sayFate(tried.fateOf(tried.attempts.length - 1));
-    this.books.push(
-      `call ${this.books.length + 1}: ${attemptsOf(tried.attempts.length)}, the last gets ${last}: pays ${cost}, earns ${this.tokens - before + cost}, ${sayTokens(this.tokens)} left`,
-    );
-  }
-
-  private expectAttempts(tried: Tried): void {
-    const { attempts, cap, base, perRetry, tokens, perSuccess } = this.options;
-    const { deadline } = tried.request;
-    tried.attempts.forEach((time, index) => {
-      const fate = tried.fateOf(index);
-      const [number, hasNext] = [index + 1, index + 1 < tried.attempts.length];
-      if (isFinal(fate)) this.tokens = Math.min(tokens, this.tokens + perSuccess);
-      const asked = fate === 'no answer' ? 0 : (fate.retryAfter ?? 0);
-      const limit = Math.min(cap, base * 2 ** index);
-      const left = tried.startedAt + deadline - time - ATTEMPT;
-      const end = this.reasonToEnd(tried, fate, number, asked >= left);
-      const books = this.options.tokens === PLENTY ? [] : this.books.slice(-MOST_BOOKS);
-      if (end !== undefined && hasNext) tried.fail(end, attemptsOf(number), this.tokens < perRetry ? books : []);
-      if (end !== undefined) {
-        // A client may find out only after its wait that the budget is used up.
-        if (this.tokens >= perRetry && tried.sinceLastAnswer > 2 * STEP)
-          tried.fail(`${end} So the call ends right away.`, 'no wait after the last attempt');
-        return;
-      }
-      if (!hasNext) {
-        // With this much jitter, the next attempt might have come too late.
-        if (2 * asked + limit + ROUNDING >= left) return;
-        tried.fail(
-          `After attempt ${number}, a retry can help: attempts is ${attempts}, the deadline is far, and of ${sayTokens(this.tokens)} it costs ${perRetry}.`,
-          `more than ${attemptsOf(number)}`,
-          books,
-        );
-      }
-      this.tokens -= perRetry;
-      const wait = tried.waitBefore(number);
-      if (wait < asked - TINY)
-        tried.fail(`The server asks for a wait of ${asked} ms after attempt ${number}.`, `${asked} ms or more`);
-      if (wait >= left + ROUNDING) tried.fail(tooLate(deadline), `attempts before ${deadline} ms`);
-      // A client may add jitter to what the server asks for.
-      if (wait > 2 * asked + limit + ROUNDING)
-        tried.fail(
-          `With base: ${base} and cap: ${cap}, the wait before retry ${number} is at most ${limit} ms${asked > 0 ? ', if the server asks for no more' : ''}.`,
-          `0 to ${limit} ms`,
-        );
-    });
-  }
-
-  private expectEnd(tried: Tried): void {
-    const last = tried.fateOf(tried.attempts.length - 1);
-    const { state, error } = tried.call;
-    if (last === 'no answer' && error?.message !== `no answer to attempt ${tried.attempts.length}`)
-      tried.fail('When the last attempt gets no answer, call() throws the error of that attempt.', 'its error');
-    if (last !== 'no answer' && (state !== 'returned' || tried.call.value.status !== last.status))
-      tried.fail('call() returns the last answer.', `the ${last.status}`);
-    if (last !== 'no answer' && last.retryAfter && tried.call.value.retryAfter !== last.retryAfter)
-      tried.fail('call() returns the last answer, with all of its fields.', sayFate(last));
-  }
-
-  /** The rule by which there is no further attempt. */
-  private reasonToEnd(tried: Tried, fate: Fate, number: number, isTooLate: boolean): string | undefined {
-    const { attempts, perRetry } = this.options;
-    if (isFinal(fate)) return `A ${fate.status} is final.`;
-    if (fate === 'no answer' && !tried.request.isIdempotent)
-      return 'Without an answer, a request that is not idempotent must not be sent again.';
-    if (number >= attempts) return `With attempts: ${attempts}, a call makes no more than that.`;
-    if (isTooLate) return tooLate(tried.request.deadline);
-    if (this.tokens < perRetry)
-      return `The budget has ${sayTokens(this.tokens)} after attempt ${number}, and a retry costs ${perRetry}.`;
-    return undefined;
-  }
+/** An attempt has ended, and the client decides whether to retry. */
+export interface Decision {
+  readonly options: Options;
+  readonly isIdempotent: boolean;
+  /** Counted from 1. */
+  readonly attempt: number;
+  readonly fate: Fate;
+  readonly earlier: readonly Fate[];
+  /** The time until the deadline, from the beginning of the call and from now. */
+  readonly deadline: number;
+  readonly left: number;
 }
 
-/** Calls of every kind with the same `Retrier`: one after the other, so that the budget is known, or overlapping. */
-export function expectRulesOfRandomCalls(t: Grading): void {
-  t.histories({ runs: 90, steps: 15, run: callAtRandom });
-}
-
-function callAtRandom(t: Grading, history: History): void {
-  const { random } = history;
-  const isTight = random.chance(0.5);
-  const options: Options = {
-    attempts: random.between(1, random.chance(0.2) ? 60 : 6),
-    base: random.between(10, 200),
-    cap: random.between(200, 2_000),
-    tokens: isTight ? random.between(0, 30) : PLENTY,
-    perRetry: random.between(0, 10) / 2,
-    // Quarters, so that no rounding decides.
-    perSuccess: random.between(0, 8) / 4,
+export function judgeRetry(decision: Decision, wait: number): Violation | undefined {
+  const { fate, left } = decision;
+  const asked = askedBy(fate);
+  const ban = banOnRetry(decision);
+  if (ban) return ban;
+  if (asked >= left || wait >= left + ROUNDING)
+    return {
+      message: `After ${sayFate(fate)}, with ${Math.round(left)} ms left until the deadline, the call waited ${Math.round(wait)} ms and retried. It has to give up if its wait would reach the deadline.`,
+      hint: hintForLateRetry(decision, wait),
+    };
+  if (wait >= asked - TINY) return undefined;
+  return {
+    message: `After ${sayFate(fate)}, the call waited only ${Math.round(wait)} ms. It has to wait at least retryAfter.`,
+    hint:
+      Math.abs(wait - decision.options.cap) <= ROUNDING
+        ? 'The wait equals cap. Apply cap to the backoff only, before you take retryAfter into account.'
+        : 'Draw the random backoff first, and then take the larger of it and retryAfter. Do you do that for both 429 and 503?',
   };
-  const retrier = createRetrier(t, options);
-  const judge = new Judge(options);
-  let open: readonly Tried[] = [];
-  const check = (): void => {
-    for (const tried of open) if (tried.call.state !== 'pending') judge.expectRules(tried);
-    open = open.filter(({ call }) => call.state === 'pending');
+}
+
+export function judgeLongWait(decision: Decision, wait: number): Violation | undefined {
+  const { fate, earlier, attempt, options } = decision;
+  if (wait <= longestWait(decision)) return undefined;
+  return {
+    message: `After ${sayFate(fate)}, the call waited ${Math.round(wait)} ms. The backoff before retry ${attempt} is at most ${limitOf(options, attempt)} ms.`,
+    hint: earlier.some((each) => askedBy(each) > askedBy(fate))
+      ? 'An earlier answer had a retryAfter, which applies to one wait only. Do you carry it over, or let it raise the backoff?'
+      : 'The wait is the larger of the random backoff and retryAfter, both in milliseconds.',
   };
-  const call = (random: Draw): Call => {
-    const request = random.optional({ isIdempotent: false, deadline: random.between(20, 3_000) });
-    const fates = Array.from({ length: random.between(1, 6) }, () => drawFate(random));
-    const tried = new Tried(t, retrier, fates, request);
-    open = [...open, tried];
-    if (isTight) tried.call.wait();
-    return tried.call;
+}
+
+export function judgeResult({ fate, attempt, earlier }: Decision, call: Call<Answer>): Violation | undefined {
+  const { error } = call;
+  // Learners' code may return anything.
+  const answer: Answer | undefined = error ? undefined : call.value;
+  const isRight =
+    fate === 'no answer'
+      ? error?.message === `no answer to attempt ${attempt}`
+      : answer?.status === fate.status && (!fate.retryAfter || answer.retryAfter === fate.retryAfter);
+  if (isRight) return undefined;
+  const returned = answer ? sayFate({ status: answer.status, retryAfter: answer.retryAfter || undefined }) : 'nothing';
+  const isStale = earlier.some((each, index) =>
+    each === 'no answer' ? error?.message === `no answer to attempt ${index + 1}` : each.status === answer?.status,
+  );
+  return {
+    message: `Attempt ${attempt} was the last one and got ${sayFate(fate)}, but call() ${error ? `failed with "${error.message}"` : `returned ${returned}`}.`,
+    hint: isStale
+      ? 'That is the outcome of an earlier attempt. Does each attempt replace both the remembered answer and the remembered error?'
+      : 'Whether a call runs out of attempts, time or tokens, it passes on the last outcome unchanged: it returns the answer, even a 503, or fails with the error.',
   };
-  history.play({ actions: { call }, check, grain: 1, patience: HOUR });
-  if (open[0]) open[0].fail('A call ends.', 'an answer or an error');
 }
 
-/** Any answer may say `retryAfter`. That doesn't make a final one worth a retry. */
-function drawFate(random: Draw): Fate {
-  if (random.chance(0.2)) return 'no answer';
-  const status = random.chance(0.15) ? random.pick(FINAL) : random.pick([503, 429, 503, 429, 200]);
-  return { status, ...random.optional({ retryAfter: random.upTo(3_000) }) };
+/** @param idle the time between the end of the last attempt and the end of the call */
+export function judgeEnd(decision: Decision, idle: number): Violation | undefined {
+  const { options, attempt, fate, isIdempotent } = decision;
+  // With a tight budget, a client may find out only after its wait that the tokens are gone.
+  if (options.tokens !== PLENTY) return undefined;
+  if (mustRetry(decision))
+    return {
+      message: `The call gave up after attempt ${attempt} of ${options.attempts} got ${sayFate(fate)}. The request ${isIdempotent ? 'is' : 'isn’t'} idempotent, and there were enough time and tokens for a retry.`,
+      hint: hintForGivingUp(decision),
+    };
+  if (idle <= 2 * STEP) return undefined;
+  return {
+    message: `After attempt ${attempt} of ${options.attempts} got ${sayFate(fate)}, the call waited about ${Math.round(idle)} ms and then ended without a retry. It has to end right away.`,
+    hint: banOnRetry(decision)
+      ? 'No retry could follow that attempt. Do you sleep before you check whether another attempt is allowed?'
+      : 'Check the deadline before you sleep: does the current time plus the whole wait, retryAfter included, reach it?',
+  };
 }
 
-function isFinal(fate: Fate): fate is Exclude<Fate, string> {
-  return fate !== 'no answer' && fate.status !== 503 && fate.status !== 429;
+/** Whether nothing but the budget can justify giving up. */
+export function mustRetry(decision: Decision): boolean {
+  return !banOnRetry(decision) && longestWait(decision) < decision.left;
 }
 
-const tooLate = (deadline: number): string => `No attempt begins at the deadline (${deadline} ms) or after it.`;
-const attemptsOf = (count: number): string => (count === 1 ? '1 attempt' : `${count} attempts`);
-const sayTokens = (tokens: number): string => (tokens === 1 ? '1 token' : `${tokens} tokens`);
+/** A client may add jitter to what the server asks for. */
+function longestWait({ fate, options, attempt }: Decision): number {
+  return 2 * askedBy(fate) + limitOf(options, attempt) + ROUNDING;
+}
+
+function banOnRetry({ fate, isIdempotent, attempt, options }: Decision): Violation | undefined {
+  if (isFinal(fate))
+    return {
+      message: `The call retried after ${sayFate(fate)}, which is a final answer.`,
+      hint:
+        askedBy(fate) > 0
+          ? 'Only the status decides. retryAfter doesn’t make an answer retryable.'
+          : 'Which statuses do you retry? Only 429 and 503 qualify.',
+    };
+  if (fate === 'no answer' && !isIdempotent)
+    return {
+      message: `Attempt ${attempt} got no answer, and the call retried although the request isn’t idempotent. The server may carry it out twice.`,
+      hint: 'Check isIdempotent after every attempt that gets no answer, whatever earlier attempts got.',
+    };
+  if (attempt < options.attempts) return undefined;
+  return {
+    message: `The call made attempt ${attempt + 1} after ${sayFate(fate)}, but attempts is ${options.attempts}.`,
+    hint: 'The limit includes the first attempt. Do you count and check every attempt, whatever its outcome?',
+  };
+}
+
+function hintForLateRetry({ fate, left, deadline }: Decision, wait: number): string {
+  const asked = askedBy(fate);
+  if (wait < asked - TINY) return 'Do you shorten the wait to fit the deadline? Give up instead.';
+  if (asked === left) return 'A retry at exactly the deadline is too late. Does your comparison include equality?';
+  if (asked >= deadline) return 'Does the wait that you compare with the deadline already include retryAfter?';
+  if (asked > left)
+    return 'Attempts take time, too. Do you read the clock again after each attempt, before you check the deadline?';
+  return 'The deadline is a point in time. Before every retry, do you compare it with the current time plus the very wait that you then sleep?';
+}
+
+function hintForGivingUp({ fate, isIdempotent, attempt, options }: Decision): string {
+  if (!isIdempotent)
+    return 'After a 503 or a 429, the server has done nothing, so any request can be retried. isIdempotent matters only if there is no answer.';
+  if (askedBy(fate) > 0)
+    return 'retryAfter is a wait in milliseconds, and may exceed cap. Why does it make the call give up?';
+  if (attempt > 20)
+    return 'Does the doubled backoff overflow or exceed cap, so that the wait seems to miss the deadline?';
+  if (attempt > 1) return 'Check how you count attempts: each call has its own count, and may use all of them.';
+  return fate === 'no answer'
+    ? 'Do you handle the error of send(), and retry if the request is idempotent?'
+    : 'Both 503 and 429 are retried, with or without retryAfter. Which condition ends this call?';
+}

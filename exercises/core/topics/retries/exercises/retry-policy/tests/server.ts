@@ -1,35 +1,21 @@
-/** The server that the learner's client calls: it answers as it is told, and remembers when it was asked. */
+/** The server that the learner's client calls: it answers as it is told, and checks each attempt as it arrives. */
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-
-export interface Options {
-  readonly attempts: number;
-  readonly base: number;
-  readonly cap: number;
-  readonly tokens: number;
-  readonly perRetry: number;
-  readonly perSuccess: number;
-}
+import { judgeEnd, judgeResult, judgeRetry, type Decision } from './rules.ts';
+import {
+  ATTEMPT,
+  limitOf,
+  PLENTY,
+  sayFate,
+  STEP,
+  type Answer,
+  type Fate,
+  type Options,
+  type Violation,
+} from './terms.ts';
 
 /** Enough of everything, so that each case can look at one rule. */
-const OPTIONS: Options = { attempts: 4, base: 100, cap: 1000, tokens: 1_000_000, perRetry: 1, perSuccess: 0 };
+const OPTIONS: Options = { attempts: 4, base: 100, cap: 1000, tokens: PLENTY, perRetry: 1, perSuccess: 0 };
 
-export interface Answer {
-  readonly status: number;
-  readonly retryAfter?: number;
-}
-
-/** What an attempt meets: an answer, or none. */
-export type Fate = Answer | 'no answer';
-
-export const OK: Fate = { status: 200 };
-export const BUSY: Fate = { status: 503 };
-/** Some of them would be worth a retry elsewhere, but not by the rules here. */
-export const FINAL = [400, 403, 404, 500, 201, 304, 401, 408, 409, 425, 501, 502, 504] as const;
-
-/** How long an attempt takes, whatever comes of it. */
-export const ATTEMPT = 10;
-/** How finely the end of a call is measured. */
-export const STEP = 5;
 /** Far enough away for every wait. */
 const LATER = 1_000_000_000;
 /** Of a call with more attempts, a failure shows the last ones. */
@@ -41,8 +27,14 @@ export interface Request {
   readonly deadline?: number;
 }
 
-export function createRetrier(t: Grading, options: Partial<Options> = {}): LearnerObject {
-  return t.learner.create('Retrier', { ...OPTIONS, ...options });
+export interface Retrier {
+  readonly object: LearnerObject;
+  readonly options: Options;
+}
+
+export function createRetrier(t: Grading, changes: Partial<Options> = {}): Retrier {
+  const options = { ...OPTIONS, ...changes };
+  return { object: t.learner.create('Retrier', options), options };
 }
 
 /** One call and the attempts at it. */
@@ -53,38 +45,74 @@ export class Tried {
   readonly request: Required<Request>;
   readonly call: Call<Answer>;
   private readonly t: Grading;
+  private readonly options: Options;
   private readonly fates: readonly Fate[];
 
   /** @param fates of the attempts, one after the other; the last one is that of all further ones */
   constructor(
     t: Grading,
-    retrier: LearnerObject,
+    retrier: Retrier,
     fates: readonly Fate[],
     { isIdempotent = true, deadline = LATER }: Request = {},
   ) {
     this.t = t;
+    this.options = retrier.options;
     this.fates = fates;
     this.startedAt = t.now;
     this.request = { isIdempotent, deadline };
-    this.call = retrier.start<Answer>('call', this.send(), { isIdempotent, deadline: clockOf(t) + deadline });
+    this.call = retrier.object.start<Answer>('call', this.send(), { isIdempotent, deadline: clockOf(t) + deadline });
   }
 
-  /** Lets time pass until the call is over. @returns when that was */
-  finish(step = STEP): number {
+  /** Lets time pass until the call is over, and checks how it ends. */
+  finish(step = STEP): this {
+    // Otherwise, the moment of its end is unknown.
+    const isWatched = this.call.state === 'pending' && step === STEP;
     for (let steps = 0; this.call.state === 'pending'; steps++) {
-      if (steps === 100_000) this.fail('A call ends.', 'an answer or an error');
+      if (steps === 100_000) this.failStalled();
       this.t.advance(step);
     }
-    return this.t.now;
+    this.expectEnd(isWatched);
+    return this;
   }
 
-  expectAttempts(count: number, why: string): void {
-    this.finish();
-    if (this.attempts.length !== count) this.fail(why, count === 1 ? '1 attempt' : `${count} attempts`);
+  expectEnd(hasJustEnded: boolean): void {
+    if (this.attempts.length === 0)
+      this.fail({
+        message: 'call() ended without making any attempt.',
+        hint: 'The first attempt is free. It doesn’t depend on the budget or on the backoff, so check those only before a retry.',
+      });
+    const decision = this.decisionAfter(this.attempts.length);
+    const violation = judgeResult(decision, this.call) ?? judgeEnd(decision, hasJustEnded ? this.sinceLastAnswer : 0);
+    if (violation) this.fail(violation);
+  }
+
+  failStalled(): never {
+    const made = this.attempts.length;
+    return this.fail({
+      message: `The call is still waiting after ${Math.round(this.t.now - this.startedAt)} ms, with ${made} attempts made.`,
+      hint: `The backoff is at most ${limitOf(this.options, made)} ms here. Is your wait in milliseconds and capped, or does the call wait for tokens instead of giving up?`,
+    });
+  }
+
+  get retries(): number {
+    return this.attempts.length - 1;
+  }
+
+  /** What the client knows when an attempt has ended, counted from 1. */
+  decisionAfter(attempt: number): Decision {
+    const left = this.startedAt + this.request.deadline - this.attempts[attempt - 1]! - ATTEMPT;
+    return {
+      ...this.request,
+      options: this.options,
+      attempt,
+      fate: this.fateOf(attempt - 1),
+      earlier: this.fates.slice(0, attempt - 1),
+      left,
+    };
   }
 
   /** The time that has passed since the last attempt ended. */
-  get sinceLastAnswer(): number {
+  private get sinceLastAnswer(): number {
     return this.t.now - this.attempts.at(-1)! - ATTEMPT;
   }
 
@@ -99,9 +127,9 @@ export class Tried {
   }
 
   /** @param earlier what happened before this call, in lines */
-  fail(rule: string, expected: string, earlier: readonly string[] = []): never {
-    return this.t.expect.fail(rule, {
-      expected,
+  fail({ message, hint }: Violation, earlier: readonly string[] = []): never {
+    return this.t.expect.fail(message, {
+      hint,
       actual: [...earlier, this.story()].join('\n'),
       at: 'Retrier.call',
     });
@@ -113,16 +141,16 @@ export class Tried {
     const lines = this.attempts.map(
       (time, index) => `${since(time)}: attempt ${index + 1} gets ${sayFate(this.fateOf(index))}`,
     );
-    const { state, error } = this.call;
-    const end =
-      state === 'pending' ? 'still waiting' : error ? `the call throws "${error.message}"` : 'the call returns';
-    return [...(lines.length > MOST_SHOWN ? ['…'] : []), ...lines.slice(-MOST_SHOWN), end].join('\n');
+    return [...(lines.length > MOST_SHOWN ? ['…'] : []), ...lines.slice(-MOST_SHOWN)].join('\n') || 'no attempt';
   }
 
   private send(): Ref {
     const send = (): Ref => {
       const fate = this.fateOf(this.attempts.length);
       this.attempts.push(this.t.now);
+      const { retries } = this;
+      const violation = retries > 0 && judgeRetry(this.decisionAfter(retries), this.waitBefore(retries));
+      if (violation) this.fail(violation);
       return fate === 'no answer'
         ? this.t.failAfter(ATTEMPT, `no answer to attempt ${this.attempts.length}`)
         : this.t.after(ATTEMPT, fate);
@@ -134,9 +162,4 @@ export class Tried {
 /** The learner's clock, which doesn't begin at 0. */
 export function clockOf(t: Grading): number {
   return Date.UTC(2030, 0, 1) + t.now;
-}
-
-export function sayFate(fate: Fate): string {
-  if (fate === 'no answer') return 'no answer';
-  return fate.retryAfter === undefined ? `a ${fate.status}` : `a ${fate.status} with retryAfter ${fate.retryAfter}`;
 }

@@ -30,7 +30,7 @@ export function weather(t: Grading): Storm {
     if (second === 5) free = Math.max(free, t.now) + 3 * SECOND;
     if (second === 25) attempts = 0;
     for (let call = 0; call < PER_SECOND; call++) {
-      calls.push(retrier.start('call', send, { isIdempotent: true, deadline: clockOf(t) + 10 * SECOND }));
+      calls.push(retrier.object.start('call', send, { isIdempotent: true, deadline: clockOf(t) + 10 * SECOND }));
       t.advance(SECOND / PER_SECOND);
     }
   }
