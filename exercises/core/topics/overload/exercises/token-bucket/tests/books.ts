@@ -1,5 +1,6 @@
 /** Asks the learner's limiter, and keeps books on what it lets pass: how many tokens each bucket must hold. */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { EVICTED_EARLY, hintForWait, ROUND_UP, sayTokens } from './diagnosis.ts';
 
 interface Bucket {
   tokens: number;
@@ -9,12 +10,19 @@ interface Bucket {
 /** For the errors of floating-point numbers, in milliseconds. */
 const TINY = 0.02;
 const at = 'RateLimiter.take';
-const EVICTED_EARLY =
-  'A bucket was evicted before it was full again, so its client got a new, full one. Keep a bucket until it has refilled: an empty one takes burst / rate seconds.';
+/** More requests than any directed example pays for. */
+const ENDLESS = 30;
+
+/** The hint for a wrong number of requests, or one for each way of being wrong. */
+type Hints =
+  | string
+  | { readonly fewer: string; readonly more: string; readonly oneMore?: string; readonly endless?: string };
 
 export class Books {
   /** What the clock of the learner's limiter says, in milliseconds. */
   clock: number;
+  /** Early examples turn this off, so that a wrong wait isn't mistaken for a wrong balance. */
+  checksWaits = true;
   readonly limiter: LearnerObject;
   private readonly t: Grading;
   private readonly rate: number;
@@ -22,21 +30,28 @@ export class Books {
   private readonly buckets = new Map<string, Bucket>();
   private readonly requests: { clock: number; client: string; cost: number }[] = [];
   private time = -Infinity;
+  private hasReadClock = false;
+  private hasGoneBack = false;
 
   constructor(t: Grading, rate: number, burst: number, clock = 1_000_000) {
     this.t = t;
     this.rate = rate;
     this.burst = burst;
     this.clock = clock;
-    const now = () => this.clock;
+    const now = () => {
+      this.hasReadClock = true;
+      return this.clock;
+    };
     this.limiter = t.learner.create('RateLimiter', { rate, burst }, t.callback(now));
   }
 
   /** Lets time pass, or sets the clock back. */
-  pass(milliseconds: number): void {
+  pass(milliseconds: number): this {
     this.clock += milliseconds;
     if (milliseconds > 0) this.t.advance(milliseconds);
     if (milliseconds < 0) this.t.note(`The clock goes back by ${-milliseconds} ms.`);
+    this.hasGoneBack ||= milliseconds < 0;
+    return this;
   }
 
   /** How long an empty bucket takes to fill up. */
@@ -44,72 +59,141 @@ export class Books {
     return (this.burst * 1000) / this.rate;
   }
 
-  /** @param rule what is wrong where the answer doesn't fit the books @returns whether the request may pass */
-  take(rule: string, client = 'ann', cost = 1): boolean {
+  /** Makes a request, and compares the answer with the books. */
+  take(client = 'ann', cost = 1, hint?: string): this {
+    const { t, rate, burst } = this;
+    const before = this.buckets.get(client)?.tokens ?? burst;
     const bucket = this.bucketOf(client);
-    this.requests.push({ clock: this.clock, client, cost });
-    const wait = this.limiter.call<number>('take', client, cost);
-    const details = {
-      at,
-      expected: `${sayTokens(bucket.tokens)} in ${client}'s bucket, and the request costs ${cost}`,
-    };
+    const wait = this.ask(client, cost);
     // How long until there are enough, and less than nothing if there are.
-    const right = ((cost - bucket.tokens) * 1000) / this.rate;
-    this.t.expect.ok(
-      Number.isInteger(wait) && wait >= 0,
-      'take() returns 0, or a whole number of milliseconds, rounded up.',
-      { ...details, actual: wait },
-    );
+    const right = ((cost - bucket.tokens) * 1000) / rate;
+    const balance = `The bucket should hold ${sayTokens(bucket.tokens)} and gets ${Number(rate.toFixed(4))} a second`;
     if (wait === 0) {
-      if (right > TINY)
-        this.t.expect.fail(this.evictsEarly() ? EVICTED_EARLY : rule, {
+      if (right > TINY) {
+        const rounding = right < 1 ? `Less than a millisecond’s worth is missing. ${ROUND_UP}` : undefined;
+        t.expect.fail(`take() let a request of cost ${cost} pass. ${balance}, so it has to be rejected.`, {
           at,
-          expected: `a rejection: ${details.expected}`,
-          actual: 'the request may pass',
+          hint: this.hintForEviction() ?? rounding ?? hint ?? this.generalHint,
         });
+      }
       bucket.tokens = Math.max(0, bucket.tokens - cost);
-      return true;
+      return this;
     }
     if (right < -TINY)
-      this.t.expect.fail(rule, {
+      t.expect.fail(`take() rejected a request of cost ${cost}. ${balance}, so it has to pass.`, {
         at,
-        expected: `the request may pass: ${details.expected}`,
-        actual: `rejected for ${wait} ms`,
+        hint: hint ?? this.generalHint,
       });
     // No tokens come in until the clock has caught up, so the wait may include that time.
     const behind = this.time - this.clock;
-    if (wait < Math.ceil(right - TINY) || wait > Math.ceil(right + behind + TINY))
-      this.t.expect.fail('A rejected client is told when there will be enough tokens for its request, rounded up.', {
-        ...details,
-        expected: `${Math.ceil(right - TINY)} ms, with ${details.expected}`,
-        actual: `${wait} ms`,
-      });
-    return false;
+    const least = Math.ceil(right - TINY);
+    if (this.checksWaits && (wait < least || wait > Math.ceil(right + behind + TINY)))
+      t.expect.fail(
+        `take() told a request of cost ${cost} to wait ${wait} ms. ${balance}, so the wait is ${least} ms.`,
+        {
+          at,
+          hint:
+            hint ??
+            (this.hasGoneBack
+              ? this.generalHint
+              : hintForWait({ wait, cost, tokens: bucket.tokens, before, rate, burst })),
+        },
+      );
+    return this;
+  }
+
+  /** Takes all tokens of a full bucket. */
+  empty(client = 'ann'): this {
+    return this.take(
+      client,
+      this.burst,
+      'This client’s bucket is full, which is enough for a request that costs all of burst.',
+    );
+  }
+
+  /**
+   * Measures a bucket, by making requests until one is rejected. This ends an example.
+   * @param when what has happened, as the beginning of a sentence
+   */
+  expectBalance(when: string, hints: Hints, client = 'ann', cost = 1): void {
+    const { t } = this;
+    const { tokens } = this.bucketOf(client);
+    const earlier = this.requests.length;
+    let passed = 0;
+    t.untold(() => {
+      while (passed < ENDLESS && this.ask(client, cost) === 0) passed++;
+    });
+    const expected = Math.floor(tokens / cost);
+    if (passed === expected) return;
+    const {
+      fewer,
+      more,
+      oneMore = more,
+      endless = more,
+    }: Exclude<Hints, string> = typeof hints === 'string' ? { fewer: hints, more: hints } : hints;
+    let hint = passed < expected ? fewer : more;
+    if (passed === expected + 1) hint = oneMore;
+    if (passed === ENDLESS) hint = endless;
+    if (earlier > 0 && passed > expected) hint = this.hintForEviction(earlier) ?? hint;
+    if (this.hasGoneBack && !this.hasReadClock)
+      hint = 'The limiter never called the now() that its constructor got. Use it instead of the system’s clock.';
+    t.expect.fail(
+      `${when}, the bucket of "${client}" should hold ${sayTokens(tokens)} (rate ${this.rate}, burst ${this.burst}). Of the next requests of cost ${cost}, ${passed === ENDLESS ? 'all ' : ''}${passed} passed instead of ${expected}.`,
+      { at, hint },
+    );
   }
 
   /** A new client makes two requests at the same moment, so it doesn't matter whose time the limiter goes by. */
   expectOneBurst(client: string): void {
-    const rule = 'Whatever the clock shows, a new client gets one full bucket, and nothing more until time passes.';
-    this.take(rule, client, this.burst);
-    this.take(rule, client, 1);
+    const hint =
+      'This client is new, and no time has passed for it. If the clock is behind, do you date a new bucket by the same time that you refill it up to?';
+    this.take(client, this.burst, hint).take(client, 1, hint);
   }
 
   /** Right after a request: a limiter may wait for the next one before it forgets anybody. */
-  expectSize(): void {
+  expectSize(hint = 'Does every request evict all idle clients, wherever they are in your collection?'): this {
     const buckets = [...this.buckets.values()];
     const used = buckets.filter((bucket) => this.time - bucket.at <= this.untilFull * 1.05 + 1).length;
     const missing = this.countRefilling();
     const size = this.limiter.get<number>('size');
     this.t.expect.ok(
       size <= used,
-      `An empty bucket is full again after ${Math.ceil(this.untilFull)} ms. When a request comes, forget all clients who have made none for that long.`,
-      { expected: `size is ${used} at most`, actual: size, at },
+      `Right after a request, size is ${size}, but it should be at most ${used}. The other clients have been idle for more than ${Math.ceil(this.untilFull)} ms, the time that an empty bucket takes to fill up.`,
+      { at, hint },
     );
-    this.t.expect.ok(size >= missing, "A client whose bucket isn't full has to be remembered.", {
-      expected: `size is ${missing} at least`,
-      actual: size,
-      at,
-    });
+    if (size < missing)
+      this.t.expect.fail(`size is ${size}, but it should be at least ${missing}: that many buckets aren’t full yet.`, {
+        at,
+        hint: size === 0 ? 'Does size return the number of buckets that you keep?' : this.earlyEviction,
+      });
+    return this;
+  }
+
+  private ask(client: string, cost: number): number {
+    this.requests.push({ clock: this.clock, client, cost });
+    const wait = this.limiter.call<number>('take', client, cost);
+    if (Number.isInteger(wait) && wait >= 0) return wait;
+    return this.t.expect.fail(
+      `take() returned ${wait} for "${client}". It has to return 0, or a positive whole number of milliseconds.`,
+      {
+        at,
+        hint:
+          wait > 0
+            ? ROUND_UP
+            : 'The wait comes from the missing tokens: cost minus the balance. Does this client have a valid bucket?',
+      },
+    );
+  }
+
+  private get generalHint(): string {
+    return this.hasGoneBack
+      ? 'The clock went back earlier. Do the refill, the stored timestamp and the wait all go by the latest time that you have seen?'
+      : 'Check the refill: the elapsed milliseconds times rate / 1000, without rounding or overflow, and at most burst in all.';
+  }
+
+  private get earlyEviction(): string {
+    if (this.hasGoneBack) return EVICTED_EARLY.clock;
+    return this.countRefilling() > 1_000 ? EVICTED_EARLY.crowd : EVICTED_EARLY.age;
   }
 
   private countRefilling(): number {
@@ -118,19 +202,19 @@ export class Books {
   }
 
   /**
-   * Whether the limiter had too few buckets at the last request. That request has hidden the gap with a new bucket, so
+   * A hint if the limiter had too few buckets at a request. That request has hidden the gap with a new bucket, so
    * another limiter gets the same requests, the last one from a stranger.
    */
-  private evictsEarly(): boolean {
+  private hintForEviction(last = this.requests.length - 1): string | undefined {
     return this.t.untold(() => {
       const replay = new Books(this.t, this.rate, this.burst, this.requests[0]!.clock);
-      for (const request of this.requests) {
+      for (const request of this.requests.slice(0, last + 1)) {
         replay.clock = request.clock;
-        replay.limiter.attempt('take', request === this.requests.at(-1) ? 'stranger' : request.client, request.cost);
+        replay.limiter.attempt('take', request === this.requests[last] ? 'stranger' : request.client, request.cost);
       }
       // The starter's size is always 0.
       const size = replay.limiter.get<number>('size');
-      return size > 0 && size < this.countRefilling() + 1;
+      return size > 0 && size < this.countRefilling() + 1 ? this.earlyEviction : undefined;
     });
   }
 
@@ -147,9 +231,4 @@ export class Books {
   private tokensOf({ tokens, at }: Bucket): number {
     return Math.min(this.burst, tokens + ((this.time - at) * this.rate) / 1000);
   }
-}
-
-function sayTokens(tokens: number): string {
-  const rounded = Number(tokens.toFixed(3));
-  return rounded === 1 ? '1 token' : `${rounded} tokens`;
 }

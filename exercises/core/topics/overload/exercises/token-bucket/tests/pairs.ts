@@ -2,8 +2,6 @@
 import type { Grading } from 'dsim/grading';
 import { Books } from './books.ts';
 
-const RULE = 'Other clients, pauses and a clock that goes back don’t change the rules for ann’s bucket.';
-
 export function disturbInPairs(t: Grading): void {
   t.pairs({
     runs: 400,
@@ -12,7 +10,7 @@ export function disturbInPairs(t: Grading): void {
       let strangers = 0;
       for (const cost of [3, 2, 1, 3, 1]) {
         // Her request comes right before each jump, so a limiter with a clock for each client has seen the latest time.
-        books.take(RULE, 'ann', cost);
+        books.take('ann', cost);
         const what = disturb.pick(
           'small correction',
           'large correction',
@@ -25,10 +23,10 @@ export function disturbInPairs(t: Grading): void {
         if (what === 'large correction') books.pass(-1_000);
         if (what === 'pause') books.pass(books.untilFull - 60);
         if (what === 'long pause') books.pass(1_100);
-        if (what === 'large request') books.take(RULE, 'ann', 4);
-        for (let others = what === 'crowd' ? 5 : 1; others > 0; others--) books.take(RULE, `stranger-${++strangers}`);
+        if (what === 'large request') books.take('ann', 4);
+        for (let others = what === 'crowd' ? 5 : 1; others > 0; others--) books.take(`stranger-${++strangers}`);
         books.expectOneBurst(`stranger-${++strangers}`);
-        books.take(RULE, 'ann', 1);
+        books.take('ann', 1);
         books.pass(50);
       }
     },

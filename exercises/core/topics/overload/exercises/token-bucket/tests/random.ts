@@ -52,14 +52,13 @@ function drawStep(random: Draw): Step {
 
 function compare(t: Grading, steps: readonly Step[], { rate, burst, start, isCorrected }: Setting): void {
   const books = new Books(t, rate, burst, start);
-  const rule = 'A request passes if its bucket holds enough tokens, and only then.';
   let strangers = 0;
   for (const { client, requests, cost, crowd, pause, rest, correction } of steps) {
     const tokens = Math.max(1, Math.round((cost * burst) / 100));
-    for (let request = 0; request < requests; request++) books.take(rule, isCorrected ? 'ann' : client, tokens);
+    for (let request = 0; request < requests; request++) books.take(isCorrected ? 'ann' : client, tokens);
     if (isCorrected) books.pass(-correction);
     else {
-      for (let request = 0; request < crowd; request++) books.take(rule, `stranger-${++strangers}`);
+      for (let request = 0; request < crowd; request++) books.take(`stranger-${++strangers}`);
       books.expectSize();
     }
     books.pass(pause + Math.round((rest * books.untilFull) / 100));
