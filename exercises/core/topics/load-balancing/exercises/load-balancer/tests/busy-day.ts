@@ -33,7 +33,7 @@ function run(t: Grading, history: History): void {
     times.add(t.now);
     return Array.from({ length: requests }, () => fleet.send());
   };
-  const update = (servers: readonly string[]): void => fleet.update((members = servers));
+  const update = (servers: readonly string[]): void => void fleet.update((members = servers));
   const some = (random: Draw, share: number): readonly string[] => all.filter(() => random.chance(share));
   history.play({
     actions: {

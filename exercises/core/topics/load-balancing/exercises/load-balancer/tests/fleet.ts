@@ -1,10 +1,11 @@
 /** The servers behind the learner's balancer. They know the rules, and check where each request goes. */
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { diagnose, ERRORS_IN_A_ROW, TIME_OUT, USE_ALL, type Server, type Symptom } from './diagnosis.ts';
 
-const ERRORS_IN_A_ROW = 3;
-const TIME_OUT = 10_000;
+const at = 'Balancer.send';
 
-const TRUST_NOBODY = 'If more than half of the servers are out, all of them get requests, as if none were out.';
+/** What a directed example makes of each symptom. */
+export type Hints = Partial<Record<Symptom, string>> & { readonly at?: string };
 
 export interface Treatment {
   readonly fails: boolean;
@@ -12,31 +13,34 @@ export interface Treatment {
   readonly takes: number;
 }
 
-interface Server {
-  readonly name: string;
-  open: number;
-  errors: number;
-  backAt: number;
-}
+export const success = (takes = 10): Treatment => ({ fails: false, takes });
+export const failure = (takes = 10): Treatment => ({ fails: true, takes });
+/** Stays open for longer than any test runs. */
+const HANGS = success(10 * 86_400_000);
 
 interface Result {
   readonly at: number;
   readonly server: Server;
   readonly hasFailed: boolean;
+  readonly request: string;
 }
 
 export class Fleet {
   /** Decides what becomes of a request to this server. */
-  treat: (server: string) => Treatment = () => ({ fails: false, takes: 10 });
+  treat: (server: string) => Treatment = () => success();
   /** Where each request went. */
-  readonly calls: string[] = [];
+  private readonly calls: string[] = [];
   /** Those that the balancer has sent on. */
   private readonly requests = new Set<string>();
+  /** The call of send() for each request. */
+  private readonly sends = new Map<string, Call>();
+  private hints: Hints = {};
+  private hasSeenErrors = false;
+  /** The first wrong choice. The books stop there. */
+  private mistake: Server | undefined;
   private readonly t: Grading;
   private readonly balancer: LearnerObject;
   private servers: readonly Server[] = [];
-  /** Those that have left the list. */
-  private departed: readonly Server[] = [];
   /** Those that haven't come back yet. */
   private results: readonly Result[] = [];
 
@@ -47,10 +51,11 @@ export class Fleet {
     this.balancer = t.learner.create('Balancer', servers, t.callback(call));
   }
 
-  update(servers: readonly string[]): void {
+  update(servers: readonly string[]): this {
     this.settle();
     this.list(servers);
     this.balancer.call('update', servers);
+    return this;
   }
 
   /** Sends a request without waiting for its answer. */
@@ -61,28 +66,60 @@ export class Fleet {
     const before = this.calls.length;
     const call = this.balancer.start('send', request);
     t.advance(0);
-    const sent = this.calls.length - before;
-    if (sent === 0 && this.trustsNobody)
-      t.expect.fail(TRUST_NOBODY, { expected: 'a request to one of them', actual: 'none', at: 'Balancer.send' });
+    if (this.mistake) this.failChoice(this.mistake);
     if (this.servers.length === 0) {
       call.wait();
-      t.expect.equal(call.state, 'threw', 'Without any server, send() fails.', { at: 'Balancer.send' });
-    } else
-      t.expect.equal(sent, 1, 'send() sends each request to a server once, and right away.', { at: 'Balancer.send' });
+      t.expect.ok(
+        call.state === 'threw',
+        'The list of servers is empty, but send() returned normally. It has to fail.',
+        { at, hint: '' },
+      );
+    } else if (this.calls.length === before) this.failUnsent(call);
+    else this.sends.set(request, call);
     return call;
   }
 
-  /** Sends requests until this server has one that takes a long time. All others come back at once. */
-  occupy(name: string): void {
-    const before = this.treat;
-    this.treat = (server) => ({ fails: false, takes: server === name ? 3_600_000 : 1 });
-    while (this.send() && this.calls.at(-1) !== name);
-    this.treat = before;
-    this.t.advance(5);
+  /** Gives a server a request for each treatment. Requests that go elsewhere stay open, so its turn has to come. */
+  start(name: string, ...treatments: Treatment[]): this {
+    this.treat = (server) => (server === name ? treatments.shift()! : HANGS);
+    while (treatments.length > 0) this.send();
+    return this;
+  }
+
+  /** Gives a server requests one after the other, each of which takes 10 ms: `S` succeeds, `F` fails. */
+  run(name: string, script: string): this {
+    for (const letter of script) this.start(name, letter === 'S' ? success() : failure()).wait(10);
+    return this;
+  }
+
+  eject(...names: readonly string[]): this {
+    for (const name of names) this.run(name, 'FFF');
+    return this;
+  }
+
+  /** Lets time pass, and checks what the callers have got. */
+  wait(milliseconds: number): this {
+    const due = this.results.filter((result) => result.at <= this.t.now + milliseconds);
+    this.t.advance(milliseconds);
+    for (const result of due) this.expectOutcome(result);
+    return this;
+  }
+
+  /** Sets the hints for the requests that follow. */
+  suspect(hints: Hints): this {
+    this.hints = hints;
+    return this;
+  }
+
+  /** Sends enough requests for every server to get a turn, however the balancer breaks ties. */
+  verify(hints = this.hints): this {
+    this.suspect(hints).settle();
+    this.treat = () => HANGS;
+    for (let requests = this.requestsToFill(2); requests > 0; requests--) this.send();
+    return this;
   }
 
   private list(servers: readonly string[]): void {
-    this.departed = [...this.departed, ...this.servers.filter(({ name }) => !servers.includes(name))];
     this.servers = servers.map(
       (name) => this.servers.find((server) => server.name === name) ?? { name, open: 0, errors: 0, backAt: 0 },
     );
@@ -90,24 +127,27 @@ export class Fleet {
 
   private call(name: string, request: string): Ref {
     const { t } = this;
+    this.calls.push(name);
+    if (this.mistake) return t.after(HANGS.takes, '');
     this.settle();
     if (this.requests.has(request))
-      t.expect.fail('Each request is sent once. If it fails, so does send().', {
-        expected: 'no second try',
-        actual: `"${request}" is sent to "${name}", too`,
-        at: 'Balancer.send',
+      t.expect.fail(`"${request}" was sent a second time. Each request is sent once.`, {
+        at,
+        hint: 'Don’t retry: if the server fails, so does send().',
       });
     this.requests.add(request);
-    const server = this.servers.find((each) => each.name === name);
-    this.check(name, server);
-    this.calls.push(name);
-    const { fails, takes } = this.treat(name);
-    if (server) {
-      server.open++;
-      this.results = [...this.results, { at: t.now + takes, server, hasFailed: fails }].sort(
-        (one, other) => one.at - other.at,
-      );
+    const server = this.servers.find((each) => each.name === name) ?? this.failUnlisted(name);
+    const { usable } = this;
+    if (!usable.includes(server) || usable.some(({ open }) => open < server.open)) {
+      // The diagnosis takes more requests, which a callback can't make.
+      this.mistake = server;
+      return t.after(HANGS.takes, '');
     }
+    const { fails, takes } = this.treat(name);
+    server.open++;
+    this.results = [...this.results, { at: t.now + takes, server, hasFailed: fails, request }].sort(
+      (one, other) => one.at - other.at,
+    );
     return fails ? t.failAfter(takes, `${name} is broken`) : t.after(takes, `${name} answers ${request}.`);
   }
 
@@ -116,6 +156,7 @@ export class Fleet {
     const { now } = this.t;
     for (const { at, server, hasFailed } of this.results.filter((result) => result.at <= now)) {
       server.open--;
+      this.hasSeenErrors ||= hasFailed;
       if (at < server.backAt) continue;
       server.errors = hasFailed ? server.errors + 1 : 0;
       if (server.errors < ERRORS_IN_A_ROW) continue;
@@ -126,50 +167,74 @@ export class Fleet {
     this.results = this.results.filter((result) => result.at > now);
   }
 
-  private check(name: string, server: Server | undefined): void {
-    const usable = this.trustsNobody ? this.servers : this.inside;
-    const fewest = Math.min(...usable.map(({ open }) => open));
-    const right = usable.filter(({ open }) => open === fewest);
-    if (server && right.includes(server)) return;
-    this.t.expect.fail(this.ruleAgainst(server, right), {
-      expected: `a request to ${right.map(described).join(' or ')}`,
-      actual: `a request to "${name}"`,
-      at: 'Balancer.send',
+  /** The servers that may get a request. */
+  private get usable(): readonly Server[] {
+    const inside = this.servers.filter(({ backAt }) => backAt <= this.t.now);
+    return 2 * inside.length < this.servers.length ? this.servers : inside;
+  }
+
+  /** How many requests it takes until each server has this many more than the busiest one has now. */
+  private requestsToFill(more: number): number {
+    const level = Math.max(...this.servers.map(({ open }) => open)) + more;
+    return this.servers.reduce((sum, { open }) => sum + level - open, 0);
+  }
+
+  private expectOutcome({ server, hasFailed, request }: Result): void {
+    const call = this.sends.get(request)!;
+    const isRight = hasFailed
+      ? call.error?.message.includes(`${server.name} is broken`)
+      : call.state === 'returned' && call.value === `${server.name} answers ${request}.`;
+    if (isRight) return;
+    this.t.expect.fail(
+      `"${server.name}" ${hasFailed ? 'failed' : 'answered'} "${request}", but send() ${endOf(call)}.`,
+      {
+        at,
+        hint: this.servers.includes(server)
+          ? 'Whatever you record, pass the server’s answer or error on unchanged.'
+          : 'The server left the list in the meantime. Do you look it up by name when the request ends? The caller still gets the outcome.',
+      },
+    );
+  }
+
+  /** A server with a wrong count gets a request once the others are busy enough. One that counts as out never does. */
+  private failChoice(chosen: Server): never {
+    const { t, servers, usable, hasSeenErrors, hints } = this;
+    const first = this.calls.length - 1;
+    t.untold(() => {
+      for (let requests = this.requestsToFill(8); requests > 0; requests--)
+        this.balancer.start('send', `probe ${requests}`);
+      t.advance(0);
     });
+    const reached = new Set(this.calls.slice(first));
+    const { symptom, message, hint } = diagnose({ now: t.now, servers, usable, chosen, reached, hasSeenErrors });
+    return t.expect.fail(message, { at: hints.at ?? at, hint: hints[symptom] ?? hint });
   }
 
-  /** The servers that aren't out. */
-  private get inside(): readonly Server[] {
-    return this.servers.filter(({ backAt }) => backAt <= this.t.now);
+  private failUnlisted(name: string): never {
+    const isEmpty = this.servers.length === 0;
+    return this.t.expect.fail(
+      `A request went to "${name}", ${isEmpty ? 'but the latest list is empty' : 'which isn’t on the latest list'}.`,
+      {
+        at: 'Balancer.update',
+        hint: isEmpty
+          ? 'Does update() accept an empty list like any other? send() has to fail then.'
+          : 'Does update() drop every server that has left, even a busy one, and can an old request put it back?',
+      },
+    );
   }
 
-  private get trustsNobody(): boolean {
-    return 2 * this.inside.length < this.servers.length;
-  }
-
-  /** The rule that is broken, as a learner would look it up. */
-  private ruleAgainst(server: Server | undefined, right: readonly Server[]): string {
-    if (!server) return 'Requests only go to servers on the latest list.';
-    if (this.trustsNobody) return TRUST_NOBODY;
-    if (!this.inside.includes(server)) {
-      const out = [...this.servers, ...this.departed].filter(({ backAt }) => backAt > this.t.now);
-      if (2 * out.length > this.servers.length)
-        return `At most half of the servers are out: ${this.servers.length - this.inside.length} of ${this.servers.length}. Those that have left the list don’t count.`;
-      if (server.errors <= ERRORS_IN_A_ROW)
-        return 'A server gets no requests for ten seconds after its third error in a row.';
-      return server.open === 0
-        ? 'After its ten seconds, a single error sends a server away for another ten.'
-        : 'After its ten seconds, the first request that comes back decides, whichever was sent first. It has failed, so the server is out for another ten.';
-    }
-    if (right.every(({ errors }) => errors >= ERRORS_IN_A_ROW))
-      return 'When its ten seconds are over, a server gets requests again.';
-    if (right.every(({ errors }) => errors > 0))
-      return 'After one or two errors in a row, a server still gets requests. Those that have failed are no longer open.';
-    return 'Each request goes to a server with the fewest open requests.';
+  private failUnsent(call: Call): never {
+    const areMostOut = this.usable.some(({ backAt }) => backAt > this.t.now);
+    return this.t.expect.fail(`send() didn’t send the request to any server: it ${endOf(call)}.`, {
+      at,
+      hint: areMostOut
+        ? USE_ALL
+        : 'Each request is sent right away, even while others are open. What keeps this one back?',
+    });
   }
 }
 
-function described({ name, errors }: Server): string {
-  if (errors === 0 || errors >= ERRORS_IN_A_ROW) return `"${name}"`;
-  return `"${name}" (after ${errors === 1 ? 'an error' : `${errors} errors in a row`})`;
+function endOf(call: Call): string {
+  if (call.error) return `failed with "${call.error.message}"`;
+  return call.state === 'pending' ? 'is still waiting' : `returned ${JSON.stringify(call.value) ?? 'nothing'}`;
 }

@@ -1,0 +1,241 @@
+/** When a server is out, and when it is back. */
+import type { Grading } from 'dsim/grading';
+import { example } from './example.ts';
+import { failure, success } from './fleet.ts';
+
+const A_DAY = 86_400_000;
+/** Just before and just after the end of an ejection. */
+const [ALMOST, OVER] = [9_990, 10_010];
+
+export function failsFast(t: Grading): void {
+  example(t, 'abcd', (fleet) =>
+    fleet.eject('b').verify({
+      used: 'Count each server’s errors in a row, and skip ejected servers when you choose. Does the third error already eject it, or only the fourth?',
+    }),
+  );
+  for (const name of 'ad')
+    example(t, 'abcd', (fleet) =>
+      fleet.eject(name).verify({
+        used: 'This server is at one end of the list. Does your search start with it, without checking whether it is out?',
+      }),
+    );
+  example(t, 'abcd', (fleet) =>
+    fleet.eject('b').wait(ALMOST).verify({
+      used: 'It comes back too early. Does an ejection last 10,000 ms from the third error, in the unit of your clock?',
+    }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .run('b', 'FF')
+      .start('b', failure(3_000))
+      .wait(3_000 + ALMOST)
+      .verify({
+        used: 'The third request took 3,000 ms to fail. Do you count the ten seconds from when it was sent, instead of when it came back?',
+      }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet.start('b', failure(), failure(20), failure(30)).wait(30).verify({
+      used: 'The three requests overlapped. Do you update the current count of errors, or a copy from before the wait?',
+    }),
+  );
+  example(t, 'abcdef', (fleet) => {
+    fleet.treat = (server) => (server === 'd' ? failure(2) : success(200));
+    for (let request = 1; request <= 450; request++) {
+      fleet.send();
+      fleet.wait(20);
+    }
+  });
+}
+
+export function inARow(t: Grading): void {
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .run('b', 'FF')
+      .verify({ avoided: 'It takes three errors in a row. Check your threshold, and that each error counts once.' }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .run('b', 'FFS')
+      .suspect({ avoided: 'It had two errors before its last success. Does a success reset the count to 0?' })
+      .run('b', 'FFSFF')
+      .verify(),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .suspect({ avoided: 'Other servers have failed, too. Does each server have its own count of errors?' })
+      .run('a', 'FF')
+      .run('b', 'FF')
+      .run('c', 'FF')
+      .verify(),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .run('b', 'FF')
+      .run('a', 'S')
+      .run('b', 'F')
+      .verify({ used: 'Another server succeeded in between. Does that reset this server’s count?' }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .run('b', 'F')
+      .wait(A_DAY)
+      .run('b', 'F')
+      .wait(A_DAY)
+      .run('b', 'F')
+      .verify({ used: 'The errors were a day apart. Only a success resets the count, not time.' }),
+  );
+}
+
+export function secondChance(t: Grading): void {
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .eject('b')
+      .wait(OVER)
+      .suspect({
+        avoided:
+          'Does an ejection end after 10,000 ms? Decide by the time, in the unit of your clock, and not by the count of errors.',
+        miscounted:
+          'The ejection of "b" has just ended. Is its count of open requests still right, also for the request that ejected it?',
+      })
+      .start('b', success(500))
+      .verify({
+        avoided:
+          'It got one request, which is still open. Do you allow only a single trial request? It competes like any other server.',
+      }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .eject('b')
+      .wait(OVER)
+      .run('b', 'F')
+      .verify({
+        used: 'After an ejection, a single error starts another ten seconds. Do you need three new errors, or eject only when the count is exactly 3?',
+      })
+      .wait(ALMOST)
+      .verify({ used: 'The second ejection lasts a whole ten seconds, from the error that caused it.' })
+      .wait(20)
+      .suspect({ avoided: 'Does the second ejection end after ten seconds, like the first?' })
+      .run('b', 'F')
+      .verify({ used: 'This was its second trial. Is a server on trial after every ejection?' }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .eject('b')
+      .wait(OVER)
+      .run('b', 'S')
+      .suspect({
+        avoided:
+          'It succeeded after its ejection, so it takes three errors again. Does that success end the trial and reset the count?',
+        used: 'It had recovered from an earlier ejection. Can it be ejected again?',
+      })
+      .run('b', 'FFF')
+      .verify(),
+  );
+  const first =
+    'Two requests overlapped after its ejection. The first one that comes back decides, and only that one. Do you mark a request as the trial when you send it?';
+  example(t, 'abcd', (fleet) =>
+    fleet.eject('b').wait(OVER).start('b', success(2_000), failure()).wait(20).verify({ used: first }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet.eject('b').wait(OVER).start('b', failure(50), success()).wait(60).verify({ avoided: first }),
+  );
+}
+
+export function lateResults(t: Grading): void {
+  const miscounted =
+    'A request was open when "b" was ejected, and came back while it was out. Does it still lower the count of open requests, exactly once?';
+  const ignore = 'When a result arrives, do you first check whether its server is out at that moment?';
+  example(t, 'abcd', (fleet) =>
+    fleet.start('b', success(A_DAY), success(A_DAY)).eject('b').wait(OVER).verify({
+      miscounted:
+        'Requests from before the ejection of "b" are still open. Do you reset that count when an ejection begins or ends?',
+    }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .start('b', failure(4_000), failure(4_000), failure(4_000))
+      .eject('b')
+      .wait(OVER)
+      .verify({
+        miscounted,
+        avoided: `Errors came back while it was out, and probably restarted its ten seconds. ${ignore}`,
+      })
+      .run('b', 'F')
+      .wait(6_000)
+      .verify({ used: `Errors came back during its previous ejection, and may have set a timer. ${ignore}` }),
+  );
+  example(t, 'abcd', (fleet) =>
+    fleet
+      .start('b', success(4_000))
+      .eject('b')
+      .wait(5_000)
+      .verify({ used: `A success came back while it was out, and probably ended the ejection. ${ignore}` })
+      .wait(5_010)
+      .verify({ miscounted })
+      .run('b', 'F')
+      .verify({
+        used: `A success came back while it was out, and probably cleared its errors or its trial. ${ignore}`,
+      }),
+  );
+  const old =
+    'An old request came back just after the ten seconds, before any new one was sent, so it decides the trial. Do you check the clock when a result arrives, and count it whenever it was sent?';
+  example(t, 'abcd', (fleet) => fleet.start('b', failure(10_500)).eject('b').wait(11_000).verify({ used: old }));
+  example(t, 'abcd', (fleet) =>
+    fleet.start('b', success(10_500)).eject('b').wait(11_000).run('b', 'F').verify({ avoided: old }),
+  );
+}
+
+export function mostAreOut(t: Grading): void {
+  example(t, 'abcd', (fleet) =>
+    fleet.eject('a', 'b').verify({
+      used: 'Exactly half isn’t more than half. Check the comparison that makes you fall back to all servers.',
+    }),
+  );
+  example(t, 'abc', (fleet) =>
+    fleet
+      .eject('b')
+      .verify({ used: 'One of three isn’t more than half. How do you round in the comparison for your fallback?' }),
+  );
+  example(t, 'abcd', (fleet) => fleet.eject('a', 'b', 'c').verify());
+  example(t, 'abcde', (fleet) =>
+    fleet.eject('a', 'b', 'c').verify({
+      avoided:
+        'Three of five is more than half. Does rounding or integer division shift the threshold of your fallback?',
+    }),
+  );
+  example(t, 'ab', (fleet) => fleet.eject('a', 'b').verify());
+  example(t, 'a', (fleet) => fleet.eject('a').verify());
+  example(t, 'abc', (fleet) =>
+    fleet.eject('a').wait(OVER).eject('b').verify({
+      used: 'The ejection of "a" has ended. Do you still count it as out when you decide whether to use all servers?',
+    }),
+  );
+  example(t, 'abc', (fleet) =>
+    fleet.eject('a').wait(5_000).eject('b').verify().wait(5_000).verify({
+      used: 'Most servers were out for a while, but no longer are. Does your fallback clear the ejections, or stay on?',
+    }),
+  );
+  const stillOut =
+    'It got requests while most servers were out. Do you count their results? What comes back from an ejected server changes nothing, even then.';
+  for (const script of ['S', 'FFF'])
+    example(t, 'abc', (fleet) =>
+      fleet
+        .eject('a')
+        .wait(5_000)
+        .eject('b')
+        .wait(1_000)
+        .suspect({ used: stillOut, avoided: stillOut })
+        .run('b', script)
+        .wait(4_000)
+        .verify()
+        .wait(5_010)
+        .verify()
+        .run('b', 'F')
+        .verify(),
+    );
+  example(t, 'abc', (fleet) =>
+    fleet.eject('a', 'b').wait(5_000).eject('c').wait(5_010).verify({
+      used: 'It failed while most servers were out. Do you still count the errors of the other servers then?',
+    }),
+  );
+}
