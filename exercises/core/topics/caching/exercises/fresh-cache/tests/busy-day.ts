@@ -40,6 +40,6 @@ function run(t: Grading, history: History): void {
   });
   callers.expectRight();
   // All is quiet: the first of these gets the latest value, and the second one gets it from memory.
-  for (const key of keys) for (let time = 0; time < 2; time++) callers.get(key).wait();
+  for (const key of keys) for (let time = 0; time < 2; time++) callers.finish(callers.get(key));
   callers.expectRight();
 }

@@ -1,30 +1,37 @@
 /** Callers who don't wait for each other, and the oldest value that each of them may get. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
 import { Database } from './database.ts';
+import { GET, PUT, traceValue } from './diagnosis.ts';
+
+const ROWS = { apple: 'apple 0', Apple: 'Apple 0', 'apple pie': 'apple pie 0' };
+/** How long a call may wait while the database is idle, such as before a retry. */
+const PATIENCE = 60_000;
 
 interface Reading {
   readonly key: string;
   readonly call: Call;
   readonly from: number;
   /** The oldest value that it may give. */
-  readonly oldest: string;
+  readonly oldest: string | null;
 }
 
 export class Callers {
   readonly database: Database;
   private readonly t: Grading;
-  private readonly cache: LearnerObject;
+  private readonly rows: ReadonlyMap<string, string>;
+  readonly cache: LearnerObject;
   private readonly writes: { readonly key: string; readonly call: Call; readonly value: string }[] = [];
   private readonly readings: Reading[] = [];
 
-  constructor(t: Grading) {
+  constructor(t: Grading, rows: Readonly<Record<string, string>> = ROWS) {
     this.t = t;
-    this.database = new Database(t, { apple: 'apple 0', Apple: 'Apple 0', 'apple pie': 'apple pie 0' });
+    this.rows = new Map(Object.entries(rows));
+    this.database = new Database(t, rows);
     this.cache = this.database.open();
   }
 
-  put(key: string): Call {
-    const value = `${key} ${this.writes.length + 1}`;
+  /** No two writes of a key may have the same value, since a result is traced back by it. */
+  put(key: string, value = `${key} ${this.writes.length + 1}`): Call {
     const call = this.cache.start('put', key, value);
     this.writes.push({ key, value, call });
     return call;
@@ -35,41 +42,99 @@ export class Callers {
     // A write that failed may have happened or not.
     const oldest = this.writes
       .filter((write) => write.key === key && write.call.state !== 'pending')
-      .reduce((latest, { value }) => (this.database.isAsNew(key, value, latest) ? value : latest), `${key} 0`);
+      .reduce(
+        (latest, { value }) => (this.database.isAsNew(key, value, latest) ? value : latest),
+        this.rows.get(key) ?? null,
+      );
     const call = this.cache.start('get', key);
     this.readings.push({ key, oldest, from: this.t.now, call });
     return call;
   }
 
+  /** Waits for a call, and explains it if the call waits for nothing. */
+  finish(call: Call): void {
+    const { t, database } = this;
+    let pause = 1;
+    while (call.state === 'pending') {
+      const { nextEnd } = database;
+      if (nextEnd < Infinity) t.advance(nextEnd - t.now);
+      else if (pause < PATIENCE) t.advance((pause *= 2));
+      else this.failStalled(call);
+    }
+  }
+
   /** Waits for all calls, and judges their results. */
   expectRight(): void {
-    const { t, database } = this;
-    for (const { key, call, from, oldest } of this.readings) {
-      call.wait();
-      if (call.state === 'threw')
-        t.expect.ok(database.hasFailedSince(key, from), 'get() fails only if the database can’t be read.', {
-          actual: call.error?.message,
-          at: 'Cache.get',
-        });
-      else if (!database.isAsNew(key, call.value, oldest))
-        t.expect.fail('A get() that begins after a write has ended never returns an older value.', {
-          expected: `"${oldest}", or what has replaced it since`,
-          actual: database.describe(key, call.value, oldest),
-          at: 'Cache.get',
-        });
+    for (const reading of this.readings.splice(0)) {
+      this.finish(reading.call);
+      this.expectFresh(reading);
     }
-    for (const { call } of this.writes) call.wait();
+    for (const { call } of this.writes) this.finish(call);
     this.expectWritten();
   }
 
+  private expectFresh({ key, call, from, oldest }: Reading): void {
+    const { t, database } = this;
+    const log = database.logOf(key);
+    if (call.error) {
+      t.expect.ok(
+        database.hasFailedSince(key, from),
+        `get("${key}") failed with "${call.error.message}", but no read of that key failed during the call.`,
+        {
+          at: GET,
+          hint: log.reads.some(({ fate }) => fate !== 'answered')
+            ? 'An earlier read failed, and is probably still cached. Do you remove a failed read? An error handler only runs if you wait for the read inside the block that it guards.'
+            : 'A write, failed or not, must not make a get() fail. Does put() cancel or remove something that this caller still needs, or pass its own error on?',
+        },
+      );
+    } else if (!database.isAsNew(key, call.value, oldest)) {
+      const newer = log.writes.find(({ value }) => value === oldest);
+      const { fact, hint, at } = traceValue(log, call.value, from, newer);
+      const since = newer ? `, although it began after the write of "${oldest}" had ended` : '';
+      const result = typeof call.value === 'string' ? `"${call.value}"` : 'no string';
+      t.expect.fail(`get("${key}") returned ${result}${since}. ${fact}`, {
+        expected: oldest,
+        actual: call.value,
+        at,
+        hint,
+      });
+    }
+  }
+
   private expectWritten(): void {
-    for (const { key, value, call } of this.writes)
-      if (call.state !== 'pending')
-        this.t.expect.equal(
-          call.state,
-          this.database.hasConfirmed(key, value) ? 'returned' : 'threw',
-          `put() returns once the database has confirmed "${value}", and fails only if that write does.`,
-          { at: 'Cache.put' },
+    const { t, database } = this;
+    for (const { key, value, call } of this.writes) {
+      if (call.state === 'pending') continue;
+      const write = database.logOf(key).writes.findLast((each) => each.value === value);
+      const isConfirmed = database.hasConfirmed(key, value);
+      const fail = (what: string, hint: string): never =>
+        t.expect.fail(`put("${key}", "${value}") ${what}.`, { at: PUT, hint });
+      if (call.error) {
+        if (isConfirmed || !write)
+          fail(
+            `failed with "${call.error.message}", but its write didn’t fail`,
+            'Does put() get the error of another call, or expect an entry that isn’t there?',
+          );
+      } else if (!write) fail('returned without writing to the database', 'Every put() makes its own write.');
+      else if (write.to > t.now) fail('returned while its write was still in flight', 'Do you wait for the write?');
+      else if (!isConfirmed)
+        fail(
+          'returned normally, although the database reported an error',
+          'Do you swallow the error? Invalidate the key, and then pass the error on.',
         );
+    }
+  }
+
+  private failStalled(call: Call): never {
+    const isPut = this.writes.some((write) => write.call === call);
+    return this.t.expect.fail(
+      `${isPut ? 'put' : 'get'}() is still waiting, although the database has no read or write in flight.`,
+      {
+        at: isPut ? PUT : GET,
+        hint: this.database.hasFailed
+          ? 'A read or write failed before. Does your error path wake everyone who waits for it, and remove its entry or release its lock?'
+          : 'Does a read wake everyone who waits for it, even if a write has invalidated it in the meantime?',
+      },
+    );
   }
 }

@@ -1,8 +1,6 @@
 /** The database behind the learner's cache. It knows which reads were necessary, and which values are too old. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
-
-/** What becomes of the next read or write. `unanswered` is carried out, and reported as an error. */
-export type Fate = 'answered' | 'failed' | 'unanswered';
+import { GET, hintForNeedlessRead, type Fate, type Log, type Span } from './diagnosis.ts';
 
 export interface Treatment {
   readonly fate: Fate;
@@ -10,12 +8,6 @@ export interface Treatment {
   readonly takes: number;
   /** Whether a write takes effect when it ends, and not when it begins. */
   readonly isLate: boolean;
-}
-
-interface Span {
-  readonly from: number;
-  readonly to: number;
-  readonly fate: Fate;
 }
 
 interface Commit {
@@ -29,8 +21,7 @@ export class Database {
   /** Decided anew for each read and write. */
   treat: () => Treatment = () => ({ fate: 'answered', takes: 10, isLate: true });
   private readonly t: Grading;
-  private readonly reads = new Map<string, Span[]>();
-  private readonly writes = new Map<string, (Span & { readonly value: string })[]>();
+  private readonly logs = new Map<string, Log>();
   /** In the order in which they take effect. */
   private readonly commits = new Map<string, readonly Commit[]>();
 
@@ -46,20 +37,24 @@ export class Database {
     return t.learner.create('Cache', t.callback(read), t.callback(write));
   }
 
-  readsOf(key: string): number {
-    return this.reads.get(key)?.length ?? 0;
+  logOf(key: string): Log {
+    const log = this.logs.get(key) ?? { reads: [], writes: [] };
+    this.logs.set(key, log);
+    return log;
+  }
+
+  get hasFailed(): boolean {
+    return this.spans.some(({ fate }) => fate !== 'answered');
+  }
+
+  /** When the next read or write ends; infinity if the database is idle. */
+  get nextEnd(): number {
+    return Math.min(...this.spans.map(({ to }) => to).filter((end) => end > this.t.now));
   }
 
   /** What the database has by now. */
   valueOf(key: string): string | null {
     return this.commitsOf(key).findLast(({ at }) => at <= this.t.now)!.value;
-  }
-
-  /** The value, and which one came after it, if it's too old. */
-  describe(key: string, value: unknown, newer: string | null): unknown {
-    return this.commitsOf(key).some((commit) => commit.value === value)
-      ? `"${String(value)}", which "${newer}" had replaced`
-      : value;
   }
 
   /** Whether this value replaced the other, or is the same. */
@@ -71,29 +66,34 @@ export class Database {
 
   /** Whether the database has reported a write of this value as done. */
   hasConfirmed(key: string, value: string): boolean {
-    return (this.writes.get(key) ?? []).some(
+    return this.logOf(key).writes.some(
       (write) => write.value === value && write.fate === 'answered' && write.to <= this.t.now,
     );
   }
 
   /** Whether a read of the key has failed since. */
   hasFailedSince(key: string, moment: number): boolean {
-    return (this.reads.get(key) ?? []).some(({ to, fate }) => fate !== 'answered' && to >= moment);
+    return this.logOf(key).reads.some(({ to, fate }) => fate !== 'answered' && to >= moment);
+  }
+
+  private get spans(): readonly Span[] {
+    return [...this.logs.values()].flatMap(({ reads, writes }) => [...reads, ...writes]);
   }
 
   private read(key: string): Ref {
     const { t } = this;
     const { fate, takes } = this.treat();
-    const earlier = this.reads.get(key) ?? [];
-    const last = earlier.at(-1);
-    if (last && !this.isNecessary(key, last))
+    const log = this.logOf(key);
+    const last = log.reads.at(-1);
+    if (last && !this.isNecessary(key, last)) {
+      const others = [...this.logs.values()].filter((other) => other !== log);
+      const state = last.to > t.now ? 'is still in flight' : `returned ${t.now - last.to} ms ago`;
       t.expect.fail(
-        last.to > t.now
-          ? 'While a key is being read, everybody else waits for the same result.'
-          : 'A key is read again only if it was written in the meantime, or if the last read failed.',
-        { expected: `no other read of "${key}"`, actual: `read("${key}")`, at: 'Cache.get' },
+        `The cache read "${key}" from the database again, although its last read ${state} and the key hasn’t been written since.`,
+        { at: GET, hint: hintForNeedlessRead(log, others, t.now) },
       );
-    this.reads.set(key, [...earlier, { from: t.now, to: t.now + takes, fate }]);
+    }
+    log.reads.push({ from: t.now, to: t.now + takes, fate, value: this.valueOf(key) });
     return fate === 'answered' ? t.after(takes, this.valueOf(key)) : t.failAfter(takes, ERROR);
   }
 
@@ -101,7 +101,7 @@ export class Database {
     if (last.fate !== 'answered' && last.to <= this.t.now) return true;
     // A read that is under way serves everybody, unless a write has begun or ended since.
     const isReading = last.to > this.t.now;
-    return (this.writes.get(key) ?? []).some(
+    return this.logOf(key).writes.some(
       ({ from, to }) => to >= last.from && (!isReading || from >= last.from || to <= this.t.now),
     );
   }
@@ -109,7 +109,7 @@ export class Database {
   private write(key: string, value: string): Ref {
     const { t } = this;
     const { fate, takes, isLate } = this.treat();
-    this.writes.set(key, [...(this.writes.get(key) ?? []), { from: t.now, to: t.now + takes, fate, value }]);
+    this.logOf(key).writes.push({ from: t.now, to: t.now + takes, fate, value });
     if (fate !== 'failed') {
       const at = isLate ? t.now + takes : t.now;
       const commits = this.commitsOf(key);
