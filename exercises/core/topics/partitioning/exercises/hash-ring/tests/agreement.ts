@@ -1,0 +1,163 @@
+/** The same servers give the same ring, whatever happened before. */
+import type { Grading } from 'dsim/grading';
+import { ADD, KEYS, list, REMOVE, Ring } from './ring.ts';
+
+const SERVERS = ['cache-1', 'cache-2', 'cache-3'];
+
+/**
+ * Numbers of servers whose first positions collide. For the TypeScript and Java hash, one pair does that with any suffix.
+ * The Python and Go hashes need a pair for each usual one: # : - space _ / | @ NUL or nothing before a 0, #1 and :1.
+ */
+const COLLISIONS = {
+  fnv: '39031/155230',
+  blake2b:
+    '190635/194113 46945/111822 969/3377 29043/87635 18000/59775 37803/84013 11316/45825 45356/63609 90510/159149 72656/120438 1622/65400 9956/62116',
+  sha256:
+    '25813/70511 18046/55923 20031/70284 61361/99534 82421/90925 49995/98011 43501/77224 46833/49473 38059/91562 103036/110820 176758/191281 24989/59940',
+};
+
+/** Each history adds one thing to those before it, which is why its hint can name that. */
+const HISTORIES: readonly (readonly [play: (ring: Ring) => Ring, at: string, hint: string])[] = [
+  [
+    (ring) => ring,
+    ADD,
+    'Only the order of joining differs. Do positions depend on a counter or the ring’s size, or is the ring not fully sorted after add()?',
+  ],
+  [
+    (ring) => ring.remove('cache-2'),
+    REMOVE,
+    'Does remove() take out exactly that server’s positions, and leave the others sorted?',
+  ],
+  [
+    (ring) => ring.add('cache-2'),
+    ADD,
+    'cache-2 was added twice. Does the second add() give it more positions, or count it again?',
+  ],
+  [
+    (ring) => ring.add('cache-2').remove('cache-2'),
+    ADD,
+    'cache-2 was added twice and removed once. Does the second add() duplicate its positions? It has to change nothing.',
+  ],
+  [
+    (ring) => ring.remove('cache-2').remove('cache-2').remove('cache-0'),
+    REMOVE,
+    'remove() was called for a server that wasn’t on the ring. Does that delete something else, or lower a count?',
+  ],
+  [
+    (ring) => ring.remove('cache-2').add('cache-2'),
+    REMOVE,
+    'cache-2 left and joined again. Does remove() forget the server entirely, so that add() treats it as new?',
+  ],
+  [
+    (ring) => ring.remove('cache-2').add('cache-2', 3),
+    REMOVE,
+    'cache-2 left and came back with another weight. Do you still remember its old weight or positions?',
+  ],
+  [
+    (ring) => ring.add('cache-11').add('cache-12'),
+    ADD,
+    'One name is a prefix of another. Without a separator, "cache-1" + 10 and "cache-11" + 0 take the same position. Do the names then decide who comes first?',
+  ],
+  [
+    (ring) => ring.add('cache-11').add('cache-1-b').remove('cache-1'),
+    REMOVE,
+    'The removed name, cache-1, is a prefix of others. Does remove() pick positions by the exact name of their server?',
+  ],
+];
+
+export function clientsAgree(t: Grading): void {
+  t.seeds(1, expectSameInEachProcess);
+  for (const [play, at, hint] of HISTORIES)
+    t.seeds(1, (t) => expectLikeNew(t, play(new Ring(t, 20, SERVERS).suspect(at, hint)), KEYS.slice(0, 40), [20]));
+  for (const pair of Object.values(COLLISIONS).flatMap((pairs) => pairs.split(' ')))
+    t.seeds(1, (t) =>
+      expectTieBroken(
+        t,
+        pair.split('/').map((number) => `server-${number}`),
+      ),
+    );
+  t.steps({
+    runs: 250,
+    steps: 20,
+    setting: (random) => KEYS[random.integer(KEYS.length)]!,
+    step: (random): News => ({
+      kind: random.pick(['joins', 'joins', 'leaves', 'asks']),
+      // Numbers from 1 to 14, so that one name can be the beginning of another.
+      server: `cache-${random.between(1, 14)}`,
+      ...random.optional({ weight: random.pick([1, 3]) }),
+    }),
+    run: hear,
+  });
+}
+
+/** What clients hear, some of it twice. In between, a caller asks for as many owners as `weight` says. */
+interface News {
+  readonly kind: 'joins' | 'leaves' | 'asks';
+  readonly server: string;
+  readonly weight?: number;
+}
+
+function hear(t: Grading, news: readonly News[], key: string): void {
+  const ring = new Ring(t, 20);
+  for (const { kind, server, weight } of news) {
+    if (kind === 'asks') ring.ownersOf(key, weight ?? 1);
+    else if (kind === 'leaves') ring.remove(server);
+    else {
+      const present = ring.servers.get(server) ?? weight ?? 1;
+      if (present === 1 && weight === undefined) ring.add(server);
+      else ring.add(server, present);
+    }
+  }
+  expectLikeNew(t, ring, [key], [20, 3, 1]);
+}
+
+/** Another client has just started, and hears of the current servers in the opposite order. */
+function expectLikeNew(t: Grading, ring: Ring, keys: readonly string[], counts: readonly number[]): void {
+  const other = new Ring(t, ring.tokens);
+  for (const [server, weight] of [...ring.servers].reverse()) other.add(server, weight);
+  for (const key of keys)
+    for (const count of counts) {
+      const [actual, expected] = [ring.ownersOf(key, count), other.ownersOf(key, count)];
+      if (actual.join() !== expected.join())
+        ring.fail(
+          key,
+          count,
+          `Two rings with the same servers disagree about the owners of "${key}". The second one is new, and got the servers in the opposite order.`,
+          { expected: list(expected), actual: list(actual), at: 'HashRing' },
+        );
+    }
+}
+
+/** Random numbers differ between processes, and in some languages the built-in hash of a text does, too. */
+function expectSameInEachProcess(t: Grading): void {
+  const owners = (): unknown => {
+    const ring = new Ring(t, 20, SERVERS);
+    return Object.fromEntries(KEYS.slice(0, 10).map((key) => [key, ring.ownersOf(key, 1)[0]]));
+  };
+  const before = owners();
+  t.crash();
+  t.expect.equal(
+    owners(),
+    before,
+    'A client restarted and added the same three servers in the same order, but its keys have other owners now.',
+    {
+      at: 'HashRing',
+      hint: 'Do you use the starter’s hash function for both keys and servers? A built-in hash or a random number can differ in each process.',
+    },
+  );
+}
+
+function expectTieBroken(t: Grading, servers: readonly string[]): void {
+  const collide = 'These two names were chosen so that their positions collide.';
+  const ring = new Ring(t, 1, servers);
+  ring
+    .suspect(ADD, `${collide} Does one server displace the other there? Keep both, ordered by name.`)
+    .ownersOf('user:1', 2);
+  ring.suspect(ADD, `${collide} Do you break the tie by name, or does the order of joining decide?`);
+  expectLikeNew(t, ring, ['user:1'], [2]);
+  for (const gone of servers)
+    new Ring(t, 1, servers)
+      .suspect(REMOVE, `${collide} Does remove() pick entries by position alone, without checking their server?`)
+      .remove(gone)
+      .ownersOf('user:1', 2);
+}
