@@ -1,5 +1,7 @@
 /** Sales, second clicks, cancellations and counts overlap on two servers, while the table fails now and then. */
 import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
+import { commonCause, CONTENTION, whyDenied } from './diagnosis.ts';
+import { expectBalance, fail } from './sales.ts';
 import { Table } from './table.ts';
 
 const SEATS = 7;
@@ -41,6 +43,7 @@ class Day {
   }));
   private servers: readonly LearnerObject[];
   private pending: Pending[] = [];
+  private crashes = 0;
 
   constructor(t: Grading) {
     this.t = t;
@@ -70,16 +73,7 @@ class Day {
     for (const { call } of this.pending) call.wait();
     const sold = this.orders.reduce((sum, { seats, isSold }) => sum + (isSold ? seats : 0), 0);
     const { seats } = table;
-    t.expect.equal(
-      seats,
-      SEATS - sold,
-      'The seats that are left and those of all orders add up. Change the count and the order in one update, so that no crash or retry can come between them.',
-      {
-        expected: `${SEATS - sold} of ${SEATS} seats left, since ${sold} are sold`,
-        actual: `${seats} left`,
-        at: 'BoxOffice.sell',
-      },
-    );
+    expectBalance(t, table, SEATS - sold);
     for (const server of this.servers)
       t.expect.equal(server.call('left'), seats, 'left() says how many seats are left now.', { at: 'BoxOffice.left' });
   }
@@ -94,23 +88,24 @@ class Day {
     const opposite = this.pending.find((each) => each.order === order && each.kind !== kind);
     if (opposite) return opposite.call;
     const [from, wasSold] = [t.now, order.isSold];
+    const [id, position] = [2 * this.crashes + server, table.requests.length];
     const call = this.servers[server]!.start<unknown>(kind, order.name, order.seats);
     const pending: Pending = { kind, order, server, call };
     this.pending.push(pending);
     call.whenReturned((answer) => {
       this.pending = this.pending.filter((each) => each !== pending);
       const fewest = Math.min(...table.seatsSince(from));
-      if (kind === 'sell' && answer !== true && (wasSold || (!order.isOver && fewest >= order.seats)))
-        t.expect.fail(
-          wasSold
-            ? 'An order that has its seats keeps them, and sell() says so again.'
-            : 'An order is refused only if there are too few seats.',
-          {
-            expected: `sell('${order.name}', ${order.seats}) returns true${wasSold ? '' : `, since ${fewest} seats were left`}`,
-            actual: answer,
-            at: 'BoxOffice.sell',
-          },
+      if (kind === 'sell' && answer !== true && (wasSold || (!order.isOver && fewest >= order.seats))) {
+        const requests = table.requestsOf(id, position);
+        const refusal = `sell('${order.name}', ${order.seats}) says no`;
+        if (wasSold) fail(t, kind, `${refusal}, though the order has its seats.`, whyDenied(requests, order.seats));
+        fail(
+          t,
+          kind,
+          `${refusal}, though ${fewest} seats were left.`,
+          commonCause(requests) ?? { observed: 'The table had answered.', hint: CONTENTION },
         );
+      }
       order.isSold = kind === 'sell' && (order.isSold || answer === true);
       order.isOver ||= !order.isSold;
     });
@@ -126,6 +121,7 @@ class Day {
       t.expect.ok(possible.includes(left), 'left() counts every sale and cancellation from before it was called.', {
         expected: [...new Set(possible)].join(' or '),
         actual: left,
+        hint: 'Does each call of left() make a strongly consistent read of its own?',
         at: 'BoxOffice.left',
       });
     });
@@ -136,6 +132,7 @@ class Day {
   private crash(): readonly Call[] {
     const { pending } = this;
     this.pending = [];
+    this.crashes++;
     this.t.crash();
     this.servers = this.open();
     return pending.map(({ kind, order, server }) => this.call(kind, order, server));

@@ -1,5 +1,6 @@
 /** Two disturbances at once, while one order is sold and another one is cancelled. */
 import type { Call, Disturb, Grading } from 'dsim/grading';
+import { expectBalance } from './sales.ts';
 import { Table } from './table.ts';
 
 const at = 'BoxOffice.sell';
@@ -53,9 +54,5 @@ function sell(t: Grading, disturb: Disturb, seats: 'plenty' | 'the last'): void 
         at,
       });
   const left = capacity - SEATS * (sold.size + (seats === 'plenty' ? 0 : 1));
-  t.expect.equal(table.seats, left, 'However often it is sent, each sale and each cancellation counts once.', {
-    expected: `${left} of ${capacity} seats left`,
-    actual: `${table.seats} left`,
-    at,
-  });
+  expectBalance(t, table, left);
 }

@@ -1,13 +1,11 @@
 /** The DynamoDB table that the learner's box office sells from. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
 import { parseCondition } from './conditions.ts';
+import { commonCause, conditionOf, type Fate, type Request } from './diagnosis.ts';
 import { ExpressionError, type Item, type Placeholders } from './expressions.ts';
 import { applyUpdate, InvalidUpdate, parseUpdate } from './updates.ts';
 
-type Command = 'Get' | 'Update';
-
-/** What becomes of a request: `unanswered` is carried out, `lost` is not. */
-export type Fate = 'answered' | 'unanswered' | 'lost' | 'throttled';
+type Command = Request['command'];
 
 /** For the story of a failure. */
 const FATES = {
@@ -21,6 +19,8 @@ const EVENT = 'open-air';
 
 /** A server that gets the same answer to the same request this often is stuck in a loop. */
 const MAX_REPEATS = 300;
+/** One that backs off gets there too slowly, so fewer repeats are enough if they take this long. */
+const SLOW_LOOP = { repeats: 10, duration: 60_000 };
 
 interface Input extends Placeholders {
   readonly Key: { readonly event: string };
@@ -37,10 +37,10 @@ export class Table {
   lag = 50;
   /** How long the response to a read is under way. */
   readTakes = 5;
-  /** Whether the latest read has returned an old state. */
-  private wasStale = false;
-  /** How often each request was answered since the item last changed or a request failed. */
-  private readonly repeats = new Map<string, number>();
+  readonly requests: Request[] = [];
+  private servers = 0;
+  /** When each request was answered since the item last changed or a request failed. */
+  private readonly repeats = new Map<string, number[]>();
   private readonly t: Grading;
   private readonly capacity: number;
   private readonly states: { readonly at: number; readonly item: Item }[];
@@ -53,9 +53,19 @@ export class Table {
 
   /** A server's box office. */
   open(): LearnerObject {
+    const server = this.servers++;
     const send = (command: Command, input: Input) => {
       const { t } = this;
       const fate = this.fateOf(command);
+      const request: Request = {
+        server,
+        command,
+        condition: input.ConditionExpression,
+        fate,
+        seats: this.seats,
+        change: 0,
+      };
+      this.requests.push(request);
       if (fate === 'answered') this.expectProgress(input);
       else {
         t.note(FATES[fate]);
@@ -64,7 +74,7 @@ export class Table {
       if (fate === 'lost') return t.failAfter(TIMEOUT, 'TimeoutError: no response.');
       if (fate === 'throttled')
         return t.failAfter(5, 'ProvisionedThroughputExceededException: the partition is at its ceiling.');
-      const response = command === 'Get' ? this.get(input) : this.update(input);
+      const response = command === 'Get' ? this.get(input, request) : this.update(input, request);
       return fate === 'unanswered' ? t.failAfter(TIMEOUT, 'TimeoutError: no response.') : response;
     };
     return this.t.learner.create('BoxOffice', this.t.callback(send), EVENT);
@@ -75,9 +85,9 @@ export class Table {
     return this.states.at(-1)!.item['seats'] as number;
   }
 
-  /** A rule, with its likely cause if the box office has just read an old state. */
-  explain(rule: string): string {
-    return this.wasStale ? `${rule} The last read had no ConsistentRead, and returned an old state.` : rule;
+  /** The requests of a server, from a position in `requests` on. Servers are numbered as they were opened. */
+  requestsOf(server: number, from = 0): readonly Request[] {
+    return this.requests.slice(from).filter((request) => request.server === server);
   }
 
   /** Every number of seats that was left at some time since. */
@@ -86,27 +96,32 @@ export class Table {
     return this.states.slice(Math.max(first, 0)).map(({ item }) => item['seats'] as number);
   }
 
-  private get({ Key, ConsistentRead }: Input): Ref {
+  private get({ Key, ConsistentRead }: Input, request: Request): Ref {
     this.expectKey(Key);
     const { t, lag } = this;
     const state = ConsistentRead ? this.states.at(-1)! : this.states.findLast(({ at }) => at <= t.now - lag)!;
-    this.wasStale = state !== this.states.at(-1);
-    if (this.wasStale) t.note('The read has no ConsistentRead, and a replica answers with an old state.');
+    request.outcome = state === this.states.at(-1) ? 'fresh' : 'stale';
+    if (request.outcome === 'stale') t.note('The read has no ConsistentRead, and a replica answers with an old state.');
     return t.after(this.readTakes, { Item: state.item });
   }
 
-  private update(input: Input): Ref {
+  private update(input: Input, request: Request): Ref {
     const { Key, UpdateExpression = '', ConditionExpression, ReturnValues } = input;
     this.expectKey(Key);
     const { t } = this;
     const { item } = this.states.at(-1)!;
     const actions = this.parse(parseUpdate, UpdateExpression, input);
     const holds = ConditionExpression ? this.parse(parseCondition, ConditionExpression, input) : () => true;
-    if (!holds(item)) return t.failAfter(5, 'ConditionalCheckFailedException: the conditional request failed.');
+    if (!holds(item)) {
+      request.outcome = 'refused';
+      return t.failAfter(5, 'ConditionalCheckFailedException: the conditional request failed.');
+    }
     try {
-      this.store(applyUpdate(actions, item));
+      this.store(applyUpdate(actions, item), request);
     } catch (error) {
       if (!(error instanceof InvalidUpdate)) throw error;
+      request.outcome = 'invalid';
+      request.problem = error.message;
       return t.failAfter(5, `ValidationException: ${error.message}`);
     }
     if (!ReturnValues || ReturnValues === 'NONE') return t.after(5);
@@ -116,23 +131,21 @@ export class Table {
     return t.after(5, { Attributes: Object.fromEntries(Object.entries(returned).filter(([name]) => isWanted(name))) });
   }
 
-  private store(next: Item): void {
+  private store(next: Item, request: Request): void {
     const { t, capacity } = this;
-    if ((next['seats'] as number) < 0)
-      t.expect.fail('No seat is sold twice. This update has no condition that stops it when too few seats are left.', {
-        expected: '0 seats left, or more',
-        actual: `${String(next['seats'])} seats left`,
+    const seats = next['seats'] as number;
+    const deed = `An update with ${conditionOf(request)} changes the seats from ${request.seats} to ${seats}`;
+    if (seats < 0)
+      t.expect.fail(`${deed}, which oversells.`, {
+        hint: 'Does the update’s own condition always require at least as many seats as the order takes? A read before it can be outdated.',
         at: 'BoxOffice.sell',
       });
-    if ((next['seats'] as number) > capacity)
-      t.expect.fail(
-        'No seat is given back twice. This update has no condition that stops it when the order has no seats.',
-        {
-          expected: `${capacity} seats left, or fewer`,
-          actual: `${String(next['seats'])} seats left`,
-          at: 'BoxOffice.cancel',
-        },
-      );
+    if (seats > capacity)
+      t.expect.fail(`${deed}, though there are only ${capacity}.`, {
+        hint: 'A sale has to subtract seats. A cancellation may add them only on the condition that its order has them.',
+      });
+    request.outcome = 'applied';
+    request.change = seats - request.seats;
     this.states.push({ at: t.now, item: next });
     this.repeats.clear();
   }
@@ -142,24 +155,26 @@ export class Table {
       return parser(text, input);
     } catch (error) {
       if (!(error instanceof ExpressionError)) throw error;
-      return this.t.expect.fail(`The simulated table can’t parse “${text}”: ${error.message}`);
+      return this.t.expect.fail(`The simulated table can’t parse “${text}”: ${error.message}`, { hint: '' });
     }
   }
 
   private expectProgress(input: Input): void {
     const request = JSON.stringify(input);
-    const repeats = (this.repeats.get(request) ?? 0) + 1;
-    this.repeats.set(request, repeats);
-    if (repeats < MAX_REPEATS) return;
-    const cause = this.wasStale
-      ? 'Its reads have no ConsistentRead, so a replica keeps returning an old state.'
-      : 'Only throttling and timeouts go away with a retry. A failed condition or an invalid update fails again.';
-    this.t.expect.fail(
-      `The box office is stuck: it has sent the same request ${repeats} times, and got the same answer. ${cause}`,
-    );
+    const times = this.repeats.get(request) ?? [];
+    const repeats = times.push(this.t.now);
+    this.repeats.set(request, times);
+    if (repeats < (this.t.now - times[0]! > SLOW_LOOP.duration ? SLOW_LOOP.repeats : MAX_REPEATS)) return;
+    const recent = this.requests.slice(-3, -1);
+    const refused = recent.find(({ outcome }) => outcome === 'refused');
+    const { observed, hint } = commonCause(recent) ?? {
+      observed: refused ? `Its condition “${refused.condition}” fails each time.` : 'The item hasn’t changed.',
+      hint: 'Only throttling and timeouts go away with a retry. Does the loop end when the seats are gone, or the order is already counted or canceled?',
+    };
+    this.t.expect.fail(`The box office is stuck: it has sent the same request ${repeats} times. ${observed}`, { hint });
   }
 
   private expectKey(key: Input['Key'] | undefined): void {
-    this.t.expect.equal(key, { event: EVENT }, 'The key is the event that the box office was made for.');
+    this.t.expect.equal(key, { event: EVENT }, 'The key is the event that the box office was made for.', { hint: '' });
   }
 }

@@ -1,0 +1,153 @@
+/** Short examples in which calls overlap, or a crash interrupts one. */
+import type { Grading } from 'dsim/grading';
+import { conditionOf, CONTENTION, ONE_UPDATE, whyDenied, whyMiscounted, whyUnchanged } from './diagnosis.ts';
+import { fail, Sales } from './sales.ts';
+import { Table } from './table.ts';
+
+const LOST_UPDATE =
+  'Does an update write a value that was computed from an earlier read? Change the value in place, or make the condition fail if the item has changed.';
+
+/** Customers with different orders, for one seat each, come at the same moment. */
+export function rush(t: Grading, customers: number, seats: number, servers: number): void {
+  const table = new Table(t, seats);
+  const offices = Array.from({ length: servers }, () => table.open());
+  const calls = Array.from({ length: customers }, (_, place) =>
+    offices[place % servers]!.start('sell', `customer-${101 + place}`, 1),
+  );
+  for (const call of calls) call.wait();
+  const sold = calls.filter(({ value }) => value === true).length;
+  const outcome = `${customers} customers ask for one of ${seats} seats at the same moment. ${sold} get a yes, and ${table.seats} seats are left.`;
+  if (sold + table.seats !== seats)
+    fail(t, 'sell', outcome, {
+      observed: `The last update had ${conditionOf(table.requests.findLast(({ outcome }) => outcome === 'applied'))}.`,
+      hint:
+        table.requests.filter(({ outcome }) => outcome === 'applied').length >= sold
+          ? LOST_UPDATE
+          : 'Some got a yes without a successful update. Does sell() take a failed condition, or another call’s result, for a sale?',
+    });
+  if (sold < Math.min(customers, seats)) {
+    const server = calls.findIndex(({ value }) => value !== true) % servers;
+    fail(t, 'sell', outcome, whyUnchanged(table.requestsOf(server), CONTENTION));
+  }
+}
+
+/** The same call comes twice at the same moment, first to two servers, then to one. */
+export function clickTwice(t: Grading, method: 'sell' | 'cancel'): void {
+  for (const second of [1, 0]) {
+    const { table, servers } = prepare(t, method);
+    const [before, from] = [table.seats, table.requests.length];
+    const clicks = [0, second].map((server) => ({ server, call: servers[server]!.start(method, 'ann', 2) }));
+    for (const { call } of clicks) call.wait();
+    const situation = `${method}('ann', 2) comes twice at the same moment, to ${second ? 'two servers' : 'one server'}`;
+    if (table.seats !== before + changeOf(method))
+      fail(
+        t,
+        method,
+        `${situation}, and the seats go from ${before} to ${table.seats}.`,
+        whyMiscounted(
+          table.requests.slice(from),
+          'Both calls can pass a check that is made before the update. Does the condition of the update that changes the seats check the order?',
+        ),
+      );
+    const denied = clicks.find(({ call }) => method === 'sell' && call.value !== true);
+    if (denied)
+      fail(
+        t,
+        method,
+        `${situation}. One call says no, though the order gets its seats.`,
+        second
+          ? whyDenied(table.requestsOf(denied.server, from), 2)
+          : {
+              observed: 'On two servers, both say yes.',
+              hint: 'What does a server do with an order that it is still working on?',
+            },
+      );
+  }
+}
+
+/** While a call runs, another server sells to another order. Neither may undo the other. */
+export function overlapWithSale(t: Grading, method: 'sell' | 'cancel'): void {
+  for (const isFirst of [true, false]) {
+    const { table, servers } = prepare(t, method);
+    const expected = table.seats + changeOf(method) - 1;
+    const starts = [() => servers[0]!.start(method, 'ann', 2), () => servers[1]!.start('sell', 'cem', 1)];
+    const from = table.requests.length;
+    for (const call of (isFirst ? starts : starts.toReversed()).map((start) => start())) call.wait();
+    const own = table.requestsOf(0, from);
+    const situation = `${method}('ann', 2) overlaps with sell('cem', 1) at another server`;
+    if (table.seats !== expected)
+      fail(
+        t,
+        method,
+        `${situation}, which leaves ${table.seats} seats instead of ${expected}.`,
+        own.some(({ change }) => change !== 0) ? whyMiscounted(own, LOST_UPDATE) : whyUnchanged(own, CONTENTION),
+      );
+    for (const start of starts) start().wait();
+    if (table.seats !== expected)
+      fail(t, method, `${situation}. When both are repeated, one counts again.`, {
+        observed: 'So the item had lost what one of them recorded about its order.',
+        hint: LOST_UPDATE,
+      });
+  }
+}
+
+/** The server crashes after each of the first requests of a call, and the customer asks again. */
+export function crashMidway(t: Grading, method: 'sell' | 'cancel'): void {
+  for (const time of [2, 7, 12, 17]) {
+    const { table, servers } = prepare(t, method);
+    const [before, from] = [table.seats, table.requests.length];
+    servers[0]!.start(method, 'ann', 2);
+    t.advance(time);
+    t.crash();
+    const update = table.requests.slice(from).findLast(({ outcome }) => outcome === 'applied');
+    table.open().call(method, 'ann', 2);
+    if (table.seats !== before + changeOf(method))
+      fail(
+        t,
+        method,
+        `The server crashes during ${method}('ann', 2), and the call is repeated. That leaves ${table.seats} seats instead of ${before + changeOf(method)}.`,
+        {
+          observed: `The crash came ${update?.change ? 'after' : 'before'} the update that changes \`seats\`.`,
+          hint: ONE_UPDATE,
+        },
+      );
+  }
+}
+
+/** Between a read and a write, the number of seats can change twice and be the same again. */
+export function restoreTheCount(t: Grading): void {
+  for (let second = 1; second <= 4; second++)
+    for (let canceling = 5; canceling <= 9; canceling++) {
+      const sales = new Sales(t, 5);
+      const { table, servers } = sales;
+      sales.sell('bob', 1);
+      const calls = [servers[0]!.start('sell', 'ann', 1)];
+      t.advance(second);
+      calls.push(servers[1]!.start('sell', 'ann', 1));
+      t.advance(canceling - second);
+      calls.push(servers[0]!.start('cancel', 'bob', 1));
+      for (const call of calls) call.wait();
+      if (table.seats !== 4)
+        fail(
+          t,
+          'sell',
+          `Ann clicks twice for 1 seat, while Bob cancels his. That leaves ${table.seats} of 5 seats instead of 4.`,
+          whyMiscounted(
+            table.requests,
+            'After a sale and a cancellation, the count is the same again (the ABA problem). Does the condition check the order or a version, and not only the count?',
+          ),
+        );
+    }
+}
+
+/** Bob's order keeps the count away from its bounds. */
+function prepare(t: Grading, method: 'sell' | 'cancel'): Sales {
+  const sales = new Sales(t, 20);
+  sales.sell('bob', 5);
+  if (method === 'cancel') sales.sell('ann', 2);
+  return sales;
+}
+
+function changeOf(method: 'sell' | 'cancel'): number {
+  return method === 'sell' ? -2 : 2;
+}
