@@ -126,7 +126,7 @@ export class Kinesis {
     this.send = send;
   }
 
-  /** All shards whose records can still be read, closed ones included. */
+  /** All shards whose records can still be read, closed ones included. It can be throttled, like every call. */
   listShards(): Promise<{ readonly Shards: readonly Shard[] }> {
     return call(this.send, 'ListShards');
   }
@@ -165,6 +165,7 @@ export class LeaseTable {
     this.send = send;
   }
 
+  /** All leases. It can be throttled, like every call. */
   scan(): Promise<readonly Lease[]> {
     return call(this.send, 'Scan');
   }

@@ -1,20 +1,35 @@
 /** A stream, its lease table and the workers' application, with the limits and errors of Amazon's. */
 import type { Call, Deferred, Grading, Ref } from 'dsim/grading';
+import { parentHint, whyRepeated, whySkipped, whyTakenEarly, whyUnsaved, whyWithoutLease } from './diagnosis.ts';
+import {
+  CONFLICT,
+  EXPIRED,
+  isWrite,
+  lastOf,
+  LEASE_LASTS,
+  PER_CALL,
+  placeOf,
+  positionOf,
+  Refusal,
+  THROTTLED,
+  type Diagnosis,
+  type Evidence,
+  type Lease,
+  type Request,
+  type Shard,
+} from './evidence.ts';
 import { History } from './history.ts';
+import { recoveryFrom, whyUnread, whyUnrenewed } from './stalls.ts';
 
-interface Shard {
-  readonly id: string;
-  readonly parents: readonly string[];
-  readonly keys: readonly string[];
-  readonly records: { readonly SequenceNumber: string; readonly PartitionKey: string; readonly Data: string }[];
-  isClosed: boolean;
-}
-
-interface Lease {
-  readonly leaseKey: string;
-  readonly leaseOwner: string;
-  readonly leaseCounter: number;
-  readonly checkpoint: string;
+/** The fields of all requests. Each action has only its own. */
+interface Input {
+  readonly ShardId?: string;
+  readonly ShardIteratorType?: string;
+  readonly StartingSequenceNumber?: string;
+  readonly ShardIterator?: string;
+  readonly lease?: Lease;
+  readonly expectedCounter?: number | null;
+  readonly Data?: string;
 }
 
 interface Handled {
@@ -22,8 +37,8 @@ interface Handled {
   readonly data: string;
   /** When the application is done with it. */
   readonly until: number;
-  /** Whether the worker has ever written the lease of its shard. */
-  readonly hasLease: boolean;
+  /** Why it was handled again, if it was. A few repeats are allowed. */
+  readonly repeat: Diagnosis | undefined;
 }
 
 interface WorkerState {
@@ -32,19 +47,11 @@ interface WorkerState {
   held: { readonly deferred: Deferred; readonly work: () => unknown }[] | undefined;
 }
 
-class Refusal {
-  readonly message: string;
-
-  constructor(name: string, why: string) {
-    this.message = `${name}: ${why}`;
-  }
-}
-
 /** Long enough for a lease to run out, and for another worker to notice. */
 export const TAKEOVER = 20_000;
-const LEASE_LASTS = 10_000;
+/** Long enough for a worker that has backed off exponentially through a minute of throttling. */
+const PATIENCE = 150_000;
 const ANSWER_AFTER = 5;
-const PER_CALL = 10;
 const ITERATOR_LASTS = 300_000;
 const ITERATOR_TYPES: readonly string[] = ['TRIM_HORIZON', 'AFTER_SEQUENCE_NUMBER', 'LATEST'];
 /** Whose orders come, in the order of their hash keys. */
@@ -57,25 +64,24 @@ export class Cloud {
   handling: (data: string) => number = () => ANSWER_AFTER;
   /** How many calls of GetRecords came too soon after the others. */
   hastyReads = 0;
+  /** Whether a single worker needs a lease, too. The first cases come before the step that adds leases. */
+  requiresLeases = false;
   isThrottled: (action: string) => boolean;
   private readonly t: Grading;
   private readonly history: History;
   private readonly shards: Shard[] = [];
   private readonly leases = new Map<string, Lease>();
-  /** Who wrote each lease last, whatever name it gives itself. */
-  private readonly writers = new Map<string, string>();
-  private readonly writtenAt = new Map<string, number>();
+  private readonly requests: Request[] = [];
   private readonly workers = new Map<string, WorkerState>();
   /** When GetRecords was called, by shard. */
   private readonly reads = new Map<string, number[]>();
-  /** Shards that a worker was told it has lost, such as `w1 shard-1`. */
-  private readonly lost = new Set<string>();
+  /** When a worker was told that it has lost a shard, by keys such as `w1 shard-1`. */
+  private readonly lostAt = new Map<string, number>();
   /** Shards whose lease a worker has ever written, in the same form. */
   private readonly written = new Set<string>();
   /** When each worker was last kept from renewing: by a pause, a crash, or throttling of anything but GetRecords. */
   private readonly hinderedAt = new Map<string, number>();
-  /** What has kept each worker from reading since its last record. */
-  private readonly obstacles = new Map<string, string>();
+  private crashedAt = -Infinity;
   private readonly sent: string[] = [];
   /** How many records were handled before each crash. */
   private readonly crashes: number[] = [];
@@ -139,8 +145,8 @@ export class Cloud {
     this.history.add(`${shard.id} is split into shard-${this.shards.length + 1} and shard-${this.shards.length + 2}`);
     shard.isClosed = true;
     const middle = shard.keys.length / 2;
-    this.open([shard.id], shard.keys.slice(0, middle));
-    this.open([shard.id], shard.keys.slice(middle));
+    this.open([shard], shard.keys.slice(0, middle));
+    this.open([shard], shard.keys.slice(middle));
   }
 
   /** Joins the two open shards with the lowest keys. */
@@ -152,7 +158,7 @@ export class Cloud {
     this.history.add(`${first.id} and ${second.id} are merged into shard-${this.shards.length + 1}`);
     first.isClosed = true;
     second.isClosed = true;
-    this.open([first.id, second.id], [...first.keys, ...second.keys]);
+    this.open([first, second], [...first.keys, ...second.keys]);
   }
 
   /** The machine crashes on which all workers run. What the application was still handling isn't handled. */
@@ -161,6 +167,7 @@ export class Cloud {
     const { now } = this.t;
     this.handled.splice(0, Infinity, ...this.handled.filter(({ until }) => until <= now));
     for (const name of this.workers.keys()) this.hinderedAt.set(name, now);
+    this.crashedAt = now;
     this.crashes.push(this.handled.length);
     this.history.add('the machine crashes');
   }
@@ -171,48 +178,31 @@ export class Cloud {
     return this.sent.filter((data) => !handled.has(data));
   }
 
-  /** Every order was handled, and for the first time in the order in which the customer has placed them. */
+  /** Waits until all records are handled. How long a worker backs off after an error is up to the learner. */
+  catchUp(): void {
+    for (let waited = 0; waited < PATIENCE && this.missing.length > 0; waited += 500) this.t.advance(500);
+  }
+
   expectAll(when: string): void {
     this.expectRunning();
     const { missing } = this;
     const [first] = missing;
-    if (first !== undefined) {
-      const shard = this.shardOf(first);
-      const later = this.sent.slice(this.sent.indexOf(first));
-      this.fail(
-        `Every record is handled, ${when}. ${this.whyUnread(shard!)}`,
-        'no record is left out',
-        `${missing.slice(0, 5).join(', ')} ${missing.length > 5 ? `and ${missing.length - 5} more ` : ''}not handled`,
-        this.handled.find(({ data }) => later.includes(data) && this.shardOf(data) === shard) ?? { data: first },
-      );
-    }
-    // A record is handled when the application is done with it, however early it was asked.
-    const firsts = this.handled
-      .toSorted((one, other) => one.until - other.until)
-      .filter(({ data }, place, all) => all.findIndex((other) => other.data === data) === place);
-    for (const key of KEYS) {
-      const own = firsts.filter(({ data }) => data.startsWith(key));
-      const late = own.find(({ data }, place) => data !== `${key}-${place + 1}`);
-      if (late)
-        this.fail(
-          `The records of a partition key are handled in order, ${when}.`,
-          `${key}-${own.indexOf(late) + 1}`,
-          `${late.data}, which is newer`,
-          late,
-        );
-    }
+    if (first === undefined) return;
+    const { message, hint } = whyUnread(this.evidence, this.shardOf(first)!);
+    this.fail(
+      { message: `${first} isn’t handled. ${message}`, hint },
+      `every record is handled, ${when}`,
+      `${missing.slice(0, 5).join(', ')} ${missing.length > 5 ? `and ${missing.length - 5} more ` : ''}not handled`,
+      { data: first },
+    );
   }
 
-  expectRepeated(most: number, why: string): void {
-    const seen = new Set<string>();
-    const repeated = this.handled.filter(({ data }) => seen.has(data) || !seen.add(data));
-    if (repeated.length > most)
-      this.fail(
-        why,
-        most === 0 ? 'each record once' : `at most ${most} records again`,
-        `${repeated.length} records again`,
-        repeated[most],
-      );
+  expectRepeated(most: number, rule: string): void {
+    this.expectFew(
+      this.handled.filter(({ repeat }) => repeat),
+      most,
+      rule,
+    );
   }
 
   /** For a stream of one shard: each crash repeats one call's worth of records at most. */
@@ -220,42 +210,57 @@ export class Cloud {
     for (const crash of this.crashes) {
       const before = new Set(this.handled.slice(0, crash).map(({ data }) => data));
       const again = this.handled.slice(crash).filter(({ data }) => before.delete(data));
-      if (again.length > PER_CALL)
-        this.fail(
-          'A worker saves its checkpoint before it handles the next batch, even if the table is throttled.',
-          `at most ${PER_CALL} records again after the crash`,
-          `${again.length} records again`,
-          again.at(-1),
-        );
+      this.expectFew(again, PER_CALL, 'A crash may repeat one batch at most.');
     }
   }
 
-  expectLeases(): void {
-    const stolen = this.handled.find(({ hasLease }) => !hasLease);
-    if (stolen)
-      this.fail(
-        'A worker reads a shard only if it has written the lease. A write that is throttled has written nothing.',
-        `${stolen.worker} waits until put() has succeeded`,
-        `it handles ${stolen.data}`,
-        stolen,
-      );
+  /** @param record the story is about its shard, and ends when it is handled */
+  fail(
+    { message, hint }: Diagnosis,
+    expected: string,
+    actual: string,
+    record?: Pick<Handled, 'data'> & Partial<Handled>,
+  ): never {
+    const shard = record && this.shardOf(record.data);
+    this.history.tell(record?.until ?? this.t.now, shard && [shard, ...shard.parents].map(({ id }) => id));
+    return this.t.expect.fail(message, { expected, actual, hint, at: 'Worker.run' });
   }
 
-  /** @param record the story is about its shard, and ends when it is handled */
-  fail(rule: string, expected: string, actual: string, record?: Pick<Handled, 'data'> & Partial<Handled>): never {
-    const shard = record && this.shardOf(record.data);
-    this.history.tell(record?.until ?? this.t.now, shard && [shard.id, ...shard.parents]);
-    return this.t.expect.fail(rule, { expected, actual, at: 'Worker.run' });
+  private get evidence(): Evidence {
+    const awake = [...this.workers].filter(([, { held }]) => !held).map(([name]) => name);
+    return { now: this.t.now, requests: this.requests, awake, crashedAt: this.crashedAt };
+  }
+
+  private expectFew(repeated: readonly Handled[], most: number, rule: string): void {
+    const excess = repeated[most];
+    if (!excess) return;
+    const { message, hint } = excess.repeat!;
+    this.fail(
+      { message: `${message} ${rule}`, hint },
+      most === 0 ? 'each record once' : `at most ${most} records again`,
+      `${repeated.length} records again`,
+      excess,
+    );
   }
 
   private expectRunning(): void {
     for (const [name, { run }] of this.workers) {
       if (run.state === 'pending') continue;
+      const own = this.requests.filter(({ worker }) => worker === name);
+      const cause = own.findLast(({ refusal }) => refusal && run.error?.message.includes(refusal.name)) ?? own.at(-1);
+      // For an error of the learner's own, reading the value fails the case with the line that it came from.
+      if (!cause?.refusal) void run.value;
       this.fail(
-        run.error
-          ? 'An uncaught error ends run(). Any call to Kinesis or the lease table can fail, so handle the error and keep running.'
-          : 'A worker runs until its machine is switched off.',
-        `${name} goes on`,
+        cause?.refusal
+          ? {
+              message: `run() of ${name} ends after ${cause.action} has failed with ${cause.refusal.name}.`,
+              hint: recoveryFrom(cause.refusal.name),
+            }
+          : {
+              message: `run() of ${name} has returned.`,
+              hint: 'New records and shards can come at any time. What ends the worker’s loop?',
+            },
+        `${name} keeps running`,
         run.error ? `it ended with ${run.error.message}` : 'run() has returned',
       );
     }
@@ -265,82 +270,85 @@ export class Cloud {
     return this.shards.find(({ records }) => records.some((record) => record.Data === data));
   }
 
-  private open(parents: readonly string[], keys: readonly string[]): void {
+  private open(parents: readonly Shard[], keys: readonly string[]): void {
     this.shards.push({
       id: `shard-${this.shards.length + 1}`,
       parents,
       keys,
       records: [],
       isClosed: false,
+      requests: [],
     });
   }
 
-  private callsOf(name: string): Ref {
+  private callsOf(worker: string): Ref {
     const { t } = this;
-    return t.callback((action: string, input: never) => {
-      const { held } = this.workers.get(name) ?? {};
-      const work = (): unknown => {
-        const result = this.answer(name, action, input, held !== undefined);
-        if (result instanceof Refusal) this.history.add(`${action} of ${name} fails: ${result.message}`);
-        if (result instanceof Refusal) this.obstacles.set(name, `${action} has failed with ${result.message}`);
-        if (Object(input).ShardIteratorType === 'LATEST')
-          this.obstacles.set(name, 'reads from LATEST, which skips them');
-        if (action === 'handle') this.obstacles.delete(name);
-        return result;
-      };
+    return t.callback((action: string, input?: Input | null) => {
+      const { held } = this.workers.get(worker) ?? {};
+      const sentAt = t.now;
+      const data = input?.Data ?? '';
+      const takes = action === 'handle' ? this.handling(data) : ANSWER_AFTER;
+      const work = (): unknown =>
+        action === 'handle'
+          ? this.handle(worker, data, sentAt, held ? 0 : takes)
+          : this.serve({ worker, action, at: t.now, wasHeld: held !== undefined }, input ?? {});
       if (held) {
         const deferred = t.deferred();
         held.push({ deferred, work });
         return deferred.promise;
       }
       const result = work();
-      return result instanceof Refusal
-        ? t.failAfter(ANSWER_AFTER, result.message)
-        : t.after(
-            action === 'handle' ? this.handling((input as { readonly Data: string }).Data) : ANSWER_AFTER,
-            result,
-          );
+      return result instanceof Refusal ? t.failAfter(takes, result.message) : t.after(takes, result);
     });
   }
 
-  /** @param wasHeld whether the call has waited for a pause to end, and takes no more time */
-  private answer(worker: string, action: string, input: never, wasHeld: boolean): unknown {
-    if (action !== 'handle' && this.isThrottled(action)) {
+  /** Answers a request, and records it as evidence. */
+  private serve(request: Request, input: Input): unknown {
+    const id = input.ShardId ?? input.lease?.leaseKey ?? String(input.ShardIterator).split('/')[0];
+    const shard = this.shards.find((each) => each.id === id);
+    const result = this.answer(request, input, shard);
+    if (input.lease) request.lease = input.lease;
+    if (input.ShardIteratorType) request.iteratorType = input.ShardIteratorType;
+    if (result instanceof Refusal) {
+      request.refusal = result;
+      this.history.add(`${request.action} of ${request.worker} fails: ${result.message}`);
+    }
+    this.requests.push(request);
+    shard?.requests.push(request);
+    return result;
+  }
+
+  private answer(request: Request, input: Input, shard: Shard | undefined): unknown {
+    const { worker, action } = request;
+    if (this.isThrottled(action)) {
       if (action !== 'GetRecords') this.hinderedAt.set(worker, this.t.now);
-      return new Refusal('ProvisionedThroughputExceededException', `${action} was called too often`);
+      return new Refusal(THROTTLED, `${action} is throttled`);
     }
     switch (action) {
       case 'ListShards':
+        request.listed = [...this.shards];
         return {
           Shards: this.shards.map(({ id, parents: [first, second] }) => ({
             ShardId: id,
-            ...(first && { ParentShardId: first }),
-            ...(second && { AdjacentParentShardId: second }),
+            ...(first && { ParentShardId: first.id }),
+            ...(second && { AdjacentParentShardId: second.id }),
           })),
         };
       case 'GetShardIterator':
-        return this.iteratorFor(input);
+        return this.iteratorFor(input, shard);
       case 'GetRecords':
-        return this.recordsAt(input);
+        return this.recordsAt(request, input, shard);
       case 'Scan':
         return [...this.leases.values()];
-      case 'PutItem':
-        return this.write(worker, input);
       default:
-        return this.handle(worker, input, wasHeld);
+        return this.write(request, input, shard);
     }
   }
 
-  private iteratorFor({
-    ShardId,
-    ShardIteratorType,
-    StartingSequenceNumber,
-  }: {
-    readonly ShardId: string;
-    readonly ShardIteratorType: string;
-    readonly StartingSequenceNumber?: string;
-  }): unknown {
-    const shard = this.shards.find(({ id }) => id === ShardId);
+  private iteratorFor(
+    { ShardId, ShardIteratorType = '', StartingSequenceNumber }: Input,
+    shard: Shard | undefined,
+  ): unknown {
     if (!shard) return new Refusal('ResourceNotFoundException', `there is no shard ${ShardId}`);
     if (!ITERATOR_TYPES.includes(ShardIteratorType))
       return new Refusal('ValidationException', `${ShardIteratorType} is no type of iterator`);
@@ -354,183 +362,230 @@ export class Cloud {
     return { ShardIterator: `${ShardId}/${position}/${this.t.now}` };
   }
 
-  private recordsAt({ ShardIterator }: { readonly ShardIterator: string }): unknown {
-    const { now } = this.t;
-    const [id = '', position = '', since = ''] = String(ShardIterator).split('/');
-    const shard = this.shards.find((each) => each.id === id);
+  private recordsAt(request: Request, { ShardIterator }: Input, shard: Shard | undefined): unknown {
     if (!shard) return new Refusal('InvalidArgumentException', 'this is no iterator');
-    if (now - Number(since) > ITERATOR_LASTS)
-      return new Refusal('ExpiredIteratorException', 'the iterator is more than five minutes old');
+    const { now } = this.t;
+    const { id } = shard;
+    const [, from = 0, since = 0] = String(ShardIterator).split('/').map(Number);
+    if (now - since > ITERATOR_LASTS) return new Refusal(EXPIRED, 'the iterator is more than five minutes old');
     const reads = (this.reads.get(id) ?? []).filter((time) => time > now - 1_000);
     if (reads.length >= 5) {
       this.hastyReads++;
-      return new Refusal('ProvisionedThroughputExceededException', `more than five calls a second for ${id}`);
+      return new Refusal(THROTTLED, `more than five calls a second for ${id}`);
     }
     this.reads.set(id, [...reads, now]);
-    const end = Math.min(shard.records.length, Number(position) + PER_CALL);
-    const isEnd = shard.isClosed && end === shard.records.length;
-    return {
-      Records: shard.records.slice(Number(position), end),
-      ...(!isEnd && { NextShardIterator: `${id}/${end}/${now}` }),
-    };
+    const to = Math.min(shard.records.length, from + PER_CALL);
+    const isEnd = shard.isClosed && to === shard.records.length;
+    request.page = { from, to, isEnd };
+    return { Records: shard.records.slice(from, to), ...(!isEnd && { NextShardIterator: `${id}/${to}/${now}` }) };
   }
 
-  private write(
-    worker: string,
-    { lease, expectedCounter }: { readonly lease: Lease; readonly expectedCounter: number | null },
-  ): unknown {
+  private write({ worker, wasHeld }: Request, input: Input, shard: Shard | undefined): unknown {
     const { t } = this;
-    t.expect.shape<Lease>(
-      lease,
+    const lease = t.expect.shape<Lease>(
+      input.lease,
       { leaseKey: 'string', leaseOwner: 'string', leaseCounter: 'number', checkpoint: 'string' },
       'A lease',
     );
-    const before = this.leases.get(lease.leaseKey);
-    const own = `${worker} ${lease.leaseKey}`;
-    if ((before?.leaseCounter ?? null) !== expectedCounter) {
-      if (this.writers.get(lease.leaseKey) !== worker) this.lost.add(own);
+    const { leaseKey, leaseCounter } = lease;
+    const before = this.leases.get(leaseKey);
+    const isTakeover = before !== undefined && shard?.requests.findLast(isWrite)?.worker !== worker;
+    const own = `${worker} ${leaseKey}`;
+    if ((before?.leaseCounter ?? null) !== input.expectedCounter) {
+      if (isTakeover && !this.lostAt.has(own)) this.lostAt.set(own, t.now + (wasHeld ? 0 : ANSWER_AFTER));
       return new Refusal(
-        'ConditionalCheckFailedException',
-        `the counter of ${lease.leaseKey} is ${before?.leaseCounter ?? 'not there'}, not ${expectedCounter}`,
+        CONFLICT,
+        `the counter of ${leaseKey} is ${before?.leaseCounter ?? 'not there'}, not ${input.expectedCounter}`,
       );
     }
-    t.expect.ok(lease.leaseCounter > (before?.leaseCounter ?? 0), 'The counter of a lease grows with each write.', {
-      expected: `more than ${before?.leaseCounter ?? 0}`,
-      actual: lease.leaseCounter,
-      at: 'Worker.run',
-    });
-    this.tellWrite(worker, lease, before);
-    if (before && this.writers.get(lease.leaseKey) !== worker) this.expectFree(worker, before);
-    if (lease.checkpoint !== before?.checkpoint) this.expectTrueCheckpoint(worker, lease);
-    this.writtenAt.set(lease.leaseKey, t.now);
+    if (before && leaseCounter <= before.leaseCounter)
+      this.fail(
+        {
+          message: `${worker} ${isTakeover ? 'takes over' : 'writes'} the lease of ${leaseKey} without increasing its counter.`,
+          hint: 'Every write needs a higher counter than the one in the table: a takeover, a renewal and a checkpoint. Otherwise, other workers can’t see it.',
+        },
+        `more than ${before.leaseCounter}`,
+        String(leaseCounter),
+      );
+    if (shard) {
+      this.tellWrite(worker, shard, lease);
+      if (isTakeover) this.expectFree(worker, shard, lease);
+      if (lease.checkpoint !== before?.checkpoint) this.expectTrueCheckpoint(worker, shard, lease, isTakeover);
+    }
     this.written.add(own);
-    this.leases.set(lease.leaseKey, lease);
-    this.writers.set(lease.leaseKey, worker);
-    this.lost.delete(own);
+    this.leases.set(leaseKey, lease);
+    this.lostAt.delete(own);
     return undefined;
   }
 
   /** A worker may also give up a lease, by leaving it without an owner or by reading its shard to the end. */
-  private expectFree(worker: string, { leaseKey, leaseOwner, checkpoint }: Lease): void {
-    const age = this.t.now - this.writtenAt.get(leaseKey)!;
-    const holder = this.writers.get(leaseKey)!;
-    if (!leaseOwner.includes(holder) || checkpoint === 'SHARD_END') return;
+  private expectFree(worker: string, shard: Shard, next: Lease): void {
+    const { worker: holder, at, lease } = shard.requests.findLast(isWrite)!;
+    const age = this.t.now - at;
+    if (!lease!.leaseOwner.includes(holder) || lease!.checkpoint === 'SHARD_END') return;
     if (age < LEASE_LASTS)
       this.fail(
-        'A lease is free only when its counter hasn’t changed for ten seconds.',
-        `${worker} leaves ${leaseKey} to ${leaseOwner}`,
-        `it takes the lease ${Math.round(age)} ms after its last write`,
+        whyTakenEarly(this.evidence, shard, worker),
+        `${worker} leaves ${shard.id} to ${holder}`,
+        'it takes the lease',
+      );
+    if (next.leaseOwner === holder)
+      this.fail(
+        {
+          message: `${worker} takes over the lease of ${shard.id}, but leaves ${holder} as its owner.`,
+          hint: 'A takeover writes the worker’s own name into the lease.',
+        },
+        worker,
+        holder,
       );
     const sinceHindered = this.t.now - (this.hinderedAt.get(holder) ?? -Infinity);
     const couldRenew = !this.workers.get(holder)?.held && sinceHindered > age + LEASE_LASTS;
     if (!couldRenew) return;
     this.expectRunning();
     this.fail(
-      'A running worker renews its leases, also while it has nothing to read or its reads are throttled.',
-      `${holder} writes the lease of ${leaseKey} at least every ten seconds`,
-      `it hasn’t for ${Math.round(age)} ms, so ${worker} takes over`,
+      whyUnrenewed(this.evidence, shard),
+      `${holder} renews the lease within ten seconds`,
+      `it expires, and ${worker} takes over`,
     );
   }
 
-  /** A crash can come at any moment, so a checkpoint is never ahead of the application. */
-  private expectTrueCheckpoint(worker: string, { leaseKey, checkpoint }: Lease): void {
-    const shard = this.shards.find(({ id }) => id === leaseKey);
-    if (!shard) return;
-    if (checkpoint === 'SHARD_END' && !shard.isClosed)
+  /** A crash can come at any moment, so a checkpoint is never ahead of the application, and never moves back. */
+  private expectTrueCheckpoint(worker: string, shard: Shard, { checkpoint }: Lease, isTakeover: boolean): void {
+    const deed = `${worker} saves the checkpoint ${placeOf(shard, checkpoint)} for ${shard.id}`;
+    if (checkpoint === 'SHARD_END' && !shard.isClosed) {
+      const read = lastOf(shard, worker, 'GetShardIterator', 'GetRecords');
+      const sign = read?.refusal ? `a failed ${read.action}` : 'an empty or short page';
       this.fail(
-        'A shard ends only when it has no next iterator. An empty page isn’t its end.',
-        `${worker} keeps reading ${leaseKey}`,
-        'it saves the checkpoint SHARD_END',
+        {
+          message: `${deed}, which is still open.`,
+          hint: `A shard ends only when GetRecords returns no next iterator. Does the worker take ${sign} for the end?`,
+        },
+        `${worker} keeps reading ${shard.id}`,
+        'it marks the shard as finished',
       );
-    const skipped = this.firstUnhandled(shard.records.slice(0, positionOf(shard, checkpoint)));
-    if (skipped !== undefined)
+    }
+    const before = this.leases.get(shard.id)?.checkpoint;
+    if (before !== undefined && positionOf(shard, checkpoint) < positionOf(shard, before))
       this.fail(
-        'A checkpoint covers only records that the application is done with. Otherwise the next worker skips them.',
-        `${skipped} is handled first`,
-        `${worker} saves a checkpoint that covers it`,
-        { data: skipped },
+        {
+          message: `${deed}, which moves the checkpoint back.`,
+          hint: isTakeover
+            ? 'This write takes over the lease. Does it keep the checkpoint from the latest scan?'
+            : 'Which checkpoint does the worker write when it renews or retakes its lease, or gets an empty page? It has to be the latest one.',
+        },
+        `${placeOf(shard, before)}, or later`,
+        placeOf(shard, checkpoint),
       );
+    this.expectDone(worker, shard, shard.records.slice(0, positionOf(shard, checkpoint)), deed);
   }
 
-  /** The rules for handling a record, for a worker that uses leases. */
-  private expectTurn(worker: string, shard: Shard, data: string): void {
-    const lease = this.leases.get(shard.id);
-    if (!lease || this.writers.get(shard.id) !== worker) return;
-    for (const parent of this.shards.filter(({ id }) => shard.parents.includes(id))) {
-      const older = this.firstUnhandled(parent.records);
-      if (older !== undefined)
+  /** @param deed what the worker may do only once the application is done with these records */
+  private expectDone(worker: string, shard: Shard, records: Shard['records'], deed: string): void {
+    const data = this.firstUnhandled(records);
+    if (data === undefined) return;
+    const { message, hint } = this.handled.some((each) => each.data === data)
+      ? {
+          message: `The application is still working on ${data}.`,
+          hint: 'Does the worker wait for each call of `handle` to finish before it goes on? Calls that run in parallel can finish in any order.',
+        }
+      : whySkipped(
+          shard,
+          worker,
+          shard.records.findIndex(({ Data }) => Data === data),
+        );
+    this.fail({ message: `${deed} too early. ${message}`, hint }, `${data} is handled first`, deed, { data });
+  }
+
+  /** @param sentAt a call that began before the worker heard of its loss is no mistake */
+  private expectLease(worker: string, shard: Shard, data: string, sentAt: number): void {
+    const own = `${worker} ${shard.id}`;
+    const isLost = sentAt > (this.lostAt.get(own) ?? Infinity);
+    const isRequired = this.requiresLeases || this.workers.size > 1 || shard.requests[0]?.action === 'PutItem';
+    if (isLost || (isRequired && !this.written.has(own)))
+      this.fail(whyWithoutLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, {
+        data,
+      });
+  }
+
+  private expectParentsDone(worker: string, shard: Shard, data: string): void {
+    // The set grows during the loop, so that it reaches every ancestor once.
+    const line = new Set([shard]);
+    for (const child of line)
+      for (const parent of child.parents) {
+        line.add(parent);
+        const older = this.firstUnhandled(parent.records);
+        if (older === undefined) continue;
         this.fail(
-          `A child shard is read only after ${shard.parents.length > 1 ? 'both of its parents are' : 'its parent is'} read to the end.`,
+          {
+            message: `${worker} reads ${shard.id} before ${parent.id}, which it came from, is read to the end.`,
+            hint: parentHint(this.evidence, worker, child, parent),
+          },
           `${older} of ${parent.id} is handled first`,
           `${worker} handles ${data} of ${shard.id}`,
           { data },
         );
-    }
-    const unsaved = shard.records.findIndex(({ Data }) => Data === data) + 1 - positionOf(shard, lease.checkpoint);
-    if (unsaved > PER_CALL)
+      }
+  }
+
+  /** The owner of a lease stays within one batch of its checkpoint, in both directions. */
+  private expectNearCheckpoint(worker: string, shard: Shard, position: number): void {
+    const write = shard.requests.findLast(isWrite);
+    if (write?.worker !== worker) return;
+    const data = shard.records[position]!.Data;
+    const ahead = position + 1 - positionOf(shard, write.lease!.checkpoint);
+    if (ahead > PER_CALL)
       this.fail(
-        'A worker saves a checkpoint after each batch, and goes on only once that has succeeded. A crash now would repeat more than one call’s worth of records.',
+        whyUnsaved(shard, worker, ahead),
         `at most ${PER_CALL} records after the checkpoint`,
-        `${data} is record ${unsaved} after it`,
+        `${data} is record ${ahead} after it`,
+        { data },
+      );
+    if (-ahead < PER_CALL) return;
+    // A worker that has got its lease back may still finish a batch from before its pause.
+    const fetch = shard.requests.findLastIndex(
+      ({ worker: by, page }) => by === worker && page && page.from <= position && position < page.to,
+    );
+    if (shard.requests.slice(0, fetch).findLast(isWrite) === write)
+      this.fail(
+        whyRepeated(shard, worker, position),
+        `${worker} continues after the checkpoint`,
+        `it goes back ${1 - ahead} records`,
         { data },
       );
   }
 
   private firstUnhandled(records: Shard['records']): string | undefined {
-    const done = new Set(this.handled.filter(({ until }) => until <= this.t.now).map(({ data }) => data));
+    const { now } = this.t;
+    const done = new Set(this.handled.filter(({ until }) => until <= now).map(({ data }) => data));
     return records.find(({ Data }) => !done.has(Data))?.Data;
   }
 
-  /** What the lease table says about a shard whose records are left. */
-  private whyUnread({ id, parents }: Shard): string {
-    const holder = this.writers.get(id);
-    const open = parents.find((parent) => this.leases.get(parent)?.checkpoint !== 'SHARD_END');
-    if (open) return `${open}, a parent of ${id}, never got the checkpoint SHARD_END.`;
-    if (holder === undefined) {
-      return `No worker has taken the lease of ${id}.`;
-    }
-    const age = this.t.now - this.writtenAt.get(id)!;
-    if (age <= LEASE_LASTS)
-      return `${holder} has the lease of ${id}, but ${this.obstacles.get(holder) ?? 'doesn’t read them'}.`;
-    return `The lease of ${id} is free, since its counter has been ${this.leases.get(id)?.leaseCounter} for ${Math.round(age / 1_000)} seconds, but no worker takes it.`;
-  }
-
-  private handle(worker: string, { Data: data }: { readonly Data: string }, wasHeld: boolean): undefined {
-    const shard = this.shardOf(data)?.id;
-    const own = `${worker} ${shard}`;
-    this.history.add(`${worker} handles`, shard, data);
-    if (this.lost.has(own))
-      this.fail(
-        'A worker reads a shard only while it has the lease.',
-        `${worker} handles nothing more of ${shard}`,
-        `it handles ${data}`,
-        { data },
-      );
-    if (shard) this.expectTurn(worker, this.shardOf(data)!, data);
-    this.handled.push({
-      worker,
-      data,
-      until: this.t.now + (wasHeld ? 0 : this.handling(data)),
-      hasLease: this.written.has(own),
-    });
-    return undefined;
+  private handle(worker: string, data: string, sentAt: number, takes: number): void {
+    const shard =
+      this.shardOf(data) ??
+      this.t.expect.fail(`${worker} passes something to \`handle\` that isn’t a record of the stream.`, {
+        hint: 'Pass each record as `getRecords` has returned it.',
+      });
+    this.history.add(`${worker} handles`, shard.id, data);
+    const position = shard.records.findIndex(({ Data }) => Data === data);
+    const key = shard.records[position]!.PartitionKey;
+    const earlier = shard.records.slice(0, position).filter(({ PartitionKey }) => PartitionKey === key);
+    this.expectLease(worker, shard, data, sentAt);
+    this.expectParentsDone(worker, shard, data);
+    this.expectDone(worker, shard, earlier, `${worker} handles ${data}`);
+    this.expectNearCheckpoint(worker, shard, position);
+    const repeat = this.handled.some((each) => each.data === data) ? whyRepeated(shard, worker, position) : undefined;
+    // The clock counts whole microseconds, so a rounding error must not put the end after the answer.
+    this.handled.push({ worker, data, until: this.t.now + takes - 1e-6, repeat });
   }
 
   /** Renewals are left out, or there would be nothing else. */
-  private tellWrite(worker: string, { leaseKey, checkpoint }: Lease, before: Lease | undefined): void {
-    const record = this.shards
-      .find(({ id }) => id === leaseKey)
-      ?.records.find(({ SequenceNumber }) => SequenceNumber === checkpoint);
-    const where = record ? `after ${record.Data}` : checkpoint;
-    if (this.writers.get(leaseKey) !== worker)
-      this.history.add(`${worker} takes the lease of ${leaseKey}, with the checkpoint ${where}`, leaseKey);
-    else if (before?.checkpoint !== checkpoint)
-      this.history.add(`${worker} saves the checkpoint ${where} for ${leaseKey}`, leaseKey);
+  private tellWrite(worker: string, shard: Shard, { checkpoint }: Lease): void {
+    const before = shard.requests.findLast(isWrite);
+    const where = placeOf(shard, checkpoint);
+    if (before?.worker !== worker)
+      this.history.add(`${worker} takes the lease of ${shard.id}, with the checkpoint ${where}`, shard.id);
+    else if (before.lease!.checkpoint !== checkpoint)
+      this.history.add(`${worker} saves the checkpoint ${where} for ${shard.id}`, shard.id);
   }
-}
-
-/** How many records of a shard a checkpoint covers. */
-function positionOf({ records }: Shard, checkpoint: string): number {
-  if (checkpoint === 'SHARD_END') return records.length;
-  return records.findIndex(({ SequenceNumber }) => SequenceNumber === checkpoint) + 1;
 }

@@ -30,7 +30,9 @@ export class History {
 
   /** Makes the story of a failure: what happened up to a moment, to these shards or to all. */
   tell(until: number, shards?: readonly string[]): void {
-    const events = this.events.filter(({ at, shard }) => at <= until && (!shard || (shards?.includes(shard) ?? true)));
+    const events = this.events.filter(
+      ({ at, shard }) => at <= Math.ceil(until) && (!shard || (shards?.includes(shard) ?? true)),
+    );
     const told = new Set([...events.filter(({ shard }) => !shard).slice(-MOST_TOLD / 2), ...events.slice(-MOST_TOLD)]);
     for (const { at, what, details } of told)
       this.t.note(`At ${Math.round(at - this.start)} ms, ${what}${inShort(details)}.`, { node: 0, at });

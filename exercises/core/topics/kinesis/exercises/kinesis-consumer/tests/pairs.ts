@@ -45,6 +45,7 @@ function throttledCloud(t: Grading, disturb: Disturb, rounds: number): Cloud {
     1,
     (action) => disturb.pick(action === 'PutItem' ? 'throttled write' : 'throttled read') !== undefined,
   );
+  cloud.requiresLeases = true;
   for (let round = 0; round < rounds; round++) cloud.put(...KEYS);
   cloud.start('w1');
   return cloud;
@@ -58,7 +59,6 @@ function restart(cloud: Cloud): void {
 function finish(t: Grading, cloud: Cloud, when: string): void {
   cloud.isThrottled = () => false;
   cloud.put('ann');
-  for (let waited = 0; waited < 3 * TAKEOVER && cloud.missing.length > 0; waited += 500) t.advance(500);
-  cloud.expectLeases();
+  cloud.catchUp();
   cloud.expectAll(when);
 }

@@ -103,6 +103,7 @@ type Kinesis struct {
 }
 
 // ListShards returns all shards whose records can still be read, closed ones included.
+// It can be throttled, like every call.
 func (k Kinesis) ListShards() ([]Shard, error) {
 	output, err := call[struct{ Shards []Shard }](k.send, "ListShards", nil)
 	return output.Shards, err
@@ -139,6 +140,7 @@ type LeaseTable struct {
 	send Send
 }
 
+// Scan returns all leases. It can be throttled, like every call.
 func (t LeaseTable) Scan() ([]Lease, error) {
 	return call[[]Lease](t.send, "Scan", nil)
 }

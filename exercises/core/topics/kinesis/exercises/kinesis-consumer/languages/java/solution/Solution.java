@@ -157,7 +157,7 @@ class Kinesis {
     this.send = send;
   }
 
-  /** All shards whose records can still be read, closed ones included. */
+  /** All shards whose records can still be read, closed ones included. It can be throttled, like every call. */
   List<Shard> listShards() {
     return send.orThrow("ListShards", null, ListShardsResponse.class).shards();
   }
@@ -194,6 +194,7 @@ class LeaseTable {
     this.send = send;
   }
 
+  /** All leases. It can be throttled, like every call. */
   List<Lease> scan() {
     return List.of(send.orThrow("Scan", null, Lease[].class));
   }

@@ -65,7 +65,7 @@ class Kinesis(Service):
     """Like boto3's client for Kinesis, but asynchronous, with one stream, and without retries."""
 
     async def list_shards(self) -> dict[str, Any]:
-        """All shards whose records can still be read, closed ones included.
+        """All shards whose records can still be read, closed ones included. It can be throttled, like every call.
 
         Returns `{"Shards": [{"ShardId": …, "ParentShardId": …, "AdjacentParentShardId": …}, …]}`. The parent is the shard
         that this one came from. A merged one came from two, and the first ones have none.
@@ -111,6 +111,7 @@ class LeaseTable(Service):
     """A table in DynamoDB that all workers share, with one lease for each shard."""
 
     async def scan(self) -> list[Lease]:
+        """All leases. It can be throttled, like every call."""
         items = await self._request("Scan")
         return [Lease(each["leaseKey"], each["leaseOwner"], each["leaseCounter"], each["checkpoint"]) for each in items]
 

@@ -1,0 +1,190 @@
+/** Explains what a worker has stopped doing: running, reading, renewing or taking over. */
+import {
+  checkpointOf,
+  CONFLICT,
+  EXPIRED,
+  isWrite,
+  lastOf,
+  LEASE_LASTS,
+  THROTTLED,
+  type Diagnosis,
+  type Evidence,
+  type Request,
+  type Shard,
+} from './evidence.ts';
+
+/** A worker that hasn't repeated a request for this long has probably given it up. */
+const SILENCE = 3_000;
+const READS = ['GetShardIterator', 'GetRecords'];
+
+const RECOVERIES: Readonly<Record<string, string>> = {
+  [THROTTLED]:
+    'Any call can be throttled, any number of times. Does the worker handle that error at this call, and try again later?',
+  [CONFLICT]:
+    'Losing a lease, or the race for one, is normal. Handle that error from `put`: leave this shard alone, and go on.',
+  [EXPIRED]: 'An expired iterator never works again. Drop it after this error, and get a new one from the checkpoint.',
+};
+
+export function recoveryFrom(error: string): string {
+  return (
+    RECOVERIES[error] ??
+    'Check the arguments of this call. TRIM_HORIZON and SHARD_END aren’t sequence numbers, and a finished shard has no next iterator.'
+  );
+}
+
+export function whyUnread(evidence: Evidence, shard: Shard): Diagnosis {
+  const parent = shard.parents.find((each) => checkpointOf(each) !== 'SHARD_END');
+  if (parent) return whyUnread(evidence, parent);
+  const last = shard.requests.findLast(isWrite) ?? shard.requests.findLast(({ page }) => page);
+  if (!last || !evidence.awake.includes(last.worker)) return whyUntaken(evidence, shard);
+  const { worker } = last;
+  if (shard.requests.at(-1)!.at <= evidence.crashedAt && !shard.requests.some(({ page }) => page?.isEnd))
+    return {
+      message: `${worker} has restarted, and never goes back to ${shard.id}, whose lease still has its name.`,
+      hint:
+        shard.parents.length > 0
+          ? 'A crash erases the worker’s memory. Does it learn from the lease table that this shard’s parents are finished?'
+          : 'A crash erases the worker’s memory. What does it do with a lease that has its own name, but that it doesn’t remember taking?',
+    };
+  return ownConflict(shard, worker) ?? whyIdle(evidence, shard, worker);
+}
+
+/** The worker's last write has failed its condition, though no other worker has written the lease. */
+export function ownConflict(shard: Shard, worker: string): Diagnosis | undefined {
+  const position = shard.requests.findLastIndex(isWrite);
+  if (shard.requests[position]?.worker !== worker) return undefined;
+  const failed = shard.requests.slice(position + 1).filter((each) => each.worker === worker && each.lease);
+  const conflict = failed.find(({ refusal }) => refusal?.name === CONFLICT);
+  if (!conflict) return undefined;
+  return {
+    message: `${worker} was the last to write the lease of ${shard.id}, yet its own \`put\` fails with ${conflict.refusal!.message}.`,
+    hint:
+      failed[0] === conflict
+        ? 'Each write has to expect the counter of the write before it. Does the worker remember the new counter after every write, and can two of its writes overlap?'
+        : 'The write before it was throttled, so it changed nothing. Does the worker advance its own copy of the counter before `put` has succeeded?',
+  };
+}
+
+function whyIdle(evidence: Evidence, shard: Shard, worker: string): Diagnosis {
+  const { id } = shard;
+  const read = lastOf(shard, worker, ...READS);
+  const last = lastOf(shard, worker, ...READS, 'PutItem')!;
+  const end = shard.requests.find(({ page }) => page?.isEnd)?.page;
+  if (lastOf(shard, worker, 'GetShardIterator')?.iteratorType === 'LATEST') return fromLatest(shard, worker);
+  if (last.lease && last.refusal && evidence.now - last.at > SILENCE) return stuckOn(evidence, last, id);
+  if (end && checkpointOf(shard) !== 'SHARD_END') {
+    const message = `${worker} has read ${id} to its end, but the checkpoint SHARD_END was never saved, so the shards after it wait.`;
+    if (shard.requests.some(({ lease }) => lease?.checkpoint === 'SHARD_END'))
+      return {
+        message,
+        hint: 'The write of SHARD_END failed. Does the worker treat the shard as finished before that write has succeeded?',
+      };
+    return {
+      message,
+      hint: `The last page had ${end.to - end.from || 'no'} records and no next iterator. Does the worker write SHARD_END to the lease table in that case?`,
+    };
+  }
+  if (read?.refusal) return stuckOn(evidence, read, id);
+  const rival = shard.requests.findLast((each) => isWrite(each) && each.worker !== worker);
+  if (!read || (rival && read.at < rival.at))
+    return {
+      message: `${worker} has taken the lease of ${id}, but hasn’t read the shard since.`,
+      hint: 'What starts the reading once `put` has succeeded? Check for state that is left from an earlier lease.',
+    };
+  if (evidence.now - read.at <= SILENCE)
+    return {
+      message: `${worker} still reads ${id}, but these records haven’t reached the application.`,
+      hint: 'Does the worker pass every record of a page to `handle`, and continue after that page within about half a second?',
+    };
+  const isEmpty = read.page && read.page.from === read.page.to;
+  return {
+    message: `${worker} stopped reading ${id} ${secondsSince(evidence, read)} seconds ago${isEmpty ? ', after an empty page' : ''}, though no other worker has its lease.`,
+    hint: evidence.requests.some((each) => each.worker === worker && each.wasHeld && each.at >= read.at)
+      ? 'The worker was paused. If it gives up a shard then, can it take a lease again that still has its own name?'
+      : 'A shard ends only when it has no next iterator. What makes the worker skip this shard or leave its loop?',
+  };
+}
+
+function whyUntaken(evidence: Evidence, shard: Shard): Diagnosis {
+  const { id } = shard;
+  const worker = evidence.awake[0]!;
+  const latest = evidence.requests.findLast((each) => each.worker === worker);
+  if (latest?.refusal && evidence.now - latest.at > SILENCE) return stuckOn(evidence, latest, 'the stream');
+  if (!evidence.requests.some((each) => each.worker === worker && each.listed?.includes(shard)))
+    return {
+      message: `${worker} hasn’t listed the shards since ${id} was created.`,
+      hint: 'Splits and merges create shards while a worker runs. Does it call `listShards` again in later rounds?',
+    };
+  const write = shard.requests.findLast(isWrite);
+  const attempt = lastOf(shard, worker, 'PutItem', ...READS);
+  if (attempt?.refusal && (!write || attempt.at >= write.at + LEASE_LASTS)) return stuckOn(evidence, attempt, id);
+  if (!write)
+    return {
+      message: `No worker tries to take ${id}, which has no lease and ${shard.parents.length > 0 ? 'whose parents are at SHARD_END' : 'no parents'}.`,
+      hint: 'Look at how the worker decides that a shard is ready. A shard has up to two parents, and only the lease table knows which ones are finished, also after a crash.',
+    };
+  const counter = write.lease!.leaseCounter;
+  const message = `The counter of ${id} has been ${counter} for ${secondsSince(evidence, write)} seconds, so its lease is free, but ${worker} doesn’t take it.`;
+  if ((lastOf(evidence, worker, 'Scan')?.at ?? 0) < write.at + LEASE_LASTS)
+    return {
+      message,
+      hint: `${worker} hasn’t scanned the lease table since the lease ended. Does it scan in every round?`,
+    };
+  if (attempt)
+    return {
+      message,
+      hint: `${worker} has lost this lease, or the race for it, before. Does it still remember the shard as lost, or as one that it is reading?`,
+    };
+  return {
+    message,
+    hint:
+      counter > 127
+        ? 'This lease was renewed many times. Does the worker compare large counters by value, and not by object identity?'
+        : 'Look at the time that the worker remembers for each lease. Is it reset only when that lease’s counter changes, and compared with 10,000 ms?',
+  };
+}
+
+function stuckOn(evidence: Evidence, request: Request, subject: string): Diagnosis {
+  const { name, message } = request.refusal!;
+  const since =
+    evidence.now - request.at > SILENCE ? ` It hasn’t tried again for ${secondsSince(evidence, request)} seconds.` : '';
+  const hints: Readonly<Record<string, string>> = {
+    [CONFLICT]: 'Does the worker try again with the counter from its latest scan as the expected one?',
+    [THROTTLED]:
+      'Throttling is temporary, and doesn’t mean that a lease is lost. Does this error end the work on the shard, with nothing to start it again?',
+  };
+  return {
+    message: `The last ${request.action} of ${request.worker} for ${subject} failed with ${message}.${since}`,
+    hint: hints[name] ?? recoveryFrom(name),
+  };
+}
+
+export function fromLatest({ id }: Shard, worker: string): Diagnosis {
+  return {
+    message: `${worker} reads ${id} from LATEST, which skips the records that are already there.`,
+    hint: 'Begin at TRIM_HORIZON, or after the checkpoint if there is one.',
+  };
+}
+
+export function whyUnrenewed(evidence: Evidence, shard: Shard): Diagnosis {
+  const write = shard.requests.findLast(isWrite)!;
+  const { worker } = write;
+  const conflict = ownConflict(shard, worker);
+  if (conflict) return conflict;
+  const lapse = `${worker} is running, but hasn’t renewed the lease of ${shard.id} for ${secondsSince(evidence, write)} seconds`;
+  const read = evidence.requests.findLast((each) => each.worker === worker && each.action === 'GetRecords');
+  if (read?.refusal?.name === THROTTLED)
+    return {
+      message: `${lapse}, while GetRecords was throttled.`,
+      hint: 'Renewals must not depend on a successful read. Does the error skip the renewal, or does a retry loop around `getRecords` hold it up?',
+    };
+  const page = lastOf(shard, worker, 'GetRecords')?.page;
+  return {
+    message: `${lapse}${page && page.from === page.to ? ', while there was nothing to read' : ''}.`,
+    hint: 'Does the worker write the lease even without a new checkpoint, and well before the ten seconds are over?',
+  };
+}
+
+function secondsSince({ now }: Evidence, { at }: Request): number {
+  return Math.round((now - at) / 1_000);
+}
