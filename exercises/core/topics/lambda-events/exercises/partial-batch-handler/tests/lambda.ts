@@ -1,6 +1,16 @@
 /** Lambda: it calls the learner's handlers with batches from a queue or from a shard, and reads what they report. */
 import type { Grading } from 'dsim/grading';
-import { orderOf, Table, type Fate, type Order } from './table.ts';
+import {
+  explainError,
+  explainTimeout,
+  findFalseFailure,
+  findLoss,
+  findOvertaking,
+  type Entry,
+  type Invocation,
+  type Mistake,
+} from './invocation.ts';
+import { orderIn, orderOf, Table, type Fate, type Order } from './table.ts';
 
 /** How long a function may run. */
 const LIMIT = 500;
@@ -8,13 +18,23 @@ const BATCH = 10;
 /** Enough for everything that is sent in a test. */
 const INVOCATIONS = 60;
 
+type Response =
+  | { readonly batchItemFailures?: readonly { readonly itemIdentifier?: string }[] | null }
+  | null
+  | undefined;
+
 abstract class EventSource {
   /** How long the next invocations may run. */
   limit = LIMIT;
+  /** Whether the function may fail a whole batch with an error, which is wasteful but loses nothing. */
+  toleratesErrors = false;
+  protected abstract readonly handler: 'handler' | 'streamHandler';
   protected readonly t: Grading;
   private readonly table: Table;
   /** When Lambda ends the function that runs now. */
   private deadline = 0;
+  /** The identifiers that earlier invocations have reported. */
+  private readonly reported = new Set<string>();
 
   constructor(t: Grading, fateOf: (order: Order) => Fate = () => 'counted') {
     this.t = t;
@@ -27,7 +47,7 @@ abstract class EventSource {
 
   /** Milliseconds that the function has left. */
   get timeLeft(): number {
-    return Math.max(0, this.deadline - this.t.now);
+    return Math.max(0, Math.floor(this.deadline - this.t.now));
   }
 
   abstract get isEmpty(): boolean;
@@ -39,47 +59,82 @@ abstract class EventSource {
     for (let invocation = 0; invocation < INVOCATIONS && !this.isEmpty; invocation++) this.invoke();
   }
 
-  /** @returns the identifiers that were reported; undefined where the whole batch has failed */
+  /** Drains the source. Each invocation is checked, so an order can be missing only for lack of progress. */
+  expectCounted(orders: number): void {
+    this.drain();
+    this.t.expect.equal(
+      this.counted.length,
+      orders,
+      'The function sends orders back so often that Lambda gives up on them.',
+      {
+        expected: `${orders} orders counted`,
+        at: this.handler,
+        hint: `An invocation has ${LIMIT} ms, and a call takes 80 ms at most. Does the function stop much earlier than it has to?`,
+      },
+    );
+  }
+
+  /** Invokes the function, and checks what it did. @returns the identifiers that count as reported */
   protected call(
-    handler: string,
     Records: readonly unknown[],
     identifiers: readonly string[],
-  ): readonly string[] | undefined {
-    const { t } = this;
+    batch: readonly Entry[],
+  ): readonly string[] {
+    const { t, table, handler } = this;
     this.deadline = t.now + this.limit;
-    const getRemainingTimeInMillis = () => this.timeLeft;
-    const call = t.learner.start(
+    table.attempts = [];
+    table.invalid = 0;
+    const clockReads: number[] = [];
+    const getRemainingTimeInMillis = (): number => {
+      clockReads.push(t.now);
+      return this.timeLeft;
+    };
+    const call = t.learner.start<Response>(
       handler,
       { Records },
       { getRemainingTimeInMillis: t.callback(getRemainingTimeInMillis) },
     );
     while (call.state === 'pending' && this.timeLeft > 0) t.advance(1);
-    if (call.state === 'pending') {
-      const { last } = this.table;
-      t.expect.fail(`The function stops before Lambda ends it. A call of the table can take 80 ms.`, {
-        expected: `it returns within ${this.limit} ms`,
-        actual: last
-          ? `it began with ${last.order} when ${this.deadline - last.at} ms were left, and Lambda ended it`
-          : 'Lambda ended it',
-        at: handler,
-      });
-    }
-    if (call.state !== 'returned') return undefined;
-    const response = call.value as
-      | { readonly batchItemFailures?: readonly { readonly itemIdentifier?: string }[] | null }
-      | null
-      | undefined;
+    const reported = call.state === 'returned' ? this.identifiersIn(call.value, identifiers) : identifiers;
+    const isStream = handler === 'streamHandler';
+    const listed = batch.filter((_, place) => reported.includes(identifiers[place]!));
+    const run: Invocation = {
+      isStream,
+      batch,
+      returning: isStream && listed[0] ? batch.slice(batch.indexOf(listed[0])) : listed,
+      attempts: table.attempts,
+      counted: table.counted,
+      invalid: table.invalid,
+      clockReads,
+      endedAt: t.now,
+      deadline: this.deadline,
+      hasEarlierFailures: this.reported.size > 0,
+    };
+    if (call.state === 'pending') this.reject(explainTimeout(run));
+    const needless = findFalseFailure(run);
+    if (call.error && needless && !this.toleratesErrors)
+      this.reject(explainError(run, `${call.error.name}: ${call.error.message}`));
+    const mistake = findOvertaking(run) ?? findLoss(run) ?? (call.error ? undefined : needless);
+    if (mistake) this.reject(mistake);
+    for (const identifier of reported) this.reported.add(identifier);
+    return reported;
+  }
+
+  private identifiersIn(response: Response, known: readonly string[]): readonly string[] {
     const reported = (response?.batchItemFailures ?? []).map((failure) => failure.itemIdentifier ?? '');
-    const unknown = reported.find((identifier) => !identifiers.includes(identifier));
+    const unknown = reported.find((identifier) => !known.includes(identifier));
     if (unknown === undefined) return reported;
-    return t.expect.fail(
-      'An itemIdentifier is a messageId or a sequenceNumber of this batch. Anything else makes the whole batch return.',
-      {
-        expected: `an identifier such as ${identifiers[0]}`,
-        actual: unknown,
-        at: handler,
-      },
-    );
+    const field = this.handler === 'handler' ? 'messageId' : 'sequenceNumber';
+    return this.reject({
+      message: `The function reports “${unknown}”, which isn’t a ${field} of this batch. That makes the whole batch return.`,
+      hint: this.reported.has(unknown)
+        ? 'It belongs to an earlier batch. Lambda reuses the environment: does the list of failures outlive an invocation?'
+        : `Each failure needs an itemIdentifier with the unchanged ${field}, such as “${known[0]}”.`,
+    });
+  }
+
+  private reject({ message, hint }: Mistake): never {
+    return this.t.expect.fail(message, { hint, at: this.handler });
   }
 }
 
@@ -96,7 +151,7 @@ export interface Message {
 const RECEIVES = 8;
 
 export class Queue extends EventSource {
-  readonly deadLetters: string[] = [];
+  protected readonly handler = 'handler';
   private waiting: readonly (Message & { readonly receives: number })[] = [];
 
   send(...messages: readonly Message[]): void {
@@ -118,9 +173,15 @@ export class Queue extends EventSource {
       attributes: { ApproximateReceiveCount: String(receives), ...(group !== undefined && { MessageGroupId: group }) },
     }));
     if (ids.length <= BATCH) this.t.note(`The batch has ${ids.join(', ')}.`);
-    const reported = this.call('handler', records, ids) ?? ids;
+    const entries = batch.map(({ id, body, group, receives }) => ({
+      name: id,
+      body,
+      order: orderIn(body),
+      group,
+      deliveries: receives,
+    }));
+    const reported = this.call(records, ids, entries);
     const returning = batch.filter(({ id }) => reported.includes(id));
-    this.deadLetters.push(...returning.filter(({ receives }) => receives >= RECEIVES).map(({ id }) => id));
     this.waiting = [...returning.filter(({ receives }) => receives < RECEIVES), ...this.waiting.slice(batch.length)];
     return returning.map(({ id }) => id);
   }
@@ -143,10 +204,11 @@ const SEQUENCE = '4959033827149025660855969253836157109592157598913658';
 
 /** Of a Kinesis stream. Lambda reads on from the lowest sequence number that was reported. */
 export class Shard extends EventSource {
-  /** Records that Lambda has left out after many attempts. */
-  readonly leftOut: number[] = [];
   /** Where Lambda goes on. */
   position = 0;
+  protected readonly handler = 'streamHandler';
+  /** How often each record was delivered, by position. */
+  private readonly deliveries: number[] = [];
   private readonly records: { readonly key: string; readonly data: string }[] = [];
   private attempts = 0;
 
@@ -165,12 +227,18 @@ export class Shard extends EventSource {
       eventID: `shard-0:${numbers[place]}`,
       kinesis: { sequenceNumber: numbers[place], partitionKey: key, data },
     }));
-    const reported = this.call('streamHandler', records, numbers);
-    const failed = reported ? numbers.findIndex((number) => reported.includes(number)) : 0;
+    const entries = batch.map(({ data }, place): Entry => {
+      const deliveries = (this.deliveries[this.position + place] ?? 0) + 1;
+      this.deliveries[this.position + place] = deliveries;
+      return { name: `record ${place + 1}`, body: data, order: orderIn(data), group: 'shard', deliveries };
+    });
+    const reported = this.call(records, numbers, entries);
+    const failed = numbers.findIndex((number) => reported.includes(number));
     this.attempts = failed === 0 ? this.attempts + 1 : 0;
     this.position += failed === -1 ? batch.length : failed;
     if (this.attempts < RECEIVES) return;
     this.attempts = 0;
-    this.leftOut.push(this.position++);
+    // After many attempts, Lambda leaves the record out.
+    this.position++;
   }
 }

@@ -3,7 +3,7 @@ import type { Disturb, Grading } from 'dsim/grading';
 import { messageOf, Queue, Shard, type Message } from './lambda.ts';
 import { orderOf, type Fate, type Order } from './table.ts';
 
-type Source = 'standard' | 'FIFO' | 'stream';
+export type Source = 'standard' | 'FIFO' | 'stream';
 
 /** At 80 ms for each, the function can't handle them all. */
 const CUSTOMERS = ['ann', 'bob', 'ann', 'ann', 'bob', 'ann', 'ann', 'ann', 'ann'];
@@ -42,7 +42,6 @@ function deliver(t: Grading, disturb: Disturb, kind: Source, pace: Fate): void {
   };
   const returning = invoke(source, batch);
   const at = handlerOf(kind);
-  expectNothingLost(t, kind, batch, returning, source.counted);
   // With plenty of time, only a failure comes back, and what has to wait for it.
   const suspects = batch.filter(({ id }) => returning.includes(id)).slice(0, kind === 'standard' ? Infinity : 1);
   const innocent = suspects.find(({ flaw, order }) => !isBad(flaw) && !throttled.has(flaw ? OLD.order : order));
@@ -50,49 +49,11 @@ function deliver(t: Grading, disturb: Disturb, kind: Source, pace: Fate): void {
     expected: `${innocent?.id} is done`,
     actual: 'it comes back',
     at,
+    hint: 'The table was fast. Has the function used up its time on another message?',
   });
   if (batch.some(({ flaw }) => isBad(flaw))) return;
   fateOf = () => 'counted';
-  source.drain();
-  const missing = batch.filter(({ flaw, order }) => !flaw && !source.counted.includes(order));
-  t.expect.equal(
-    missing.map(({ order }) => order),
-    [],
-    'What has come back is counted with a later batch.',
-    { expected: 'no order is missing', at },
-  );
-}
-
-function expectNothingLost(
-  t: Grading,
-  kind: Source,
-  batch: readonly Sent[],
-  returning: readonly string[],
-  counted: readonly string[],
-): void {
-  const at = handlerOf(kind);
-  for (const [place, { id, flaw, order, group }] of batch.entries()) {
-    const isCounted = counted.includes(order);
-    t.expect.ok(
-      isCounted || flaw === 'repeated' || returning.includes(id),
-      'A message that has failed comes back, and so does one that the function hasn’t reached.',
-      {
-        expected: `${id} comes back`,
-        actual: `it is gone, and ${flaw ? 'is no dead letter' : 'was never counted'}`,
-        at,
-      },
-    );
-    if (!isCounted || kind === 'standard') continue;
-    const before = counted.slice(0, counted.indexOf(order));
-    const overtaken = batch
-      .slice(0, place)
-      .find((other) => other.group === group && other.flaw !== 'repeated' && !before.includes(other.order));
-    t.expect.ok(!overtaken, 'No message is handled before an earlier one of its group or its shard.', {
-      expected: `${id} waits for ${overtaken?.id}`,
-      actual: `${order} is counted`,
-      at,
-    });
-  }
+  source.expectCounted(1 + batch.filter(({ flaw }) => !flaw).length);
 }
 
 const handlerOf = (kind: Source): string => (kind === 'stream' ? 'streamHandler' : 'handler');

@@ -13,12 +13,26 @@ export type Fate = 'counted' | 'throttled' | 'slow to throttle' | 'slow' | numbe
 const QUICK = 5;
 /** As long as it can take. */
 const SLOW = 80;
+const DURATIONS = { counted: QUICK, throttled: QUICK, slow: SLOW, 'slow to throttle': SLOW };
+const ERRORS = {
+  throttled: 'ProvisionedThroughputExceededException: the table is throttled',
+  repeated: 'ConditionalCheckFailedException: the order was counted before',
+};
+
+/** A call of addPoints. */
+export interface Attempt {
+  readonly order: string;
+  readonly at: number;
+  readonly until: number;
+  readonly outcome: 'counted' | 'repeated' | 'throttled';
+}
 
 export class Table {
   /** Orders whose points were added, in order. */
   readonly counted: string[] = [];
-  /** The order that it was asked for last, and when. */
-  last: { readonly order: string; readonly at: number } | undefined;
+  /** The calls of the current invocation: those with an order, and how many had none. */
+  attempts: Attempt[] = [];
+  invalid = 0;
   private readonly t: Grading;
   private readonly fateOf: (order: Order) => Fate;
 
@@ -32,22 +46,38 @@ export class Table {
   connect(): void {
     const { t } = this;
     const addPoints = (order: Order): Ref => {
-      if (typeof order?.order !== 'string' || typeof order.customer !== 'string' || typeof order.points !== 'number')
+      if (!isOrder(order)) {
+        this.invalid++;
         return t.failAfter(1, 'ValidationException: this is no order');
-      this.last = { order: order.order, at: t.now };
+      }
       const fate = this.fateOf(order);
-      if (fate === 'throttled' || fate === 'slow to throttle')
-        return t.failAfter(
-          fate === 'throttled' ? QUICK : SLOW,
-          'ProvisionedThroughputExceededException: the table is throttled',
-        );
-      const time = typeof fate === 'number' ? fate : fate === 'slow' ? SLOW : QUICK;
-      if (this.counted.includes(order.order))
-        return t.failAfter(time, 'ConditionalCheckFailedException: the order was counted before');
-      this.counted.push(order.order);
-      return t.after(time);
+      const time = typeof fate === 'number' ? fate : DURATIONS[fate];
+      const outcome = this.count(order, fate);
+      this.attempts.push({ order: order.order, at: t.now, until: t.now + time, outcome });
+      return outcome === 'counted' ? t.after(time) : t.failAfter(time, ERRORS[outcome]);
     };
     t.learner.call('connect', t.callback(addPoints));
+  }
+
+  private count({ order }: Order, fate: Fate): Attempt['outcome'] {
+    if (fate === 'throttled' || fate === 'slow to throttle') return 'throttled';
+    if (this.counted.includes(order)) return 'repeated';
+    this.counted.push(order);
+    return 'counted';
+  }
+}
+
+function isOrder(value: Partial<Order> | null): value is Order {
+  return typeof value?.order === 'string' && typeof value.customer === 'string' && typeof value.points === 'number';
+}
+
+/** The name of the order in a body, if it holds one. */
+export function orderIn(body: string): string | undefined {
+  try {
+    const value = JSON.parse(body) as Partial<Order> | null;
+    return isOrder(value) ? value.order : undefined;
+  } catch {
+    return undefined;
   }
 }
 
