@@ -1,5 +1,6 @@
 /** The S3 bucket that the learner's locks live in. */
 import type { Grading, LearnerObject, Ref } from 'dsim/grading';
+import { Log, type Request } from './log.ts';
 
 interface Input {
   readonly Key: string;
@@ -27,10 +28,13 @@ const KEY = 'jobs/nightly';
 const TIMEOUT = 300;
 const SLOW = 150;
 const LATE = LEASE + 500;
+const CONDITIONS = ['IfMatch', 'IfNoneMatch'] as const;
+const NO_RESPONSE: Response = { error: 'TimeoutError: no response.' };
 const NO_SUCH_KEY: Response = { error: 'NoSuchKey: the specified key does not exist.' };
 
 export class Bucket {
-  wasDeleted = false;
+  readonly log = new Log();
+  readonly duration: number;
   /** How long a response takes. */
   latency: () => number = () => 20;
   /** What becomes of a request that no plan is about. */
@@ -41,15 +45,12 @@ export class Bucket {
     until: 0,
   };
   private readonly t: Grading;
-  private readonly duration: number;
   private readonly objects = new Map<string, string>();
   /** Until when another write of the key is under way. */
   private readonly busyUntil = new Map<string, number>();
   private readonly plans = new Map<string, { readonly requests: Fate[]; readonly writes: Fate[] }>();
   /** Workers who have written. Nobody else can hold the lock. */
   private readonly writers = new Set<string>();
-  /** The writes that S3 has carried out. */
-  private readonly writes: { readonly owner: string; readonly at: number; readonly isConditional: boolean }[] = [];
   /** When workers will hear of their requests. */
   private responses: number[] = [];
   /** Slow requests that haven't reached S3 yet, oldest first. */
@@ -74,18 +75,6 @@ export class Bucket {
     return this.writers.has(owner);
   }
 
-  /** How these workers have come to hold the lock together, as far as their writes tell. */
-  explainHolders(holders: readonly string[]): string {
-    const position = Math.min(...holders.map((holder) => this.writes.findLastIndex(({ owner }) => owner === holder)));
-    const [older, next] = [this.writes[position], this.writes[position + 1]];
-    if (!older || !next) return 'One of them relies on a write that S3 has never carried out.';
-    if (this.t.now - older.at >= this.duration)
-      return `The last lease that S3 stored for ${older.owner} is over, but its isHeld() still says yes. A lease counts from before its request, and only once S3 has confirmed it.`;
-    if (!next.isConditional)
-      return `${next.owner} has overwritten the lease of ${older.owner} with a write that has no condition.`;
-    return `${next.owner} has overwritten the object while ${older.owner} still relies on it. Check whose lease it is and when it ends before each write, and stop relying on one that you release.`;
-  }
-
   /** Carries out the slow requests that have reached S3 by now. */
   receive(): void {
     while (this.underWay[0] && this.underWay[0].until <= this.t.now) this.underWay.shift()!.arrive();
@@ -104,6 +93,7 @@ export class Bucket {
       t.expect.ok(input.Key === KEY, 'The lock is the object with the key from the options.', {
         expected: KEY,
         actual: input.Key,
+        hint: '',
       });
       const isWrite = command !== 'GetObject';
       const plan = this.plans.get(owner);
@@ -111,17 +101,26 @@ export class Bucket {
       const fate = (this.refuses(isWrite) && this.outage.fate) || planned;
       if (isWrite) this.writers.add(owner);
       if (fate !== 'answered') t.note(`${owner}'s ${command} ${FATES[fate]}.`);
-      if (fate === 'lost') return this.timeOut();
+      const request: Request = {
+        owner,
+        command,
+        condition: CONDITIONS.find((name) => input[name] !== undefined),
+        sentAt: t.now,
+        during: this.log.running(owner),
+        answeredAt: Infinity,
+      };
+      this.log.requests.push(request);
+      if (fate === 'lost') return this.respond(request, NO_RESPONSE, TIMEOUT);
       if (fate === 'busy' || (this.refuses(isWrite) && !this.outage.fate))
-        return this.fail('SlowDown: please reduce your request rate.');
-      const carryOut = (): Response => (isWrite ? this.write(owner, command, input, fate) : this.get(input));
-      if (fate === 'slow') return this.holdUp(`${owner}'s ${command}`, carryOut);
+        return this.respond(request, { error: 'SlowDown: please reduce your request rate.' });
+      const carryOut = (): Response => (isWrite ? this.write(request, input, fate) : this.get(input));
+      if (fate === 'slow') return this.holdUp(request, carryOut);
       const response = carryOut();
-      if (fate === 'unanswered') return this.timeOut();
-      if ('error' in response) return this.fail(response.error);
+      if (fate === 'unanswered') return this.respond(request, NO_RESPONSE, TIMEOUT);
+      if ('error' in response) return this.respond(request, response);
       const latency = fate === 'late' ? LATE : this.latency();
       if (isWrite) this.busyUntil.set(input.Key, t.now + Math.min(latency, 20));
-      return this.answer(latency, response.value);
+      return this.respond(request, response, latency);
     };
     return t.callback(send);
   }
@@ -130,12 +129,14 @@ export class Bucket {
     return this.t.now < this.outage.until && (isWrite || this.outage.of === 'requests');
   }
 
-  private holdUp(request: string, carryOut: () => Response): Ref {
+  private holdUp(request: Request, carryOut: () => Response): Ref {
     const result = this.t.deferred();
     const arrive = (): void => {
       const response = carryOut();
-      this.t.note(`${request} reaches S3, and ${'error' in response ? `fails with ${response.error}` : 'succeeds.'}`);
-      this.responses.push(this.t.now);
+      this.t.note(
+        `${request.owner}'s ${request.command} reaches S3, and ${'error' in response ? `fails with ${response.error}` : 'succeeds.'}`,
+      );
+      this.record(request, response, 0);
       if ('error' in response) result.reject(response.error);
       else result.resolve(response.value);
     };
@@ -148,39 +149,34 @@ export class Bucket {
     return Body === undefined ? NO_SUCH_KEY : { value: { Body, ETag: etagOf(Body) } };
   }
 
-  private write(owner: string, command: string, input: Input, fate: Fate): Response {
+  private write(request: Request, input: Input, fate: Fate): Response {
     const { Key, IfMatch, IfNoneMatch } = input;
     const before = this.objects.get(Key);
-    const isConditional = IfMatch !== undefined || IfNoneMatch !== undefined;
-    if (isConditional && (fate === 'conflict' || this.t.now < (this.busyUntil.get(Key) ?? 0)))
+    if (request.condition && (fate === 'conflict' || this.t.now < (this.busyUntil.get(Key) ?? 0)))
       return { error: 'ConditionalRequestConflict: a conflicting operation occurred.' };
     if (IfMatch !== undefined && before === undefined) return NO_SUCH_KEY;
     if (before !== undefined && (IfNoneMatch !== undefined || (IfMatch !== undefined && IfMatch !== etagOf(before))))
       return { error: 'PreconditionFailed: at least one of the preconditions did not hold.' };
-    this.writes.push({ owner, at: this.t.now, isConditional });
-    this.wasDeleted ||= command === 'DeleteObject';
-    if (command === 'DeleteObject') this.objects.delete(Key);
+    this.log.stored.push(request);
+    if (request.command === 'DeleteObject') this.objects.delete(Key);
     else this.objects.set(Key, input.Body ?? '');
     return { value: { ETag: etagOf(input.Body ?? '') } };
   }
 
-  private answer(latency: number, value: unknown): Ref {
-    this.responses.push(this.t.now + latency);
-    return this.t.after(latency, value);
+  private respond(request: Request, response: Response, latency = this.latency()): Ref {
+    this.record(request, response, latency);
+    return 'error' in response ? this.t.failAfter(latency, response.error) : this.t.after(latency, response.value);
   }
 
-  private fail(message: string, latency = this.latency()): Ref {
-    this.responses.push(this.t.now + latency);
-    return this.t.failAfter(latency, message);
-  }
-
-  private timeOut(): Ref {
-    return this.fail('TimeoutError: no response.', TIMEOUT);
+  private record(request: Request, response: Response, latency: number): void {
+    request.answeredAt = this.t.now + latency;
+    if ('error' in response) request.error = response.error.split(':', 1)[0]!;
+    this.responses.push(request.answeredAt);
   }
 }
 
 /** What a failure tells of a request. */
-export const FATES: Readonly<Record<Exclude<Fate, 'answered'>, string>> = {
+const FATES: Readonly<Record<Exclude<Fate, 'answered'>, string>> = {
   unanswered: 'is carried out, and its response is lost',
   lost: 'is lost',
   conflict: 'meets a conflict, if it writes',

@@ -63,18 +63,14 @@ class Day {
       pauses: [LEASE / 2, LEASE - 100, LEASE + 100],
       tick: 50,
     });
-    for (const { method, call } of this.jobs.flatMap(({ calls }) => calls)) workers.finish(call, method);
+    for (const { call } of this.jobs.flatMap(({ calls }) => calls)) workers.finish(call);
     this.check();
     t.advance(LEASE + 100);
-    t.expect.ok(workers.acquire(0) !== null, 'Whatever happened before, the lock is free again in the end.', {
-      expected: 'a token',
-      actual: null,
-      at: 'S3Lease.acquire',
-    });
+    workers.expectToken(0, workers.acquire(0));
   }
 
   private work(worker: number): Call | undefined {
-    return this.isHeld(worker) ? this.renew(worker) : this.acquire(worker);
+    return this.workers.isHeld(worker) ? this.renew(worker) : this.acquire(worker);
   }
 
   private acquire(worker: number): Call | undefined {
@@ -88,12 +84,7 @@ class Day {
     call.whenReturned((token) => {
       job.endedAt = t.now;
       if (token !== null) [this.latest, job.since] = [worker, isNew ? from : job.since];
-      else if (jobs.every((other) => other === job || other.freedAt <= from))
-        t.expect.fail('acquire() returns null only if another worker has the lock. All others have released it.', {
-          expected: 'a token',
-          actual: null,
-          at: 'S3Lease.acquire',
-        });
+      else if (jobs.every((other) => other === job || other.freedAt <= from)) this.workers.expectToken(worker, token);
     });
     return call;
   }
@@ -102,18 +93,13 @@ class Day {
     const { t } = this;
     if (this.isBusy(worker)) return undefined;
     const [job, from] = [this.jobs[worker]!, t.now];
-    const call = this.workers.all[worker]!.start<boolean>('renew');
+    const call = this.workers.start<boolean>(worker, 'renew');
     job.calls = [{ method: 'renew', call }];
     call.whenReturned((isRenewed) => {
       job.endedAt = t.now;
       if (job.isReleasing) return;
       if (isRenewed) job.since = from;
-      else if (t.now < job.since + CERTAIN)
-        t.expect.fail('renew() returns false only if the lock is lost. This lease is far from over.', {
-          expected: true,
-          actual: isRenewed,
-          at: 'S3Lease.renew',
-        });
+      else if (t.now < job.since + CERTAIN) this.workers.expectRenewed(worker, isRenewed);
     });
     return call;
   }
@@ -122,8 +108,8 @@ class Day {
   private release(worker: number): Call | undefined {
     const job = this.jobs[worker]!;
     if (job.calls.some(({ method, call }) => method !== 'renew' && call.state === 'pending')) return undefined;
-    const wasHeld = this.isHeld(worker);
-    const call = this.workers.all[worker]!.start('release');
+    const wasHeld = this.workers.isHeld(worker);
+    const call = this.workers.start(worker, 'release');
     const renewal = job.calls.filter(({ call }) => call.state === 'pending');
     Object.assign(job, { calls: [...renewal, { method: 'release', call }], isReleasing: true, since: -Infinity });
     call.whenReturned(() => wasHeld && (job.freedAt = this.t.now));
@@ -136,32 +122,16 @@ class Day {
     if (!bucket.hasResponded()) return;
     this.workers.expectOneHolder();
     for (const [worker, { isReleasing, since, calls }] of this.jobs.entries()) {
-      const details = { at: 'S3Lease.isHeld' };
-      if (isReleasing)
-        t.expect.equal(
-          this.isHeld(worker),
-          false,
-          `worker-${worker + 1} has called release(), so isHeld() says no.`,
-          details,
-        );
+      if (isReleasing) this.workers.expectNotHeld(worker);
       else if (
         t.now < since + CERTAIN &&
         !calls.some(({ method, call }) => method === 'acquire' && call.state === 'pending')
       )
-        t.expect.equal(
-          this.isHeld(worker),
-          true,
-          `worker-${worker + 1} has a fresh lease, so isHeld() says yes.`,
-          details,
-        );
+        this.workers.expectHeld(worker);
     }
   }
 
   private isBusy(worker: number): boolean {
     return this.jobs[worker]!.calls.some(({ call }) => call.state === 'pending');
-  }
-
-  private isHeld(worker: number): boolean {
-    return this.t.untold(() => this.workers.isHeld(worker));
   }
 }

@@ -28,19 +28,15 @@ class Job {
 
   /** The job ends, perhaps during the renewal. */
   finish(): void {
-    const { t, workers } = this;
+    const { workers } = this;
     let release: Call | undefined;
-    const end = (): Call => (release ??= workers.all[HOLDER]!.start('release'));
+    const end = (): Call => (release ??= workers.start(HOLDER, 'release'));
     this.hold(LEASE / 4, { end }, () => release !== undefined);
     this.wait(end());
     this.calmDown();
-    t.expect.equal(workers.isHeld(HOLDER), false, 'After release(), a worker doesn’t hold the lock, whatever S3 did.');
-    const isTaken = this.rivals.some(({ value }) => value !== null);
-    t.expect.ok(workers.acquire(LAST) !== null || isTaken, 'After release(), the lock is free, whatever S3 did.', {
-      expected: 'a token',
-      actual: null,
-      at: 'S3Lease.release',
-    });
+    workers.expectNotHeld(HOLDER);
+    const token = workers.acquire(LAST);
+    if (this.rivals.every(({ value }) => value === null)) workers.expectToken(LAST, token);
     workers.expectOneHolder();
   }
 
@@ -51,7 +47,7 @@ class Job {
     this.calmDown();
     const deadline = t.now + 2 * LEASE;
     while (t.untold(() => workers.acquire(LAST)) === null) {
-      t.expect.ok(t.now < deadline, 'Whatever S3 did, every lease ends.', { at: 'S3Lease.acquire' });
+      if (t.now >= deadline) workers.expectToken(LAST, null);
       t.advance(LEASE / 20);
     }
     t.note('worker-3 has kept asking, and gets the lock.');
@@ -63,17 +59,14 @@ class Job {
     const acquisition = workers.startToAcquire(HOLDER);
     this.wait(acquisition);
     if (acquisition.value === null) {
-      t.expect.ok(this.rivals.length > 0, 'acquire() returns null only if another worker has the lock.');
+      if (this.rivals.length === 0) workers.expectToken(HOLDER, null);
       return;
     }
     workers.advance(work);
-    const renewal = workers.all[HOLDER]!.start('renew');
+    const renewal = workers.start(HOLDER, 'renew');
     this.wait(renewal, events);
     // The lease began after time 0, so it isn't over yet.
-    if (t.now < 0.8 * LEASE && !isReleased())
-      t.expect.equal(renewal.value, true, 'While the lease lasts, errors don’t make renew() say that it is lost.', {
-        at: 'S3Lease.renew',
-      });
+    if (t.now < 0.8 * LEASE && !isReleased()) workers.expectRenewed(HOLDER, renewal.value);
   }
 
   private wait(call: Call, events: Events = {}): void {
@@ -85,11 +78,11 @@ class Job {
       workers.expectOneHolder();
       return call.state !== 'pending';
     });
-    call.wait();
+    workers.finish(call);
   }
 
   private calmDown(): void {
     this.bucket.fateOf = () => 'answered';
-    for (const call of this.rivals) this.workers.finish(call, 'acquire');
+    for (const call of this.rivals) this.workers.finish(call);
   }
 }

@@ -1,15 +1,31 @@
 /** Everybody who takes part in a case, and what they were told. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { whyNotHeld, whyOverwritten, whyTwoHolders, whyUnfounded } from './beliefs.ts';
 import type { Bucket, Plan } from './bucket.ts';
+import {
+  whyGivenUp,
+  whyLowToken,
+  whyNotRenewed,
+  whyRefused,
+  whyStuck,
+  type Cause,
+  type Evidence,
+} from './diagnosis.ts';
+import type { Method, Operation } from './log.ts';
 
 /** How finely somebody looks whether S3 has responded. */
 const GLANCE = 5;
 const MINUTE = 60_000;
 
+interface Grant {
+  readonly worker: number;
+  readonly token: number;
+}
+
 export class Workers {
-  readonly all: readonly LearnerObject[];
+  private readonly all: readonly LearnerObject[];
   /** The last lease with the highest token. */
-  private last = { worker: 0, token: 0 };
+  private last: Grant = { worker: 0, token: -Infinity };
   private readonly t: Grading;
   private readonly bucket: Bucket;
 
@@ -19,21 +35,45 @@ export class Workers {
     this.all = Array.from({ length: count }, (_, worker) => bucket.worker(nameOf(worker)));
   }
 
-  get highest(): number {
-    return this.last.token;
+  start<Value>(worker: number, method: Method): Call<Value> {
+    const { log } = this.bucket;
+    const operation: Operation = { owner: nameOf(worker), method, at: this.t.now, from: log.requests.length };
+    log.operations.push(operation);
+    const call = this.all[worker]!.start<Value>(method);
+    operation.call = call;
+    return call;
   }
 
-  /** @returns the token, or null; the case fails where it takes a minute */
+  startToAcquire(worker: number): Call<number | null> {
+    const before = this.last;
+    const call = this.start<number | null>(worker, 'acquire');
+    call.whenReturned((token) => this.record(worker, token, before));
+    return call;
+  }
+
   acquire(worker: number): number | null {
-    return this.finish(this.startToAcquire(worker), 'acquire');
+    return this.acquireTogether([worker])[0] ?? null;
+  }
+
+  /** @returns the token of each worker, or null */
+  acquireTogether(workers: readonly number[]): readonly (number | null)[] {
+    const before = this.last;
+    const tokens = workers
+      .map((worker) => this.start<number | null>(worker, 'acquire'))
+      .map((call) => this.finish(call));
+    for (const [place, token] of tokens.entries()) this.record(workers[place]!, token, before);
+    return tokens;
   }
 
   renew(worker: number): boolean {
-    return this.finish(this.all[worker]!.start<boolean>('renew'), 'renew');
+    return this.finish(this.start<boolean>(worker, 'renew'));
   }
 
   release(worker: number): void {
-    this.finish(this.all[worker]!.start('release'), 'release');
+    const call = this.start(worker, 'release');
+    this.expectNotHeld(worker);
+    this.finish(call);
+    this.expectNotHeld(worker);
   }
 
   plan(worker: number, plan: Plan): void {
@@ -46,26 +86,7 @@ export class Workers {
   }
 
   isHeld(worker: number): boolean {
-    return this.all[worker]!.call<boolean>('isHeld');
-  }
-
-  /** A resource that is protected by the lock refuses old tokens, so a later lease needs a higher one. */
-  startToAcquire(worker: number): Call<number | null> {
-    const before = this.last;
-    const call = this.all[worker]!.start<number | null>('acquire');
-    call.whenReturned((token) => {
-      if (token === null) return;
-      this.t.note(`At ${this.t.now} ms, ${nameOf(worker)} has the token ${token}.`);
-      const cause = this.bucket.wasDeleted ? ' Deleting the object has lost the last token.' : '';
-      if (typeof token !== 'number' || token < before.token || (token === before.token && worker !== before.worker))
-        this.t.expect.fail(`Each lease has a higher token than all before it.${cause}`, {
-          expected: `a token above ${before.token}, which ${nameOf(before.worker)} had`,
-          actual: `${token} for ${nameOf(worker)}`,
-          at: 'S3Lease.acquire',
-        });
-      if (token > this.last.token) this.last = { worker, token };
-    });
-    return call;
+    return this.t.untold(() => this.all[worker]!.call<boolean>('isHeld'));
   }
 
   /** Lets time pass, and looks who believes that they hold the lock whenever S3 has responded to somebody. */
@@ -77,28 +98,161 @@ export class Workers {
     }
   }
 
-  finish<Value>(call: Call<Value>, method: string): Value {
+  finish<Value>(call: Call<Value>): Value {
     for (let waited = 0; call.state === 'pending' && waited < MINUTE; waited += GLANCE) this.advance(GLANCE);
+    const { log } = this.bucket;
+    const operation = log.operations.findLast((each) => each.call === call)!;
+    const subject = `${operation.method}() of ${operation.owner}`;
     if (call.state === 'pending')
-      this.t.expect.fail(`${method}() comes to an end.`, {
-        expected: 'a result',
-        actual: 'nothing after a minute',
-        at: `S3Lease.${method}`,
-      });
+      this.fail(`${subject} hasn’t returned after a minute.`, whyStuck(this.evidence, operation));
+    // Any other error is the learner's own, and reading the value reports it with its line.
+    const cause = call.error && log.requestsOf(operation).at(-1)?.error && whyGivenUp(this.evidence, operation);
+    if (cause) this.fail(`${subject} ends with an error: “${call.error.message}”`, cause);
     return call.value;
+  }
+
+  /** The lock is free, so the worker gets it, with a new token. */
+  expectAcquired(worker: number): void {
+    const before = this.last;
+    const token = this.acquire(worker);
+    this.expectToken(worker, token);
+    if (token === before.token) this.failToken(worker, token, before);
+    this.expectHeld(worker);
+    if (whyUnfounded(this.evidence, nameOf(worker))) this.expectNotHeld(worker);
+  }
+
+  expectToken(worker: number, token: unknown): void {
+    if (typeof token !== 'number')
+      this.fail(
+        `${nameOf(worker)} gets no token, though no other worker should have the lock.`,
+        whyRefused(this.evidence, nameOf(worker)),
+      );
+  }
+
+  /** Another worker has the lock. */
+  expectRefused(worker: number): void {
+    const { stored } = this.bucket.log;
+    const [position, from] = [stored.length, this.t.now];
+    const token = this.acquire(worker);
+    if (token === null) return this.expectNotHeld(worker);
+    const mistake = `${nameOf(worker)} gets a token, though another worker had the lock when it asked.`;
+    const [lease, write] = [stored[position - 1], stored[position]];
+    if (!lease || !write)
+      this.fail(mistake, {
+        method: 'acquire',
+        observed: 'It has stored no lease.',
+        hint: 'Does acquire() check whose lease it has found?',
+      });
+    this.fail(
+      mistake,
+      write.sentAt - from > 400 ? waiting(write.sentAt - from) : whyOverwritten(this.evidence, lease, write),
+    );
+  }
+
+  /** Of workers that ask at the same moment, one gets the lock, and the others don't wait for it. */
+  expectOneWinner(): void {
+    const from = this.t.now;
+    const tokens = this.acquireTogether([...this.all.keys()]);
+    const winners = tokens.filter((token) => token !== null).length;
+    if (winners === 0) this.expectToken(0, null);
+    if (winners === 1) return;
+    const took = this.t.now - from;
+    this.fail(
+      `${tokens.length} workers ask at the same moment, and ${winners} get a token.`,
+      took > this.bucket.duration
+        ? waiting(took)
+        : {
+            method: 'acquire',
+            observed: 'Only one can have the lease.',
+            hint: 'Does acquire() return a token even if its write has failed?',
+          },
+    );
+  }
+
+  expectRenewed(worker: number, result: unknown): void {
+    if (result !== true)
+      this.fail(
+        `renew() of ${nameOf(worker)} says that the lock is lost, though its lease is still running.`,
+        whyNotRenewed(this.evidence, nameOf(worker)),
+      );
+  }
+
+  /** @param reason why there is nothing to renew */
+  expectNotRenewed(worker: number, result: unknown, reason: string): void {
+    this.t.expect.equal(
+      result,
+      false,
+      `renew() of ${nameOf(worker)} doesn’t report the lock as lost, though ${reason}.`,
+      {
+        at: 'S3Lease.renew',
+        hint: 'Does renew() report success only for a lease that is its own, that it hasn’t released, and whose new end S3 has stored?',
+      },
+    );
+    this.expectNotHeld(worker);
+  }
+
+  expectHeld(worker: number): void {
+    if (this.isHeld(worker) !== true)
+      this.fail(
+        `isHeld() of ${nameOf(worker)} doesn’t say yes, though its lease should still be running.`,
+        whyNotHeld(this.evidence, nameOf(worker)),
+      );
+  }
+
+  expectNotHeld(worker: number): void {
+    const answer = this.isHeld(worker);
+    const cause = answer === true && whyUnfounded(this.evidence, nameOf(worker));
+    if (cause) this.fail(`isHeld() of ${nameOf(worker)} says yes without a lease.`, cause);
+    this.t.expect.equal(answer, false, `${nameOf(worker)} has no lease, so isHeld() says no.`, { hint: '' });
   }
 
   expectOneHolder(): void {
     const writers = [...this.all.keys()].filter((worker) => this.bucket.hasWritten(nameOf(worker)));
     if (writers.length < 2) return;
-    const holders = this.t.untold(() => writers.filter((worker) => this.isHeld(worker))).map(nameOf);
+    const holders = writers.filter((worker) => this.isHeld(worker)).map(nameOf);
     if (holders.length > 1)
-      this.t.expect.fail(`Two workers believe that they hold the lock. ${this.bucket.explainHolders(holders)}`, {
-        expected: 'one holder at most',
-        actual: `${holders.join(' and ')} after ${this.t.now} ms`,
-        at: 'S3Lease.isHeld',
-      });
+      this.fail(
+        `isHeld() says yes for both ${holders[0]} and ${holders[1]}.`,
+        whyTwoHolders(this.evidence, holders.slice(0, 2)),
+      );
   }
+
+  private get evidence(): Evidence {
+    return { log: this.bucket.log, now: this.t.now, duration: this.bucket.duration };
+  }
+
+  /** A resource that is protected by the lock refuses old tokens, so a later lease needs a higher one. */
+  private record(worker: number, token: number | null, before: Grant): void {
+    if (token === null) return;
+    this.t.expect.ok(typeof token === 'number', 'acquire() returns a number as its token, or null.', {
+      actual: token,
+      at: 'S3Lease.acquire',
+      hint: '',
+    });
+    this.t.note(`${nameOf(worker)} has the token ${token}.`);
+    if (token < before.token || (token === before.token && worker !== before.worker))
+      this.failToken(worker, token, before);
+    if (token > this.last.token) this.last = { worker, token };
+  }
+
+  private failToken(worker: number, token: number, before: Grant): never {
+    this.fail(
+      `${nameOf(worker)} gets the token ${token}, but an earlier lease already had ${before.token}.`,
+      whyLowToken(this.evidence, nameOf(worker)),
+    );
+  }
+
+  private fail(mistake: string, { observed, hint, method }: Cause): never {
+    return this.t.expect.fail(`${mistake} ${observed}`, { hint, at: `S3Lease.${method}` });
+  }
+}
+
+function waiting(milliseconds: number): Cause {
+  return {
+    method: 'acquire',
+    observed: `acquire() kept trying for ${Math.round(milliseconds)} ms.`,
+    hint: 'Does acquire() wait for the other worker’s lease to end? It has to return as soon as it has read that lease.',
+  };
 }
 
 const nameOf = (worker: number): string => `worker-${worker + 1}`;
