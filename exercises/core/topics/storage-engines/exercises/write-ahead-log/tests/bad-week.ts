@@ -1,5 +1,6 @@
 /** Writes, reads and power failures, each while any operation of the disk is going on. */
 import type { Draw, Grading, History } from 'dsim/grading';
+import { expectShort } from './compaction.ts';
 import { Database } from './database.ts';
 import { DAMAGES } from './disk.ts';
 
@@ -26,14 +27,10 @@ function run(t: Grading, history: History): void {
     actions: {
       'one row': (random) => write(random, {}),
       'several rows': (random) => write(random, random.optional({ apple: value(random), pear: value(random) })),
-      get: () => database.expectCurrent(),
+      get: () => database.check(),
       'power failure'(random) {
         const again = random.chance(0.3) ? [{ after: random.integer(4), damage: random.pick(DAMAGES) }] : [];
-        database.restart(
-          'After a crash, confirmed writes are there, and others are there completely or not at all.',
-          random.pick(DAMAGES),
-          again,
-        );
+        database.restart(random.pick(DAMAGES), again);
       },
     },
     check: () => disk.answer(),
@@ -41,11 +38,7 @@ function run(t: Grading, history: History): void {
     tick: 1,
   });
   database.waitForAll();
-  database.check('Of several writes, the one that was called last wins.');
-  t.expect.ok(disk.longest <= 5_000, 'The rows are short, so the file stays short, whatever writes overlap.', {
-    expected: 'at most 5000',
-    actual: disk.longest,
-    at: 'Store.write',
-  });
-  database.restart('The last restart finds everything.');
+  database.check();
+  expectShort(t, disk);
+  database.restart();
 }

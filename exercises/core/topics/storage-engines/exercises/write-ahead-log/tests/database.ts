@@ -1,14 +1,9 @@
 /** The learner's store on a disk, and what it has to remember. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { explainGet, explainPartialWrite, PARTLY_VISIBLE } from './diagnosis.ts';
 import { Disk, type Damage, type Outage } from './disk.ts';
-
-export type Changes = Readonly<Record<string, string | null>>;
-type Rows = ReadonlyMap<string, string | null>;
-
-interface Write {
-  readonly changes: Changes;
-  readonly call: Call;
-}
+import { quoted, type Changes, type Finding, type Rows, type Write, type WrongRow } from './evidence.ts';
+import { explainLoss } from './lost-row.ts';
 
 export class Database {
   readonly disk: Disk;
@@ -18,6 +13,8 @@ export class Database {
   private rows: Rows = new Map();
   /** Since then, in the order of the calls. */
   private writes: readonly Write[] = [];
+  /** Including those before the last start. */
+  private readonly allWrites: Write[] = [];
 
   constructor(t: Grading) {
     this.t = t;
@@ -27,13 +24,17 @@ export class Database {
 
   /** Calls write(), and doesn't wait for it. */
   begin(changes: Changes): Call {
+    const [begun, overlaps] = [this.disk.versions.length, this.isWriting];
     const call = this.store.start('write', changes);
-    this.writes = [...this.writes, { changes, call }];
+    const write: Write = { changes, call, begun, overlaps };
+    call.whenReturned(() => (write.returned = this.disk.progress));
+    this.writes = [...this.writes, write];
+    this.allWrites.push(write);
     return call;
   }
 
   write(changes: Changes): void {
-    this.disk.wait(this.begin(changes), 'write()');
+    this.disk.wait(this.begin(changes));
   }
 
   get isWriting(): boolean {
@@ -46,32 +47,29 @@ export class Database {
   }
 
   /** That get() has every confirmed write, and of the others all changes or none. */
-  expectCurrent(): void {
-    const rule = 'While writes are going on, get() has every write that has returned, and no part of a write alone.';
-    this.compare(this.possible(), rule, 'Store.get');
+  check(): void {
+    this.compare(this.possible(), 'Store.write', (row) =>
+      row ? explainGet(row, this.isWriting, this.disk.versions) : PARTLY_VISIBLE,
+    );
   }
 
   /** Until all writes have ended, or the power has failed. */
   waitForAll(): void {
-    for (const { call } of this.writes) this.disk.wait(call, 'write()');
+    for (const { call } of this.writes) this.disk.wait(call);
   }
 
   get(key: string): unknown {
     return this.store.call('get', key);
   }
 
-  /** That the store has what was written, while nothing is going on. */
-  check(rule: string): void {
-    this.compare([applied(this.rows, this.writes)], rule, 'Store.get');
-  }
-
   /**
    * The power fails, and the store opens again.
    * @param outages during the next starts, one after the other
    */
-  restart(rule: string, damage?: Damage, outages: readonly Outage[] = []): void {
+  restart(damage?: Damage, outages: readonly Outage[] = []): void {
     const possible = this.possible();
     const shown = this.shown();
+    const wasReplacing = this.disk.progress.isReplacing;
     this.disk.restart(damage);
     for (const outage of outages) {
       this.disk.failLater(outage);
@@ -80,12 +78,22 @@ export class Database {
     }
     this.open();
     this.writes = [];
-    this.rows = this.compare(possible, rule, 'Store.open');
+    const { versions } = this.disk;
+    this.rows = this.compare(possible, 'Store.open', (row) =>
+      row
+        ? explainLoss({ row, versions, replay: (text, keys) => this.replay(text, keys) })
+        : explainPartialWrite(versions),
+    );
     for (const [key, values] of shown)
       this.t.expect.ok(
         values.includes(this.rows.get(key) ?? null),
-        `get() has returned a new value of "${key}", so no crash takes it back.`,
-        { expected: values[0], actual: this.rows.get(key) ?? null, at: 'Store.get' },
+        `get() showed ${values[0] === null ? 'the deletion' : 'a new value'} of "${key}" while its write was still going on, and a crash took that back. get() may only show what is safe.`,
+        {
+          expected: quoted(values[0]),
+          actual: quoted(this.rows.get(key)),
+          at: 'Store.write',
+          hint: `When does write() change the rows in memory? That has to come after ${wasReplacing ? 'sync() or replace() has returned. A replace() was running here: build its snapshot from a copy of the rows' : 'the sync() of this write has returned'}.`,
+        },
       );
   }
 
@@ -108,7 +116,31 @@ export class Database {
 
   private open(): void {
     this.store = this.t.learner.create('Store', this.disk.file);
-    this.disk.wait(this.store.start('open'), 'open()');
+    this.disk.caller = 'open';
+    const crash = this.disk.versions.at(-1);
+    const call = this.store.start('open');
+    this.disk.wait(call);
+    if (call.error && crash?.cause === 'crash' && crash.damage)
+      this.t.expect.fail(
+        `A crash left the last record ${crash.damage}, and open() failed on it with “${call.error.message}”.`,
+        {
+          hint: 'A damaged record is normal after a crash. Verify its shape and its checksum before you parse it, and leave it out if either is wrong.',
+          at: 'Store.open',
+        },
+      );
+    // Any other error is reported with its line in the learner's code.
+    if (call.error) void call.value;
+    this.disk.caller = 'write';
+  }
+
+  /** What another store finds in this text. */
+  private replay(text: string, keys = [...applied(new Map(), this.allWrites).keys()]): ReadonlyMap<string, unknown> {
+    return this.t.untold(() => {
+      const disk = new Disk(this.t, text);
+      const store = this.t.learner.create('Store', disk.file);
+      disk.wait(store.start('open'));
+      return new Map(keys.map((each) => [each, store.call('get', each)]));
+    });
   }
 
   /** What may be there after a crash: confirmed writes, and any of those that were going on. */
@@ -122,13 +154,32 @@ export class Database {
     );
   }
 
-  private compare(possible: readonly Rows[], rule: string, at: string): Rows {
+  private compare(possible: readonly Rows[], at: string, explain: (row: WrongRow | undefined) => Finding): Rows {
     const keys = [...new Set(possible.flatMap((rows) => [...rows.keys()]))].sort();
     const actual = this.t.untold(() => new Map(keys.map((key) => [key, this.get(key)])));
     const right = possible.find((rows) => keys.every((key) => (rows.get(key) ?? null) === actual.get(key)));
     if (right) return right;
-    const texts = [...new Set(possible.map((rows) => textOf(keys, rows)))];
-    this.t.expect.fail(rule, { expected: texts.join(', or '), actual: textOf(keys, actual), at });
+    const row = this.wrongRow(possible, actual);
+    const { message, ...details } = explain(row);
+    const shown = row ? [row.key] : keys;
+    const texts = [...new Set(possible.map((rows) => textOf(shown, rows)))];
+    this.t.expect.fail(message, { expected: texts.join(', or '), actual: textOf(shown, actual), at, ...details });
+  }
+
+  /** There is none if only the combination of the values is wrong. */
+  private wrongRow(possible: readonly Rows[], found: ReadonlyMap<string, unknown>): WrongRow | undefined {
+    const wrong = [...found].flatMap(([key, actual]): WrongRow[] => {
+      const allowed = possible.map((rows) => rows.get(key) ?? null);
+      if (allowed.some((value) => value === actual)) return [];
+      const expected = allowed[0] ?? null;
+      const sources = this.allWrites.filter(({ changes }) => changes[key] === expected);
+      const write = sources.findLast(({ returned }) => returned) ?? sources.at(-1);
+      const wasWritten = this.allWrites.some(({ changes }) => changes[key] === actual);
+      return [{ key, expected, actual, allowed, write, wasWritten }];
+    });
+    // The oldest loss may have caused the others. A value is easier to trace than a deletion, which any empty file has.
+    wrong.sort((one, other) => (one.write?.begun ?? 0) - (other.write?.begun ?? 0));
+    return wrong.find(({ expected }) => expected !== null) ?? wrong[0];
   }
 }
 
@@ -137,4 +188,4 @@ function applied(rows: Rows, writes: readonly Write[]): Rows {
 }
 
 const textOf = (keys: readonly string[], rows: ReadonlyMap<string, unknown>): string =>
-  keys.map((key) => `${key} = ${JSON.stringify(rows.get(key) ?? null)}`).join(', ');
+  keys.map((key) => `${key} = ${quoted(rows.get(key))}`).join(', ');

@@ -1,5 +1,6 @@
 /** A disk with a single file, on a machine that loses power at a moment of the test's choice. */
 import type { Call, Deferred, Grading, Ref } from 'dsim/grading';
+import type { Change, Progress, Version } from './evidence.ts';
 
 /** What becomes of the text that wasn't safe. */
 export const DAMAGES = [
@@ -19,6 +20,7 @@ export type Damage = (typeof DAMAGES)[number];
 /** In milliseconds. */
 const TAKES = { read: 1, append: 1, sync: 3, replace: 5 } as const;
 const DELAY = 8;
+const NO_SYNC = { length: 0, covers: 0 };
 type Operation = keyof typeof TAKES;
 
 export interface Outage {
@@ -40,8 +42,9 @@ interface Pending {
 const PATIENCE = 1_000;
 
 export class Disk {
-  /** The length of the longest text that the file has had. */
-  longest = 0;
+  readonly versions: Version[] = [];
+  /** The method that is using the file. */
+  caller: 'open' | 'write' = 'open';
   /** How often the file was replaced. */
   replaced = 0;
   /** Whether the power has failed. */
@@ -49,16 +52,24 @@ export class Disk {
   /** Whether the sync() or replace() that begins now takes longer than usual. */
   isSlow = (): boolean => false;
   private readonly t: Grading;
-  private text = '';
+  private text: string;
+  private latestSync = NO_SYNC;
   /** How many characters a crash leaves as they are. */
   private safe = 0;
   /** How many characters the next sync makes safe. */
   private appended = 0;
   private pending: readonly Pending[] = [];
+  private interrupted: Operation | undefined;
   private outage: Outage | undefined;
 
-  constructor(t: Grading) {
+  constructor(t: Grading, text = '') {
     this.t = t;
+    this.text = text;
+  }
+
+  get progress(): Progress {
+    const isReplacing = this.interrupted === 'replace' || this.pending.some(({ operation }) => operation === 'replace');
+    return { versions: this.versions.length, isReplacing, sync: this.latestSync };
   }
 
   /** What the learner's code gets. */
@@ -67,7 +78,7 @@ export class Disk {
     const read = () => this.begin('read', () => this.text);
     const append = (text: string) => {
       this.check('append', text);
-      if (!this.isDown) this.put(this.text + text);
+      if (!this.isDown) this.put(this.text + text, { cause: 'append', record: text });
       const [end, { replaced }] = [this.text.length, this];
       return this.begin('append', () => {
         if (replaced === this.replaced) this.appended = Math.max(this.appended, end);
@@ -75,13 +86,15 @@ export class Disk {
     };
     const sync = () => {
       const { appended, replaced } = this;
+      this.latestSync = { length: this.text.length, covers: appended };
       return this.begin('sync', () => {
         if (replaced === this.replaced) this.safe = Math.max(this.safe, appended);
       });
     };
     const replace = (text: string) => {
       this.check('replace', text);
-      return this.begin('replace', () => this.replaceWith(text));
+      const change = { cause: 'replace', begun: this.versions.length, caller: this.caller } as const;
+      return this.begin('replace', () => this.replaceWith(text, change));
     };
     return { read: t.callback(read), append: t.callback(append), sync: t.callback(sync), replace: t.callback(replace) };
   }
@@ -91,14 +104,11 @@ export class Disk {
   }
 
   /** Lets time pass until the call has ended, or the power has failed. */
-  wait(call: Call, name: string): void {
+  wait(call: Call): void {
     for (let waited = 0; call.state === 'pending' && !this.isDown; waited++) {
-      if (waited > PATIENCE)
-        this.t.expect.fail(`${name} returns within a second.`, { at: `Store.${name.slice(0, -2)}` });
+      if (waited > PATIENCE) this.failToReturn();
       this.pass();
     }
-    // Throws what the learner's code has thrown.
-    if (call.state !== 'pending') void call.value;
   }
 
   pass(): void {
@@ -123,11 +133,35 @@ export class Disk {
         : `The power fails. Of the text that wasn’t safe, this is left: ${JSON.stringify(left)}`,
     );
     t.crash();
-    this.text = text.slice(0, safe) + left;
+    const isIntact = left === '' || left === text.slice(safe);
+    const kind = safe + left.length < text.length ? 'cut off' : 'garbled';
+    this.put(text.slice(0, safe) + left, {
+      cause: 'crash',
+      safe: text.slice(0, safe),
+      damage: isIntact ? undefined : kind,
+    });
     this.safe = this.appended = this.text.length;
     this.pending = [];
     this.isDown = false;
-    this.outage = undefined;
+    this.outage = this.interrupted = undefined;
+  }
+
+  private failToReturn(): never {
+    const [running] = this.pending;
+    const message = `${this.caller}() hasn’t returned after a second`;
+    const at = `Store.${this.caller}`;
+    if (running)
+      this.t.expect.fail(`${message}, and the store is still calling ${running.operation}().`, {
+        at,
+        hint: 'What ends that loop?',
+      });
+    return this.t.expect.fail(
+      `${message}, although every operation on the file has finished. The last change was the ${this.versions.at(-1)?.cause ?? 'creation of the file'}.`,
+      {
+        at,
+        hint: 'It probably waits for your own queue or lock. Is that released on every path, and does a write that arrives during another one get its turn?',
+      },
+    );
   }
 
   private begin(operation: Operation, finish: () => unknown): Ref {
@@ -136,6 +170,7 @@ export class Disk {
     if (this.isDown) return answer.promise;
     if (outage && (outage.only ?? operation) === operation) {
       this.isDown = outage.after === 0;
+      if (this.isDown) this.interrupted = operation;
       this.outage = { ...outage, after: outage.after - 1 };
     }
     if (!this.isDown)
@@ -155,18 +190,19 @@ export class Disk {
 
   private check(operation: Operation, text: unknown): void {
     if (typeof text !== 'string')
-      this.t.expect.fail(`${operation}() takes a text.`, { expected: 'a string', actual: text });
+      this.t.expect.fail(`${operation}() takes a text.`, { expected: 'a string', actual: text, hint: '' });
   }
 
-  private replaceWith(text: string): void {
-    this.put(text);
+  private replaceWith(text: string, change: Change): void {
+    this.put(text, change);
     this.safe = this.appended = text.length;
     this.replaced++;
   }
 
-  private put(text: string): void {
+  private put(text: string, change: Change): void {
+    this.versions.push({ ...change, before: this.text, text });
     this.text = text;
-    this.longest = Math.max(this.longest, text.length);
+    if (change.cause !== 'append') this.latestSync = NO_SYNC;
   }
 }
 

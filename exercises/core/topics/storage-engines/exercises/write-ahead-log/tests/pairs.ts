@@ -32,9 +32,9 @@ export function disturbInPairs(t: Grading): void {
           else database.disk.pass();
         }
         database.waitForAll();
-        database.check('Of several writes, the one that was called last wins.');
+        database.check();
       }
-      database.restart('Writes went on while the file was replaced. After a restart, all of them are there.');
+      database.restart();
     },
   });
 }
@@ -42,16 +42,13 @@ export function disturbInPairs(t: Grading): void {
 function losePower(t: Grading, disturb: Disturb, database: Database, damage: Damage): void {
   const before = String(database.get('apple') ?? '');
   const again = [0, 1, 2].filter(() => disturb.pick('outage in open()')).map((after) => ({ after, damage }));
-  database.restart(
-    'The power fails around the time when the file is replaced. All that was confirmed is there.',
-    damage,
-    again,
-  );
+  database.restart(damage, again);
   const after = String(database.get('apple') ?? '');
-  t.expect.ok(after >= before, 'A value that get() has returned is still there after a crash, or a newer one is.', {
+  t.expect.ok(after >= before, 'A crash took back a value that get() had returned.', {
     expected: before,
     actual: after,
-    at: 'Store.get',
+    at: 'Store.write',
+    hint: 'Change the rows in memory only after sync() or replace() has returned.',
   });
 }
 

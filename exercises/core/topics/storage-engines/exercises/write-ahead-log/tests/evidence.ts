@@ -1,0 +1,58 @@
+/** What the tests record about the writes and the file, so that a failure can say where a row went wrong. */
+import type { Call, Details } from 'dsim/grading';
+
+export type Changes = Readonly<Record<string, string | null>>;
+export type Rows = ReadonlyMap<string, string | null>;
+
+export interface Finding extends Details {
+  readonly message: string;
+}
+
+export type Change =
+  | { readonly cause: 'append'; readonly record: string }
+  /** `begun` is the number of versions at the time of the call. */
+  | { readonly cause: 'replace'; readonly begun: number; readonly caller: 'open' | 'write' }
+  | { readonly cause: 'crash'; readonly safe: string; readonly damage: 'cut off' | 'garbled' | undefined };
+
+/** The text of the file before and after a change. */
+export type Version = Change & { readonly before: string; readonly text: string };
+
+/** How far the disk has got at some moment. */
+export interface Progress {
+  readonly versions: number;
+  readonly isReplacing: boolean;
+  /** The length of the file at the latest call of sync(), and how much of that the sync covers. */
+  readonly sync: { readonly length: number; readonly covers: number };
+}
+
+export interface Write {
+  readonly changes: Changes;
+  readonly call: Call;
+  /** The number of versions at the time of the call. */
+  readonly begun: number;
+  /** Whether an earlier write was still going on then. */
+  readonly overlaps: boolean;
+  returned?: Progress;
+}
+
+/** A row whose value no outcome of the writes explains. */
+export interface WrongRow {
+  readonly key: string;
+  readonly expected: string | null;
+  readonly actual: unknown;
+  /** The expected value, and those of unconfirmed writes. */
+  readonly allowed: readonly unknown[];
+  /** The write that the expected value comes from. */
+  readonly write: Write | undefined;
+  /** Whether any write has given the row its actual value. */
+  readonly wasWritten: boolean;
+}
+
+/** Leaves out the padding of long values, and makes line separators visible. */
+export const quoted = (value: unknown): string =>
+  JSON.stringify(value ?? null)
+    .replace(/[.!]{9,}/g, '…')
+    .replaceAll('\u2028', '\\u2028');
+
+export const changeOf = ({ key, expected }: WrongRow): string =>
+  expected === null ? `the deletion of ${quoted(key)}` : `the write of ${quoted(key)}`;
