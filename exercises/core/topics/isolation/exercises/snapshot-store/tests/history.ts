@@ -1,10 +1,18 @@
 /** What transactions have read and written, and whether they could have run one after the other. */
+import type { Details } from 'dsim/grading';
 
-interface Version {
+export type Level = 'snapshot' | 'serializable';
+
+export interface Finding extends Details {
+  readonly message: string;
+}
+
+export interface Version {
+  readonly key: string;
   readonly value: number;
-  /** The number of the commit; 0 for what was there at first. */
+  /** The number of the commit. */
   readonly commit: number;
-  readonly writer: Transaction | undefined;
+  readonly writer: Transaction;
 }
 
 export interface Transaction {
@@ -13,29 +21,31 @@ export interface Transaction {
   /** For each key that it has read before writing it, the version that it saw; undefined if there was none. */
   readonly reads: Map<string, Version | undefined>;
   readonly writes: Map<string, number>;
+  state: 'open' | 'committed' | 'refused';
   commit: number | undefined;
 }
 
-interface Arrow {
+export interface Arrow {
   readonly to: Transaction;
   readonly why: string;
 }
 
 export class History {
+  readonly transactions: Transaction[] = [];
   private readonly versions = new Map<string, Version[]>();
   private readonly committed: Transaction[] = [];
   private commits = 0;
-  private begun = 0;
 
-  begin(): Transaction {
-    this.begun += 1;
-    return {
-      name: `T${this.begun}`,
+  begin(name: string): Transaction {
+    this.transactions.push({
+      name,
       snapshot: this.commits,
       reads: new Map(),
       writes: new Map(),
+      state: 'open',
       commit: undefined,
-    };
+    });
+    return this.transactions.at(-1)!;
   }
 
   /** What the transaction should see. */
@@ -47,37 +57,32 @@ export class History {
     return seen?.value ?? null;
   }
 
-  /** A key of these that was changed since the transaction began. */
-  changedOf({ snapshot }: Transaction, keys: Iterable<string>): string | undefined {
-    return [...keys].find((key) => (this.versions.get(key)?.at(-1)?.commit ?? 0) > snapshot);
+  /** The first version of any of these keys that was committed since the transaction began. */
+  changeOf({ snapshot }: Transaction, keys: Iterable<string>): Version | undefined {
+    const changes = [...keys].flatMap((key) => this.versions.get(key)?.find(({ commit }) => commit > snapshot) ?? []);
+    return changes.sort((one, other) => one.commit - other.commit)[0];
   }
 
   commit(transaction: Transaction): void {
     this.commits += 1;
     transaction.commit = this.commits;
+    transaction.state = 'committed';
     this.committed.push(transaction);
     for (const [key, value] of transaction.writes)
-      this.versions.set(key, [...(this.versions.get(key) ?? []), { value, commit: this.commits, writer: transaction }]);
+      this.versions.set(key, [
+        ...(this.versions.get(key) ?? []),
+        { key, value, commit: this.commits, writer: transaction },
+      ]);
   }
 
-  /** The reasons why each of some transactions has to come before the next, round in a circle; undefined for none. */
-  circle(): readonly string[] | undefined {
-    const isDone = new Set<Transaction>();
-    const follow = (path: readonly Transaction[], reasons: readonly string[]): readonly string[] | undefined => {
-      const last = path.at(-1)!;
-      for (const { to, why } of this.arrowsFrom(last)) {
-        const place = path.indexOf(to);
-        if (place >= 0) return [...reasons.slice(place), why];
-        const found = isDone.has(to) ? undefined : follow([...path, to], [...reasons, why]);
-        if (found) return found;
+  /** The shortest cycle of transactions in which each has to come before the next, from this one back to itself. */
+  cycleThrough(start: Transaction): readonly Arrow[] | undefined {
+    const paths = new Map<Transaction, readonly Arrow[]>([[start, []]]);
+    for (const [transaction, path] of paths)
+      for (const arrow of this.arrowsFrom(transaction)) {
+        if (arrow.to === start) return [...path, arrow];
+        if (!paths.has(arrow.to)) paths.set(arrow.to, [...path, arrow]);
       }
-      isDone.add(last);
-      return undefined;
-    };
-    for (const transaction of this.committed) {
-      const found = isDone.has(transaction) ? undefined : follow([transaction], []);
-      if (found) return found;
-    }
     return undefined;
   }
 
@@ -85,7 +90,7 @@ export class History {
     const { name, reads, writes, commit } = transaction;
     const missed = [...reads].flatMap(([key, seen]) => {
       const next = this.versions.get(key)?.find((version) => version.commit > (seen?.commit ?? 0));
-      return next?.writer && next.writer !== transaction
+      return next && next.writer !== transaction
         ? [{ to: next.writer, why: `${name} read “${key}” without the write of ${next.writer.name}` }]
         : [];
     });
