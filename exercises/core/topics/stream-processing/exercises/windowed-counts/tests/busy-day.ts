@@ -1,6 +1,7 @@
 /** Clicks in any order, checkpoints and crashes at random. */
 import type { Grading } from 'dsim/grading';
-import { HOUR, MINUTE, Pipeline, SECOND } from './pipeline.ts';
+import { HOUR, MINUTE, SECOND } from './model.ts';
+import { Pipeline } from './pipeline.ts';
 
 interface Step {
   readonly ad: string;
@@ -12,11 +13,9 @@ interface Step {
   readonly after: number;
 }
 
-const RULE = 'The bill has the clicks of every complete minute, whatever happens.';
-
-export function clickAtRandom(t: Grading): void {
+export function clickAtRandom(t: Grading, { runs, hasCrashes }: { runs: number; hasCrashes: boolean }): void {
   t.steps({
-    runs: 250,
+    runs,
     steps: 30,
     setting: (random) => ({ billTakes: random.pick([5, 1, 40]) }),
     step: (random): Step => ({
@@ -25,7 +24,7 @@ export function clickAtRandom(t: Grading): void {
       behind: random.chance(0.35)
         ? 0
         : random.pick([1, 30 * SECOND, MINUTE, 5 * MINUTE, HOUR - 1, HOUR, HOUR + 1, random.upTo(HOUR)]),
-      then: Array.from({ length: random.pick([0, 0, 0, 1, 1, 3]) }, () =>
+      then: Array.from({ length: hasCrashes ? random.pick([0, 0, 0, 1, 1, 3]) : 0 }, () =>
         random.pick(['checkpoint', 'crash', 'crash in a checkpoint']),
       ),
       after: random.pick([0, 0.5, 1, 2]),
@@ -38,14 +37,14 @@ export function clickAtRandom(t: Grading): void {
         latest += behind > 0 ? 0 : ahead;
         pipeline.click(ad, latest - behind);
         // A later click could put right what is wrong now.
-        if (then.length === 0) pipeline.expectRight(RULE);
+        if (then.length === 0) pipeline.expectRight();
         for (const event of then) {
           if (event === 'checkpoint') pipeline.checkpoint();
           else if (event === 'crash') pipeline.crash();
           else pipeline.crashInCheckpoint(after);
         }
       }
-      pipeline.expectRight(RULE);
+      pipeline.expectRight();
     },
   });
 }

@@ -1,6 +1,7 @@
 /** Two disturbances at once, at the places where the job waits. */
 import type { Call, Grading } from 'dsim/grading';
-import { HOUR, MINUTE, Pipeline, SECOND } from './pipeline.ts';
+import { HOUR, MINUTE, SECOND } from './model.ts';
+import { Pipeline } from './pipeline.ts';
 
 /** A minute with two ads is billed, gets late clicks, and becomes too old. No number hides a wrong one before it. */
 const CLICKS = [
@@ -41,7 +42,7 @@ export function disturbInPairs(t: Grading): void {
         }
       }
       t.advance(3 * SLOW);
-      pipeline.expectRight('Wherever the machine crashes, the bill ends up with the clicks of every complete minute.');
+      pipeline.expectRight();
     },
   });
 }

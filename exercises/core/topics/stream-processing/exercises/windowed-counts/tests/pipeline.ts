@@ -1,25 +1,11 @@
 /** The log in front of the learner's counter and the bill behind it. They know what the bill should say. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { explainRepetition, explainRow } from './diagnosis.ts';
+import { HOUR, MINUTE, rowsOf, type Click, type Entry, type Finding, type Row } from './model.ts';
+import { explainPosition, explainRecovery, type Checkpoint, type Restart } from './recovery.ts';
 
-export const SECOND = 1_000;
-export const MINUTE = 60 * SECOND;
-export const HOUR = 60 * MINUTE;
 /** When the first clicks come. A round number, so learners can read the times in a failure. */
 const TEN_O_CLOCK = 10 * HOUR;
-
-export interface Click {
-  readonly offset: number;
-  readonly ad: string;
-  readonly time: number;
-}
-
-interface Entry {
-  readonly ad: string;
-  readonly minute: number;
-  readonly clicks: number;
-  /** When it is on the bill. */
-  readonly at: number;
-}
 
 export class Pipeline {
   /** How long it takes to bill something. */
@@ -30,10 +16,12 @@ export class Pipeline {
   private readonly log: Click[] = [];
   private entries: readonly Entry[] = [];
   /** Where the log begins: Kafka has deleted what came before the last checkpoint. */
-  private start = 0;
+  private start: Checkpoint = { position: 0, hasWaited: false };
+  private isInCheckpoint = false;
   /** The offset of the next click that the counter gets. */
   private next = 0;
   private hasCrashed = false;
+  private readonly restarts: Restart[] = [];
   private counter: LearnerObject;
 
   constructor(t: Grading) {
@@ -54,7 +42,8 @@ export class Pipeline {
 
   /** Somebody clicks, and the counter hasn't read it yet. */
   append(ad: string, time: number): void {
-    this.log.push({ offset: this.log.length, ad, time: TEN_O_CLOCK + time });
+    const latest = Math.max(this.log.at(-1)?.latest ?? 0, TEN_O_CLOCK + time);
+    this.log.push({ offset: this.log.length, ad, time: TEN_O_CLOCK + time, latest });
   }
 
   get isBehind(): boolean {
@@ -62,14 +51,20 @@ export class Pipeline {
   }
 
   startToCount(): Call {
-    const call = this.counter.start('count', this.log[this.next++]);
+    const { offset, ad, time } = this.log[this.next++]!;
+    const call = this.counter.start('count', { offset, ad, time });
     call.whenReturned(() => {});
     return call;
   }
 
   startCheckpoint(): Call {
     const call = this.counter.start('checkpoint');
-    call.whenReturned(() => (this.start = this.next));
+    const begun = this.t.now;
+    this.isInCheckpoint = true;
+    call.whenReturned(() => {
+      this.start = { position: this.next, hasWaited: this.t.now > begun };
+      this.isInCheckpoint = false;
+    });
     return call;
   }
 
@@ -98,18 +93,11 @@ export class Pipeline {
     t.crash();
     this.counter = this.open();
     const position = this.counter.call<number>('position');
-    t.expect.ok(
-      Number.isInteger(position) && position >= this.start && position <= this.log.length,
-      'After a crash, position() is at the last checkpoint or after it, and skips no click that wasn’t counted.',
-      {
-        expected:
-          this.start === this.log.length
-            ? String(this.start)
-            : `a whole number from ${this.start} to ${this.log.length}`,
-        actual: position,
-        at: 'ClickCounter.position',
-      },
-    );
+    const confirmed = this.start.position;
+    if (!Number.isInteger(position) || position < confirmed || position > this.log.length)
+      this.fail({ at: 'ClickCounter.position', ...explainPosition(position, this.start, this.log) });
+    this.restarts.push({ position, confirmed, read: this.next, isInCheckpoint: this.isInCheckpoint });
+    this.isInCheckpoint = false;
     this.next = position;
   }
 
@@ -119,72 +107,66 @@ export class Pipeline {
 
   private enter(ad: string, minute: number, clicks: number): unknown {
     const { t } = this;
-    if (typeof ad !== 'string' || !Number.isInteger(minute) || minute % MINUTE !== 0 || !Number.isInteger(clicks))
-      t.expect.fail('The bill gets an ad, the time at which a minute begins, and a number of clicks.', {
-        expected: 'such as bill("pizza", 36000000, 2) for 10:00',
-        actual: [ad, minute, clicks],
-        at: 'ClickCounter.count',
-      });
+    this.checkArguments(ad, minute, clicks);
     const before = this.entries.findLast((entry) => entry.ad === ad && entry.minute === minute);
-    if (!this.hasCrashed && before?.clicks === clicks) this.refuseRepetition(before);
     const takes = Math.max(this.billTakes + this.delayOfBill(), (this.entries.at(-1)?.at ?? 0) - t.now);
-    this.entries = [...this.entries, { ad, minute, clicks, at: t.now + takes }];
+    this.entries = [...this.entries, { ad, minute, clicks, at: t.now + takes, offset: Math.max(0, this.next - 1) }];
+    if (!this.hasCrashed && before?.clicks === clicks) this.refuseRepetition(before);
     return t.after(takes);
   }
 
-  /** The bill gets a number that it has. Either nothing has changed, or the counter has missed a click. */
-  private refuseRepetition({ ad, minute, clicks }: Entry): never {
-    const billed = (number: number): string => `bill("${ad}", ${inWords(minute)}, ${number})`;
-    const right = this.rightBill().get(`${ad}, ${inWords(minute)}`) ?? clicks;
-    const cause =
-      clicks === 1 && right > 1
-        ? " This count seems to have started over. Keep a minute's counts until its end is more than an hour before the latest click."
-        : '';
-    const [rule, expected] =
-      right === clicks
-        ? ['Without a crash, the bill gets each number only once.', 'nothing, because the bill has this number']
-        : [`After a late click, the bill gets the new number of all clicks in that minute.${cause}`, billed(right)];
-    return this.t.expect.fail(rule, { expected, actual: billed(clicks), at: 'ClickCounter.count' });
-  }
-
-  /** The bill has the clicks of all complete minutes, and nothing else. @param rule what a failure tells the learner */
-  expectRight(rule: string): void {
-    const { t } = this;
-    // A counter may bill without making count() wait.
-    t.advance(2 * this.billTakes);
-    const expected = this.rightBill();
-    const actual = new Map<string, number>(
-      this.entries
-        .toSorted((one, other) => one.at - other.at)
-        .map(({ ad, minute, clicks }) => [`${ad}, ${inWords(minute)}`, clicks] as const),
-    );
-    for (const row of new Set([...expected.keys(), ...actual.keys()]))
-      t.expect.ok(expected.get(row) === actual.get(row), rule, {
-        expected: `${row}: ${expected.get(row) ?? 'not on the bill'}`,
-        actual: `${row}: ${actual.get(row) ?? 'not on the bill'}`,
-        at: 'ClickCounter.count',
+  private checkArguments(ad: string, minute: number, clicks: number): void {
+    const refuse = (problem: string, hint: string): never =>
+      this.fail({
+        message: `bill() got ${problem}.`,
+        hint,
+        expected: 'such as bill("pizza", 36000000, 2) for 10:00',
+        actual: [ad, minute, clicks],
       });
+    if (typeof ad !== 'string') refuse('an ad that isn’t a string', 'Check the order of the arguments.');
+    if (!Number.isInteger(minute))
+      refuse(
+        'a minute that isn’t a whole number',
+        'Does it come from a string key? Convert it back, and mind that the name of an ad can contain any separator.',
+      );
+    if (minute % MINUTE !== 0)
+      refuse(
+        `the minute ${minute}, which isn’t a time at which a minute begins`,
+        'Pass the click’s time in milliseconds, rounded down to a multiple of 60,000. It can need more than 32 bits.',
+      );
+    if (!Number.isInteger(clicks))
+      refuse(
+        `a count for "${ad}" that isn’t a whole number`,
+        'Does the count of a new ad start at 0, even if its name is that of an inherited property?',
+      );
   }
 
-  private rightBill(): ReadonlyMap<string, number> {
-    const counts = new Map<string, { readonly minute: number; clicks: number }>();
-    let latest = 0;
-    for (const { ad, time } of this.log) {
-      latest = Math.max(latest, time);
-      if (time < latest - HOUR) continue;
-      const minute = Math.floor(time / MINUTE) * MINUTE;
-      const row = `${ad}, ${inWords(minute)}`;
-      counts.set(row, { minute, clicks: (counts.get(row)?.clicks ?? 0) + 1 });
-    }
-    return new Map(
-      [...counts].flatMap(([row, { minute, clicks }]) =>
-        minute + MINUTE + 30 * SECOND <= latest ? [[row, clicks] as const] : [],
-      ),
-    );
+  /** The bill gets a number that it has. Either nothing has changed, or the counter has missed a click. */
+  private refuseRepetition({ ad, minute, clicks, offset }: Entry): never {
+    const rows = rowsOf(this.log, this.entries);
+    const row = rows.find((each) => each.ad === ad && each.minute === minute)!;
+    const isForDroppedClick = row.tooLate.some((click) => click.offset === this.next - 1);
+    if (row.expected !== clicks || isForDroppedClick) this.refuse(row, rows);
+    this.fail(explainRepetition(row, offset, this.log));
   }
-}
 
-/** `10:05` */
-function inWords(minute: number): string {
-  return `${Math.floor(minute / HOUR)}:${String((minute % HOUR) / MINUTE).padStart(2, '0')}`;
+  /** The bill has the clicks of all complete minutes, and nothing else. */
+  expectRight(): void {
+    // A counter may bill without making count() wait.
+    this.t.advance(2 * this.billTakes);
+    const rows = rowsOf(this.log, this.entries);
+    const wrong = rows.filter(({ expected, billed }) => expected !== billed?.clicks);
+    // A number in the wrong row explains why it is missing from the right one.
+    const row = wrong.find(({ counted }) => counted.length === 0) ?? wrong[0];
+    if (row) this.refuse(row, rows);
+  }
+
+  private refuse(row: Row, rows: readonly Row[]): never {
+    const recovery = explainRecovery(row, this.restarts);
+    this.fail(recovery ? { at: 'ClickCounter.checkpoint', ...recovery } : explainRow(row, rows, this.log));
+  }
+
+  private fail({ message, ...details }: Finding): never {
+    return this.t.expect.fail(message, { at: 'ClickCounter.count', ...details });
+  }
 }
