@@ -28,3 +28,19 @@ export const optional = (field: Field, value: Value): Field => ({ ...field, defa
 
 export const messageOf = (...values: readonly (readonly [Field, Value])[]): readonly Entry[] =>
   values.map(([{ number }, value]) => ({ number, value }));
+
+export const isRequired = (field: Field): boolean => field.default === undefined;
+
+export const valueAt = (message: readonly Entry[], number: number): Value | undefined =>
+  message.find((entry) => entry.number === number)?.value;
+
+export const isUnknownSymbol = ({ symbols }: Field, value: Value | undefined): boolean =>
+  value !== undefined && symbols?.includes(String(value)) === false;
+
+/** What a reader makes of a field; undefined if the read fails. */
+export function read(field: Field, message: readonly Entry[]): Value | undefined {
+  const value = valueAt(message, field.number);
+  return value === undefined || isUnknownSymbol(field, value) ? field.default : value;
+}
+
+export const show = (value: unknown): string => JSON.stringify(value) ?? 'nothing';

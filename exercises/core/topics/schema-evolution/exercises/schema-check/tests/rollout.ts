@@ -1,0 +1,51 @@
+/** Checks a call of rollout(), and says which part of its answer is wrong. */
+import type { Grading } from 'dsim/grading';
+import { clashOf, latestProblem, obstacleTo } from './compatibility.ts';
+import type { Schema } from './schemas.ts';
+
+/** By whether the new version reads the earlier ones (backward), and whether they read it (forward). */
+const RESULTS = [
+  { name: 'any-order', isBackward: true, isForward: true },
+  { name: 'readers-first', isBackward: true, isForward: false },
+  { name: 'writers-first', isBackward: false, isForward: true },
+  { name: 'incompatible', isBackward: false, isForward: false },
+];
+const TOO_STRICT =
+  'Only a required field of the reader can make a read fail. Compare each earlier version with the new one by field number, and not with other earlier ones.';
+
+/** @param ifTooStrict the hint for an answer that sees a problem where there is none */
+export function expectRollout(t: Grading, history: readonly Schema[], next: Schema, ifTooStrict = TOO_STRICT): void {
+  const clash = clashOf(history, next);
+  const backward = latestProblem(history, (old, version) =>
+    obstacleTo(next, old, `the new version can’t read ${version}`),
+  );
+  const forward = latestProblem(history, (old, version) =>
+    obstacleTo(old, next, `${version} can’t read the new version`),
+  );
+  const expected = clash
+    ? 'incompatible'
+    : RESULTS.find(({ isBackward, isForward }) => isBackward === !backward && isForward === !forward)!.name;
+  const actual = t.learner.call('rollout', history, next);
+  if (actual === expected) return;
+  const fail = (what: string, hint: string): never =>
+    t.expect.fail(`rollout() returned "${String(actual)}", but ${what}.`, { expected, actual, hint });
+  const claim = RESULTS.find(({ name }) => name === actual) ?? fail('that isn’t one of the four results', '');
+  if (clash) fail(`${clash.what}. That is incompatible`, clash.hint);
+  const missed = (claim.isBackward && backward) || (claim.isForward && forward);
+  const unfounded = [
+    ...(!claim.isBackward && !backward ? ['the new version can read all earlier ones'] : []),
+    ...(!claim.isForward && !forward ? ['all earlier versions can read the new one'] : []),
+  ];
+  if (!missed) return fail(unfounded.join(', and '), ifTooStrict);
+  if (unfounded.length > 0)
+    fail(
+      `it’s the other way around: ${missed.what}`,
+      `Are reader and writer swapped in this check, or the two results? ${missed.hint}`,
+    );
+  if (backward && forward)
+    fail(
+      `both directions fail: ${missed.what}`,
+      `${missed.hint} Check also that you don’t return as soon as one direction fails.`,
+    );
+  fail(missed.what, missed.hint);
+}
