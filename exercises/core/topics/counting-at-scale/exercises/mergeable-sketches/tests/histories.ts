@@ -1,5 +1,7 @@
 /** Servers that count, report and merge in any order, with estimates in between. */
 import type { Grading, Held, History, LearnerObject } from 'dsim/grading';
+import { expectEstimate } from './count-min.ts';
+import { expectFormula } from './formula.ts';
 
 const SERVERS = 2;
 
@@ -50,24 +52,10 @@ function countVisitors(t: Grading, history: History): void {
     t.expect.equal(
       sketch.call('estimate'),
       whole.call('estimate'),
-      'In whatever order a sketch adds and merges, it has the estimate of a new sketch that gets all of its items.',
+      'After these adds and merges, a sketch has another estimate than a new one that gets the same items.',
+      { hint: 'Does add() or merge() depend on earlier calls in any way, apart from the registers?' },
     );
   }
-}
-
-function expectFormula(t: Grading, sketch: LearnerObject): void {
-  const registers = t.untold(() => sketch.call<readonly number[]>('registers'));
-  const size = registers.length;
-  const raw = ((0.7213 / (1 + 1.079 / size)) * size * size) / registers.reduce((sum, each) => sum + 1 / 2 ** each, 0);
-  const empty = registers.filter((register) => register === 0).length;
-  const expected = raw <= 2.5 * size && empty > 0 ? size * Math.log(size / empty) : raw;
-  const actual = sketch.call<number>('estimate');
-  // It may be rounded.
-  t.expect.ok(
-    Math.abs(actual - expected) <= 1,
-    'estimate() applies the formula to the registers as they are now: linear counting up to 2.5 × m, the raw estimate above.',
-    { expected: `about ${Math.round(expected)}`, actual },
-  );
 }
 
 function countViews(t: Grading, history: History): void {
@@ -83,15 +71,7 @@ function countViews(t: Grading, history: History): void {
       counts[server]!.get(page) ?? 0,
       [...counts[server]!.values()].reduce((sum, each) => sum + each, 0),
     ];
-    const actual = sketches[server]!.call<number>('estimate', page);
-    t.expect.ok(
-      actual >= exact && actual <= all,
-      'An estimate is never too low, and never above the sum of all counts.',
-      {
-        expected: exact === all ? exact : `${exact} to ${all}`,
-        actual,
-      },
-    );
+    expectEstimate(t, sketches[server]!, page, exact, all);
   };
   const pages = ['home', 'cart', ''] as const;
   history.play({
@@ -127,9 +107,7 @@ function send<Counted>(
 
 function expectCopies(t: Grading, reports: readonly Report<unknown>[], method: string): void {
   for (const { held, sent } of reports)
-    t.expect.equal(
-      held.value,
-      sent,
-      `${method}() returns a copy. No later add() or merge() changes it, on any server.`,
-    );
+    t.expect.equal(held.value, sent, `A later call changed a list that ${method}() had returned.`, {
+      hint: `Does ${method}() always return a copy, and does merge() neither keep nor change its argument?`,
+    });
 }
