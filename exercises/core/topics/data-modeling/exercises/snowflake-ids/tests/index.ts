@@ -1,7 +1,9 @@
 import { cases } from 'dsim/grading';
 import { callAtRandom } from './histories.ts';
-import { HOUR, Machine, START, timestampOf } from './machine.ts';
+import { sequenceOf, timestampOf } from './ids.ts';
+import { HOUR, Machine, START } from './machine.ts';
 import { disturbInPairs } from './pairs.ts';
+import { restartAtRest } from './restarts.ts';
 
 export default cases({
   'follows-the-clock': (t) => {
@@ -9,19 +11,43 @@ export default cases({
     for (const jump of [1, 40, 5_000, HOUR]) {
       machine.moveClock(jump);
       const { time } = machine;
-      t.expect.equal(timestampOf(machine.next()), time, "While the clock moves forward, an ID has the clock's time.");
+      t.expect.equal(
+        timestampOf(machine.next()),
+        time,
+        'The timestamp is later than the clock’s time at the start of the call.',
+        { hint: 'Read the clock once, before you wait for the disk.' },
+      );
     }
   },
 
   'same-millisecond': (t) => {
     const machine = new Machine(t, 5);
     machine.stopClock();
-    for (let count = 0; count < 200; count++)
-      t.expect.equal(
-        timestampOf(machine.next()),
-        machine.time + Math.floor(count / 64),
-        `A millisecond has 64 IDs, and then the next one begins. Check the timestamp of ID number ${count + 1}.`,
-      );
+    // The machine checks that a timestamp advances only after sequence number 63.
+    let last = 0;
+    const fill = (calls: number): void => {
+      for (let call = 0; call < calls; call++) {
+        const id = machine.next();
+        const isNew = timestampOf(id) > timestampOf(last);
+        t.expect.equal(
+          sequenceOf(id),
+          isNew ? 0 : sequenceOf(last) + 1,
+          `${isNew ? 'A new timestamp began with' : 'The generator skipped to'} sequence number ${sequenceOf(id)}, so this millisecond can’t hold 64 IDs.`,
+          {
+            hint: isNew
+              ? `Does the sequence start at 0 when the timestamp ${timestampOf(id) > machine.time ? 'advances after an overflow' : 'follows the clock'}?`
+              : 'Each call uses up exactly one sequence number.',
+          },
+        );
+        last = id;
+      }
+    };
+    fill(200);
+    // The clock catches up with the three borrowed milliseconds, and passes them.
+    for (let tick = 0; tick < 4; tick++) {
+      machine.moveClock(1);
+      fill(2);
+    }
   },
 
   'clock-goes-back': (t) => {
@@ -29,11 +55,13 @@ export default cases({
       t.seeds(1, (t) => {
         const machine = new Machine(t, 63);
         machine.stopClock();
-        const first = timestampOf(machine.next());
+        machine.next();
         machine.moveClock(-jump);
-        t.expect.equal(timestampOf(machine.next()), first, 'While the clock is behind, use up the last timestamp.');
-        machine.moveClock(jump + 10);
-        t.expect.equal(timestampOf(machine.next()), machine.time, 'Once the clock has caught up, follow it again.');
+        for (let call = 0; call < 70; call++) machine.next();
+        for (const step of [1, jump, 10]) {
+          machine.moveClock(step);
+          machine.next();
+        }
       });
     }
   },
@@ -47,28 +75,7 @@ export default cases({
     }
   },
 
-  restart: (t) => {
-    t.seeds(10, (t) => {
-      const machine = new Machine(t, t.random.integer(64));
-      for (let life = 0; life < 3; life++) {
-        machine.next();
-        machine.moveClock(t.random.between(1, 900));
-        const last = timestampOf(machine.next());
-        machine.moveClock(-60_000);
-        // A restart without a call gives no reason to skip further.
-        for (let crashes = 0; crashes < 2 * life; crashes++) {
-          machine.crash();
-          t.advance(10);
-        }
-        machine.crash();
-        const skipped = timestampOf(machine.next()) - last;
-        t.expect.ok(skipped <= 2_000, 'A restart skips at most 2,000 ms of timestamps.', {
-          actual: `${skipped} ms`,
-          hint: 'A restart begins at the limit that you have saved. How far ahead do you reserve?',
-        });
-      }
-    });
-  },
+  restart: restartAtRest,
 
   'crash-during-a-sync': (t) => {
     for (const calls of [1, 3]) {
@@ -87,7 +94,7 @@ export default cases({
   'rarely-syncs': (t) => {
     let offset = START;
     const clock = (): number => offset + Math.floor(t.now);
-    for (const when of ['', ', even after a restart with a clock that is behind']) {
+    for (const when of ['', ' after a restart with a clock that is behind']) {
       const generator = t.learner.create('IdGenerator', 1, t.callback(clock), t.learner.store);
       let waits = 0;
       t.untold(() => {
@@ -98,8 +105,10 @@ export default cases({
           if (t.now > before) waits++;
         }
       });
-      t.expect.ok(waits <= 20, `At most 20 of 2,000 calls, 1 ms apart, may wait for the disk${when}.`, {
-        actual: waits,
+      t.expect.ok(waits <= 20, `${waits} of 2,000 calls, 1 ms apart, waited for the disk${when}. At most 20 may.`, {
+        hint: when
+          ? 'The timestamps are far ahead of the clock here. Is the new limit computed from the timestamp that you use?'
+          : hintForSyncs(waits),
       });
       t.crash();
       offset -= HOUR;
@@ -108,3 +117,9 @@ export default cases({
 
   'everything-at-once': callAtRandom,
 });
+
+function hintForSyncs(waits: number): string {
+  return waits > 1_500
+    ? 'Reserve a range of timestamps with one sync, and remember its limit in memory. Does a call below that limit still sync?'
+    : `That’s a wait every ${Math.round(2_000 / waits)} calls, so the range that one sync reserves is too short. It has to last well over 100 ms.`;
+}

@@ -1,21 +1,22 @@
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import {
+  explainLag,
+  explainLead,
+  explainOrder,
+  explainReuse,
+  explainWorker,
+  hintForWait,
+  LAYOUT,
+} from './diagnosis.ts';
+import { fieldsOf, sequenceOf, timestampOf, workerOf, type Finding, type Issued, type Request } from './ids.ts';
 
 export const START = 400_000_000_000;
 export const HOUR = 3_600_000;
 /** Long enough for any sync, and far too short for a clock that is behind to catch up. */
 const PATIENCE = 500;
 const LONGEST_SKIP = 2_000;
-
-export const timestampOf = (id: number): number => Math.floor(id / 4_096);
-const workerOf = (id: number): number => Math.floor(id / 64) % 64;
-const fieldsOf = (id: number): string => `timestamp ${timestampOf(id)}, worker ${workerOf(id)}, sequence ${id % 64}`;
-
-/** A call, with the earliest and the latest time that the clock has shown while it was going on. */
-interface Request {
-  readonly call: Call;
-  earliest: number;
-  latest: number;
-}
+/** More readings of the clock than this, without a new call, are a busy wait. */
+const MOST_READINGS = 10_000;
 
 /** A machine with the learner's generator and a wall clock. It checks the order and the time of all IDs that it gets. */
 export class Machine {
@@ -26,7 +27,10 @@ export class Machine {
   /** While this is set, the clock shows it. */
   #stoppedAt: number | undefined;
   #requests: Request[] = [];
-  #last = -1;
+  readonly #issued: Issued[] = [];
+  /** When each crash happened. */
+  readonly #crashes: number[] = [];
+  #readings = 0;
   /** No timestamp so far can be higher, even of an ID that was never returned. */
   #ceiling = 0;
   /** Whether the next ID is the first one after a crash. */
@@ -58,11 +62,25 @@ export class Machine {
   /** Makes overlapping calls, and doesn't wait for them. */
   start(count: number): readonly Call[] {
     return Array.from({ length: count }, () => {
-      const request = { call: this.#generator.start('next'), earliest: this.time, latest: this.time };
+      const waiting = this.#requests.filter(({ call }) => call.state === 'pending');
+      for (const other of waiting) other.isOverlapped = true;
+      this.#readings = 0;
+      const request: Request = {
+        call: this.#generator.start('next'),
+        earliest: this.time,
+        latest: this.time,
+        crashes: this.#crashes.length,
+        overlaps: waiting.length > 0,
+        isOverlapped: false,
+        begun: this.#t.now,
+      };
       this.#requests.push(request);
       // Calls that a crash cuts off use up sequence numbers, too.
       this.#ceiling = Math.max(this.#ceiling + 1 / 64, this.time);
-      request.call.whenReturned(() => this.#glance(request));
+      request.call.whenReturned(() => {
+        request.returned = this.#t.now;
+        this.#glance(request);
+      });
       return request.call;
     });
   }
@@ -71,10 +89,7 @@ export class Machine {
   finish(): number[] {
     const deadline = this.#t.now + PATIENCE;
     while (this.#requests.some(({ call }) => call.state === 'pending')) {
-      this.#t.expect.ok(
-        this.#t.now < deadline,
-        `next() is still waiting after ${PATIENCE} ms. Don't wait for the clock.`,
-      );
+      if (this.#t.now >= deadline) this.#refuseWait(`next() is still waiting after ${PATIENCE} ms.`);
       this.#t.advance(5);
     }
     return this.#collect();
@@ -90,12 +105,16 @@ export class Machine {
     this.#collect();
     this.#ceiling += LONGEST_SKIP;
     this.#maySkip = true;
+    this.#crashes.push(this.#t.now);
     this.#t.crash();
     this.#generator = this.#boot();
   }
 
   #boot(): LearnerObject {
-    const clock = (): number => this.time;
+    const clock = (): number => {
+      if (++this.#readings > MOST_READINGS) this.#refuseWait('next() keeps reading the clock in a loop.');
+      return this.time;
+    };
     return this.#t.learner.create('IdGenerator', this.#worker, this.#t.callback(clock), this.#t.learner.store);
   }
 
@@ -114,47 +133,49 @@ export class Machine {
     this.#requests = [];
     return requests.flatMap((request, place) => {
       if (request.call.state === 'pending') return [];
-      const before = this.#last;
-      const id = this.#checked(request.call.value);
-      this.#expectTime(
-        id,
-        request,
-        this.#maySkip || requests[place - 1]?.call.state === 'pending' ? undefined : before,
+      const { value } = request.call;
+      this.#t.expect.ok(
+        Number.isSafeInteger(value) && Number(value) >= 0,
+        'next() has to return a whole number from 0 up to 2^53.',
+        { actual: value, hint: `${LAYOUT} An empty store has no value to compute with.` },
       );
+      const issued = { ...request, id: value as number };
+      this.#expectOrder(issued);
+      this.#expectTime(issued, this.#maySkip || requests[place - 1]?.call.state === 'pending');
+      this.#issued.push(issued);
       this.#maySkip = false;
-      return [id];
+      return [issued.id];
     });
   }
 
-  /** @param before the ID of the call before it, if that is known and there was no crash in between */
-  #expectTime(id: number, { earliest, latest }: Request, before: number | undefined): void {
-    const needed = before === undefined ? Math.ceil(this.#ceiling) : timestampOf(before) + (before % 64 === 63 ? 1 : 0);
-    const highest = Math.max(latest, needed);
-    this.#t.expect.ok(
-      timestampOf(id) >= earliest && timestampOf(id) <= highest,
-      timestampOf(id) < earliest
-        ? "A timestamp is never behind the clock's time."
-        : before === undefined
-          ? 'A restart skips at most 2,000 ms of timestamps.'
-          : 'A timestamp is ahead of the clock only as far as the order requires.',
-      { expected: `timestamp ${earliest === highest ? highest : `${earliest} to ${highest}`}`, actual: fieldsOf(id) },
-    );
+  #expectOrder(now: Issued): void {
+    const last = this.#issued.at(-1);
+    if (workerOf(now.id) !== this.#worker)
+      this.#refuse(now, `worker ${this.#worker}`, explainWorker(now, last, this.#worker));
+    if (!last || now.id > last.id) return;
+    const finding =
+      now.crashes > last.crashes
+        ? explainReuse(now, this.#issued, this.#crashes[last.crashes]!)
+        : explainOrder(now, last);
+    this.#refuse(now, `an ID after ${fieldsOf(last.id)}`, finding);
   }
 
-  #checked(value: unknown): number {
-    const { expect } = this.#t;
-    expect.ok(Number.isSafeInteger(value), 'next() returns a whole number of at most 53 bits.', { actual: value });
-    const id = value as number;
-    expect.ok(workerOf(id) === this.#worker, "An ID has its own worker's number, or it can collide with another's.", {
-      expected: `worker ${this.#worker}`,
-      actual: fieldsOf(id),
-      hint: 'An ID is timestamp × 4,096 + worker × 64 + sequence. A sequence number above 63 runs into the worker.',
-    });
-    expect.ok(id > this.#last, 'Each ID is larger than those of all earlier calls.', {
-      expected: `an ID after ${fieldsOf(Math.max(0, this.#last))}`,
-      actual: fieldsOf(id),
-    });
-    this.#last = id;
-    return id;
+  /** @param hasGap whether a crash or a call that never returned came since the last ID */
+  #expectTime(now: Issued, hasGap: boolean): void {
+    const last = this.#issued.at(-1);
+    const following = last ? timestampOf(last.id) + (sequenceOf(last.id) === 63 ? 1 : 0) : 0;
+    const highest = Math.max(now.latest, hasGap ? Math.ceil(this.#ceiling) : following);
+    const expected = `timestamp ${now.earliest === highest ? highest : `${now.earliest} to ${highest}`}`;
+    if (timestampOf(now.id) < now.earliest) this.#refuse(now, expected, explainLag(now, last));
+    if (timestampOf(now.id) > highest) this.#refuse(now, expected, explainLead(now, last));
+  }
+
+  #refuse({ id }: Issued, expected: string, { message, hint }: Finding): never {
+    return this.#t.expect.fail(message, { expected, actual: fieldsOf(id), hint, at: 'IdGenerator.next' });
+  }
+
+  #refuseWait(message: string): never {
+    const overlaps = this.#requests.find(({ call }) => call.state === 'pending')?.overlaps ?? false;
+    return this.#t.expect.fail(message, { hint: hintForWait(this.#issued.at(-1), this.time, overlaps) });
   }
 }

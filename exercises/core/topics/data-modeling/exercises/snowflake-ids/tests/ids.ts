@@ -1,0 +1,32 @@
+/** The fields of an ID, and what the tests record about the call that returned it. */
+import type { Call, Details } from 'dsim/grading';
+
+export const timestampOf = (id: number): number => Math.floor(id / 4_096);
+export const workerOf = (id: number): number => Math.floor(id / 64) % 64;
+export const sequenceOf = (id: number): number => id % 64;
+export const fieldsOf = (id: number): string =>
+  `timestamp ${timestampOf(id)}, worker ${workerOf(id)}, sequence ${sequenceOf(id)}`;
+
+export interface Request {
+  readonly call: Call;
+  /** The earliest and the latest time that the clock has shown while the call was going on. */
+  earliest: number;
+  latest: number;
+  /** How many crashes came before it. */
+  readonly crashes: number;
+  /** Whether it began while another call was waiting. */
+  readonly overlaps: boolean;
+  /** Whether another call began while it was waiting. */
+  isOverlapped: boolean;
+  /** In virtual time, which the wall clock doesn't affect. */
+  readonly begun: number;
+  returned?: number;
+}
+
+export interface Issued extends Readonly<Request> {
+  readonly id: number;
+}
+
+export interface Finding extends Details {
+  readonly message: string;
+}
