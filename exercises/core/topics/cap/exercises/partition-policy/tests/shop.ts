@@ -1,5 +1,8 @@
 /** A shop on several replicas, which asks the learner's policy whenever there is something to decide. */
 import type { Fault, Grading, LearnerObject, SimulatedNode } from 'dsim/grading';
+import { mergeCarts } from './carts.ts';
+import { mergePrices } from './prices.ts';
+import type { Decision, Rule } from './rules.ts';
 
 export type Operation = 'set-price' | 'charge' | 'show-price' | 'add-to-cart' | 'show-cart';
 
@@ -39,20 +42,22 @@ export interface Order {
 }
 
 /** After so many milliseconds, a replica decides with whoever has answered. */
-export const DEADLINE = 100;
+const DEADLINE = 100;
 const GOSSIP = 200;
 const FIRST: Copy = { price: { amount: 100, version: 0, writer: 0 }, cart: [] };
 
+interface Scenario {
+  readonly replicas: number;
+  readonly orders: readonly Order[];
+  readonly faults: readonly Fault[];
+  readonly until: number;
+  /** Judges each decision as it is made. */
+  readonly rule?: Rule;
+}
+
 /** @returns the requests in the order in which they were made, and what each replica has at the end */
-export function runShop(
-  t: Grading,
-  {
-    replicas,
-    orders,
-    faults,
-    until,
-  }: { replicas: number; orders: readonly Order[]; faults: readonly Fault[]; until: number },
-) {
+export function runShop(t: Grading, scenario: Scenario) {
+  const { replicas, faults, until } = scenario;
   const requests: Request[] = [];
   const copies: Copy[] = Array.from({ length: replicas }, () => FIRST);
   t.simulate<Message>({
@@ -61,7 +66,7 @@ export function runShop(
     network: { latency: [5, 15] },
     faults,
     until,
-    process: (node) => new Replica(t, node, orders, requests, copies),
+    process: (node) => new Replica(t, node, scenario, requests, copies),
   });
   return { requests, copies };
 }
@@ -75,11 +80,13 @@ interface Round {
 class Replica {
   private readonly rounds = new Map<number, Round>();
   private readonly policy: LearnerObject;
+  /** The last acceptable result of each call, to tell a policy that changes its mind from one that is always wrong. */
+  private readonly decided = new Map<string, string>();
 
   constructor(
     private readonly t: Grading,
     private readonly node: SimulatedNode<Message>,
-    private readonly orders: readonly Order[],
+    private readonly scenario: Scenario,
     private readonly requests: Request[],
     private readonly copies: Copy[],
   ) {
@@ -87,7 +94,7 @@ class Replica {
   }
 
   onStart(): void {
-    this.orders.forEach(
+    this.scenario.orders.forEach(
       ({ at, replica }, order) => replica === this.node.id && this.node.setTimer(at, `order ${order}`),
     );
     this.node.setTimer(GOSSIP, 'gossip');
@@ -95,7 +102,7 @@ class Replica {
 
   onTimer(tag: string): void {
     const [kind, number] = tag.split(' ');
-    if (kind === 'order') this.begin(this.orders[Number(number)]!.operation);
+    if (kind === 'order') this.begin(this.scenario.orders[Number(number)]!.operation);
     if (kind === 'deadline') this.giveUp(Number(number));
     if (kind === 'gossip') {
       this.sendToOthers({ kind: 'gossip', copy: this.copy });
@@ -124,12 +131,19 @@ class Replica {
 
   private open(request: number, kind: Round['kind']): void {
     const { operation } = this.requests[request]!;
-    const needed = this.decide<number>('needed', operation);
+    const needed = this.policy.call<number>('needed', operation);
     this.t.expect.ok(
       Number.isInteger(needed) && needed >= 1 && needed <= this.node.size,
-      `needed('${operation}') is a number of replicas from 1 to ${this.node.size}.`,
-      { actual: needed, at: 'PartitionPolicy.needed' },
+      `With ${this.node.size} replicas, needed('${operation}') returned ${needed}. It has to be a whole number from 1 to ${this.node.size}.`,
+      {
+        at: 'PartitionPolicy.needed',
+        hint:
+          needed % 1 > 0
+            ? 'The division in your quorum formula leaves a fraction. Round half of the replicas down before you add 1.'
+            : `Does needed() cover ${operation}, and does it count this replica exactly once?`,
+      },
     );
+    this.judge({ method: 'needed', operation, replicas: this.node.size, result: needed });
     this.rounds.set(request, { kind, needed, answered: new Set() });
     this.take(this.node.id, request);
     if (this.requests[request]!.outcome === undefined && needed > 1)
@@ -154,12 +168,13 @@ class Replica {
     if (!round) return;
     this.rounds.delete(request);
     const { operation } = this.requests[request]!;
-    const decision = this.decide<string>('atDeadline', operation);
+    const decision = this.policy.call<string>('atDeadline', operation);
     this.t.expect.ok(
       decision === 'answer' || decision === 'refuse',
       `atDeadline('${operation}') is 'answer' or 'refuse'.`,
-      { actual: decision, at: 'PartitionPolicy.atDeadline' },
+      { actual: decision, at: 'PartitionPolicy.atDeadline', hint: '' },
     );
+    this.judge({ method: 'atDeadline', operation, replicas: this.node.size, result: decision });
     if (decision === 'refuse') return this.end(request, 'refused');
     if (round.kind === 'ask') this.change(operation, request);
     this.answer(request);
@@ -185,19 +200,34 @@ class Replica {
   private merge({ price, cart }: Copy): void {
     const own = this.copy;
     this.copy = {
-      price: isSame(own.price, price) ? price : this.decide('mergePrices', own.price, price),
-      cart: isSame(own.cart, cart) ? cart : this.mergeCarts(own.cart, cart),
+      price: isSame(own.price, price) ? price : mergePrices(this.t, this.policy, own.price, price),
+      cart: isSame(own.cart, cart) ? cart : mergeCarts(this.t, this.policy, own.cart, cart),
     };
   }
 
-  private mergeCarts(own: Copy['cart'], other: Copy['cart']): Copy['cart'] {
-    const cart = this.decide<Copy['cart']>('mergeCarts', own, other);
-    this.t.expect.ok(
-      Array.isArray(cart) && new Set(cart).size === cart.length,
-      'The merged cart is a list that names each product once.',
-      { actual: cart, at: 'PartitionPolicy.mergeCarts' },
-    );
-    return cart;
+  private judge(decision: Decision): void {
+    const { t, node } = this;
+    const { method, operation, result } = decision;
+    const call = `${method}('${operation}')`;
+    const shown = JSON.stringify(result);
+    const earlier = this.decided.get(call);
+    this.decided.set(call, shown);
+    const objection = this.scenario.rule?.(decision);
+    if (!objection) return;
+    t.note(`Replica ${node.id} calls ${call}, which returns ${shown}.`, {
+      node: node.id,
+      at: node.now,
+      isFailure: true,
+    });
+    const fresh = JSON.stringify(node.learner.create('PartitionPolicy', node.size).call(method, operation));
+    const usual = earlier ?? fresh;
+    t.expect.fail(`With ${node.size} replicas, ${call} returned ${shown}. ${objection.consequence}`, {
+      at: `PartitionPolicy.${method}`,
+      hint:
+        usual === shown
+          ? objection.hint
+          : `At first, this call returns ${usual}. What does the policy remember between calls? An earlier request or missed deadline says nothing about the network now.`,
+    });
   }
 
   private get copy(): Copy {
@@ -206,10 +236,6 @@ class Replica {
 
   private set copy(copy: Copy) {
     this.copies[this.node.id] = copy;
-  }
-
-  private decide<Decision>(method: string, ...values: unknown[]): Decision {
-    return this.policy.start<Decision>(method, ...values).value;
   }
 
   private sendToOthers(message: Message): void {
