@@ -1,6 +1,9 @@
 /** A single call, to any number of replicas that hold anything. Exactly one outcome is right, at exactly one time. */
-import type { Call, Draw, Grading } from 'dsim/grading';
-import { latestOf, Replicas, valuesOf, type Quorums, type Version } from './replicas.ts';
+import type { Draw, Grading } from 'dsim/grading';
+import { expectRepaired } from './repairs.ts';
+import { Replicas, type Quorums } from './replicas.ts';
+import { expectQuorum } from './timing.ts';
+import { latestOf, type Version } from './versions.ts';
 
 const VERSIONS: readonly Version[] = [
   { value: 'milk', clock: { ada: 1 } },
@@ -49,43 +52,9 @@ function call(t: Grading, method: 'get' | 'put', all: readonly Replica[], quorum
   replicas.timeouts = all.map(timeOf);
   for (const [replica, { holds }] of all.entries()) replicas.keep(replica, 'cart', holds);
 
-  const needed = method === 'get' ? quorums.r : quorums.w;
-  const answering = order.filter(({ fails }) => !fails);
-  const isEnough = answering.length >= needed;
-  const end = timeOf(isEnough ? answering[needed - 1]! : order.filter(({ fails }) => fails)[quorums.n - needed]!);
-  const started = replicas.open('eve').start<readonly Version[]>(method, 'cart', ...(method === 'put' ? ['soap'] : []));
-  const rule = `${method}() needs ${needed} of ${quorums.n} replicas. After ${end} ms, ${isEnough ? 'it has them' : 'too many have failed'}, and not before.`;
-  const expectState = (state: Call['state']) =>
-    t.expect.equal(started.state, state, rule, { at: `QuorumStore.${method}` });
-  t.advance(end - 1);
-  expectState('pending');
-  t.advance(GAP);
-  expectState(isEnough ? 'returned' : 'threw');
-  if (method === 'put' || !isEnough) return;
-
-  const at = 'QuorumStore.get';
-  const latestAt = (some: readonly Replica[]) => valuesOf(latestOf(some.flatMap(({ holds }) => holds)));
-  t.expect.equal(
-    valuesOf(started.value),
-    latestAt(answering.slice(0, needed)),
-    'A read returns the latest versions of the replicas that have answered.',
-    { at },
-  );
-  t.advance(1_000);
-  const latest = latestAt(answering);
-  for (const [replica, { fails, holds }] of all.entries()) {
-    if (fails) continue;
-    t.expect.equal(
-      valuesOf(replicas.held(replica, 'cart')),
-      latest,
-      `Replica ${replica} has answered, so the read brings it up to date with all that have.`,
-      { at },
-    );
-    const wasRight = JSON.stringify(valuesOf(holds)) === JSON.stringify(latest);
-    t.expect.ok(
-      !wasRight || !replicas.writes.includes(replica),
-      `Replica ${replica} had the latest versions, so the read writes nothing there.`,
-      { at },
-    );
-  }
+  const client = replicas.open('eve');
+  const ended = expectQuorum(t, client, method, { slack: GAP - 1 });
+  if (method === 'put' || ended.state === 'threw') return;
+  client.resultOf(ended, 'cart', 0);
+  expectRepaired(t, client, 0);
 }

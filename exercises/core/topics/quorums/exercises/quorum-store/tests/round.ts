@@ -1,6 +1,9 @@
 /** Three clients that share a cart, and what their reads have to find. */
-import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { handOff, knows, latestOf, Replicas, valuesOf, type Version } from './replicas.ts';
+import type { Call, Grading } from 'dsim/grading';
+import type { Client } from './client.ts';
+import { expectDelivered } from './delivery.ts';
+import { Replicas } from './replicas.ts';
+import { covers, latestOf, valuesOf, type Version } from './versions.ts';
 
 /** A replica answers after so many milliseconds, or nobody can reach it, or its answers are lost. */
 export type Reach = number | 'none' | 'silent';
@@ -10,7 +13,7 @@ const NAMES = ['ada', 'bob', 'eve'];
 export class Round {
   private readonly t: Grading;
   readonly replicas: Replicas;
-  private readonly clients: readonly LearnerObject[];
+  private readonly clients: readonly Client[];
   private readonly known: (readonly Version[])[] = NAMES.map(() => []);
   /** Writes that have ended: no later read may miss them. */
   private acknowledged: readonly Version[] = [];
@@ -30,19 +33,20 @@ export class Round {
     this.endCalls();
     replicas.delays.fill(10);
     replicas.silent.clear();
-    for (const client of clients) handOff(t, client);
-    const [first, ...others] = replicas.delays.map((_, replica) => replicas.held(replica, 'cart'));
-    for (const other of others)
-      t.expect.equal(
-        valuesOf(other),
-        valuesOf(first!),
-        'Once all replicas can be reached and every client has called handOff(), they hold the same versions.',
-        { at: 'QuorumStore.handOff' },
-      );
+    for (const client of clients) client.handOff();
+    const actual = replicas.delays.map((_, replica) => valuesOf(replicas.held(replica, 'cart')));
+    if (new Set(actual.map((values) => values.join())).size === 1) return;
+    const hint =
+      'What removed or overwrote the hint for this write? It may only go when this replica confirms this version.';
+    for (const client of clients) expectDelivered(t, client, hint);
+    t.expect.fail(
+      'All replicas can be reached and every client has called handOff(), but they hold different versions.',
+      { actual, at: 'QuorumStore.handOff', hint },
+    );
   }
 
   handOff(client: number): Call {
-    return this.clients[client]!.start('handOff');
+    return this.clients[client]!.startHandOff();
   }
 
   change(replica: number, reach: Reach): void {
@@ -55,23 +59,24 @@ export class Round {
   /** @param isBlind whether the client leaves out what it has read */
   put(client: number, isBlind = false): Call {
     const value = `write ${++this.puts}`;
-    const replaced = isBlind ? [] : this.known[client]!;
-    const call = this.clients[client]!.start('put', 'cart', value, ...(isBlind ? [] : [replaced]));
+    const writer = this.clients[client]!;
+    const call = writer.startPut('cart', value, isBlind ? undefined : this.known[client]);
+    const put = writer.puts.at(-1)!;
     const end = () => {
-      const written = this.replicas.written.filter((version) => version.value === value);
-      this.t.expect.ok(written.length > 0, 'put() returns only when W replicas have its version.', {
-        expected: `"${value}" at the replicas`,
-        actual: 'none of them has got it',
-        at: 'QuorumStore.put',
-      });
-      const kept = replaced.find(({ clock }) => !knows(written[0]!.clock, clock));
-      if (kept)
-        this.t.expect.fail('A new version replaces all versions that were passed to put().', {
-          expected: `a clock that knows ${JSON.stringify(kept.clock)}`,
-          actual: written[0]!.clock,
+      const { version } = put;
+      const { delays, quorums } = this.replicas;
+      const holders = delays.filter(
+        (_, replica) => version && covers(this.replicas.held(replica, 'cart'), version),
+      ).length;
+      this.t.expect.ok(
+        holders >= quorums.w,
+        `put() returned when ${holders} of the replicas had its version, but W = ${quorums.w}.`,
+        {
           at: 'QuorumStore.put',
-        });
-      this.acknowledged = latestOf([...this.acknowledged, ...written]);
+          hint: 'What else was counted? Only a confirmation of this very write counts, once for each replica.',
+        },
+      );
+      this.acknowledged = latestOf([...this.acknowledged, version!]);
     };
     this.pending.push({ call, end });
     return call;
@@ -79,23 +84,18 @@ export class Round {
 
   get(client: number): Call {
     const { t, acknowledged } = this;
-    const call = this.clients[client]!.start<readonly Version[]>('get', 'cart');
+    const [reader, from] = [this.clients[client]!, t.now];
+    const call = reader.startGet('cart');
     const end = () => {
-      const versions = call.value;
+      const versions = reader.resultOf(call, 'cart', from);
       this.known[client] = versions;
-      const missed = acknowledged.find(({ clock }) => !versions.some((version) => knows(version.clock, clock)));
+      const missed = acknowledged.find((version) => !covers(versions, version));
       if (missed)
         t.expect.fail('With R + W > N, a read finds every write that had ended before it began.', {
           expected: `"${missed.value}", or what replaced it`,
           actual: valuesOf(versions),
           at: 'QuorumStore.get',
         });
-      t.expect.equal(
-        valuesOf(versions),
-        valuesOf(latestOf(versions)),
-        'A read returns each version once, and none that another one replaces.',
-        { at: 'QuorumStore.get' },
-      );
     };
     this.pending.push({ call, end });
     return call;

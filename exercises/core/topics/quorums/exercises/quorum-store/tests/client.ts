@@ -1,0 +1,137 @@
+/** The learner's client, with a record of all that it asks of the replicas. */
+import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { expectNewClock, failForUnknownVersion } from './clocks.ts';
+import type { Replicas } from './replicas.ts';
+import { mistakeIn } from './results.ts';
+import { isSame, versionsIn, type Version } from './versions.ts';
+
+/** A call of read() or write(). Its outcome is decided when it is made. */
+export interface Request {
+  readonly kind: 'read' | 'write';
+  readonly replica: number;
+  readonly key: string;
+  /** What is written, or what the replica holds. */
+  readonly versions: readonly Version[];
+  readonly from: number;
+  readonly until: number;
+  readonly fails: boolean;
+}
+
+export interface Put {
+  readonly key: string;
+  readonly value: string;
+  readonly replaces: readonly Version[];
+  /** What had become of the previous put() of this key when this one began. */
+  readonly previousState: Call['state'] | undefined;
+  call?: Call;
+  /** As it was first sent. */
+  version?: Version;
+}
+
+const PATIENCE = 60_000;
+/** In milliseconds. No call to a replica takes longer. */
+const ROUND_TRIP = 100;
+
+export class Client {
+  readonly requests: Request[] = [];
+  readonly puts: Put[] = [];
+  private readonly store: LearnerObject;
+
+  constructor(
+    private readonly t: Grading,
+    readonly replicas: Replicas,
+    readonly name: string,
+  ) {
+    const send = (kind: Request['kind'], replica: number, key: string, written: readonly Version[]) => {
+      const { reply, delay, fails } = replicas.answer(replica, key, () =>
+        kind === 'read' ? replicas.held(replica, key) : replicas.keep(replica, key, written),
+      );
+      const versions = kind === 'read' ? replicas.held(replica, key) : written;
+      this.requests.push({ kind, replica, key, versions, from: t.now, until: t.now + delay, fails });
+      return reply;
+    };
+    // Stories of failures call them by these names.
+    const read = (replica: number, key: string) => send('read', replica, key, []);
+    const write = (replica: number, key: string, versions: unknown) => {
+      const written = versionsIn(t, versions, 'write() takes a list of versions.');
+      for (const version of written) this.judgeSent(key, version);
+      return send('write', replica, key, written);
+    };
+    this.store = t.learner.create('QuorumStore', name, replicas.quorums, t.callback(read), t.callback(write));
+  }
+
+  startPut(key: string, value: string, replaces?: readonly Version[]): Call {
+    const previousState = this.puts.findLast((each) => each.key === key)?.call?.state;
+    const put: Put = { key, value, replaces: replaces ?? [], previousState };
+    this.puts.push(put);
+    put.call = this.store.start('put', key, value, ...(replaces ? [replaces] : []));
+    return put.call;
+  }
+
+  startGet(key: string): Call {
+    return this.store.start('get', key);
+  }
+
+  startHandOff(): Call {
+    return this.store.start('handOff');
+  }
+
+  put(key: string, value: string, replaces?: readonly Version[]): void {
+    const call = this.startPut(key, value, replaces);
+    call.wait();
+    // Reading the value fails the case if the call has failed.
+    void call.value;
+  }
+
+  get(key: string): readonly Version[] {
+    const from = this.t.now;
+    const call = this.startGet(key);
+    call.wait();
+    return this.resultOf(call, key, from);
+  }
+
+  /** What the README calls "now and then". Whether the call waits for replicas, or fails with them, is up to the learner. */
+  handOff(): void {
+    const call = this.startHandOff();
+    for (let waited = 0; call.state === 'pending' && waited < PATIENCE; waited += ROUND_TRIP)
+      this.t.advance(ROUND_TRIP);
+    this.t.advance(2 * ROUND_TRIP);
+  }
+
+  /** Checks what a get() has returned against the answers since it began. */
+  resultOf(call: Call, key: string, from: number): readonly Version[] {
+    const { t } = this;
+    const actual = versionsIn(t, call.value, 'get() has to return a list of versions.');
+    const reads = this.requests.filter((each) => each.kind === 'read' && each.key === key && !each.fails);
+    const answers = reads.filter((each) => each.from >= from).toSorted((one, other) => one.until - other.until);
+    const mistake = mistakeIn(
+      actual,
+      answers.map(({ versions }) => versions),
+      this.replicas.quorums.r,
+      this.known(key),
+    );
+    if (mistake) t.expect.fail(mistake.message, { actual, at: 'QuorumStore.get', hint: mistake.hint });
+    return actual;
+  }
+
+  writesTo(replica: number, key: string): readonly Request[] {
+    return this.requests.filter((each) => each.kind === 'write' && each.replica === replica && each.key === key);
+  }
+
+  /** All versions of a key that it has read or sent. */
+  private known(key: string): readonly Version[] {
+    return this.requests.filter((each) => each.key === key).flatMap(({ versions }) => versions);
+  }
+
+  private judgeSent(key: string, version: Version): void {
+    const put = this.puts.find((each) => !each.version && each.key === key && each.value === version.value);
+    if (put) {
+      expectNewClock(this.t, this, put, version.clock);
+      put.version = version;
+      return;
+    }
+    const passed = this.puts.filter((each) => each.key === key).flatMap(({ replaces }) => replaces);
+    if (![...this.known(key), ...passed].some((each) => isSame(each, version)))
+      failForUnknownVersion(this.t, this, key, version);
+  }
+}

@@ -1,0 +1,46 @@
+/** What get() may make of the answers that it has got. */
+import { covers, isSame, knows, latestOf, show, type Version } from './versions.ts';
+
+export interface Mistake {
+  readonly message: string;
+  readonly hint: string;
+}
+
+/** @param answers in the order of their arrival @param known all versions of the key that the client has seen */
+export function mistakeIn(
+  result: readonly Version[],
+  answers: readonly (readonly Version[])[],
+  r: number,
+  known: readonly Version[] = answers.flat(),
+): Mistake | undefined {
+  for (const [place, version] of result.entries()) {
+    if (!known.some((each) => isSame(each, version)))
+      return {
+        message: `get() returned ${show(version)}, which no replica has answered for this key.`,
+        hint: 'Does get() merge or change clocks, or share its answers with another call? It only selects among its own answers.',
+      };
+    if (result.slice(0, place).some((each) => isSame(each, version)))
+      return {
+        message: `get() returned ${show(version)} twice.`,
+        hint: 'Several replicas can hold the same version. Of versions with equal clocks, keep one.',
+      };
+    const newer = result.find((each) => !isSame(each, version) && knows(each.clock, version.clock));
+    if (newer)
+      return {
+        message: `get() returned ${show(version)} beside ${show(newer)}, which replaces it.`,
+        hint: 'Is each version compared with all others, whichever arrived first?',
+      };
+  }
+  if (answers.length < r)
+    return {
+      message: `get() returned, although only ${answers.length} of the reads sent since its start got an answer, and R = ${r}.`,
+      hint: 'Does it reuse the answers of an earlier call? Those may lack a write that was acknowledged since.',
+    };
+  const isCovered = (answer: readonly Version[]): boolean => answer.every((version) => covers(result, version));
+  if (answers.filter(isCovered).length >= r) return undefined;
+  const lost = latestOf(answers.slice(0, r).flat()).find((version) => !covers(result, version))!;
+  return {
+    message: `A replica answered ${show(lost)}, but get() returned ${result.map(show).join(' and ') || 'nothing'}. It dropped a version that no other one replaces.`,
+    hint: 'Does get() look at all versions in all R answers? One may only go if another clock knows everything that its clock knows.',
+  };
+}

@@ -1,0 +1,50 @@
+/** Versions and their clocks. */
+import type { Grading } from 'dsim/grading';
+
+export type Clock = Readonly<Record<string, number>>;
+
+export interface Version {
+  readonly value: string;
+  readonly clock: Clock;
+}
+
+export function version(value: string, clock: Clock): Version {
+  return { value, clock };
+}
+
+/** Checks the shape of what the learner's code has passed or returned. */
+export function versionsIn(t: Grading, actual: unknown, message: string): readonly Version[] {
+  if (!Array.isArray(actual)) return t.expect.fail(message, { actual, hint: '' });
+  return actual.map((each) => t.expect.shape<Version>(each, { value: 'string', clock: 'object' }, message));
+}
+
+/** Each version once, without those that another one replaces. */
+export function latestOf(versions: readonly Version[]): readonly Version[] {
+  const distinct = versions.filter((version, place) => versions.findIndex((other) => isSame(other, version)) === place);
+  return distinct.filter(
+    (version) => !distinct.some((other) => other !== version && knows(other.clock, version.clock)),
+  );
+}
+
+export function knows(one: Clock, other: Clock): boolean {
+  return Object.entries(other).every(([client, writes]) => (one[client] ?? 0) >= writes);
+}
+
+/** Two versions with one clock and different values are a mistake, and must not hide it by passing for one. */
+export function isSame(one: Version, other: Version): boolean {
+  return one.value === other.value && knows(one.clock, other.clock) && knows(other.clock, one.clock);
+}
+
+export function valuesOf(versions: readonly Version[]): readonly string[] {
+  return versions.map(({ value }) => value).sort();
+}
+
+/** Whether the version is among these, or one of them replaces it. */
+export function covers(versions: readonly Version[], { clock }: Version): boolean {
+  return versions.some((each) => knows(each.clock, clock));
+}
+
+export function show({ value, clock }: Version): string {
+  const entries = Object.entries(clock).map(([client, writes]) => `${client}: ${writes}`);
+  return `"${value}" at ${entries.length > 5 ? `a clock of ${entries.length} clients` : `{ ${entries.join(', ')} }`}`;
+}
