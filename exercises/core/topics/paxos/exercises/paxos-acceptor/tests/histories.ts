@@ -1,6 +1,6 @@
 /** Longer histories of one acceptor, in which any request may come while others wait for the disk. */
 import type { Grading, History } from 'dsim/grading';
-import { Transcript, type Proposal } from './orders.ts';
+import { Transcript, type Proposal } from './transcript.ts';
 
 const BALLOTS = [9, 10, 20, 21, 100] as const;
 /** Higher than all others: its answer shows what the acceptor has accepted. */

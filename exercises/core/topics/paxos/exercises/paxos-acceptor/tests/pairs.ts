@@ -1,6 +1,6 @@
 /** Two more requests or crashes, in the middle of the syncs of two requests that overlap. */
 import type { Disturb, Grading } from 'dsim/grading';
-import { Transcript, type Proposal } from './orders.ts';
+import { Transcript, type Proposal } from './transcript.ts';
 
 /** Proposers that make their ballots from the time need more than 32 bits. */
 const [LOW, MIDDLE, HIGH, LAST] = [2 ** 31 - 1, 2 ** 32 + 1, 2 ** 40, 2 ** 50].map((ballot, place): Proposal => ({

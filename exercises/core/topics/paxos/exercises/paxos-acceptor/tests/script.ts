@@ -1,0 +1,130 @@
+/** Requests that come one after the other, so that each has exactly one right answer. */
+import type { Grading } from 'dsim/grading';
+import { explainLoss, type Step } from './disk.ts';
+import type { Answer, Proposal } from './transcript.ts';
+
+export type Request = readonly ['prepare', number] | readonly ['accept', Proposal];
+
+export interface Example {
+  readonly steps: readonly (Request | 'restart')[];
+  /** Which decision the last answer tests. Earlier examples have tested the others. */
+  readonly hint?: string;
+  /** The method that makes this decision, if it isn't the last one. */
+  readonly at?: Request[0];
+}
+
+interface Mistake {
+  readonly message: string;
+  /** The earlier request that the answer disregards, and what it had established. */
+  readonly lost?: { readonly request: Request; readonly what: string };
+}
+
+export function expectExamples(t: Grading, examples: readonly Example[]): void {
+  t.seeds(examples.length, (t) => play(t, examples[(t.seed - 1) % examples.length]!));
+}
+
+function play(t: Grading, { steps, hint, at }: Example): void {
+  const open = () => t.learner.create('Acceptor', t.learner.store);
+  const model = new Model();
+  let acceptor = open();
+  for (const [place, step] of steps.entries()) {
+    if (step === 'restart') {
+      t.crash();
+      acceptor = open();
+      continue;
+    }
+    const [method, argument] = step;
+    const actual = acceptor.call(method, argument);
+    const mistake = model.judge(step, answerOf(t, method, actual));
+    if (!mistake) continue;
+    const done = steps.slice(0, place + 1);
+    const earlier = done.slice(0, -1).map(nameOf).join(', then ');
+    const message = `${earlier ? `After ${earlier}` : 'On a new acceptor'}: ${nameOf(step)} ${mistake.message}`;
+    const cause = mistake.lost && causeOnDisk(t, done, mistake.lost.request, mistake.lost.what);
+    const isLast = place === steps.length - 1;
+    t.expect.fail(message, {
+      actual,
+      at: cause?.at ?? `Acceptor.${(isLast && at) || method}`,
+      hint:
+        [isLast && hint, cause?.hint].filter(Boolean).join(' ') ||
+        'What did the step before this request do to the promised ballot and the accepted proposal?',
+    });
+  }
+}
+
+function causeOnDisk(t: Grading, steps: readonly Step[], call: Request, what: string) {
+  const place = steps.indexOf(call);
+  const [before, after] = [steps.slice(0, place), steps.slice(place + 1)];
+  return after.includes('restart')
+    ? explainLoss(t, {
+        className: 'Acceptor',
+        values: [],
+        before,
+        call,
+        after,
+        what,
+        number: ballotOf(call),
+        isOnlyNumber: call[0] === 'prepare',
+      })
+    : undefined;
+}
+
+function answerOf(t: Grading, method: Request[0], actual: unknown): Answer {
+  if (method === 'accept') {
+    t.expect.ok(typeof actual === 'boolean', 'accept() has to return whether it has accepted.', { actual, hint: '' });
+    return { isPromised: actual === true };
+  }
+  const answer: Answer = t.expect.shape<Pick<Answer, 'isPromised'>>(
+    actual,
+    { isPromised: 'boolean' },
+    'prepare() has to return an Answer.',
+  );
+  if (answer.isPromised && !answer.accepted)
+    t.expect.equal(
+      actual,
+      { isPromised: true, accepted: null },
+      'A promise that reports no proposal has to say so explicitly.',
+      {
+        hint: 'What does the store return for a key that was never set?',
+      },
+    );
+  return answer;
+}
+
+class Model {
+  private promised: Request | undefined;
+  private accepted: readonly ['accept', Proposal] | undefined;
+
+  judge(request: Request, { isPromised: isGranted, accepted: reported }: Answer): Mistake | undefined {
+    const { promised, accepted } = this;
+    const [ballot, lowest] = [ballotOf(request), promised ? ballotOf(promised) : 0];
+    if (promised && ballot < lowest) {
+      const what = `the promise to ballot ${lowest}`;
+      return isGranted ? { message: `said yes, which breaks ${what}.`, lost: { request: promised, what } } : undefined;
+    }
+    // The paper lets an acceptor ignore a second prepare request of the same ballot.
+    if (!isGranted && request[0] === 'prepare' && ballot === lowest) return undefined;
+    if (!isGranted) return { message: 'said no, although no higher ballot has a promise.' };
+    if (ballot > lowest) this.promised = request;
+    if (request[0] === 'accept') this.accepted = request;
+    else if (show(reported) !== show(accepted?.[1]))
+      return {
+        message: `reported ${show(reported)}, but has to report ${show(accepted?.[1])}.`,
+        ...(accepted && { lost: { request: accepted, what: `the proposal ${show(accepted[1])}` } }),
+      };
+    return undefined;
+  }
+}
+
+function ballotOf([method, argument]: Request): number {
+  return method === 'prepare' ? argument : argument.ballot;
+}
+
+function nameOf(step: Request | 'restart'): string {
+  if (step === 'restart') return 'a crash';
+  return step[0] === 'prepare' ? `prepare(${step[1]})` : `accept${show(step[1])}`;
+}
+
+function show(proposal: Proposal | null | undefined): string {
+  return proposal ? `(${JSON.stringify(proposal.ballot)}, ${JSON.stringify(proposal.value)})` : 'no proposal';
+}
