@@ -1,0 +1,133 @@
+import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { explainCounter, explainReuse, invocationOf, nameOf, receiptHint } from './diagnosis.ts';
+import { HINTS } from './hints.ts';
+import { timestamp } from './history.ts';
+
+export interface Event {
+  readonly kind: 'tick' | 'receive';
+  /** The counter of the message; 0 for a tick. */
+  readonly sent: number;
+  readonly call: Call;
+  /** The latest call that was still waiting when this one began. */
+  readonly during: Event | undefined;
+  readonly from: number;
+  until: number;
+  counter?: number;
+}
+
+const PATIENCE = 100;
+
+/** A clock from a start to the next crash, and what it has to give. */
+export class Life {
+  private readonly clock: LearnerObject;
+  private readonly events: Event[] = [];
+
+  /** @param past what happened in earlier lives */
+  constructor(
+    private readonly t: Grading,
+    private readonly process: number,
+    private readonly past: readonly (Event | 'restart')[] = [],
+  ) {
+    this.clock = t.learner.create('LamportClock', process, t.learner.store);
+  }
+
+  /** Starts a tick, or the receipt of a message with this counter. */
+  begin(what: 'tick' | number): Call {
+    const { t, events } = this;
+    const input = what === 'tick' ? { kind: what, sent: 0 } : { kind: 'receive' as const, sent: what };
+    const during = events.findLast(({ call }) => call.state === 'pending');
+    const call = this.clock.start(...invocationOf(input));
+    const event: Event = { ...input, call, during, from: t.now, until: Infinity };
+    events.push(event);
+    call.whenReturned((value) => {
+      event.until = t.now;
+      event.counter = timestamp(t, value, event.kind).counter;
+    });
+    return call;
+  }
+
+  /** An event that overlaps with no later one. */
+  complete(what: 'tick' | number): void {
+    this.begin(what).wait();
+    this.look();
+  }
+
+  /** @returns the next life */
+  crash(): Life {
+    this.look();
+    this.t.crash();
+    return new Life(this.t, this.process, [...this.past, ...this.events, 'restart']);
+  }
+
+  /** Lets all calls end. */
+  settle(): void {
+    this.t.advance(PATIENCE);
+    this.look();
+    const late = this.events.find(({ call }) => call.state === 'pending');
+    if (late)
+      this.t.expect.fail(`${late.kind}() has not returned after ${PATIENCE} ms.`, {
+        at: `LamportClock.${late.kind}`,
+        hint: late.during
+          ? 'It began while another call was waiting. What lets it continue when that call ends?'
+          : HINTS.waiting,
+      });
+  }
+
+  /** Judges every timestamp that was given out so far. */
+  private look(): void {
+    const { t, events, process } = this;
+    // After a crash a clock may skip numbers, so its first timestamp says where it goes on.
+    let own = this.past.length === 0 ? 0 : undefined;
+    for (const event of events) {
+      const { kind, sent, call, counter } = event;
+      if (counter !== undefined) {
+        if (own === undefined) this.expectRecovered(event, counter);
+        else this.expectCounted(event, own, counter);
+        t.expect.equal(
+          call.value,
+          { counter, process },
+          `${kind}() has to return a timestamp with the number of its own process.`,
+          {
+            at: `LamportClock.${kind}`,
+            hint: 'Where does the process field come from? Every event, including a receipt, carries the number that the constructor got.',
+          },
+        );
+      }
+      own = own === undefined ? counter : Math.max(own, sent) + 1;
+    }
+  }
+
+  private expectCounted(event: Event, own: number, actual: number): void {
+    const { t, events } = this;
+    const expected = Math.max(own, event.sent) + 1;
+    if (actual === expected) return;
+    const overlaps = event.during ?? events.find(({ during }) => during === event);
+    t.expect.fail(
+      `The clock was at ${own}, and ${nameOf(event)} returned counter ${actual} instead of ${expected}.${overlaps ? ' This call overlapped with another one.' : ''}`,
+      { expected, actual, ...explainCounter(events, event, own, actual) },
+    );
+  }
+
+  private expectRecovered(event: Event, counter: number): void {
+    const { t, past, process } = this;
+    const last = past.filter((each) => each !== 'restart').findLast((each) => each.counter !== undefined);
+    const highest = last?.counter ?? 0;
+    const least = Math.max(highest, event.sent);
+    if (counter > least) return;
+    const values = { expected: `a counter above ${least}`, actual: `counter ${counter}` };
+    const outcome = `After a restart, ${nameOf(event)} returned counter ${counter}`;
+    if (last && counter <= highest)
+      t.expect.fail(
+        `${outcome}, but ${nameOf(last)} had already returned ${highest} before the crash. No timestamp may be reused.`,
+        {
+          ...values,
+          ...explainReuse(t, process, [...past, event], last),
+        },
+      );
+    t.expect.fail(`${outcome}, which is too low.`, {
+      ...values,
+      at: `LamportClock.${event.kind}`,
+      hint: event.kind === 'tick' ? HINTS.tick : receiptHint(highest, event.sent, counter),
+    });
+  }
+}
