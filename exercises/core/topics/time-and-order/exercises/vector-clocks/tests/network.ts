@@ -1,7 +1,7 @@
 /** Processes that exchange messages, with a record of which event knew of which others. */
 import type { Grading, SimulatedNode } from 'dsim/grading';
-
-export type VectorClock = Readonly<Record<string, number>>;
+import { show, type VectorClock } from './clocks.ts';
+import { Process } from './process.ts';
 
 export interface Happening {
   /** Its place in the record. */
@@ -46,33 +46,13 @@ export class Log {
 
 /** What the messages say of two events. */
 export function relationOf(a: Happening, b: Happening): string {
-  return a.id === b.id ? 'equal' : b.past.has(a.id) ? 'before' : a.past.has(b.id) ? 'after' : 'concurrent';
+  if (a.id === b.id) return 'equal';
+  if (b.past.has(a.id)) return 'before';
+  return a.past.has(b.id) ? 'after' : 'concurrent';
 }
 
 export function noteEvent(t: Grading, { node, at, process, what, clock }: Happening): void {
   t.note(`${process} ${what} and has the clock ${show(clock)}.`, { node, at, value: show(clock) });
-}
-
-/** Checks that something is a clock, and gives it. */
-export function clockOf(t: Grading, value: unknown, method: string): VectorClock {
-  const isClock =
-    typeof value === 'object' &&
-    value !== null &&
-    !Array.isArray(value) &&
-    Object.values(value).every((count) => Number.isInteger(count));
-  t.expect.ok(isClock, `${method}() has to return a vector clock: an object with a whole number for each process.`, {
-    expected: '{ ann: 1 }',
-    actual: value,
-    at: `ProcessClock.${method}`,
-  });
-  return value as VectorClock;
-}
-
-export function show(clock: VectorClock): string {
-  return `{ ${Object.entries(clock)
-    .sort(([one], [other]) => (one < other ? -1 : 1))
-    .map(([name, count]) => `${name}: ${count}`)
-    .join(', ')} }`;
 }
 
 interface Message {
@@ -98,25 +78,19 @@ export function runProcesses(t: Grading, processes: number, until: number): Log 
 
 function createProcess(t: Grading, log: Log, node: SimulatedNode<Message>, name: string) {
   const { id, size, random, learner } = node;
-  const clock = learner.create('ProcessClock', name);
+  const clock = new Process(t, name, learner);
   const wait = (): void => node.setTimer(random.between(5, 40), 'act');
   return {
     onStart: wait,
     onRestart: wait,
     onTimer() {
-      const event = log.add(node, name, 'sends a message', clockOf(t, clock.call('tick'), 'tick'));
+      const event = log.add(node, name, 'sends a message', clock.tick());
       node.send((id + 1 + random.integer(size - 1)) % size, { clock: event.clock, sending: event.id });
       wait();
     },
     onMessage(_from: number, message: Message) {
       const sending = log.events[message.sending]!;
-      log.add(
-        node,
-        name,
-        `receives a message from ${sending.process}`,
-        clockOf(t, clock.call('receive', message.clock), 'receive'),
-        sending,
-      );
+      log.add(node, name, `receives a message from ${sending.process}`, clock.receive(message.clock), sending);
     },
   };
 }

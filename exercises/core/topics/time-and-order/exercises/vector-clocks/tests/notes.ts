@@ -1,11 +1,8 @@
 /** A note that several replicas hold: people edit it anywhere, and replicas tell each other what they have. */
 import type { Grading, SimulatedNode } from 'dsim/grading';
-import { clockOf, NAMES, namesOfLives, type VectorClock } from './network.ts';
-
-export interface Version {
-  readonly text: string;
-  readonly clock: VectorClock;
-}
+import type { Version } from './clocks.ts';
+import { NAMES, namesOfLives } from './network.ts';
+import { Process } from './process.ts';
 
 export interface Edit {
   readonly text: string;
@@ -59,9 +56,9 @@ function createReplica(
   keepings: Keeping[],
 ) {
   const { id, size, random, learner } = node;
-  const clock = learner.create('ProcessClock', name);
+  const clock = new Process(t, name, learner);
   const begin = (): void => {
-    for (const version of copies[id]!) clock.call('receive', version.clock);
+    for (const version of copies[id]!) clock.receive(version.clock);
     node.setTimer(random.between(30, 150), 'edit');
     node.setTimer(random.between(30, 80), 'gossip');
   };
@@ -82,7 +79,7 @@ function createReplica(
     const seen = copies[id]!.map(({ text }) => edits.find((each) => each.text === text)!);
     const text = `edit ${edits.length + 1} by ${name}`;
     edits.push({ text, replaces: new Set(seen.flatMap((each) => [each.text, ...each.replaces])) });
-    keep([{ text, clock: clockOf(t, clock.call('tick'), 'tick') }]);
+    keep([{ text, clock: clock.tick() }]);
     node.setTimer(random.between(50, 200), 'edit');
   };
   const gossip = (): void => {
@@ -94,7 +91,7 @@ function createReplica(
     onRestart: begin,
     onTimer: (tag: string) => (tag === 'edit' ? edit() : gossip()),
     onMessage(_from: number, versions: readonly Version[]) {
-      for (const version of versions) clock.call('receive', version.clock);
+      for (const version of versions) clock.receive(version.clock);
       keep(versions);
     },
   };

@@ -1,0 +1,159 @@
+/** The learner's clock of one process, checked at every event. */
+import type { Grading, Learner, LearnerObject } from 'dsim/grading';
+import { countOf, FEW, leadOf, show, type VectorClock } from './clocks.ts';
+
+interface Event {
+  readonly method: 'tick' | 'receive';
+  readonly before: VectorClock;
+  /** Empty for a tick. */
+  readonly sent: VectorClock;
+}
+
+interface Diagnosis {
+  readonly hint: string;
+  readonly at?: string;
+}
+
+export class Process {
+  private readonly clock: LearnerObject;
+  private known: VectorClock = {};
+  private previous: Event | undefined;
+
+  constructor(
+    private readonly t: Grading,
+    private readonly name: string,
+    learner: Learner = t.learner,
+  ) {
+    this.clock = learner.create('ProcessClock', name);
+  }
+
+  /** @param hint for an example in which only one thing can be at fault */
+  tick(hint?: string): VectorClock {
+    return this.judge({ method: 'tick', before: this.known, sent: {} }, this.clock.call('tick'), hint);
+  }
+
+  receive(sent: VectorClock, hint?: string): VectorClock {
+    return this.judge({ method: 'receive', before: this.known, sent }, this.clock.call('receive', sent), hint);
+  }
+
+  private judge(event: Event, result: unknown, hint: string | undefined): VectorClock {
+    const { t, name } = this;
+    const { method, before, sent } = event;
+    const actual = clockOf(t, result, method);
+    const expected = { ...before };
+    for (const [other, count] of Object.entries(sent)) expected[other] = Math.max(count, countOf(before, other));
+    expected[name] = countOf(before, name) + 1;
+    const wrong = leadOf(expected, actual) ?? leadOf(actual, expected);
+    if (wrong !== undefined) {
+      const call = method === 'tick' ? 'tick()' : `receive(${show(sent)})`;
+      const entry = wrong in actual ? `${actual[wrong]} for ${wrong}` : `no entry for ${wrong}`;
+      t.expect.fail(
+        `${name} was at ${show(before)}, and ${call} returned ${entry}. That entry has to be ${countOf(expected, wrong)}.`,
+        {
+          ...(Object.keys(expected).length <= FEW && { expected, actual }),
+          at: `ProcessClock.${method}`,
+          ...(hint === undefined ? this.diagnose(event, wrong, countOf(actual, wrong)) : { hint }),
+        },
+      );
+    }
+    this.known = expected;
+    this.previous = event;
+    return actual;
+  }
+
+  private diagnose(event: Event, wrong: string, count: number): Diagnosis {
+    const { previous } = this;
+    const isOwn = wrong === this.name;
+    if (count === Number(isOwn) && Object.keys({ ...event.before, ...event.sent }).length > FEW)
+      return { hint: 'Does something limit the number of entries, or prune them? A clock never forgets a process.' };
+    if (event.method === 'receive')
+      return { hint: isOwn ? ownEntryHint(event, wrong, count) : mergeHint(event, wrong, count) };
+    if (previous && count === countOf(previous.before, wrong) + Number(isOwn))
+      return {
+        hint: `The ${previous.method}() before it returned the right clock, but its change to this entry is gone. Does ${previous.method}() store the clock that it returns, and does tick() start from all of it?`,
+        at: `ProcessClock.${previous.method}`,
+      };
+    return {
+      hint: isOwn
+        ? 'The own entry starts at 0. tick() adds exactly 1 to it, whatever the other entries are, and then returns the clock.'
+        : 'tick() changes only the entry of its own process, and keeps all others as they are.',
+    };
+  }
+}
+
+function ownEntryHint({ before, sent }: Event, name: string, count: number): string {
+  if (count > countOf(before, name))
+    return 'The own entry went up too far. A receipt adds exactly 1 to it, however many entries the message has and however large they are.';
+  if (name in sent && countOf(sent, name) < countOf(before, name) && count <= countOf(sent, name) + 1)
+    return 'The message has an old count for the receiver itself. Does that overwrite the own entry?';
+  if (!leadOf(sent, before))
+    return 'This message brings nothing new, but its receipt is still an event. Is the increment skipped?';
+  if (!(name in before))
+    return 'This receipt is the first event of the process. Does it count when there is no own entry yet?';
+  return 'A receipt is an event, too. Does receive() add 1 to its own entry before it takes the clock to return?';
+}
+
+function mergeHint({ before, sent }: Event, name: string, count: number): string {
+  const [own, theirs] = [countOf(before, name), countOf(sent, name)];
+  if (Math.max(own, theirs) >= 2 ** 31) return 'Counts can be larger than 32 bits. Is this one truncated?';
+  if (count === own + theirs) return 'That is the sum of the two entries. Take the larger one.';
+  if (count > Math.max(own, theirs))
+    return 'That is more than either clock knew. A receipt increments only the entry of the receiver.';
+  if (theirs === 0)
+    return 'The message doesn’t mention this process. Does the merge keep the entries that only the receiver has?';
+  if (own > 0 && String(own).length !== String(theirs).length)
+    return 'Take the larger of the two entries. Are they compared as numbers, or as text?';
+  if (own > theirs)
+    return 'The receiver knew more than the message. Take the larger of the two entries, instead of overwriting yours.';
+  if (Object.keys(sent).length > 1)
+    return 'The merge skipped an entry in which the message is ahead. Does it go through every entry of the message, whatever the others say?';
+  return own === 0
+    ? 'The receiver hadn’t heard of this process. Does the merge cover the names that only the message has, with 0 for the missing entry?'
+    : 'The message knew more than the receiver. Does the merge raise an entry that already exists?';
+}
+
+function clockOf(t: Grading, value: unknown, method: string): VectorClock {
+  const isClock =
+    typeof value === 'object' &&
+    value !== null &&
+    !Array.isArray(value) &&
+    Object.values(value).every((count) => Number.isInteger(count));
+  t.expect.ok(isClock, `${method}() has to return a vector clock, with a whole number for each process.`, {
+    actual: value,
+    at: `ProcessClock.${method}`,
+    hint: 'Does a missing entry count as 0 wherever you calculate with it?',
+  });
+  return value as VectorClock;
+}
+
+/** Neither a returned clock nor that of a message may share memory with the state of the process. */
+export function expectClocksUnchanged(
+  t: Grading,
+  methods: readonly Event['method'][],
+  news: (place: number) => VectorClock = (place) => ({ bob: place + 1 }),
+): void {
+  const ann = t.learner.create('ProcessClock', 'ann');
+  const checks: ((later: string) => void)[] = [];
+  for (const [place, method] of methods.entries()) {
+    const at = `ProcessClock.${method}`;
+    const sent = t.learner.hold(news(place));
+    const returned = method === 'tick' ? ann.hold(method) : ann.hold(method, sent);
+    const original = returned.value;
+    checks.push((later) => {
+      t.expect.equal(sent.value, news(place), `${later}() changed the clock that was passed to receive().`, {
+        at,
+        hint: 'That clock belongs to the sending event. Copy its entries, instead of merging into it or keeping it as your state.',
+      });
+      t.expect.equal(
+        returned.value,
+        original,
+        `A clock that ${method}() had returned changed during a later ${later}().`,
+        {
+          at,
+          hint: `${method}() returns the object that the process keeps, and ${later}() updates it in place. Return a copy, or build a new clock for each event.`,
+        },
+      );
+    });
+    for (const check of checks) check(method);
+  }
+}
