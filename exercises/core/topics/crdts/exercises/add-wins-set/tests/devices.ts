@@ -1,13 +1,15 @@
 /** A customer's devices, and a record of what should be in the cart on each of them. */
 import type { Grading, LearnerObject } from 'dsim/grading';
+import { diagnose, type Action, type Symptom } from './diagnosis.ts';
 
 /** One time that an item is put into a cart. */
 interface Addition {
   readonly item: string;
+  readonly device: string;
 }
 
 /** What the rules say of one device. */
-interface Expected {
+export interface Expected {
   readonly here: ReadonlySet<Addition>;
   /** All additions that it has ever heard of, removed or not. */
   readonly seen: ReadonlySet<Addition>;
@@ -15,8 +17,17 @@ interface Expected {
 
 /** A state that is on its way, with what it should hold. */
 export interface Letter {
+  readonly from: string;
   readonly state: unknown;
   readonly expected: Expected;
+}
+
+interface Suspicion {
+  readonly symptom: Symptom | 'any';
+  readonly hint: string;
+  /** Only if this item is wrong. */
+  readonly item?: string;
+  readonly at?: string;
 }
 
 /** After everything that happens on a device, its cart has to be right. */
@@ -24,40 +35,44 @@ export class Devices {
   private readonly t: Grading;
   private readonly carts = new Map<string, LearnerObject>();
   private readonly expected = new Map<string, Expected>();
-  private readonly context: string;
+  private readonly suspicions: Suspicion[] = [];
+  private hasRestarted = false;
 
-  /** @param context what a failure needs to say beside the rule */
-  constructor(t: Grading, context = '') {
+  constructor(t: Grading) {
     this.t = t;
-    this.context = context;
+  }
+
+  /** Names the likely cause if a cart shows this symptom from now on. The latest suspicion that fits is used. */
+  suspect(symptom: Suspicion['symptom'], hint: string, details: Pick<Suspicion, 'item' | 'at'> = {}): void {
+    this.suspicions.push({ symptom, hint, ...details });
   }
 
   add(device: string, ...items: readonly string[]): void {
     for (const item of items) this.cartOn(device).call('add', item);
     const { here, seen } = this.expectedOn(device);
-    const additions = items.map((item): Addition => ({ item }));
+    const additions = items.map((item): Addition => ({ item, device }));
     this.expected.set(device, { here: new Set([...here, ...additions]), seen: new Set([...seen, ...additions]) });
-    this.expectRight(device, 'Cart.add');
+    this.expectRight(device, { kind: 'add', item: items.at(-1)! });
   }
 
   remove(device: string, item: string): void {
     this.cartOn(device).call('remove', item);
     const { here, seen } = this.expectedOn(device);
     this.expected.set(device, { here: new Set([...here].filter((addition) => addition.item !== item)), seen });
-    this.expectRight(device, 'Cart.remove');
+    this.expectRight(device, { kind: 'remove', item });
   }
 
   send(device: string): Letter {
-    return { state: this.cartOn(device).call('state'), expected: this.expectedOn(device) };
+    return { from: device, state: this.cartOn(device).call('state'), expected: this.expectedOn(device) };
   }
 
-  receive(device: string, { state, expected: other }: Letter): void {
+  receive(device: string, { from, state, expected: other }: Letter): void {
     this.cartOn(device).call('merge', state);
     const own = this.expectedOn(device);
     const kept = [...own.here].filter((addition) => other.here.has(addition) || !other.seen.has(addition));
     const news = [...other.here].filter((addition) => !own.seen.has(addition));
     this.expected.set(device, { here: new Set([...kept, ...news]), seen: new Set([...own.seen, ...other.seen]) });
-    this.expectRight(device, 'Cart.merge');
+    this.expectRight(device, { kind: 'merge', from, own, other });
   }
 
   merge(device: string, from: string): void {
@@ -73,24 +88,45 @@ export class Devices {
   /** The app is closed and opened again. */
   restart(device: string): void {
     this.carts.set(device, this.t.learner.create('Cart', device, this.cartOn(device).call('state')));
-    this.expectRight(device, 'Cart');
+    this.hasRestarted = true;
+    this.expectRight(device, { kind: 'restart' });
   }
 
-  private expectRight(device: string, at: string): void {
+  private expectRight(device: string, action: Action): void {
     const cart = this.cartOn(device);
-    this.t.untold(() => this.expectItems(device, cart.call('items'), at));
+    this.t.untold(() => this.expectItems(device, cart.call('items'), action));
   }
 
-  private expectItems(device: string, items: readonly string[], at: string): void {
-    this.t.expect.ok(Array.isArray(items), 'items() gives a list.', { actual: items, at: 'Cart.items' });
+  private expectItems(device: string, items: readonly string[], action: Action): void {
+    this.t.expect.ok(Array.isArray(items), 'items() gives a list.', { actual: items, at: 'Cart.items', hint: '' });
     const actual = [...items].sort();
     const expected = [...new Set([...this.expectedOn(device).here].map(({ item }) => item))].sort();
-    const rule = actual.some((item) => !expected.includes(item))
-      ? 'An item is in the cart, although this device knows that it was removed.'
-      : expected.some((item) => !actual.includes(item))
-        ? 'An item is missing. It stays until somebody removes it who has seen it being added.'
-        : 'items() names each item once.';
-    this.t.expect.equal(actual, expected, this.context === '' ? rule : `${this.context} ${rule}`, { at });
+    const wrong = {
+      missing: expected.filter((item) => !actual.includes(item)),
+      extra: actual.filter((item) => !expected.includes(item)),
+    };
+    for (const symptom of ['missing', 'extra'] as const) {
+      const [first] = wrong[symptom];
+      if (first === undefined) continue;
+      const suspicion = this.suspicions.findLast(
+        (each) => [symptom, 'any'].includes(each.symptom) && wrong[symptom].includes(each.item ?? first),
+      );
+      const { message, hint } = diagnose(device, action, suspicion?.item ?? first, symptom);
+      const restart =
+        this.hasRestarted && action.kind === 'merge'
+          ? 'A device restarted earlier, so first check that the constructor restores all of its state. '
+          : '';
+      this.t.expect.fail(message, {
+        expected,
+        actual,
+        at: suspicion?.at ?? (action.kind === 'restart' ? 'Cart' : `Cart.${action.kind}`),
+        hint: suspicion?.hint ?? restart + hint,
+      });
+    }
+    this.t.expect.equal(actual, expected, 'items() names an item more than once.', {
+      at: 'Cart.items',
+      hint: 'An item can have several additions. Does items() list it once for each?',
+    });
   }
 
   private expectedOn(device: string): Expected {
