@@ -1,6 +1,7 @@
 /** Orders, repeated orders, crashes and recoveries, each while any of the others waits. */
 import type { Call, Grading, History } from 'dsim/grading';
-import { REFUSABLE, Shop } from './shop.ts';
+import { REFUSABLE } from './order.ts';
+import { Shop } from './shop.ts';
 
 export function placeAtRandom(t: Grading): void {
   t.histories({ runs: 150, steps: 10, run });

@@ -1,6 +1,7 @@
 /** Two disturbances at once, at the places where an order waits. */
 import type { Call, Disturb, Grading } from 'dsim/grading';
-import { REFUSABLE, Shop } from './shop.ts';
+import { REFUSABLE } from './order.ts';
+import { Shop } from './shop.ts';
 
 export function disturbInPairs(t: Grading): void {
   for (const refused of [undefined, 'ship']) t.pairs({ runs: 600, run: (t, disturb) => order(t, disturb, refused) });

@@ -1,8 +1,14 @@
 /** The services that the learner's orchestrator talks to, and what they did for each order. */
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-
-type Action = 'charge' | 'refund' | 'reserve' | 'release' | 'ship' | 'deduct';
-type Outcome = 'completed' | 'cancelled';
+import {
+  explainEarlyRecovery,
+  explainEffect,
+  explainHalfOrder,
+  explainOutcome,
+  explainStall,
+  type Finding,
+} from './diagnosis.ts';
+import { Order, STEPS, UNDOES, type Action, type Instant, type Outcome } from './order.ts';
 
 /**
  * What becomes of a call: with `no-answer` it is carried out, and the caller doesn't learn of it; with `lost` it isn't,
@@ -10,23 +16,18 @@ type Outcome = 'completed' | 'cancelled';
  */
 export type Fate = 'done' | 'refused' | 'no-answer' | 'lost' | 'down';
 
-export const STEPS: readonly Action[] = ['charge', 'reserve', 'ship', 'deduct'];
-/** Steps that a service may refuse. */
-export const REFUSABLE = ['charge', 'reserve', 'ship'] as const;
-const UNDOES: Partial<Record<Action, Action>> = { refund: 'charge', release: 'reserve' };
 const ACTIONS: readonly string[] = [...STEPS, ...Object.keys(UNDOES)];
-
-/** What may take effect for an order, in this order: all of one line, once it has ended. */
-const WAYS: readonly (readonly Action[])[] = [
-  STEPS,
-  [],
-  ['charge', 'refund'],
-  ['charge', 'reserve', 'release', 'refund'],
-];
 
 const ANSWER_AFTER = 5;
 const TIMEOUT = 30;
 const LONG_TIMEOUT = 5_000;
+const DURATIONS = {
+  done: ANSWER_AFTER,
+  refused: ANSWER_AFTER,
+  'no-answer': TIMEOUT,
+  lost: TIMEOUT,
+  down: LONG_TIMEOUT,
+};
 
 /** A moment at which the process can crash. */
 interface Moment {
@@ -59,17 +60,11 @@ export class Shop {
   private lostCall: number | undefined;
   private readonly t: Grading;
   private readonly fateOf: (action: Action, order: string, attempt: number) => Fate;
-  /** What took effect, by order. */
-  private readonly effects = new Map<string, readonly Action[]>();
-  /** What happened to each order, in words. */
-  private readonly stories = new Map<string, string[]>();
+  private readonly orders = new Map<string, Order>();
   /** The command that was carried out under each key. */
-  private readonly keys = new Map<string, string>();
-  /** The commands whose last call in this life got no answer. */
-  private readonly unanswered = new Set<string>();
-  private lastEvent = 0;
+  private readonly keys = new Map<string, { readonly action: Action; readonly name: string }>();
   private readonly attempts = new Map<string, number>();
-  private readonly outcomes = new Map<string, Outcome>();
+  private lastEvent = 0;
 
   constructor(t: Grading, fateOf: (action: Action, order: string, attempt: number) => Fate = () => 'done') {
     this.t = t;
@@ -80,7 +75,6 @@ export class Shop {
   open(): LearnerObject {
     this.lives += 1;
     this.calls = 0;
-    this.unanswered.clear();
     this.lostCall = undefined;
     return this.t.learner.create('Orchestrator', this.call(), this.t.learner.store);
   }
@@ -88,28 +82,43 @@ export class Shop {
   /** The machine crashes. @returns the next life, in which nobody has called `recover()` yet */
   crash(): LearnerObject {
     this.t.crash();
-    for (const story of this.stories.values())
-      story.push(`the process crashes ${this.t.now - this.lastEvent} ms later`);
+    for (const order of this.orders.values()) {
+      order.tell(`the process crashes ${this.t.now - this.lastEvent} ms later`);
+      for (const attempt of order.attempts) if (attempt.endsAt > this.t.now) attempt.answer = 'cut off';
+    }
     return this.open();
   }
 
-  /** The machine crashes, and the orchestrator recovers. */
+  /** The machine crashes, and the orchestrator finishes every order. */
   recover(): LearnerObject {
     const orchestrator = this.crash();
+    for (const order of this.orders.values()) order.callers.push({ ...this.now, method: 'recover' });
     orchestrator.call('recover');
-    for (const story of this.stories.values()) story.push('recover() returns');
+    for (const order of this.orders.values()) {
+      order.tell('recover() returns');
+      if (order.isWhole) continue;
+      // The case has failed. Waiting shows whether the order was forgotten, or just not waited for.
+      this.t.advance(100);
+      this.expectOrderWhole(order);
+      this.fail(order, explainEarlyRecovery(order, this.now));
+    }
     return orchestrator;
   }
 
   /** When `recover` returns, every order from before the crash has ended. */
   startToRecover(orchestrator: LearnerObject): Call {
-    const begun = [...this.effects.keys()];
+    const begun = [...this.orders.values()].filter(({ effects }) => effects.length > 0);
+    for (const order of this.orders.values()) order.callers.push({ ...this.now, method: 'recover' });
     const call = orchestrator.start('recover');
     call.whenReturned(() => {
-      const open = begun.find((order) => !this.isWhole(order));
-      if (open === undefined) return;
+      const open = begun.find(({ isWhole }) => !isWhole);
+      if (!open) return;
       this.tell(open, 'recover() returns');
-      this.fail(open, 'recover() returns when every order in the store is finished, whoever works on it.', 'recover');
+      const isResumed = [...open.attempts, ...open.callers.filter(({ method }) => method === 'place')].some(
+        ({ life }) => life === this.lives,
+      );
+      if (isResumed) this.fail(open, explainEarlyRecovery(open, this.now));
+      this.expectOrderWhole(open);
     });
     return call;
   }
@@ -122,145 +131,116 @@ export class Shop {
   }
 
   /** Places an order. Whenever `place` returns, the order has ended as it says, and as it has said before. */
-  place(orchestrator: LearnerObject, order: string): Call<Outcome> {
+  place(orchestrator: LearnerObject, name: string): Call<Outcome> {
+    const order = this.order(name);
     this.tell(order, 'place() is called');
-    const call = orchestrator.start<Outcome>('place', order);
+    order.callers.push({ ...this.now, method: 'place' });
+    const call = orchestrator.start<Outcome>('place', name);
     call.whenReturned((outcome) => {
       this.tell(order, `place() returns ${JSON.stringify(outcome)}`);
-      const before = this.outcomes.get(order);
-      const { t } = this;
-      if (outcome !== 'completed' && outcome !== 'cancelled')
-        t.expect.fail('place() returns "completed" or "cancelled".', { actual: outcome, at: 'Orchestrator.place' });
-      if (before !== undefined && before !== outcome)
-        this.fail(order, `An order has one outcome: this one was "${before}", and now it is "${outcome}".`);
-      this.outcomes.set(order, outcome);
-      const hasEnded =
-        outcome === 'completed' ? this.isCompleted(order) : this.isWhole(order) && !this.isCompleted(order);
-      if (!hasEnded)
-        this.fail(
-          order,
-          `place() returns "${outcome}" once the order is ${ENDS[outcome]}, and not before.${this.explainUnanswered(order)}`,
-        );
+      const hasEnded = order.isWhole && outcome === (order.isCompleted ? 'completed' : 'cancelled');
+      if (!hasEnded || outcome !== (order.told?.outcome ?? outcome))
+        this.fail(order, explainOutcome(order, outcome, this.now));
+      order.told ??= { ...this.now, outcome };
     });
     return call;
   }
 
   /** `charge, refund` */
-  effectsOf(order: string): string {
-    return this.effectsFor(order).join(', ') || 'nothing';
+  effectsOf(name: string): string {
+    return this.order(name).effects.join(', ') || 'nothing';
   }
 
   /** Places an order and waits for its end. */
-  finish(orchestrator: LearnerObject, order: string): unknown {
-    const call = this.place(orchestrator, order);
+  finish(orchestrator: LearnerObject, name: string, expected?: Outcome): void {
+    const order = this.order(name);
+    const call = this.place(orchestrator, name);
     for (let waited = 0; call.state === 'pending' && waited < 10_000; waited++)
       this.t.advance(waited < 5_000 ? 1 : 1_000);
-    if (call.state === 'pending') this.fail(order, 'place() returns once the order has ended.');
-    return call.value;
+    if (call.state === 'pending') this.fail(order, explainStall(order, this.now));
+    const outcome = call.value;
+    if (expected && outcome !== expected) this.fail(order, explainOutcome(order, outcome, this.now));
   }
 
   /** Every step is done, or every step that was done is undone. */
-  expectWhole(order: string): void {
-    const cause =
-      this.lives > 1
-        ? ' An order has to be on the disk before its first call, so that recover() finds and finishes it.'
-        : '';
-    if (!this.isWhole(order))
-      this.fail(order, `An order ends completed or fully undone. This one is left half done.${cause}`);
+  expectWhole(name: string): void {
+    this.expectOrderWhole(this.order(name));
+  }
+
+  private expectOrderWhole(order: Order): void {
+    if (!order.isWhole) this.fail(order, explainHalfOrder(order, this.now, this.orders.size > 1));
   }
 
   /** Fails, with what happened to the order. */
-  fail(order: string, rule: string, method = 'place'): never {
-    return this.t.expect.fail(rule, {
+  private fail(order: Order, { message, hint, method = 'place' }: Finding): never {
+    return this.t.expect.fail(message, {
       expected: `${STEPS.join(', ')}; or what was done, undone in reverse order`,
-      actual: this.stories.get(order)?.join('\n'),
+      actual: order.story,
       at: `Orchestrator.${method}`,
+      hint,
     });
   }
 
-  /** Names a call that the orchestrator has left behind without knowing its outcome. */
-  private explainUnanswered(order: string, except?: Action): string {
-    const open = ACTIONS.find((action) => action !== except && this.unanswered.has(`${action} ${order}`));
-    return open ? ` "${open}" got no answer, so it may or may not have happened. Ask again before you go on.` : '';
+  private get now(): Instant {
+    return { life: this.lives, at: this.t.now };
   }
 
-  private isCompleted(order: string): boolean {
-    return this.effectsFor(order).length === STEPS.length && this.effectsFor(order).at(-1) === STEPS.at(-1);
+  private order(name: string): Order {
+    const order = this.orders.get(name) ?? new Order();
+    this.orders.set(name, order);
+    return order;
   }
 
-  private isWhole(order: string): boolean {
-    return WAYS.some((way) => way.join() === this.effectsFor(order).join());
-  }
-
-  private effectsFor(order: string): readonly Action[] {
-    return this.effects.get(order) ?? [];
-  }
-
-  /** Adds a line to an order's story; a line that comes again and again is counted. */
-  private tell(order: string, line: string): void {
-    const story = this.stories.get(order) ?? [];
-    this.stories.set(order, story);
+  private tell(order: Order, line: string): void {
     this.lastEvent = this.t.now;
-    const [last = '', times] = story.at(-1)?.split(' × ') ?? [];
-    if (last === line) story[story.length - 1] = `${line} × ${Number(times ?? 1) + 1}`;
-    else story.push(line);
+    order.tell(line);
   }
 
   private call(): Ref {
     const { t } = this;
-    const call = (action: Action, order: string, key: string): Ref => {
+    const call = (action: Action, name: string, key: string): Ref => {
       t.expect.ok(
-        ACTIONS.includes(action) && typeof order === 'string' && typeof key === 'string',
+        ACTIONS.includes(action) && typeof name === 'string' && typeof key === 'string',
         'A call names an action, an order and a key.',
-        { expected: "call('charge', order, key)", actual: [action, order, key] },
+        {
+          expected: "call('charge', order, key)",
+          actual: [action, name, key],
+          hint: ACTIONS.includes(action)
+            ? ''
+            : 'Only "charge" and "reserve" have a compensation, and a refused step needs none.',
+        },
       );
-      this.calls += 1;
-      const command = `${action} ${order}`;
-      const attempt = (this.attempts.get(command) ?? 0) + 1;
-      this.attempts.set(command, attempt);
-      const fate = this.calls === this.lostCall ? 'lost' : this.fateOf(action, order, attempt);
-      if (fate === 'done' || fate === 'refused') this.unanswered.delete(command);
-      else this.unanswered.add(command);
-      const known = this.keys.get(key);
-      // A refusal has no effect, so nobody remembers it.
-      if (fate === 'refused' && known === undefined) {
-        this.tell(order, `${action}: refused`);
-        return t.after(ANSWER_AFTER, 'refused');
-      }
-      this.tell(order, `${action}: ${fate === 'done' || fate === 'refused' ? 'done' : 'no answer'}`);
-      if (fate === 'lost' || fate === 'down') return t.failAfter(fate === 'down' ? LONG_TIMEOUT : TIMEOUT, 'no answer');
-      if (known === undefined) this.carryOut(action, order);
-      else if (known !== command)
-        this.fail(
-          order,
-          `Each command needs a key of its own. "${key}" was the key of "${known}", so the service does nothing about "${command}".`,
-        );
-      this.keys.set(key, command);
-      return fate === 'no-answer' ? t.failAfter(TIMEOUT, 'no answer') : t.after(ANSWER_AFTER, 'done');
+      const order = this.order(name);
+      const fate = this.draw(action, name, key);
+      const answer = fate === 'done' || fate === 'refused' ? fate : 'timeout';
+      order.attempts.push({ ...this.now, action, key, answer, endsAt: t.now + DURATIONS[fate] });
+      this.tell(order, `${action}: ${answer === 'timeout' ? 'no answer' : answer}`);
+      if (fate === 'done' || fate === 'no-answer') this.carryOut(action, name, key);
+      return answer === 'timeout' ? t.failAfter(DURATIONS[fate], 'no answer') : t.after(DURATIONS[fate], answer);
     };
     return t.callback(call);
   }
 
-  private carryOut(action: Action, order: string): void {
-    const before = this.effectsFor(order);
-    const after = [...before, action];
-    this.effects.set(order, after);
-    if (!WAYS.some((way) => after.every((each, place) => each === way[place])))
-      this.fail(order, brokenRule(before, action) + this.explainUnanswered(order, action));
+  private draw(action: Action, name: string, key: string): Fate {
+    const command = `${action} ${name}`;
+    const attempt = (this.attempts.get(command) ?? 0) + 1;
+    this.attempts.set(command, attempt);
+    const fate = ++this.calls === this.lostCall ? 'lost' : this.fateOf(action, name, attempt);
+    // A service can't refuse what it has already carried out.
+    return fate === 'refused' && this.keys.has(key) ? 'done' : fate;
   }
-}
 
-const ENDS = { completed: 'completed', cancelled: 'fully undone' } as const;
-
-/** Why an action must not take effect after the others. */
-function brokenRule(before: readonly Action[], action: Action): string {
-  const undone = UNDOES[action];
-  if (before.includes(action))
-    return `"${action}" was done twice: the second time it had another key. The key stays the same, after a crash as well as on the next day.`;
-  if (undone && !before.includes(undone)) return `"${action}" undoes "${undone}", which was never done.`;
-  if (undone && before.includes('ship')) return `The parcel has left, so it is too late for "${action}".`;
-  if (undone) return `Steps are undone in reverse order: "release" comes before "refund".`;
-  if (before.some((each) => UNDOES[each]))
-    return `The order was being cancelled, and now "${action}" takes it forward. Sync the decision to cancel before the first compensation, and let one call at a time work on an order.`;
-  return `"${action}" comes after "${STEPS[STEPS.indexOf(action) - 1]}".`;
+  private carryOut(action: Action, name: string, key: string): void {
+    const order = this.order(name);
+    const known = this.keys.get(key);
+    if (known?.action === action && known.name === name) return;
+    if (known)
+      this.fail(order, {
+        message: `"${action}" for ${name} has the key "${key}", which "${known.action}" for ${known.name} has already used. So the service does nothing.`,
+        hint: `Each command needs a key of its own. Does yours include the ${known.name === name ? 'action that is sent' : 'order'}?`,
+      });
+    if (!order.allows(action)) this.fail(order, explainEffect(order, this.now));
+    order.effects.push(action);
+    this.keys.set(key, { action, name });
+  }
 }
