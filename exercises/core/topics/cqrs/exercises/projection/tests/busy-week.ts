@@ -1,8 +1,7 @@
 /** Sales, readers with and without tokens, rebuilds and crashes, each while any of the others waits. */
 import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
-import { Shop, type Release, type Revenue, type Sale } from './shop.ts';
-
-type Token = Pick<Sale, 'partition' | 'offset'>;
+import { Shop, type Revenue } from './shop.ts';
+import type { Release, Sale, Token } from './trace.ts';
 
 const at = 'Projection.revenue';
 const PRODUCTS = ['tea', 'cup'] as const;
@@ -64,14 +63,14 @@ class Week {
       t.advance(10);
       this.expectPrompt();
     }
-    for (const call of this.rebuilds) call.wait();
+    for (const call of this.rebuilds) shop.finish(call);
     for (let partition = 0; partition < PARTITIONS; partition++) {
       const last = this.sales.findLast(({ sale }) => sale.partition === partition);
       if (last) t.untold(() => shop.revenue(this.projection, 'tea', last.sale));
     }
     // A read that was under way may still count a sale again.
     t.advance(2 * SLOW);
-    shop.expectRight(this.projection, 'with any number of crashes and rebuilds', this.release);
+    shop.expectRight(this.projection);
   }
 
   private sell(partition: number, product: string, count: number): void {
@@ -95,21 +94,21 @@ class Week {
     call.whenReturned((value) => {
       const fields = { cents: 'number', isFresh: 'boolean' } as const;
       const { cents, isFresh } = t.expect.shape<Revenue>(value, fields, 'What revenue() returns');
-      const expectAtLeast = (least: number, rule: string): void =>
-        t.expect.ok(cents >= least, rule, { expected: `${product}: ${least} cents or more`, actual: value, at });
       if (!isFresh && (!token || t.now - from < 900))
-        t.expect.fail('isFresh is false only after revenue() has waited a second for the sale of its token.', { at });
-      if (isFresh && token) {
-        t.expect.ok(this.saleOf(token) !== undefined, 'isFresh is true only once the sale is in the log.', { at });
-        expectAtLeast(shop.total(product, rebuilt, token), 'If isFresh is true, the number has the sale in it.');
-      }
-      expectAtLeast(seen, 'No customer sees a smaller number than before, whatever else is going on.');
-      const most = shop.total(product, this.release);
-      t.expect.ok(cents <= most, 'No sale counts twice, not even for a moment.', {
-        expected: `${product}: ${most} cents at most`,
-        actual: value,
-        at,
-      });
+        t.expect.fail(
+          `revenue() gave up after ${Math.round(t.now - from)} ms. isFresh is false only after a second of waiting for a token’s sale.`,
+          { at, hint: 'A reader that is woken has to check its own token, and keep waiting until its own deadline.' },
+        );
+      shop.expectNoDrop(product, seen, cents);
+      if (isFresh && token && (!this.saleOf(token) || cents < shop.total(product, rebuilt, token)))
+        t.expect.fail(
+          `revenue() said isFresh for offset ${token.offset} of partition ${token.partition}, but its ${cents} cents don’t cover the sales through that offset.`,
+          {
+            at,
+            hint: 'Take the offset and the total from the same live table, after the wait. Can an offset move before its total does, for example in a rebuild?',
+          },
+        );
+      if (cents > shop.total(product, this.release)) shop.failTotal(product, cents);
       this.seen.set(product, Math.max(cents, this.seen.get(product) ?? 0));
     });
     return call;
@@ -118,7 +117,7 @@ class Week {
   private rebuild(): Call {
     const running = this.rebuilds.find(({ state }) => state === 'pending');
     if (running) return running;
-    const call = this.projection.start('rebuild');
+    const call = this.shop.rebuild(this.projection);
     call.whenReturned(() => {
       this.rebuilt = this.release;
       this.rebuiltAt = this.t.now;
@@ -141,17 +140,23 @@ class Week {
     this.readers = this.readers.filter(({ call }) => call.state === 'pending');
     for (const { token, from } of this.readers) {
       const since = Math.max(from, token ? (this.saleOf(token)?.at ?? Infinity) : 0);
-      const despite =
-        this.rebuiltAt >= from
-          ? 'even if a rebuild has replaced the numbers while it was waiting'
-          : 'however many other readers are waiting';
       if (t.now - since > PROMPT + PER_SALE * this.sales.length)
-        t.expect.fail(`revenue() returns once its sale is counted, ${despite}.`, {
-          expected: 'it returns',
-          actual: `the call with ${token ? JSON.stringify(token) : 'no token'} still waits after ${PROMPT} ms`,
+        t.expect.fail(
+          `revenue() is still waiting, although ${token ? `its sale has been in the log for ${PROMPT} ms` : 'it has no token'}.`,
+          {
+            actual: token ?? 'no token',
+            at,
+            hint:
+              this.rebuiltAt >= from
+                ? 'A rebuild replaced the numbers meanwhile, and may have counted that sale itself. Does the switch wake the readers, and do they then check the new table?'
+                : 'Is every waiting reader woken once its offset is reached or passed, even if several wait at once, or one arrives during a sync?',
+          },
+        );
+      if (t.now - from > 1_100)
+        t.expect.fail('revenue() has been waiting for more than a second.', {
           at,
+          hint: 'Each call needs one deadline of its own.',
         });
-      if (t.now - from > 1_100) t.expect.fail('revenue() waits for a second and no longer.', { at });
     }
   }
 

@@ -1,6 +1,7 @@
 /** Two disturbances at once, at the places where a rebuild waits. */
 import type { Call, Disturb, Grading, LearnerObject } from 'dsim/grading';
-import { PARTITIONS, Shop, type Release, type Revenue, type Sale } from './shop.ts';
+import { PARTITIONS, Shop, type Revenue } from './shop.ts';
+import type { Release, Sale } from './trace.ts';
 
 const SLOW = 25;
 /** Long enough to save what is counted. */
@@ -45,13 +46,13 @@ class Rebuild {
     };
     disturb.advance(60, events, () => this.look());
     shop.delayOfRead = () => 0;
-    this.rebuild!.wait();
+    shop.finish(this.rebuild!);
     this.catchUp();
     t.advance(SLOW + 5);
-    shop.expectRight(this.projection, 'when sales, slow reads and crashes come during a rebuild', this.release);
+    shop.expectRight(this.projection);
     this.restart();
     this.catchUp();
-    shop.expectRight(this.projection, 'after a disturbed rebuild and one more restart', this.release);
+    shop.expectRight(this.projection);
   }
 
   /** A rebuild that was cut off is begun again, by a newer release if the numbers were to change. */
@@ -61,8 +62,7 @@ class Rebuild {
     this.t.note(`Release ${this.release} is about to start.`);
     this.projection = this.shop.crash(this.release);
     if (isDone) return;
-    this.rebuild = this.projection.start('rebuild');
-    this.rebuild.whenReturned(() => {});
+    this.rebuild = this.shop.rebuild(this.projection);
   }
 
   /** The customer comes back with the token at once. */
@@ -73,11 +73,16 @@ class Rebuild {
     const { product, offset } = (this.last[partition] = sale);
     t.note(`A customer buys tea and ${product}: offsets ${offset - 1} and ${offset} of partition ${partition}.`);
     this.projection.start<Revenue>('revenue', product, { partition, offset }).whenReturned(({ cents, isFresh }) =>
-      t.expect.ok(!isFresh || cents > 0, 'If isFresh is true, the number has the sale in it, also during a rebuild.', {
-        expected: `${product}: 100 cents or more`,
-        actual: `${product}: ${cents} cents`,
-        at: 'Projection.revenue',
-      }),
+      t.expect.ok(
+        !isFresh || cents > 0,
+        'During a rebuild, revenue() said isFresh, but its number lacks the token’s sale.',
+        {
+          hint: 'Take the offset and the total from the same live table, with no wait in between.',
+          expected: `${product}: 100 cents or more`,
+          actual: `${product}: ${cents} cents`,
+          at: 'Projection.revenue',
+        },
+      ),
     );
   }
 

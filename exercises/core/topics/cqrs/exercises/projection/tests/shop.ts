@@ -1,21 +1,12 @@
 /** The shop whose log the learner's projection reads. */
-import type { Grading, LearnerObject } from 'dsim/grading';
-
-export interface Sale {
-  readonly partition: number;
-  readonly offset: number;
-  readonly product: string;
-  readonly cents: number;
-  readonly time: number;
-}
+import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { explainDrop, explainTotal, type Finding, type Mismatch } from './diagnosis.ts';
+import { sumOf, valueOf, type Entry, type Release, type Sale, type Token, type Trace } from './trace.ts';
 
 export interface Revenue {
   readonly cents: number;
   readonly isFresh: boolean;
 }
-
-/** Release 1 counts sales without tax, release 2 with 20 %, and release 3 with 40 %. */
-export type Release = 1 | 2 | 3;
 
 export const PARTITIONS = 3;
 /** Sales that are read at a time. */
@@ -32,7 +23,7 @@ export class Shop {
   /** The last revenue of each product that the running process has returned. */
   private readonly seen = new Map<string, number>();
   private readonly t: Grading;
-  private readonly sales: readonly Sale[][];
+  private readonly trace: Trace;
   private readonly overlap: number;
   /** The clocks of the tills, in milliseconds by which they are ahead of the right time. */
   private readonly clocks: readonly number[];
@@ -47,99 +38,146 @@ export class Shop {
     }: { readonly overlap?: number; readonly clocks?: readonly number[]; readonly partitions?: number } = {},
   ) {
     this.t = t;
-    this.sales = Array.from({ length: partitions }, () => []);
+    this.trace = {
+      partitions: Array.from({ length: partitions }, () => []),
+      cursors: new Map(),
+      rebuilds: [],
+      crashedAt: undefined,
+      release: 1,
+    };
     this.overlap = overlap;
     this.clocks = clocks;
   }
 
   sell(partition: number, product: string, cents: number): Sale {
-    const sales = this.sales[partition]!;
+    const sales = this.trace.partitions[partition]!;
     // No two sales of a till have the same time.
     const time = 1_000_000 + this.t.now + this.clocks[sales.length % this.clocks.length]! + sales.length / 1_000;
     const sale: Sale = { partition, offset: sales.length + 1, product, cents, time };
-    sales.push(sale);
+    sales.push({ sale, soldAt: this.t.now, reads: [], valuedAt: [] });
     return sale;
   }
 
   /** The learner's projection in a new life. */
   open(release: Release = 1): LearnerObject {
-    const { t } = this;
+    const { t, trace } = this;
     this.seen.clear();
+    trace.cursors.clear();
+    trace.release = release;
     const read = (partition: number, after: number) => {
-      const sales = this.sales[partition];
+      const sales = trace.partitions[partition];
       if (!sales || typeof after !== 'number')
         return t.expect.fail('The log is asked for a partition and an offset.', {
-          expected: `read(0 to ${this.sales.length - 1}, offset)`,
+          expected: `read(0 to ${trace.partitions.length - 1}, offset)`,
           actual: [partition, after],
+          hint: 'Partitions are numbered from 0, and each starts after offset 0.',
         });
       const page = after < sales.length ? sales.slice(Math.max(0, after - this.overlap), after + PAGE) : [];
       this.read += page.length;
-      return t.after(READ_TAKES + this.delayOfRead(partition), page);
+      trace.cursors.set(partition, { first: trace.cursors.get(partition)?.first ?? after, last: after, at: t.now });
+      for (const { reads } of page) reads.push({ after, from: page[0]!.sale.offset, at: t.now });
+      return t.after(
+        READ_TAKES + this.delayOfRead(partition),
+        page.map(({ sale }) => sale),
+      );
     };
-    const value = (sale: Sale) => valueOf(sale, release);
-    const log = { partitions: this.sales.length, read: t.callback(read) };
+    const value = (sale: Sale) => {
+      trace.partitions[sale.partition]?.[sale.offset - 1]?.valuedAt.push(t.now);
+      return valueOf(sale, release);
+    };
+    const log = { partitions: trace.partitions.length, read: t.callback(read) };
     const projection = t.learner.create('Projection', log, t.callback(value), t.learner.store);
     projection.start('start').whenReturned(() => {});
     return projection;
   }
 
   crash(release?: Release): LearnerObject {
+    this.trace.crashedAt = this.t.now;
     this.t.crash();
     return this.open(release);
   }
 
-  revenue(projection: LearnerObject, product: string, token?: Pick<Sale, 'partition' | 'offset'>): Revenue {
+  rebuild(projection: LearnerObject): Call {
+    const rebuild = { at: this.t.now, hasReturned: false };
+    this.trace.rebuilds.push(rebuild);
+    const call = projection.start('rebuild');
+    call.whenReturned(() => (rebuild.hasReturned = true));
+    return call;
+  }
+
+  /** Waits for the end of a rebuild while no sales arrive. */
+  finish(rebuild: Call): void {
+    for (let waited = 0; rebuild.state === 'pending' && waited < 30_000; waited++) this.t.advance(1);
+    this.t.expect.ok(
+      rebuild.state !== 'pending',
+      'rebuild() hasn’t returned after 30 s, although no sales are arriving.',
+      {
+        at: 'Projection.rebuild',
+        hint: 'When does the new table count as caught up? Reaching or passing the live offsets is enough, even in an empty partition.',
+      },
+    );
+  }
+
+  revenue(projection: LearnerObject, product: string, token?: Token): Revenue {
     const values = token ? [{ partition: token.partition, offset: token.offset }] : [];
     const revenue = this.t.expect.shape<Revenue>(
       projection.call('revenue', product, ...values),
       { cents: 'number', isFresh: 'boolean' },
       'What revenue() returns',
     );
-    const before = this.seen.get(product) ?? 0;
-    this.t.expect.ok(
-      revenue.cents >= before,
-      'No customer sees a smaller number than before. A rebuild replaces the old numbers only at a moment when it has caught up with them in every partition.',
-      {
-        expected: `${product}: at least ${before} cents`,
-        actual: `${product}: ${revenue.cents} cents`,
-        at: 'Projection.rebuild',
-      },
-    );
+    this.expectNoDrop(product, this.seen.get(product) ?? 0, revenue.cents);
     this.seen.set(product, revenue.cents);
     return revenue;
   }
 
   /** What the log says. @param through counts only this sale, and those before it in its partition */
-  total(product: string, release: Release = 1, through?: Pick<Sale, 'partition' | 'offset'>): number {
-    return (through ? this.sales[through.partition]!.slice(0, through.offset) : this.sales.flat())
-      .filter((sale) => sale.product === product)
-      .reduce((sum, sale) => sum + valueOf(sale, release), 0);
+  total(product: string, release: Release = 1, through?: Token): number {
+    return sumOf(this.entriesOf(product, through), release);
   }
 
   get products(): readonly string[] {
-    return [...new Set(this.sales.flat().map(({ product }) => product))];
+    return [...new Set(this.trace.partitions.flat().map(({ sale }) => sale.product))];
   }
 
-  /** Each number is what the log adds up to. */
-  expectRight(projection: LearnerObject, when: string, release: Release = 1, remedy = ''): void {
+  /** Each number is what the log adds up to. @param hint for an example in which only one decision can be at fault */
+  expectRight(projection: LearnerObject, hint?: string): void {
     for (const product of this.products) {
-      const expected = this.total(product, release);
       const actual = this.t.untold(() => this.revenue(projection, product).cents);
-      const isOld = ([1, 2] as const).some((older) => older < release && actual === this.total(product, older));
-      const shortfall = isOld ? 'These are the numbers of an earlier release.' : 'Some are missing.';
-      if (actual !== expected)
-        this.t.expect.fail(
-          `Every sale counts once ${when}. ${actual > expected ? 'Some were counted twice.' : shortfall} ${remedy}`.trim(),
-          {
-            expected: `${product}: ${expected} cents`,
-            actual: `${product}: ${actual} cents`,
-            at: 'Projection.start',
-          },
-        );
+      if (actual !== this.total(product, this.trace.release)) this.failTotal(product, actual, hint);
     }
   }
-}
 
-function valueOf({ cents }: Sale, release: Release): number {
-  return (cents * (4 + release)) / 5;
+  failTotal(product: string, actual: number, hint?: string): never {
+    const expected = this.total(product, this.trace.release);
+    const finding = explainTotal(this.trace, this.mismatch(product, actual));
+    const observed = `The revenue of ${product} is too ${actual > expected ? 'high' : 'low'}: ${actual} cents instead of ${expected}.`;
+    this.fail(observed, { ...finding, hint: hint ?? finding.hint });
+  }
+
+  expectNoDrop(product: string, before: number, actual: number): void {
+    if (actual >= before) return;
+    this.fail(
+      `The revenue of ${product} dropped from ${before} to ${actual} cents, which no customer may see.`,
+      explainDrop(this.trace, this.mismatch(product, actual)),
+    );
+  }
+
+  /** Whether any read has returned this sale. */
+  wasRead({ partition, offset }: Token): boolean {
+    return Boolean(this.trace.partitions[partition]?.[offset - 1]?.reads.length);
+  }
+
+  private fail(observed: string, { message, hint, method }: Finding): never {
+    return this.t.expect.fail(`${observed} ${message}`, { at: `Projection.${method ?? 'start'}`, hint });
+  }
+
+  private mismatch(product: string, actual: number): Mismatch {
+    return { entries: this.entriesOf(product), actual, now: this.t.now };
+  }
+
+  private entriesOf(product: string, through?: Token): Entry[] {
+    const { partitions } = this.trace;
+    const entries = through ? partitions[through.partition]!.slice(0, through.offset) : partitions.flat();
+    return entries.filter(({ sale }) => sale.product === product);
+  }
 }

@@ -1,0 +1,232 @@
+/** Readers with tokens: one example for each decision in `revenue`, the simplest first. */
+import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { A_WHILE, Shop, type Revenue } from './shop.ts';
+import type { Token } from './trace.ts';
+
+const NEVER: Token = { partition: 0, offset: 99 };
+
+export function readYourWrites(t: Grading): void {
+  for (const example of [countedSales, comingSales, severalReaders, otherSales, slowLog])
+    t.seeds(1, (t) => example(t, new Readers(t)));
+}
+
+export function readDuringRebuilds(t: Grading): void {
+  for (const example of [acrossTheSwitch, slowRebuild]) t.seeds(1, (t) => example(t, new Readers(t)));
+}
+
+function countedSales(t: Grading, readers: Readers): void {
+  const { shop } = readers;
+  const examples = [
+    [
+      shop.sell(2, 'tea', 100),
+      'Its offset equals the last one counted in its partition, which is enough. Check that before you wait.',
+    ],
+    [
+      shop.sell(1, 'tea', 100),
+      'Later sales of its partition are counted, too. The offset has to be reached or passed.',
+    ],
+    [shop.sell(1, 'cup', 100), 'That sale is of another product. Go by the partition’s offset, whatever the product.'],
+    [shop.sell(0, 'tea', 0), 'That sale is worth 0 cents. Does it still move its partition’s offset?'],
+  ] as const;
+  t.advance(A_WHILE);
+  for (const [sale, hint] of examples) readers.expectFresh(readers.ask(sale), hint);
+  readers.projection = shop.crash();
+  for (const [sale] of examples)
+    readers.expectFresh(
+      readers.ask(sale),
+      'The process has restarted. Do you compare the token with the offsets from the store?',
+    );
+}
+
+function comingSales(t: Grading, readers: Readers): void {
+  const { shop } = readers;
+  const sellLater = (token: Token, pause: number, hint: string): void => {
+    const reader = readers.ask(token);
+    t.advance(pause);
+    readers.expectWaiting(reader, hint);
+    shop.sell(token.partition, 'tea', 100);
+    readers.expectFresh(
+      reader,
+      'The sale came while it was waiting. Does it notice, and check the current offset again?',
+    );
+  };
+  sellLater(
+    { partition: 1, offset: 1 },
+    20,
+    'Wait until the last counted offset of that partition is at least the token’s. Nothing is counted there yet.',
+  );
+  sellLater(
+    { partition: 1, offset: 2 },
+    600,
+    'Offset 1 is counted, which isn’t enough. Wait for the token’s own offset, for a full second.',
+  );
+  sellLater(
+    { partition: 2, offset: 1 },
+    20,
+    'Only another partition has reached that offset. Compare with the offset of the token’s own partition.',
+  );
+  sellLater(
+    { partition: 0, offset: 1 },
+    20,
+    'It did wait for other partitions. Is partition 0 mistaken for a missing token?',
+  );
+  for (const partition of [1, 1, 2, 0])
+    readers.expectFresh(readers.ask(shop.sell(partition, 'tea', 10)), 'Can the reader miss its wakeup?');
+  readers.expectTimeout(
+    readers.ask(NEVER),
+    'Set a deadline 1000 ms after the call, which ends the wait even if no sale arrives.',
+  );
+}
+
+function severalReaders(t: Grading, readers: Readers): void {
+  const token = { partition: 0, offset: 1 };
+  const hint = 'Two readers were waiting at once. Each needs its own deadline and its own wakeup.';
+  const first = readers.ask(NEVER);
+  t.advance(550);
+  const second = readers.ask(token);
+  readers.expectTimeout(first, hint);
+  readers.expectWaiting(second, hint);
+  readers.shop.sell(0, 'tea', 100);
+  readers.expectFresh(second, hint);
+  const twins = [1, 2].map(() => readers.ask({ partition: 0, offset: 2 }));
+  readers.shop.sell(0, 'tea', 100);
+  for (const twin of twins)
+    readers.expectFresh(twin, 'Two readers were waiting for the same sale. Do you keep and wake both?');
+}
+
+function otherSales(t: Grading, readers: Readers): void {
+  const hint =
+    'Other sales were counted meanwhile. After each wakeup, check the token again, and wait only for the rest of the original second.';
+  for (const partition of [0, 1]) {
+    const reader = readers.ask(NEVER);
+    for (const pause of [300, 300]) {
+      t.advance(pause);
+      readers.shop.sell(partition, 'cup', 100);
+    }
+    readers.expectTimeout(reader, hint);
+  }
+}
+
+function slowLog(t: Grading, readers: Readers): void {
+  slowDown(t, readers.shop);
+  expectAnswers(readers, 'The log is slow. revenue() must not wait for a read, or for a lock that is held during one.');
+}
+
+function acrossTheSwitch(t: Grading, readers: Readers): void {
+  const { shop, projection } = readers;
+  shop.sell(0, 'tea', 100);
+  t.advance(A_WHILE);
+  const [patient, lucky] = [readers.ask(NEVER), readers.ask({ partition: 1, offset: 1 })];
+  t.advance(200);
+  shop.finish(shop.rebuild(projection));
+  t.advance(50);
+  const hint =
+    'A rebuild replaced the numbers while it was waiting. It has to keep its deadline, and look at the new table instead of the one that it began with.';
+  readers.expectWaiting(lucky, hint);
+  shop.sell(1, 'tea', 100);
+  readers.expectFresh(lucky, hint);
+  readers.expectTimeout(patient, hint);
+}
+
+function slowRebuild(t: Grading, readers: Readers): void {
+  slowDown(t, readers.shop);
+  readers.shop.rebuild(readers.projection);
+  expectAnswers(readers, 'A slow rebuild is running. revenue() must not wait for it, but answer from the old table.');
+}
+
+function slowDown(t: Grading, shop: Shop): void {
+  shop.sell(0, 'tea', 100);
+  t.advance(A_WHILE);
+  shop.delayOfRead = () => 5_000;
+  t.note('From now on, each read of the log takes five seconds.');
+}
+
+function expectAnswers(readers: Readers, hint: string): void {
+  const plain = readers.ask();
+  readers.expectTimeout(readers.ask(NEVER), hint);
+  readers.expectFresh(plain, hint);
+}
+
+interface Reader {
+  readonly call: Call<Revenue>;
+  readonly token: Token | undefined;
+  readonly from: number;
+  /** The revenue when it began. */
+  readonly before: number;
+}
+
+/** Customers who ask for the revenue of tea. Each check takes the hint for a wait that is too long or too short. */
+class Readers {
+  readonly shop: Shop;
+  projection: LearnerObject;
+  private readonly t: Grading;
+
+  constructor(t: Grading) {
+    this.t = t;
+    this.shop = new Shop(t);
+    this.projection = this.shop.open();
+  }
+
+  ask(token?: Token): Reader {
+    const values = token ? [{ partition: token.partition, offset: token.offset }] : [];
+    const call = this.projection.start<Revenue>('revenue', 'tea', ...values);
+    return { call, token, from: this.t.now, before: this.shop.total('tea') };
+  }
+
+  expectWaiting(reader: Reader, hint: string): void {
+    if (reader.call.state === 'pending') return;
+    const did = reader.call.value.isFresh
+      ? 'said isFresh, although that sale isn’t in the log'
+      : 'gave up before its second was over';
+    this.fail(reader, did, hint);
+  }
+
+  expectFresh(reader: Reader, hint: string): void {
+    const { call, token } = reader;
+    for (let waited = 0; waited < 400 && call.state === 'pending'; waited += 5) this.t.advance(5);
+    if (call.state === 'pending' || !call.value.isFresh) {
+      if (token && !this.shop.wasRead(token))
+        this.shop.expectRight(this.projection, 'Does start() keep reading while revenue() waits?');
+      this.fail(
+        reader,
+        `${call.state === 'pending' ? 'is still waiting' : 'said that it isn’t fresh'}${token ? ', although that sale has been read' : ''}`,
+        hint,
+      );
+    }
+    const [{ cents }, expected] = [call.value, this.shop.total('tea')];
+    if (cents !== expected)
+      this.fail(
+        reader,
+        `said isFresh, but returned ${cents} cents instead of ${expected}`,
+        'Read the total after the wait, from the table that is live by then. An offset must not move before its sale is in the total.',
+      );
+  }
+
+  expectTimeout(reader: Reader, hint: string): void {
+    const { t } = this;
+    const { call, from, before } = reader;
+    t.advance(Math.max(0, from + 900 - t.now));
+    this.expectWaiting(reader, hint);
+    t.advance(200);
+    if (call.state === 'pending')
+      this.fail(reader, 'is still waiting after 1100 ms. It may wait for one second in total', hint);
+    const { cents, isFresh } = call.value;
+    if (isFresh !== false)
+      this.fail(
+        reader,
+        'timed out, but said isFresh',
+        'After the wait, isFresh says whether the token’s offset is counted.',
+      );
+    if (cents !== before && cents !== this.shop.total('tea'))
+      this.fail(
+        reader,
+        `timed out, and returned ${cents} cents instead of ${before}`,
+        'After a timeout, return the total that the live table has.',
+      );
+  }
+
+  private fail({ token }: Reader, did: string, hint: string): never {
+    const asked = token ? `with a token for offset ${token.offset} of partition ${token.partition}` : 'without a token';
+    return this.t.expect.fail(`revenue() ${asked} ${did}.`, { at: 'Projection.revenue', hint });
+  }
+}
