@@ -1,9 +1,18 @@
 /** Writers, readers, crashes and deployments, each while any of the others waits. The log in the end has to explain all. */
 import type { Call, Draw, Grading, History, LearnerObject } from 'dsim/grading';
-import { redeem, redeemed, Shop, sold, type CardEvent, type Loaded, type Recorded } from './cards.ts';
+import {
+  balancesOf,
+  HINTS,
+  redeem,
+  redeemed,
+  Shop,
+  sold,
+  type CardEvent,
+  type Loaded,
+  type Recorded,
+} from './cards.ts';
 
 const CARDS = ['card-1', 'card-2'] as const;
-const BONUS = 100;
 const SLOW = 10;
 
 /** A write. Its amounts are those of no other one. */
@@ -104,7 +113,11 @@ class Day {
     const call = this.start<Loaded>('load', stream);
     this.loads.push({ stream, call });
     call.whenReturned((loaded) =>
-      t.expect.ok(loaded?.version >= confirmed, 'load() counts every event that was confirmed before it began.', {
+      t.expect.ok(loaded?.version >= confirmed, 'load() missed an event that was confirmed before it began.', {
+        hint:
+          this.life > 0
+            ? HINTS.durable
+            : 'Can a call that has waited write an older version or state over a newer one?',
         expected: `version ${confirmed} or higher`,
         actual: loaded,
         at: 'EventStore.load',
@@ -119,7 +132,11 @@ class Day {
     const call = this.start<readonly Recorded[]>('readAll', after);
     call.whenReturned((read) => {
       seen.push(...shop.check(read, after).slice(seen.length - after));
-      t.expect.ok(after + read.length >= confirmed, 'readAll() has every event that was confirmed before it began.', {
+      t.expect.ok(after + read.length >= confirmed, 'readAll() missed an event that was confirmed before it began.', {
+        hint:
+          this.life > 0
+            ? HINTS.durable
+            : 'Does the last readable position move before append() returns, and never go back?',
         expected: `the events through position ${confirmed} at least`,
         actual: `through position ${after + read.length}`,
         at: 'EventStore.readAll',
@@ -144,9 +161,15 @@ class Day {
   private expectExplained(log: readonly Recorded[]): void {
     const { t, shop } = this;
     for (const recorded of this.seen)
-      t.expect.equal(log[recorded.position - 1], recorded, 'An event that a read model has got stays where it is.', {
-        at: 'EventStore.readAll',
-      });
+      t.expect.equal(
+        log[recorded.position - 1],
+        recorded,
+        `readAll() had returned position ${recorded.position}, but that event is no longer there.`,
+        {
+          hint: this.life > 0 ? HINTS.visible : 'Can two overlapping appends take the same position?',
+          at: 'EventStore.readAll',
+        },
+      );
     const eventsOf = (stream: string): readonly Recorded[] => log.filter((each) => each.stream === stream);
     for (const write of this.writes) this.expectWrite(write, eventsOf(write.stream));
     for (const { stream, call } of this.loads) {
@@ -155,8 +178,9 @@ class Day {
       t.expect.equal(
         call.value,
         { version, state },
-        'load() returns a version, and the state of exactly that version.',
+        'load() overlapped with a write, and returned a version and a state that don’t belong together.',
         {
+          hint: 'An append can come whenever load() waits. Read the version once, and use it for the replay, the snapshot and the result.',
           at: 'EventStore.load',
         },
       );
@@ -168,10 +192,10 @@ class Day {
         versions,
         versions.map((_, place) => place + 1),
         'The versions of a stream are 1, 2, 3 …, in the order of the log.',
-        { at: 'EventStore.readAll' },
+        { at: 'EventStore.append', hint: HINTS.race },
       );
       const cents = this.balanceOf(events, events.length);
-      shop.expectBalance(this.store, card, events.length, cents, 'load() and readAll() tell the same story.');
+      shop.expectBalance(this.store, card, events.length, cents);
     }
   }
 
@@ -183,36 +207,60 @@ class Day {
     const isRefused = call.state !== 'pending' && isRefusal(call.value);
     const isStored = call.state === 'pending' ? stored.length > 0 : !isRefused;
     const before = expected ?? (stored[0] ?? 1) - 1;
-    t.expect.equal(
-      stored,
-      isStored ? amounts.map((_, place) => before + place + 1) : [],
-      `A write of ${amounts.join(' and ')} cents is stored whole, once, and at the version that it expects, or it is refused and leaves nothing. These are its versions.`,
-      { at },
-    );
-    if (method === 'handle' && isStored)
-      t.expect.ok(this.balanceOf(events, before) >= amounts[0]!, 'No card pays for more than it has left.', {
-        expected: `${amounts[0]} cents are refused`,
-        actual: `they are taken from ${this.balanceOf(events, before)} cents`,
+    const versions = isStored ? amounts.map((_, place) => before + place + 1) : [];
+    const expect = (isRight: boolean, did: string, hint: string): void =>
+      t.expect.ok(isRight, `${method}() of ${amounts.join(' and ')} cents ${did}.`, {
+        expected: { versions },
+        actual: { versions: stored },
         at,
+        hint,
       });
+    if (isRefused)
+      expect(
+        stored.length === 0,
+        'was refused, but left events in the log',
+        'Check the version before you write anything.',
+      );
+    else if (call.state === 'pending')
+      expect(stored.length === versions.length, 'was cut off by a crash, and is partly stored', HINTS.atomic);
+    else
+      expect(
+        stored.length >= versions.length,
+        'was confirmed, but isn’t in the log',
+        life < this.life ? HINTS.durable : HINTS.race,
+      );
+    expect(stored.join() === versions.join(), 'isn’t stored once, at the version that it expected', HINTS.race);
+    if (method === 'handle' && isStored)
+      t.expect.ok(
+        this.balanceOf(events, before) >= amounts[0]!,
+        'handle() stored a payment that the card no longer had the money for.',
+        {
+          hint: HINTS.decision,
+          expected: `${amounts[0]} cents are refused`,
+          actual: `they are taken from ${this.balanceOf(events, before)} cents`,
+          at,
+        },
+      );
     // A crash may have taken back the reason for a refusal.
     if (!isRefused || life < this.life) return;
     const isJustified =
       method === 'handle'
         ? this.balanceOf(events, events.length) < amounts[0]!
         : expected !== confirmed || events.length !== confirmed;
-    t.expect.ok(isJustified, 'Only another write to the same stream is a reason to refuse a write that was in order.', {
-      expected: `the write of ${amounts.join(' and ') || 'no'} cents is stored`,
-      actual: call.value,
-      at,
-    });
+    t.expect.ok(
+      isJustified,
+      `${method}() refused a valid write${amounts.length === 0 ? ' without events' : ''}, although no other write to its stream stood in the way.`,
+      {
+        hint: 'Only a different version of the same stream is a conflict. An empty list, or another call that is still running, is not.',
+        expected: `the write of ${amounts.join(' and ') || 'no'} cents is stored`,
+        actual: call.value,
+        at,
+      },
+    );
   }
 
   private balanceOf(events: readonly Recorded[], version: number): number {
-    const bonus = this.release === 2 ? BONUS : 0;
-    return events
-      .slice(0, version)
-      .reduce((cents, { event }) => cents + (event.type === 'sold' ? event.cents! + bonus : -event.cents!), 0);
+    return balancesOf(events, this.release)[version]!;
   }
 }
 

@@ -1,5 +1,6 @@
 /** Gift cards: the model that the learner's event store is given, and the shop that uses it. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
+import { explainReplay, type Finding, type Step } from './diagnosis.ts';
 
 export interface CardEvent {
   readonly type: string;
@@ -33,7 +34,34 @@ export const redeem = (cents: number): Command => ({ kind: 'redeem', cents });
 
 /** How long decide() takes; a sync of the disk takes a millisecond. */
 const DECISION = 3;
+/** Nothing that is written reaches the disk in less than this many milliseconds. */
+const SYNC = 0.999;
 export const A_WHILE = 200;
+
+/** Hints that several checks share. */
+export const HINTS = {
+  atomic: 'Set all events of an append, with every counter and index, with no wait in between. Then sync once.',
+  durable:
+    'Set everything first, then call sync(), and answer only when that sync has finished. A sync that was already running doesn’t cover the write.',
+  race: 'Until your code waits, no other call gets a turn. Check the version and move it with no wait, not even a sync, in between.',
+  decision:
+    'Append at the version that was loaded together with the state for decide(). After a conflict, load and decide again.',
+  visible:
+    'A sync saves only what was set before it was called. Note the last position before the sync, and let readAll() go no further than that.',
+  upcast: 'upcast() goes only one format further. Repeat it while the event’s format is below model.format.',
+} as const;
+
+/** Release 2 gives a bonus of one euro with each card that is sold. */
+function effectOf({ type, cents = 0 }: CardEvent, release: number): number {
+  return type === 'sold' ? cents + (release === 2 ? 100 : 0) : -cents;
+}
+
+/** The balance at each version, from 0. */
+export function balancesOf(events: readonly Recorded[], release: number): number[] {
+  const balances = [0];
+  for (const { event } of events) balances.push(balances.at(-1)! + effectOf(event, release));
+  return balances;
+}
 
 /** Release 1 leaves out the town, for which it has no use. */
 function upcast({ type, format, cents, euros, town }: CardEvent, release: number): CardEvent {
@@ -43,11 +71,19 @@ function upcast({ type, format, cents, euros, town }: CardEvent, release: number
     : { type: type === 'spent' ? 'redeemed' : type, format: 3, cents: cents ?? 0, ...where };
 }
 
+const WRONG_EVENTS: Finding = {
+  message: 'Neither load() nor readAll() has exactly the events that were appended to this stream.',
+  hint: 'Does each event get a key of its own, which no later append overwrites? Without a separator, card-1 with version 11 and card-11 with version 1 collide.',
+};
+
 export class Shop {
-  /** How many events were applied to a state. */
-  applied = 0;
-  /** The balance to which the first of them was applied. */
-  private startingBalance = 0;
+  /** The balance that each call of `decide` got. */
+  readonly decisions: number[] = [];
+  /** The calls of `evolve` since the last `load` began. */
+  private steps: Step[] = [];
+  private upcasts = 0;
+  private release: 1 | 2 = 1;
+  private hasCrashed = false;
   /** How much longer than usual the next decision takes. */
   delayOfDecision = (): number => 0;
   private readonly t: Grading;
@@ -56,31 +92,57 @@ export class Shop {
     this.t = t;
   }
 
-  /** The learner's event store in a new life. @param release 2 gives a bonus of one euro with each card that is sold */
+  /** The learner's event store in a new life. */
   open(release: 1 | 2 = 1): LearnerObject {
     const { t } = this;
-    const bonus = release === 2 ? 100 : 0;
+    this.release = release;
     const model = {
       evolve: (state: Loaded['state'] | undefined, event: CardEvent) => {
         if (typeof state?.cents !== 'number')
           return t.expect.fail('evolve() is given a state: the initial one, or what it has returned before.', {
             expected: { cents: 0 },
             actual: state,
+            hint: 'Start from model.initial, or from the state inside a snapshot.',
           });
-        if (this.applied++ === 0) this.startingBalance = state.cents;
+        if (typeof event?.format !== 'number')
+          return t.expect.fail('evolve() got something that isn’t an event.', {
+            actual: event,
+            hint: 'Check the bounds of the replay, and pass the event itself, not its record.',
+          });
         if (event.format !== 3)
-          return t.expect.fail('evolve() only gets events in today’s format.', { expected: 'format 3', actual: event });
-        return { cents: state.cents + (event.type === 'sold' ? event.cents! + bonus : -event.cents!) };
+          return t.expect.fail(`evolve() got an event in format ${event.format}, but understands only format 3.`, {
+            actual: event,
+            hint:
+              this.upcasts > 0
+                ? HINTS.upcast
+                : 'upcast() wasn’t called for it. Every path to evolve() has to upcast, including those that start from a snapshot or update one.',
+          });
+        this.upcasts = 0;
+        const cents = state.cents + effectOf(event, release);
+        this.steps.push({ from: state.cents, to: cents });
+        return { cents };
       },
-      decide: ({ cents: balance }: Loaded['state'], { kind, cents }: Command) =>
-        t.after(
+      decide: (state: Loaded['state'], { kind, cents }: Command) => {
+        const balance = t.expect.shape<Loaded['state']>(
+          state,
+          { cents: 'number' },
+          'The state that decide() gets',
+        ).cents;
+        this.decisions.push(balance);
+        const payment = cents <= balance ? [redeemed(cents)] : [];
+        return t.after(
           DECISION + this.delayOfDecision(),
-          kind === 'exchange' ? [redeemed(cents), sold(cents)] : cents <= balance ? [redeemed(cents)] : [],
-        ),
-      upcast: (event: CardEvent) =>
-        event.format < 3
-          ? upcast(event, release)
-          : t.expect.fail('An event in today’s format needs no upcast().', { actual: event }),
+          kind === 'exchange' ? [redeemed(cents), sold(cents)] : payment,
+        );
+      },
+      upcast: (event: CardEvent) => {
+        t.expect.ok(event.format < 3, 'upcast() got an event that is already in today’s format.', {
+          actual: event,
+          hint: 'Upcast only while the event’s format is below model.format.',
+        });
+        this.upcasts++;
+        return upcast(event, release);
+      },
     };
     return t.learner.create('EventStore', t.learner.store, {
       release,
@@ -93,19 +155,31 @@ export class Shop {
   }
 
   crash(release: 1 | 2 = 1): LearnerObject {
+    this.hasCrashed = true;
     this.t.crash();
     return this.open(release);
   }
 
   append(store: LearnerObject, stream: string, expected: number, events: readonly CardEvent[]): void {
-    this.t.expect.equal(
+    const { t } = this;
+    const from = t.now;
+    t.expect.equal(
       store.call('append', stream, expected, events),
       true,
-      `append() returns true when the events are stored: ${stream} has ${expected} so far.`,
+      `append() didn’t accept a write that expects ${expected} events in ${stream}, which has exactly that many.`,
+      {
+        hint: `Compare with the number of events in that one stream: 0 at first, and 1 more for each stored event${this.hasCrashed ? ', including those from before a restart' : ''}.`,
+      },
+    );
+    t.expect.ok(
+      t.now - from >= SYNC,
+      'append() returned true before any sync could finish, so a crash can take its events back.',
+      { hint: HINTS.durable },
     );
   }
 
   load(store: LearnerObject, stream: string): Loaded {
+    this.steps = [];
     return this.t.expect.shape<Loaded>(
       store.call('load', stream),
       { version: 'number', state: 'object' },
@@ -113,38 +187,47 @@ export class Shop {
     );
   }
 
-  expectBalance(store: LearnerObject, stream: string, version: number, cents: number, why: string): void {
-    this.t.expect.equal(this.load(store, stream), { version, state: { cents } }, why, { at: 'EventStore.load' });
-  }
-
-  /**
-   * Checks a balance, and tells where the replay began if it is wrong.
-   * @param balances the stream's balance at each version, all different
-   */
-  expectReplay(store: LearnerObject, stream: string, balances: readonly number[]): void {
-    const version = balances.length - 1;
-    this.applied = 0;
-    const loaded = this.load(store, stream);
-    const snapshot = this.applied > 0 ? balances.indexOf(this.startingBalance) : -1;
-    const needed = version - snapshot;
-    const rule =
-      snapshot > 0 && this.applied !== needed
-        ? `load() starts from the snapshot of version ${snapshot} and ${this.applied > needed ? 'repeats' : 'skips'} events: it applies ${this.applied} instead of ${needed}. Save a snapshot with the stream’s version, and replay only the events after it.`
-        : `load() returns the same as if it had applied all ${version} events, with or without a snapshot.`;
-    this.t.expect.equal(loaded, { version, state: { cents: balances[version]! } }, rule, { at: 'EventStore.load' });
+  /** @param finding what to say if the log is wrong as well, so that `load` isn't at fault */
+  expectBalance(
+    store: LearnerObject,
+    stream: string,
+    version: number,
+    cents: number,
+    finding: Finding = WRONG_EVENTS,
+  ): void {
+    const { t } = this;
+    const actual = this.load(store, stream);
+    if (actual.version === version && actual.state?.cents === cents) return;
+    const replay = { version: actual.version, cents: actual.state?.cents, steps: [...this.steps] };
+    const events = t.untold(() => this.readAll(store)).filter((each) => each.stream === stream);
+    const balances = balancesOf(events, this.release);
+    const isLogRight = version > 0 && events.length === version && balances[version] === cents;
+    const { message, hint } = isLogRight ? explainReplay(replay, balances, balancesOf(events, 1)) : finding;
+    t.expect.fail(message, {
+      expected: { version, state: { cents } },
+      actual,
+      hint,
+      at: isLogRight || version === 0 ? 'EventStore.load' : 'EventStore.append',
+    });
   }
 
   /** The stream was loaded just now: a snapshot spares most of its events. */
   expectQuick(store: LearnerObject, stream: string, version: number, cents: number): void {
-    this.applied = 0;
-    this.expectBalance(store, stream, version, cents, `load() returns what all ${version} events add up to.`);
-    this.t.expect.ok(
-      this.applied <= 20,
-      'A stream that hasn’t changed since it was last loaded is loaded again with 20 events at most.',
+    this.expectBalance(store, stream, version, cents);
+    const applied = this.steps.length;
+    if (applied <= 20) return;
+    const cause =
+      applied < version
+        ? `It started from version ${version - applied}. Is the snapshot renewed whenever load() has replayed more than 20 events?`
+        : 'It used no snapshot. Save one whenever load() has replayed more than 20 events, whatever the version is, and start from it next time.';
+    this.t.expect.fail(
+      `A stream of ${version} events was loaded twice in a row, and the second load() called evolve() ${applied} times. The limit is 20.`,
       {
-        expected: 'at most 20 calls of evolve()',
-        actual: `${this.applied} calls for a stream of ${version} events`,
         at: 'EventStore.load',
+        hint:
+          this.release > 1
+            ? 'This is after a deployment. Does load() replace the old snapshot with one that has the new release, even at the same version?'
+            : cause,
       },
     );
   }
@@ -153,15 +236,35 @@ export class Shop {
     return this.check(store.call('readAll', after), after);
   }
 
+  /** The log has these events, each as its stream and its version. */
+  expectLog(store: LearnerObject, expected: readonly string[], { message, hint }: Finding): void {
+    const read = store.call<readonly Recorded[]>('readAll', 0);
+    const actual = Array.isArray(read)
+      ? read.map((each) => `${each?.position}: ${each?.stream} v${each?.version}`)
+      : read;
+    this.t.expect.equal(
+      actual,
+      expected.map((each, place) => `${place + 1}: ${each}`),
+      message,
+      { hint },
+    );
+  }
+
   /** Positions go on from where the reader was, and have no gaps. */
   check(read: readonly Recorded[], after: number): readonly Recorded[] {
-    const positions = Array.isArray(read) ? read.map(({ position }) => position) : read;
-    this.t.expect.equal(
-      positions,
-      Array.isArray(read) ? read.map((_, place) => after + place + 1) : [],
-      `readAll(${after}) returns the events behind position ${after}, without a gap.`,
-      { at: 'EventStore.readAll' },
-    );
+    const { t } = this;
+    t.expect.ok(Array.isArray(read), 'readAll() returns a list.', { actual: read, at: 'EventStore.readAll', hint: '' });
+    const positions = read.map((each) => each?.position);
+    const place = positions.findIndex((position, place) => position !== after + place + 1);
+    if (place >= 0)
+      t.expect.fail(`readAll(${after}) returned position ${positions[place]} where ${after + place + 1} belongs.`, {
+        actual: positions,
+        at: place === 0 ? 'EventStore.readAll' : 'EventStore.append',
+        hint:
+          place === 0
+            ? 'Positions start at 1, and readAll(after) begins at after + 1.'
+            : `One counter numbers the events of all streams. Move it by 1 for each stored event, after the version check and before any wait${this.hasCrashed ? ', and restore it after a restart' : ''}.`,
+      });
     return read;
   }
 }

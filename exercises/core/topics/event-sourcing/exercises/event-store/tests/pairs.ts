@@ -1,6 +1,6 @@
 /** Two disturbances at once, at the places where handle() waits. */
 import type { Call, Grading, LearnerObject } from 'dsim/grading';
-import { A_WHILE, redeem, redeemed, Shop, sold, type CardEvent, type Recorded } from './cards.ts';
+import { A_WHILE, HINTS, redeem, redeemed, Shop, sold, type CardEvent, type Recorded } from './cards.ts';
 
 const CARD = 'card-1';
 /** Long enough for a snapshot. The card has 977 cents left. */
@@ -88,6 +88,7 @@ class Day {
         'An event that was read stays where it is.',
         {
           at: 'EventStore.readAll',
+          hint: HINTS.visible,
         },
       );
     for (const write of this.writes) this.expectStored(write, log);
@@ -95,10 +96,15 @@ class Day {
     t.expect.ok(
       own.every((cents, place) => cents < 700 || place === 0),
       'handle() decides again if anybody has written in the meantime. Then there is too little money.',
-      { expected: 'no payment of 700 cents after another one', actual: own, at: 'EventStore.handle' },
+      {
+        expected: 'no payment of 700 cents after another one',
+        actual: own,
+        hint: HINTS.decision,
+        at: 'EventStore.handle',
+      },
     );
     const left = own.reduce((balance, cents) => balance - cents, 977 + (this.release === 2 ? BONUS : 0));
-    shop.expectBalance(store, CARD, HISTORY.length + own.length, left, 'load() adds up the events that readAll() has.');
+    shop.expectBalance(store, CARD, HISTORY.length + own.length, left);
   }
 
   private expectStored({ method, events, call }: Write, log: readonly Recorded[]): void {
@@ -111,6 +117,7 @@ class Day {
       {
         expected: `${possible.join(' or ')} events of the write of ${events[0]?.cents} cents`,
         actual: stored,
+        hint: call.state === 'pending' ? HINTS.atomic : HINTS.durable,
         at: `EventStore.${method}`,
       },
     );

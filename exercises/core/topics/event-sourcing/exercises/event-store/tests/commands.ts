@@ -1,0 +1,66 @@
+/** One command with one conflict at most, so that the calls of `decide` show what `handle` did. */
+import type { Grading } from 'dsim/grading';
+import { A_WHILE, HINTS, redeem, redeemed, Shop, sold, type CardEvent } from './cards.ts';
+
+const at = 'EventStore.handle';
+
+export function handleAlone(t: Grading): void {
+  const shop = new Shop(t);
+  const store = shop.open();
+  shop.append(store, 'card-1', 0, [sold(1_000)]);
+  const refused = store.start('handle', 'card-1', redeem(2_000));
+  t.advance(A_WHILE);
+  t.expect.equal(
+    refused.state === 'pending' ? 'it is still running' : refused.value,
+    [],
+    'decide() returned no events, so handle() has to return none.',
+    {
+      at,
+      hint: 'A refused command isn’t a conflict, and needs no retry.',
+    },
+  );
+  t.expect.equal(
+    store.call('handle', 'card-1', redeem(300)),
+    [redeemed(300)],
+    'handle() has to return the events of its decision.',
+    {
+      at,
+      hint: 'Load the stream, pass its state to decide(), and append the events at the version that you have loaded.',
+    },
+  );
+  shop.expectBalance(shop.crash(), 'card-1', 2, 700, {
+    message: 'handle() returned an event, but the stream doesn’t have it after a crash.',
+    hint: 'Does handle() wait for append() and its sync?',
+  });
+}
+
+export function handleOneConflict(t: Grading): void {
+  const shop = new Shop(t);
+  const store = shop.open();
+  shop.append(store, 'card-1', 0, [sold(1_000)]);
+  shop.delayOfDecision = () => 20;
+  const call = store.start<readonly CardEvent[]>('handle', 'card-1', redeem(300));
+  t.advance(10);
+  const rival = store.start<boolean>('append', 'card-1', 1, [redeemed(100)]);
+  t.advance(2 * A_WHILE);
+  // A store may make the other writer wait until the command is done. Then handle() has no conflict.
+  if (!rival.value) return;
+  const fail = (did: string, hint: string): never =>
+    t.expect.fail(`Another writer changed the stream while decide() was running, and handle() ${did}.`, { at, hint });
+  const { decisions } = shop;
+  if (decisions.length > 1 && decisions.at(-1) === decisions[0])
+    fail(
+      'decided again on the old state',
+      'Load the stream again in each attempt, for both its state and its version.',
+    );
+  if (call.state === 'pending') fail('doesn’t return', 'Does each attempt append at a freshly loaded version?');
+  if (decisions.length > 1) return;
+  if (call.value.length === 0)
+    fail('gave up without deciding again', 'When append() reports a conflict, load the stream and decide again.');
+  if (shop.load(store, 'card-1').version < 3)
+    fail(
+      'returned events that aren’t stored',
+      'Check what append() returns. After a conflict, load the stream and decide again.',
+    );
+  fail('stored its outdated decision without calling decide() again', HINTS.decision);
+}
