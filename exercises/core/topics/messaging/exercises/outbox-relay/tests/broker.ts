@@ -1,11 +1,18 @@
 /** The broker that the learner's service publishes to, and the customers who place orders. */
 import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-
-export interface Order {
-  readonly id: string;
-  readonly customer: string;
-  readonly item: string;
-}
+import {
+  explainChangedId,
+  explainFalseDeadLetter,
+  explainMissingDeadLetter,
+  explainOvertaking,
+  explainRepeat,
+  explainSharedId,
+  explainUnpublished,
+  explainUnsynced,
+  type Finding,
+  type Remedy,
+} from './diagnosis.ts';
+import { isRefused, Ledger, SYNC, type Attempt, type Entry, type Order } from './ledger.ts';
 
 interface Message {
   readonly id: string;
@@ -21,30 +28,29 @@ export type Fate = 'confirmed' | 'refused' | 'no-answer' | 'lost' | 'down';
 const ANSWER_AFTER = 5;
 const TIMEOUT = 30;
 export const LONG_TIMEOUT = 5_000;
-/** So long after an answer, the service has written it down. */
-const WRITTEN_AFTER = 20;
+const DURATIONS = {
+  confirmed: ANSWER_AFTER,
+  refused: ANSWER_AFTER,
+  'no-answer': TIMEOUT,
+  lost: TIMEOUT,
+  down: LONG_TIMEOUT,
+};
+/** Long enough for what is waiting, with a few retries. */
+export const PATIENCE = 400;
 /** A second, and a little more for a sync. */
 const FIRST_RETRY = 1_050;
+const SYNC_FIRST = 'place() has to set the order and its message, then call sync(), and wait for that sync.';
 
 export class Broker {
   /** The ids of the orders that have arrived, each once. */
   readonly arrived: string[] = [];
   private readonly t: Grading;
   private readonly fateOf: (order: Order) => Fate;
-  /** In the order in which they were placed. */
-  private readonly placed: { readonly order: Order; readonly call: Call }[] = [];
-  /** The id of each order's message, and when the service has learned what became of it. */
-  private readonly messages = new Map<
-    string,
-    { readonly id: string; answer?: { fate: Fate; at: number } | undefined }
-  >();
-  private readonly refused = new Set<string>();
-  /** When the first attempt of this life failed for each order; null once it has been tried again. */
-  private readonly failures = new Map<string, number | null>();
+  private readonly ledger = new Ledger();
   /** What happened to the orders of each customer, in words. */
   private readonly stories = new Map<string, string[]>();
-  /** How many orders were placed before the last crash. */
-  private beforeCrash = 0;
+  /** The orders that were published since the case failed, while `findRemedy` looks for the cause. */
+  private probed: Set<string> | undefined;
   private lastEvent = 0;
 
   constructor(t: Grading, fateOf: (order: Order) => Fate = () => 'confirmed') {
@@ -54,7 +60,12 @@ export class Broker {
 
   /** Whether the broker has an order whose place() hasn't returned. */
   get hasUnconfirmed(): boolean {
-    return this.placed.some(({ order, call }) => call.state === 'pending' && this.arrived.includes(order.id));
+    return this.ledger.entries.some(({ order, call }) => call?.state === 'pending' && this.arrived.includes(order.id));
+  }
+
+  /** Whether the broker has taken or refused every order. */
+  get hasAll(): boolean {
+    return this.ledger.entries.every((entry) => this.has(entry));
   }
 
   /** The learner's service in a new life. */
@@ -64,105 +75,149 @@ export class Broker {
     return service;
   }
 
-  crash(): LearnerObject {
+  /** @param downtime until the restart */
+  crash(downtime = 0): LearnerObject {
     const later = this.t.now - this.lastEvent;
     for (const story of this.stories.values()) story.push(`the process crashes ${later} ms later`);
-    // Of an answer that has just come, nothing may be on the disk yet.
-    for (const message of this.messages.values())
-      if (message.answer && message.answer.at > this.t.now - WRITTEN_AFTER) message.answer = undefined;
-    this.failures.clear();
-    this.beforeCrash = this.placed.length;
+    this.ledger.crashes.push(this.t.now);
     this.t.crash();
+    if (downtime > 0) this.t.advance(downtime);
     return this.open();
   }
 
   /** A customer places their next order and doesn't wait. @returns the call */
   place(service: LearnerObject, customer: string): Call {
-    const serial = this.placed.filter(({ order }) => order.customer === customer).length + 1;
-    const order: Order = { id: `${customer}-${serial}`, customer, item: 'book' };
+    const { t, ledger } = this;
+    const order: Order = { id: `${customer}-${ledger.of(customer).length + 1}`, customer, item: 'book' };
+    const entry: Entry = { order, life: ledger.life, at: t.now, attempts: [] };
+    ledger.entries.push(entry);
     this.tell(customer, `place() is called for ${order.id}`);
-    const call = service.start('place', order);
-    this.placed.push({ order, call });
-    call.whenReturned(() => this.tell(customer, `place() returns for ${order.id}`));
-    return call;
+    entry.call = service.start('place', order);
+    entry.call.whenReturned(() => {
+      this.tell(customer, `place() returns for ${order.id}`);
+      if (t.now - entry.at < SYNC)
+        this.fail(entry, {
+          message: `place() returned before ${order.id} was on the disk, so a crash can still lose it.`,
+          hint: SYNC_FIRST,
+          method: 'place',
+        });
+    });
+    return entry.call;
   }
 
   /** A customer looks for a recent order. @param back 0 for the latest one */
   find(service: LearnerObject, back: number): Call | undefined {
-    const placed = this.placed.at(-1 - back);
-    if (placed?.call.state !== 'returned') return undefined;
-    const call = service.start('find', placed.order.id);
-    call.whenReturned((found) =>
-      this.t.expect.equal(found, placed.order, 'find() returns a saved order, whatever has become of its message.', {
-        at: 'OrderService.find',
-      }),
-    );
+    const entry = this.ledger.entries.at(-1 - back);
+    if (entry?.call?.state !== 'returned') return undefined;
+    const call = service.start('find', entry.order.id);
+    call.whenReturned((found) => this.expectFound(entry, found));
     return call;
   }
 
-  askForDeadLetters(service: LearnerObject): Call {
+  /** At any time, `deadLetters` names only orders that the broker has refused, and each of them once. */
+  askForDeadLetters(service: LearnerObject): Call<readonly string[]> {
     const call = service.start<readonly string[]>('deadLetters');
-    call.whenReturned((dead) =>
-      this.t.expect.equal(
-        dead.filter((id, place) => !this.refused.has(id) || dead.indexOf(id) < place),
-        [],
-        'At any time, deadLetters() names only orders that the broker has refused, and each of them once.',
-        { expected: [...this.refused], actual: dead, at: 'OrderService.deadLetters' },
-      ),
-    );
+    call.whenReturned((dead) => {
+      this.t.expect.ok(Array.isArray(dead), 'deadLetters() returns a list, even if it is empty.', {
+        actual: dead,
+        hint: '',
+      });
+      for (const [place, id] of dead.entries()) {
+        const entry = this.entryOf(id);
+        if (!entry || !isRefused(entry)) this.fail(entry, explainFalseDeadLetter(entry, id));
+        if (dead.indexOf(id) < place)
+          this.fail(entry, {
+            message: `deadLetters() names ${id} twice.`,
+            hint:
+              entry.attempts[0]!.life < entry.attempts.at(-1)!.life
+                ? 'It was refused again after a crash. Add the dead letter and remove the message from the outbox in the same sync.'
+                : 'Can two relays work on the same customer’s messages at once?',
+          });
+      }
+    });
     return call;
   }
 
   /** The orders of all other customers have reached the broker. */
   expectPublishedWithout(customer: string): void {
-    for (const { order, call } of this.placed) {
-      const isKnown = this.arrived.includes(order.id) || this.refused.has(order.id);
-      if (order.customer !== customer && call.state === 'returned' && !isKnown)
-        this.fail(order, `Customers don’t wait for each other, but ${order.id} is waiting for ${customer}.`, START);
-    }
+    for (const entry of this.ledger.entries)
+      if (entry.order.customer !== customer && entry.call?.state === 'returned' && !this.has(entry))
+        this.fail(entry, {
+          message: `${entry.order.id} wasn’t published while the broker couldn’t take the messages of ${customer}. Customers don’t wait for each other.`,
+          hint: 'Do the relays of different customers share a lock, a round or a backoff?',
+        });
   }
 
   /** What is saved is published, and nothing else; an order that `place` has returned for is saved. */
   expectWhole(service: LearnerObject): void {
-    const dead = service.call<readonly string[]>('deadLetters');
-    this.t.expect.ok(new Set(dead).size === dead.length, 'deadLetters() names each order once.', { actual: dead });
-    for (const { order, call } of this.placed) {
-      const { id } = order;
-      if (dead.includes(id) && !this.refused.has(id))
-        this.fail(order, `deadLetters() names ${id}, which the broker has never refused.`, START);
-      if (this.refused.has(id) && !dead.includes(id))
-        this.fail(order, `The broker has refused ${id}, and deadLetters() doesn't name it.`, START);
-      // Some say null for what isn't there.
-      const found = this.t.untold(() => service.call('find', id)) ?? undefined;
-      const isKnown = this.arrived.includes(id) || dead.includes(id);
-      if (found === undefined && call.state === 'returned')
-        this.fail(order, `Once place() has returned, ${id} stays saved.`, 'OrderService.place');
-      if (found === undefined && isKnown)
-        this.fail(
-          order,
-          `An order that isn't saved is never published. The broker has ${id}, which went out before its sync had finished.`,
-          'OrderService.place',
-        );
-      if (found !== undefined && !isKnown)
-        this.fail(
-          order,
-          `A saved order is published. The broker has never got ${id}. ${this.whyUnpublished(order)}`,
-          'OrderService.start',
-        );
-      if (found !== undefined) this.t.expect.equal(found, order, 'find() returns the order as it was placed.');
+    const { t, ledger } = this;
+    const asked = this.askForDeadLetters(service);
+    asked.wait();
+    const dead = asked.value;
+    for (const entry of ledger.entries) {
+      const { id } = entry.order;
+      if (isRefused(entry) && !dead.includes(id)) this.fail(entry, explainMissingDeadLetter(ledger, entry));
+      const found = t.untold(() => service.call('find', id));
+      if (found || entry.call?.state === 'returned') this.expectFound(entry, found);
+      if (!found && this.has(entry)) this.fail(entry, explainUnsynced(entry));
+      if (found && !this.has(entry)) {
+        const remedy = t.untold(() => this.findRemedy(service, entry.order));
+        this.fail(entry, explainUnpublished(ledger, entry, remedy));
+      }
     }
   }
 
-  /** Fails, with what happened to the customer's orders. */
-  fail({ customer }: Order, rule: string, at: string): never {
-    return this.t.expect.fail(rule, { actual: this.stories.get(customer)?.slice(-15).join('\n'), at });
+  private expectFound(entry: Entry, found: unknown): void {
+    const { order, life } = entry;
+    if (found)
+      return this.t.expect.equal(found, order, 'find() returns the order as it was placed.', {
+        at: 'OrderService.find',
+        hint: '',
+      });
+    const message = `place() had returned for ${order.id}, but find() doesn’t return it`;
+    this.fail(
+      entry,
+      life < this.ledger.life
+        ? {
+            message: `${message} after a crash.`,
+            hint: `${SYNC_FIRST} Does find() read it from the store?`,
+            method: 'place',
+          }
+        : {
+            message: `${message}.`,
+            hint: 'An order stays saved, whatever becomes of its message. Is it stored apart from the outbox, where no other order overwrites it?',
+            method: 'find',
+          },
+    );
   }
 
-  private whyUnpublished(order: Order): string {
-    if (this.failures.has(order.id)) return 'An attempt got no answer, and the relay has stopped trying.';
-    if (this.placed.findIndex((each) => each.order === order) >= this.beforeCrash)
-      return 'The relay has never picked its message up.';
-    return 'The order has survived a crash, but its message wasn’t sent afterward. Save both with one sync, keep the message until the broker answers, and resume in start().';
+  /** Tells a slow relay from a sleeping one, a stuck one, and a message that is gone. */
+  private findRemedy(service: LearnerObject, order: Order): Remedy {
+    const probed = (this.probed = new Set<string>());
+    const comesWithin = (milliseconds: number): boolean => {
+      this.t.advance(milliseconds);
+      return probed.has(order.id);
+    };
+    if (comesWithin(LONG_TIMEOUT)) return 'time';
+    service.start('place', { ...order, id: `${order.id}-next` });
+    if (comesWithin(PATIENCE)) return 'another order';
+    this.t.crash();
+    this.open();
+    return comesWithin(PATIENCE) ? 'restart' : 'nothing helps';
+  }
+
+  /** Fails, with what happened to the customer's orders. */
+  private fail(entry: Entry | undefined, { message, hint, method }: Finding): never {
+    const story = entry && { actual: this.stories.get(entry.order.customer)?.slice(-15).join('\n') };
+    return this.t.expect.fail(message, { ...story, at: `OrderService.${method ?? 'start'}`, hint });
+  }
+
+  private has(entry: Entry): boolean {
+    return this.arrived.includes(entry.order.id) || isRefused(entry);
+  }
+
+  private entryOf(id: string): Entry | undefined {
+    return this.ledger.entries.find(({ order }) => order.id === id);
   }
 
   private tell(customer: string, line: string): void {
@@ -178,75 +233,58 @@ export class Broker {
     const { t } = this;
     const publish = (message: Message): Ref => {
       const { id, order } = t.expect.shape<Message>(message, { id: 'string', order: 'object' }, 'A message');
-      const fate = this.fateOf(order);
-      const isLost = fate === 'lost' || fate === 'down';
-      this.tell(order.customer, `${order.id} is published: ${isLost ? 'no answer' : fate.replace('-', ' ')}`);
-      this.check(id, order);
-      this.expectPromptRetry(order, fate === 'down' ? LONG_TIMEOUT : TIMEOUT);
-      if (isLost) return t.failAfter(fate === 'down' ? LONG_TIMEOUT : TIMEOUT, 'no answer');
-      if (fate !== 'refused') this.take(order);
-      if (fate === 'no-answer') return t.failAfter(TIMEOUT, 'no answer');
-      if (fate === 'refused') this.refused.add(order.id);
-      this.messages.set(order.id, { id, answer: { fate, at: t.now + ANSWER_AFTER } });
-      return t.after(ANSWER_AFTER, fate);
+      if (this.probed) {
+        this.probed.add(order.id);
+        return t.after(ANSWER_AFTER, 'confirmed');
+      }
+      const entry = this.entryOf(order.id);
+      t.expect.equal(order, entry?.order, 'A message has the order as it was placed.', {
+        at: 'OrderService.start',
+        hint: '',
+      });
+      return this.receive(id, entry!);
     };
     return t.callback(publish);
   }
 
-  private check(id: string, order: Order): void {
-    const known = this.messages.get(order.id);
-    if (known && known.id !== id)
-      this.fail(order, `A message keeps its id. ${order.id} had "${known.id}", and now it has "${id}".`, START);
-    if (known?.answer && known.answer.at < this.t.now)
-      this.fail(
-        order,
-        `Done is done: ${order.id} was ${known.answer.fate} ${this.t.now - known.answer.at} ms ago, and is published again.`,
-        START,
-      );
-    if (!known) {
-      const placed = this.placed.find((each) => each.order.id === order.id)?.order;
-      this.t.expect.ok(
-        placed !== undefined || order.id === undefined,
-        `Done is done: ${order.id} was settled before a restart, and is published again.`,
-        { at: START },
-      );
-      this.t.expect.equal(order, placed, 'A message has the order as it was placed.', { at: START });
-      for (const [other, message] of this.messages)
-        if (message.id === id)
-          this.fail(order, `Each message has an id of its own. "${id}" was the one of ${other}, too.`, START);
-      this.messages.set(order.id, { id });
-    }
+  private receive(id: string, entry: Entry): Ref {
+    const { t } = this;
+    const { order } = entry;
+    const fate = this.fateOf(order);
+    const answer = fate === 'confirmed' || fate === 'refused' ? fate : undefined;
+    const attempt: Attempt = { id, life: this.ledger.life, at: t.now, endsAt: t.now + DURATIONS[fate], answer };
+    this.tell(order.customer, `${order.id} is published: ${answer ?? 'no answer'}`);
+    this.check(entry, attempt);
+    entry.attempts.push(attempt);
+    if (fate === 'confirmed' || fate === 'no-answer') this.take(entry);
+    return answer ? t.after(DURATIONS[fate], answer) : t.failAfter(DURATIONS[fate], 'no answer');
   }
 
-  /** @param timeout after which this attempt fails, if it does */
-  private expectPromptRetry(order: Order, timeout: number): void {
-    const { now } = this.t;
-    const failed = this.failures.get(order.id);
-    this.failures.set(order.id, failed === undefined ? now + timeout : null);
-    if (failed && now - failed > FIRST_RETRY)
-      this.fail(
-        order,
-        `The first retry of a message comes within a second, whatever became of others. ${order.id} has waited for ${Math.round(now - failed)} ms.`,
-        START,
-      );
+  private check(entry: Entry, attempt: Attempt): void {
+    const { ledger } = this;
+    const [first] = entry.attempts;
+    if (attempt.at - entry.at < SYNC) this.fail(entry, explainUnsynced(entry));
+    const answered = entry.attempts.findLast(({ answer }) => answer);
+    if (answered && answered.endsAt < attempt.at && !ledger.mayBeForgotten(answered))
+      this.fail(entry, explainRepeat(ledger, entry, answered));
+    if (first && first.id !== attempt.id) this.fail(entry, explainChangedId(entry, first, attempt));
+    const other = first ? undefined : ledger.entries.find(({ attempts }) => attempts[0]?.id === attempt.id);
+    if (other) this.fail(entry, explainSharedId(entry, other, attempt.id));
+    const [failed, retried] = ledger.sinceRestart(entry);
+    if (failed && !retried && attempt.at - failed.endsAt > FIRST_RETRY)
+      this.fail(entry, {
+        message: `${entry.order.id} got no answer, and its first retry came ${Math.round(attempt.at - failed.endsAt)} ms later. It is due within a second.`,
+        hint: ledger.entries.some(({ attempts }) => attempts.length > 1)
+          ? 'Other messages had been retried before. Does the backoff start over for each message?'
+          : 'How long is the first pause? The relay has to retry by itself, without waiting for another order or customer.',
+      });
   }
 
-  private take(order: Order): void {
-    if (this.arrived.includes(order.id)) return;
-    const places = this.placed.map((each) => each.order.id);
-    const overtaking = this.arrived.find(
-      (id) => id.startsWith(`${order.customer}-`) && places.indexOf(id) > places.indexOf(order.id),
-    );
-    const isRecovered = places.indexOf(order.id) < this.beforeCrash;
-    const remedy = isRecovered ? ' After a restart, the outbox has to resume in its original order.' : '';
-    if (overtaking !== undefined)
-      this.fail(
-        order,
-        `A customer's orders are published in the order in which they were placed. ${overtaking} has overtaken ${order.id}.${remedy}`,
-        START,
-      );
-    this.arrived.push(order.id);
+  private take(entry: Entry): void {
+    if (this.arrived.includes(entry.order.id)) return;
+    const queue = this.ledger.of(entry.order.customer);
+    const overtaking = queue.slice(queue.indexOf(entry) + 1).find(({ order }) => this.arrived.includes(order.id));
+    if (overtaking) this.fail(entry, explainOvertaking(this.ledger, entry, overtaking));
+    this.arrived.push(entry.order.id);
   }
 }
-
-const START = 'OrderService.start';

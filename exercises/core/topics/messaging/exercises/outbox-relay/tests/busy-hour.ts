@@ -1,9 +1,7 @@
 /** Orders, lookups and crashes, each while the service waits for its disk or for a broker that loses and refuses. */
 import type { Call, Grading, History } from 'dsim/grading';
-import { Broker, type Fate } from './broker.ts';
+import { Broker, PATIENCE, type Fate } from './broker.ts';
 
-/** Long enough for what is waiting, with a few retries. */
-const PATIENCE = 400;
 const LONGEST_BACKOFF = 120_000;
 const CUSTOMERS = ['ann', 'bob', 'cem'] as const;
 

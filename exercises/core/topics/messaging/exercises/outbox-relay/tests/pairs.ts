@@ -1,9 +1,7 @@
 /** Two disturbances at once, at the places where the service waits. */
 import type { Grading } from 'dsim/grading';
-import { Broker, type Fate } from './broker.ts';
+import { Broker, PATIENCE, type Fate } from './broker.ts';
 
-/** Long enough for what is waiting. */
-const PATIENCE = 400;
 const LONGEST_BACKOFF = 60_000;
 
 export function disturbInPairs(t: Grading): void {

@@ -1,0 +1,57 @@
+/** What the tests have seen of each order. */
+import type { Call } from 'dsim/grading';
+
+export interface Order {
+  readonly id: string;
+  readonly customer: string;
+  readonly item: string;
+}
+
+/** One call of `publish`. */
+export interface Attempt {
+  readonly id: string;
+  readonly life: number;
+  readonly at: number;
+  readonly endsAt: number;
+  readonly answer: 'confirmed' | 'refused' | undefined;
+}
+
+export interface Entry {
+  readonly order: Order;
+  readonly life: number;
+  readonly at: number;
+  readonly attempts: Attempt[];
+  /** The call of `place`, once it has begun to wait. */
+  call?: Call;
+}
+
+/** Nothing that is written reaches the disk in less than this many milliseconds. */
+export const SYNC = 0.999;
+/** So long after an answer, the service has written it down. */
+const WRITTEN_AFTER = 20;
+
+export class Ledger {
+  /** In the order in which they were placed. */
+  readonly entries: Entry[] = [];
+  /** When each life of the process ended. */
+  readonly crashes: number[] = [];
+
+  get life(): number {
+    return this.crashes.length;
+  }
+
+  of(customer: string): Entry[] {
+    return this.entries.filter(({ order }) => order.customer === customer);
+  }
+
+  sinceRestart({ attempts }: Entry): Attempt[] {
+    return attempts.filter(({ life }) => life === this.life);
+  }
+
+  /** Whether a crash came before its answer had to be on the disk. */
+  mayBeForgotten({ life, endsAt }: Attempt): boolean {
+    return endsAt > (this.crashes[life] ?? Infinity) - WRITTEN_AFTER;
+  }
+}
+
+export const isRefused = ({ attempts }: Entry): boolean => attempts.some(({ answer }) => answer === 'refused');
