@@ -1,6 +1,7 @@
 /** Clicks, second clicks and crashes overlap with the service's own retries, while the card network loses calls. */
 import type { Call, Grading, History } from 'dsim/grading';
-import { CardNetwork, HOUR, MINUTE, type Answer, type Fate, type Payment } from './network.ts';
+import { HOUR, isFinal, isSame, MINUTE, type Answer, type Payment } from './ledger.ts';
+import { CardNetwork, type Fate } from './network.ts';
 
 const at = 'Payments.pay';
 /** Twenty minutes, and time for the calls about other payments. */
@@ -75,8 +76,7 @@ class Day {
         t.expect.fail('A 422 says that the key was used for another payment. This key never was.', { at });
       if (answer?.status === 409 && others.length === 0)
         t.expect.fail('A 409 says that another request with this key is being worked on. There is none.', { at });
-      if (earlier && isSame(earlier.payment, payment))
-        t.expect.equal(answer, earlier.call.value, 'After a 200 or a 402, every retry gets the same answer.', { at });
+      if (earlier && isSame(earlier.payment, payment)) this.network.expectAnswer(click.call, earlier.call.value);
       if (isFinal(answer) && !this.decided.has(key)) this.decided.set(key, click);
     });
     return click.call;
@@ -108,11 +108,7 @@ class Day {
 
   private expectAsking(): void {
     for (const [card, since] of this.open)
-      if (since !== null && this.t.now - since > LONGEST_SILENCE)
-        this.t.expect.fail(
-          'The service asks about each open payment at least every 20 minutes, whatever becomes of the others.',
-          { actual: `no call about ${card} for ${Math.floor((this.t.now - since) / MINUTE)} minutes`, at: 'Payments' },
-        );
+      if (since !== null && this.t.now - since > LONGEST_SILENCE) this.network.failForSilence(card);
   }
 
   /** Every client of the key comes back. If a crash came before anything was saved, the key may belong to any of them. */
@@ -122,21 +118,22 @@ class Day {
     const payments = clicks
       .map(({ payment }) => payment)
       .filter((payment, place, all) => all.findIndex((other) => isSame(other, payment)) === place);
-    const answers = payments.map((payment) => network.insist(key, payment));
+    const told = this.decided.get(key);
+    const answers = payments.map((payment) =>
+      network.insist(key, payment, told && isSame(told.payment, payment) ? told.call.value : undefined),
+    );
     const final = answers.filter(isFinal);
     t.expect.ok(final.length === 1, 'A key belongs to one payment. Every other payment with that key gets a 422.', {
       expected: 'one 200 or 402',
       actual: answers,
+      hint: 'Can a request with another payment replace the record of a key, for example while that has no answer yet?',
       at,
     });
     for (const { payment, call } of clicks)
       if (call.state === 'returned' && isFinal(call.value))
-        t.expect.equal(
-          answers[payments.findIndex((other) => isSame(other, payment))],
-          call.value,
-          'Once a client has got a 200 or a 402, every later answer is the same.',
-          { at },
-        );
+        network.expectAnswer(call, answers[payments.findIndex((other) => isSame(other, payment))]!);
+    const paid = payments[answers.findIndex(({ status }) => status === 200)];
+    for (const { card } of payments) network.expectCharges(card, card === paid?.card ? 1 : 0);
     t.expect.equal(
       [...new Set(payments.map(({ card }) => card))].flatMap((card) => network.chargesOf(card)),
       final.flatMap(({ status, charge }) => (status === 200 ? [charge] : [])),
@@ -145,6 +142,3 @@ class Day {
     );
   }
 }
-
-const isSame = (one: Payment, other: Payment): boolean => one.amount === other.amount && one.card === other.card;
-const isFinal = (answer: Answer): boolean => answer?.status === 200 || answer?.status === 402;

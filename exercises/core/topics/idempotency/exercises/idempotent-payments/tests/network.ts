@@ -1,15 +1,8 @@
 /** The card network that the learner's service talks to, and whom it has charged. */
-import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-
-export interface Payment {
-  readonly amount: number;
-  readonly card: string;
-}
-
-export interface Answer {
-  readonly status: number;
-  readonly charge?: string;
-}
+import type { Call, Details, Grading, LearnerObject, Ref } from 'dsim/grading';
+import { HOUR, isSame, Ledger, type Answer, type Finding, type Payment, type Request } from './ledger.ts';
+import { explainAnswer } from './wrong-answers.ts';
+import { explainExtraCharge, explainSharedKey, explainSilence } from './wrong-charges.ts';
 
 /**
  * What becomes of a call: with `no-answer` the card is charged, and the caller doesn't learn of it; with `lost` it
@@ -17,15 +10,16 @@ export interface Answer {
  */
 export type Fate = 'charged' | 'declined' | 'no-answer' | 'lost' | 'down';
 
+const PAY = 'Payments.pay';
 const ANSWER_AFTER = 5;
 const TIMEOUT = 30;
 /** So a service that asks every second doesn't fill an outage of a day with calls. */
 const LONG_TIMEOUT = 30_000;
-export const MINUTE = 60 * 1000;
-export const HOUR = 60 * MINUTE;
 
 /** What a client may be told while the payment is not decided: it tries again. */
 const UNDECIDED: readonly number[] = [409, 503];
+
+export const payment = (card: string): Payment => ({ amount: 2_000, card });
 
 export class CardNetwork {
   /** What becomes of calls from now on. @param attempt counts those for the same card */
@@ -35,12 +29,13 @@ export class CardNetwork {
   private readonly t: Grading;
   private readonly charges: { readonly id: string; readonly card: string }[] = [];
   /** By key, what it was answered and when. */
-  private readonly remembered = new Map<string, { readonly id: string; readonly at: number }>();
+  private readonly remembered = new Map<
+    string,
+    { readonly id: string; readonly at: number; readonly request: Request }
+  >();
   private readonly attempts = new Map<string, number>();
-  /** What clients have asked for, as amount and card. */
-  private readonly wanted = new Set<string>();
-  /** Cards that were charged twice under one key. */
-  private readonly forgotten = new Set<string>();
+  private readonly ledger = new Ledger();
+  private readonly requests = new Map<Call<Answer>, Request>();
   private service: LearnerObject;
 
   constructor(t: Grading) {
@@ -50,6 +45,7 @@ export class CardNetwork {
 
   /** The service crashes and starts again. */
   crash(): void {
+    this.ledger.crashes.push(this.t.now);
     this.t.crash();
     this.service = this.open();
   }
@@ -66,31 +62,44 @@ export class CardNetwork {
 
   /** A request that is not waited for. */
   click(key: string, payment: Payment): Call<Answer> {
-    this.wanted.add(`${payment.amount} ${payment.card}`);
-    return this.service.start<Answer>('pay', key, payment);
+    const { t } = this;
+    const request = this.ledger.addRequest(key, payment, t.now);
+    const call = this.service.start<Answer>('pay', key, payment);
+    this.requests.set(call, request);
+    call.whenReturned((answer) => {
+      request.answer = t.expect.shape<Answer>(answer, { status: 'number' } as never, 'What pay() returns');
+      request.endsAt = t.now;
+    });
+    return call;
   }
 
-  ask(key: string, payment: Payment): Answer {
+  ask(key: string, payment: Payment, expected?: Answer | number): Answer {
     const call = this.click(key, payment);
     call.wait();
-    return this.t.expect.shape<Answer>(call.value, { status: 'number' } as never, 'What pay() returns');
+    if (expected) this.expectAnswer(call, expected);
+    return call.value;
   }
 
   /** Tries until the payment is decided, as a patient client does. */
-  insist(key: string, payment: Payment): Answer {
-    for (let attempt = 1; attempt <= 20; attempt++) {
-      const answer = this.ask(key, payment);
-      if (!UNDECIDED.includes(answer.status)) return answer;
+  insist(key: string, payment: Payment, expected?: Answer | number): Answer {
+    for (let attempt = 1; ; attempt++) {
+      const call = this.click(key, payment);
+      call.wait();
+      if (!UNDECIDED.includes(call.value.status)) {
+        if (expected) this.expectAnswer(call, expected);
+        return call.value;
+      }
+      if (attempt === 20) this.expectAnswer(call, expected ?? 200);
       this.t.advance(50);
     }
-    return this.t.expect.fail(
-      'A client that keeps trying gets a final answer, 200 or 402. Neither a 503 nor a key’s being busy may outlast its attempt.',
-      {
-        expected: '200 or 402 after a few attempts',
-        actual: 'still 409 or 503 after 20 attempts',
-        at: 'Payments.pay',
-      },
-    );
+  }
+
+  /** @param expected the whole answer, or only its status */
+  expectAnswer(call: Call<Answer>, expected: Answer | number): void {
+    const answer = typeof expected === 'number' ? { ...call.value, status: expected } : expected;
+    if (call.value.status === answer.status && call.value.charge === answer.charge) return;
+    const finding = explainAnswer(this.ledger, this.requests.get(call)!, answer);
+    this.fail(finding, { expected, actual: call.value });
   }
 
   /** The ids of what a card was charged. */
@@ -98,18 +107,39 @@ export class CardNetwork {
     return this.charges.filter((charge) => charge.card === card).map(({ id }) => id);
   }
 
-  expectCharges(card: string, times: number, when: string): void {
+  expectCharges(card: string, times: number): void {
+    const { ledger } = this;
     const actual = this.chargesOf(card).length;
-    const why = this.forgotten.has(card)
-      ? 'the same key, but after the card network had forgotten it'
-      : 'a different key';
-    const cause = times > 0 && actual > times ? ` It was charged again with ${why}.` : '';
-    if (actual !== times)
-      this.t.expect.fail(`The card is ${sayTimes(times)} ${when}.${cause}`, {
-        expected: sayTimes(times),
-        actual: sayTimes(actual),
-        at: 'Payments.pay',
+    if (actual === times) return;
+    const details = { expected: sayTimes(times), actual: sayTimes(actual) };
+    const charge = ledger.attempts.findLast((each) => each.card === card && each.isCharge);
+    if (charge && actual > times) this.fail(explainExtraCharge(ledger, this.requestFor(charge)!), details);
+    this.fail(
+      {
+        message: `A payment with ${card} was answered without a charge of its own.`,
+        hint: 'Answer 200 only with the id that the card network has returned for this payment.',
+      },
+      details,
+    );
+  }
+
+  /** The service should have asked about this card's open payment by now. */
+  failForSilence(card: string): never {
+    const last = this.ledger.attempts.findLast((each) => each.card === card);
+    if (!last)
+      this.fail({
+        message: `The card network was never asked about ${card}.`,
+        hint: 'Payments with different keys don’t wait for each other.',
       });
+    this.fail(explainSilence(this.ledger, this.requestFor(last)!, last, this.t.now), { at: 'Payments' });
+  }
+
+  private fail({ message, hint }: Finding, details: Details = {}): never {
+    return this.t.expect.fail(message, { at: PAY, hint, ...details });
+  }
+
+  private requestFor(payment: Payment): Request | undefined {
+    return this.ledger.requests.findLast((each) => isSame(each, payment));
   }
 
   private open(): LearnerObject {
@@ -122,30 +152,43 @@ export class CardNetwork {
       t.expect.ok(
         typeof key === 'string' && typeof amount === 'number' && typeof card === 'string',
         'The card network is told a key, an amount and a card.',
-        { expected: "charge('key', 2000, 'card')", actual: [key, amount, card] },
+        { expected: "charge('key', 2000, 'card')", actual: [key, amount, card], hint: '' },
       );
-      t.expect.ok(
-        this.wanted.has(`${amount} ${card}`),
-        'The card network gets the amount and the card of a payment, as the client has sent them.',
-        { actual: [amount, card], at: 'Payments.pay' },
-      );
-      const earlier = this.remembered.get(key);
-      const isKnown = earlier !== undefined && t.now - earlier.at < HOUR;
-      const attempt = (this.attempts.get(card) ?? 0) + 1;
-      this.attempts.set(card, attempt);
-      const fate = this.fateOf(attempt, card);
-      if (fate === 'lost' || fate === 'down') return t.failAfter(fate === 'down' ? this.timeout : TIMEOUT, 'no answer');
-      if (fate === 'declined' && !isKnown) return t.after(ANSWER_AFTER, null);
-      const id = isKnown ? earlier.id : `charge-${this.charges.length + 1}`;
-      if (!isKnown) {
-        if (earlier) this.forgotten.add(card);
-        this.charges.push({ id, card });
-        this.remembered.set(key, { id, at: t.now });
-        t.note(`The card network charges ${card}: ${id}.`);
-      }
-      return fate === 'no-answer' ? t.failAfter(TIMEOUT, 'no answer') : t.after(ANSWER_AFTER, id);
+      const request = this.requestFor({ amount, card });
+      if (!request)
+        this.fail({
+          message: `charge() got the amount ${amount} and the card "${card}", which no client has sent.`,
+          hint: '',
+        });
+      return this.receive(key, request);
     };
     return t.callback(charge);
+  }
+
+  private receive(key: string, request: Request): Ref {
+    const { t, ledger } = this;
+    const { amount, card } = request;
+    const earlier = this.remembered.get(key);
+    const known = earlier && t.now - earlier.at < HOUR ? earlier : undefined;
+    // Two payments within the 24 hours of one client key are a missed 422, which the answer shows.
+    if (known && !isSame(known.request, request) && !ledger.before(request).includes(known.request))
+      this.fail(explainSharedKey(key, known.request, request));
+    const attempt = (this.attempts.get(card) ?? 0) + 1;
+    this.attempts.set(card, attempt);
+    const drawn = this.fateOf(attempt, card);
+    const fate = drawn === 'declined' && known ? 'charged' : drawn;
+    const answer = fate === 'charged' || fate === 'declined' ? fate : undefined;
+    const timeout = fate === 'down' ? this.timeout : TIMEOUT;
+    const isCharge = !known && (fate === 'charged' || fate === 'no-answer');
+    const endsAt = t.now + (answer ? ANSWER_AFTER : timeout);
+    ledger.attempts.push({ key, amount, card, life: ledger.life, at: t.now, endsAt, answer, isCharge });
+    const id = known?.id ?? `charge-${this.charges.length + 1}`;
+    if (isCharge) {
+      this.charges.push({ id, card });
+      this.remembered.set(key, { id, at: t.now, request });
+      t.note(`The card network charges ${card}: ${id}.`);
+    }
+    return answer ? t.after(ANSWER_AFTER, answer === 'charged' ? id : null) : t.failAfter(timeout, 'no answer');
   }
 }
 

@@ -1,9 +1,9 @@
 /** Two disturbances at once, at the places where a payment waits. The client comes back when it is too late to ask. */
 import type { Call, Disturb, Grading } from 'dsim/grading';
-import { CardNetwork, HOUR, MINUTE, type Answer, type Fate } from './network.ts';
+import { HOUR, isFinal, MINUTE, type Answer } from './ledger.ts';
+import { CardNetwork, payment, type Fate } from './network.ts';
 
 const at = 'Payments.pay';
-const payment = (card: string) => ({ amount: 2_000, card });
 
 export function disturbInPairs(t: Grading): void {
   for (const first of ['charged', 'declined', 'no-answer'] as const)
@@ -31,16 +31,20 @@ function pay(t: Grading, disturb: Disturb, first: Fate): void {
   if (clicks.some(({ card }) => network.chargesOf(card).length > 0 && !isTold(card))) t.advance(HOUR + MINUTE);
   // If a crash comes before anything is saved, the key may go to the other card.
   for (const { key, card, call } of clicks) {
-    const last = network.insist(key, payment(card));
-    if (call.state !== 'pending' && [200, 402].includes(call.value.status))
-      t.expect.equal(last, call.value, 'A 200 or a 402 stays, whatever else was going on when it was given.', { at });
+    const told = call.state !== 'pending' && isFinal(call.value) ? call.value : undefined;
+    const last = network.insist(key, payment(card), told);
+    network.expectCharges(card, last.status === 200 ? 1 : 0);
     t.expect.equal(
       network.chargesOf(card),
       last.status === 200 ? [last.charge] : [],
       `The final answer for ${card} is ${last.status}. The card network has charged what that says, and nothing else.`,
-      { at },
+      { at, hint: '' },
     );
   }
   const charges = [...network.chargesOf('alice'), ...network.chargesOf('bob')];
-  t.expect.ok(charges.length <= 1, 'A key is charged once, even if it comes with two cards.', { actual: charges, at });
+  t.expect.ok(charges.length <= 1, 'A key is charged once, even if it comes with two cards.', {
+    actual: charges,
+    at,
+    hint: 'Check the key and claim it for one payment with no wait in between.',
+  });
 }

@@ -1,0 +1,97 @@
+/** What clients have asked the service, and what the service has asked the card network. */
+export interface Payment {
+  readonly amount: number;
+  readonly card: string;
+}
+
+export interface Answer {
+  readonly status: number;
+  readonly charge?: string;
+}
+
+/** One call of `pay`. */
+export interface Request extends Payment {
+  readonly key: string;
+  readonly life: number;
+  readonly at: number;
+  /** When the 24 hours of its key began. */
+  readonly since: number;
+  readonly isReordered: boolean;
+  endsAt: number;
+  answer?: Answer;
+}
+
+/** One call of `charge`. */
+export interface Attempt extends Payment {
+  readonly key: string;
+  readonly life: number;
+  readonly at: number;
+  readonly endsAt: number;
+  /** Undefined for a timeout. */
+  readonly answer: 'charged' | 'declined' | undefined;
+  /** Whether it has made a new charge. */
+  readonly isCharge: boolean;
+}
+
+export interface Finding {
+  readonly message: string;
+  readonly hint: string;
+}
+
+export const MINUTE = 60 * 1000;
+export const HOUR = 60 * MINUTE;
+export const DAY = 24 * HOUR;
+/** Nothing that is written reaches the disk in less than this many milliseconds. */
+export const SYNC = 0.999;
+
+export const isSame = (one: Payment, other: Payment): boolean => one.amount === other.amount && one.card === other.card;
+export const isFinal = (answer: Answer | undefined): boolean => answer?.status === 200 || answer?.status === 402;
+
+export class Ledger {
+  readonly requests: Request[] = [];
+  readonly attempts: Attempt[] = [];
+  /** When each life of the process ended. */
+  readonly crashes: number[] = [];
+
+  get life(): number {
+    return this.crashes.length;
+  }
+
+  addRequest(key: string, payment: Payment, at: number): Request {
+    const last = this.requests.findLast((each) => each.key === key);
+    const since = last && at - last.since < DAY ? last.since : at;
+    const isReordered = Object.keys(payment)[0] !== 'amount';
+    const request: Request = { ...payment, key, life: this.life, at, since, isReordered, endsAt: Infinity };
+    this.requests.push(request);
+    return request;
+  }
+
+  /** The earlier requests within the 24 hours of its key. */
+  before(request: Request): Request[] {
+    return this.requests
+      .slice(0, this.requests.indexOf(request))
+      .filter(({ key, since }) => key === request.key && since === request.since);
+  }
+
+  /** The last request with its key before that expired. */
+  expiredUse({ key, since }: Request): Request | undefined {
+    return this.requests.findLast((each) => each.key === key && each.since < since);
+  }
+
+  attemptsFor(request: Request): Attempt[] {
+    return this.attempts.filter((each) => isSame(each, request) && each.at >= request.since);
+  }
+
+  /** Whether the service made the call while no client was waiting for that payment. */
+  isBackground(attempt: Attempt): boolean {
+    return !this.requests.some(
+      (each) =>
+        isSame(each, attempt) && each.life === attempt.life && each.at <= attempt.at && attempt.at < each.endsAt,
+    );
+  }
+
+  /** Whether a crash came before its answer could be saved. */
+  isCutOff({ life, endsAt }: Attempt): boolean {
+    return (this.crashes[life] ?? Infinity) < endsAt + SYNC;
+  }
+}

@@ -1,0 +1,166 @@
+/** Once a client has got a wrong answer, the history of its key tells which decision led there. */
+import { DAY, HOUR, isFinal, isSame, SYNC, type Answer, type Finding, type Ledger, type Request } from './ledger.ts';
+import { explainReopening, whyUnsaved } from './wrong-charges.ts';
+
+const hours = (milliseconds: number): string => `${Math.floor((10 * milliseconds) / HOUR) / 10} hours`;
+
+export function explainAnswer(ledger: Ledger, request: Request, expected: Answer): Finding {
+  const earlier = ledger.before(request);
+  const status = request.answer?.status;
+  const first = earlier[0] ?? request;
+  if (first.answer && ([409, 422].includes(first.answer.status) || ledger.attemptsFor(first).length === 0))
+    return unusedKey(ledger, first);
+  const owner = earlier.find((each) => !isSame(each, request));
+  if (owner && expected.status === 422) return missedMismatch(ledger, request, owner);
+  if (status === 422) return falseMismatch(request, earlier);
+  if (expected.status === 409) return missedConflict(request, earlier);
+  const told = ledger.requests.find(
+    (each) => each !== request && each.key === request.key && each.since === request.since && isFinal(each.answer),
+  );
+  if (status === 409 && (!told || told.life === request.life)) return stillBusy(ledger, request, earlier);
+  return told ? changedAnswer(ledger, request, told) : misreported(ledger, request);
+}
+
+/** A key that is new, or free again, got an answer without a call of the card network. */
+function unusedKey(ledger: Ledger, request: Request): Finding {
+  const { key, answer, at } = request;
+  const old = ledger.expiredUse(request);
+  if (!old)
+    return {
+      message: `The first request with the key ${key} got a ${answer?.status}, and the card network wasn’t asked.`,
+      hint: 'Each key is a payment of its own. Keep both the stored record and the busy mark under the client’s exact key.',
+    };
+  const message = `${key} was first used ${hours(at - old.since)} ago, so it is free. But a new payment with it got a ${answer?.status}, and the card network wasn’t asked.`;
+  if (at - old.at < DAY)
+    return {
+      message,
+      hint: 'Its last retry was less than 24 hours ago. Does a retry, or saving the answer, renew the timestamp? The 24 hours count from the first request.',
+    };
+  if (old.life < request.life)
+    return {
+      message,
+      hint: 'The process restarted in between. Does the expiry go by a stored timestamp that a restart leaves alone?',
+    };
+  if (answer?.status === 422)
+    return { message, hint: 'Check whether the stored record has expired before you compare the payments.' };
+  return {
+    message,
+    hint: `Does pay() check the age of the record before it repeats a stored ${answer?.status}, and is the limit exactly 24 hours?`,
+  };
+}
+
+function missedMismatch(ledger: Ledger, request: Request, owner: Request): Finding {
+  const fields = (['amount', 'card'] as const).filter((field) => owner[field] !== request[field]);
+  const message = `${request.key} came again with another ${fields.join(' and another ')}, and got a ${request.answer?.status} instead of a 422.`;
+  if (request.at - owner.at > HOUR)
+    return {
+      message,
+      hint: `The key was first used ${hours(request.at - owner.at)} ago. Does its record expire before 24 hours are over?`,
+    };
+  if (owner.life < request.life)
+    return {
+      message: `${message} A crash had interrupted the first payment.`,
+      hint:
+        whyUnsaved(ledger, owner) ??
+        'Is the key synced with its amount and card before the charge, and compared after a restart, even if it has no answer yet?',
+    };
+  if (owner.answer?.status !== 200)
+    return {
+      message,
+      hint: `The first payment got a ${owner.answer?.status}, and the key still belongs to it. Do you keep its record, and compare the payments whatever the outcome was?`,
+    };
+  return {
+    message,
+    hint:
+      fields.length > 1
+        ? 'Joined without a separator, amount and card give the same text in both payments. Compare the fields one by one.'
+        : `Do you compare the ${fields[0]} with the stored one before you repeat an answer? One differing field is enough for a 422.`,
+  };
+}
+
+function falseMismatch(request: Request, earlier: readonly Request[]): Finding {
+  const message = `A retry of ${request.key} with the same amount and card got a 422.`;
+  if (request.isReordered)
+    return { message, hint: 'Its fields came in another order. Compare amount and card, not the serialized payment.' };
+  if (earlier.some((each) => !isSame(each, request)))
+    return { message, hint: 'Another payment has tried this key. Has that request overwritten the record?' };
+  return {
+    message,
+    hint: 'Compare amount and card by value. Does every write of the record hold those of the current payment, even if the key was used on an earlier day?',
+  };
+}
+
+function missedConflict(request: Request, earlier: readonly Request[]): Finding {
+  const waited = Math.round(request.at - request.since);
+  const message = `A second request with ${request.key} came after ${waited} ms, while the first was being worked on. It got a ${request.answer?.status} instead of a 409.`;
+  if (waited === 0)
+    return {
+      message,
+      hint: 'Check the key and mark it as busy before the first wait, even a sync. A request that finds the mark answers 409 at once.',
+    };
+  if (waited > 1_000)
+    return { message, hint: 'Does the busy mark expire? It has to last until the call of the card network ends.' };
+  return {
+    message,
+    hint:
+      earlier.length > 1
+        ? 'Another request was rejected in between. Has it cleared the busy mark? Only the request that set the mark may clear it.'
+        : 'Keep the key marked as busy until its answer is synced.',
+  };
+}
+
+function stillBusy(ledger: Ledger, request: Request, earlier: readonly Request[]): Finding {
+  const message = `${request.key} gets a 409, although no other request with it is running.`;
+  const last = earlier.findLast(({ answer }) => answer?.status !== 409);
+  const attempt = ledger.attemptsFor(request).at(-1);
+  if (attempt?.life === request.life && ledger.isBackground(attempt))
+    return {
+      message,
+      hint: 'The service has asked about it in the background. Does that retry clear the busy mark after each attempt, however it ends?',
+    };
+  if (last && last.life < request.life)
+    return {
+      message: `${message} The process has crashed since it was claimed.`,
+      hint: 'Does a stored record count as being worked on? Keep the busy mark in memory, and let a retry resume a payment that has no answer.',
+    };
+  return {
+    message,
+    hint: `An earlier request ended with a ${last?.answer?.status}. Is the busy mark cleared on that path? A key is busy only while an attempt is running.`,
+  };
+}
+
+function changedAnswer(ledger: Ledger, request: Request, told: Request): Finding {
+  const again = request.answer?.status === told.answer?.status ? 'another charge id' : `a ${request.answer?.status}`;
+  return {
+    message: `${request.key} was answered with ${told.answer?.status}, but ${told.life < request.life ? 'after a crash ' : ''}a retry got ${again}. A final answer stays.`,
+    hint: explainReopening(ledger, told),
+  };
+}
+
+/** The first answer for a payment isn't what the card network has said. */
+function misreported(ledger: Ledger, request: Request): Finding {
+  const got = `pay() answered ${request.answer?.status}`;
+  const last = ledger.attemptsFor(request).at(-1);
+  if (!last || (last.at < request.at && !last.answer))
+    return {
+      message: `The payment of ${request.key} is still open, but ${got} without asking the card network again.`,
+      hint: 'Is a timeout stored like a final answer? Only 200 and 402 are final, and a retry of an open payment asks again.',
+    };
+  if (!last.answer)
+    return {
+      message: `The card network didn’t answer, and ${got}.`,
+      hint: 'After a timeout, the card may have been charged or not. Answer 503, and keep the payment open.',
+    };
+  if (ledger.attemptsFor(request).some(({ at, answer }) => at >= request.at && !answer))
+    return {
+      message: `The card network didn’t answer, but pay() kept trying instead of answering 503.`,
+      hint: 'Answer the client after the first timeout, and retry in the background.',
+    };
+  return {
+    message: `The card network has ${last.answer} the card, and ${got}${request.answer?.status === 200 ? ` with ${JSON.stringify(request.answer.charge)}` : ''}.`,
+    hint:
+      last.endsAt > request.endsAt + SYNC
+        ? 'Wait for the card network’s answer.'
+        : 'charge() returns the id of the charge, which goes into the 200. No id means that the card was declined: 402.',
+  };
+}
