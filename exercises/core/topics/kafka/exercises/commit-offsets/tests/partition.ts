@@ -1,10 +1,17 @@
 /** One partition around the learner's consumer. It plays the handler and the coordinator, and checks every call. */
-import type { Call, Grading, LearnerObject, Ref } from 'dsim/grading';
-
-interface LogRecord {
-  readonly offset: number;
-  readonly key: string;
-}
+import type { Grading, LearnerObject, Ref } from 'dsim/grading';
+import {
+  explainDelay,
+  explainEarlyCommit,
+  explainMissingCommit,
+  explainOvertaking,
+  explainRegression,
+  explainRepeat,
+  explainStuckRevoke,
+  explainWorkAfterRevoke,
+  type Finding,
+} from './diagnosis.ts';
+import { endOf, Progress, type Attempt, type LogRecord, type Work } from './progress.ts';
 
 /** What becomes of a call. A commit that is `unanswered` fails, although the offset is stored. */
 export type Fate = 'succeeds' | 'slow' | 'fails' | 'unanswered';
@@ -16,12 +23,6 @@ interface Options {
   readonly slow?: number;
   readonly handle?: (record: LogRecord) => Fate | undefined;
   readonly commit?: (offset: number) => Fate | undefined;
-}
-
-interface Attempt {
-  readonly offset: number;
-  readonly endsAt: number;
-  readonly takesEffect: boolean;
 }
 
 export const QUICK = 10;
@@ -41,188 +42,188 @@ export class Partition {
   private readonly t: Grading;
   private readonly options: Options;
   private readonly consumer: LearnerObject;
-  private readonly records: LogRecord[] = [];
-  private readonly receivedAt = new Map<number, number>();
-  /** The latest attempt for each offset. */
-  private readonly attempts = new Map<number, Attempt>();
-  private readonly commits: Attempt[] = [];
-  private revocation: Call | undefined;
+  private readonly progress: Progress;
   private isHandedOver = false;
 
   constructor(t: Grading, options: Options = {}) {
     this.t = t;
     this.options = options;
+    this.progress = new Progress(t, options.first ?? 40);
     const handle = (record: LogRecord) => this.handle(record);
     const commit = (offset: number) => this.commit(offset);
     this.consumer = t.learner.create('Consumer', t.callback(handle), t.callback(commit));
   }
 
-  /** The offsets for which `handle` has been called. */
-  get started(): readonly number[] {
-    return [...this.attempts.keys()].sort((one, other) => one - other);
-  }
-
   /** Delivers one record for each letter or list item, which is its key. A hyphen leaves a gap. */
   deliver(keys: string | readonly string[]): void {
-    if (this.revocation) return;
-    const first = this.end;
+    if (this.isRevoked) return;
+    const first = this.progress.end;
     const batch = Array.from(keys).flatMap((key, place) => (key === '-' ? [] : [{ offset: first + place, key }]));
     if (batch.length === 0) return;
-    this.records.push(...batch);
-    for (const { offset } of batch) this.receivedAt.set(offset, this.t.now);
+    this.progress.records.push(...batch.map((record) => ({ ...record, receivedAt: this.t.now, attempts: [] })));
     this.consumer.start('receive', batch).whenReturned(() => {});
   }
 
   revoke(): void {
-    if (this.revocation) return;
+    if (this.isRevoked) return;
     // What the consumer has already decided to start isn't held against it.
     this.t.advance(0);
-    this.revocation = this.consumer.start('revoke');
-    this.revocation.whenReturned(() => this.handOver());
+    this.progress.revokedAt = this.t.now;
+    this.consumer.start('revoke').whenReturned(() => this.handOver());
+  }
+
+  /** The first record of each key has started. */
+  expectStarted(): void {
+    const { progress } = this;
+    const late = progress.records.find((record) => record.attempts.length === 0 && !progress.ahead(record));
+    if (late) this.fail(explainDelay(progress, late));
   }
 
   /** Every record is finished and committed, or the partition is handed over. */
   expectSettled(): void {
-    const { t, revocation } = this;
-    if (revocation)
-      return t.expect.ok(this.isHandedOver, 'revoke() returns once the running calls have ended.', { at: REVOKE });
-    const open = this.firstUnfinished();
-    if (open) this.fail(`Every record is handled in the end. The one at offset ${open.offset} is still unfinished.`);
-    this.expectCommitted('Progress is committed, even if no more records come.');
+    const { progress } = this;
+    if (this.isHandedOver) return;
+    if (this.isRevoked) this.fail(explainStuckRevoke(progress), REVOKE);
+    const open = progress.firstUnfinished;
+    if (open) this.fail(explainDelay(progress, open));
+    this.expectCommitted();
   }
 
   /** The committed offset is past the records that are finished without a hole. */
-  expectCommitted(rule: string, at = RECEIVE): void {
-    const open = this.firstUnfinished();
-    const last = this.records.findLast(({ offset }) => !open || offset < open.offset);
-    const committed = this.stored().findLast(({ endsAt }) => endsAt <= this.t.now)?.offset;
-    if (last && (committed ?? 0) <= last.offset)
-      this.t.expect.fail(`${rule} Everything up to offset ${last.offset} is finished.`, {
-        expected: last.offset + 1,
-        actual: committed ?? 'nothing is committed',
-        at,
-      });
+  expectCommitted(): void {
+    const { progress } = this;
+    const next = this.firstUncommitted(progress.stored.findLast(({ endsAt }) => endsAt <= this.t.now));
+    if (!next) return;
+    const { message, hint } = explainMissingCommit(progress, next);
+    const when = this.isHandedOver ? 'when revoke() returned' : 'seconds later';
+    this.fail(
+      {
+        message: `Everything through offset ${next.offset} was finished, but the committed offset wasn’t past it ${when}. ${message}`,
+        hint,
+      },
+      this.isHandedOver ? REVOKE : RECEIVE,
+    );
+  }
+
+  private get isRevoked(): boolean {
+    return this.progress.revokedAt !== undefined;
   }
 
   private handle(value: LogRecord): Ref {
-    const record = this.t.expect.shape<LogRecord>(value, { offset: 'number', key: 'string' }, 'A record');
-    const { offset, key } = record;
-    if (this.revocation) this.fail(`After revoke() is called, no work starts. Offset ${offset} does.`, REVOKE);
-    const before = this.attempts.get(offset);
-    if (before && (before.takesEffect || before.endsAt > this.t.now))
-      this.fail(`A record is only handled again after a failure. Offset ${offset} hasn't failed.`);
-    const earlier = this.records.find((each) => each.key === key && !this.isFinished(each));
-    if (earlier && earlier.offset < offset)
-      this.fail(
-        `Records with one key wait for each other. Offset ${offset} starts before ${earlier.offset} is finished.`,
-        RECEIVE,
-        'Keep a line for each key. You may forget a line only when its last record is finished.',
-      );
-    this.expectPromptStart(record, before);
-    const fate = this.options.handle?.(record) ?? 'succeeds';
-    const attempt = this.attemptOf(offset, fate, QUICK);
-    this.attempts.set(offset, attempt);
-    return this.answer(attempt, fate, 'the work failed');
+    const { progress } = this;
+    const { offset } = this.t.expect.shape<LogRecord>(value, { offset: 'number', key: 'string' }, 'A record');
+    const record = progress.records.find((each) => each.offset === offset);
+    if (!record) this.fail({ message: `handle() got offset ${offset}, which was never received.`, hint: '' });
+    if (this.isRevoked) this.fail(explainWorkAfterRevoke(record), REVOKE);
+    if (['running', 'finished'].includes(progress.stateOf(record))) this.fail(explainRepeat(progress, record));
+    const earlier = progress.records.find((each) => each.key === record.key && !progress.isFinished(each))!;
+    if (earlier !== record) this.fail(explainOvertaking(progress, record, earlier));
+    if (this.t.now > this.deadlineOf(record)) this.fail(explainDelay(progress, record));
+    const attempt = this.attemptOf(offset, this.options.handle?.(record) ?? 'succeeds', QUICK);
+    record.attempts.push(attempt);
+    return this.answer(attempt, 'the work failed');
   }
 
   private commit(offset: number): Ref {
-    if (!Number.isInteger(offset)) this.fail(`An offset is a whole number, and ${String(offset)} isn't.`);
-    if (this.isHandedOver) this.fail('After revoke() has returned, the consumer commits nothing.', REVOKE);
-    const open = this.firstUnfinished();
-    if (open && offset > open.offset)
-      this.fail(
-        `Only finished work is committed. If the consumer crashes after committing ${offset}, offset ${open.offset} is lost.`,
-        RECEIVE,
-        'Keep track of the unfinished offsets, including those that wait or have failed. The lowest one is as far as you may commit.',
-      );
-    if (offset < this.first)
-      this.fail(
-        `The committed offset never goes back. It was ${this.first} when this consumer began, and ${offset} is less.`,
-      );
-    if (offset > this.end)
-      this.fail(`Only finished work is committed. Offset ${offset - 1} hasn't even been received.`);
+    const { progress } = this;
+    this.expectCommittable(offset);
     this.expectPromptCommit();
-    const fate = this.options.commit?.(offset) ?? 'succeeds';
-    const attempt = this.attemptOf(offset, fate, QUICK_COMMIT);
-    this.commits.push(attempt);
-    const stored = this.stored().map((each) => each.offset);
-    const back = stored.findIndex((each, place) => each < (stored[place - 1] ?? each));
-    if (back > 0)
-      this.fail(
-        `The committed offset never goes back. The commit of ${stored[back]} arrives after that of ${stored[back - 1]}.`,
-        RECEIVE,
-        'Two commits on their way can arrive in either order. What if there is only ever one?',
-      );
-    return this.answer(attempt, fate, 'no answer');
+    const attempt = this.attemptOf(offset, this.options.commit?.(offset) ?? 'succeeds', QUICK_COMMIT);
+    progress.commits.push(attempt);
+    const { stored } = progress;
+    const back = stored.findIndex((each, place) => each.offset < (stored[place - 1] ?? each).offset);
+    if (back > 0) this.fail(explainRegression(progress, stored[back - 1]!, stored[back]!));
+    return this.answer(attempt, 'no answer');
   }
 
-  /** @param before the attempt that has failed, if this is a retry */
-  private expectPromptStart({ offset, key }: LogRecord, before: Attempt | undefined): void {
-    const { now } = this.t;
-    if (before) {
-      if (now - before.endsAt > A_SECOND)
-        this.fail(
-          `A record is tried again within a second. Offset ${offset} has waited for ${Math.round(now - before.endsAt)} ms.`,
-          RECEIVE,
-          'How long is your longest pause before a retry?',
-        );
-      return;
-    }
-    const ahead = this.records.findLast((each) => each.key === key && each.offset < offset);
-    const ready = Math.max(this.receivedAt.get(offset) ?? now, ahead ? this.attempts.get(ahead.offset)!.endsAt : 0);
-    if (now - ready > RIGHT_AWAY)
+  private expectCommittable(offset: number): void {
+    const { first, end, records, firstUnfinished: open } = this.progress;
+    const called = `commit(${String(offset)}) was called`;
+    if (this.isHandedOver)
       this.fail(
-        `A record only waits for earlier ones with its key. Offset ${offset} could have started ${Math.round(now - ready)} ms ago.`,
-        RECEIVE,
-        'What was this record waiting for? Records with other keys must not hold it up, however many there are.',
+        {
+          message: `${called} after revoke() had returned. The partition belongs to another consumer by then.`,
+          hint: 'Is a commit timer or a retry still pending when revoke() returns? Stop it, or wait for it.',
+        },
+        REVOKE,
       );
+    if (records.length === 0 && offset !== first)
+      this.fail(
+        {
+          message: `${called} before any record was received.`,
+          hint: 'Without a record, there is no progress, so skip the commit.',
+        },
+        this.isRevoked ? REVOKE : RECEIVE,
+      );
+    if (!Number.isInteger(offset))
+      this.fail({
+        message: `${called}, but an offset is a whole number.`,
+        hint: `Which offset do you commit when ${open ? 'no record is finished yet' : 'no unfinished record is left'}?`,
+      });
+    if (open && offset > open.offset) this.fail(explainEarlyCommit(this.progress, offset, open));
+    if (offset < first)
+      this.fail({
+        message: `${called}, but the previous consumer had already committed ${first}. The committed offset never goes back.`,
+        hint: 'Offsets don’t start at 0, and can exceed 32 bits. Take the position from the offsets that you receive, and commit nothing before there is progress.',
+      });
+    if (offset > end)
+      this.fail({
+        message: `${called}, but the last record has offset ${end - 1}.`,
+        hint: 'Commit the last finished offset plus 1. Is the 1 added twice?',
+      });
+  }
+
+  /** When the next attempt at a record is due. */
+  private deadlineOf(record: Work): number {
+    if (record.attempts.length > 0) return endOf(record) + A_SECOND;
+    const ahead = this.progress.ahead(record);
+    return Math.max(record.receivedAt, ahead ? endOf(ahead) : 0) + RIGHT_AWAY;
   }
 
   /** The second counts from when there was something to commit, and no earlier commit to wait for. */
   private expectPromptCommit(): void {
-    const last = this.commits.at(-1);
-    const committed = this.stored().at(-1)?.offset ?? this.first;
-    const next = this.records.find(({ offset }) => offset >= committed);
-    if (!next || !this.isFinished(next)) return;
-    const waited = this.t.now - Math.max(this.attempts.get(next.offset)!.endsAt, last?.endsAt ?? 0);
-    if (waited > A_SECOND)
-      this.fail(
-        `Progress is committed within a second, also after a failed commit. Offset ${next.offset} has waited for ${Math.round(waited)} ms.`,
-        RECEIVE,
-        'Commit whenever the lowest unfinished offset moves, and again soon after a commit has failed.',
-      );
+    const { progress } = this;
+    const next = this.firstUncommitted(progress.stored.at(-1));
+    if (!next) return;
+    const last = progress.commits.at(-1);
+    const waited = this.t.now - Math.max(endOf(next), last?.endsAt ?? 0);
+    if (waited <= A_SECOND) return;
+    const { message, hint } = explainMissingCommit(progress, next);
+    const isTimer = !last?.fails && !this.isRevoked && progress.records.every((each) => endOf(each) !== this.t.now);
+    this.fail({
+      message: `Offset ${next.offset} was finished, and waited ${Math.round(waited)} ms for a commit, which is due within a second. ${message}`,
+      hint: isTimer ? 'How long is the pause before a commit, and does new progress restart it?' : hint,
+    });
   }
 
-  private get first(): number {
-    return this.options.first ?? 40;
-  }
-
-  /** The offset after the last record. */
-  private get end(): number {
-    return (this.records.at(-1)?.offset ?? this.first - 1) + 1;
+  /** The first record that a commit doesn't cover, if it is finished. */
+  private firstUncommitted(commit: Attempt | undefined): Work | undefined {
+    const next = this.progress.records.find(({ offset }) => offset >= (commit?.offset ?? 0));
+    return next && this.progress.isFinished(next) ? next : undefined;
   }
 
   private handOver(): void {
+    const { progress } = this;
     this.isHandedOver = true;
-    const isRunning = ({ endsAt }: Attempt) => endsAt > this.t.now;
-    const running = [...this.attempts.values()].find(isRunning);
-    if (running) this.fail(`revoke() waits for running work. Offset ${running.offset} is still being handled.`, REVOKE);
-    if (this.commits.some(isRunning)) this.fail('revoke() waits for its commits. One is still on its way.', REVOKE);
-    this.expectCommitted('revoke() commits the progress before it returns.', REVOKE);
-  }
-
-  /** The commits in the order in which the coordinator stores them. */
-  private stored(): readonly Attempt[] {
-    return this.commits.filter(({ takesEffect }) => takesEffect).sort((one, other) => one.endsAt - other.endsAt);
-  }
-
-  private firstUnfinished(): LogRecord | undefined {
-    return this.records.find((record) => !this.isFinished(record));
-  }
-
-  private isFinished({ offset }: LogRecord): boolean {
-    const attempt = this.attempts.get(offset);
-    return attempt !== undefined && attempt.takesEffect && attempt.endsAt <= this.t.now;
+    const running = progress.records.find((record) => progress.stateOf(record) === 'running');
+    if (running)
+      this.fail(
+        {
+          message: `revoke() returned while offset ${running.offset} was still being handled.`,
+          hint: 'Wait for every running call of handle(), retries included, however long it takes. Then commit.',
+        },
+        REVOKE,
+      );
+    const commit = progress.commits.find(({ endsAt }) => endsAt > this.t.now);
+    if (commit)
+      this.fail(
+        {
+          message: `revoke() returned while commit(${commit.offset}) was still in flight.`,
+          hint: 'After the running work has ended, wait until the last commit has succeeded, even if revoke() didn’t start that commit itself.',
+        },
+        REVOKE,
+      );
+    this.expectCommitted();
   }
 
   private attemptOf(offset: number, fate: Fate, usually: number): Attempt {
@@ -232,15 +233,16 @@ export class Partition {
       fails: FAILS_AFTER,
       unanswered: FAILS_AFTER,
     }[fate];
-    return { offset, endsAt: this.t.now + duration, takesEffect: fate !== 'fails' };
+    const { now } = this.t;
+    const fails = fate === 'fails' || fate === 'unanswered';
+    return { offset, at: now, endsAt: now + duration, fails, takesEffect: fate !== 'fails' };
   }
 
-  private answer({ endsAt }: Attempt, fate: Fate, error: string): Ref {
-    const { t } = this;
-    return fate === 'fails' || fate === 'unanswered' ? t.failAfter(endsAt - t.now, error) : t.after(endsAt - t.now);
+  private answer({ at, endsAt, fails }: Attempt, error: string): Ref {
+    return fails ? this.t.failAfter(endsAt - at, error) : this.t.after(endsAt - at);
   }
 
-  private fail(rule: string, at = RECEIVE, hint?: string): never {
-    return this.t.expect.fail(rule, { at, ...(hint !== undefined && { hint }) });
+  private fail({ message, hint }: Finding, at = RECEIVE): never {
+    return this.t.expect.fail(message, { at, hint });
   }
 }
