@@ -1,18 +1,9 @@
 import type { Fault, Grading, SimulationOptions } from 'dsim/grading';
+import { checkSilence, checkTurn } from './conduct.ts';
 import { History } from './history.ts';
+import type { Check, Server } from './servers.ts';
 import { adoptsLaterTerms } from './terms.ts';
-
-/** What a server shows of itself. */
-export interface Server {
-  readonly node: number;
-  readonly role: string;
-  readonly term: number;
-  /** The term of each log entry. */
-  readonly log: readonly number[];
-}
-
-/** Looks at the servers that are up, after every event, and at what has happened so far. */
-export type Check = (up: readonly Server[], now: number, history: History) => void;
+import { fairElections } from './votes.ts';
 
 export interface Run {
   readonly servers: number;
@@ -21,16 +12,17 @@ export interface Run {
   readonly network?: SimulationOptions<unknown>['network'];
   /** How long a disk takes. */
   readonly sync?: readonly [number, number];
-  readonly check: Check;
+  readonly check?: Check;
 }
 
-/** Runs the learner's servers. */
+/** Runs the learner's servers, and checks the rules that hold in every run. */
 export function run(t: Grading, options: Run): void {
   const { servers, until, faults = [], network = { latency: [1, 10] }, sync = [1, 1], check } = options;
   const seen = new Map<number, Server>();
   const history = new History();
   const isPrompt = sync[1] <= 1 && !faults.some(({ kind }) => ['pause', 'slow', 'slow-disk'].includes(kind));
   const checkTerms = isPrompt ? adoptsLaterTerms(t) : undefined;
+  const checkVotes = fairElections(t, servers);
   t.simulate({
     nodes: servers,
     noun: 'server',
@@ -42,13 +34,18 @@ export function run(t: Grading, options: Run): void {
     check: ({ now, events, inspect }) => {
       // Nothing changes at a server while nothing happens there.
       for (const node of new Set(events.map((event) => event.node))) {
-        const server = node < 0 ? undefined : serverOf(t, node, inspect(node));
+        if (node < 0) continue;
+        const server = serverOf(t, node, inspect(node));
         if (server) seen.set(node, server);
         else seen.delete(node);
+        const own = events.filter((event) => event.node === node);
+        checkTurn(t, history.add(now, node, own, server), history);
       }
-      history.add(now, events, seen);
+      const up = [...seen.values()];
+      checkVotes(up, now, history);
       checkTerms?.(now, events, seen);
-      check([...seen.values()], now, history);
+      if (isPrompt) for (const { node } of up) checkSilence(t, node, now, history);
+      check?.(up, now, history);
     },
   });
 }
@@ -56,19 +53,11 @@ export function run(t: Grading, options: Run): void {
 function serverOf(t: Grading, node: number, shown: unknown): Server | undefined {
   if (shown === undefined) return undefined;
   const fields = { role: 'string', term: 'number', log: 'object' } as const;
-  return { node, ...t.expect.shape<Omit<Server, 'node'>>(shown, fields, 'inspect() has to show role, term and log.') };
-}
-
-export function isLeader({ role }: Server): boolean {
-  return role === 'leader';
-}
-
-export function majorityOf(servers: number): number {
-  return Math.floor(servers / 2) + 1;
-}
-
-/** Names for a message: "servers 0, 1 and 3". */
-export function named(servers: readonly { readonly node: number }[]): string {
-  const names = servers.map(({ node }) => String(node));
-  return names.length === 1 ? `server ${names[0]}` : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+  const { role, term, log } = t.expect.shape<Pick<Server, keyof typeof fields>>(
+    shown,
+    fields,
+    'inspect() has to show role, term and log.',
+  );
+  const state = shown as Record<string, unknown>;
+  return { node, role, term, log, votedFor: 'voted_for' in state ? state.voted_for : state.votedFor };
 }

@@ -3,7 +3,8 @@
  * and becomes the leader.
  */
 import type { SimulatedMessage, SimulationEvent } from 'dsim/grading';
-import type { Server } from './cluster.ts';
+import type { Server } from './servers.ts';
+import { isRefusal, shapeOf } from './messages.ts';
 
 export interface Happening {
   readonly step: number;
@@ -29,6 +30,15 @@ export interface Crash extends Happening {
   readonly lost: NonNullable<SimulationEvent['lost']>;
 }
 
+/** An event at a server, and what the server made of it. */
+export interface Turn extends Happening {
+  readonly cause: SimulationEvent['kind'];
+  readonly before: Server | undefined;
+  readonly after: Server | undefined;
+  readonly got: Delivery | undefined;
+  readonly sent: readonly Sending[];
+}
+
 /** A server that has become the leader. */
 export interface Election extends Happening {
   readonly term: number;
@@ -43,25 +53,64 @@ export interface Election extends Happening {
 export class History {
   readonly elections: Election[] = [];
   readonly crashes: Crash[] = [];
+  readonly turns: Turn[] = [];
+  private readonly turnsByNode: Turn[][] = [];
   private readonly deliveries: Delivery[] = [];
   private readonly sendings = new Map<number, Sending>();
   /** When each server was first seen in each term. */
   private readonly began = new Map<string, Happening>();
   private readonly leads = new Map<number, number>();
   private step = 0;
+  /** The shapes of the first message of the run, and of the first that a leader sent to several servers on a timer. */
+  private request: string | undefined;
+  private heartbeat: string | undefined;
 
-  add(now: number, events: readonly SimulationEvent[], up: ReadonlyMap<number, Server>): void {
-    this.step++;
-    for (const { kind, node, message, lost = [] } of events) {
-      const happening = { step: this.step, now, node };
-      const sent = message && this.sendings.get(message.id);
+  /** @param events those of one step at this server */
+  add(now: number, node: number, events: readonly SimulationEvent[], after: Server | undefined): Turn {
+    const happening = { step: ++this.step, now, node };
+    const term = after?.term ?? 0;
+    const sent: Sending[] = [];
+    let got: Delivery | undefined;
+    for (const { kind, message, lost = [] } of events) {
+      const sending = message && this.sendings.get(message.id);
       if (kind === 'crash') this.crashes.push({ ...happening, lost });
-      else if (kind === 'send')
-        this.sendings.set(message!.id, { ...happening, message: message!, term: up.get(node)?.term ?? 0 });
-      else if (sent) this.deliveries.push({ ...happening, sent, term: up.get(node)?.term ?? 0 });
+      else if (kind === 'send') sent.push({ ...happening, message: message!, term });
+      else if (sending) this.deliveries.push((got = { ...happening, sent: sending, term }));
     }
-    for (const node of new Set(events.map((event) => event.node)))
-      this.look({ step: this.step, now, node }, up.get(node));
+    for (const sending of sent) this.sendings.set(sending.message.id, sending);
+    const cause = events.some(({ kind }) => kind === 'sync') ? 'sync' : events[0]!.kind;
+    if (sent[0]) this.request ??= shapeOf(sent[0]);
+    if (sent[1] && cause === 'timer' && after?.role === 'leader') this.heartbeat ??= shapeOf(sent[1]);
+    const turn = { ...happening, cause, before: this.turnsOf(node).at(-1)?.after, after, got, sent };
+    this.turns.push(turn);
+    (this.turnsByNode[node] ??= []).push(turn);
+    this.look(happening, after);
+    return turn;
+  }
+
+  turnOf({ step }: Happening): Turn {
+    return this.turns[step - 1]!;
+  }
+
+  turnsOf(node: number): readonly Turn[] {
+    return this.turnsByNode[node] ?? [];
+  }
+
+  isRequest(sent: Sending): boolean {
+    return shapeOf(sent) === this.request;
+  }
+
+  isHeartbeat(sent: Sending): boolean {
+    if (this.isRequest(sent)) return false;
+    if (this.heartbeat !== undefined) return shapeOf(sent) === this.heartbeat;
+    const turn = this.turnOf(sent);
+    return turn.after?.role === 'leader' && turn.sent.length > 1;
+  }
+
+  /** A guess, which is good for explaining a failure but not for deciding on one. */
+  isVote(sent: Sending): boolean {
+    const { got } = this.turnOf(sent);
+    return !this.isRequest(sent) && !this.isHeartbeat(sent) && !isRefusal(sent) && !(got && this.isHeartbeat(got.sent));
   }
 
   /** The last message from one server to another that arrived before a step. */

@@ -3,7 +3,11 @@
  * holds where some of the faults are left out to make a failing run shorter.
  */
 import type { Grading } from 'dsim/grading';
-import { isLeader, majorityOf, named, run, type Check, type Server } from './cluster.ts';
+import { run } from './cluster.ts';
+import { failToRun } from './conduct.ts';
+import { comparisonHint, isAhead, show } from './logs.ts';
+import { isLeader, majorityOf, named, type Check, type Server } from './servers.ts';
+import { explainStall, failForNewTerm } from './stalls.ts';
 
 const at = 'RaftServer';
 
@@ -26,40 +30,50 @@ export function expectElections(t: Grading, seeds: number, runCluster: (t: Gradi
     runCluster(t, look);
   });
   // When a later failure is repeated, only its seed runs.
-  t.expect.ok(isElected || runs < seeds, `No server was elected in any of ${seeds} runs.`, { at });
+  t.expect.ok(isElected || runs < seeds, `No server was elected in any of ${seeds} runs.`, {
+    hint: 'In these runs, candidates compete and messages are slow or arrive twice. Does a candidate still win as soon as it has a majority?',
+    at,
+  });
 }
 
 /** At each deadline somebody leads, and a majority of the servers is in the leader's term. */
 export function leaderBy(t: Grading, servers: number, deadlines: readonly number[]): Check {
   const open = [...deadlines];
-  return (up, now) => {
+  return (up, now, history) => {
     const [deadline = Infinity] = open;
     if (now < deadline) return;
     open.shift();
     const isFollowed = (leader: Server): boolean =>
       up.filter(({ term }) => term === leader.term).length >= majorityOf(servers);
     if (up.some((server) => isLeader(server) && isFollowed(server))) return;
+    explainStall(t, servers, up, now, history);
     t.expect.fail(`After ${deadline} ms no server leads a majority, although a majority is up and connected.`, {
       expected: `a leader, and ${majorityOf(servers)} of ${servers} servers in its term`,
       actual: up.map(({ node, role, term }) => `server ${node}: ${role}, term ${term}`).join('\n'),
+      hint: 'Follow the last election in the failing run: who asks, who answers, and what does the candidate count?',
       at,
     });
+  };
+}
+
+/** A leader that gets no answers may step down. As a candidate, it could then disrupt the others forever. */
+export function whileLeading(node: number, check: Check): Check {
+  return (up, now, history) => {
+    if (up.some((server) => server.node === node && isLeader(server))) check(up, now, history);
   };
 }
 
 /** One of two servers has a better log than the other, so only that one can win. It must not wait for others to lead. */
 export function runsAgain(t: Grading, best: number, deadline: number): Check {
   let isOver = false;
-  return (up, now) => {
+  return (up, now, history) => {
     if (isOver || now < deadline) return;
     isOver = true;
     const server = up.find(({ node }) => node === best);
     const others = up.filter((other) => other !== server);
     if (!server || up.some(isLeader) || others.some(({ log }) => log.length >= server.log.length)) return;
-    t.expect.fail(
-      `Only server ${best} can win, because its log is the longest. It has led before, and doesn’t run again. A leader that steps down needs an election timeout, too.`,
-      { expected: `server ${best} leads`, actual: `server ${best}: ${server.role}, term ${server.term}`, at },
-    );
+    explainStall(t, 3, up, now, history);
+    failToRun(t, best, history);
   };
 }
 
@@ -84,6 +98,7 @@ export function expectPromptElections(t: Grading): void {
   t.expect.ok(mean < 240, 'Three servers take too long to elect their first leader.', {
     expected: 'about 200 ms: the first election timeout ends after 150 to 300 ms, and two votes are enough',
     actual: `${mean} ms, on average over ${times.length} runs`,
+    hint: 'Check the range of your election timeouts, and that a candidate wins as soon as it has one vote besides its own.',
     at,
   });
 }
@@ -99,6 +114,7 @@ export function waitsForTimeouts(t: Grading, node: number): Check {
     t.expect.ok(waited >= 145, `Server ${node} hears from nobody, and begins term ${term} after ${waited} ms.`, {
       expected: 'an election timeout of 150 to 300 ms',
       actual: `${waited} ms`,
+      hint: 'Check how you compute the timeout: it is never less than 150 ms, for a follower or a candidate.',
       at: 'RaftServer.onTimer',
     });
     last = { term, at: now };
@@ -108,16 +124,18 @@ export function waitsForTimeouts(t: Grading, node: number): Check {
 /** Where nothing fails, a leader stays. */
 export function keepsLeader(t: Grading, from: number): Check {
   let leader: Server | undefined;
-  return (up, now) => {
+  return (up, now, history) => {
     if (now < from) return;
     leader ??= up.find(isLeader);
     const latest = up.reduce((one, other) => (other.term > one.term ? other : one));
-    if (leader && latest.term > leader.term) {
-      t.expect.fail(
-        `Server ${leader.node} leads term ${leader.term} and nothing has failed, but server ${latest.node} has begun term ${latest.term}. Each heartbeat restarts a follower’s election timeout, a leader has none, and a term has only one leader.`,
-        { at },
-      );
-    }
+    if (!leader) return;
+    if (latest.term > leader.term) failForNewTerm(t, leader, latest.node, history);
+    for (const { node, role } of up)
+      if (role === 'candidate' && history.heardBetween(leader.node, node, from, now) > 8)
+        t.expect.fail(`Server ${node} stays a candidate, although it keeps hearing from the leader of its term.`, {
+          hint: 'A candidate that gets a heartbeat of its own term has lost, and becomes a follower.',
+          at: 'RaftServer.onMessage',
+        });
   };
 }
 
@@ -132,24 +150,13 @@ export function sendsHeartbeats(t: Grading, from: number, until: number): Check 
     const heartbeats = (until - from) / 50;
     for (const { node } of up.filter((server) => server !== leader)) {
       const heard = history.heardBetween(leader.node, node, from, until);
-      t.expect.ok(heard > 0.75 * heartbeats, 'A leader sends every other server a heartbeat every 50 ms.', {
+      t.expect.ok(heard > 0.75 * heartbeats, `Server ${node} gets too few heartbeats from its leader.`, {
         expected: `${heartbeats} messages from server ${leader.node} to server ${node} in ${until - from} ms`,
         actual: `${heard} messages`,
+        hint: 'A leader sends every peer a heartbeat every 50 ms. Check the interval of that timer.',
         at: 'RaftServer.onTimer',
       });
     }
-  };
-}
-
-/** Nobody is elected while fewer than a majority are up. */
-export function noMinorityLeader(t: Grading, servers: number): Check {
-  return (up) => {
-    const leader = up.find(isLeader);
-    if (leader && up.length < majorityOf(servers))
-      t.expect.fail(
-        `Server ${leader.node} leads term ${leader.term}, but only ${up.length} of ${servers} servers are up.`,
-        { at },
-      );
   };
 }
 
@@ -165,14 +172,12 @@ export function upToDateLeader(t: Grading, servers: number): Check {
       const before = latest.get(server.node);
       latest.set(server.node, server);
       if (before && server.log.length < before.log.length)
-        t.expect.fail(
-          `Server ${server.node} has lost entries of its log in a crash. Sync what you write, and read it again.`,
-          {
-            expected: show(before.log),
-            actual: show(server.log),
-            at,
-          },
-        );
+        t.expect.fail(`Server ${server.node} has lost entries of its log in a crash.`, {
+          expected: show(before.log),
+          actual: show(server.log),
+          hint: 'Sync the log when it grows, and read it from the store after a restart.',
+          at,
+        });
     }
     const all = [...latest.values()];
     const total = all.reduce((sum, { log }) => sum + log.length, 0);
@@ -188,18 +193,10 @@ export function upToDateLeader(t: Grading, servers: number): Check {
         {
           expected: `a log that is not behind ${show(ahead[0]!.log)}`,
           actual: show(leader.log),
-          at,
+          hint: comparisonHint(leader.log, ahead[0]!.log),
+          at: 'RaftServer.onMessage',
         },
       );
     }
   };
-}
-
-function isAhead(log: readonly number[], other: readonly number[]): boolean {
-  const [last, otherLast] = [log.at(-1) ?? 0, other.at(-1) ?? 0];
-  return last === otherLast ? log.length > other.length : last > otherLast;
-}
-
-function show(log: readonly number[]): string {
-  return log.length === 0 ? 'an empty log' : `entries of the terms ${log.join(', ')}`;
 }

@@ -63,6 +63,17 @@ export function irreplaceable(): readonly Fault[] {
   ];
 }
 
+/** Server 0 is replaced and never learns of it. Its heartbeats reach the others again when they need a new leader. */
+export function deafLeader(): readonly Fault[] {
+  return [1, 2].flatMap((node): Fault[] => [
+    ...restart(node, 1, 300),
+    { at: 1_000, kind: 'cut', from: node, to: 0 },
+    { at: 1_000, kind: 'cut', from: 0, to: node },
+    { at: 2_500, kind: 'mend', from: 0, to: node },
+    ...restart(node, 2_500),
+  ]);
+}
+
 /**
  * Server 0 wins, and the requests of server 1 are on their way for up to an election timeout. Until they arrive, two
  * more things go wrong: a voter crashes, or it stops hearing from the other one.

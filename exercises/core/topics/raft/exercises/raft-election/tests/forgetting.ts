@@ -1,0 +1,95 @@
+/** Why a server's first vote in a term didn't keep it from giving a second one. */
+import type { Finding } from './counting.ts';
+import type { Crash, Delivery, Happening, History } from './history.ts';
+import { say } from './messages.ts';
+
+/** In whose favor a server has voted, and when. */
+export interface Vote extends Happening {
+  readonly candidate: number;
+  /** The message that says so; a candidate needs none for its own vote. */
+  readonly delivery?: Delivery;
+}
+
+export function explainSecondVote(first: Vote, second: Vote, term: number, history: History): Finding {
+  const { node, candidate, delivery } = first;
+  const asked = history.lastBetween(second.candidate, node, second.step) ?? second;
+  const turns = history.turnsOf(node).filter(({ step }) => step > first.step && step < asked.step);
+  const cleared = turns.find(
+    ({ before, after }) => after && before?.votedFor === candidate && after.votedFor !== candidate,
+  );
+  const keepIt =
+    'Clear the vote only when the term increases, and keep it when a server becomes a follower within the same term.';
+  if (cleared)
+    return {
+      seen: `It cleared its vote ${cleared.got ? `when it got ${say(cleared.got.sent)}` : `after a ${cleared.cause}`}.`,
+      hint: keepIt,
+    };
+  const crashes = history.crashes.filter(
+    (crash) => crash.node === node && crash.step > first.step && crash.step < second.step,
+  );
+  if (crashes.length > 0) return explainLoss(first, term, crashes, history);
+  const { votedFor } = history.turnOf(asked).before ?? {};
+  if (votedFor === candidate)
+    return {
+      seen: 'It still showed its first vote when the second request arrived.',
+      hint: `Grant a request only if the server hasn't voted for another candidate, and clear the vote only for a later term.${candidate === 0 ? ' Does server 0 count as "no vote" in your check?' : ''}`,
+    };
+  if (delivery && asked.step < first.step)
+    return {
+      seen: 'The second request arrived before the first vote had left.',
+      hint: 'Other requests are handled during a sync. Does the server record its vote before it waits, and check it for each request?',
+    };
+  if (
+    votedFor === undefined &&
+    turns.some(
+      ({ got, before, after }) =>
+        (got && history.isHeartbeat(got.sent)) || (before?.role !== 'follower' && after?.role === 'follower'),
+    )
+  )
+    return { seen: 'In between, it got a heartbeat or stepped down.', hint: keepIt };
+  return {
+    seen: "It didn't crash in between.",
+    hint: delivery
+      ? 'Does a server record whom it votes for, and check that before it grants a request?'
+      : 'Does a candidate record its vote for itself, and check that before it grants a request?',
+  };
+}
+
+/** Why a vote was gone after a crash. */
+export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[], history: History): Finding {
+  const { node, delivery } = vote;
+  const lost = crashes.flatMap((crash) => crash.lost);
+  const keys = [...new Set(lost.map(({ key }) => `"${key}"`))].join(' and ');
+  if (lost.length === 0) {
+    const restarts = history.turnsOf(node).filter(({ cause, step }) => cause === 'restart' && step > vote.step);
+    if (restarts.length > 1 && restarts[0]!.after?.votedFor === vote.candidate)
+      return {
+        seen: 'It still knew its vote after one restart, but not after the next.',
+        hint: 'Does a restart overwrite the term or the vote in the store?',
+      };
+    const part = restarts.some(({ after }) => after && after.term < term) ? 'term' : 'vote';
+    return {
+      seen: `It had forgotten its ${part} after a restart, although the crash undid no write.`,
+      hint: `Does ${delivery ? 'a voter' : 'a candidate'} write the new ${part} to the store? If so, does a restart read it back and keep it${part === 'vote' && vote.candidate === 0 ? ', even if it is for server 0' : ''}?`,
+    };
+  }
+  const seen = lost.some(({ isSyncing }) => isSyncing)
+    ? `It had crashed before its sync of ${keys} finished.`
+    : `It had crashed with ${keys} written, but not synced.`;
+  if (!delivery)
+    return {
+      seen,
+      hint: 'A candidate has to write its term and its own vote, and wait for the sync, before it asks for votes.',
+    };
+  const { got } = history.turnOf(vote);
+  const isRepeat =
+    got &&
+    history.deliveriesTo(node, 0, got.step - 1).some(({ sent }) => sent === got.sent) &&
+    !history.turnsOf(node).some((turn) => turn.step < got.step && turn.got?.sent === got.sent && turn.sent.length > 0);
+  return {
+    seen,
+    hint: isRepeat
+      ? 'The request arrived twice, and the server answered the copy at once. A repeated vote has to wait for the sync, too.'
+      : 'The vote left before it was on the disk. Write the term and the vote, wait for the sync, and only then answer.',
+  };
+}

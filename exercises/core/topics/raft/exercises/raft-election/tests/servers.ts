@@ -1,0 +1,29 @@
+import type { History } from './history.ts';
+
+/** What a server shows of itself. */
+export interface Server {
+  readonly node: number;
+  readonly role: string;
+  readonly term: number;
+  /** The term of each log entry. */
+  readonly log: readonly number[];
+  /** Servers don't have to show it, so it only serves to explain a failure. */
+  readonly votedFor: unknown;
+}
+
+/** Looks at the servers that are up, after every event, and at what has happened so far. */
+export type Check = (up: readonly Server[], now: number, history: History) => void;
+
+export function isLeader({ role }: Server): boolean {
+  return role === 'leader';
+}
+
+export function majorityOf(servers: number): number {
+  return Math.floor(servers / 2) + 1;
+}
+
+/** Names for a message: "servers 0, 1 and 3". */
+export function named(servers: readonly { readonly node: number }[]): string {
+  const names = servers.map(({ node }) => String(node));
+  return names.length === 1 ? `server ${names[0]}` : `servers ${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}
