@@ -1,5 +1,6 @@
-/** A cluster of the learner's servers, and stories in which each fault depends on what came of the earlier ones. */
-import type { Fault, Grading, SimulationEvent, SimulationOptions } from 'dsim/grading';
+/** A cluster of the learner's servers. */
+import type { Fault, Grading, SimulationOptions } from 'dsim/grading';
+import { Trace, type Turn } from './trace.ts';
 
 export interface Entry {
   readonly term: number;
@@ -19,15 +20,10 @@ export interface Server {
 export interface Moment {
   readonly now: number;
   readonly up: readonly Server[];
-  /** The servers at which something has just happened. */
-  readonly changed: readonly Server[];
-  /** The server that has just been given a command. */
-  readonly commanded: number | undefined;
-  /** What crashes have undone since the last look. */
-  readonly crashes: readonly { readonly node: number; readonly lost: Lost }[];
+  /** What has just happened. */
+  readonly turns: readonly Turn[];
+  readonly trace: Trace;
 }
-
-export type Lost = NonNullable<SimulationEvent['lost']>;
 
 /** Looks at the servers after every event. */
 export type Check = (moment: Moment) => void;
@@ -59,6 +55,7 @@ export function run(t: Grading, options: Run, check: Check): void {
     sync = [1, 1],
   } = options;
   const seen = new Map<number, Server>();
+  const trace = new Trace();
   t.simulate({
     nodes: servers,
     noun: 'server',
@@ -71,12 +68,19 @@ export function run(t: Grading, options: Run, check: Check): void {
       if (now < from || isOver()) return;
       // Nothing changes at a server while nothing happens there.
       const nodes = [...new Set(events.map(({ node }) => node))].filter((node) => node >= 0);
-      const changed = nodes.flatMap((node) => serverOf(t, node, inspect(node)) ?? []);
-      for (const node of nodes) seen.delete(node);
-      for (const server of changed) seen.set(server.node, server);
-      const crashes = events.flatMap(({ kind, node, lost = [] }) => (kind === 'crash' ? [{ node, lost }] : []));
-      const commanded = events.find(({ kind }) => kind === 'command')?.node;
-      check({ now, up: [...seen.values()], changed, commanded, crashes });
+      const turns = nodes.map((node) =>
+        trace.add(
+          now,
+          events.filter((event) => event.node === node),
+          seen.get(node),
+          serverOf(t, node, inspect(node)),
+        ),
+      );
+      for (const { node, after } of turns) {
+        seen.delete(node);
+        if (after) seen.set(node, after);
+      }
+      check({ now, up: [...seen.values()], turns, trace });
     },
   });
 }
@@ -109,88 +113,4 @@ export function isLeader({ role }: Server): boolean {
 /** Clients ask all servers, and the leader takes it. */
 export function command(at: number, text: string, nodes: readonly number[] = ALL): Fault[] {
   return nodes.map((node) => ({ at, kind: 'command', node, command: text }));
-}
-
-/**
- * A run that is told step by step. To find out what comes next, it is run again from the beginning with the faults so
- * far: the same seed gives the same run.
- */
-export class Story {
-  now = 0;
-  private readonly t: Grading;
-  private readonly servers: number;
-  private readonly sync: Run['sync'];
-  private readonly faults: Fault[] = [];
-
-  constructor(t: Grading, servers = ALL.length, sync?: Run['sync']) {
-    this.t = t;
-    this.servers = servers;
-    this.sync = sync;
-  }
-
-  /** The same story, to go on differently. */
-  copy(t: Grading): Story {
-    const copy = new Story(t, this.servers, this.sync);
-    copy.add(this.faults);
-    copy.now = this.now;
-    return copy;
-  }
-
-  /** Right after what happened last. */
-  then(
-    ...kinds: readonly (
-      | { readonly groups: readonly (readonly number[])[] }
-      | { readonly command: string; readonly to: readonly number[] }
-      | 'heal'
-    )[]
-  ): void {
-    this.now++;
-    for (const each of kinds) {
-      if (each === 'heal') this.faults.push({ at: this.now, kind: 'heal' });
-      else if ('groups' in each)
-        this.faults.push({ at: this.now, kind: 'heal' }, { at: this.now, kind: 'partition', groups: each.groups });
-      else this.faults.push(...command(this.now, each.command, each.to));
-    }
-  }
-
-  add(faults: readonly Fault[]): void {
-    this.faults.push(...faults);
-    this.now = Math.max(this.now, ...faults.map(({ at }) => at));
-  }
-
-  /**
-   * Goes on to the first moment at which there is such a server.
-   * @param patience long enough for some elections without a winner
-   */
-  until(what: string, isMeant: (server: Server, up: readonly Server[]) => boolean, patience = 2_000): Server {
-    return (
-      this.find(isMeant, patience) ??
-      this.t.expect.fail(`This hasn’t happened within ${patience / 1000} seconds: ${what}.`, { at: 'RaftServer' })
-    );
-  }
-
-  /** The same, for what doesn't have to happen. */
-  find(isMeant: (server: Server, up: readonly Server[]) => boolean, patience = 2_000): Server | undefined {
-    const from = this.now;
-    let found: Server | undefined;
-    const { servers, faults, sync } = this;
-    run(this.t, { servers, sync, until: from + patience, isOver: () => found !== undefined, faults }, ({ up, now }) => {
-      if (now <= from) return;
-      found = up.find((server) => isMeant(server, up));
-      if (found) this.now = now;
-    });
-    return found;
-  }
-
-  /** The whole story, and some time after it. */
-  tell(check: Check, after = 1_000): void {
-    const { now, servers, faults, sync } = this;
-    run(this.t, { servers, sync, until: now + after, faults }, check);
-  }
-
-  /** The same, but the check looks only at what comes of it. */
-  tellEnd(check: Check, after: number): void {
-    const { now, servers, faults } = this;
-    run(this.t, { servers, from: now + after / 2, until: now + after, faults }, check);
-  }
 }

@@ -1,8 +1,9 @@
 /** Crashes a server around its syncs and messages, while just a majority is up. So no third disk covers for a loss. */
 import type { Grading } from 'dsim/grading';
-import { isLeader, Story } from './cluster.ts';
-import { safety } from './properties.ts';
+import { isLeader } from './cluster.ts';
+import { safety } from './safety.ts';
 import { restart } from './storms.ts';
+import { Story } from './story.ts';
 
 const THREE = [0, 1, 2];
 const ALL_APART = { groups: THREE.map((node) => [node]) };

@@ -1,0 +1,145 @@
+/** Why a committed entry isn't in the logs of a majority: it was counted wrongly, or a crash has taken a copy. */
+import { isLeader, type Entry, type Server } from './cluster.ts';
+import { isEqual, say } from './logs.ts';
+import { confirmedBy, isRefusal, sayMessage, termOf } from './messages.ts';
+import type { Finding, Trace, Turn } from './trace.ts';
+
+/** An entry that some server has called committed. */
+export interface Committed {
+  readonly entry: Entry;
+  readonly index: number;
+  readonly by: Server;
+  readonly turn: Turn;
+}
+
+function has(server: Server | undefined, { entry, index }: Committed): boolean {
+  return isEqual(entry, server?.log[index - 1]);
+}
+
+export function explainCount(commit: Committed, holders: number, servers: number, trace: Trace): Finding {
+  const { by, turn, index } = commit;
+  if (!turn.before)
+    return {
+      seen: 'It has just restarted.',
+      hint: "A log alone can't tell what is committed. After a restart, commitIndex starts at 0, and the leader raises it.",
+    };
+  if (!isLeader(by))
+    return {
+      seen: `It is a ${by.role}, and no leader has committed that entry.`,
+      hint: "Only a leader counts copies. A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers.",
+    };
+  const crash = trace.turns.findLast(
+    ({ cause, before, node }) =>
+      cause === 'crash' && has(before, commit) && !has(trace.of(node).findLast(({ after }) => after)!.after, commit),
+  );
+  if (crash) return explainLoss(commit, crash.node, trace);
+  const turns = trace.of(by.node).filter(({ before }) => has(before, commit));
+  const answers = turns.flatMap(({ got }) => got ?? []);
+  const { got } = turn;
+  const late = answers.findLast(
+    (each) => termOf(each) < by.term && (each === got || (confirmedBy(each) ?? 0) >= index),
+  );
+  if (late)
+    return {
+      seen: `It leads term ${by.term}, and has got an answer of term ${termOf(late)}: ${sayMessage(late)}.`,
+      hint: 'An answer of an earlier term is about an earlier log. Does the leader check the term before it updates matchIndex?',
+    };
+  const confirmed = confirmedIndexes(commit, servers, trace);
+  const asText = confirmed.map(String).sort().map(Number);
+  const middle = Math.floor((servers - 1) / 2);
+  if (asText[middle] === index && confirmed[middle]! < index)
+    return {
+      seen: `The servers had confirmed the indexes ${confirmed.join(', ')}, and it chose ${index}.`,
+      hint: 'That is the middle one in alphabetical order. Do you sort the indexes as text instead of as numbers?',
+    };
+  if (got && !has(got.sender, commit))
+    return {
+      seen: `It did so on ${sayMessage(got)} from server ${got.sender.node}, which doesn't have the entry.`,
+      hint: isRefusal(got)
+        ? 'A refusal lowers nextIndex, and must not raise matchIndex.'
+        : "Set matchIndex to the last index of the message that was answered. The leader's log may have grown since it was sent.",
+    };
+  if (trace.hasLedBefore(by, turn.step))
+    return {
+      seen: 'It has also led an earlier term.',
+      hint: 'Logs may have been cut since then. Does a new leader reset every matchIndex to 0?',
+    };
+  const confirming = answers.filter(({ sender }) => has(sender, commit));
+  if (confirming.length === 0)
+    return {
+      seen: 'No follower has confirmed it yet.',
+      hint: 'matchIndex starts at 0, and rises only when a follower confirms entries, not when they are sent. Does the leader commit only what a majority of those numbers has reached?',
+    };
+  if (got && confirming.filter(({ sender }) => sender.node === got.sender.node).length > 1)
+    return {
+      seen: `It did so when server ${got.sender.node} answered once more.`,
+      hint: 'Does the leader add up answers? Keep one matchIndex for each server, and set it to the index that was confirmed.',
+    };
+  const outdated = holders * 2 !== servers && answers.some(({ sender }) => !has(sender, commit));
+  return {
+    hint: `Check the threshold: a majority is more than half of all ${servers} servers, and the leader counts once.${outdated ? " If that is right, does an answer to an older message raise matchIndex to the end of the leader's log?" : ''}`,
+  };
+}
+
+/** What each server had confirmed to the leader, in ascending order. The leader itself has the entry. */
+function confirmedIndexes({ by, index }: Committed, servers: number, trace: Trace): readonly number[] {
+  return Array.from({ length: servers }, (_, node) => {
+    const answers = trace.between(node, by.node).filter((each) => termOf(each) === by.term);
+    return node === by.node ? index : Math.max(0, ...answers.map((each) => confirmedBy(each) ?? 0));
+  }).sort((one, other) => one - other);
+}
+
+/** @param node had the entry before its latest crash, and doesn't have it now */
+export function explainLoss(commit: Committed, node: number, trace: Trace): Finding {
+  const { by, index } = commit;
+  const turns = trace.of(node);
+  const crash = turns.findLast(({ cause, before }) => cause === 'crash' && has(before, commit))!;
+  const taken = turns.findLast(({ before, after }) => !has(before, commit) && has(after, commit))!;
+  const { log } = turns.find(({ step, after }) => step > crash.step && after)!.after!;
+  const since = turns.filter(({ step }) => step >= taken.step && step < crash.step);
+  const who = `Server ${node}, ${node === by.node ? 'the leader' : 'a follower'}, lost it in a crash`;
+  const lost = crash.lost.filter(({ key }) => !/term|vote/i.test(key));
+  if (taken.cause === 'restart')
+    return {
+      seen: `${who}, although it had survived an earlier one.`,
+      hint: 'Does a restart overwrite the log in the store?',
+    };
+  if (lost.length === 0) {
+    const old = log[index - 1];
+    return old
+      ? {
+          seen: `${who}, and has ${say(old)} there again.`,
+          hint: "Does a server save its log when entries are replaced, even if the log doesn't get longer?",
+        }
+      : {
+          seen: `${who} that undid no write of its log, and restarted with ${log.length} entries.`,
+          hint: `Does ${node === by.node ? 'a leader write a new entry to the store before it counts its own copy' : 'a follower write new entries to the store before it answers'}? If so, does a restart read the whole log back?`,
+        };
+  }
+  const seen = `${who}: ${lost.some(({ isSyncing }) => isSyncing) ? `its sync of "${lost[0]!.key}" had not finished` : `"${lost[0]!.key}" was written, but not synced`}.`;
+  const hint = node === by.node ? leaderHint(commit, since, trace) : followerHint(commit, since);
+  return { seen, hint };
+}
+
+/** @param since the turns of the server while it had the entry */
+function leaderHint({ by, turn }: Committed, since: readonly Turn[], trace: Trace): string {
+  const hasSynced = since.some(({ cause, step }) => cause === 'sync' && step <= turn.step);
+  if (trace.hasLedBefore(by, turn.step))
+    return 'A leader counts its own copy only once that is synced. This one has led before: does a sync from that earlier term still count, although the log has been cut since?';
+  return hasSynced
+    ? 'Only an earlier sync had finished, and a sync covers only what was set before it began. Does the leader count its present log length, or the length from before the wait?'
+    : 'A leader counts its own copy toward the majority only after the sync of that entry has finished.';
+}
+
+function followerHint({ by, index }: Committed, since: readonly Turn[]): string {
+  const answered = since.find(({ sent }) =>
+    sent.some((each) => each.message.to === by.node && !isRefusal(each) && (confirmedBy(each) ?? index) >= index),
+  );
+  if (!answered)
+    return 'It had never confirmed that entry. Does the leader set matchIndex to the index in the answer, and to nothing higher?';
+  if (answered === since[0])
+    return 'It answered as soon as it got the entry. A follower writes the log, waits for the sync, and only then answers.';
+  return answered.cause === 'sync'
+    ? "It answered after a sync that didn't cover the entry. Write the log before you sync, and confirm only what that message brought, not what has arrived during the wait."
+    : 'It answered a later message at once, while the entry was still on its way to the disk. Even a message that brings nothing new has to wait for that sync.';
+}

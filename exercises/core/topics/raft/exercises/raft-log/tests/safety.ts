@@ -1,0 +1,255 @@
+/**
+ * What holds of every correct log. Each property looks at the servers alone and not at the faults, so it also holds
+ * where some of the faults are left out to make a failing run shorter.
+ */
+import type { Details, Grading } from 'dsim/grading';
+import { isLeader, type Check, type Server } from './cluster.ts';
+import { explainCount, explainLoss, type Committed } from './commits.ts';
+import { commonLength, isEqual, say, sayLog } from './logs.ts';
+import { failAtCause } from './missteps.ts';
+import type { Finding, Trace, Turn } from './trace.ts';
+
+const CUT_ON_DISK =
+  'Entries that a server has deleted must not return after a crash. When it cuts its log, does it remove them from the store as well?';
+const FOLLOWER_COMMIT =
+  "A follower commits up to the smaller of the leader's commitIndex and the last index that the message covers. Its own log may go on with leftovers of an earlier term.";
+
+/** What the paper's Figure 3 promises, for a cluster of so many servers. */
+export function safety(t: Grading, servers = 5): Check {
+  let ledger: Ledger | undefined;
+  return ({ turns, trace }) => {
+    ledger ??= new Ledger(t, servers, trace);
+    for (const turn of turns) if (turn.after) ledger.look(turn.after, turn);
+  };
+}
+
+class Ledger {
+  private readonly t: Grading;
+  private readonly servers: number;
+  private readonly trace: Trace;
+  private readonly committed: Committed[] = [];
+  /** The first server that was seen with an entry of a term at an index, by both. */
+  private readonly holders = new Map<string, Server>();
+  private readonly leaders = new Map<number, number>();
+  /** Including the servers that are down. */
+  private readonly latest = new Map<number, Server>();
+
+  constructor(t: Grading, servers: number, trace: Trace) {
+    this.t = t;
+    this.servers = servers;
+    this.trace = trace;
+  }
+
+  look(server: Server, turn: Turn): void {
+    const { before } = turn;
+    if (before && isSame(server, before)) return;
+    const latest = this.latest.get(server.node);
+    this.latest.set(server.node, server);
+    if (before && turn.cause === 'command') this.expectOwnEntry(server, before);
+    this.expectOrder(server, !before);
+    this.expectMatching(server, !before);
+    if (isLeader(server)) this.expectLeader(server, before);
+    this.expectCommitIndex(server, before);
+    this.expectCommitted(server, turn);
+    if (latest) this.expectKept(server, latest, !before);
+  }
+
+  private fail(message: string, details: Details & Finding): never {
+    return failAtCause(this.t, this.trace, message, details);
+  }
+
+  private expectOwnEntry({ node, role, term, log }: Server, before: Server): void {
+    const entry = log[before.log.length];
+    if (entry && (role !== 'leader' || entry.term !== term))
+      this.t.expect.fail(`Server ${node}, a ${role} in term ${term}, gets a command and appends ${say(entry)}.`, {
+        hint: 'Only a leader takes a command, and the entry gets its current term.',
+        at: 'RaftServer.onCommand',
+      });
+  }
+
+  /** Leaders append entries of their own term, so terms never go back. */
+  private expectOrder({ node, log }: Server, isRestart: boolean): void {
+    const index = log.findIndex(({ term }, place) => term < (log[place - 1]?.term ?? 0));
+    if (index < 0) return;
+    this.fail(
+      `Server ${node} ${isRestart ? 'restarts with' : 'has'} ${say(log[index]!)} after ${say(log[index - 1]!)}. Terms never go back in a log.`,
+      {
+        actual: sayLog(log),
+        hint: isRestart ? CUT_ON_DISK : 'At a conflict, does a follower delete everything after that entry as well?',
+      },
+    );
+  }
+
+  /** Log Matching: an entry of a term at an index is the same everywhere, and so is everything before it. */
+  private expectMatching(server: Server, isRestart: boolean): void {
+    const { node, log } = server;
+    const details = (holder: Server, hint: string) => ({
+      expected: `server ${holder.node}: ${sayLog(holder.log)}`,
+      actual: `server ${node}: ${sayLog(log)}`,
+      hint: isRestart ? CUT_ON_DISK : hint,
+    });
+    for (const [index, entry] of log.entries()) {
+      const key = `${index} ${entry.term}`;
+      const holder = this.holders.get(key);
+      if (!holder) this.holders.set(key, server);
+      else if (!isEqual(holder.log[index]!, entry))
+        this.fail(
+          `Index ${index + 1} has two entries of term ${entry.term}: ${say(holder.log[index]!)} at server ${holder.node}, and ${say(entry)} at server ${node}.`,
+          details(
+            holder,
+            'Messages can repeat entries or arrive out of order. Does a follower place each entry by its index, counting from prevLogIndex + 1?',
+          ),
+        );
+      else if (index > 0 && holder.log[index - 1]!.term !== log[index - 1]!.term)
+        this.fail(
+          `Servers ${holder.node} and ${node} have the same entry at index ${index + 1}, ${say(entry)}, but different ones before it.`,
+          details(
+            holder,
+            'Does a follower refuse unless its entry at prevLogIndex is of prevLogTerm, and does it replace entries that conflict?',
+          ),
+        );
+    }
+  }
+
+  private expectLeader(server: Server, before: Server | undefined): void {
+    const { t, committed } = this;
+    const { node, term, log } = server;
+    const first = this.leaders.get(term) ?? node;
+    this.leaders.set(term, first);
+    const hasLed = before && isLeader(before);
+    if (first !== node)
+      t.expect.fail(`Servers ${first} and ${node} have both led term ${term}.`, {
+        hint: hasLed
+          ? `Server ${node} kept its role when it adopted that term. A later term in any message makes a server a follower.`
+          : 'A server votes once in each term, even across a crash. Are its term and vote synced before it answers, and is the vote cleared only for a later term?',
+        at: 'RaftServer.onMessage',
+      });
+    if (hasLed && before.term === term) {
+      const kept = commonLength(before.log, log);
+      if (kept < before.log.length)
+        this.fail(
+          `Server ${node} has changed its own log while it was the leader: ${say(before.log[kept]!)} is gone from index ${kept + 1}.`,
+          {
+            expected: sayLog(before.log),
+            actual: sayLog(log),
+            hint: 'A leader only appends. Does it act on an old AppendEntries, or assign a log that it read before a wait?',
+          },
+        );
+    }
+    const lost = committed.find(({ entry, by }, index) => term > by.term && !isEqual(entry, log[index]));
+    if (!lost) return;
+    this.fail(
+      `Server ${node} was elected in term ${term} without ${say(lost.entry)}, which is committed at index ${lost.index}.`,
+      {
+        expected: sayLog(committed.map((each) => each.entry)),
+        actual: sayLog(log),
+        hint: `A server with that entry has probably voted for it. ${log.at(-1)?.term === lost.entry.term ? 'If the last terms are equal, does a voter refuse the shorter log?' : 'Does a voter compare the terms of the last entries first, and the lengths only if those are equal?'}`,
+      },
+    );
+  }
+
+  private expectCommitIndex(server: Server, before: Server | undefined): void {
+    const { node, role, log, commitIndex } = server;
+    if (commitIndex > log.length)
+      this.fail(`Server ${node}, a ${role}, has commitIndex ${commitIndex}, but its log ends at index ${log.length}.`, {
+        hint:
+          before && log.length < before.log.length
+            ? 'It has just cut its log. A follower does that only where an entry has a different term, because the message may be an old one.'
+            : commitHint(server, before),
+      });
+    if (before && commitIndex < before.commitIndex)
+      this.t.expect.fail(
+        `The commitIndex of server ${node}, a ${role}, moves back from ${before.commitIndex} to ${commitIndex}. Only a restart may lower it.`,
+        {
+          hint: isLeader(server)
+            ? 'Answers arrive out of order, and a new leader knows little about its followers. Let matchIndex and commitIndex only grow.'
+            : 'An old message or a new leader may name a lower commit index, or cover fewer entries. Keep the larger of the old and the new value.',
+          at: 'RaftServer.onMessage',
+        },
+      );
+  }
+
+  private expectCommitted(server: Server, turn: Turn): void {
+    const { committed } = this;
+    const { node, log, term } = server;
+    const isFirst = server.commitIndex > committed.length;
+    for (let index = 0; index < server.commitIndex; index++) {
+      const entry = log[index]!;
+      const first = (committed[index] ??= { entry, index: index + 1, by: server, turn });
+      if (isEqual(first.entry, entry)) continue;
+      this.fail(
+        `Two different entries are committed at index ${index + 1}: ${say(first.entry)} by server ${first.by.node}, and ${say(entry)} by server ${node}.`,
+        {
+          expected: `server ${first.by.node}: ${sayLog(first.by.log)}`,
+          actual: `server ${node}: ${sayLog(log)}`,
+          hint: commitHint(server, turn.before),
+        },
+      );
+    }
+    const last = log[server.commitIndex - 1];
+    if (!isFirst || !last) return;
+    if (isLeader(server) && last.term < term)
+      this.t.expect.fail(
+        `Server ${node} leads term ${term}, and commits ${say(last)} without an entry of its own term. Another leader may still replace it.`,
+        {
+          expected: `a committed entry of term ${term} after it`,
+          actual: sayLog(log),
+          hint: 'Advance commitIndex by counting copies only if the entry at that very index is of the current term. Figure 8 of the paper shows why.',
+          at: 'RaftServer.onMessage',
+        },
+      );
+    this.expectMajority((commit, holders) => explainCount(commit, holders, this.servers, this.trace));
+  }
+
+  /** What is committed is in the logs of a majority, and stays there. */
+  private expectKept({ node, term, log }: Server, before: Server, isRestart: boolean): void {
+    const gone = this.committed.find(
+      ({ entry }, index) => isEqual(entry, before.log[index]) && !isEqual(entry, log[index]),
+    );
+    if (!gone) return;
+    if (isRestart) return this.expectMajority((commit) => explainLoss(commit, node, this.trace));
+    const { entry, index } = gone;
+    const deleted = `Server ${node} has deleted ${say(entry)} from index ${index}, although it is committed.`;
+    if (term < entry.term)
+      this.fail(`${deleted} It has fallen back to term ${term}, and follows an old leader.`, {
+        expected: `term ${entry.term} or later`,
+        actual: `term ${term}`,
+        hint: 'A term has to survive a crash. Does a server save a term that it learns from AppendEntries before it answers, and read it after a restart?',
+      });
+    this.fail(deleted, {
+      expected: sayLog(before.log),
+      actual: sayLog(log),
+      hint: 'Cut the log only where an entry has a different term than the current leader’s. An old message may hold fewer entries than have arrived since.',
+    });
+  }
+
+  private expectMajority(explain: (commit: Committed, holders: number) => Finding): void {
+    const last = this.committed.at(-1)!;
+    const holders = [...this.latest.values()].filter(({ log }) => isEqual(last.entry, log[last.index - 1])).length;
+    if (holders * 2 > this.servers) return;
+    this.fail(
+      `Server ${last.by.node} has committed ${say(last.entry)}, which is in only ${holders} of ${this.servers} logs.`,
+      explain(last, holders),
+    );
+  }
+}
+
+/** For a commitIndex that is too high. */
+function commitHint(server: Server, before: Server | undefined): string {
+  if (!before)
+    return "It has just restarted, and its log alone can't tell what is committed. Start with a commitIndex of 0.";
+  return isLeader(server)
+    ? 'Does the leader count only the indexes that followers have confirmed in its own term?'
+    : FOLLOWER_COMMIT;
+}
+
+/** Most events leave a server as it was. */
+function isSame(server: Server, before: Server): boolean {
+  return (
+    server.commitIndex === before.commitIndex &&
+    server.role === before.role &&
+    server.term === before.term &&
+    server.log.length === before.log.length &&
+    server.log.every((entry, index) => isEqual(entry, before.log[index]))
+  );
+}

@@ -1,0 +1,111 @@
+/** Where replication is stuck: at the election, the copying, the leader's commit, or a follower's. */
+import { isLeader, type Server } from './cluster.ts';
+import { commonLength } from './logs.ts';
+import { appendEntriesOf, confirmedBy, isRefusal, sayMessage } from './messages.ts';
+import type { Finding, Trace } from './trace.ts';
+
+/** In milliseconds: several heartbeats. */
+const RECENT = 200;
+
+export function latestLeader(up: readonly Server[]): Server | undefined {
+  return up.filter(isLeader).sort((one, other) => other.term - one.term)[0];
+}
+
+export function explainStall(up: readonly Server[], trace: Trace): Finding {
+  const leader = latestLeader(up);
+  if (!leader || up.filter(({ term }) => term > leader.term).length > 1)
+    return {
+      seen: 'The latest election has no winner.',
+      hint: 'Entries now have a term and a command. Does the vote compare the terms of the last entries, and does every server but the leader have an election timer?',
+    };
+  const { node, log, commitIndex } = leader;
+  const end = trace.turns.at(-1)!.now;
+  const isReached = (server: Server): boolean =>
+    trace.between(node, server.node).some(({ turn }) => turn.now > end - RECENT);
+  const followers = up.filter((server) => server !== leader);
+  const lagging = followers.find((server) => isReached(server) && commonLength(server.log, log) < log.length);
+  if (lagging) return explainLag(leader, lagging, trace);
+  const holders = followers.filter((server) => commonLength(server.log, log) === log.length);
+  if (commitIndex < log.length && holders[0]) {
+    const seen = `${holders.length + 1} servers have all of the leader's log through index ${log.length}, but its commitIndex stays at ${commitIndex}.`;
+    const answer = trace.between(holders[0].node, node).findLast(({ sender }) => sender.log.length >= log.length);
+    if (!answer)
+      return {
+        seen,
+        hint: `Server ${holders[0].node} hasn't answered. A follower confirms each AppendEntries that fits.`,
+      };
+    if ((confirmedBy(answer) ?? log.length) < log.length)
+      return {
+        seen: `${seen} The last answer is ${sayMessage(answer)}.`,
+        hint: 'A follower confirms prevLogIndex plus the number of entries in the message, including those that it already had.',
+      };
+    if (log[commitIndex]!.term < leader.term)
+      return {
+        seen,
+        hint: 'The next entry is of an earlier term. Does the leader look past it? An entry of its own term commits everything before it.',
+      };
+    return {
+      seen,
+      hint:
+        holders.length > 2
+          ? 'Does the leader update matchIndex with each answer, and consider every index up to and including the last?'
+          : 'A bare majority is enough. Does the leader count its own copy once that is synced, and is its threshold one too high?',
+    };
+  }
+  const behind = followers.find((server) => server.commitIndex < commitIndex);
+  if (!behind)
+    return {
+      hint: 'Follow the leader in the failing run. Does it append each command, and send it to every follower?',
+    };
+  const seen = `The leader has committed through index ${commitIndex}, but server ${behind.node} only through index ${behind.commitIndex}.`;
+  if (!isReached(behind))
+    return {
+      seen,
+      hint: 'It no longer hears from the leader. Does the leader send every follower an AppendEntries with each heartbeat, even without new entries or an answer to the last one?',
+    };
+  return {
+    seen: `${seen} It has the entries, and last got ${sayMessage(trace.between(node, behind.node).at(-1)!)}.`,
+    hint: "Does every message carry the leader's commitIndex, and does a follower adopt it even if the message brings no new entries?",
+  };
+}
+
+function explainLag(leader: Server, { node, log }: Server, trace: Trace): Finding {
+  const common = commonLength(log, leader.log);
+  const lag = `The log of server ${node} matches the leader's only through index ${common} of ${leader.log.length}.`;
+  const sendings = trace.between(leader.node, node).filter(({ sender }) => sender.term === leader.term);
+  const answer = trace.between(node, leader.node).findLast(({ sender }) => sender.term === leader.term);
+  const seen = `${lag} It last got ${sendings.slice(-1).map(sayMessage).join('')}, and its last answer is ${answer ? sayMessage(answer) : 'missing'}.`;
+  const requests = sendings.flatMap((each) => appendEntriesOf(each) ?? []);
+  const last = requests.at(-1);
+  if (!last)
+    return {
+      seen,
+      hint: 'Does each heartbeat carry the entries from nextIndex on, and does a refusal lower nextIndex by a whole term?',
+    };
+  const tried = [...new Set(requests.map(({ prevLogIndex }) => prevLogIndex))].slice(-4);
+  if (tried.length > 3 && tried.every((index, place) => index === tried[0]! - place))
+    return {
+      seen: `${lag} The leader goes back one entry at a time: prevLogIndex ${tried.join(', ')}.`,
+      hint: "That is too slow. Let a refusal say where the follower's conflicting term begins, or where its log ends, and set nextIndex from that.",
+    };
+  if (last.prevLogIndex > common)
+    return {
+      seen,
+      hint:
+        answer && isRefusal(answer)
+          ? 'The leader never gets back to where the logs match. Does the refusal name an index before the mismatch, and does the leader lower nextIndex to it?'
+          : "That message doesn't fit its log. Does the follower answer it with a refusal, so that the leader lowers nextIndex?",
+    };
+  if (last.entries.length === 0)
+    return {
+      seen,
+      hint: 'The leader sends none of the missing entries. Every heartbeat has to carry those from nextIndex through the end of the log.',
+    };
+  return {
+    seen,
+    hint:
+      last.prevLogIndex + last.entries.length <= common
+        ? 'The leader sends only a part of what is missing. Does an answer raise nextIndex, and does the leader then send the rest at once?'
+        : "That message fits, but the follower hasn't taken its entries. Does it replace conflicting entries, and append all that it lacks?",
+  };
+}

@@ -1,0 +1,64 @@
+/** What each server got, did and sent in a run. It explains failures, and never decides whether there is one. */
+import type { SimulatedMessage, SimulationEvent } from 'dsim/grading';
+import type { Server } from './cluster.ts';
+
+export interface Sending {
+  readonly message: SimulatedMessage;
+  readonly sender: Server;
+  readonly turn: Turn;
+}
+
+/** An event at a server, and what the server made of it. */
+export interface Turn {
+  readonly step: number;
+  readonly now: number;
+  readonly node: number;
+  readonly cause: SimulationEvent['kind'];
+  readonly before: Server | undefined;
+  readonly after: Server | undefined;
+  readonly got: Sending | undefined;
+  readonly sent: readonly Sending[];
+  /** The writes that a crash undid. */
+  readonly lost: NonNullable<SimulationEvent['lost']>;
+}
+
+/** What the trace shows, and which decision to look at. */
+export interface Finding {
+  readonly seen?: string;
+  readonly hint: string;
+}
+
+export class Trace {
+  readonly turns: Turn[] = [];
+  private readonly sendings = new Map<number, Sending>();
+
+  /** @param events those of one step at one server */
+  add(now: number, events: readonly SimulationEvent[], before: Server | undefined, after: Server | undefined): Turn {
+    const { kind: cause, node, message, lost = [] } = events.find(({ kind }) => kind === 'sync') ?? events[0]!;
+    const sent: Sending[] = [];
+    const got = message && this.sendings.get(message.id);
+    const turn = { step: this.turns.length, now, node, cause, before, after, got, sent, lost };
+    for (const event of events)
+      if (event.kind === 'send' && after) sent.push({ message: event.message!, sender: after, turn });
+    for (const sending of sent) this.sendings.set(sending.message.id, sending);
+    this.turns.push(turn);
+    return turn;
+  }
+
+  of(node: number): readonly Turn[] {
+    return this.turns.filter((turn) => turn.node === node);
+  }
+
+  /** The messages that have arrived on a link. */
+  between(from: number, to: number): readonly Sending[] {
+    return this.of(to).flatMap(({ got }) => (got?.sender.node === from ? [got] : []));
+  }
+
+  /** Whether a server has led an earlier term since its last start. */
+  hasLedBefore({ node, term }: Server, step: number): boolean {
+    const last = this.of(node).findLast(
+      ({ after, ...turn }) => turn.step < step && (!after || (after.role === 'leader' && after.term < term)),
+    );
+    return last?.after !== undefined;
+  }
+}
