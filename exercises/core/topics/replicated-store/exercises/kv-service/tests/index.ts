@@ -1,10 +1,12 @@
 import { cases } from 'dsim/grading';
+import { put } from './client.ts';
 import { logSurvives } from './recovery.ts';
 import {
   arrivesLate,
   readsAndWrites,
   readsAtDeposedLeader,
   readsAtNewLeader,
+  readsWhileSteppingDown,
   readsWriteNothing,
   retries,
   retriesBeforeTheCommit,
@@ -24,6 +26,7 @@ export default cases({
   duplicates: (t) => {
     t.seeds(3, retriesBeforeTheCommit);
     t.seeds(2, arrivesLate);
+    t.seeds(1, (t) => arrivesLate(t, put));
   },
 
   'deposed-writes': (t) => t.seeds(4, writesAtDeposedLeader),
@@ -32,6 +35,7 @@ export default cases({
     t.seeds(3, (t) => readsAtDeposedLeader(t));
     t.seeds(3, (t) => readsAtDeposedLeader(t, 'its clock stands still'));
     t.seeds(3, (t) => readsAtDeposedLeader(t, 'old answers arrive'));
+    t.seeds(2, readsWhileSteppingDown);
   },
 
   'new-leader': (t) => {

@@ -7,6 +7,7 @@ import {
   deletesWhatHasLeft,
   handoffArrivesLate,
   handsToDeposedLeader,
+  idleMoveArrivesLate,
   keepsNewerSession,
   moveArrivesLate,
   movesAround,
@@ -18,14 +19,23 @@ import {
   resumes,
   retriesAtNewOwner,
   servesOtherShards,
+  stepsDownDuringInstall,
 } from './shards.ts';
-import { catchesUp, retriesAfterSnapshot, snapshotIsOvertaken, snapshotsSurvive, staysSmall } from './snapshots.ts';
+import {
+  catchesUp,
+  restartsQuietly,
+  retriesAfterSnapshot,
+  snapshotIsOvertaken,
+  snapshotsSurvive,
+  staysSmall,
+} from './snapshots.ts';
 import { ROUGH, storm, Story } from './story.ts';
 
 export default cases({
   'one-group': (t) => {
     stillServes(t);
     t.seeds(1, (t) => staysSmall(t, true));
+    t.seeds(1, restartsQuietly);
     t.seeds(1, (t) => catchesUp(t, 'a follower', true));
     t.seeds(1, (t) => retriesAfterSnapshot(t, 'a restart'));
     t.seeds(1, snapshotIsOvertaken);
@@ -42,6 +52,7 @@ export default cases({
     t.seeds(1, retriesAtNewOwner);
     t.seeds(1, keepsNewerSession);
     t.seeds(1, moveArrivesLate);
+    t.seeds(1, idleMoveArrivesLate);
   },
 
   'interrupted-moves': (t) => {
@@ -49,6 +60,7 @@ export default cases({
     t.seeds(1, (t) => resumes(t, 'a new leader'));
     t.seeds(1, (t) => resumes(t, 'a restart from snapshots'));
     t.seeds(2, handsToDeposedLeader);
+    t.seeds(1, stepsDownDuringInstall);
   },
 
   'late-messages': (t) => {

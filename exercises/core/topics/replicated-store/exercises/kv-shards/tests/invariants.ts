@@ -2,6 +2,7 @@
 import type { Grading, SimulationView } from 'dsim/grading';
 import { groupOf } from './client.ts';
 import type { Timeline } from './timeline.ts';
+import { isSnapshot, type Trace } from './trace.ts';
 
 const at = 'KvServer.onMessage';
 
@@ -27,6 +28,7 @@ export function raftStateOf({ inspect }: SimulationView, server: number): RaftSt
 export class Invariants {
   private readonly t: Grading;
   private readonly timeline: Timeline;
+  private readonly trace: Trace;
   /** By group and term. */
   private readonly leaders = new Map<string, { readonly server: number; readonly since: number }>();
   /** By group: the server that was last seen leading, unless it has crashed since. */
@@ -34,7 +36,8 @@ export class Invariants {
   /** By server, in its present life. */
   private readonly commits = new Map<number, { readonly index: number; readonly since: number }>();
 
-  constructor(t: Grading, timeline: Timeline) {
+  constructor(t: Grading, timeline: Timeline, trace: Trace) {
+    this.trace = trace;
     this.t = t;
     this.timeline = timeline;
   }
@@ -51,11 +54,12 @@ export class Invariants {
       this.commits.delete(server);
       if (isIncumbent) this.incumbents.delete(groupOf(server));
     }
+    this.watchFirstCommit(view, server);
     const mayHaveWon = !isIncumbent && kinds.filter((kind) => kind === 'send').length > 1;
     const mayHaveCommitted = isClose && (kinds.includes('deliver') || kinds.includes('sync'));
     if (!mayHaveWon && !mayHaveCommitted) return;
     const { leadsTerm, commitIndex } = raftStateOf(view, server);
-    if (leadsTerm !== undefined) this.checkLeader(server, leadsTerm, view.now);
+    if (leadsTerm !== undefined) this.checkLeader(server, leadsTerm, commitIndex, view.now);
     if (commitIndex !== undefined && isClose) this.checkCommitIndex(server, commitIndex, view);
   }
 
@@ -65,13 +69,23 @@ export class Invariants {
     return this.leaders.get(`${groupOf(server)} ${raftStateOf(view, server).leadsTerm}`)?.since ?? Infinity;
   }
 
-  private checkLeader(server: number, term: number, now: number): void {
+  /** Records whether a new leader replies to clients before it has committed anything. */
+  private watchFirstCommit(view: SimulationView, server: number): void {
+    if (!view.events.some(({ message }) => message && !this.trace.servers.includes(message.to))) return;
+    const election = this.trace.electionOf(server, view.now);
+    if (election?.commitIndex === undefined || election.hasCommitted) return;
+    election.hasCommitted = raftStateOf(view, server).commitIndex !== election.commitIndex;
+    if (!election.hasCommitted) election.idleUntil = view.now;
+  }
+
+  private checkLeader(server: number, term: number, commitIndex: number | undefined, now: number): void {
     const key = `${groupOf(server)} ${term}`;
     const first = this.leaders.get(key)?.server;
     this.incumbents.set(groupOf(server), server);
     if (first === server) return;
     this.leaders.set(key, { server, since: now });
     this.timeline.elect(server, term, now);
+    this.trace.elections.push({ server, at: now, commitIndex, idleUntil: 0, hasCommitted: false });
     if (first === undefined) return;
     this.t.expect.fail(`Servers ${first} and ${server} have both been elected in term ${term}.`, {
       expected: 'at most one leader in each term',
@@ -88,14 +102,18 @@ export class Invariants {
     this.commits.set(node, { index, since: now });
     // A server that counts from its latest snapshot starts again at 0.
     if (!before || index > before.index || index <= 0) return;
-    const sender = events.find(({ kind }) => kind === 'deliver')?.message?.from;
+    const message = events.find(({ kind }) => kind === 'deliver')?.message;
+    const sender = message?.from;
     const cause = sender === undefined ? 'finishes a sync' : `gets a message from server ${sender}`;
     t.note(`Server ${node} advances its commitIndex to ${before.index}.`, { node, at: before.since });
     t.note(`Server ${node} ${cause}, and sets its commitIndex to ${index}.`, { node, at: now });
     t.expect.fail(`The commitIndex of server ${node} moves back. Only a restart may lower it.`, {
       expected: `at least ${before.index}`,
       actual: index,
-      hint: 'AppendEntries and InstallSnapshot can arrive late. Compare what they say with your commitIndex before you act on it.',
+      hint:
+        message && isSnapshot({ message })
+          ? 'It got a late InstallSnapshot. Compare the last index of a snapshot with your commitIndex, not with your own snapshot, and ignore it unless it is higher.'
+          : 'Messages can arrive late, and commitIndex can advance during a wait. Compare with its present value before you set it.',
       at,
     });
   }

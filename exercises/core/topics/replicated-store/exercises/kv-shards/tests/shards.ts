@@ -9,7 +9,7 @@ import { Story } from './story.ts';
 const FIRST = [0, 1, 2];
 const SECOND = [3, 4, 5];
 
-/** Only one client moves shards, so the tests know where each should be. */
+/** Only one client at a time moves shards, so the tests know where each should be. */
 export const OPERATOR = 4;
 
 /** Two groups, each with a leader. Group 1 has the shard of "b". @returns the leaders too */
@@ -23,6 +23,13 @@ export function movesAround(t: Grading): void {
   const story = new Story(t, { groups: 3 });
   const keys = ['a', 'b', 'c', 'd', 'e'];
   const moves = [move('a', 1), move('b', 2), move('a', 1), move('e', 2), move('a', 0)];
+  story.suspects = {
+    at: 'ShardedMachine',
+    missing:
+      'The shard has moved, and nothing has failed. Does the handoff carry all of its keys, and does installing it replace that shard and no other?',
+    disowned:
+      'Does the old owner refuse reads and writes from the moment that it applies the move, even while it still holds the frozen data?',
+  };
   story.ask(OPERATOR, ...keys.map((key) => append(key, `${key}0`)));
   for (const [round, each] of moves.entries())
     story.ask(OPERATOR, each, ...['a', 'b', 'e'].map((key) => append(key, `${key}${round + 1}`)));
@@ -32,6 +39,13 @@ export function movesAround(t: Grading): void {
 
 export function movesUnderLoad(t: Grading): void {
   const story = new Story(t, { groups: 2, sync: [1, 10] });
+  story.suspects = {
+    at: 'ShardedMachine.apply',
+    missing:
+      'The shard moved while clients wrote to it. Is the handoff built from the state at the time the move is applied, and is each epoch installed only once, with that check in apply()?',
+    misplaced:
+      'A write that got "wrong-group" is retried with the same number. Does that refusal leave the session unchanged?',
+  };
   story.pass(400);
   for (let round = 1; round <= 6; round++) {
     for (const client of [1, 2, 3])
@@ -47,6 +61,9 @@ export function retriesAtNewOwner(t: Grading): void {
   const story = new Story(t, { groups: 2 });
   loseReply(story, 'a');
   story.do(OPERATOR, move('a', 1), get('a'));
+  const hint =
+    'The shard moved before the retry. Does the handoff carry the sessions with their saved replies, and does the new owner install them?';
+  story.suspects = { at: 'ShardedMachine', repeated: hint, misplaced: hint, recomputed: hint };
   story.heal();
   story.finish('a');
 }
@@ -56,6 +73,11 @@ export function keepsNewerSession(t: Grading): void {
   const [story] = twoGroups(t);
   loseReply(story, 'b');
   story.do(OPERATOR, move('a', 1), get('a'));
+  story.suspects = {
+    at: 'ShardedMachine',
+    repeated:
+      'Another shard arrived before the retry, with an older session of that client. Keep sessions apart by shard, or keep the higher number when you merge them.',
+  };
   story.heal();
   story.finish('a', 'b');
 }
@@ -63,6 +85,11 @@ export function keepsNewerSession(t: Grading): void {
 /** A copy of a move arrives after the shard has come back. */
 export function moveArrivesLate(t: Grading): void {
   const [story, source] = twoGroups(t);
+  story.suspects = {
+    at: 'ShardedMachine.apply',
+    disowned:
+      'A late copy of an earlier move request arrived after the shard had come back. Is a move recorded in the session and checked against it, like any write?',
+  };
   story.delay([story.nodeOf(OPERATOR)], [source], 1_500);
   story.ask(OPERATOR, { ...move('a', 1), first: source });
   story.pass(20);
@@ -72,8 +99,36 @@ export function moveArrivesLate(t: Grading): void {
   story.finish('a');
 }
 
+/** A copy of a move to the owner itself reaches the next owner. It comes from a client that has written nothing since. */
+export function idleMoveArrivesLate(t: Grading): void {
+  const [story, , target] = twoGroups(t);
+  const arrived = story.now + 1_800;
+  story.delay([story.nodeOf(3)], [target], 1_500);
+  story.ask(3, { ...move('a', 0), first: target });
+  story.pass(20);
+  story.delay([story.nodeOf(3)], [target], 0);
+  story.wait(3);
+  story.do(OPERATOR, move('a', 1));
+  story.suspects = {
+    at: 'ShardedMachine.apply',
+    disowned:
+      'A move to the owner itself changed nothing, but a late copy of it reached the next owner. Is such a move recorded in the session, too?',
+  };
+  story.now = Math.max(story.now, arrived);
+  story.do(1, get('a'));
+}
+
+const RESUMING = {
+  nothing:
+    'The first handoffs were lost. Does the old owner keep the frozen shard, and send it again every 100 ms until it is confirmed?',
+  'a new leader':
+    'The leader that took the move has crashed. Is the unfinished move in the state machine, and does every new leader send its handoff?',
+  'a restart from snapshots':
+    'The old owner compacted its log and restarted during the move. Does a snapshot keep a frozen shard with its data and destination, and does onRestart() set the handoff timer?',
+};
+
 /** The first handoffs are lost, and then something happens to the old owner. */
-export function resumes(t: Grading, after: 'nothing' | 'a new leader' | 'a restart from snapshots'): void {
+export function resumes(t: Grading, after: keyof typeof RESUMING): void {
   const [story, source] = twoGroups(t);
   story.cut(FIRST, SECOND);
   story.do(OPERATOR, move('a', 1));
@@ -83,6 +138,8 @@ export function resumes(t: Grading, after: 'nothing' | 'a new leader' | 'a resta
     fill(story, undefined, 'c');
     story.reboot(...FIRST);
   }
+  const hint = RESUMING[after];
+  story.suspects = { stalled: hint, disowned: hint, missing: hint };
   story.heal();
   story.finish('a');
 }
@@ -94,13 +151,39 @@ export function handsToDeposedLeader(t: Grading): void {
   story.do(OPERATOR, move('a', 1));
   story.pass(100);
   story.crash(target);
+  story.suspects = {
+    stalled:
+      "The new owner's leader got the handoff, but couldn't commit it. Does a server confirm a handoff only once the install is committed in its group?",
+  };
   story.finish('a');
+}
+
+/** The same, but that leader stays up and steps down. No handoff reaches its successor until later. */
+export function stepsDownDuringInstall(t: Grading): void {
+  const [story, , target] = twoGroups(t);
+  story.isolate(target);
+  story.cut(FIRST, story.peersOf(target));
+  story.do(OPERATOR, move('a', 1));
+  story.pass(600);
+  story.rejoin(target);
+  story.pass(300);
+  story.heal();
+  story.suspects = {
+    at: 'KvServer.onMessage',
+    stalled:
+      "The new owner's leader proposed the install, and was deposed before the commit. Does it check that the proposal succeeded before it confirms the handoff?",
+  };
+  story.do(1, get('a'));
 }
 
 /** Right after a restart, the old owner's state machine hasn't seen the move yet. */
 export function readsAtOldOwner(t: Grading): void {
   const [story] = twoGroups(t);
   story.do(OPERATOR, move('a', 1), append('a', 'a1'));
+  story.suspects = {
+    disowned:
+      'The old owner had just restarted, and applied the move again while this read waited. Check ownership after the wait, not before it.',
+  };
   story.reboot(...FIRST);
   story.slowDisks(FIRST, 40);
   for (let round = 0; round < 12; round++) {
@@ -123,6 +206,10 @@ export function handoffArrivesLate(t: Grading, hasLeftAgain: boolean): void {
   const [story, , target] = twoGroups(t);
   const arrived = moveWithDelay(story, FIRST, SECOND);
   story.do(OPERATOR, append('a', 'a1'), ...(hasLeftAgain ? [move('a', 0), append('a', 'a2')] : []));
+  const hint = hasLeftAgain
+    ? 'An old handoff arrived after the shard had left this group again. Does the group keep the epoch when it deletes a shard, and install only a higher one?'
+    : 'A copy of the handoff arrived after the new owner had taken writes. Install a handoff only if its epoch is higher than the one you know, not if it is equal.';
+  story.suspects = { at: 'ShardedMachine.apply', missing: hint, disowned: hint };
   story.now = Math.max(story.now, arrived);
   story.do(1, { ...get('a'), first: target });
 }
@@ -134,6 +221,9 @@ export function confirmationArrivesLate(t: Grading): void {
   story.do(OPERATOR, move('a', 0), append('a', 'a1'));
   story.cut(FIRST, SECOND);
   story.do(OPERATOR, move('a', 1));
+  const hint =
+    'The confirmation of an earlier move arrived while the shard was leaving again. Does the old owner compare the epochs before it deletes the shard?';
+  story.suspects = { at: 'ShardedMachine.apply', stalled: hint, missing: hint };
   story.now = Math.max(story.now, arrived);
   story.heal();
   story.finish('a');
@@ -142,8 +232,13 @@ export function confirmationArrivesLate(t: Grading): void {
 export function servesOtherShards(t: Grading): void {
   const [story] = twoGroups(t);
   story.crash(...SECOND);
+  story.suspects = {
+    stalled:
+      "Another group is down, so a move can't finish. Does the old owner reply to the move once it is committed, and freeze only that one shard?",
+  };
   story.do(OPERATOR, move('a', 1));
   story.do(2, append('c', 'c1'), get('c'));
+  story.suspects = {};
   story.restart(...SECOND);
   story.finish('a', 'b');
 }
@@ -163,7 +258,9 @@ export function deletesWhatHasLeft(t: Grading, isUnconfirmed: boolean): void {
     t,
     story,
     FIRST,
-    'A shard of 21 KB has moved to group 1. Its old owner deletes it once the new one has it.',
+    isUnconfirmed
+      ? 'A shard of 21 KB has moved away, and the first confirmations were lost. Does the new owner confirm a handoff again that it has already installed?'
+      : 'A shard of 21 KB has moved away. Does the confirmation go through the log of the old owner, and delete the values and sessions on all of its servers?',
   );
   story.do(1, get('c'));
 }
@@ -179,7 +276,9 @@ export function movesWithBareMajorities(t: Grading): Rehearsed {
   story.ask(OPERATOR, move('a', 1), append('a', 'd1'));
   story.pass(300);
   story.wait(1, OPERATOR);
-  return { story, from, absent, key: 'a' };
+  const hint =
+    'A server crashed during a move. Is each handoff and confirmation sent only once its step is committed, and does a restarted leader resume the move?';
+  return { story, from, absent, key: 'a', suspects: { state: hint, stalled: hint } };
 }
 
 /** Both groups compact their logs and restart, so only their snapshots know of the moves when an old handoff arrives. */
@@ -189,6 +288,9 @@ export function remembersMoves(t: Grading, hasLeftAgain: boolean): void {
   story.do(OPERATOR, append('a', 'a1'), ...(hasLeftAgain ? [move('a', 0), append('a', 'a2')] : []));
   askToFill(story, undefined, 'f');
   fill(story, undefined, 'c');
+  const hint =
+    'Both groups restarted from snapshots, and then an old handoff arrived. Does a snapshot restore the epoch and the ownership of every shard, even of one that has left?';
+  story.suspects = { at: 'ShardedMachine.snapshot', missing: hint, disowned: hint, stalled: hint };
   story.reboot(...story.servers);
   story.now = Math.max(story.now, arrived);
   story.ask(OPERATOR, ...story.servers.map((first) => ({ ...get('a'), first })));

@@ -11,6 +11,13 @@ export const DISK = 20_000;
 const VALUE = 400;
 const OVERFLOW = 50;
 
+const OFFSETS =
+  "The log no longer starts at index 1. Does every index still count from the very first entry, and does the log continue exactly after the snapshot's last one?";
+const UNAPPLIED =
+  'Entries were waiting in the log while a snapshot was taken. Does it end exactly at the last applied index, and do all later entries stay in the log?';
+const ATOMIC =
+  'A server crashed around a snapshot. Are the snapshot, its last index and the shorter log all set with no wait in between, so that one sync saves them together?';
+
 const largeValue = (write: number): string => `${write}-`.repeat(VALUE).slice(0, VALUE);
 
 /** Client 4 overwrites one key again and again. */
@@ -26,18 +33,40 @@ export function fill(story: Story, writes = OVERFLOW, key = 'blob'): number {
 }
 
 /** From now on, these servers' disks must not overflow. */
-export function limitDisks(t: Grading, story: Story, servers: readonly number[], why: string): void {
+export function limitDisks(t: Grading, story: Story, servers: readonly number[], hint?: string): void {
   const from = story.now;
-  story.watch = ({ now, diskUsage }) => {
-    const full = now < from ? undefined : servers.find((server) => diskUsage(server) > DISK);
+  let peaks: number[] = [];
+  const compacted = new Set<number>();
+  story.watch = (view) => {
+    const { now, diskUsage } = view;
+    if (now < from) {
+      peaks = [];
+      return compacted.clear();
+    }
+    const full = servers.find((server) => {
+      const usage = diskUsage(server);
+      peaks[server] = Math.max(peaks[server] ?? 0, usage);
+      if (usage < peaks[server] - VALUE) compacted.add(server);
+      return usage > DISK;
+    });
     if (full === undefined) return;
     t.note(`The store of server ${full} grows to ${diskUsage(full)} characters.`, { node: full, at: now });
-    t.expect.fail(`Server ${full} has more than 20 KB on its disk. ${why}`, {
+    const role = raftStateOf(view, full).leadsTerm === undefined ? 'follower' : 'leader';
+    t.expect.fail(`Server ${full}, a ${role}, has more than 20 KB on its disk.`, {
+      hint: hint ?? growthHint(full, role, compacted),
       expected: `at most ${DISK} characters`,
       actual: `${diskUsage(full)} characters`,
       at: 'KvServer',
     });
   };
+}
+
+function growthHint(server: number, role: string, compacted: ReadonlySet<number>): string {
+  if (compacted.has(server))
+    return 'Its store has shrunk before. Does it take the next snapshot just as early, and does each one replace all old entries and snapshots?';
+  if (compacted.size > 0)
+    return `Its store has never shrunk, but that of another server has. Does a ${role} take snapshots of its own, too?`;
+  return 'No store has ever shrunk. Take a snapshot every 20 applied entries, and remove the entries that it covers from the store, not just from memory.';
 }
 
 /** Lets a follower be the only server that can win the next election: the third one misses a write. */
@@ -54,16 +83,44 @@ export function staysSmall(t: Grading, isOneDown: boolean): void {
   const story = new Story(t);
   const leader = story.do(1, append('cart', 'a1'));
   if (isOneDown) story.crash(story.peersOf(leader)[0]);
-  const why = isOneDown
-    ? 'A follower that is down must not keep the others from compacting.'
-    : 'Every server takes snapshots, and deletes the entries that they cover.';
-  limitDisks(t, story, story.servers, why);
+  limitDisks(
+    t,
+    story,
+    story.servers,
+    isOneDown
+      ? 'A follower is down. Does the leader wait for it before it compacts? It has to delete applied entries anyway.'
+      : undefined,
+  );
+  story.suspects = { at: 'RaftServer', state: OFFSETS, misplaced: OFFSETS, stalled: OFFSETS };
   askToFill(story, 2 * OVERFLOW);
   story.do(4, get('blob'), get('cart'));
 }
 
+/** One write at a time, so nothing but the restart can go wrong. */
+export function restartsQuietly(t: Grading): void {
+  const story = new Story(t);
+  story.ask(4, append('cart', 'a1'));
+  for (let write = 1; write <= OVERFLOW; write++)
+    story.ask(4, put('blob', largeValue(write)), append('list', `${write}`));
+  story.wait(4);
+  story.pass(100);
+  story.reboot(...story.servers);
+  const hint =
+    "All servers have restarted. Do commitIndex and the last applied index start at the snapshot's last index, and does the saved log continue exactly there?";
+  story.suspects = {
+    at: 'RaftServer',
+    state:
+      'That write was compacted, and then all servers restarted. Is the snapshot saved in the store, and does a restart restore the whole state machine from it?',
+    stalled: hint,
+  };
+  story.do(4, get('cart'));
+  story.suspects = { state: hint };
+  story.do(4, get('list'), get('blob'));
+}
+
 export function restartsFromSnapshot(t: Grading): void {
   const story = new Story(t);
+  story.suspects = { at: 'RaftServer', state: UNAPPLIED, misplaced: UNAPPLIED, stalled: UNAPPLIED };
   for (const round of [1, 2]) {
     // Some of these wait in the log while a snapshot is taken.
     for (const client of [1, 2, 3])
@@ -93,7 +150,16 @@ export function catchesUp(t: Grading, who: 'a follower' | 'an old leader', resta
   leaveOnly(story, behind, 'c');
   if (restarts) story.reboot(behind);
   story.heal();
+  story.suspects = { at: 'RaftServer', state: installHint(who, restarts) };
   story.do(4, get('cart'), get('list'), get('blob'));
+}
+
+function installHint(who: 'a follower' | 'an old leader', restarts: boolean): string {
+  if (restarts)
+    return 'A server installed a snapshot and then restarted. Does it save a snapshot from the leader in its store, as it does its own?';
+  return who === 'an old leader'
+    ? "A server with uncommitted entries installed a snapshot. Does it drop its whole log unless it has the snapshot's last entry, with the same term?"
+    : 'This server caught up by InstallSnapshot. Does it restore its state machine from it, and go on applying right after the index that this state belongs to?';
 }
 
 /** A follower's answers to the snapshot are lost, so it gets the same one again. Then the leader needs it for a majority. */
@@ -126,6 +192,18 @@ export function retriesAfterSnapshot(t: Grading, how: 'a restart' | 'InstallSnap
     leaveOnly(story, behind, 'c');
   }
   story.heal();
+  const reply =
+    'This retry is answered from a session that came out of a snapshot. Does a snapshot keep the saved reply as well as the number?';
+  story.suspects = {
+    at: 'KvMachine',
+    repeated:
+      how === 'a restart'
+        ? 'Its entry was compacted, and the servers restarted before the retry. Does a snapshot include the sessions, and does restoring it bring them back?'
+        : 'This server knows that write only from InstallSnapshot. Do the sessions in the snapshot replace those that it already has?',
+    misplaced: reply,
+    recomputed: reply,
+    state: 'This server installed a snapshot over its own older state. Does restoring replace that state entirely?',
+  };
   story.finish('cart');
 }
 
@@ -146,9 +224,39 @@ export function snapshotArrivesLate(t: Grading): void {
   fill(story);
   story.isolate(third);
   story.do(1, append('cart', 'a2'));
+  story.suspects = {
+    at: 'RaftServer',
+    state:
+      'A follower got a delayed InstallSnapshot that ends before its commitIndex. Does that leave its state machine, its log and its saved snapshot unchanged?',
+  };
   story.now = Math.max(story.now, sent + delay - 5);
   story.crash(leader);
   story.pass(100);
+  story.heal();
+  story.do(4, get('cart'), get('blob'));
+}
+
+/** An AppendEntries arrives when the follower has compacted its entries. Then the follower's disk is the only copy left. */
+export function entriesArriveLate(t: Grading): void {
+  const delay = 2_500;
+  const story = new Story(t);
+  const leader = story.do(1, append('cart', 'a1'));
+  const [follower, third] = story.peersOf(leader);
+  const sent = story.now;
+  story.delay([leader], [follower], delay);
+  story.ask(1, append('cart', 'a2'));
+  story.pass(60);
+  story.delay([leader], [follower], 0);
+  fill(story);
+  story.isolate(third);
+  story.do(1, append('cart', 'a3'), append('cart', 'a4'));
+  const hint =
+    'A follower got a delayed AppendEntries that begins before its snapshot. Does it skip the entries that the snapshot covers, and leave the rest of its log alone?';
+  story.suspects = { at: 'RaftServer', state: hint, stalled: hint };
+  story.now = Math.max(story.now, sent + delay - 5);
+  story.crash(leader);
+  story.pass(100);
+  story.reboot(follower);
   story.heal();
   story.do(4, get('cart'), get('blob'));
 }
@@ -175,6 +283,11 @@ export function snapshotEndsBeforeLog(t: Grading, writes: number): void {
   story.crash(leader);
   story.delay([follower, third], [leader], 0);
   story.heal();
+  story.suspects = {
+    at: 'RaftServer',
+    state:
+      "A follower got a snapshot that ends before its log does. If its log has the snapshot's last entry, does it keep exactly the entries after that one?",
+  };
   story.finish('cart');
 }
 
@@ -185,6 +298,9 @@ export function votesWithEmptyLog(t: Grading, writes: number): void {
   story.isolate(story.peersOf(leader)[0]);
   fill(story, writes);
   story.pass(100);
+  const hint =
+    "A server that was far behind asked for the vote of one that had just compacted its log. Does a voter count the snapshot in its last index, and use the snapshot's term if its log is empty?";
+  story.suspects = { at: 'RaftServer', state: hint, stalled: hint };
   story.crash(leader);
   story.heal();
   story.do(4, get('blob'));
@@ -238,7 +354,7 @@ function takesSnapshots(t: Grading): Rehearsed {
   askToAppend(story, 1, OVERFLOW / 2);
   askToFill(story, OVERFLOW / 2);
   story.wait(1, 4);
-  return rehearsed;
+  return { ...rehearsed, suspects: { missing: ATOMIC, state: ATOMIC, stalled: ATOMIC } };
 }
 
 /** A follower installs a snapshot, and the leader needs it for the next writes. */
@@ -255,7 +371,16 @@ function installsSnapshot(t: Grading): Rehearsed {
   const from = story.now;
   expectSyncBeforeAnswer(t, story, behind);
   story.do(1, append('cart', 'a1'), append('cart', 'a2'));
-  return { story, from, absent: [follower], key: 'cart' };
+  return {
+    story,
+    from,
+    absent: [follower],
+    key: 'cart',
+    suspects: {
+      state:
+        'A server crashed around InstallSnapshot. Does a follower save the snapshot and its log in one sync, and answer only after that?',
+    },
+  };
 }
 
 /** A follower that gets much more than it has can't answer in the same instant, because a sync takes time. */
@@ -283,6 +408,7 @@ function crashAndFallBehind(t: Grading, runs: number): void {
     rehearse: takesSnapshots,
     run(t, point, { story: whole, absent, key }) {
       const story = whole.crashAt(t, point);
+      story.suspects = { at: 'RaftServer', missing: ATOMIC, state: ATOMIC, stalled: ATOMIC };
       story.restart(...absent);
       const leader = story.do(2, append(key, 'y'));
       const others = story.peersOf(point.node);

@@ -4,9 +4,12 @@
  */
 import type { CrashPoint, Fault, Grading, SimulationOptions, SimulationView } from 'dsim/grading';
 import { append, get, GROUP_SIZE, KvClient, say, type Operation } from './client.ts';
+import { diagnose, type Finding, type Suspects } from './diagnosis.ts';
 import { History } from './history.ts';
-import { Invariants } from './invariants.ts';
+import { Invariants, raftStateOf } from './invariants.ts';
+import { explainLag, explainStall, RECENT } from './stalls.ts';
 import { Timeline } from './timeline.ts';
+import { Trace } from './trace.ts';
 
 export const CLIENTS = [1, 2, 3, 4];
 
@@ -30,6 +33,8 @@ export class Story {
   watch: ((view: SimulationView) => void) | undefined;
   /** From this time on, the invariants are checked after every message and sync. */
   inspectsFrom = Infinity;
+  /** What to look at if the next steps fail. The steps so far have passed, which rules out much else. */
+  suspects: Suspects = {};
   private readonly t: Grading;
   private readonly setting: Setting;
   private readonly faults: Fault[] = [];
@@ -149,14 +154,23 @@ export class Story {
   wait(...waiting: readonly number[]): number {
     const { t, servers, setting, now: from } = this;
     const names = [...servers.map((server) => `server ${server}`), ...CLIENTS.map((client) => `client ${client}`)];
-    const history = new History(t, names);
+    const trace = new Trace(
+      servers,
+      this.faults.flatMap((fault) => (fault.kind === 'slow-disk' && fault.perSync > 0 ? [fault.node] : [])),
+    );
+    const history = new History(t, names, (wrong) => ({
+      ...diagnose(wrong, trace, this.suspects),
+      at: this.suspects.at,
+    }));
     const timeline = new Timeline(names);
-    const invariants = new Invariants(t, timeline);
+    const invariants = new Invariants(t, timeline, trace);
     const clients = new Map<number, KvClient>();
     const until = from + PATIENCE + PER_OPERATION * this.open;
-    const checkTraffic = trafficCheck(t, servers.length / GROUP_SIZE);
+    const checkTraffic = trafficCheck(t, trace);
+    let commits: readonly (number | undefined)[] | undefined;
     const check = (view: SimulationView): void => {
       timeline.watch(view);
+      trace.watch(view);
       history.check();
       const node = view.events[0]?.node ?? -1;
       if (servers.includes(node)) invariants.check(view, node, view.now >= this.inspectsFrom);
@@ -164,7 +178,9 @@ export class Story {
       this.watch?.(view);
       if (view.now <= from + 0.005) return;
       const late = waiting.map((client) => clients.get(this.nodeOf(client))!).find(({ call }) => call);
-      if (late && view.now >= until) this.failToAnswer(late, names, invariants, view);
+      if (view.now >= until - RECENT) commits ??= servers.map((server) => raftStateOf(view, server).commitIndex);
+      if (late && view.now >= until)
+        this.failToAnswer(late, names, invariants, view, explainStall(late, view, trace, this.suspects, commits!));
       if (late) return;
       this.now = view.now;
       throw new Finished();
@@ -206,6 +222,7 @@ export class Story {
     names: readonly string[],
     invariants: Invariants,
     view: SimulationView,
+    { seen = '', hint }: Finding,
   ): never {
     const { node, begun } = call!;
     const client = names[node]!.replace('c', 'C');
@@ -223,14 +240,15 @@ export class Story {
     }
     const outcomes = new Map(attempts.map(({ server, outcome }) => [server, outcome]));
     return this.t.expect.fail(
-      `${client} keeps asking to ${say(call!)}, and no server confirms it, although a majority is up and connected.`,
+      `${client} keeps asking to ${say(call!)}, although a majority is up and connected. ${seen}`.trim(),
       {
+        hint,
         expected: 'the status "ok"',
         actual: [...outcomes]
           .map(([server, outcome]) => `server ${server}: ${outcome}`)
           .sort()
           .join(', '),
-        at: 'KvServer.onRequest',
+        at: this.suspects.at ?? 'KvServer.onRequest',
       },
     );
   }
@@ -248,15 +266,23 @@ function staggeredSyncs(): (node: number, now: number) => readonly [number, numb
 }
 
 /** Servers that answer each other forever would otherwise run until the memory is full. */
-function trafficCheck(t: Grading, groups: number): (view: SimulationView) => void {
+function trafficCheck(t: Grading, trace: Trace): (view: SimulationView) => void {
+  const most = (MOST_MESSAGES * trace.servers.length) / GROUP_SIZE;
   let since = { now: 0, sent: 0 };
-  return ({ now, sent }) => {
+  return (view) => {
+    const { now, sent } = view;
     if (now > since.now + 100) since = { now, sent: sent() };
-    if (sent() - since.sent > MOST_MESSAGES * groups)
-      t.expect.fail(
-        'The servers flood the network. Does a leader answer each refusal with a message that is refused again?',
-        { expected: `at most ${MOST_MESSAGES * groups} messages within 100 ms`, at: 'KvServer.onMessage' },
-      );
+    if (sent() - since.sent <= most) return;
+    const leader = trace.elections.at(-1);
+    const {
+      seen = '',
+      hint = 'Does a server answer each answer with another message, even if that brings nothing new?',
+    } = (leader && explainLag(leader.server, view, trace)) ?? {};
+    t.expect.fail(`The servers flood the network. ${seen}`.trim(), {
+      expected: `at most ${most} messages within 100 ms`,
+      hint,
+      at: 'KvServer.onMessage',
+    });
   };
 }
 

@@ -2,6 +2,7 @@
 import type { Client, ClientNode } from 'dsim/grading';
 
 export const GROUP_SIZE = 3;
+const SHARDS = 4;
 
 /** In milliseconds: how long it waits for a reply, and after a refusal. */
 const TIMEOUT = 150;
@@ -23,6 +24,7 @@ export interface Operation {
 /** An operation that a client has begun. */
 export interface Call extends Operation {
   readonly node: number;
+  readonly seq: number;
   readonly begun: number;
 }
 
@@ -60,6 +62,12 @@ export function say({ kind, key, value, to }: Operation): string {
 
 export function groupOf(server: number): number {
   return Math.floor(server / GROUP_SIZE);
+}
+
+export function shardOf(key: string): number {
+  let sum = 0;
+  for (const character of key) sum += character.codePointAt(0)!;
+  return sum % SHARDS;
 }
 
 export class KvClient implements Client {
@@ -149,9 +157,8 @@ export class KvClient implements Client {
     const operation = this.queue.shift();
     node.cancelTimer('retry');
     node.cancelTimer('timeout');
-    this.call = operation && { ...operation, node: node.id, begun: node.now };
+    this.call = operation && { ...operation, node: node.id, seq: ++this.seq, begun: node.now };
     if (!this.call) return;
-    this.seq++;
     this.attempts = [];
     this.failures = 0;
     if (this.call.first !== undefined) this.aim(this.call.first);

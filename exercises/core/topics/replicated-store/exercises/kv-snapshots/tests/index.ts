@@ -5,7 +5,9 @@ import {
   answerIsLost,
   askToFill,
   catchesUp,
+  entriesArriveLate,
   restartsFromSnapshot,
+  restartsQuietly,
   retriesAfterSnapshot,
   snapshotArrivesLate,
   snapshotEndsBeforeLog,
@@ -22,7 +24,10 @@ export default cases({
     t.seeds(1, (t) => staysSmall(t, true));
   },
 
-  restarts: (t) => t.seeds(2, restartsFromSnapshot),
+  restarts: (t) => {
+    t.seeds(1, restartsQuietly);
+    t.seeds(2, restartsFromSnapshot);
+  },
 
   'install-snapshot': (t) => {
     t.seeds(1, (t) => catchesUp(t, 'a follower', false));
@@ -37,6 +42,7 @@ export default cases({
   },
 
   'late-snapshot': (t) => {
+    t.seeds(1, entriesArriveLate);
     t.seeds(2, snapshotArrivesLate);
     t.seeds(1, snapshotIsOvertaken);
   },

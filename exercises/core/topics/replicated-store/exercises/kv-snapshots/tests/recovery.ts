@@ -4,13 +4,20 @@
  */
 import type { Grading } from 'dsim/grading';
 import { append, get } from './client.ts';
+import type { Suspects } from './diagnosis.ts';
 import { CLIENTS, Story } from './story.ts';
+import { SLOW_SYNC } from './trace.ts';
 
-/** In milliseconds: a sync that takes longer than the time between two heartbeats. */
-const SLOW_SYNC = 60;
 /** Long enough for the others to act on a server's last message, and for an election and a few writes. */
 const LAST_WORDS = 50;
 const SECOND_LIFE = 450;
+
+const LEFTOVERS =
+  'This server restarted with entries that were never committed. Does it apply its log at a restart? It has to wait until a leader says what is committed.';
+const LOG_ON_DISK: Suspects = {
+  state:
+    'A server crashed, and its disk held the only copy left. Is every entry that it appends or replaces synced before it counts or confirms it?',
+};
 
 export interface Rehearsed {
   readonly story: Story;
@@ -20,6 +27,8 @@ export interface Rehearsed {
   readonly absent: readonly number[];
   /** The key that clients append to. */
   readonly key: string;
+  /** What to look at if a crash does harm. */
+  readonly suspects?: Suspects;
 }
 
 /**
@@ -31,9 +40,10 @@ export function crashEverywhere(t: Grading, runs: number, rehearse: (t: Grading)
     t.crashPoints({
       runs,
       rehearse,
-      run(t, point, { story: whole, absent, key }) {
+      run(t, point, { story: whole, absent, key, suspects = LOG_ON_DISK }) {
         const { node } = point;
         const story = whole.crashAt(t, point);
+        story.suspects = { at: 'RaftServer', ...suspects };
         story.slowDisks(story.servers, 0);
         if (crashesTwice) {
           story.restart(node);
@@ -98,6 +108,7 @@ function replacesEntries(t: Grading, restarts = false): Rehearsed & { readonly l
 /** A server restarts with entries that were never committed. Later it leads, with the state that it has built since. */
 function restartsWithLeftovers(t: Grading): void {
   const { story, leader, absent } = replacesEntries(t, true);
+  story.suspects = { at: 'RaftServer', state: LEFTOVERS, misplaced: LEFTOVERS, recomputed: LEFTOVERS };
   story.crash(leader);
   story.restart(...absent);
   story.finish('cart');
@@ -127,6 +138,11 @@ function restartsBeforeAnOldMessage(t: Grading): void {
   story.restart(late);
   story.crash(other);
   story.do(1, append('cart', 'a1'));
+  story.suspects = {
+    at: 'RaftServer',
+    missing:
+      'A follower restarted, and then got an AppendEntries of an earlier term. Does it save a term that it learns without voting, so that it still refuses the old leader?',
+  };
   story.now = Math.max(story.now, arrival - 40);
   story.crash(leader, late);
   story.pass(20);
@@ -166,10 +182,10 @@ function crashInAnElection(t: Grading): void {
 
 /** @param runs for each story */
 export function logSurvives(t: Grading, runs: number): void {
+  t.seeds(1, restartsWithLeftovers);
   crashEverywhere(t, runs, (t) => writes(t, 'leader'));
   crashEverywhere(t, runs, (t) => writes(t, 'follower'));
   crashEverywhere(t, runs, replacesEntries);
   crashInAnElection(t);
-  t.seeds(1, restartsWithLeftovers);
   t.seeds(2, restartsBeforeAnOldMessage);
 }

@@ -1,10 +1,17 @@
 /** What can go wrong between clients and a single Raft group. */
 import type { Grading } from 'dsim/grading';
 import { append, get, put } from './client.ts';
+import { raftStateOf } from './invariants.ts';
 import { Story } from './story.ts';
 
 export function readsAndWrites(t: Grading): void {
   const story = new Story(t);
+  story.suspects = {
+    misplaced:
+      "One client is at work, and nothing fails. Does apply() execute each request with a higher number, and does that request get the key's whole value after the write?",
+    missing:
+      'One client is at work, and nothing fails. Does a get return what the last write has stored under exactly that key, and an empty text if there was none?',
+  };
   story.ask(1, get('empty'), put('name', 'Ada'), append('name', ' L.'), get('name'), put('name', 'Bo'), get('name'));
   story.ask(
     1,
@@ -15,6 +22,20 @@ export function readsAndWrites(t: Grading): void {
     get('a b'),
     get('constructor'),
   );
+  story.wait(1);
+  story.suspects = {
+    misplaced:
+      'This is the first request of a second client, so its number is 1. Does each client have a session of its own, in which that number counts as new?',
+  };
+  story.do(2, append('cart', 'b1'));
+  story.suspects = {
+    misplaced:
+      'Several writes wait at once, and one commit may cover them all. Does each get the result for its own index, noted before any wait?',
+    recomputed:
+      'One commit may cover several writes. Reply with what apply() returned for this command, instead of reading the key afterward.',
+    missing:
+      'One commit may cover several writes. Is each of them applied, in order, before any request gets its reply?',
+  };
   for (const client of [2, 3, 4])
     for (let round = 1; round <= 4; round++) story.ask(client, append('cart', `${client}.${round}`), get('cart'));
   story.finish('name');
@@ -34,9 +55,34 @@ export function loseReply(story: Story, key = 'cart'): number {
   return leader;
 }
 
-export function retries(t: Grading, at: 'the same leader' | 'the next leader' | 'restarted servers'): void {
+const RETRIES = {
+  'the same leader': {
+    repeated:
+      "A reply was lost, and the retry has the same number. Does apply() save each write in the client's session, and skip a command whose number equals the saved one?",
+  },
+  'the next leader': {
+    repeated:
+      'The retry went to the next leader. Are the sessions part of the state machine, so that followers build them in apply() as well and keep them?',
+    state:
+      'This server was a follower until the leader crashed. Do followers apply each committed entry, once and in order?',
+  },
+  'restarted servers': {
+    repeated:
+      'All servers restarted before the retry. Does replaying the log rebuild the sessions, and is the retry checked against them when it is applied?',
+    state:
+      'All servers have restarted with empty state machines. Do they apply the log again from its first entry, instead of remembering how far they had come?',
+  },
+};
+
+export function retries(t: Grading, at: keyof typeof RETRIES): void {
   const story = new Story(t);
   const leader = loseReply(story);
+  story.suspects = {
+    at: 'KvMachine.apply',
+    ...RETRIES[at],
+    misplaced:
+      "This is a retry of a write that was already applied. Does it get the reply that is saved in its own client's session?",
+  };
   if (at === 'the next leader') story.crash(leader);
   if (at === 'restarted servers') story.reboot(...story.servers);
   story.heal();
@@ -47,6 +93,11 @@ export function retries(t: Grading, at: 'the same leader' | 'the next leader' | 
 export function retriesBeforeTheCommit(t: Grading): void {
   const story = new Story(t);
   const leader = story.do(1, append('cart', 'a1'));
+  story.suspects = {
+    at: 'KvMachine.apply',
+    repeated:
+      'The retry arrived before the first copy was applied, so both are in the log. Check the session when you apply a command, not just when the request arrives.',
+  };
   story.delay(story.peersOf(leader), [leader], 260);
   story.ask(1, append('cart', 'a2'));
   story.pass(300);
@@ -57,14 +108,21 @@ export function retriesBeforeTheCommit(t: Grading): void {
 }
 
 /** A copy of a request arrives when its client has long gone on to the next. */
-export function arrivesLate(t: Grading): void {
+export function arrivesLate(t: Grading, write = append): void {
   const story = new Story(t);
-  const leader = story.do(1, append('cart', 'a1'));
+  const leader = story.do(1, write('cart', 'a1'));
+  story.suspects = {
+    at: 'KvMachine.apply',
+    repeated:
+      "A copy arrived after the client's next write. Skip every command whose number is lower than the session's, not just an equal one.",
+    missing:
+      "A copy of an earlier write arrived after the client's next one. Does the session check cover a put as well as an append?",
+  };
   story.delay([story.nodeOf(1)], [leader], 800);
-  story.ask(1, append('cart', 'a2'));
+  story.ask(1, write('cart', 'a2'));
   story.pass(20);
   story.delay([story.nodeOf(1)], [leader], 0);
-  story.ask(1, append('cart', 'a3'));
+  story.ask(1, write('cart', 'a3'));
   story.pass(1_000);
   story.finish('cart');
 }
@@ -73,6 +131,14 @@ export function arrivesLate(t: Grading): void {
 export function writesAtDeposedLeader(t: Grading): void {
   const story = new Story(t);
   const old = story.do(1, append('cart', 'a1'));
+  story.suspects = {
+    at: 'RaftServer',
+    misplaced:
+      'This write waited at a deposed leader, and another command took its index. When a leader steps down, for whatever message, refuse all writes that still wait.',
+    missing:
+      'A leader was cut off with entries that were never committed. Does it apply and confirm only committed entries?',
+  };
+  const from = story.now;
   story.isolate(old);
   for (const client of [1, 2, 3]) story.ask(client, { ...append('cart', `x${client}`), first: old, timeout: 2_000 });
   story.do(
@@ -80,7 +146,43 @@ export function writesAtDeposedLeader(t: Grading): void {
     ...['d1', 'd2', 'd3'].map((mark) => ({ ...append('cart', mark), avoid: old, first: story.peersOf(old)[0] })),
   );
   story.heal();
+  expectReplies(t, story, old, from, 'write');
   story.finish('cart');
+}
+
+/** A read waits at a leader that learns of a later term, but not yet of the write in it. */
+export function readsWhileSteppingDown(t: Grading): void {
+  const story = new Story(t);
+  const old = story.do(1, append('cart', 'a1'));
+  story.isolate(old);
+  const next = story.do(2, { ...append('cart', 'b1'), first: story.peersOf(old)[0], avoid: old });
+  const from = story.now;
+  story.ask(1, { ...get('cart'), first: old, timeout: 3_000 });
+  story.crash(next);
+  story.pass(30);
+  story.heal();
+  expectReplies(t, story, old, from, 'read');
+  story.wait(1);
+}
+
+/** A second from now, a deposed leader has replied to each client that has asked it since `from`. */
+function expectReplies(t: Grading, story: Story, old: number, from: number, what: string): void {
+  const healed = story.now;
+  const waiting = new Set<number>();
+  story.watch = (view) => {
+    const { now, events } = view;
+    if (now <= from) return waiting.clear();
+    for (const { kind, node, message } of events) {
+      if (node !== old || !message) continue;
+      if (kind === 'send') waiting.delete(message.to);
+      else if (now < healed && !story.servers.includes(message.from)) waiting.add(message.from);
+    }
+    if (now < healed + 1_000 || waiting.size === 0 || raftStateOf(view, old).leadsTerm !== undefined) return;
+    t.expect.fail(`Server ${old} is no longer the leader, but never replies to a ${what} that was waiting there.`, {
+      hint: `When a leader steps down, for whatever message, every ${what} that waits gets "not-leader".`,
+      at: 'KvServer.onMessage',
+    });
+  };
 }
 
 /** @param twist what makes the old leader believe that it still leads */
@@ -106,6 +208,11 @@ export function readsAtNewLeader(t: Grading, restarts: boolean): void {
   const story = new Story(t);
   const old = story.do(1, append('cart', 'a1'), append('cart', 'a2'));
   const others = story.peersOf(old);
+  story.suspects = {
+    at: 'RaftServer',
+    missing:
+      'This server has just been elected. Does a read wait until an entry of its own term is committed and applied, and fetch the value only after that wait?',
+  };
   story.crash(old);
   if (restarts) story.reboot(...others);
   story.slowDisks([others[0]], 45);
@@ -123,6 +230,7 @@ export function readsWriteNothing(t: Grading): void {
     if (now <= from) before = diskUsage(leader);
     else if (diskUsage(leader) > before + 500)
       t.expect.fail(`The disk of server ${leader} fills up while clients only read. A get needs no entry in the log.`, {
+        hint: 'Confirm the leadership with a round of heartbeats, and append neither the read nor a no-op for it.',
         at: 'KvServer.onRequest',
       });
   };
