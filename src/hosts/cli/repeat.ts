@@ -8,7 +8,8 @@ import { watchLoading } from '../../course/pack/slow-loading.ts';
 import { LARGEST_FILE, readSources } from '../../course/grader/exercise-files.ts';
 import { createGrader } from '../../course/grader/grader.ts';
 import { OWN_LANGUAGE_FILE, parseOwnLanguage } from '../../course/grader/languages/own.ts';
-import { detailsOf } from '../../course/grader/story.ts';
+import { instructionWording } from '../../course/grader/languages/instructions.ts';
+import { failureText } from '../../course/grader/story.ts';
 import type { CaseResult, GradeEvent } from '../../course/grader/verdict.ts';
 import { parsed, timeLimitFactorOf } from './arguments.ts';
 import { findExercise, type Exercise } from './grade/exercise.ts';
@@ -86,8 +87,10 @@ export async function repeat(args: readonly string[], context: CommandContext): 
     );
     if (stopping.signal.aborted) return INTERRUPTED;
     const [result] = results as [CaseResult];
-    context.print(reportOf(chosen.title, result));
-    return result.state === 'passed' ? 0 : 1;
+    context.print(`${capitalized(result.state)}: ${chosen.title}`);
+    if (result.state === 'passed') return 0;
+    context.print(`\n${failureText(result, chosen, instructionWording(code.language, request.entry, code.sources))}`);
+    return 1;
   } finally {
     forget();
     grader.dispose();
@@ -109,9 +112,4 @@ async function codeIn(folder: string, exercise: Exercise): Promise<Code> {
     return { language, entry: language.entry, sources: await readSources(files, '', '', language.extension) };
   }
   return readCopy(folder, exercise);
-}
-
-function reportOf(title: string, result: CaseResult): string {
-  if (result.state === 'passed') return `Passed: ${title}`;
-  return `${capitalized(result.state)}: ${title}\n\n${result.message}\n\n${detailsOf(result)}`.trimEnd();
 }

@@ -356,7 +356,7 @@ export interface Details {
   readonly actual?: unknown;
   /** The export or method at fault, such as `LamportClock.receive`. By default, the one that was called last. */
   readonly at?: string;
-  /** A hint for this way of failing. Learners read it in place of the case's first hint. */
+  /** A hint for this way of failing. Learners read it in place of the case's first hint. With `''`, there is none. */
   readonly hint?: string;
 }
 

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { listed } from '../../../shared/util/text.ts';
 import { watchLoading } from '../../../course/pack/slow-loading.ts';
 import { createGrader } from '../../../course/grader/grader.ts';
-import { wordingOf } from '../../../course/grader/languages/wording.ts';
+import { instructionWording } from '../../../course/grader/languages/instructions.ts';
 import { forEachInParallel } from '../../../course/grader/parallel.ts';
 import type { Grader, GradeRequest, Verdict } from '../../../course/grader/verdict.ts';
 import { GRADING_OPTIONS, GRADING_USAGE, jobsOf, parsed, timeLimitFactorOf } from '../arguments.ts';
@@ -232,7 +232,7 @@ async function gradeOne({ code, ...learner }: Submission, work: Work): Promise<G
   if (typeof code === 'string') return { ...learner, problem: code, cases: [] };
   const verdict = await work.grader.grade(requestFor(code, work), { signal: work.signal });
   const problem = problemOf(verdict);
-  const wording = code.language && wordingOf(code.language, code.sources);
+  const wording = instructionWording(code.language, work.exercise.request.entry, code.sources);
   return { ...learner, problem, cases: problem === null ? verdict.cases : [], wording };
 }
 

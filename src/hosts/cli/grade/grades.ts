@@ -12,7 +12,7 @@ export interface Grade extends Learner {
   readonly problem: string | null;
   /** Every case in the exercise's order; empty if there is a problem. */
   readonly cases: readonly CaseResult[];
-  /** Translates the exercise's texts, if the submission is in another language than TypeScript. */
+  /** Writes the exercise's texts for the submission's language. Missing if there was no code to grade. */
   readonly wording?: Wording | undefined;
 }
 

@@ -3,7 +3,7 @@
  * the same files.
  */
 import { listed } from '../../../shared/util/text.ts';
-import { detailsOf } from '../../../course/grader/story.ts';
+import { detailsOf, failureText } from '../../../course/grader/story.ts';
 import type { CaseResult } from '../../../course/grader/verdict.ts';
 import { escapeXml } from '../../../shared/util/xml.ts';
 import { hasPoints, isPassed, isPublished, pointsOf, type Grade, type Grades } from './grades.ts';
@@ -62,11 +62,12 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
 }
 
 /** The first failure in full, which the table cuts off. Only a case that its learner may see at once is told. */
-export function firstFailureOf({ exercise, grades }: Grades): string | undefined {
+export function firstFailureOf({ exercise, grades: [grade] }: Grades): string | undefined {
   const visible = exercise.cases.filter((each) => isShown(each, 'visible')).map(({ id }) => id);
-  const failure = grades[0]?.cases.find(({ id, state }) => state === 'failed' && visible.includes(id));
-  if (!failure) return undefined;
-  const lines = `${failure.message}\n${detailsOf(failure)}`.trim().split('\n');
+  const failure = grade?.cases.find(({ id, state }) => state === 'failed' && visible.includes(id));
+  if (!failure || !grade?.wording) return undefined;
+  const testCase = exercise.cases.find(({ id }) => id === failure.id)!;
+  const lines = failureText(failure, testCase, grade.wording).split('\n');
   return [`First failure (${failure.id}):`, ...lines.map((line) => `  ${inLine(line)}`.trimEnd())].join('\n');
 }
 

@@ -126,7 +126,7 @@ export class FailingRuns {
   hintsOf(copy: GradableCopy, caseId: string): readonly string[] {
     const latest = this.hints.get(keyOf(copy, caseId));
     const { hints = [] } = copy.found.exercise.cases.find(({ id }) => id === caseId) ?? {};
-    return [...new Set([latest ?? [], hints].flat())];
+    return [...new Set(latest ? [latest, ...hints] : hints)];
   }
 
   /** Starts recording a run that the learner will probably open. */

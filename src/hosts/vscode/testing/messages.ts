@@ -1,7 +1,7 @@
 /** Converts the results of grading for the Testing view. */
 import type * as vscode from 'vscode';
 import type { Wording } from '../../../course/grader/languages/wording.ts';
-import { failsCheck, storyText } from '../../../course/grader/story.ts';
+import { hintOf, storyText } from '../../../course/grader/story.ts';
 import type { CaseResult, Frame, Location, Story } from '../../../course/grader/verdict.ts';
 import { commandLink } from '../command-link.ts';
 import { commandId } from '../commands.ts';
@@ -26,7 +26,7 @@ interface Part {
   readonly story?: Story;
 }
 
-/** The failure and its story, the expected and actual values, and the program's output before it. */
+/** The failure with its hint and story, the expected and actual values, and the program's output before it. */
 function partsOf(
   { l10n }: VsCode,
   { message, seed, expected, actual, story }: CaseResult,
@@ -36,6 +36,7 @@ function partsOf(
   const last = printed.slice(-MAX_PRINTED);
   return [
     { heading: '', text: message },
+    ...(hint === undefined ? [] : [{ heading: l10n.t('Hint'), text: hint }]),
     ...(story
       ? [
           {
@@ -47,7 +48,6 @@ function partsOf(
       : []),
     ...(expected === undefined ? [] : [{ heading: l10n.t('Expected'), text: expected }]),
     ...(actual === undefined ? [] : [{ heading: l10n.t('Actual'), text: actual }]),
-    ...(hint === undefined ? [] : [{ heading: l10n.t('Hint'), text: hint }]),
     ...(seed === undefined
       ? []
       : [{ heading: l10n.t('Seed'), text: l10n.t('{0}. With this seed, it always fails in the same way.', seed) }]),
@@ -86,10 +86,10 @@ export function testMessage(
   return message;
 }
 
-/** A case's hints are about its checks, so they don't fit an exception or a limit. */
-function hintFor({ found: { exercise } }: GradableCopy, result: CaseResult): string | undefined {
-  const ofCase = exercise.cases.find(({ id }) => id === result.id)?.hints?.[0];
-  return result.hint ?? (failsCheck(result) ? ofCase : undefined);
+/** The hint for a failure, still with its variants for all languages. */
+export function hintFor({ found: { exercise } }: GradableCopy, result: CaseResult): string | undefined {
+  const testCase = exercise.cases.find(({ id }) => id === result.id);
+  return hintOf(result, testCase);
 }
 
 /**
@@ -136,11 +136,11 @@ function storyMessage(
 }
 
 /** The same for the Testing view's terminal, with the positions that VS Code shows next to the message. */
-export function reportOf(vscode: VsCode, result: CaseResult): string {
+export function reportOf(vscode: VsCode, result: CaseResult, hint?: string): string {
   const frames =
     result.stack?.map(({ name, file, line, column }) => `${name || file} (${file}:${line}:${column})`) ?? [];
   const parts = [
-    ...partsOf(vscode, result, []),
+    ...partsOf(vscode, result, [], hint),
     ...(frames.length > 0 ? [{ heading: vscode.l10n.t('Where'), text: frames.join('\n') }] : []),
   ];
   return parts

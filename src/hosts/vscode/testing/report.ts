@@ -4,7 +4,7 @@ import type { CaseResult, GradeEvent } from '../../../course/grader/verdict.ts';
 import { stepsOf, stepWith } from '../../../course/pack/exercise-steps.ts';
 import type { VsCode } from '../host.ts';
 import type { GradableCopy } from './items.ts';
-import { hasFailingRun, reportOf, terminalLines, testMessage, toLocation } from './messages.ts';
+import { hasFailingRun, hintFor, reportOf, terminalLines, testMessage, toLocation } from './messages.ts';
 
 /** Passes the grader's reports on to the Testing view, in order. It holds back the failures of later steps. */
 export class Report {
@@ -73,7 +73,11 @@ export class Report {
       say(
         l10n.t('Step {0} of {1}: {2}', step.number, stepsOf(cases).length, step.title),
         l10n.t('Fix this first: {0}', this.items.get(failure.id)?.label ?? failure.id),
-        reportOf(this.vscode, { ...failure, story: undefined, stack: undefined, seed: undefined }),
+        reportOf(
+          this.vscode,
+          { ...failure, story: undefined, stack: undefined, seed: undefined },
+          this.wording(hintFor(this.copy, failure)),
+        ),
       );
     if (results.some(hasFailingRun)) say(l10n.t('Select a failed test to see what happened, step by step.'));
     if (results.every(({ state }) => state === 'passed')) say(l10n.t('{0} of {0} tests pass.', results.length));
