@@ -105,7 +105,6 @@ const JAVAC = [
   '-J-XX:TieredStopAtLevel=1',
   '-encoding',
   'UTF-8',
-  '-proc:none',
   '-g',
 ] as const;
 
@@ -146,16 +145,20 @@ export const java: Language = {
   prepare: [
     ...JAVAC,
     `-J-XX:ArchiveClassesAtExit=${COMPILER}`,
+    '-proc:none',
     '-sourcepath',
     '{language}',
     '-d',
     '{shared}',
     // Only solutions refer to the last ones.
-    ...['Driver', 'Blocking', 'Executor'].map((name) => `{language}/Dsim${name}.java`),
+    ...['Driver', 'Lint', 'Blocking', 'Executor'].map((name) => `{language}/Dsim${name}.java`),
   ],
   build: [
     ...JAVAC,
     `-J-XX:SharedArchiveFile=${COMPILER}`,
+    '-processor',
+    'DsimLint',
+    '-implicit:class',
     '-classpath',
     '{shared}',
     '-sourcepath',

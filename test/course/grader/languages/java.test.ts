@@ -255,6 +255,19 @@ describe('a solution in Java', function () {
     );
   });
 
+  it('suspects strings and boxed numbers that are compared by identity, and nothing else', async () => {
+    const messageWith = async (condition) => {
+      const code = `class Till { enum Coin { CENT } Coin coin; String name; Long one = 500L, other = 500L;
+        boolean check() { return ${condition}; } }`;
+      const cases = `checks: (t) => t.expect.ok(t.learner.create('Till').call('check'), 'It holds.'),`;
+      return resultOf(await grade(code, {}, cases), 'checks').message;
+    };
+    assert.match(await messageWith('one == other'), /^It holds.*why: == compares .* identity.*\(Solution.java:2\)/s);
+    assert.match(await messageWith('!(name != "ann")'), /why: != compares/);
+    assert.equal(await messageWith('one == 1 || name != null || coin == Coin.CENT'), 'It holds.');
+    assert.equal(await messageWith('one != other'), '');
+  });
+
   it('names the line and the replacement of what would leave virtual time', async () => {
     const outcomeWith = async (line: string) => outcomeOf(await grade(TILL.replace('sales++;', line)));
     assert.equal(await outcomeWith('// No new Phaser() here.'), 'completed');

@@ -54,13 +54,20 @@ final class DsimLife implements Dsim.Driver {
 
   /** Names something that may explain a later failure. */
   void warn(String message) {
-    if (!hasWarned) did("mistake", new TreeMap<>(Map.of("name", "Warning", "message", message, "frames", DsimModules.callers())));
+    if (!hasWarned) warn(message, DsimModules.callers());
     hasWarned = true;
+  }
+
+  void warn(String message, List<Object> frames) {
+    did("mistake", new TreeMap<>(Map.of("name", "Warning", "message", message, "frames", frames)));
   }
 
   /** The solution, which is loaded when it is first needed. */
   DsimModules modules() {
-    if (modules == null) modules = DsimModules.load();
+    if (modules == null) {
+      modules = DsimModules.load();
+      DsimModules.warn(this);
+    }
     return modules;
   }
 

@@ -27,6 +27,9 @@ final class DsimModules extends ClassLoader {
 
   private static DsimModules shared;
 
+  /** What {@link DsimLint} has found; empty for nothing. */
+  private static List<String> finding = List.of();
+
   private DsimModules() {
     super(DsimModules.class.getClassLoader());
   }
@@ -36,9 +39,16 @@ final class DsimModules extends ClassLoader {
     File[] files = new File(solution, "classes").listFiles((place, name) -> name.matches("(?!Dsim).*\\.class"));
     try {
       for (File file : files) codes.put(file.getName().replace(".class", ""), Files.readAllBytes(file.toPath()));
+      Path found = Path.of(solution, DsimLint.FINDING);
+      if (Files.exists(found)) finding = Files.readAllLines(found);
     } catch (IOException error) {
       throw new UncheckedIOException(error);
     }
+  }
+
+  /** Tells a life what the compiler has found suspicious. */
+  static void warn(DsimLife life) {
+    if (!finding.isEmpty()) life.warn(finding.get(0), List.of(List.of("", finding.get(1), Integer.valueOf(finding.get(2)))));
   }
 
   static DsimModules load() {
