@@ -18,12 +18,17 @@ const STILL = signal(0);
 const ROW_GAP = 8;
 
 export function Calls({ state, showCode }: CallsProps) {
-  const { title, message, expected, actual, story, leadsWithStory } = state;
+  const { title, message, hint, expected, actual, story, leadsWithStory } = state;
   return (
     <main class="calls">
       <header tabIndex={0}>
         <h1>{title}</h1>
         <p>{message}</p>
+        {hint && (
+          <p>
+            <strong>Hint:</strong> {hint}
+          </p>
+        )}
         <dl>
           <Value name="Expected" text={expected} />
           <Value name="Actual" text={actual} />

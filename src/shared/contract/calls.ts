@@ -8,6 +8,7 @@ const Place = v.object({ file: v.string(), line: v.pipe(v.number(), v.integer(),
 export const CallsState = v.object({
   title: v.string(),
   message: v.string(),
+  hint: v.optional(v.string()),
   expected: v.nullable(v.string()),
   actual: v.nullable(v.string()),
   sequence: SequenceView,

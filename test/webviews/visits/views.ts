@@ -233,6 +233,9 @@ export const calls: Script<typeof callsContract> = {
   },
   steps: [
     'click .calls-diagram button',
-    ['then the story matters most', { leadsWithStory: true, expected: null, actual: '' }],
+    [
+      'then the story matters most',
+      { leadsWithStory: true, hint: 'Is the write synced before the reply?', expected: null, actual: '' },
+    ],
   ],
 };

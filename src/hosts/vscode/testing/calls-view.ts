@@ -9,7 +9,7 @@ const MAX_OBJECTS = 3;
 const TEST_LANE = 0;
 const TONES = { pause: 'plain', note: 'active', crash: 'warning' } as const;
 
-export function describeCalls({ l10n }: VsCode, title: string, result: CaseResult): CallsState {
+export function describeCalls({ l10n }: VsCode, title: string, result: CaseResult, hint?: string): CallsState {
   const { message, expected = null, actual = null, story, calls = [], location } = result;
   const objects = [...new Set(calls.flatMap((event) => ('object' in event ? event.object : [])))].sort();
   const hasOwnLanes = objects.length > 1 && objects.length <= MAX_OBJECTS;
@@ -46,6 +46,7 @@ export function describeCalls({ l10n }: VsCode, title: string, result: CaseResul
   return {
     title,
     message,
+    ...(hint && { hint }),
     expected,
     actual,
     sequence: {

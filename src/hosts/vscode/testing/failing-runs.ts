@@ -18,6 +18,7 @@ import type { VsCode } from '../host.ts';
 import type { CallsSubject } from './calls-subject.ts';
 import type { CodeMarks } from './code-marks.ts';
 import type { GradableCopy } from './items.ts';
+import { hintFor } from './messages.ts';
 import { gradeRequest } from './request.ts';
 import type { ResultsArea } from './results-area.ts';
 
@@ -165,9 +166,16 @@ export class FailingRuns {
   /** Describes failed calls for their panel, and closes the test results, which would cover it. */
   async openCalls({ copy, result }: FailedCalls): Promise<CallsSubject> {
     const { vscode, results } = this.services;
-    const [{ describeCalls }] = await Promise.all([import('./calls-view.ts'), results.close()]);
+    const [{ describeCalls }, wording] = await Promise.all([
+      import('./calls-view.ts'),
+      wordingFor(copy.found),
+      results.close(),
+    ]);
     const title = copy.found.exercise.cases.find(({ id }) => id === result.id)?.title ?? result.id;
-    return { folder: copy.folder.toString(), shown: describeCalls(vscode, title, result) };
+    return {
+      folder: copy.folder.toString(),
+      shown: describeCalls(vscode, title, result, wording(hintFor(copy, result))),
+    };
   }
 
   /** Options that make the grader repeat exactly this run. */
