@@ -22,7 +22,7 @@ const ALL_CONTENT = [
   'simulation/designs/judge/drawings',
   'simulation/scenario/{library,print,recorded,reference}',
   'tooling/pages',
-  'transcripts/{bugs,explorations,simulations,topics}',
+  'transcripts/{bugs,explorations,first-failures,simulations,topics}',
   'webviews/shapes',
 ];
 

@@ -34,26 +34,6 @@ describe('the exercises of the built-in packs', () => {
     ]);
   });
 
-  for (const [id, mutant, cause, isCause] of [
-    ['token-bucket', 'forgets-too-early', /evicted before it was full/, true],
-    ['token-bucket', 'evicts-the-oldest', /evicted before it was full/, true],
-    ['token-bucket', 'saves-up-for-ever', /evicted/, false],
-    ['token-bucket', 'fixed-window', /evicted/, false],
-    ['token-bucket', 'trusts-the-clock', /evicted/, false],
-    ['mergeable-sketches', 'no-linear-counting', /are still 0, instead/, false],
-  ] as const)
-    it(`name the cause of ${id}/${mutant}, and no other`, async () => {
-      const { cases } = await packExercises.find((each) => each.id === id)!.gradeMutant(grader, mutant);
-      assert.equal(cases[0].state, 'failed');
-      assert.equal(cause.test(cases[0].message), isCause, cases[0].message);
-    });
-
-  it('name the cause of a wrong timestamp from overlapping calls in the first failure', async () => {
-    const clocks = packExercises.find(({ id }) => id === 'lamport-clocks')!;
-    const { cases } = await clocks.gradeIn(grader, undefined, await clocks.mutant('reads-after-the-sync'));
-    assert.match(cases.find(({ state }) => state === 'failed').message, /overlapped with another/);
-  });
-
   for (const exercise of packExercises) {
     describe(exercise.id, () => {
       const failures = (verdict: Verdict): string[] =>

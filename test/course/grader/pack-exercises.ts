@@ -7,7 +7,7 @@ import { sourcesOfMutant } from '../../../src/authoring/check/mutants.ts';
 import { nodeFiles } from '../../../src/course/pack/node-files.ts';
 import { ExerciseFile } from '../../../src/course/pack/schema.ts';
 import type { Language } from '../../../src/course/grader/languages/language.ts';
-import type { Grader, SourceFile, Verdict } from '../../../src/course/grader/verdict.ts';
+import type { CaseResult, Grader, SourceFile, Verdict } from '../../../src/course/grader/verdict.ts';
 import { PATIENT } from './support.ts';
 
 export interface PackExercise extends ExerciseFile {
@@ -26,6 +26,8 @@ export interface PackExercise extends ExerciseFile {
   ): Promise<Verdict>;
   /** Runs only the case that has to catch the mutant. */
   gradeMutant(grader: Grader, name: string): Promise<Verdict>;
+  /** Runs the cases in order, until a mutant doesn't pass one. */
+  firstFailure(grader: Grader, name: string): Promise<CaseResult | undefined>;
   mutant(name: string): Promise<readonly SourceFile[]>;
 }
 
@@ -40,7 +42,13 @@ function load(folder: string): PackExercise {
   const { id, entry, exports, limits, files, cases, mutants } = exercise;
   const all: readonly string[] = cases.map((one) => one.id);
   const mutant: PackExercise['mutant'] = (name) => sourcesOfMutant(nodeFiles(folder), { folder: '', files }, name);
-  const gradeIn = (grader: Grader, language: Language | undefined, sources: readonly SourceFile[], caseIds = all) =>
+  const gradeIn = (
+    grader: Grader,
+    language: Language | undefined,
+    sources: readonly SourceFile[],
+    caseIds = all,
+    untilFailure = false,
+  ) =>
     grader.grade({
       language,
       exerciseId: id,
@@ -50,6 +58,7 @@ function load(folder: string): PackExercise {
       sources,
       tests: globSync('tests/**/*.ts', { cwd: folder }).map((path) => read(folder, path.replaceAll('\\', '/'))),
       cases: caseIds,
+      untilFailure,
     });
   return {
     ...exercise,
@@ -65,6 +74,10 @@ function load(folder: string): PackExercise {
     gradeMutant: async (grader, name) => {
       const caseIds = mutants.flatMap((one) => (one.name === name ? [one.failsCase] : []));
       return gradeIn(grader, undefined, await mutant(name), caseIds);
+    },
+    firstFailure: async (grader, name) => {
+      const verdict = await gradeIn(grader, undefined, await mutant(name), all, true);
+      return verdict.cases.find(({ state }) => state !== 'passed');
     },
   };
 }

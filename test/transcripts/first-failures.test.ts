@@ -1,0 +1,32 @@
+/**
+ * What a learner reads first about each wrong solution, below its bug. In a diff, check that the message and the hint
+ * still lead to that bug. The first failure is often in an earlier case than the one that the mutant names.
+ */
+import assert from 'node:assert/strict';
+import { instructionWording } from '../../src/course/grader/languages/instructions.ts';
+import { hintOf } from '../../src/course/grader/story.ts';
+import { packExercises } from '../course/grader/pack-exercises.ts';
+import { sourceGrader } from '../course/grader/support.ts';
+import { transcripts } from './kit/transcript.ts';
+
+const exercises = new Map(packExercises.map((exercise) => [exercise.id, exercise]));
+
+transcripts('./first-failures', [...exercises.keys()], async function* (exerciseId) {
+  const exercise = exercises.get(exerciseId);
+  const wording = instructionWording(undefined, exercise.entry, []);
+  const grader = sourceGrader({ reuse: true });
+  try {
+    for (const { name, bug } of exercise.mutants) {
+      const failure = await exercise.firstFailure(grader, name);
+      // Accepting the transcript must not hide a bug that passes, or that runs into a limit first.
+      assert.equal(failure?.state, 'failed', `${name}: ${failure?.message ?? 'It passes.'}`);
+      const testCase = exercise.cases.find(({ id }) => id === failure.id);
+      const hint = wording(hintOf(failure, testCase));
+      yield `\n=== ${name}: ${bug}`;
+      yield `${failure.id}: ${failure.message}`;
+      if (hint) yield `Hint: ${hint}`;
+    }
+  } finally {
+    grader.dispose();
+  }
+});
