@@ -17,7 +17,7 @@ export function describeFailure(failure: unknown, sources: Sources, lastCall: st
     if (mistake)
       return {
         ...describeThrown(mistake, sources, lastCall),
-        message: `${mistake.message}\n\nSo this does not hold: ${failure.message}`,
+        message: `${mistake.message}\n\nThen a check failed: ${failure.message}`,
       };
     const at = failure.at;
     return {

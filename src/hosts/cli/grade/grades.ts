@@ -62,8 +62,8 @@ export function pointsOf(cases: readonly Case[], grade?: Grade): number {
 }
 
 /**
- * Why a case failed, in a sentence that stands alone. Messages of checks say what should be true; errors say what
- * happened.
+ * Why a case failed, in a sentence that stands alone. A check's message may only say what should be true, while an
+ * error says what happened.
  */
 export function reasonOf(result: CaseResult): string {
   return `${failsCheck(result) ? 'Failed check' : 'What went wrong'}: ${result.message}`;

@@ -255,7 +255,7 @@ class Box:
     const verdict = await grade(text, cases);
     const found = verdict.cases.map(({ message, location }) => [message, location?.line]);
     assert.deepEqual(found, [
-      ["RuntimeWarning: coroutine 'Box.write' was never awaited\n\nSo this does not hold: add() adds one.", 5],
+      ["RuntimeWarning: coroutine 'Box.write' was never awaited\n\nThen a check failed: add() adds one.", 5],
       ['TypeError: read() returns a coroutine, and not its result: an await is missing.', 10],
       ["RuntimeWarning: coroutine 'sleep' was never awaited, so this loop never waits: an await is missing.", 15],
       [

@@ -16,7 +16,7 @@ describe('why a case failed', () => {
     const frame = { name: 'tick', file: 'index.ts', line: 3, column: 1 };
     for (const result of [
       { state: 'failed', message: 'Error: It is full.' },
-      { state: 'failed', message: 'x is undefined.\n\nSo this does not hold: It counts.', stack: [frame] },
+      { state: 'failed', message: 'x is undefined.\n\nThen a check failed: It counts.', stack: [frame] },
       { state: 'errored', message: 'tick did not return within 10 s.' },
     ] as const)
       assert.equal(reason(result), `What went wrong: ${result.message}`);
