@@ -24,29 +24,25 @@ export default cases({
     const machine = new Machine(t, 5);
     machine.stopClock();
     // The machine checks that a timestamp advances only after sequence number 63.
-    let last = 0;
-    const fill = (calls: number): void => {
-      for (let call = 0; call < calls; call++) {
-        const id = machine.next();
-        const isNew = timestampOf(id) > timestampOf(last);
-        t.expect.equal(
-          sequenceOf(id),
-          isNew ? 0 : sequenceOf(last) + 1,
-          `${isNew ? 'A new timestamp began with' : 'The generator skipped to'} sequence number ${sequenceOf(id)}, so this millisecond can’t hold 64 IDs.`,
-          {
-            hint: isNew
-              ? `Does the sequence start at 0 when the timestamp ${timestampOf(id) > machine.time ? 'advances after an overflow' : 'follows the clock'}?`
-              : 'Each call uses up exactly one sequence number.',
-          },
-        );
-        last = id;
-      }
-    };
-    fill(200);
-    // The clock catches up with the three borrowed milliseconds, and passes them.
-    for (let tick = 0; tick < 4; tick++) {
+    for (let call = 0; call < 3 * 64; call++) {
+      const sequence = sequenceOf(machine.next());
+      const isNew = call % 64 === 0;
+      t.expect.equal(
+        sequence,
+        call % 64,
+        `${isNew ? 'A new timestamp began with' : 'The generator skipped to'} sequence number ${sequence}, so this millisecond can’t hold 64 IDs.`,
+        {
+          hint: isNew
+            ? `Does the sequence start at 0 ${call === 0 ? 'for the first ID' : 'after an overflow'}?`
+            : 'Each call uses up exactly one sequence number.',
+        },
+      );
+    }
+    // The clock catches up with the borrowed milliseconds, and passes them. The sequence needn't restart at 0 then.
+    for (let tick = 0; tick < 5; tick++) {
+      machine.next();
+      machine.next();
       machine.moveClock(1);
-      fill(2);
     }
   },
 

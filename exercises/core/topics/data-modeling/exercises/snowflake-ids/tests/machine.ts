@@ -15,7 +15,7 @@ export const HOUR = 3_600_000;
 /** Long enough for any sync, and far too short for a clock that is behind to catch up. */
 const PATIENCE = 500;
 const LONGEST_SKIP = 2_000;
-/** More readings of the clock than this, without a new call, are a busy wait. */
+/** More readings of the clock than this, at one moment and without a new call, are a busy wait. */
 const MOST_READINGS = 10_000;
 
 /** A machine with the learner's generator and a wall clock. It checks the order and the time of all IDs that it gets. */
@@ -31,6 +31,7 @@ export class Machine {
   /** When each crash happened. */
   readonly #crashes: number[] = [];
   #readings = 0;
+  #readAt = 0;
   /** No timestamp so far can be higher, even of an ID that was never returned. */
   #ceiling = 0;
   /** Whether the next ID is the first one after a crash. */
@@ -112,6 +113,8 @@ export class Machine {
 
   #boot(): LearnerObject {
     const clock = (): number => {
+      if (this.#t.now > this.#readAt) this.#readings = 0;
+      this.#readAt = this.#t.now;
       if (++this.#readings > MOST_READINGS) this.#refuseWait('next() keeps reading the clock in a loop.');
       return this.time;
     };
