@@ -10,7 +10,7 @@ interface Bucket {
 /** For the errors of floating-point numbers, in milliseconds. */
 const TINY = 0.02;
 const at = 'RateLimiter.take';
-/** More requests than any directed example pays for. */
+/** A measurement stops after this many requests. */
 const ENDLESS = 30;
 
 /** The hint for a wrong number of requests, or one for each way of being wrong. */
@@ -123,7 +123,7 @@ export class Books {
     t.untold(() => {
       while (passed < ENDLESS && this.ask(client, cost) === 0) passed++;
     });
-    const expected = Math.floor(tokens / cost);
+    const expected = Math.min(ENDLESS, Math.floor(tokens / cost));
     if (passed === expected) return;
     const {
       fewer,
