@@ -9,13 +9,21 @@ const OVERFLOW =
   'A count can need up to 53 bits. Does the type of a counter or of an intermediate value wrap around, round or cap it?';
 const isLarge = (count: number): boolean => count >= 2 ** 31;
 
-export const countersOf = (t: Grading, sketch: LearnerObject): Rows => t.untold(() => sketch.call<Rows>('counters'));
+export function countersOf(t: Grading, sketch: LearnerObject): Rows {
+  const rows = t.untold(() => sketch.call<Rows>('counters'));
+  t.expect.ok(
+    Array.isArray(rows) && rows.length > 0 && rows.every(Array.isArray),
+    'counters() has to return a list of counters for each row.',
+    { actual: rows, hint: '' },
+  );
+  return rows;
+}
 
 export function countMinOf(t: Grading, width: number, depth: number, counts: Counts): LearnerObject {
   const sketch = t.learner.create('CountMinSketch', width, depth);
   const rows = countersOf(t, sketch);
   t.expect.ok(
-    Array.isArray(rows) && rows.length === depth && rows.every((row) => Array.isArray(row) && row.length === width),
+    rows.length === depth && rows.every((row) => row.length === width),
     `With width ${width} and depth ${depth}, counters() has to return ${depth} lists of ${width} counters.`,
     { actual: rows, hint: '' },
   );

@@ -1,8 +1,11 @@
 /** Checks the estimate of a HyperLogLog against its own registers, so add() and merge() can't be at fault. */
 import type { Grading, LearnerObject } from 'dsim/grading';
 
-export const registersOf = (t: Grading, sketch: LearnerObject): readonly number[] =>
-  t.untold(() => sketch.call<readonly number[]>('registers'));
+export function registersOf(t: Grading, sketch: LearnerObject): readonly number[] {
+  const registers = t.untold(() => sketch.call<readonly number[]>('registers'));
+  t.expect.ok(Array.isArray(registers), 'registers() has to return a list.', { actual: registers, hint: '' });
+  return registers;
+}
 
 /** An estimate may be rounded. */
 const isNear = (actual: unknown, expected: number): boolean =>

@@ -52,7 +52,7 @@ function countVisitors(t: Grading, history: History): void {
     t.expect.equal(
       sketch.call('estimate'),
       whole.call('estimate'),
-      'After these adds and merges, a sketch has another estimate than a new one that gets the same items.',
+      'After these adds and merges, a sketch has a different estimate from a new one that gets the same items.',
       { hint: 'Does add() or merge() depend on earlier calls in any way, apart from the registers?' },
     );
   }

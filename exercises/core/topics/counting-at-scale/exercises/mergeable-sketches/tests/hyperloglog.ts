@@ -16,7 +16,7 @@ export function expectAdds(t: Grading, items: readonly string[]): void {
   const registersFor = (some: readonly string[]) => t.untold(() => registersOf(t, hyperLogLogOf(t, 7, some)));
   const empty = registersFor([]);
   t.expect.ok(
-    Array.isArray(empty) && empty.length === 128 && empty.every((register) => register === 0),
+    empty.length === 128 && empty.every((register) => register === 0),
     'With precision 7, registers() has to return a list of 128 zeros at first.',
     { actual: empty, hint: '' },
   );
