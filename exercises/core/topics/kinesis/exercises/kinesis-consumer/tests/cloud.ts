@@ -1,15 +1,13 @@
 /** A stream, its lease table and the workers' application, with the limits and errors of Amazon's. */
 import type { Call, Deferred, Grading, Ref } from 'dsim/grading';
-import { parentHint, whyRepeated, whySkipped, whyTakenEarly, whyUnsaved, whyWithoutLease } from './diagnosis.ts';
+import { whyRepeated, whyTakenEarly, whyWithoutLease } from './diagnosis.ts';
 import {
   CONFLICT,
   EXPIRED,
   isWrite,
-  lastOf,
   LEASE_LASTS,
   PER_CALL,
   placeOf,
-  positionOf,
   Refusal,
   THROTTLED,
   type Diagnosis,
@@ -19,6 +17,7 @@ import {
   type Shard,
 } from './evidence.ts';
 import { History } from './history.ts';
+import { expectDone, expectNearCheckpoint, expectParentsDone, expectTrueCheckpoint } from './progress.ts';
 import { recoveryFrom, whyUnread, whyUnrenewed } from './stalls.ts';
 
 /** The fields of all requests. Each action has only its own. */
@@ -226,7 +225,7 @@ export class Cloud {
     return this.t.expect.fail(message, { expected, actual, hint, at: 'Worker.run' });
   }
 
-  private get evidence(): Evidence {
+  get evidence(): Evidence {
     const awake = [...this.workers].filter(([, { held }]) => !held).map(([name]) => name);
     return { now: this.t.now, requests: this.requests, awake, crashedAt: this.crashedAt };
   }
@@ -410,7 +409,7 @@ export class Cloud {
     if (shard) {
       this.tellWrite(worker, shard, lease);
       if (isTakeover) this.expectFree(worker, shard, lease);
-      if (lease.checkpoint !== before?.checkpoint) this.expectTrueCheckpoint(worker, shard, lease, isTakeover);
+      if (lease.checkpoint !== before?.checkpoint) expectTrueCheckpoint(this, worker, shard, lease);
     }
     this.written.add(own);
     this.leases.set(leaseKey, lease);
@@ -449,53 +448,6 @@ export class Cloud {
     );
   }
 
-  /** A crash can come at any moment, so a checkpoint is never ahead of the application, and never moves back. */
-  private expectTrueCheckpoint(worker: string, shard: Shard, { checkpoint }: Lease, isTakeover: boolean): void {
-    const deed = `${worker} saves the checkpoint ${placeOf(shard, checkpoint)} for ${shard.id}`;
-    if (checkpoint === 'SHARD_END' && !shard.isClosed) {
-      const read = lastOf(shard, worker, 'GetShardIterator', 'GetRecords');
-      const sign = read?.refusal ? `a failed ${read.action}` : 'an empty or short page';
-      this.fail(
-        {
-          message: `${deed}, which is still open.`,
-          hint: `A shard ends only when GetRecords returns no next iterator. Does the worker take ${sign} for the end?`,
-        },
-        `${worker} keeps reading ${shard.id}`,
-        'it marks the shard as finished',
-      );
-    }
-    const before = this.leases.get(shard.id)?.checkpoint;
-    if (before !== undefined && positionOf(shard, checkpoint) < positionOf(shard, before))
-      this.fail(
-        {
-          message: `${deed}, which moves the checkpoint back.`,
-          hint: isTakeover
-            ? 'This write takes over the lease. Does it keep the checkpoint from the latest scan?'
-            : 'Which checkpoint does the worker write when it renews or retakes its lease, or gets an empty page? It has to be the latest one.',
-        },
-        `${placeOf(shard, before)}, or later`,
-        placeOf(shard, checkpoint),
-      );
-    this.expectDone(worker, shard, shard.records.slice(0, positionOf(shard, checkpoint)), deed);
-  }
-
-  /** @param deed what the worker may do only once the application is done with these records */
-  private expectDone(worker: string, shard: Shard, records: Shard['records'], deed: string): void {
-    const data = this.firstUnhandled(records);
-    if (data === undefined) return;
-    const { message, hint } = this.handled.some((each) => each.data === data)
-      ? {
-          message: `The application is still working on ${data}.`,
-          hint: 'Does the worker wait for each call of `handle` to finish before it goes on? Calls that run in parallel can finish in any order.',
-        }
-      : whySkipped(
-          shard,
-          worker,
-          shard.records.findIndex(({ Data }) => Data === data),
-        );
-    this.fail({ message: `${deed} too early. ${message}`, hint }, `${data} is handled first`, deed, { data });
-  }
-
   /** @param sentAt a call that began before the worker heard of its loss is no mistake */
   private expectLease(worker: string, shard: Shard, data: string, sentAt: number): void {
     const own = `${worker} ${shard.id}`;
@@ -505,59 +457,6 @@ export class Cloud {
       this.fail(whyWithoutLease(shard, worker, data), `${worker} leaves ${shard.id} alone`, `it handles ${data}`, {
         data,
       });
-  }
-
-  private expectParentsDone(worker: string, shard: Shard, data: string): void {
-    // The set grows during the loop, so that it reaches every ancestor once.
-    const line = new Set([shard]);
-    for (const child of line)
-      for (const parent of child.parents) {
-        line.add(parent);
-        const older = this.firstUnhandled(parent.records);
-        if (older === undefined) continue;
-        this.fail(
-          {
-            message: `${worker} reads ${shard.id} before ${parent.id}, which it came from, is read to the end.`,
-            hint: parentHint(this.evidence, worker, child, parent),
-          },
-          `${older} of ${parent.id} is handled first`,
-          `${worker} handles ${data} of ${shard.id}`,
-          { data },
-        );
-      }
-  }
-
-  /** The owner of a lease stays within one batch of its checkpoint, in both directions. */
-  private expectNearCheckpoint(worker: string, shard: Shard, position: number): void {
-    const write = shard.requests.findLast(isWrite);
-    if (write?.worker !== worker) return;
-    const data = shard.records[position]!.Data;
-    const ahead = position + 1 - positionOf(shard, write.lease!.checkpoint);
-    if (ahead > PER_CALL)
-      this.fail(
-        whyUnsaved(shard, worker, ahead),
-        `at most ${PER_CALL} records after the checkpoint`,
-        `${data} is record ${ahead} after it`,
-        { data },
-      );
-    if (-ahead < PER_CALL) return;
-    // A worker that has got its lease back may still finish a batch from before its pause.
-    const fetch = shard.requests.findLastIndex(
-      ({ worker: by, page }) => by === worker && page && page.from <= position && position < page.to,
-    );
-    if (shard.requests.slice(0, fetch).findLast(isWrite) === write)
-      this.fail(
-        whyRepeated(shard, worker, position),
-        `${worker} continues after the checkpoint`,
-        `it goes back ${1 - ahead} records`,
-        { data },
-      );
-  }
-
-  private firstUnhandled(records: Shard['records']): string | undefined {
-    const { now } = this.t;
-    const done = new Set(this.handled.filter(({ until }) => until <= now).map(({ data }) => data));
-    return records.find(({ Data }) => !done.has(Data))?.Data;
   }
 
   private handle(worker: string, data: string, sentAt: number, takes: number): void {
@@ -571,9 +470,9 @@ export class Cloud {
     const key = shard.records[position]!.PartitionKey;
     const earlier = shard.records.slice(0, position).filter(({ PartitionKey }) => PartitionKey === key);
     this.expectLease(worker, shard, data, sentAt);
-    this.expectParentsDone(worker, shard, data);
-    this.expectDone(worker, shard, earlier, `${worker} handles ${data}`);
-    this.expectNearCheckpoint(worker, shard, position);
+    expectParentsDone(this, worker, shard, data);
+    expectDone(this, worker, shard, earlier, `${worker} handles ${data}`);
+    expectNearCheckpoint(this, worker, shard, position);
     const repeat = this.handled.some((each) => each.data === data) ? whyRepeated(shard, worker, position) : undefined;
     // The clock counts whole microseconds, so a rounding error must not put the end after the answer.
     this.handled.push({ worker, data, until: this.t.now + takes - 1e-6, repeat });

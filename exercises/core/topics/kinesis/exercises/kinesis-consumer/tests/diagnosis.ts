@@ -10,6 +10,7 @@ import {
   positionOf,
   type Diagnosis,
   type Evidence,
+  type Request,
   type Shard,
 } from './evidence.ts';
 import { fromLatest, ownConflict } from './stalls.ts';
@@ -29,7 +30,7 @@ function takeoverHint({ now, requests }: Evidence, shard: Shard, worker: string)
   if (put?.refusal?.name === CONFLICT && now - put.at < 400)
     return 'Its previous `put` had just failed its condition. That means another worker has the lease: does it retry with the new counter instead of waiting ten seconds?';
   if (own.some(({ wasHeld, at }) => wasHeld && now - at < LEASE_LASTS))
-    return `${worker} was paused shortly before. Does it rely on a clock reading or on ownership from before the pause? The ten seconds start when a scan has returned the new counter.`;
+    return `${worker} was paused shortly before. Does it go by an old clock reading, or by what it remembers about the lease or its owner? Every new counter gets ten seconds, from the scan that returns it.`;
   if (age > 2_000)
     return 'Does the worker wait a full 10,000 ms, counted from when a scan first returned this counter?';
   if (shard.requests.some((each) => isWrite(each) && each.worker === worker))
@@ -77,6 +78,7 @@ export function whyRepeated(shard: Shard, worker: string, position: number): Dia
   const { checkpoint } = write.lease!;
   if (position >= positionOf(shard, checkpoint))
     return (
+      lastRewind(shard, position) ??
       ownConflict(shard, worker) ?? {
         message: `${deed}, and the checkpoint is still ${placeOf(shard, checkpoint)}.`,
         hint: 'Is the checkpoint the last record of the batch, and is it saved before the worker starts another read of this shard?',
@@ -102,14 +104,36 @@ function iteratorHint(shard: Shard, worker: string): string {
   return `${error ? `After ${error.name}, it` : 'It'} asked for an iterator at ${start}. Does every new iterator start from the latest checkpoint?`;
 }
 
+/** @param previous the write whose checkpoint was further ahead */
+export function whyRewound(shard: Shard, previous: Request, worker: string, checkpoint: string): Diagnosis {
+  return {
+    message: `${worker} moves the checkpoint of ${shard.id} back from ${placeOf(shard, previous.lease!.checkpoint)} to ${placeOf(shard, checkpoint)}.`,
+    hint:
+      previous.worker === worker
+        ? 'Which checkpoint does the worker write when it renews its lease, or retakes it after a restart? It has to be the latest one.'
+        : 'This write takes over the lease. Does it keep the checkpoint from the latest scan?',
+  };
+}
+
+/** Explains the checkpoint's latest step back, unless the record at this position is too far on to be affected. */
+function lastRewind(shard: Shard, position: number): Diagnosis | undefined {
+  const writes = shard.requests.filter(isWrite);
+  const covered = writes.map(({ lease }) => positionOf(shard, lease!.checkpoint));
+  const index = covered.findLastIndex((count, each) => count > (covered[each + 1] ?? Infinity));
+  if (index < 0 || position >= covered[index]! + PER_CALL) return undefined;
+  const { worker, lease } = writes[index + 1]!;
+  return whyRewound(shard, writes[index]!, worker, lease!.checkpoint);
+}
+
 export function whyUnsaved(shard: Shard, worker: string, unsaved: number): Diagnosis {
   const checkpoint = checkpointOf(shard)!;
-  const message = `${worker} has got ${unsaved} records past the saved checkpoint of ${shard.id} (${placeOf(shard, checkpoint)}). A crash may repeat ${PER_CALL} at most.`;
+  const message = `${worker} is ${unsaved} records past the saved checkpoint of ${shard.id} (${placeOf(shard, checkpoint)}). A crash may repeat ${PER_CALL} at most.`;
   const saved = positionOf(shard, checkpoint);
   const hasFailed = shard.requests.some(
     (each) => each.worker === worker && each.refusal && each.lease && positionOf(shard, each.lease.checkpoint) > saved,
   );
   return (
+    lastRewind(shard, saved + unsaved - 1) ??
     ownConflict(shard, worker) ?? {
       message,
       hint: hasFailed
