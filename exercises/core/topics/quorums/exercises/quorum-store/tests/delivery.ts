@@ -37,7 +37,11 @@ export function expectNothingRepeated(t: Grading, client: Client, hint: string):
     const there = confirmed
       .filter((each) => each.replica === replica && each.key === key)
       .flatMap((each) => each.versions);
-    if (kind === 'write' && versions.every((version) => there.some((each) => isSame(each, version))))
+    if (
+      kind === 'write' &&
+      there.length > 0 &&
+      versions.every((version) => there.some((each) => isSame(each, version)))
+    )
       t.expect.fail(
         `handOff() wrote "${key}" to replica ${replica} again, although that replica had already confirmed the write.`,
         { at: 'QuorumStore.handOff', hint },

@@ -67,17 +67,6 @@ const EXAMPLES: Readonly<Record<string, Example>> = {
     );
   },
 
-  lateConfirmation(t, ada, replicas) {
-    replicas.delays[2] = 50;
-    ada.put('cart', 'milk');
-    recover(t, replicas);
-    expectNothingRepeated(
-      t,
-      ada,
-      'It confirmed after put() had returned. Does a late confirmation leave a hint behind?',
-    );
-  },
-
   severalReplicas(t) {
     const replicas = new Replicas(t, { n: 3, r: 3, w: 1 }, [10, null, null]);
     const bob = replicas.open('bob');

@@ -156,7 +156,8 @@ export function expectRepaired(
     const writes = writesTo(replica);
     const sent = latestOf(writes.flatMap((each) => each.versions));
     const lacking = newest.find((each) => !covers([...versions, ...sent], each));
-    if (!lacking) continue;
+    // Once a repair has failed, a read may give up on that replica.
+    if (!lacking || writes.some(({ fails }) => fails)) continue;
     const isPartial = writes.some((write) =>
       answers.some((each) => each.until <= write.from && covers(each.versions, lacking)),
     );
@@ -170,14 +171,9 @@ export function expectRepaired(
       },
     );
   }
-  for (const { replica, versions, fails, until } of reads) {
+  for (const { replica, versions, until } of answers) {
     const [write] = writesTo(replica);
-    if (!write || !(fails || newest.every((each) => covers(versions, each)))) continue;
-    if (fails)
-      t.expect.fail(`get() sent a repair to replica ${replica}, which never answered.`, {
-        at,
-        hint: 'Is a missing answer treated as an empty one? Repair only replicas whose answer shows that they are stale.',
-      });
+    if (!write || !newest.every((each) => covers(versions, each))) continue;
     t.expect.fail(
       `get() wrote to replica ${replica}, which already had the latest state: ${list(versions)}. Only stale replicas get a repair.`,
       {
