@@ -153,7 +153,9 @@ export class Sales {
   private call(server: number, method: Method, ...values: unknown[]): Result {
     const { t, table } = this;
     const [before, from] = [table.seats, table.requests.length];
+    table.soleCallSince = t.now;
     const call = this.servers[server]!.attempt(method, ...values);
+    table.soleCallSince = Infinity;
     const requests = table.requests.slice(from);
     const last = requests.at(-1);
     if (call.error && last) {

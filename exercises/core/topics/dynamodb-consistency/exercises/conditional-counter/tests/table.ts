@@ -19,7 +19,7 @@ const EVENT = 'open-air';
 
 /** A server that gets the same answer to the same request this often is stuck in a loop. */
 const MAX_REPEATS = 300;
-/** One that backs off gets there too slowly, so fewer repeats are enough if they take this long. */
+/** One that backs off gets there too slowly, so fewer repeats are enough if a single call spends this long on them. */
 const SLOW_LOOP = { repeats: 10, duration: 60_000 };
 
 interface Input extends Placeholders {
@@ -37,6 +37,8 @@ export class Table {
   lag = 50;
   /** How long the response to a read is under way. */
   readTakes = 5;
+  /** When the only running call began. Equal requests of different calls aren't a loop. */
+  soleCallSince = Infinity;
   readonly requests: Request[] = [];
   private servers = 0;
   /** When each request was answered since the item last changed or a request failed. */
@@ -164,7 +166,9 @@ export class Table {
     const times = this.repeats.get(request) ?? [];
     const repeats = times.push(this.t.now);
     this.repeats.set(request, times);
-    if (repeats < (this.t.now - times[0]! > SLOW_LOOP.duration ? SLOW_LOOP.repeats : MAX_REPEATS)) return;
+    const own = times.filter((time) => time >= this.soleCallSince);
+    const isSlowLoop = own.length >= SLOW_LOOP.repeats && this.t.now - own[0]! > SLOW_LOOP.duration;
+    if (repeats < MAX_REPEATS && !isSlowLoop) return;
     const recent = this.requests.slice(-3, -1);
     const refused = recent.find(({ outcome }) => outcome === 'refused');
     const { observed, hint } = commonCause(recent) ?? {
