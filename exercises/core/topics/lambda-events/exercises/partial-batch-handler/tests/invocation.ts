@@ -126,7 +126,7 @@ export function findFalseFailure(run: Invocation): Mistake | undefined {
     const mayWait = !hasTime || (entry.group !== undefined && entry !== run.returning[0]);
     if (isKnown || !mayWait)
       return {
-        message: `The function reports ${entry.name}, which ${fateOf(run, entry)}. Only failures come back, and what has to wait.`,
+        message: `The function reports ${entry.name}, which ${fateOf(run, entry)}. Report only what has failed or has to wait.`,
         hint: falseFailureHint(run, entry, last),
       };
   }
