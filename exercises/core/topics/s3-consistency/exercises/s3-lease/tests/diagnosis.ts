@@ -62,7 +62,7 @@ export function whyGivenUp({ log, now }: Evidence, operation: Operation): Cause 
     return {
       method,
       observed: `S3 stored the write of ${method}(), but the response was lost. It then read its own lease.`,
-      hint: `Does ${method}() recognize its own lease by the owner, and take it over as a success?`,
+      hint: `Does ${method}() recognize its own lease by the owner, and count that as a success?`,
     };
   return {
     method,
@@ -136,7 +136,7 @@ function whyNotFree(evidence: Evidence, release: Operation): Cause {
     };
   return {
     method,
-    observed: `${release.owner} wrote the object during release(), but acquire() doesn’t take it for free.`,
+    observed: `${release.owner} wrote the object during release(), but acquire() doesn’t treat the lock as free.`,
     hint: 'Compare what release() writes with what acquire() checks. Is the lease over in it?',
   };
 }
