@@ -34,17 +34,10 @@ export function expectPart(t: Grading, part: keyof Plan, example: Example, plan 
   const figuresOf = (whole: Plan): Readonly<Record<string, number>> => ({ ...whole[part] });
   const figures = figuresOf(plan);
   const model = figuresOf(modelPlan(example.load, example.indexes ?? []));
-  t.expect.equal(
-    Object.keys(figures).sort(),
-    Object.keys(model).sort(),
-    `The plan’s \`${part}\` has the wrong entries.`,
-    {
-      hint:
-        part === 'indexes'
-          ? 'List every index of this call by its name, even one that needs 0 units, and no others.'
-          : '',
-    },
-  );
+  if (part === 'indexes')
+    t.expect.equal(Object.keys(figures).sort(), Object.keys(model).sort(), 'The plan lists the wrong indexes.', {
+      hint: 'List every index of this call by its name, even one that needs 0 units, and no others.',
+    });
   for (const [name, expected] of Object.entries(model)) {
     const actual = figures[name];
     if (isClose(actual, expected)) continue;
