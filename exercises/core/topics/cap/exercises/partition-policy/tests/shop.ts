@@ -138,7 +138,7 @@ class Replica {
       {
         at: 'PartitionPolicy.needed',
         hint:
-          needed % 1 > 0
+          Number.isFinite(needed) && !Number.isInteger(needed)
             ? 'The division in your quorum formula leaves a fraction. Round half of the replicas down before you add 1.'
             : `Does needed() cover ${operation}, and does it count this replica exactly once?`,
       },
