@@ -39,7 +39,7 @@ export function run(t: Grading, options: Run): void {
         if (server) seen.set(node, server);
         else seen.delete(node);
         const own = events.filter((event) => event.node === node);
-        checkTurn(t, history.add(now, node, own, server), history);
+        checkTurn(t, history.add(now, node, own, server));
       }
       const up = [...seen.values()];
       checkVotes(up, now, history);
@@ -58,6 +58,8 @@ function serverOf(t: Grading, node: number, shown: unknown): Server | undefined 
     fields,
     'inspect() has to show role, term and log.',
   );
+  if (!Array.isArray(log))
+    t.expect.fail('inspect() has to show the log as a list.', { actual: log, hint: '', at: 'RaftServer.inspect' });
   const state = shown as Record<string, unknown>;
   return { node, role, term, log, votedFor: 'voted_for' in state ? state.voted_for : state.votedFor };
 }

@@ -6,8 +6,7 @@ import { termOf } from './messages.ts';
 /** In milliseconds: several election timeouts. */
 export const LONG_SILENCE = 1_000;
 
-export function checkTurn(t: Grading, turn: Turn, history: History): void {
-  const { node, before, after, got } = turn;
+export function checkTurn(t: Grading, { node, before, after, got }: Turn): void {
   if (!before || !after) return;
   if (after.term < before.term)
     t.expect.fail(`Server ${node} goes back from term ${before.term} to term ${after.term} without a crash.`, {
@@ -16,7 +15,7 @@ export function checkTurn(t: Grading, turn: Turn, history: History): void {
         : 'Does it assign a term that it read before a wait? A later term may have arrived in the meantime.',
       at: 'RaftServer.onMessage',
     });
-  if (after.role !== 'follower') return;
+  if (after.role !== 'follower' || after.term > before.term) return;
   if (got && before.role !== 'follower' && got.sent.term < before.term && termOf(got.sent) < before.term)
     t.expect.fail(
       `Server ${node} is a ${before.role} in term ${before.term}, and steps down for a message of the earlier term ${termOf(got.sent)}.`,
@@ -25,18 +24,6 @@ export function checkTurn(t: Grading, turn: Turn, history: History): void {
         at: 'RaftServer.onMessage',
       },
     );
-  const isHeartbeat = (each: Turn): boolean =>
-    each.cause === 'timer' &&
-    each.after?.role === 'follower' &&
-    each.after.term === after.term &&
-    each.sent.length > 1 &&
-    each.sent.every((sent) => history.isHeartbeat(sent));
-  // A single round may have been under way when it stepped down.
-  if (isHeartbeat(turn) && history.turnsOf(node).filter(isHeartbeat).length > 2)
-    t.expect.fail(`Server ${node} is a follower in term ${after.term}, but keeps sending heartbeats.`, {
-      hint: 'They keep the others from replacing a leader. Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
-      at: 'RaftServer.onTimer',
-    });
 }
 
 /** A server that has neither got nor sent anything for this long has no election timer. */

@@ -79,7 +79,7 @@ export function explainLoss(vote: Vote, term: number, crashes: readonly Crash[],
   if (!delivery)
     return {
       seen,
-      hint: 'A candidate has to write its term and its own vote, and wait for the sync, before it asks for votes.',
+      hint: 'A vote for itself counts only once it is on the disk. Write the term and the vote, wait for the sync, and then ask for votes.',
     };
   const { got } = history.turnOf(vote);
   const isRepeat =

@@ -2,12 +2,12 @@
 import type { Sending } from './history.ts';
 
 export function say({ message }: Sending): string {
-  return JSON.stringify(message.content);
+  return JSON.stringify(message.content ?? null);
 }
 
-/** The same for all messages of one kind. */
+/** The same for all messages of one kind. A number that names the kind is part of the shape. */
 export function shapeOf(sent: Sending): string {
-  return say(sent).replace(/-?\d+|true|false|null/g, '');
+  return say(sent).replace(/(?<!"(kind|type)":\d*)-?\d+|true|false|null/gi, '');
 }
 
 /** The term that a message carries, or else that of its sender. */
@@ -16,7 +16,11 @@ export function termOf(sent: Sending): number {
   return typeof term === 'number' ? term : sent.term;
 }
 
+/** A guess, so it only serves to explain a failure. */
 export function isRefusal(sent: Sending): boolean {
   const text = say(sent);
-  return /(granted|"grant|"ok|"success|"yes)":false|:"(no"|refus|reject|den[iy])/i.test(text) && !text.includes('true');
+  return (
+    /(granted|accepted|"vote|"grant|"ok|"success|"yes)":false|:"(no"|refus|reject|den[iy])/i.test(text) &&
+    !text.includes('true')
+  );
 }

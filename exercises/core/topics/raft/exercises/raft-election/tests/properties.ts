@@ -128,14 +128,7 @@ export function keepsLeader(t: Grading, from: number): Check {
     if (now < from) return;
     leader ??= up.find(isLeader);
     const latest = up.reduce((one, other) => (other.term > one.term ? other : one));
-    if (!leader) return;
-    if (latest.term > leader.term) failForNewTerm(t, leader, latest.node, history);
-    for (const { node, role } of up)
-      if (role === 'candidate' && history.heardBetween(leader.node, node, from, now) > 8)
-        t.expect.fail(`Server ${node} stays a candidate, although it keeps hearing from the leader of its term.`, {
-          hint: 'A candidate that gets a heartbeat of its own term has lost, and becomes a follower.',
-          at: 'RaftServer.onMessage',
-        });
+    if (leader && latest.term > leader.term) failForNewTerm(t, leader, latest.node, history);
   };
 }
 

@@ -19,7 +19,7 @@ export function explainStall(t: Grading, servers: number, up: readonly Server[],
     if (campaigns.some((turn) => turn.node === node)) continue;
     const turns = recent.filter((turn) => turn.node === node);
     const heartbeats = turns.flatMap(({ got }) => (got && history.isHeartbeat(got.sent) ? [got] : []));
-    if (heartbeats.length > 0) expectCurrentLeader(t, heartbeats.at(-1)!);
+    if (heartbeats.length > 0) expectCurrentLeader(t, heartbeats.at(-1)!, history);
     else if (campaigns.length === 0) failToRun(t, node, history);
   }
   const deposing = campaigns.find((turn) =>
@@ -52,7 +52,13 @@ export function explainStall(t: Grading, servers: number, up: readonly Server[],
   if (best && !campaigns.some(({ node }) => node === best.node)) failToRun(t, best.node, history);
 }
 
-function expectCurrentLeader(t: Grading, { node, term, sent }: Delivery): void {
+function expectCurrentLeader(t: Grading, { node, term, sent }: Delivery, history: History): void {
+  const { cause, after } = history.turnOf(sent);
+  if (cause === 'timer' && after?.role === 'follower')
+    t.expect.fail(`No leader is elected, while server ${sent.node}, a follower, sends ${say(sent)} on a timer.`, {
+      hint: 'Is that a heartbeat? It would hold off elections. Stop the heartbeat timer when a leader steps down, or check the role when it fires.',
+      at: 'RaftServer.onTimer',
+    });
   t.expect.ok(
     sent.term >= term,
     `Server ${node} is in term ${term}, and starts no election while it gets heartbeats of the earlier term ${sent.term}.`,

@@ -3,7 +3,7 @@ import type { Grading } from 'dsim/grading';
 import { explainCount, votersOf } from './counting.ts';
 import { explainLoss, explainSecondVote, type Vote } from './forgetting.ts';
 import type { Delivery, Election, History } from './history.ts';
-import { isRefusal, say, termOf } from './messages.ts';
+import { say, termOf } from './messages.ts';
 import { majorityOf, type Check, type Server } from './servers.ts';
 
 /** Election Safety: a leader has the votes of a majority, and a term has at most one leader. */
@@ -13,8 +13,8 @@ export function fairElections(t: Grading, servers: number): Check {
   return (up, now, history) => {
     for (; seen < history.elections.length; seen++) {
       const election = history.elections[seen]!;
-      const possible = election.answers.filter(({ sent }) => !isRefusal(sent));
-      expectMajority(t, servers, election, possible, history);
+      // Only the learner's code knows which answers are votes, so any of them may be one.
+      expectMajority(t, servers, election, election.answers, history);
       const first = leaders.get(election.term) ?? election;
       leaders.set(election.term, first);
       if (first.node !== election.node) failForTwo(t, servers, first, election, history);
