@@ -34,18 +34,21 @@ export function termOf(sending: Sending): number {
   return numberIn(sending, /^term$/i) ?? sending.sender.term;
 }
 
-export function isRefusal({ message }: Sending): boolean {
-  const text = JSON.stringify(message.content);
-  return /false|"[\w-]*(refus|reject|nack)[\w-]*"[,}]/i.test(text) && !/true|vote/i.test(text);
+export function isRefusal(sending: Sending): boolean {
+  const text = sayMessage(sending);
+  const isDenied = /(success(ful)?|succeeded|ok|accepted|match(ed|es)?|fits)":false/i.test(text);
+  return (isDenied || /(refus|reject|nack)[\w-]*"(:true|[,}])/i.test(text)) && !/vote/i.test(text);
 }
 
 /** The index through which a follower says that it has the leader's log. */
 export function confirmedBy(sending: Sending): number | undefined {
-  return isRefusal(sending) ? undefined : numberIn(sending, /^(match|ack|index$|upto$)/i);
+  const text = sayMessage(sending);
+  const mayBeRefusal = isRefusal(sending) || (text.includes('false') && !text.includes('true'));
+  return mayBeRefusal ? undefined : numberIn(sending, /^(match|ack|index$|upto$)/i);
 }
 
 export function sayMessage({ message }: Sending): string {
-  return JSON.stringify(message.content, (_, value: unknown) =>
+  return JSON.stringify(message.content ?? null, (_, value: unknown) =>
     Array.isArray(value) && value.length > 2 ? `${value.length} entries` : value,
   );
 }

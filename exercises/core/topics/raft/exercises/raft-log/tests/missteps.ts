@@ -9,12 +9,7 @@ const at = 'RaftServer.onMessage';
 
 /** Fails with the first misstep of the run if there is one, and otherwise with what the check itself has found. */
 export function failAtCause(t: Grading, trace: Trace, message: string, { seen, ...details }: Details & Finding): never {
-  const sendings = trace.turns.flatMap(({ sent }) => sent);
-  // Messages may count from 0, and then their indexes would be misread.
-  const countsFromOne = sendings.every(
-    (each) => each.sender.log.length > 1 || appendEntriesOf(each)?.prevLogIndex !== -1,
-  );
-  for (const turn of countsFromOne ? trace.turns : []) {
+  for (const turn of countsFromOne(trace) ? trace.turns : []) {
     const found = inHandling(turn) ?? turn.sent.map((each) => inRequest(each) ?? inAnswer(each, trace)).find(Boolean);
     if (!found) continue;
     const { node, now, got, before, sent } = turn;
@@ -28,6 +23,15 @@ export function failAtCause(t: Grading, trace: Trace, message: string, { seen, .
     t.expect.fail(found.seen, { actual: message, hint: found.hint, at });
   }
   return t.expect.fail(seen ? `${message} ${seen}` : message, { at, ...details });
+}
+
+/** Messages may count from 0, and then their indexes would be misread. Those about the start of the log show it. */
+function countsFromOne({ turns }: Trace): boolean {
+  const requests = turns
+    .flatMap(({ sent }) => sent)
+    .filter(({ sender }) => sender.log.length <= 1)
+    .flatMap((each) => appendEntriesOf(each) ?? []);
+  return requests.length > 0 && requests.every(({ prevLogIndex }) => prevLogIndex >= 0);
 }
 
 type Misstep = Required<Finding> | undefined;

@@ -39,7 +39,8 @@ export function explainStall(up: readonly Server[], trace: Trace): Finding {
         seen: `${seen} The last answer is ${sayMessage(answer)}.`,
         hint: 'A follower confirms prevLogIndex plus the number of entries in the message, including those that it already had.',
       };
-    if (log[commitIndex]!.term < leader.term)
+    const next = log[commitIndex];
+    if (next && next.term < leader.term)
       return {
         seen,
         hint: 'The next entry is of an earlier term. Does the leader look past it? An entry of its own term commits everything before it.',
