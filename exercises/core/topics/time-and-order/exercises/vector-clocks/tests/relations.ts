@@ -62,6 +62,7 @@ export function expectRelation(
   });
 }
 
+/** The task doesn't require this, so it only serves to explain a wrong result of reconcile(). */
 export function expectArgumentsUnchanged(t: Grading): void {
   const clocks: readonly VectorClock[] = [
     { ann: 2, bob: 1 },
@@ -73,7 +74,8 @@ export function expectArgumentsUnchanged(t: Grading): void {
     t.expect.ok(compare(actual, clocks[place]!) === 'equal', 'compare() changed one of its arguments.', {
       expected: clocks[place],
       actual,
-      hint: 'The clock of an event never changes. Only read the two clocks, or work on copies.',
+      at: 'compare',
+      hint: 'That is probably why reconcile() returned a wrong result. Only read the two clocks, or work on copies.',
     });
 }
 

@@ -1,7 +1,7 @@
 /** Checks of reconcile(). */
 import type { Grading } from 'dsim/grading';
 import { compare, show, type VectorClock, type Version } from './clocks.ts';
-import { expectRelation } from './relations.ts';
+import { expectArgumentsUnchanged, expectRelation } from './relations.ts';
 
 /** A hint for each way in which the result can be wrong. */
 interface Hints {
@@ -109,12 +109,14 @@ export function expectReconciled(t: Grading, given: readonly Version[], hints: H
   const fail = (what: string, hint: string, subject?: Version): never => {
     // reconcile() usually relies on compare(), which may be the one at fault.
     if (subject) for (const { clock } of given) t.untold(() => expectRelation(t, subject.clock, clock));
+    t.untold(() => expectArgumentsUnchanged(t));
     const input = given.length > 4 ? `${given.length} versions` : given.map(describe).join(', ');
     return t.expect.fail(`Given ${input || 'no versions'}, reconcile() ${what}.`, { actual, at: 'reconcile', hint });
   };
   if (!Array.isArray(actual)) fail('didn’t return a list', '');
   for (const each of actual) {
     t.expect.shape<Version>(each, { text: 'string', clock: 'object' }, 'reconcile() has to return a list of versions.');
+    if (!each.clock) fail(`returned "${each.text}" without its clock`, '');
     if (!given.some((one) => isSame(one, each)))
       fail(
         `returned ${describe(each)}, which isn’t among them`,
