@@ -92,8 +92,7 @@ class Week {
     const call = this.projection.start<Revenue>('revenue', product, ...(token ? [token] : []));
     this.readers.push({ call, token, from });
     call.whenReturned((value) => {
-      const fields = { cents: 'number', isFresh: 'boolean' } as const;
-      const { cents, isFresh } = t.expect.shape<Revenue>(value, fields, 'What revenue() returns');
+      const { cents, isFresh } = shop.expectRevenue(value);
       if (!isFresh && (!token || t.now - from < 900))
         t.expect.fail(
           `revenue() gave up after ${Math.round(t.now - from)} ms. isFresh is false only after a second of waiting for a token’s sale.`,

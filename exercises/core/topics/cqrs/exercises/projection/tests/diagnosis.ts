@@ -56,7 +56,7 @@ function explainUnread({ cursors, partitions, rebuilds, crashedAt }: Trace, entr
     };
   }
   const message = `The sale at ${placeOf(entry)} hasn’t been read after ${Math.round(now - entry.soldAt)} ms. The last call was read(${partition}, ${cursor.last}), ${Math.round(now - cursor.at)} ms ago.`;
-  if (partitions[partition]![cursor.last]!.reads.length > 3)
+  if ((partitions[partition]![cursor.last]?.reads.length ?? 0) > 3)
     return {
       message,
       hint: 'It keeps asking for the same page. Skip only the sales that you have counted, and move the offset past all the others.',
@@ -64,7 +64,7 @@ function explainUnread({ cursors, partitions, rebuilds, crashedAt }: Trace, entr
   if (rebuilds.length > 0) return { message, hint: 'Does start() keep following the log during and after a rebuild?' };
   return {
     message,
-    hint: 'Keep polling after an empty page, with a pause of 50 ms at most. After a page with sales, read on at once.',
+    hint: 'Does the loop stop at an empty page, or pause too long between reads? A page with sales needs no pause after it.',
   };
 }
 
@@ -92,8 +92,8 @@ function notCounted({ partitions }: Trace, entries: readonly Entry[]): Finding {
   const entry = entries.find(({ valuedAt }) => valuedAt.length === 0);
   if (!entry)
     return {
-      message: 'All of its sales were read and passed to value(), so an update was lost.',
-      hint: 'Does a partition’s loop copy the totals, wait for a read or a sync, and write the copy back? Add to the current totals, with no wait between reading and writing them.',
+      message: 'All of its sales were read and passed to value().',
+      hint: 'An update was probably lost. Does a partition’s loop copy the totals, wait for a read or a sync, and write the copy back? Add to the current totals, with no wait between reading and writing them.',
     };
   const { partition, offset, time } = entry.sale;
   const message = `The sale at ${placeOf(entry)} was read, but never passed to value().`;
@@ -188,7 +188,7 @@ function afterRebuild(trace: Trace, rebuild: Rebuild, { entries, actual }: Misma
           hint: 'Does the rebuild skip the sales that a page repeats, as start() does, and do its offsets go live together with its totals?',
         }
       : {
-          message: 'The rebuild has passed every sale to value(), so an update was lost.',
+          message: 'The rebuild has passed every sale to value().',
           hint: 'Do the partitions overwrite each other’s part of the new totals?',
         };
   return {
@@ -227,10 +227,14 @@ export function explainDrop(trace: Trace, mismatch: Mismatch): Finding {
         trace.release,
       )
   )
-    return { message: 'Old numbers came back after the switch.', hint: STALE_READ, method };
+    return {
+      message: 'That is less than the new release counts for the sales from before the rebuild.',
+      hint: `Did the old table come back? ${STALE_READ}`,
+      method,
+    };
   return {
-    message: 'The live table had counted sales during a rebuild, which the new table didn’t have at the switch.',
-    hint: 'The live table moves on whenever the rebuild waits. Keep catching up until no partition is behind the current live offsets, and switch with no wait, not even a sync, after that check.',
+    message: 'This happened during or after a rebuild.',
+    hint: 'The new table was probably behind at the switch: the live one moves on whenever the rebuild waits. Keep catching up until no partition is behind the current live offsets, and switch with no wait, not even a sync, after that check.',
     method,
   };
 }

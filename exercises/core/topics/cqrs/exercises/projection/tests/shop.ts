@@ -120,14 +120,14 @@ export class Shop {
 
   revenue(projection: LearnerObject, product: string, token?: Token): Revenue {
     const values = token ? [{ partition: token.partition, offset: token.offset }] : [];
-    const revenue = this.t.expect.shape<Revenue>(
-      projection.call('revenue', product, ...values),
-      { cents: 'number', isFresh: 'boolean' },
-      'What revenue() returns',
-    );
+    const revenue = this.expectRevenue(projection.call('revenue', product, ...values));
     this.expectNoDrop(product, this.seen.get(product) ?? 0, revenue.cents);
     this.seen.set(product, revenue.cents);
     return revenue;
+  }
+
+  expectRevenue(value: unknown): Revenue {
+    return this.t.expect.shape<Revenue>(value, { cents: 'number', isFresh: 'boolean' }, 'What revenue() returns');
   }
 
   /** What the log says. @param through counts only this sale, and those before it in its partition */

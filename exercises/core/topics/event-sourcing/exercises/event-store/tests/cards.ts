@@ -199,7 +199,7 @@ export class Shop {
     const actual = this.load(store, stream);
     if (actual.version === version && actual.state?.cents === cents) return;
     const replay = { version: actual.version, cents: actual.state?.cents, steps: [...this.steps] };
-    const events = t.untold(() => this.readAll(store)).filter((each) => each.stream === stream);
+    const events = t.untold(() => this.readAll(store)).filter((each) => each.stream === stream && each.event);
     const balances = balancesOf(events, this.release);
     const isLogRight = version > 0 && events.length === version && balances[version] === cents;
     const { message, hint } = isLogRight ? explainReplay(replay, balances, balancesOf(events, 1)) : finding;

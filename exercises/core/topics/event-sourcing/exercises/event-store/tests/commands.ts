@@ -43,11 +43,11 @@ export function handleOneConflict(t: Grading): void {
   t.advance(10);
   const rival = store.start<boolean>('append', 'card-1', 1, [redeemed(100)]);
   t.advance(2 * A_WHILE);
-  // A store may make the other writer wait until the command is done. Then handle() has no conflict.
-  if (!rival.value) return;
+  const { decisions } = shop;
+  // There is no conflict if the other writer had to wait for the command, or came before its first decision.
+  if (!rival.value || decisions[0] !== 1_000) return;
   const fail = (did: string, hint: string): never =>
     t.expect.fail(`Another writer changed the stream while decide() was running, and handle() ${did}.`, { at, hint });
-  const { decisions } = shop;
   if (decisions.length > 1 && decisions.at(-1) === decisions[0])
     fail(
       'decided again on the old state',

@@ -13,7 +13,7 @@ export type Remedy = 'time' | 'another order' | 'restart' | 'nothing helps';
 
 export function explainUnsynced({ order }: Entry): Finding {
   return {
-    message: `${order.id} was published before it was on the disk. After a crash, the broker has an order that isn’t saved.`,
+    message: `${order.id} was published before it was on the disk. A crash at that moment leaves the broker with an order that isn’t saved.`,
     hint: 'The relay can see a message as soon as place() has set it. Publish it only after a sync that began after that write has finished.',
   };
 }
@@ -86,9 +86,14 @@ export function explainOvertaking(ledger: Ledger, entry: Entry, overtaking: Entr
 export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy): Finding {
   const { id, customer } = entry.order;
   const attempts = ledger.sinceRestart(entry).length;
+  if (attempts > 0 && remedy === 'time')
+    return {
+      message: `Attempt ${attempts} at ${id} got no answer, and the next one came too late.`,
+      hint: 'How long is the pause before a retry, and what else does the relay wait for?',
+    };
   if (attempts > 0)
     return {
-      message: `Attempt ${attempts} at ${id} got no answer, and the relay has stopped trying. A saved order has to be published.`,
+      message: `Attempt ${attempts} at ${id} got no answer, and no retry has followed. A saved order has to be published.`,
       hint:
         attempts > 1
           ? 'Do the retries have a limit? Keep trying until the broker answers, and cap the pause in between.'
@@ -97,7 +102,7 @@ export function explainUnpublished(ledger: Ledger, entry: Entry, remedy: Remedy)
   if (remedy === 'time')
     return {
       message: `${id} is saved, but was published late, although the broker was answering.`,
-      hint: 'What does the relay wait for? Wake it in place(), or poll at least every 50 ms.',
+      hint: 'What does the relay wait for? Wake it in place(), or poll more often and send all waiting messages in each round.',
     };
   if (entry.life < ledger.life) return explainNotResumed(ledger, entry, remedy);
   const before = ledger.of(customer).findLast(({ attempts }) => attempts.length > 0);
