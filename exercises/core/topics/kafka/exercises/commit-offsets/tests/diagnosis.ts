@@ -163,7 +163,13 @@ export function explainMissingCommit(progress: Progress, next: Work): Finding {
   }
   const message = last ? `The last call was commit(${last.offset}).` : 'commit() hadn’t been called.';
   const before = records[records.indexOf(next) - 1];
-  if (before && next.offset > before.offset + 1 && (last?.offset ?? 0) < next.offset)
+  const followsGap = before && next.offset > before.offset + 1;
+  if (followsGap && last?.offset === next.offset && revokedAt === undefined)
+    return {
+      message,
+      hint: `Offset ${next.offset} follows a gap. Do you compute the offset to commit by counting records? If not, is progress during a commit picked up when that commit ends?`,
+    };
+  if (followsGap && (last?.offset ?? 0) < next.offset)
     return {
       message,
       hint: `Offset ${before.offset + 1} doesn’t exist: the log has a gap there. Advance along the offsets that you have received, instead of counting up by 1.`,

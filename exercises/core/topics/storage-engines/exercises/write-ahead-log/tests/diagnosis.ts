@@ -3,7 +3,7 @@ import { changeOf, quoted, type Finding, type Version, type WrongRow } from './e
 
 export function explainGet(row: WrongRow, isWriting: boolean, versions: readonly Version[]): Finding {
   const { key, expected, write, wasWritten } = row;
-  const message = `write() has confirmed ${changeOf(row)}, but get() doesn’t show it. There was no crash in between.`;
+  const message = `write() has confirmed ${changeOf(row)}, but get() doesn’t show it.`;
   if (!write) return { message: `get() returned a value for ${quoted(key)} that was never written.`, hint: '' };
   if (isWriting)
     return {

@@ -120,7 +120,7 @@ function lostInAppend(loss: Loss, append: Of<'append'>): Finding {
   if (row.write?.overlaps && row.wasWritten && row.actual !== null)
     return {
       message: `Writes of ${quoted(row.key)} overlapped, and the file got them in the wrong order. After a restart, the earlier one wins.`,
-      hint: 'Append the records in the order in which write() was called.',
+      hint: 'Append the records in the order in which write() was called. Can a new write bypass those that are waiting, for example during compaction?',
       at: 'Store.write',
     };
   const message = `open() can read ${changeOf(row)} from the file, but no longer after the next append().`;
