@@ -21,7 +21,7 @@ export function masteryOf(progress: Progress, topic: DistributedSystemsTopic): M
   const onPath = stateOnPath(progress, topic);
   const steps = requiredSteps(topic);
   if (onPath === 'new' || onPath === 'skipped' || steps.length === 0) return { state: onPath, missed: 0 };
-  const asked = steps.flatMap((step) => questionsIn(topic, step));
+  const asked = requiredQuestions(topic);
   const isPassed = (step: Step): boolean =>
     step.items.every((key) => (isChallenge(step) ? isCompleted(progress, key) : !isOpen(progress, key)));
   const isMastered = steps.every(isPassed) && asked.every((question) => isKnown(progress, topic, question));
@@ -53,6 +53,11 @@ export function questionsIn(topic: DistributedSystemsTopic, step: Step): Questio
   return topic.questions.filter((question) => hasItem(step, questionKey(topic, question)));
 }
 
+/** The questions that the learner has to know to master the topic. */
+export function requiredQuestions(topic: DistributedSystemsTopic): Question[] {
+  return requiredSteps(topic).flatMap((step) => questionsIn(topic, step));
+}
+
 /** Challenges can be skipped, unless there is no quiz, or the topic's core names its exercises. */
 function requiredSteps(topic: DistributedSystemsTopic): Step[] {
   const steps = stepsOf(coreOf(topic));
@@ -64,6 +69,6 @@ function requiredSteps(topic: DistributedSystemsTopic): Step[] {
 /** Trying again with the solution in mind doesn't count, except for designs, which practice never repeats. */
 function isKnown(progress: Progress, topic: DistributedSystemsTopic, question: Question): boolean {
   const key = questionKey(topic, question);
-  if (itemState(progress, key) !== 'done') return false;
-  return question.kind === 'design' || firstTries(reviewsOf(progress, key)).at(-1)?.right === true;
+  if (question.kind === 'design') return itemState(progress, key) === 'done';
+  return firstTries(reviewsOf(progress, key)).at(-1)?.right === true;
 }

@@ -31,6 +31,11 @@ describe('mastery of a topic', () => {
 
   it('is lost with a wrong answer in a review', () => assert.equal(isMastered(right('q'), wrong('q', 24)), false));
 
+  it("isn't lost with a wrong retry on the same day", () => {
+    assert.deepEqual(masteryOf(after(right('q'), wrong('q', 1)), topic), { state: 'done', missed: 0 });
+    assert.equal(isMastered(wrong('q'), right('q', 24), wrong('q', 25)), true);
+  });
+
   it("doesn't wait for a missed prediction", () =>
     assert.deepEqual(masteryOf(after(right('q'), wrong(PREDICTION)), topic), { state: 'done', missed: 0 }));
 
