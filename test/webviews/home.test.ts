@@ -79,6 +79,13 @@ describe('the Home panel', () => {
     assert.deepEqual(asked, ['open Quorums']);
   });
 
+  it('keeps Continue on the first screen, however long the summary is', async () => {
+    const summary = { ...UNDER_WAY.summary, html: '<p>Clocks drift.</p>'.repeat(30) };
+    const { panel } = await show({ ...UNDER_WAY, summary });
+    const { y, height } = await panel.page.getByRole('button', { name: 'Continue' }).boundingBox();
+    assert.ok(y + height < 600, `Continue ends at ${y + height} px`);
+  });
+
   it('shows the topics of the current module only, is accessible, and fits a narrow panel', async () => {
     const { panel } = await show(UNDER_WAY);
     await panel.sees('Mastered: Clocks');

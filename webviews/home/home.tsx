@@ -25,8 +25,8 @@ export function Home({ panel }: { readonly panel: Panel<HomeContract> }) {
       </header>
       <Shortcuts {...state} act={act} />
       <div class="home-main">
-        {summary && <Summary {...summary} act={act} />}
         <NextStep next={state.next} act={act} />
+        {summary && <Summary {...summary} act={act} />}
         <Path modules={state.modules} act={act} />
       </div>
       <div class="home-side">

@@ -1,4 +1,4 @@
-/** The top of Home: what the learner has just finished, and the one thing to do next. */
+/** The top of Home: the one thing to do next, and what the learner has just finished. */
 import type { HomeState, PathStop } from '../../src/shared/contract/home.ts';
 import { Button } from '../kit/button.tsx';
 import { Html } from '../kit/html.tsx';
