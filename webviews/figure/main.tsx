@@ -21,7 +21,7 @@ globalThis.mountFigure = async (element, props, signal) => {
   if (play.failure.value !== null) throw new Error(play.failure.value);
   render(
     isPuzzle ? (
-      <Puzzle play={play} scene={scene} />
+      <Puzzle play={play} scene={scene} next={props.next} />
     ) : (
       <ScenePlayer
         model={model}

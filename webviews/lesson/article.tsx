@@ -10,6 +10,7 @@ import {
   type MissingSimulation,
 } from '../../src/shared/contract/lesson.ts';
 import type { Thing } from '../../src/shared/contract/things.ts';
+import type { NextStep } from '../figure/api.ts';
 import { Figure } from '../figure/frame.tsx';
 import type { Bridge } from '../kit/bridge.ts';
 import { Html } from '../kit/html.tsx';
@@ -23,6 +24,7 @@ import type { LessonLook } from './look.ts';
 
 interface ArticleProps extends Pick<LessonState, 'html' | 'diagrams' | 'scenarios' | 'missing' | 'figures'> {
   readonly request: Bridge<LessonContract>['request'];
+  readonly next: NextStep;
   readonly drawing: Drawing;
   readonly reports: LessonLook['reports'];
   readonly scenarioActions: ScenarioActions;
@@ -42,6 +44,7 @@ export function Article({
   missing,
   figures,
   request,
+  next,
   drawing,
   reports,
   scenarioActions,
@@ -77,6 +80,7 @@ export function Article({
         target={target}
         title={title}
         request={request}
+        next={next}
         explain={(texts) => request('explain', { texts })}
         onOpen={() => onPackLink({ kind: 'simulation', target })}
       />

@@ -45,6 +45,12 @@ export function Lesson({ panel, drawing }: LessonProps) {
     hasPressed.current = false;
   }, [lesson.state]);
   const isDone = useComputed(() => panel.state.value.state === 'done');
+  // While this lesson is itself the next step, the learner just reads on.
+  const afterPuzzle = useComputed(() => {
+    const { next, title } = panel.state.value;
+    return !isDone.value && next === title ? null : next;
+  });
+  const openNext = (): void => void panel.attempt('continue', null);
 
   const toggleDone = async (): Promise<void> => {
     hasPressed.current = true;
@@ -70,6 +76,7 @@ export function Lesson({ panel, drawing }: LessonProps) {
           missing={lesson.missing}
           figures={lesson.figures}
           request={panel.request}
+          next={{ subscribe: (listener) => afterPuzzle.subscribe(listener), open: openNext }}
           reports={look.reports}
           scenarioActions={{
             run: (scenario, signal) => panel.request('runScenario', { scenario }, { signal, timeout: LONGEST_RUN_MS }),
@@ -85,9 +92,7 @@ export function Lesson({ panel, drawing }: LessonProps) {
         />
         <References references={lesson.references} onOpen={(url) => void panel.attempt('openExternal', { url })} />
         <footer class="lesson-footer" ref={footer}>
-          {isDone.value && lesson.next !== null ? (
-            <Button onClick={() => void panel.attempt('continue', null)}>Next: {lesson.next}</Button>
-          ) : null}
+          {isDone.value && lesson.next !== null ? <Button onClick={openNext}>Next: {lesson.next}</Button> : null}
           <Button appearance={isDone.value ? 'secondary' : 'primary'} onClick={() => void toggleDone()}>
             {isDone.value ? 'Mark as not done' : 'Mark as done'}
           </Button>

@@ -81,4 +81,7 @@ export const puzzle = await lessonWith(scenes.puzzle(), [
   'click .main-picture [data-node="0"]; press Enter; click Write; click Wait',
   'click Heal',
   'click As text; click Replay on the fixed system',
+  ['then the lesson itself is the next step', { next: lesson.state.title }],
+  ['then the quiz is', { next: 'Questions' }],
+  'click Next: Questions',
 ]);

@@ -6,10 +6,17 @@ import type { SceneView } from '../../../src/shared/contract/simulation.ts';
 import { Button } from '../../kit/button.tsx';
 import type { MenuItem } from '../../kit/menu.tsx';
 import { WithCode } from '../../kit/with-code.tsx';
+import type { NextStep } from '../api.ts';
 import type { PlayModel } from './model.ts';
 import { Panes, Timeline } from './panes.tsx';
 
-export function Puzzle({ play, scene }: { readonly play: PlayModel; readonly scene: SceneView }) {
+interface PuzzleProps {
+  readonly play: PlayModel;
+  readonly scene: SceneView;
+  readonly next: NextStep | undefined;
+}
+
+export function Puzzle({ play, scene, next }: PuzzleProps) {
   const [asText, setAsText] = useState(false);
   const [hintsShown, setHintsShown] = useState(0);
   const story = useRef<HTMLDivElement>(null);
@@ -17,6 +24,7 @@ export function Puzzle({ play, scene }: { readonly play: PlayModel; readonly sce
   const puzzle = state.puzzle!;
   const made = state.input.choices.map((choice) => puzzle.moves[choice]!.label);
   const isSolved = puzzle.explanation !== null;
+  const awaitsReplay = puzzle.fix?.holds === null;
   const movesAt = (node: number): readonly MenuItem[] =>
     puzzle.moves.flatMap(({ label, nodes, isOffered }, move) =>
       !isSolved && isOffered && nodes.includes(node) ? { label, run: () => void play.move(move) } : [],
@@ -47,8 +55,11 @@ export function Puzzle({ play, scene }: { readonly play: PlayModel; readonly sce
         </div>
         <div class="figure-controls">
           {isSolved && puzzle.fix && (
-            <Button onClick={() => void play.replayOnFix()}>Replay on the fixed system</Button>
+            <Button appearance={awaitsReplay ? 'primary' : 'secondary'} onClick={() => void play.replayOnFix()}>
+              Replay on the fixed system
+            </Button>
           )}
+          {isSolved && next && <NextButton next={next} isPrimary={!awaitsReplay} />}
           <Button appearance="secondary" aria-disabled={made.length === 0} onClick={() => void play.undo()}>
             Undo
           </Button>
@@ -71,6 +82,16 @@ export function Puzzle({ play, scene }: { readonly play: PlayModel; readonly sce
         </div>
       </div>
     </div>
+  );
+}
+
+function NextButton({ next, isPrimary }: { readonly next: NextStep; readonly isPrimary: boolean }) {
+  const [title, setTitle] = useState<string | null>(null);
+  useLayoutEffect(() => next.subscribe(setTitle), [next]);
+  return title === null ? null : (
+    <Button appearance={isPrimary ? 'primary' : 'secondary'} onClick={() => next.open()}>
+      Next: {title}
+    </Button>
   );
 }
 
