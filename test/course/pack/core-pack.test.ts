@@ -112,6 +112,12 @@ describe('the built-in pack', () => {
     }
   });
 
+  it('never follows "This is wrong." with "Perhaps."', () => {
+    for (const question of topics.flatMap(({ questions }) => questions))
+      for (const { note } of 'options' in question ? question.options : [])
+        assert.doesNotMatch(note, /^(Perhaps|Maybe|Possibly)\./, question.questionId);
+  });
+
   it('has no Markdown in plain texts', () => {
     for (const { questions } of topics) {
       for (const question of questions) {

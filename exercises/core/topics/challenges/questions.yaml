@@ -48,7 +48,7 @@ questions:
       You merge the logs of two servers by timestamp. A request was *received* by B at 09:15:02.310 and *sent* by A at 09:15:02.450. What do you know?
     options:
       - text: B's clock is 140 ms slow.
-        note: Perhaps. A's clock could be fast instead, and the message took some time as well.
+        note: The log doesn't show which clock is off. A's could be fast instead, and the message took some time as well.
       - text: B received an earlier request, and the logs are mixed up.
         note: Possible in a messy log, but you don't need a second request to explain this. Clocks that disagree are the ordinary case.
       - text: The network has reordered the messages.

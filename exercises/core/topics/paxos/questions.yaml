@@ -327,7 +327,7 @@ questions:
     items:
       - a1 and a2 tell the learner that they have accepted x, and both messages are lost.
       - The link to the learner works again.
-      - The learner's timer fires, and it asks all acceptors what they have accepted.
+      - Over the repaired link, the learner asks all acceptors what they have accepted.
       - One acceptor answers that it accepted x in ballot 1, but that doesn't prove anything yet.
       - A second acceptor gives the same answer, and the learner knows that x is chosen.
     solution: |
