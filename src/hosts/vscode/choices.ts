@@ -45,7 +45,7 @@ export class Choices {
       const { topics } = await this.course.catalog();
       return topics
         .filter(({ topic }) => topic.lesson !== null)
-        .map((found) => topicChoice(found, found.topic.summary));
+        .map((found) => this.topicChoice(found, found.topic.summary));
     });
   }
 
@@ -55,7 +55,7 @@ export class Choices {
       const { topics } = await this.course.catalog();
       return topics
         .filter(({ topic }) => topic.questions.length > 0)
-        .map((found) => topicChoice(found, l10n.t('{0} questions', found.topic.questions.length)));
+        .map((found) => this.topicChoice(found, l10n.t('{0} questions', found.topic.questions.length)));
     });
   }
 
@@ -70,7 +70,7 @@ export class Choices {
       { label: l10n.t('Free play'), detail: l10n.t('Run any simulation with your own faults'), ref: 'free-play' },
       ...(await this.course.catalog()).topics
         .filter(({ topic }) => topic.examples.length > 0)
-        .map((found) => topicChoice(found, found.topic.examples.map(({ title }) => title).join(' · '))),
+        .map((found) => this.topicChoice(found, found.topic.examples.map(({ title }) => title).join(' · '))),
     ]);
     if (first?.ref === 'free-play') return this.freePlay();
     const chosen = first && (await this.course.catalog()).topic(first.ref);
@@ -254,6 +254,17 @@ export class Choices {
     );
   }
 
+  /** Names the pack only if there are several. */
+  private topicChoice(found: FoundTopic, detail: string): Choice<TopicRef> {
+    const { pack, topic } = found;
+    return {
+      label: topic.title,
+      description: this.course.current.packs.length > 1 ? pack.title : '',
+      detail: withTerms(found, detail),
+      ref: { packId: topic.packId, topicId: topic.topicId },
+    };
+  }
+
   /** VS Code shows the list at once, and keeps what the user types until its choices are known. */
   private async pick<Ref>(question: string, list: () => Promise<readonly Choice<Ref>[]>): Promise<Ref | undefined> {
     const chosen = await this.vscode.window.showQuickPick(this.choicesIn(list), {
@@ -313,16 +324,6 @@ function describeScenario(question: Question, name: string): string {
   const id = question.questionId.replaceAll('-', ' ');
   const isShown = [name, ...words].some((each) => each.toLowerCase().replaceAll('-', ' ').includes(id));
   return (isShown ? words : [...words, id]).join(' · ');
-}
-
-function topicChoice(found: FoundTopic, detail: string): Choice<TopicRef> {
-  const { pack, topic } = found;
-  return {
-    label: topic.title,
-    description: pack.title,
-    detail: withTerms(found, detail),
-    ref: { packId: topic.packId, topicId: topic.topicId },
-  };
 }
 
 /** VS Code filters a list only by what it shows, so the terms that a topic teaches, and their synonyms, go into it. */

@@ -30,7 +30,7 @@ describe('a list of the course', () => {
       createQuickPick: () => Object.defineProperty(input, 'items', { set: resolve }),
     });
     const catalog = new Catalog([{ kind: 'loaded', pack: await corePack() }]);
-    void ask(new Choices(vscode, { catalog: async () => catalog } as unknown as CourseService));
+    void ask(new Choices(vscode, { catalog: async () => catalog, current: catalog } as unknown as CourseService));
     return (await listed)
       .filter(({ label, description, detail }) => [label, description, detail].join('\n').toLowerCase().includes(typed))
       .map(({ label }) => label);
@@ -56,6 +56,9 @@ describe('a list of the course', () => {
       (await found('backpressure', (choices) => choices.exercise())).some((title) => /token bucket/i.test(title)),
     );
   });
+
+  it('doesn’t repeat the name of the only pack', async () =>
+    assert.deepEqual(await found('systems mastery', (choices) => choices.simulation()), []));
 
   it('leaves out the topics that don’t teach the term', async () => {
     assert.deepEqual(await found('backpressure', (choices) => choices.lesson()), [TOPICS.backpressure]);

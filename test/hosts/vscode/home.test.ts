@@ -57,7 +57,7 @@ describe('Home', () => {
 
   it('shows an exercise as the next step, and then as solved', async () => {
     const [before, after] = [await homeWithout(['exercise']), await homeWithout([])];
-    assert.deepEqual([before.next.effort, before.solved], ['about 20 min · TypeScript', []]);
+    assert.deepEqual([before.next.effort, before.solved], ['20 min · TypeScript', []]);
     assert.deepEqual(lines(after.solved), [`${before.next.label}: Exercise · Clocks`]);
   });
 
@@ -69,6 +69,11 @@ describe('Home', () => {
     );
     assert.deepEqual(lines(today.tasks), ['Practice: next review tomorrow']);
     assert.deepEqual((await homeWithout([])).summary.toWorkOn, []);
+  });
+
+  it('leads from a topic with a miss to that question', async () => {
+    const { detail, action } = (await homeWithout([], false)).modules[0].topics[1];
+    assert.deepEqual([detail, action], ['1 missed', 'openQuestions sample/order/why']);
   });
 
   it('runs nothing that it has not offered', () =>

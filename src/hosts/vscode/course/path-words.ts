@@ -21,10 +21,11 @@ export function kindInWords({ l10n }: VsCode, { kind }: Step): string {
   }[kind];
 }
 
-/** The time and languages of an exercise or a drill, as in "about 40 min · TypeScript, Java". Empty for other steps. */
+/** The time and languages of an exercise or a drill, as in "40 min · TypeScript, Java". Empty for other steps. */
 export function effortInWords({ l10n }: VsCode, { minutes, languages }: Step): string {
   if (minutes === undefined) return '';
-  const time = l10n.t('about {0} min', minutes);
+  // The tree has little room, and would cut "120 min" to "12…".
+  const time = minutes % 60 === 0 ? l10n.t('{0} h', minutes / 60) : l10n.t('{0} min', minutes);
   return languages ? `${time} · ${['TypeScript', ...languages.map(capitalized)].join(', ')}` : time;
 }
 

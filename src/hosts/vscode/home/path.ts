@@ -2,9 +2,9 @@
 import { coreOf, partOf } from '../../../course/pack/core.ts';
 import type { CourseModule, DistributedSystemsTopic } from '../../../course/pack/model.ts';
 import { resultsOf } from '../../../course/progress/assessment.ts';
-import { countMastered, masteryOf } from '../../../course/progress/mastery.ts';
+import { countMastered, masteryOf, missedQuestions, requiredQuestions } from '../../../course/progress/mastery.ts';
 import { isOpen, stepState } from '../../../course/progress/path.ts';
-import type { ItemKey, Progress } from '../../../course/progress/progress.ts';
+import { questionKey, type ItemKey, type Progress } from '../../../course/progress/progress.ts';
 import { hasItem, itemsInOrder, stepsOf, type Step } from '../../../course/progress/steps.ts';
 import type { HomeLink, HomeState, PathStop } from '../../../shared/contract/home.ts';
 import { commandOf } from '../commands.ts';
@@ -84,12 +84,14 @@ export class PathView {
     };
   }
 
-  /** It leads to where the learner left the topic. */
+  /** It leads to the first of the misses that it counts, or else to where the learner left the topic. */
   private stop(topic: DistributedSystemsTopic): PathStop {
     const { vscode, progress } = this;
     const mastery = masteryOf(progress, topic);
     const detail = standingInWords(vscode, mastery) || (topic.optional ? vscode.l10n.t('optional') : '');
-    const key = itemsInOrder(coreOf(topic)).find((each) => isOpen(progress, each)) ?? itemsInOrder(topic)[0];
+    const [missed] = missedQuestions(progress, topic, requiredQuestions(topic));
+    const open = itemsInOrder(coreOf(topic)).find((each) => isOpen(progress, each));
+    const key = missed ? questionKey(topic, missed) : (open ?? itemsInOrder(topic)[0]);
     return {
       ...this.actions.link({ label: topic.title, detail, command: key && commandTo(vscode, topic, key) }),
       state: mastery.state,

@@ -113,8 +113,8 @@ describe('the topic tree', () => {
       'arrow-circle-right | Learn: Lesson | next step',
       'device-camera-video | Play: same',
       'game | Play: puzzle',
-      'bug | Build: Last seat | about 10 min',
-      'code | Build: code | about 60 min · TypeScript, Java',
+      'bug | Build: Last seat | 10 min',
+      'code | Build: code | 1 h · TypeScript, Java',
       'comment-discussion | Check: Questions',
       'telescope | Go deeper',
     ]));
@@ -148,8 +148,8 @@ describe('the topic tree', () => {
     assert.deepEqual(
       states.map((progress) => row(progress, 'Build: code')).map((item) => `${item.contextValue}: ${look(item)}`),
       [
-        'exercise.in-progress: debug-step-over | Build: code | skipped, about 60 min · TypeScript, Java',
-        'exercise.in-progress: code | Build: code | in progress, tests fail, about 60 min · TypeScript, Java',
+        'exercise.in-progress: debug-step-over | Build: code | skipped, 1 h · TypeScript, Java',
+        'exercise.in-progress: code | Build: code | in progress, tests fail, 1 h · TypeScript, Java',
         'exercise.done: pass-filled | Build: code',
       ],
     );
@@ -162,7 +162,7 @@ describe('the topic tree', () => {
       [
         'color-mode | basics | 0 of 2 mastered',
         'arrow-circle-right | first | 1 missed',
-        'bug | Build: Last seat | in progress, about 10 min',
+        'bug | Build: Last seat | in progress, 10 min',
         'history | Check: Questions | 1 missed',
       ],
     );
