@@ -28,15 +28,6 @@ export function withLabels({ presentation }: PresentedSystem, text: string): str
   return presentation ? text.replace(/\b[a-z]+\d+\b/g, (name) => labelOf(presentation, name)) : text;
 }
 
-/** Words an entry as the picture does: with `label x "seat", x2 "28B"`, "x = 2" becomes "seat = 28B". */
-export function withLabeledEntries({ presentation }: PresentedSystem, text: string): string {
-  if (!presentation) return text;
-  return text.replace(/\b([a-z]) = (\{[^}]*\}|\w+)/g, (_, key: string, values: string) => {
-    const labeled = values.replace(/\d+/g, (value) => presentation.labels[key + value] ?? value);
-    return `${labelOf(presentation, key)} = ${labeled}`;
-  });
-}
-
 export function elementsAt(
   definition: SimulationDefinition<unknown>,
   { values, system, run }: PicturedRun,

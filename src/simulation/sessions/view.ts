@@ -24,7 +24,7 @@ import { withPast } from './chart-past.ts';
 import { narrateFault } from './faults.ts';
 import { messagesInFlight, messagesLost } from './in-flight.ts';
 import { describeQuality } from './link-quality.ts';
-import { drawMainView, elementsAt, momentAt, namesOf, withLabeledEntries, withLabels } from './picture.ts';
+import { drawMainView, elementsAt, momentAt, namesOf, withLabels } from './picture.ts';
 
 type RunView = Pick<
   SimulationView,
@@ -153,9 +153,7 @@ export function describeEvent(
     definition.narrate(event, nameOf) ??
     narrateFault(event, nameOf, (message) => definition.describeMessage(message, nameOf));
   const { time, kind, node, cause } = event;
-  const title = withLabeledEntries(system, narration.title);
-  const explanation = withLabeledEntries(system, narration.explanation);
-  return { id, step: trace.stepOf(id), time, kind, node, cause, ...narration, title, explanation };
+  return { id, step: trace.stepOf(id), time, kind, node, cause, ...narration };
 }
 
 /** The message of an event; null if it has none. */
