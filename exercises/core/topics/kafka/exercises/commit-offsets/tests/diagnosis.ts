@@ -118,7 +118,10 @@ export function explainEarlyCommit(progress: Progress, offset: number, open: Wor
       hint: `Does a record count as finished after a failure, or when its retries run out? This was attempt ${open.attempts.length}. Only a success finishes a record.`,
     };
   if (String(offset) < String(open.offset))
-    return { message, hint: `As text, ${offset} sorts before ${open.offset}. Do you compare offsets as numbers?` };
+    return {
+      message,
+      hint: `Do you take the numeric minimum of the unfinished offsets? ${offset} can come before ${open.offset} in an unordered collection, or when sorted as text.`,
+    };
   if (offset === open.offset + 1)
     return {
       message,
