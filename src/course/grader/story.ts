@@ -35,7 +35,7 @@ export function hintOf(result: CaseResult, testCase: Hinted | undefined): string
 }
 
 /** A failure as its learner reads it. @param wording writes the hint for the learner's language */
-export function failureText(result: CaseResult, testCase: Hinted, wording: Wording): string {
+export function failureText(result: CaseResult, testCase: Hinted, wording: Wording = (text) => text): string {
   const hint = wording(hintOf(result, testCase));
   return [result.message, hint && `Hint: ${hint}`, detailsOf(result)].filter(Boolean).join('\n');
 }

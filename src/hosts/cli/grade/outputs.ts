@@ -65,9 +65,9 @@ export function tableOf({ exercise, grades, similarities }: Grades): string {
 export function firstFailureOf({ exercise, grades: [grade] }: Grades): string | undefined {
   const visible = exercise.cases.filter((each) => isShown(each, 'visible')).map(({ id }) => id);
   const failure = grade?.cases.find(({ id, state }) => state === 'failed' && visible.includes(id));
-  if (!failure || !grade?.wording) return undefined;
+  if (!failure) return undefined;
   const testCase = exercise.cases.find(({ id }) => id === failure.id)!;
-  const lines = failureText(failure, testCase, grade.wording).split('\n');
+  const lines = failureText(failure, testCase, grade?.wording).split('\n');
   return [`First failure (${failure.id}):`, ...lines.map((line) => `  ${inLine(line)}`.trimEnd())].join('\n');
 }
 

@@ -39,6 +39,15 @@ Failures by test case:
     assert.equal(firstFailureOf({ ...grades, grades: [{ ...HOSTILE, cases: HOSTILE.cases.slice(1) }] }), undefined);
   });
 
+  it("have the first failure's hint below its message, in the learner's language", () => {
+    const cases = [{ id: 'counts', state: 'failed', message: 'It lost 2.', hint: 'Is it null?' }];
+    const grade = { ...HOSTILE, cases, wording: (text) => text.replace('null', 'None') };
+    assert.equal(
+      firstFailureOf({ ...grades, grades: [grade] }),
+      'First failure (counts):\n  It lost 2.\n  Hint: Is it None?',
+    );
+  });
+
   it('come with submissions that are nearly the same, and with copies of the published solution', () => {
     const pairs = [
       { learners: ['Ana', 'Ben'], share: 0.956, isVerbatim: false, places: [['a.ts:1-9', 'b.ts:3-11']] },

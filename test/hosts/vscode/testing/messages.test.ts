@@ -60,9 +60,9 @@ describe('the message of a failed case', () => {
     assert.equal(
       text,
       'No *timestamp* may come again: a < b.\nThe shortest way there:\n1. Node 0 crashes.\n2. Node 0 restarts.\n' +
-        'Open the Failing Run\nWhat happened\nclock.tick() returns { counter: 1 }. index.ts:3\nThe machine crashes and restarts.\n' +
+        'Open the Failing Run\nHint: What is on the disk?\nWhat happened\nclock.tick() returns { counter: 1 }. index.ts:3\nThe machine crashes and restarts.\n' +
         'Expected: { counter: 2 }\nActual\n{\n  counter: 1\n}\n' +
-        'Hint: What is on the disk?\nSeed: 17. With this seed, it always fails in the same way.\nPrinted\ntick 0\n# tick 1',
+        'Seed: 17. With this seed, it always fails in the same way.\nPrinted\ntick 0\n# tick 1',
     );
     assert.match(html, /<ol>\n<li>clock[^<]*<a href="file:\/\/\/work\/index\.ts#L3">/);
     assert.doesNotMatch(html, /<pre>/, "VS Code can't scroll to the end of a message with a code block.");
@@ -82,6 +82,8 @@ describe('the message of a failed case', () => {
     it("prefers the test's hint to the case's", () => {
       assert.equal(hintOf({ hint: 'Who waits for the sync?' }), 'Who waits for the sync?');
     });
+
+    it('has none if the check asks for none', () => assert.equal(hintOf({ hint: '' }), undefined));
 
     it('has none for an exception or a limit', () => {
       assert.deepEqual([hintOf({ stack: RESULT.stack }), hintOf({ state: 'errored' })], [undefined, undefined]);

@@ -23,6 +23,14 @@ describe('an exercise in steps', () => {
     assert.ok(run.output.endsWith('Step 1 of 2: Begin\nFix this first: 1.1 A\nToo small.\n'), run.output);
   });
 
+  it("repeats the first failure's hint at the end of the output, and beside its calls", async () => {
+    const { run, failingRuns } = await afterRun(
+      failed('a', { message: 'Too small.', hint: 'Add it twice.', story: { steps: [] } }),
+    );
+    assert.match(run.output, /Fix this first: 1.1 A\nToo small.\nHint: Add it twice.\n/);
+    assert.equal((await failingRuns.openCalls(failingRuns.callsOf())).shown.hint, 'Add it twice.');
+  });
+
   it('counts a later test that passes, and shows its failure if it runs alone', async () => {
     assert.equal((await afterRun(failed('a'), passed('c'))).run.states['2.1 C'], 'passed');
     assert.equal((await afterRun(failed('c'))).run.states['2.1 C'], 'failed');
