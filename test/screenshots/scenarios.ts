@@ -146,7 +146,7 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
   await workbench.command('View: Toggle Maximized Panel');
   await results
     .getByRole('treeitem')
-    .getByText('A healthy leader stays')
+    .getByText('Five servers elect a leader')
     .first()
     .click({ position: { x: 5, y: 5 } });
   await results.locator('a', { hasText: 'Open the Failing Run' }).waitFor();
@@ -156,7 +156,7 @@ async function showFailingExercise(workbench: Workbench): Promise<void> {
 async function showFailingRun(workbench: Workbench): Promise<void> {
   await showFailingExercise(workbench);
   await workbench.page.locator('.part.panel a', { hasText: 'Open the Failing Run' }).click();
-  const frame = await drawn(workbench, 'Your code: A healthy leader stays');
+  const frame = await drawn(workbench, 'Your code: Five servers elect a leader');
   await frame.getByRole('region', { name: 'Violation', exact: true }).waitFor();
   await hideSideBar(workbench);
 }
