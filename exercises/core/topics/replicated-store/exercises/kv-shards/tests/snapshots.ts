@@ -1,10 +1,11 @@
 /** What can go wrong once servers delete the start of their logs. */
-import type { Grading } from 'dsim/grading';
+import type { Grading, SimulationView } from 'dsim/grading';
 import { append, get, put } from './client.ts';
 import { raftStateOf } from './invariants.ts';
 import { bareMajority, crashEverywhere, type Rehearsed } from './recovery.ts';
 import { loseReply } from './service.ts';
 import { Story } from './story.ts';
+import { SLOW_SYNC, textOf } from './trace.ts';
 
 /** In characters. Fifty of these values don't fit on a disk, so every right solution has taken a snapshot by then. */
 export const DISK = 20_000;
@@ -401,6 +402,58 @@ function expectSyncBeforeAnswer(t: Grading, story: Story, node: number): void {
   };
 }
 
+/**
+ * A follower gets a snapshot twice, and crashes during the sync. Other disks have what a snapshot covers, so the loss
+ * shows only in its store. Learners make up their own messages, so a trial finds out which one is the confirmation.
+ */
+function snapshotArrivesTwice(t: Grading): void {
+  const latency = [1, 1] as const;
+  const trial = new Story(t, { network: { latency } });
+  const [node] = trial.peersOf(trial.do(1, append('cart', 'a1')));
+  trial.crash(node);
+  askToFill(trial, 1, 'list');
+  const leader = fill(trial);
+  trial.restart(node);
+  trial.slowDisks([node], SLOW_SYNC);
+  const from = trial.now;
+  const answersTo = (cause: 'sync' | 'deliver', { events }: SimulationView): string[] =>
+    events.some((event) => event.kind === cause && event.node === node)
+      ? events.flatMap(({ message }) => (message?.to === leader ? [textOf({ message })] : []))
+      : [];
+  let oldUsage = 0;
+  const hasSnapshot = (view: SimulationView): boolean => view.diskUsage(node) > oldUsage + VALUE;
+  let arrival = Infinity;
+  let confirmation: string | undefined;
+  trial.watch = (view) => {
+    if (view.now <= from) oldUsage = view.diskUsage(node);
+    if (hasSnapshot(view)) arrival = Math.min(arrival, view.now);
+    if (view.now > arrival + SLOW_SYNC) confirmation ??= answersTo('sync', view)[0];
+  };
+  trial.pass(400);
+  trial.wait();
+  if (confirmation === undefined) return;
+
+  const story = trial.copy(t, Math.max(from, arrival - 1.5));
+  story.add({ kind: 'link', from: leader, to: node, quality: { latency, duplication: 1 } });
+  story.pass(1);
+  story.delay([leader], [node], 0);
+  story.pass(SLOW_SYNC - 5);
+  story.reboot(node);
+  let confirmed: number | undefined;
+  story.watch = (view) => {
+    if (view.now <= from) confirmed = undefined;
+    else if (hasSnapshot(view) && answersTo('deliver', view).includes(confirmation!)) confirmed ??= view.now;
+    if (confirmed === undefined || view.events[0]?.kind !== 'restart' || hasSnapshot(view)) return;
+    t.note(`Server ${node} answers ${confirmation} during its sync.`, { node, at: confirmed, isFailure: true });
+    t.expect.fail(`Server ${node} confirms a snapshot that isn't on its disk yet, and then loses it in a crash.`, {
+      hint: 'The snapshot arrived again while the first copy was being synced. Does the follower wait for a sync before it answers, even if a message changes nothing?',
+      at: 'KvServer.onMessage',
+    });
+  };
+  story.pass(1);
+  story.wait();
+}
+
 /** A disk can also claim too much. That shows when its server wins an election although it has missed a write. */
 function crashAndFallBehind(t: Grading, runs: number): void {
   t.crashPoints({
@@ -426,5 +479,6 @@ function crashAndFallBehind(t: Grading, runs: number): void {
 export function snapshotsSurvive(t: Grading, runs: number): void {
   crashEverywhere(t, runs, takesSnapshots);
   crashEverywhere(t, runs, installsSnapshot);
+  t.seeds(1, snapshotArrivesTwice);
   crashAndFallBehind(t, runs);
 }
