@@ -68,6 +68,8 @@ export class Circuit {
       });
     if (isCalled !== mayPass)
       t.expect.fail(isCalled ? sayAdmitted(model, t.now) : sayRefused(model, t.now), {
+        expected: isCalled ? 'the call is refused' : 'the action runs',
+        actual: isCalled ? 'the action runs' : 'the call is refused',
         at,
         hint: typeof hint === 'function' ? hint(isCalled ? this.countAdmitted() : 0) : (hint ?? hintFor(model)),
       });
