@@ -65,8 +65,8 @@ describe('the builder of programs', () => {
         const short = local.replaceAll(LANGUAGES, '~').replaceAll('\\', '/');
         ran.push(...short.replace(JVM_TUNING, '').split('\n'));
       }
-    const javac = 'javac -encoding UTF-8 -proc:none -g -J-XX:';
-    const compiles = `${javac}SharedArchiveFile=../java/javac.jsa -classpath ../java -sourcepath . -d ./classes ./Solution.java`;
+    const javac = 'javac -encoding UTF-8 -g -J-XX:';
+    const compiles = `${javac}SharedArchiveFile=../java/javac.jsa -processor DsimLint -implicit:class -classpath ../java -sourcepath . -d ./classes ./Solution.java`;
     assert.deepEqual(ran, [
       'python3 --version',
       'python3 -S -c import sys; sys.stdout.buffer.write(sys.executable.encode())',
@@ -74,7 +74,7 @@ describe('the builder of programs', () => {
       'then /real -S -m dsim_driver ./solution.py',
       'then /real -S -X frozen_modules=off -m dsim_driver ./solution.py ',
       'javac --version',
-      `${javac}ArchiveClassesAtExit=../java/javac.jsa -sourcepath ~/java -d ../java ~/java/DsimDriver.java ~/java/DsimBlocking.java ~/java/DsimExecutor.java`,
+      `${javac}ArchiveClassesAtExit=../java/javac.jsa -proc:none -sourcepath ~/java -d ../java ~/java/DsimDriver.java ~/java/DsimLint.java ~/java/DsimBlocking.java ~/java/DsimExecutor.java`,
       compiles,
       'then java -Xmx256m -cp ../java DsimDriver .',
       'then java -Xmx256m -cp ../java DsimDriver .',
