@@ -23,7 +23,7 @@ describe('an interview with a language model, in the window', () => {
     await interview.getByRole('button', { name: 'Send', exact: true }).click();
     await interview.getByText('What do you see there?').waitFor();
     const run = await drawn(workbench, 'What you propose');
-    assert.ok(await run.getByRole('button', { name: 'Play', exact: true }).isVisible());
+    await run.getByRole('button', { name: 'Play', exact: true }).waitFor();
   });
 
   it('starts no program, whatever the model is told', async () => {
