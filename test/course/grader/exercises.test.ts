@@ -30,7 +30,7 @@ describe('the exercises of the built-in packs', () => {
     const calculator = packExercises.find(({ id }) => id === 'capacity-calculator')!;
     const { cases } = await calculator.grade(grader, `${calculator.folder}/starter`);
     assert.deepEqual(cases.at(-1)?.story?.steps, [
-      "planFor([ { kind: 'write', itemBytes: 1024, perSecond: 1, hottestShare: 0 } ], []) returns { table: { read: 0, write: 0 }, indexes: {}, monthly: { read: 0, write: 0 }, heat: { read: 0, write: 0 } }.",
+      "planFor([ { kind: 'strong read', itemBytes: 1024, perSecond: 1, hottestShare: 0 } ], []) returns { table: { read: 0, write: 0 }, indexes: {}, monthly: { read: 0, write: 0 }, heat: { read: 0, write: 0 } }.",
     ]);
   });
 
