@@ -8,7 +8,7 @@ export default defineConfig({
   ignorePatterns: [
     '/dist/',
     '/.vscode-test/',
-    '/exercises/',
+    '/exercises/**/{starter,mutants,alternative}/',
     '/samples/',
     '/test/fixtures/',
     '/test/bench/floors/',
@@ -125,6 +125,8 @@ export default defineConfig({
         ]),
       ),
     },
+    // An exercise's tests have no layers: a diagnosis may name the types of the harness that calls it.
+    { files: ['exercises/**'], rules: { 'import/no-cycle': ['error', { ignoreTypes: true }] } },
     // Snippets of the language server's protocol have their stops written like that.
     { files: ['src/hosts/language-server/snippets.ts'], rules: { 'no-template-curly-in-string': 'off' } },
     {

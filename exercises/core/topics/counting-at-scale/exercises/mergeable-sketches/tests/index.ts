@@ -39,7 +39,7 @@ function expectRefusal(
   sizes: string,
 ): void {
   const at = `${name}.merge`;
-  const [before, foreign] = t.untold(() => [sketch.call(read), other.call(read)]);
+  const [before, foreign] = t.untold(() => [sketch.call<unknown>(read), other.call<unknown>(read)]);
   t.expect.ok(sketch.attempt('merge', foreign).state === 'threw', `${at}() didn’t fail for a sketch with ${sizes}.`, {
     at,
     hint: 'Does your size check cover this dimension by itself, and fail with an error for both smaller and larger sketches?',

@@ -240,7 +240,7 @@ export class Shop {
   expectLog(store: LearnerObject, expected: readonly string[], { message, hint }: Finding): void {
     const read = store.call<readonly Recorded[]>('readAll', 0);
     const actual = Array.isArray(read)
-      ? read.map((each) => `${each?.position}: ${each?.stream} v${each?.version}`)
+      ? read.map((each: Recorded | null) => `${each?.position}: ${each?.stream} v${each?.version}`)
       : read;
     this.t.expect.equal(
       actual,

@@ -53,7 +53,7 @@ export class Ring {
     const { t, servers } = this;
     const lookup = `ownersOf("${key}", ${count})`;
     // Hundreds of lookups would hide which servers have come and gone. Messages name the key that matters.
-    const call = t.untold(() => this.learner.attempt<readonly string[]>('ownersOf', key, count));
+    const call = t.untold(() => this.learner.attempt<string[]>('ownersOf', key, count));
     if (call.error && this.changes.length <= 2)
       t.expect.fail(`${lookup} failed with ${call.error.name}: ${call.error.message}`, {
         at: OWNERS_OF,

@@ -33,7 +33,7 @@ export class Replicas {
     this.t = t;
     this.quorums = quorums;
     this.delays = [...delays];
-    this.copies = delays.map(() => new Map());
+    this.copies = delays.map(() => new Map<string, readonly Version[]>());
   }
 
   /** A client of its own. */

@@ -18,7 +18,7 @@ export function adoptsLaterTerms(t: Grading): (now: number, events: readonly Sim
       if (kind !== 'deliver' || !message || !server || server.role === 'follower' || news.has(node)) continue;
       const { from } = message;
       const term = up.get(from)?.term ?? 0;
-      if (term > server.term && Object(message.content).term === term)
+      if (term > server.term && (Object(message.content) as { term?: unknown }).term === term)
         news.set(node, { from, term, at: now, text: JSON.stringify(message.content) });
     }
     for (const [node, { from, term, at, text }] of news) {

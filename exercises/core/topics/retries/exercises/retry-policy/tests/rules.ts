@@ -143,7 +143,7 @@ function hintForLateRetry({ fate, left, deadline }: Decision, wait: number): str
   return 'The deadline is a point in time. Before every retry, do you compare it with the current time plus the very wait that you then sleep?';
 }
 
-function hintForGivingUp({ fate, isIdempotent, attempt, options }: Decision): string {
+function hintForGivingUp({ fate, isIdempotent, attempt }: Decision): string {
   if (!isIdempotent)
     return 'After a 503 or a 429, the server has done nothing, so any request can be retried. isIdempotent matters only if there is no answer.';
   if (askedBy(fate) > 0)

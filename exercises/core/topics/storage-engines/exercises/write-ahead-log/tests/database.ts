@@ -58,7 +58,7 @@ export class Database {
     for (const { call } of this.writes) this.disk.wait(call);
   }
 
-  get(key: string): unknown {
+  get(key: string): string | null | undefined {
     return this.store.call('get', key);
   }
 

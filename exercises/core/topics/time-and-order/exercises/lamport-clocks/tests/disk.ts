@@ -49,7 +49,7 @@ export function explainLoss(t: Grading, loss: Loss): Cause {
 function* investigate(
   t: Grading,
   { className, values, before, call, after, what, number, isOnlyNumber }: Loss,
-): Generator<Cause> {
+): Generator<Cause, void, void> {
   const disk = new RecordingDisk(t);
   const restart = (): LearnerObject => {
     t.crash();

@@ -26,7 +26,9 @@ export class ProcessClock {
   }
 
   receive(sent: VectorClock): VectorClock {
-    const known = Object.entries(sent).map(([name, count]) => [name, Math.max(count, countOf(this.#clock, name))]);
+    const known = Object.entries(sent).map(
+      ([name, count]) => [name, Math.max(count, countOf(this.#clock, name))] as const,
+    );
     this.#clock = { ...this.#clock, ...Object.fromEntries(known) };
     return this.tick();
   }
