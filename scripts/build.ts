@@ -1,30 +1,35 @@
 /**
  * Builds everything that ships, and the bundle of the host tests:
  *
- *   node scripts/build.ts [--minify | --production] [--watch] [part …]
+ *   node scripts/build.ts [--production | --debug | --watch] [part …]
  *
- * By default, builds everything that ships: host, web, lab, webviews and schemas. `tests` must be requested. `--minify` also
- * drops source maps; `--production` does the same, and rejects a bundle that exceeds its byte budget.
+ * By default, builds everything that ships: host, web, lab, webviews and schemas. `tests` must be requested. A part
+ * whose files haven't changed since its last build is left as it is.
+ *
+ * Bundles are minified. `--debug` keeps them readable and adds source maps, as `--watch` does. `--production` rejects a
+ * bundle that exceeds its byte budget.
  */
-import { rm, writeFile } from 'node:fs/promises';
+import { readdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
 import { parseArgs } from 'node:util';
-import esbuild, { type BuildResult } from 'esbuild';
-import { indexPack } from '../src/course/pack/pack-index.ts';
+import esbuild, { type Metafile } from 'esbuild';
 import { checkBudgets } from './build/budgets.ts';
-import { removeUnloaded, trimChunks } from './build/chunks.ts';
-import { writeNotices } from './build/notices.ts';
+import { NOTICES, writeNotices } from './build/notices.ts';
 import { missingEntryPoints, partNames, parts, shippedParts, type PartName } from './build/parts.ts';
-import { writeWebCourse } from './build/web.ts';
-import { inProject, root } from './lib/project.ts';
+import { BuildRecords } from './build/records.ts';
+import { bundlePart, indexCourse } from './build/steps.ts';
+import { cacheFolder, inProject, root } from './lib/project.ts';
 
 const { values: flags, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    minify: { type: 'boolean', default: false },
+    debug: { type: 'boolean', default: false },
     production: { type: 'boolean', default: false },
     watch: { type: 'boolean', default: false },
   },
 });
+
+const isMinified = !flags.debug && !flags.watch;
 
 function chosenParts(): readonly PartName[] {
   if (positionals.length === 0) return shippedParts;
@@ -41,28 +46,35 @@ function isWhole(names: readonly PartName[]): boolean {
 }
 
 async function buildOnce(names: readonly PartName[]): Promise<void> {
-  const options = names.flatMap((name) => parts[name](flags.production || flags.minify));
-  const results: BuildResult<{ metafile: true }>[] = await Promise.all(
-    options.map((option) => esbuild.build({ ...option, metafile: true })),
-  );
-  const outputs = Object.assign({}, ...results.map((result) => result.metafile.outputs)) as esbuild.Metafile['outputs'];
-  const loaded = await removeUnloaded(outputs);
-  if (flags.production || flags.minify) await trimChunks(loaded);
-  if (isWhole(names)) await writeNotices(outputs);
-  if (names.includes('host') || names.includes('web')) await writeCourseIndex(names);
+  const records = new BuildRecords(root, path.join(cacheFolder, 'built'));
+  const [course, ...bundles] = await Promise.all([
+    names.includes('host') || names.includes('web') ? records.run('course', root, indexCourse) : { outputs: [] },
+    ...names.map((name) =>
+      records.run(name, JSON.stringify(parts[name](isMinified)), () => bundlePart(name, isMinified)),
+    ),
+  ]);
+  const outputs: Metafile['outputs'] = Object.fromEntries(bundles.flatMap(({ result }) => Object.entries(result)));
+  // Building a single part keeps the output of the others.
+  if (isWhole(names)) {
+    await writeNotices(outputs);
+    removeAllBut([NOTICES, ...[course, ...bundles].flatMap((step) => step.outputs)]);
+  }
   if (flags.production) checkBudgets(outputs);
 }
 
-/** While watching there is none, because it would soon differ from the code that reads it. */
-async function writeCourseIndex(names: readonly PartName[]): Promise<void> {
-  const index = await indexPack(inProject('exercises/core'));
-  if (index === null) return;
-  if (names.includes('host')) await writeFile(inProject('dist/course.json'), index);
-  if (names.includes('web')) await writeWebCourse(index);
+/** What an earlier build has left would ship too. @param kept files and folders */
+function removeAllBut(kept: readonly string[]): void {
+  const paths = new Set(kept.map((name) => inProject(name)));
+  for (const entry of readdirSync(inProject('dist'), { recursive: true, withFileTypes: true })) {
+    const file = path.join(entry.parentPath, entry.name);
+    if (entry.isFile() && !paths.has(file) && !paths.has(entry.parentPath)) rmSync(file);
+  }
 }
 
+/** Writes no index of the course, because it would soon differ from the code that reads it. */
 async function watch(names: readonly PartName[]): Promise<void> {
-  for (const option of names.flatMap((name) => parts[name](flags.production || flags.minify))) {
+  if (isWhole(names)) rmSync(inProject('dist'), { recursive: true, force: true });
+  for (const option of names.flatMap((name) => parts[name](isMinified))) {
     const context = await esbuild.context({ ...option, logLevel: 'info' });
     await context.watch();
   }
@@ -75,8 +87,6 @@ if (missing.length > 0) {
   process.exit(1);
 }
 process.chdir(root);
-// Building a single part keeps the output of the others.
-if (isWhole(names)) await rm(inProject('dist'), { recursive: true, force: true });
 try {
   await (flags.watch ? watch(names) : buildOnce(names));
 } catch (error) {

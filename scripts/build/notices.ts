@@ -4,7 +4,7 @@ import path from 'node:path';
 import type { Metafile } from 'esbuild';
 import { inProject } from '../lib/project.ts';
 
-const noticesFile = 'dist/THIRD_PARTY_NOTICES.txt';
+export const NOTICES = 'dist/THIRD_PARTY_NOTICES.txt';
 
 /** What a package has compiled into itself, and doesn't name in its license. */
 const embedded: Readonly<Record<string, readonly string[]>> = {
@@ -41,7 +41,7 @@ export async function writeNotices(outputs: Metafile['outputs']): Promise<void> 
     byText.values(),
     (sharing) => `${sharing.map(({ name }) => name).join('\n')}\n\n${sharing[0]?.text}\n`,
   );
-  await writeFile(inProject(noticesFile), [heading, ...parts].join(`\n${'-'.repeat(80)}\n\n`));
+  await writeFile(inProject(NOTICES), [heading, ...parts].join(`\n${'-'.repeat(80)}\n\n`));
 }
 
 /** The folders of the packages, such as `node_modules/preact`, that contributed to an output. */

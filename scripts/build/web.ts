@@ -1,10 +1,9 @@
 /** Builds the extension for browsers, from the same source. Whatever would need Node there fails the build. */
 import { existsSync, readFileSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import type { BuildOptions, Plugin } from 'esbuild';
 import type { WebCourse } from '../../src/hosts/vscode/course/pack-reader.browser.ts';
-import { inProject, root } from '../lib/project.ts';
+import { root } from '../lib/project.ts';
 import { packagedFiles } from './shipped.ts';
 
 /** Left out. The code that uses them checks first where it runs (src/hosts/vscode/computer.ts). */
@@ -61,9 +60,11 @@ export const webExtension: BuildOptions = {
 
 const COURSE = 'exercises/core/';
 
+export const WEB_COURSE = 'dist/web/course.json';
+
 /** @param index of the built-in pack */
-export async function writeWebCourse(index: string): Promise<void> {
+export function webCourse(index: string): string {
   const { result } = JSON.parse(index) as Pick<WebCourse, 'result'>;
   const files = packagedFiles().flatMap((file) => (file.startsWith(COURSE) ? [file.slice(COURSE.length)] : []));
-  await writeFile(inProject('dist/web/course.json'), JSON.stringify({ files, result } satisfies WebCourse));
+  return JSON.stringify({ files, result } satisfies WebCourse);
 }
