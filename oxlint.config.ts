@@ -133,7 +133,8 @@ export default defineConfig({
       // Code whose every result must be the same on every machine.
       files: [
         'src/engine/**/*.ts',
-        'src/simulation/designs/**/*.ts',
+        'src/design/**/*.ts',
+        'src/compat/**/*.ts',
         'src/simulation/catalog/**/*.ts',
         'src/simulation/sessions/**/*.ts',
         'src/simulation/experiments/**/*.ts',

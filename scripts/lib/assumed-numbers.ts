@@ -1,9 +1,9 @@
 /** The last section of docs/reference/designs-reference.md: every number that a design assumes, with its source. */
-import { assumedNumbers } from '../../src/simulation/designs/reading/numbers.ts';
-import { formatPhrase, formatValue } from '../../src/simulation/designs/reading/values.ts';
+import { assumedNumbers } from '../../src/design/drawing/reading/numbers.ts';
+import { formatPhrase, formatValue } from '../../src/design/drawing/reading/values.ts';
 import { groupBy } from '../../src/shared/util/group-by.ts';
-import { KINDS, NETWORK, type Kind } from '../../src/engine/designs/kinds.ts';
-import { SETTINGS, type SettingName } from '../../src/engine/designs/settings.ts';
+import { KINDS, NETWORK, type Kind } from '../../src/design/run/kinds.ts';
+import { SETTINGS, type SettingName } from '../../src/design/run/settings.ts';
 
 const MARK = '<!-- `npm run generate` writes the rest of this page. -->';
 

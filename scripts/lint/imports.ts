@@ -1,7 +1,7 @@
 /** The lint rule `house/imports`: a file may import only what its layer may. */
 import path from 'node:path';
 import { root } from '../lib/project.ts';
-import { LAYERS, restrictions, type Restriction } from './layers.ts';
+import { COMPAT, LAYERS, restrictions, type Restriction } from './layers.ts';
 import type { ImportingNode, Node, Rule } from './rule.ts';
 
 function isBelow(file: string, folder: string): boolean {
@@ -14,6 +14,7 @@ function restrictionOf(file: string): Restriction | undefined {
 
 /** Counts from the lowest layer; -1 outside of all layers. */
 function layerOf(file: string): number {
+  if (isBelow(file, COMPAT.path)) return LAYERS.indexOf(COMPAT.layer);
   return LAYERS.findIndex((layer) => isBelow(file, `src/${layer}`));
 }
 
@@ -39,6 +40,10 @@ function problem(file: string, specifier: string): string | null {
     return `${restriction.path} may not import the package "${specifier}"; it may import ${allowed}.`;
   }
   const target = inCheckout(path.resolve(path.dirname(file), specifier));
+  if (isBelow(target, COMPAT.path) && layerOf(from) >= 0) {
+    if ([COMPAT.path, ...COMPAT.loaders].some((loader) => isBelow(from, loader))) return null;
+    return `Only loaders may import ${COMPAT.path}: ${COMPAT.loaders.join(', ')}.`;
+  }
   if (restriction?.imports) {
     const allowed = [restriction.path, ...restriction.imports];
     if (allowed.some((other) => isBelow(target, other))) return null;

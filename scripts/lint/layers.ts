@@ -1,7 +1,20 @@
 /** What may import what: the diagram in ARCHITECTURE.md, in a form that a lint rule can check. */
 
 /** A layer imports only from itself and from those before it. */
-export const LAYERS = ['shared', 'engine', 'simulation', 'course', 'programs', 'authoring', 'hosts'] as const;
+export const LAYERS = ['shared', 'engine', 'design', 'simulation', 'course', 'programs', 'authoring', 'hosts'] as const;
+
+/**
+ * `src/compat` translates released formats into today's model, so it stands beside the layers: it may import those up
+ * to `course`, and only the files and folders that load those formats may import it.
+ */
+export const COMPAT = {
+  path: 'src/compat',
+  layer: 'course',
+  loaders: [
+    // Packs
+    'src/course/pack',
+  ],
+} as const;
 
 /** A stricter rule for a folder or a file. The one with the longest matching path applies. */
 export interface Restriction {
@@ -16,7 +29,7 @@ const util = 'src/shared/util';
 const contract = 'src/shared/contract';
 
 /** Each part of the engine builds on those before it. */
-const ENGINE = ['sim', 'queueing', 'check', 'scene', 'protocols', 'models', 'designs'];
+const ENGINE = ['sim', 'queueing', 'check', 'scene', 'protocols', 'models'];
 
 function ofEngine(part: string): Restriction {
   const before = ENGINE.slice(0, ENGINE.indexOf(part) + 1).map((each) => `src/engine/${each}`);
@@ -50,9 +63,14 @@ export const restrictions: readonly Restriction[] = [
   { ...ofEngine('sim'), path: 'src/engine/sim/math.ts', packages: ['@stdlib/*'] },
   { ...ofEngine('check'), path: 'src/engine/check/import/json.ts', packages: ['jsonc-parser'] },
 
+  // A design's run and the search of a flow keep to the engine's rules. The rest runs in browsers too.
+  { ...ofEngine('models'), path: 'src/design/run' },
+  { ...ofEngine('check'), path: 'src/design/flow/engine' },
+  { path: 'src/design', packages: ['valibot'] },
+  { path: 'src/design/drawing/import', packages: ['valibot', 'fflate', 'htmlparser2'] },
+
   // Simulations also run in a browser and inside a saved page, where there is no Node.
   { path: 'src/simulation', packages: ['valibot', 'langium'] },
-  { path: 'src/simulation/designs/import', packages: ['valibot', 'fflate', 'htmlparser2'] },
   { path: 'src/simulation/html-export', packages: ['node:', 'es-module-lexer'] },
   { path: 'src/simulation/html-export/host.ts', packages: [] },
   {

@@ -15,11 +15,11 @@ const ALL_CONTENT = [
   'course/pack/{first-screen,schema,symptoms}',
   'course/practice/{cards,learners}',
   'course/progress/built-in-path',
+  'design/checks/judge/drawings',
   'engine/protocols/checkpoints',
   'hosts/language-server/{completion,formatting}',
   'simulation/catalog/{answers,checkpoints,contract,faults,flaws,guides,impossible-commands,known-searches}',
   'simulation/catalog/{narration,sweeps,kit/predictions,kit/vocabulary}',
-  'simulation/designs/judge/drawings',
   'simulation/scenario/{library,print,recorded,reference}',
   'tooling/pages',
   'transcripts/{bugs,explorations,first-failures,simulations,topics}',
@@ -28,6 +28,7 @@ const ALL_CONTENT = [
 
 /** Many seeds, exhaustive searches, long runs and inputs at their limits. */
 const LONG_RUNS = [
+  'design/report/{answers,explanations,properties}',
   'engine/check/{effort,consistency/budget,consistency/definitions,import/import,search/partial-order}',
   'engine/check/linearizability/{direct,exhaustive,long-histories,random}',
   'engine/check/transactions/{database,exhaustive,scale}',
@@ -38,7 +39,6 @@ const LONG_RUNS = [
   'engine/protocols/raft/{history,planted-bugs,search}',
   'hosts/language-server/fuzz',
   'simulation/catalog/{commit-over-groups,design/real-systems,kit/stuck,raft-majorities,sharded-sql}',
-  'simulation/designs/answers/{answers,explanations,properties}',
   'simulation/experiments/{raft-timing,published/dynamodb,published/results}',
   'simulation/scenario/{compile,failing/shrink,fuzz,grammar}',
   'simulation/sessions/{prevention,search,session,shrink,why}',

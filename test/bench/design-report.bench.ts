@@ -4,10 +4,10 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import { overviewOf } from '../../src/simulation/designs/answers/overview.ts';
-import { whatBreaks } from '../../src/simulation/designs/answers/what-breaks.ts';
-import { capacityReportOf } from '../../src/simulation/designs/capacity/report.ts';
-import { designIn } from '../../src/simulation/designs/conditions.ts';
+import { overviewOf } from '../../src/design/report/overview.ts';
+import { whatBreaks } from '../../src/design/report/what-breaks.ts';
+import { capacityReportOf } from '../../src/design/report/capacity/report.ts';
+import { designIn } from '../../src/design/checks/conditions.ts';
 import { costRow, type Row } from './lib/rows.ts';
 
 const STORES_FOR_EACH = 9;

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { modelOutcomes, outcomeOf, pairOf, ROWS, TABLE } from '../engine/check/flows/pairs.ts';
+import { modelOutcomes, outcomeOf, pairOf, ROWS, TABLE } from '../design/flow/engine/pairs.ts';
 import { campaignSeed, recordCampaign } from '../harness/campaign.ts';
 import { withServer } from './flows/servers.ts';
 
@@ -68,7 +68,7 @@ describe('flows against real servers', function () {
         if (process.env['DSM_RECORD']) {
           const sample = pairs.toSorted((one, other) => other.outcomes.length - one.outcomes.length).slice(0, RECORDED);
           writeFileSync(
-            new URL(`../engine/check/flows/${name.toLowerCase()}.jsonl`, import.meta.url),
+            new URL(`../design/flow/engine/${name.toLowerCase()}.jsonl`, import.meta.url),
             sample.map((pair) => `${JSON.stringify(pair)}\n`).join(''),
           );
         }

@@ -10,7 +10,7 @@ import { installNode, oldestNode } from '../../scripts/lib/node-version.ts';
 import { inProject, root } from '../../scripts/lib/project.ts';
 import { OVERVIEW } from '../../src/hosts/cli/dsim.ts';
 import { copyStage, freePorts, serve } from '../hosts/cli/served.ts';
-import { drawingWith, SEAT } from '../simulation/flows/flows.ts';
+import { drawingWith, SEAT } from '../design/flow/flows.ts';
 import { Disk } from '../transcripts/kit/disk.ts';
 import { installFromGit, installFromTarball } from './installed.ts';
 

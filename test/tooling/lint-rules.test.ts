@@ -65,11 +65,15 @@ describe('lint rules', () => {
     src/shared/os/x.ts ../../course/pack/files.ts
     src/engine/sim/x.ts node:fs valibot @stdlib/math-base-special-ln ../check/monitor.ts ../protocols/raft/server.ts
     src/engine/sim/x.ts ../../shared/contract/simulation.ts ../../shared/os/thread.ts
-    src/engine/queueing/x.ts ../designs/plan.ts
+    src/engine/queueing/x.ts ../models/numbers.ts ../../design/run/plan.ts
     src/engine/check/x.ts ../protocols/raft/server.ts
     src/engine/check/import/x.ts jsonc-parser
     src/engine/protocols/raft/x.ts ../../../simulation/catalog/registry.ts ../../models/numbers.ts
     src/engine/x.ts ../shared/contract/simulation.ts
+    src/design/run/x.ts ../drawing/reading/reading.ts valibot
+    src/design/checks/x.ts ../../simulation/catalog/registry.ts ../../compat/conditions.ts node:fs
+    src/compat/x.ts ../hosts/vscode/host.ts
+    src/hosts/cli/x.ts ../../compat/conditions.ts
     src/simulation/catalog/x.ts ../../course/grader/verdict.ts node:path
     src/simulation/scenario/x.ts ../../hosts/vscode/host.ts node:fs langium/lsp
     src/course/pack/x.ts ../../programs/runtime/pacer.ts ../../../scripts/lib/project.ts
@@ -89,7 +93,9 @@ describe('lint rules', () => {
     src/engine/protocols/raft/x.ts ../../sim/time.ts ../../../shared/util/group-by.ts
     src/engine/models/x.ts ../protocols/raft/server.ts ../queueing/breaker.ts
     src/simulation/scenario/x.ts ../catalog/registry.ts ../../engine/sim/time.ts langium
-    src/course/practice/x.ts ts-fsrs ../../simulation/designs/conditions.ts
+    src/course/practice/x.ts ts-fsrs ../../design/report/answers.ts
+    src/course/pack/x.ts ../../compat/conditions.ts
+    src/compat/x.ts ../course/pack/model.ts ../design/run/plan.ts
     src/hosts/language-server/x.ts langium/lsp ../../simulation/scenario/problem.ts
     src/hosts/vscode/x.ts ../../course/grader/verdict.ts vscode
     webviews/simulation/x.ts ../kit/panel.tsx ../../src/shared/contract/simulation.ts
@@ -114,6 +120,7 @@ describe('lint rules', () => {
   };
   for (const file of [
     'src/engine/sim/x.ts',
+    'src/design/checks/x.ts',
     'src/simulation/catalog/x.ts',
     'src/simulation/scenario/x.ts',
     'src/course/grader/grading/x.ts',

@@ -1,12 +1,12 @@
 /** What people are told about designs in trouble. dsim/design.txt has a healthy one, with the layout around it. */
 import { FAILURES, type Conditions } from '../../src/shared/contract/conditions.ts';
-import { compare } from '../../src/simulation/designs/answers/comparison.ts';
-import { overviewOf } from '../../src/simulation/designs/answers/overview.ts';
-import { tryOut } from '../../src/simulation/designs/answers/tryout.ts';
-import { whatBreaks } from '../../src/simulation/designs/answers/what-breaks.ts';
-import { generalConditions } from '../../src/simulation/designs/general-conditions.ts';
-import { drawn, opened, told, watched } from '../simulation/designs/answers/told.ts';
-import { designOf } from '../simulation/designs/drawings.ts';
+import { compare } from '../../src/design/report/comparison.ts';
+import { overviewOf } from '../../src/design/report/overview.ts';
+import { tryOut } from '../../src/design/report/tryout.ts';
+import { whatBreaks } from '../../src/design/report/what-breaks.ts';
+import { generalConditions } from '../../src/design/checks/general-conditions.ts';
+import { drawn, opened, told, watched } from '../design/report/told.ts';
+import { designOf } from '../design/drawings.ts';
 import { transcripts } from './kit/transcript.ts';
 
 function* overview(text: string): Iterable<string> {

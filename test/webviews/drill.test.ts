@@ -3,7 +3,7 @@ import { questionsContract } from '../../src/shared/contract/questions.ts';
 import { feedbackOn, questionView } from '../../src/course/practice/questions.ts';
 import { drawn } from '../../src/hosts/vscode/designs/beside-answers.ts';
 import { checkedDrill } from '../../src/hosts/vscode/panels/drill.ts';
-import { examineTask } from '../../src/simulation/flows/examine.ts';
+import { examineTask } from '../../src/design/flow/examine.ts';
 import { LAST_SEAT } from '../course/practice/sample-drill.ts';
 import { panelOpener } from './panels.ts';
 import { questions as visited } from './visits/questions.ts';

@@ -6,8 +6,8 @@ import {
   type ChallengeInput,
   type Proof,
   type RunChallenge,
-} from '../../simulation/designs/challenges/challenge.ts';
-import { setUpChallenge } from '../../simulation/designs/challenges/setup.ts';
+} from '../../design/checks/challenges/challenge.ts';
+import { setUpChallenge } from '../../design/checks/challenges/setup.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import type { Place, QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';

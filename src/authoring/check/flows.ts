@@ -3,8 +3,8 @@ import { passes } from '../../shared/contract/flow-report.ts';
 import { withMistakeFlow } from '../../course/pack/design-questions.ts';
 import type { Drill } from '../../course/pack/drills.ts';
 import { comesTrue, isScheduled, predictionsFor, startOf } from '../../course/practice/drills.ts';
-import { withSteps } from '../../simulation/designs/reading/flow-blocks.ts';
-import { examineTask } from '../../simulation/flows/examine.ts';
+import { withSteps } from '../../design/drawing/reading/flow-blocks.ts';
+import { examineTask } from '../../design/flow/examine.ts';
 import type { QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 

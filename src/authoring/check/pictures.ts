@@ -8,7 +8,7 @@ import { DESIGN_FILES } from '../../course/pack/design-folders.ts';
 import { conditionsOf, designsOf } from '../../course/pack/design-questions.ts';
 import { pictureBlocksIn } from '../../course/pack/markdown.ts';
 import { parsePicture } from '../../course/pack/solution-pictures.ts';
-import { viewOfDrawing } from '../../simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../design/drawing/board/view.ts';
 import type { QuestionSource } from './question-sources.ts';
 import type { Report } from './report.ts';
 

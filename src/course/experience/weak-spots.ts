@@ -1,5 +1,5 @@
 /** Turns the runs of a candidate's own system into the interviewer's hard questions. */
-import { KINDS } from '../../engine/designs/kinds.ts';
+import { KINDS } from '../../design/run/kinds.ts';
 import { MILLISECOND } from '../../engine/sim/time.ts';
 import { BLANK_QUESTION, type PosedQuestion } from '../../shared/contract/any-question.ts';
 import type { Conditions } from '../../shared/contract/conditions.ts';
@@ -7,17 +7,17 @@ import { NOTHING_CONFIRMED, standingOf, type Finding } from '../../shared/contra
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { consequenceOf, sentenceOf, type Harm, type Row } from '../../simulation/designs/answers/answers.ts';
-import { checkGoals } from '../../simulation/designs/answers/tryout.ts';
-import { countsFor, type Count } from '../../simulation/designs/capacity/sizing.ts';
-import { designIn, withConditions } from '../../simulation/designs/conditions.ts';
-import { generalConditions } from '../../simulation/designs/general-conditions.ts';
-import { judgeModel } from '../../simulation/designs/judge/judge.ts';
-import { withChanges } from '../../simulation/designs/model/changes.ts';
-import { runnable, type RunnableModel } from '../../simulation/designs/model/model.ts';
-import { readModel } from '../../simulation/designs/model/read-model.ts';
-import { writeMermaid } from '../../simulation/designs/model/write-mermaid.ts';
-import { parseGoal } from '../../simulation/designs/reading/comments.ts';
+import { consequenceOf, sentenceOf, type Harm, type Row } from '../../design/report/answers.ts';
+import { checkGoals } from '../../design/report/tryout.ts';
+import { countsFor, type Count } from '../../design/report/capacity/sizing.ts';
+import { designIn, withConditions } from '../../design/checks/conditions.ts';
+import { generalConditions } from '../../design/checks/general-conditions.ts';
+import { judgeModel } from '../../design/checks/judge/judge.ts';
+import { withChanges } from '../../design/drawing/model/changes.ts';
+import { runnable, type RunnableModel } from '../../design/drawing/model/model.ts';
+import { readModel } from '../../design/drawing/model/read-model.ts';
+import { writeMermaid } from '../../design/drawing/model/write-mermaid.ts';
+import { parseGoal } from '../../design/drawing/reading/comments.ts';
 import type { DesignPool } from '../../simulation/workers/worker-pool.ts';
 import { readLoad } from '../practice/read-load.ts';
 import { MAX_SPOTS, nameOf, PROJECT_STORY, spotField } from './project.ts';

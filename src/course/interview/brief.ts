@@ -3,7 +3,7 @@ import type { Conditions } from '../../shared/contract/conditions.ts';
 import type { Brief } from '../../shared/contract/questions.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { capitalized, listed } from '../../shared/util/text.ts';
-import { generalConditions } from '../../simulation/designs/general-conditions.ts';
+import { generalConditions } from '../../design/checks/general-conditions.ts';
 
 /** It states nothing, so it gets all of the general goals. */
 const PLAIN_DESIGN = 'flowchart LR\n  users[Users] --> api[API] --> db[(Database)]\n';

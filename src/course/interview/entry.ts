@@ -1,6 +1,6 @@
 /** Which questions get a drawing beside the answer. */
 import type { Conditions } from '../../shared/contract/conditions.ts';
-import { isBlank } from '../../simulation/designs/board/board.ts';
+import { isBlank } from '../../design/drawing/board/board.ts';
 import { conditionsOf } from '../pack/design-questions.ts';
 import type { Question } from '../pack/model.ts';
 

@@ -2,10 +2,10 @@
 import type { Conditions } from '../../shared/contract/conditions.ts';
 import { NOTHING_CONFIRMED, type Judgment } from '../../shared/contract/judgment.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { ownConditions } from '../../simulation/designs/general-conditions.ts';
-import { judgeModel } from '../../simulation/designs/judge/judge.ts';
-import { runnable } from '../../simulation/designs/model/model.ts';
-import { readModel } from '../../simulation/designs/model/read-model.ts';
+import { ownConditions } from '../../design/checks/general-conditions.ts';
+import { judgeModel } from '../../design/checks/judge/judge.ts';
+import { runnable } from '../../design/drawing/model/model.ts';
+import { readModel } from '../../design/drawing/model/read-model.ts';
 
 export type Judged =
   | { readonly judgment: Judgment; readonly conditions: Conditions }

@@ -2,9 +2,9 @@
 import { REVIEW_AREAS, type ReviewArea } from '../../shared/contract/scorecard.ts';
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { escapeXml } from '../../shared/util/xml.ts';
-import type { Challenge } from '../../simulation/designs/challenges/challenge.ts';
-import { tellGoals } from '../../simulation/designs/challenges/goals.ts';
-import { Numbers } from '../../simulation/designs/challenges/numbers.ts';
+import type { Challenge } from '../../design/checks/challenges/challenge.ts';
+import { tellGoals } from '../../design/checks/challenges/goals.ts';
+import { Numbers } from '../../design/checks/challenges/numbers.ts';
 import type { Approach, Dive, Probe } from '../pack/deep-dives/dive.ts';
 import { renderSnippet } from '../pack/markdown.ts';
 import { printablePage } from '../pack/printable-page.ts';

@@ -2,7 +2,7 @@
 import type { Answer } from '../../shared/contract/questions.ts';
 import type { Format, StageWork } from '../../shared/contract/stages.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { isBlank } from '../../simulation/designs/board/board.ts';
+import { isBlank } from '../../design/drawing/board/board.ts';
 import { checkEstimates } from '../practice/estimates.ts';
 import { isCovered } from '../practice/questions.ts';
 import type { Asked } from './answers.ts';

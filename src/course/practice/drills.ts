@@ -3,11 +3,11 @@ import { passes, type FlowPlay } from '../../shared/contract/flow-report.ts';
 import { DAMAGE_KINDS, type DamageKind, type IntendedEffect } from '../../shared/contract/flow.ts';
 import type { Answer, Feedback } from '../../shared/contract/questions.ts';
 import { UserError } from '../../shared/util/user-error.ts';
-import { flowBlocksIn, withFlowLines, withSteps } from '../../simulation/designs/reading/flow-blocks.ts';
-import { canCause, examineTask } from '../../simulation/flows/examine.ts';
-import { dedented } from '../../simulation/flows/language/outline.ts';
-import { codeOf } from '../../simulation/flows/runnable.ts';
-import { playSchedule } from '../../simulation/flows/schedule.ts';
+import { flowBlocksIn, withFlowLines, withSteps } from '../../design/drawing/reading/flow-blocks.ts';
+import { canCause, examineTask } from '../../design/flow/examine.ts';
+import { dedented } from '../../design/flow/language/outline.ts';
+import { codeOf } from '../../design/flow/runnable.ts';
+import { playSchedule } from '../../design/flow/schedule.ts';
 import type { Drill } from '../pack/drills.ts';
 
 interface Prediction {

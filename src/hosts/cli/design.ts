@@ -1,16 +1,16 @@
 /** `dsim design FILE [FILE]`: runs a Mermaid flowchart as a design, or compares two. */
 import { messageOf } from '../../shared/contract/errors.ts';
-import type { Progress } from '../../simulation/designs/answers/answers.ts';
-import { findCaveats } from '../../simulation/designs/answers/caveats.ts';
-import { versionsIn, withVersion } from '../../simulation/designs/board/versions.ts';
-import { capacityReportOf } from '../../simulation/designs/capacity/report.ts';
-import { withSizes } from '../../simulation/designs/capacity/sizing.ts';
-import { isUnconfirmedImport } from '../../simulation/designs/reading/checks.ts';
-import { flowchartsIn, type FencedFlowchart } from '../../simulation/designs/reading/markdown.ts';
-import { whyOtherDiagram } from '../../simulation/designs/reading/parser.ts';
-import { readDesign } from '../../simulation/designs/reading/read-design.ts';
-import type { DesignReading, Reading } from '../../simulation/designs/reading/reading.ts';
-import { examineFlows } from '../../simulation/flows/examine.ts';
+import type { Progress } from '../../design/report/answers.ts';
+import { findCaveats } from '../../design/report/caveats.ts';
+import { versionsIn, withVersion } from '../../design/drawing/board/versions.ts';
+import { capacityReportOf } from '../../design/report/capacity/report.ts';
+import { withSizes } from '../../design/report/capacity/sizing.ts';
+import { isUnconfirmedImport } from '../../design/drawing/reading/checks.ts';
+import { flowchartsIn, type FencedFlowchart } from '../../design/drawing/reading/markdown.ts';
+import { whyOtherDiagram } from '../../design/drawing/reading/parser.ts';
+import { readDesign } from '../../design/drawing/reading/read-design.ts';
+import type { DesignReading, Reading } from '../../design/drawing/reading/reading.ts';
+import { examineFlows } from '../../design/flow/examine.ts';
 import type { WorkerPool } from '../../simulation/workers/worker-pool.ts';
 import { parsed } from './arguments.ts';
 import { INTERRUPTED, type CommandContext } from './command-context.ts';

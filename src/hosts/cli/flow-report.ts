@@ -1,5 +1,5 @@
 /** Reports on flows as text, and as an exit code. */
-import type { ExaminedFlow } from '../../simulation/flows/examine.ts';
+import type { ExaminedFlow } from '../../design/flow/examine.ts';
 import { tellFaultResults, type FlowReport, type FlowVerdict, type Story } from '../../shared/contract/flow-report.ts';
 import type { CommandContext } from './command-context.ts';
 

@@ -1,7 +1,7 @@
 /** `dsim flow FILE`: searches the flows of a drawing for races, and for failures under crashes and retries. */
 import { ACTIONS } from '../../shared/contract/flow.ts';
-import { examineFlows } from '../../simulation/flows/examine.ts';
-import { VOCABULARY } from '../../simulation/flows/vocabulary.ts';
+import { examineFlows } from '../../design/flow/examine.ts';
+import { VOCABULARY } from '../../design/flow/vocabulary.ts';
 import { parsed } from './arguments.ts';
 import type { CommandContext } from './command-context.ts';
 import { chartsIn } from './design.ts';

@@ -1,11 +1,11 @@
 /** `dsim design FILE… --question ID`: judges drawings against a design question. */
 import { formatNumber } from '../../shared/util/numbers.ts';
 import { counts, type DesignQuestion, type Finding, type WalkedOperation } from '../../shared/contract/judgment.ts';
-import { isAnswerTo, type PlayedChallenge } from '../../simulation/designs/challenges/unattended.ts';
-import { verdictOn, type Verdict } from '../../simulation/designs/judge/verdict.ts';
-import { checksIn } from '../../simulation/designs/reading/checks.ts';
-import { parseAndInterpret } from '../../simulation/designs/reading/read-design.ts';
-import type { Reading } from '../../simulation/designs/reading/reading.ts';
+import { isAnswerTo, type PlayedChallenge } from '../../design/checks/challenges/unattended.ts';
+import { verdictOn, type Verdict } from '../../design/checks/judge/verdict.ts';
+import { checksIn } from '../../design/drawing/reading/checks.ts';
+import { parseAndInterpret } from '../../design/drawing/reading/read-design.ts';
+import type { Reading } from '../../design/drawing/reading/reading.ts';
 import type { CommandContext } from './command-context.ts';
 import { questionNamed } from './design-question.ts';
 import { tellFlow } from './flow-report.ts';

@@ -1,9 +1,9 @@
 /** A design as a page: its goals, its sizes and limits, and what breaks first, with the runs that show it. */
 import { SECOND } from '../../engine/sim/time.ts';
-import { consequenceOf, type Replay } from '../designs/answers/answers.ts';
-import { findCaveats, headlineOf } from '../designs/answers/caveats.ts';
-import { capacityReportOf } from '../designs/capacity/report.ts';
-import { designIn } from '../designs/conditions.ts';
+import { consequenceOf, type Replay } from '../../design/report/answers.ts';
+import { findCaveats, headlineOf } from '../../design/report/caveats.ts';
+import { capacityReportOf } from '../../design/report/capacity/report.ts';
+import { designIn } from '../../design/checks/conditions.ts';
 import type { OnProgress } from '../workers/tasks.ts';
 import type { DesignPool } from '../workers/worker-pool.ts';
 import type { SavedSession } from '../catalog/saved.ts';

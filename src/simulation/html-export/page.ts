@@ -1,5 +1,5 @@
 /** What a saved page contains. It's plain data, and the page's own copy of the engine runs it. */
-import type { CapacityReport } from '../designs/capacity/report.ts';
+import type { CapacityReport } from '../../design/report/capacity/report.ts';
 import type { Bookmark, SimulationView } from '../../shared/contract/simulation.ts';
 import type { StoredRun } from '../sessions/stored-run.ts';
 

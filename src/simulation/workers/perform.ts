@@ -1,12 +1,12 @@
 /** Carries out the tasks of a thread or process that runs scenarios. */
 import { serializeError } from '../../shared/util/user-error.ts';
-import { compare } from '../designs/answers/comparison.ts';
-import { overviewOf } from '../designs/answers/overview.ts';
-import { playChallenge } from '../designs/challenges/play.ts';
-import { tryOut } from '../designs/answers/tryout.ts';
-import { whatBreaks } from '../designs/answers/what-breaks.ts';
+import { compare } from '../../design/report/comparison.ts';
+import { overviewOf } from '../../design/report/overview.ts';
+import { playChallenge } from '../../design/checks/challenges/play.ts';
+import { tryOut } from '../../design/report/tryout.ts';
+import { whatBreaks } from '../../design/report/what-breaks.ts';
 import type { Scene } from '../../engine/scene/scene.ts';
-import { examineTask } from '../flows/examine.ts';
+import { examineTask } from '../../design/flow/examine.ts';
 import { judgeHistory } from '../histories/judge.ts';
 import { accountOf } from '../scenario/account.ts';
 import { carryOutBatch } from '../scenario/batch.ts';
@@ -14,8 +14,8 @@ import { counterexampleOf } from '../scenario/failing/counterexample.ts';
 import { sceneView } from '../scenario/moments.ts';
 import { sessionOf } from '../scenario/session.ts';
 import { carryOut } from '../scenario/trial.ts';
-import { withCounts } from '../designs/capacity/sizing.ts';
-import { playbackOf, storyOf } from '../designs/live/playback.ts';
+import { withCounts } from '../../design/report/capacity/sizing.ts';
+import { playbackOf, storyOf } from '../../design/report/live/playback.ts';
 import { savedDesign } from '../catalog/design/saved.ts';
 import type { OnProgress, Reply, Task } from './tasks.ts';
 

@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import { parse } from 'yaml';
 import { casesOf, checkChallenge } from '../../../src/authoring/check/challenges.ts';
 import { ChallengesFile } from '../../../src/course/pack/challenges/schema.ts';
-import { playChallenge } from '../../../src/simulation/designs/challenges/play.ts';
+import { playChallenge } from '../../../src/design/checks/challenges/play.ts';
 
 const page = readFileSync(new URL('../../../docs/teaching/challenges.md', import.meta.url), 'utf8');
 const [EXAMPLE] = v.parse(ChallengesFile, parse(/```yaml\r?\n(.*?)```/s.exec(page)[1])).challenges;

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { briefOf } from '../../../src/course/experience/project.ts';
 import { conditionsOf, inputOf, targetsOf, withProbed } from '../../../src/course/experience/weak-spots.ts';
 import { PROJECTS } from '../../../src/course/experience/work.ts';
-import { readDraft, withPlaces, writeDraft } from '../../../src/simulation/designs/board/places.ts';
+import { readDraft, withPlaces, writeDraft } from '../../../src/design/drawing/board/places.ts';
 import { DRAWING, PROJECT } from './invented.ts';
 
 const project = (texts) => ({ ...PROJECTS.blank(1), texts: { drawing: DRAWING, ...texts } });

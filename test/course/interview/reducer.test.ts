@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { migrate } from '../../../src/course/interview/migrate.ts';
 import { openTrial } from '../../../src/course/interview/challenges/round.ts';
 import { agendaOf } from '../../../src/course/interview/challenges/scenario.ts';
-import { examineTask } from '../../../src/simulation/flows/examine.ts';
+import { examineTask } from '../../../src/design/flow/examine.ts';
 import { boxOffice, DESIGN, open, TEXT } from './box-office.ts';
 import { moveOf } from './interviewee.ts';
 

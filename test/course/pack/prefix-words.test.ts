@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { affirms, clausesOf } from '../../../src/simulation/designs/model/mentions.ts';
+import { affirms, clausesOf } from '../../../src/design/drawing/model/mentions.ts';
 import { packOf } from './loaded.ts';
 import { load, SAMPLE } from './packs.ts';
 

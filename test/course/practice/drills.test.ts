@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { comesTrue, judgeDrill, predictionsFor, startOf } from '../../../src/course/practice/drills.ts';
-import { withSteps } from '../../../src/simulation/designs/reading/flow-blocks.ts';
+import { withSteps } from '../../../src/design/drawing/reading/flow-blocks.ts';
 import { LAST_SEAT } from './sample-drill.ts';
 
 const optionOf = (drill, damage) => predictionsFor(drill).findIndex((each) => each.damage === damage);

@@ -1,6 +1,6 @@
-import { tryOut } from '../../../src/simulation/designs/answers/tryout.ts';
-import { playbackOf } from '../../../src/simulation/designs/live/playback.ts';
-import { examineTask } from '../../../src/simulation/flows/examine.ts';
+import { tryOut } from '../../../src/design/report/tryout.ts';
+import { playbackOf } from '../../../src/design/report/live/playback.ts';
+import { examineTask } from '../../../src/design/flow/examine.ts';
 
 /** A pool that works without threads. */
 export const openPool = async () => ({

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { renderSolution } from '../../../src/course/pack/markdown.ts';
 import { withoutPictures } from '../../../src/course/pack/solution-pictures.ts';
 import { makePicture } from '../../../src/course/practice/solution-pictures.ts';
-import { withSteps } from '../../../src/simulation/designs/reading/flow-blocks.ts';
+import { withSteps } from '../../../src/design/drawing/reading/flow-blocks.ts';
 import { LAST_SEAT } from './sample-drill.ts';
 import { illustrated, openPool } from './sample-pictures.ts';
 

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFile, writeFile } from 'node:fs/promises';
 import path from 'node:path';
 import { openWorkbench, type Workbench } from '../../harness/workbench.ts';
-import { excalidraw, SHOP } from '../../simulation/designs/import/drawings.ts';
+import { excalidraw, SHOP } from '../../design/drawing/import/drawings.ts';
 import { drawn, openFile, title } from './learner.ts';
 
 describe('a drawing from Excalidraw, in the window', () => {

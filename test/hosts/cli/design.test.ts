@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
-import { overviewOf } from '../../../src/simulation/designs/answers/overview.ts';
-import { whatBreaks } from '../../../src/simulation/designs/answers/what-breaks.ts';
-import { compare } from '../../../src/simulation/designs/answers/comparison.ts';
-import { showing } from '../../../src/simulation/designs/board/versions.ts';
+import { overviewOf } from '../../../src/design/report/overview.ts';
+import { whatBreaks } from '../../../src/design/report/what-breaks.ts';
+import { compare } from '../../../src/design/report/comparison.ts';
+import { showing } from '../../../src/design/drawing/board/versions.ts';
 import { expectText } from '../../harness/expected.ts';
 import { runDsim } from './support.ts';
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { expectText } from '../../harness/expected.ts';
-import { DRAWING, drawingWith, SEAT } from '../../simulation/flows/flows.ts';
+import { DRAWING, drawingWith, SEAT } from '../../design/flow/flows.ts';
 import { runDsim } from './support.ts';
 
 const flow = (text, file = 'seat.mmd') => runDsim(['flow', file], { readFile: () => text });

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { readText } from '../../../src/hosts/cli/read-text.ts';
-import { envelope, excalidraw, png, SHOP } from '../../simulation/designs/import/drawings.ts';
+import { envelope, excalidraw, png, SHOP } from '../../design/drawing/import/drawings.ts';
 import { runDsim } from './support.ts';
 
 describe('dsim design with an imported drawing', () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { mock } from 'node:test';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { IN_PARTS } from '../../../src/engine/check/import/events.ts';
-import type { Design } from '../../../src/engine/designs/design.ts';
+import type { Design } from '../../../src/design/run/design.ts';
 import { createPool, poolOf, type PoolWorker, type WorkerPool } from '../../../src/simulation/workers/worker-pool.ts';
 import {
   batchesOf,

@@ -4,7 +4,7 @@ import threads from 'node:worker_threads';
 import { scenarioWorker } from '../../../scripts/lib/scenario-worker.ts';
 import { createPool } from '../../../src/simulation/workers/worker-pool.ts';
 import { savedDesign } from '../../../src/simulation/catalog/design/saved.ts';
-import { chart, designOf } from '../designs/drawings.ts';
+import { chart, designOf } from '../../design/drawings.ts';
 import { noting, standIns } from '../../shared/os/stand-ins.ts';
 
 describe('a thread for designs', () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
 import { duplicate, onClipboard } from '../../../webviews/whiteboard/clipboard.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 import { openBoard, SHOP, standInForPage } from './headless.ts';
 
 const UNPLACED = chart('users[Users] --> api[API]');

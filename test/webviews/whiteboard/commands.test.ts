@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
 import { onClipboard } from '../../../webviews/whiteboard/clipboard.ts';
 import {
   add,
@@ -15,7 +15,7 @@ import {
 import { has } from '../../../webviews/whiteboard/geometry.ts';
 import { openContextMenu } from '../../../webviews/whiteboard/menus.ts';
 import { suggestionsFor } from '../../../webviews/whiteboard/suggestions.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 import { openBoard, SHOP, standInForPage } from './headless.ts';
 
 const UNPLACED = chart('users[Users] --> api[API]');

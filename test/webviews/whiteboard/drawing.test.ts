@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
-import { boardOf } from '../../../src/simulation/designs/board/board.ts';
-import { readDesign } from '../../../src/simulation/designs/reading/read-design.ts';
+import { boardOf } from '../../../src/design/drawing/board/board.ts';
+import { readDesign } from '../../../src/design/drawing/reading/read-design.ts';
 import { until } from '../../harness/until.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
-import { importDrawing } from '../../../src/simulation/designs/import/import.ts';
-import { excalidraw, SHOP as SKETCHED_SHOP } from '../../simulation/designs/import/drawings.ts';
+import { chart } from '../../design/drawings.ts';
+import { importDrawing } from '../../../src/design/drawing/import/import.ts';
+import { excalidraw, SHOP as SKETCHED_SHOP } from '../../design/drawing/import/drawings.ts';
 import { boardOpener } from './board.ts';
 
 const SHOP = chart('users[1,000 users] --> api[API] --> db[(PostgreSQL)]', 'api --> cache[(Redis)]');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
 import { arrowsFor, figuresOf, ratesOf } from '../../../webviews/whiteboard/figures.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 
 const drawn = (...lines) => figuresOf(viewOfDrawing(chart(...lines)), false, (line) => line.length);
 

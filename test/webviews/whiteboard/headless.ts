@@ -1,9 +1,9 @@
 /** The whiteboard's model without a browser. Its edits change the text as they do in the extension. */
 import { applyEdit } from '../../../src/hosts/vscode/designs/edits.ts';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
 import { actionOf } from '../../../webviews/whiteboard/keys.ts';
 import { createModel } from '../../../webviews/whiteboard/model.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 import { standIn } from '../globals.ts';
 
 /** Call it in a `describe`. */

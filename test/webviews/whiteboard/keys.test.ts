@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { encloses } from '../../../webviews/whiteboard/geometry.ts';
 import { actionOf } from '../../../webviews/whiteboard/keys.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 import { openBoard, SHOP, standInForPage } from './headless.ts';
 
 async function after(selection, keys, props) {

@@ -2,16 +2,16 @@ import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { inProject, root } from '../../../scripts/lib/project.ts';
-import { viewOfReading } from '../../../src/simulation/designs/board/view.ts';
-import { boardOf } from '../../../src/simulation/designs/board/board.ts';
-import { readDesign } from '../../../src/simulation/designs/reading/read-design.ts';
+import { viewOfReading } from '../../../src/design/drawing/board/view.ts';
+import { boardOf } from '../../../src/design/drawing/board/board.ts';
+import { readDesign } from '../../../src/design/drawing/reading/read-design.ts';
 import { arrowsFor, figuresOf } from '../../../webviews/whiteboard/figures.ts';
 import { centerOf, encloses, grown, has, overlap } from '../../../webviews/whiteboard/geometry.ts';
 import { bestFit, placed, STYLES, tidied } from '../../../webviews/whiteboard/layout.ts';
 import { routesOf } from '../../../webviews/whiteboard/routes.ts';
 import { wrapped } from '../../../webviews/kit/paragraphs.ts';
 import { someOf } from '../../harness/seeds.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 
 const ruler = (line) => 7 * line.length;
 

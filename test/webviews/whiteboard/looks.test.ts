@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { KINDS } from '../../../src/engine/designs/kinds.ts';
-import { SETTINGS } from '../../../src/engine/designs/settings.ts';
+import { KINDS } from '../../../src/design/run/kinds.ts';
+import { SETTINGS } from '../../../src/design/run/settings.ts';
 import { appearanceOf, ARROW_SETTINGS } from '../../../webviews/whiteboard/looks.ts';
 
 describe('The kinds of boxes', () => {

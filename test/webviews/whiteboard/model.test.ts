@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
+import { chart } from '../../design/drawings.ts';
 import { openBoard, SHOP, standInForPage } from './headless.ts';
 
 const OTHER = chart('users[Users] --> api[API]', '%% at 0,0 users', '%% at 2000,0 api');

@@ -3,7 +3,7 @@ import { SECOND } from '../../../src/engine/sim/time.ts';
 import { simulationContract } from '../../../src/shared/contract/simulation.ts';
 import { savedDesign } from '../../../src/simulation/catalog/design/saved.ts';
 import { restoreSession } from '../../../src/simulation/sessions/opening.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 import { panelOpener } from '../panels.ts';
 import { modelOf } from '../simulation-model.ts';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { signal } from '@preact/signals';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
 import { has } from '../../../webviews/whiteboard/geometry.ts';
 import { createScene } from '../../../webviews/whiteboard/scene.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 
 /** Users and an API are 80 × 40 px. */
 const sceneOf = (...lines) =>

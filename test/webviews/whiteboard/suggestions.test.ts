@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { viewOfDrawing } from '../../../src/simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../src/design/drawing/board/view.ts';
 import { stopFor, suggestionsFor } from '../../../webviews/whiteboard/suggestions.ts';
-import { chart } from '../../simulation/designs/drawings.ts';
+import { chart } from '../../design/drawings.ts';
 
 describe('the suggestions for a typed name', () => {
   const drawing = viewOfDrawing(chart('users[Users] --> api[Shop] --> cache[(Redis cluster)]'));

@@ -1,7 +1,7 @@
 /** The agenda of an interview, from its scenario and its format. */
 import type { PosedQuestion } from '../../../shared/contract/any-question.ts';
-import { incidentsIn } from '../../../simulation/designs/challenges/incidents.ts';
-import { withoutReplaced } from '../../../simulation/designs/judge/verdict.ts';
+import { incidentsIn } from '../../../design/checks/challenges/incidents.ts';
+import { withoutReplaced } from '../../../design/checks/judge/verdict.ts';
 import { checkEstimates, type Quantity } from '../../practice/estimates.ts';
 import { readGoals } from '../any-question.ts';
 import { rolesIn } from '../deep-dives/claims.ts';

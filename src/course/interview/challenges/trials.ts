@@ -6,8 +6,8 @@ import { passes, type FlowReport } from '../../../shared/contract/flow-report.ts
 import type { FlowTask } from '../../../shared/contract/flow.ts';
 import { counts, type DesignQuestion } from '../../../shared/contract/judgment.ts';
 import type { Playback } from '../../../shared/contract/live.ts';
-import { variantsOf, type RunChallenge } from '../../../simulation/designs/challenges/challenge.ts';
-import { setUpChallenge } from '../../../simulation/designs/challenges/setup.ts';
+import { variantsOf, type RunChallenge } from '../../../design/checks/challenges/challenge.ts';
+import { setUpChallenge } from '../../../design/checks/challenges/setup.ts';
 import type { WorkerPool } from '../../../simulation/workers/worker-pool.ts';
 import { judgeDrawing } from '../judged.ts';
 import { BOXES, type Heading } from './record.ts';

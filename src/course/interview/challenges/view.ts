@@ -1,6 +1,6 @@
 /** What the page shows of a challenge. It gets the hint and the cost only once the candidate may see them. */
 import type { ChallengeView, TrialView } from '../../../shared/contract/challenge-step.ts';
-import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import { spokenStepOf } from '../deep-dives/spoken.ts';
 import { stepOf } from '../deep-dives/state.ts';
 import { challengeFor, challengesAfter, type Agenda, type Planned } from './agenda.ts';

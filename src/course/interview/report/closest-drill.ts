@@ -1,10 +1,10 @@
 /** Finds the drill that is most like a flow that went wrong. */
 import type { IntendedEffect } from '../../../shared/contract/flow.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
-import { flowBlocksIn, withSteps } from '../../../simulation/designs/reading/flow-blocks.ts';
-import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
-import { Boxes } from '../../../simulation/flows/boxes.ts';
-import { readFlow } from '../../../simulation/flows/flow-text.ts';
+import { flowBlocksIn, withSteps } from '../../../design/drawing/reading/flow-blocks.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import { Boxes } from '../../../design/flow/boxes.ts';
+import { readFlow } from '../../../design/flow/flow-text.ts';
 import type { TopicQuestion } from '../../practice/topic-question.ts';
 import type { ChallengeRecord } from '../challenges/record.ts';
 

@@ -6,8 +6,8 @@ import {
   type Challenge,
   type Option,
   type RunChallenge,
-} from '../../../simulation/designs/challenges/challenge.ts';
-import { Numbers } from '../../../simulation/designs/challenges/numbers.ts';
+} from '../../../design/checks/challenges/challenge.ts';
+import { Numbers } from '../../../design/checks/challenges/numbers.ts';
 import type { Loading } from '../loading.ts';
 import { parseYaml } from '../yaml-document.ts';
 import { ChallengesFile } from './schema.ts';

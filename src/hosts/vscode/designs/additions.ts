@@ -1,18 +1,18 @@
 /** The edits that add something to a drawing: a box by its name, or whatever is on the clipboard. */
 import type { SingleEdit } from '../../../shared/contract/design.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { isBlank } from '../../../simulation/designs/board/board.ts';
-import { notesIn, withNote, withNoteChanged } from '../../../simulation/designs/board/notes.ts';
-import { withPasted } from '../../../simulation/designs/board/pasting.ts';
-import { readDraft, withMorePlaces, withoutPlace, type Draft } from '../../../simulation/designs/board/places.ts';
-import { freeId } from '../../../simulation/designs/board/statements.ts';
-import { withArrow, withBox, withoutBox } from '../../../simulation/designs/editing.ts';
-import { formatOf } from '../../../simulation/designs/import/formats.ts';
-import { importDrawing } from '../../../simulation/designs/import/import.ts';
-import { isFlowchart, parseFlowchart } from '../../../simulation/designs/reading/parser.ts';
-import { interpret, readDesign } from '../../../simulation/designs/reading/read-design.ts';
-import { chartWithBox, parseSource } from '../../../simulation/designs/reading/source.ts';
-import { KINDS, type Kind } from '../../../engine/designs/kinds.ts';
+import { isBlank } from '../../../design/drawing/board/board.ts';
+import { notesIn, withNote, withNoteChanged } from '../../../design/drawing/board/notes.ts';
+import { withPasted } from '../../../design/drawing/board/pasting.ts';
+import { readDraft, withMorePlaces, withoutPlace, type Draft } from '../../../design/drawing/board/places.ts';
+import { freeId } from '../../../design/drawing/board/statements.ts';
+import { withArrow, withBox, withoutBox } from '../../../design/drawing/editing/editing.ts';
+import { formatOf } from '../../../design/drawing/import/formats.ts';
+import { importDrawing } from '../../../design/drawing/import/import.ts';
+import { isFlowchart, parseFlowchart } from '../../../design/drawing/reading/parser.ts';
+import { interpret, readDesign } from '../../../design/drawing/reading/read-design.ts';
+import { chartWithBox, parseSource } from '../../../design/drawing/reading/source.ts';
+import { KINDS, type Kind } from '../../../design/run/kinds.ts';
 
 type Action<Name> = Extract<SingleEdit, { action: Name }>;
 

@@ -6,11 +6,11 @@ import type { Entry } from '../../../course/interview/entry.ts';
 import { judgeDrawing } from '../../../course/interview/judged.ts';
 import { conditionsOf } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
-import { viewOfDrawing } from '../../../simulation/designs/board/view.ts';
-import { formatOf } from '../../../simulation/designs/import/formats.ts';
-import { importDrawing } from '../../../simulation/designs/import/import.ts';
-import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
-import { viewOfFlow } from '../../../simulation/flows/flow-view.ts';
+import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
+import { formatOf } from '../../../design/drawing/import/formats.ts';
+import { importDrawing } from '../../../design/drawing/import/import.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import { viewOfFlow } from '../../../design/flow/flow-view.ts';
 import { applyEdit } from './edits.ts';
 
 /** Settings that a question's conditions decide, and not the candidate. */

@@ -1,8 +1,8 @@
 /** Finds out which design the user means. */
 import type * as vscode from 'vscode';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { isDrawingFile } from '../../../simulation/designs/import/formats.ts';
-import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
+import { isDrawingFile } from '../../../design/drawing/import/formats.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
 import type { VsCode } from '../host.ts';
 import { drawingsIn, type Drawing } from './drawings.ts';
 import { isMermaid, mayHaveDesign, type TextFile } from './files.ts';

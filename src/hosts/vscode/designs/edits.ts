@@ -1,25 +1,19 @@
 /** Turns what somebody does in the panel into a new text. */
 import type { Edit, SingleEdit, Target } from '../../../shared/contract/design.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { withArrowLabel } from '../../../simulation/designs/board/arrow-labels.ts';
-import { isBlank } from '../../../simulation/designs/board/board.ts';
+import { withArrowLabel } from '../../../design/drawing/board/arrow-labels.ts';
+import { isBlank } from '../../../design/drawing/board/board.ts';
 import {
   withFrame,
   withFrameTitle,
   withHome,
   withMembers,
   withoutFrame,
-} from '../../../simulation/designs/board/frames.ts';
-import { notesIn, withNote, withNoteChanged, type Note } from '../../../simulation/designs/board/notes.ts';
-import {
-  readDraft,
-  withoutPlace,
-  withPlaces,
-  writeDraft,
-  type Draft,
-} from '../../../simulation/designs/board/places.ts';
-import { withoutVersions, withVersion } from '../../../simulation/designs/board/versions.ts';
-import type { Ends } from '../../../simulation/designs/comment-edits.ts';
+} from '../../../design/drawing/board/frames.ts';
+import { notesIn, withNote, withNoteChanged, type Note } from '../../../design/drawing/board/notes.ts';
+import { readDraft, withoutPlace, withPlaces, writeDraft, type Draft } from '../../../design/drawing/board/places.ts';
+import { withoutVersions, withVersion } from '../../../design/drawing/board/versions.ts';
+import type { Ends } from '../../../design/drawing/editing/comment-edits.ts';
 import {
   withArrow,
   withKind,
@@ -28,15 +22,15 @@ import {
   withoutBox,
   withSetting,
   withShardKey,
-} from '../../../simulation/designs/editing.ts';
-import { withPath } from '../../../simulation/designs/live/traces.ts';
-import { withoutChecks } from '../../../simulation/designs/reading/checks.ts';
-import { parseFlowchart } from '../../../simulation/designs/reading/parser.ts';
-import { readDesign, withUsersDrawn } from '../../../simulation/designs/reading/read-design.ts';
-import type { ArrowReading } from '../../../simulation/designs/reading/reading.ts';
-import { formatValue, parseValue } from '../../../simulation/designs/reading/values.ts';
-import { withFlowEdit } from '../../../simulation/flows/flow-edit.ts';
-import { SETTINGS, type SettingName } from '../../../engine/designs/settings.ts';
+} from '../../../design/drawing/editing/editing.ts';
+import { withPath } from '../../../design/report/live/traces.ts';
+import { withoutChecks } from '../../../design/drawing/reading/checks.ts';
+import { parseFlowchart } from '../../../design/drawing/reading/parser.ts';
+import { readDesign, withUsersDrawn } from '../../../design/drawing/reading/read-design.ts';
+import type { ArrowReading } from '../../../design/drawing/reading/reading.ts';
+import { formatValue, parseValue } from '../../../design/drawing/reading/values.ts';
+import { withFlowEdit } from '../../../design/flow/flow-edit.ts';
+import { SETTINGS, type SettingName } from '../../../design/run/settings.ts';
 import { converted, kindOf, pasted, placed, withNewBox } from './additions.ts';
 
 export { isBlank, kindOf };

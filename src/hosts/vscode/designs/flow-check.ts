@@ -1,8 +1,8 @@
 /** Keeps the report on a drawing's flow up to date with each edit. */
 import type { FlowReport } from '../../../shared/contract/flow-report.ts';
-import { FLOW_LIMITS } from '../../../engine/check/flows/check.ts';
-import type { Reading } from '../../../simulation/designs/reading/reading.ts';
-import { examineTask } from '../../../simulation/flows/examine.ts';
+import { FLOW_LIMITS } from '../../../design/flow/engine/check.ts';
+import type { Reading } from '../../../design/drawing/reading/reading.ts';
+import { examineTask } from '../../../design/flow/examine.ts';
 import type { Disposable } from '../disposables.ts';
 import type { Job } from './job.ts';
 

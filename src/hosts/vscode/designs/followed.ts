@@ -2,8 +2,8 @@
 import type * as vscode from 'vscode';
 import * as v from 'valibot';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { readDesign } from '../../../simulation/designs/reading/read-design.ts';
-import type { Reading } from '../../../simulation/designs/reading/reading.ts';
+import { readDesign } from '../../../design/drawing/reading/read-design.ts';
+import type { Reading } from '../../../design/drawing/reading/reading.ts';
 import { Debounce } from '../debounce.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import type { VsCode } from '../host.ts';

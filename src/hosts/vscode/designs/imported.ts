@@ -2,8 +2,8 @@
 import type * as vscode from 'vscode';
 import { messageOf } from '../../../shared/contract/errors.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
-import { importDrawing } from '../../../simulation/designs/import/import.ts';
-import { checkSize } from '../../../simulation/designs/import/sketch.ts';
+import { importDrawing } from '../../../design/drawing/import/import.ts';
+import { checkSize } from '../../../design/drawing/import/sketch.ts';
 import type { VsCode } from '../host.ts';
 import type { DesignSubject } from './subject.ts';
 import { unsavedDesign } from './new-document.ts';

@@ -3,8 +3,8 @@ import { UserError } from '../../../shared/util/user-error.ts';
 import { conditionsOf, designsOf, tellMiss, type QuestionDesign } from '../../../course/pack/design-questions.ts';
 import type { Question } from '../../../course/pack/model.ts';
 import { scenarioName } from '../../../course/practice/interview.ts';
-import { underConditions } from '../../../simulation/designs/conditions.ts';
-import { withEffect } from '../../../simulation/flows/flow-edit.ts';
+import { underConditions } from '../../../design/checks/conditions.ts';
+import { withEffect } from '../../../design/flow/flow-edit.ts';
 import type { VsCode } from '../host.ts';
 import type { DesignSubject } from './subject.ts';
 

@@ -10,13 +10,13 @@ import {
   type TriedFailure,
   type Miss,
   type Tryout,
-} from '../../../simulation/designs/answers/answers.ts';
+} from '../../../design/report/answers.ts';
 import { greatest } from '../../../shared/util/greatest.ts';
-import { capacityReportOf } from '../../../simulation/designs/capacity/report.ts';
-import { requestRate } from '../../../simulation/designs/words.ts';
-import { designIn } from '../../../simulation/designs/conditions.ts';
-import { generalConditions } from '../../../simulation/designs/general-conditions.ts';
-import { SETTINGS } from '../../../engine/designs/settings.ts';
+import { capacityReportOf } from '../../../design/report/capacity/report.ts';
+import { requestRate } from '../../../design/report/words.ts';
+import { designIn } from '../../../design/checks/conditions.ts';
+import { generalConditions } from '../../../design/checks/general-conditions.ts';
+import { SETTINGS } from '../../../design/run/settings.ts';
 import type { DesignPool } from '../../../simulation/workers/worker-pool.ts';
 import { Replay } from './findings.ts';
 

@@ -4,7 +4,7 @@ import type { TryoutsState } from '../../../shared/contract/questions.ts';
 import { Throttle } from '../../../shared/contract/throttle.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import type { Entry } from '../../../course/interview/entry.ts';
-import type { Progress, Replay } from '../../../simulation/designs/answers/answers.ts';
+import type { Progress, Replay } from '../../../design/report/answers.ts';
 import { Disposables, type Disposable } from '../disposables.ts';
 import { Job } from './job.ts';
 import type { DesignServices } from './services.ts';

@@ -24,7 +24,7 @@ import type { Edit } from '../../../shared/contract/design.ts';
 import type { ProjectContract, ProjectState } from '../../../shared/contract/experience.ts';
 import { UserError } from '../../../shared/util/user-error.ts';
 import { usualFolder } from '../computer.ts';
-import { viewOfDrawing } from '../../../simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
 import { applyEdit } from '../designs/edits.ts';
 import { Replay } from '../designs/findings.ts';
 import { Job } from '../designs/job.ts';

@@ -1,9 +1,9 @@
 /** Shows what the boxes of a design can’t: a hot row with its count of writes, and the charts that tell the most. */
-import type { Part } from '../../../engine/designs/part.ts';
+import type { Part } from '../../../design/run/part.ts';
 import type { InsetView } from '../../../shared/contract/insets.ts';
-import { Cache } from '../../../engine/designs/components/cache.ts';
-import type { DesignMessage, DesignNote } from '../../../engine/designs/messages.ts';
-import type { Plan } from '../../../engine/designs/plan.ts';
+import { Cache } from '../../../design/run/components/cache.ts';
+import type { DesignMessage, DesignNote } from '../../../design/run/messages.ts';
+import type { Plan } from '../../../design/run/plan.ts';
 import { SECOND } from '../../../engine/sim/time.ts';
 import type { PicturedMoment } from '../kit/definition.ts';
 import { whole } from '../kit/format.ts';

@@ -1,18 +1,18 @@
 /** A moment of a design's run on the design's own whiteboard. */
-import type { Part } from '../../../engine/designs/part.ts';
+import type { Part } from '../../../design/run/part.ts';
 import type { DesignView } from '../../../shared/contract/elements.ts';
-import { commandsOf, parseCommand } from '../../../engine/designs/commands.ts';
-import { Cache } from '../../../engine/designs/components/cache.ts';
-import { Server } from '../../../engine/designs/components/server.ts';
-import { Station } from '../../../engine/designs/components/station.ts';
-import { Store } from '../../../engine/designs/components/store.ts';
-import { measuredOn } from '../../../engine/designs/measurements.ts';
-import type { Plan } from '../../../engine/designs/plan.ts';
+import { commandsOf, parseCommand } from '../../../design/run/commands.ts';
+import { Cache } from '../../../design/run/components/cache.ts';
+import { Server } from '../../../design/run/components/server.ts';
+import { Station } from '../../../design/run/components/station.ts';
+import { Store } from '../../../design/run/components/store.ts';
+import { measuredOn } from '../../../design/run/measurements.ts';
+import type { Plan } from '../../../design/run/plan.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import type { Simulator } from '../../../engine/sim/simulator.ts';
 import { SECOND, type Micros } from '../../../engine/sim/time.ts';
-import { viewOfDrawing } from '../../designs/board/view.ts';
-import { measuredSnapshot, type BoxState } from '../../designs/live/measured.ts';
+import { viewOfDrawing } from '../../../design/drawing/board/view.ts';
+import { measuredSnapshot, type BoxState } from '../../../design/report/live/measured.ts';
 import { counted } from '../kit/format.ts';
 
 export function pictureOf(text: string, plan: Plan) {

@@ -1,12 +1,12 @@
 /** Describes the boxes of a design. Their numbers are those of the last completed second. */
-import { Component } from '../../../engine/designs/components/component.ts';
-import { Server } from '../../../engine/designs/components/server.ts';
-import { Station } from '../../../engine/designs/components/station.ts';
-import { WINDOW } from '../../../engine/designs/goals.ts';
-import { KINDS, type Behavior } from '../../../engine/designs/kinds.ts';
-import { experienceOf, measuredOn, type Experience, type Second } from '../../../engine/designs/measurements.ts';
-import type { Part } from '../../../engine/designs/part.ts';
-import type { Plan } from '../../../engine/designs/plan.ts';
+import { Component } from '../../../design/run/components/component.ts';
+import { Server } from '../../../design/run/components/server.ts';
+import { Station } from '../../../design/run/components/station.ts';
+import { WINDOW } from '../../../design/run/goals.ts';
+import { KINDS, type Behavior } from '../../../design/run/kinds.ts';
+import { experienceOf, measuredOn, type Experience, type Second } from '../../../design/run/measurements.ts';
+import type { Part } from '../../../design/run/part.ts';
+import type { Plan } from '../../../design/run/plan.ts';
 import { itemsOf, type Past } from '../../../engine/protocols/past.ts';
 import type { Node } from '../../../engine/sim/node.ts';
 import { MILLISECOND, SECOND } from '../../../engine/sim/time.ts';

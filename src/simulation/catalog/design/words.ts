@@ -1,7 +1,7 @@
 /** The dictionary of a design: the meaning of its messages and events, for readers and for scenarios. */
-import { parseCommand } from '../../../engine/designs/commands.ts';
-import { NO_DATA, type DesignMessage, type DesignNote, type Request } from '../../../engine/designs/messages.ts';
-import type { Plan } from '../../../engine/designs/plan.ts';
+import { parseCommand } from '../../../design/run/commands.ts';
+import { NO_DATA, type DesignMessage, type DesignNote, type Request } from '../../../design/run/messages.ts';
+import type { Plan } from '../../../design/run/plan.ts';
 
 import type { Field } from '../kit/definition.ts';
 import { wordsFrom } from '../kit/dictionary.ts';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import type { Edit } from '../../../../src/shared/contract/design.ts';
-import { readDesign } from '../../../../src/simulation/designs/reading/read-design.ts';
+import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
-import { viewOfReading } from '../../../../src/simulation/designs/board/view.ts';
+import { viewOfReading } from '../../../../src/design/drawing/board/view.ts';
 
 const SHOP = 'flowchart LR\n  users --> api[Service]\n';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { newDesign } from '../../../../src/hosts/vscode/designs/gallery.ts';
-import { flowchartsIn } from '../../../../src/simulation/designs/reading/markdown.ts';
+import { flowchartsIn } from '../../../../src/design/drawing/reading/markdown.ts';
 import { packOf } from '../../../course/pack/loaded.ts';
 import { load, SAMPLE } from '../../../course/pack/packs.ts';
-import { designOf } from '../../../simulation/designs/drawings.ts';
+import { designOf } from '../../../design/drawings.ts';
 import { createFake, FakeUri } from '../fake.ts';
 
 const TOPIC = 'topics/order/topic.json';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { drawn } from '../../../../src/hosts/vscode/designs/beside-answers.ts';
 import { chosenDesign } from '../../../../src/hosts/vscode/designs/choose.ts';
 import { drawingPaste } from '../../../../src/hosts/vscode/designs/pasting.ts';
-import { importDrawing } from '../../../../src/simulation/designs/import/import.ts';
-import { excalidraw, SHOP } from '../../../simulation/designs/import/drawings.ts';
+import { importDrawing } from '../../../../src/design/drawing/import/import.ts';
+import { excalidraw, SHOP } from '../../../design/drawing/import/drawings.ts';
 import { createFake, FakeUri } from '../fake.ts';
 
 const SCENE = excalidraw(SHOP);

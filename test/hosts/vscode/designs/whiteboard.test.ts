@@ -3,10 +3,10 @@ import * as v from 'valibot';
 import { applyEdit } from '../../../../src/hosts/vscode/designs/edits.ts';
 import { Edit } from '../../../../src/shared/contract/design.ts';
 import { UserError } from '../../../../src/shared/util/user-error.ts';
-import { boardOf } from '../../../../src/simulation/designs/board/board.ts';
-import { readDesign } from '../../../../src/simulation/designs/reading/read-design.ts';
+import { boardOf } from '../../../../src/design/drawing/board/board.ts';
+import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
 import { examples } from '../../../harness/expected.ts';
-import { mermaidsGraph, ourGraph } from '../../../simulation/designs/drawings.ts';
+import { mermaidsGraph, ourGraph } from '../../../design/drawings.ts';
 
 examples(new URL('./examples/whiteboard.txt', import.meta.url), async (input) => {
   const [drawing, ...edits] = input.split(/^(?=\{)/m);

@@ -1,10 +1,10 @@
 /** Drawings as candidates make them, with the limits that interviews are about. */
 import assert from 'node:assert/strict';
-import { planOf } from '../../../../src/engine/designs/plan.ts';
+import { planOf } from '../../../../src/design/run/plan.ts';
 import { SECOND } from '../../../../src/engine/sim/time.ts';
 import { designWith, loadOf, scaleIn } from '../../../../src/simulation/catalog/design/parameters.ts';
-import { readDesign } from '../../../../src/simulation/designs/reading/read-design.ts';
-import { assertBetween, run } from '../../../engine/designs/designs.ts';
+import { readDesign } from '../../../../src/design/drawing/reading/read-design.ts';
+import { assertBetween, run } from '../../../design/run/designs.ts';
 
 function drawn(lines: readonly string[]) {
   const { design, problems } = readDesign(['flowchart LR', ...lines].join('\n'));

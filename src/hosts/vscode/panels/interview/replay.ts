@@ -3,7 +3,7 @@ import type { SolutionPicture } from '../../../../shared/contract/solution-pictu
 import { UserError } from '../../../../shared/util/user-error.ts';
 import { agendaOf } from '../../../../course/interview/challenges/scenario.ts';
 import type { Interview } from '../../../../course/interview/interview.ts';
-import { viewOfDrawing } from '../../../../simulation/designs/board/view.ts';
+import { viewOfDrawing } from '../../../../design/drawing/board/view.ts';
 import { withPool } from '../solution-picture.ts';
 import type { InterviewServices } from './services.ts';
 

@@ -1,9 +1,9 @@
 /** What one core of a design's component answers when it gets more than it can take. */
-import type { Design } from '../../../../engine/designs/design.ts';
-import type { Kind } from '../../../../engine/designs/kinds.ts';
-import { experienceOf, usersSeconds } from '../../../../engine/designs/measurements.ts';
-import type { Settings } from '../../../../engine/designs/settings.ts';
-import { designSystem } from '../../../../engine/designs/system.ts';
+import type { Design } from '../../../../design/run/design.ts';
+import type { Kind } from '../../../../design/run/kinds.ts';
+import { experienceOf, usersSeconds } from '../../../../design/run/measurements.ts';
+import type { Settings } from '../../../../design/run/settings.ts';
+import { designSystem } from '../../../../design/run/system.ts';
 import { Simulator } from '../../../../engine/sim/simulator.ts';
 import { MILLISECOND, MINUTE, SECOND } from '../../../../engine/sim/time.ts';
 import { plain, type Experiment } from '../experiment.ts';

@@ -1,0 +1,98 @@
+/** Incidents for a question that isn't in the catalog, drawn from the candidate's own boxes. */
+import { formatNumber } from '../../../shared/util/numbers.ts';
+import type { Role } from '../../../shared/contract/conditions.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import { readModel } from '../../drawing/model/read-model.ts';
+import type { RunChallenge, Stake } from './challenge.ts';
+import { roleIn } from './roles.ts';
+
+export interface StatedGoals {
+  /** Requests a second. */
+  readonly load: number;
+  /** Seconds. */
+  readonly p99: number;
+}
+
+const COMMON = { kind: 'incident', defining: false, numbers: {}, seconds: 60, choices: [], because: {} } as const;
+
+/** A drawing's incidents: at most one each for a database, an outside service and the consumer of a queue. */
+export function incidentsIn(text: string, goals: StatedGoals): readonly RunChallenge[] {
+  const { components, connections } = readModel(text);
+  const calls = connections.map(({ from, to }) => ({ caller: components.get(from)!, box: components.get(to)! }));
+  const called = (role: Role): Component | undefined => calls.find(({ box }) => roleIn(box) === role)?.box;
+  const [database, provider] = [called('database'), called('outside service')];
+  const consumer = calls.find(
+    ({ caller, box }) => ['queue', 'pub/sub'].includes(caller.role) && box.role === 'server',
+  )?.box;
+  return [
+    ...(database ? [failoverOf(database, goals)] : []),
+    ...(provider ? [slownessOf(provider, goals)] : []),
+    ...(consumer ? [outageOf(consumer, goals)] : []),
+  ];
+}
+
+function stakeFor(box: Component): Stake {
+  return {
+    id: 'struck',
+    box: box.id,
+    ask: `Which box has replaced ${box.name}?`,
+    by: [box.role],
+    words: [],
+    takes: {},
+    allows: {},
+  };
+}
+
+function writes(rate: number, goals: RunChallenge['traffic'][number]['goals']): RunChallenge['traffic'] {
+  return [{ name: 'request', does: 'writes', words: [], rate, reaches: ['struck'], goals }];
+}
+
+function failoverOf(box: Component, { load }: StatedGoals): RunChallenge {
+  return {
+    ...COMMON,
+    id: 'failover',
+    title: `${box.name} loses a node`,
+    subject: 'Failover',
+    dive: 'replication',
+    situation: `At ${formatNumber(load)} req/s, a database node that takes writes dies for good. A failover takes 20 s.`,
+    boxes: [stakeFor(box)],
+    traffic: writes(load, { errors: 0.01, kept: true }),
+    incident: { box: 'struck', fault: 'failover', seconds: 20 },
+    hint: 'Which machines have a write at the moment when you confirm it?',
+    cost: 'Every commit waits for a second zone, and with a single leader, writes still fail until a replica has taken over.',
+  };
+}
+
+function slownessOf(box: Component, { load, p99 }: StatedGoals): RunChallenge {
+  return {
+    ...COMMON,
+    id: 'slow-dependency',
+    title: `${box.name} is slow`,
+    subject: 'Slow dependencies',
+    dive: 'side-effects',
+    situation: 'Your outside service starts to take 20 s for each call. Your users still need an answer in time.',
+    boxes: [
+      { ...stakeFor(box), takes: { seconds: Math.min(0.2, Math.max(0.02, p99 / 4)) }, allows: { fallback: true } },
+    ],
+    traffic: writes(load, { errors: 0.01, p99 }),
+    incident: { box: 'struck', fault: 'slow', seconds: 20 },
+    hint: 'Does the user have to wait for this call? If so, for how long, and what do they get instead?',
+    cost: 'Users get a pending or degraded answer, and you have to finish or reconcile the work later.',
+  };
+}
+
+function outageOf(box: Component, { load }: StatedGoals): RunChallenge {
+  return {
+    ...COMMON,
+    id: 'consumer-down',
+    title: `${box.name} is down`,
+    subject: 'Durable messaging',
+    dive: 'backpressure',
+    situation: 'A bad deployment takes your consumer down for 20 s. Whatever you accept meanwhile has to be processed.',
+    boxes: [stakeFor(box)],
+    traffic: writes(load, { errors: 0.01, kept: true }),
+    incident: { box: 'struck', fault: 'down', seconds: 20 },
+    hint: 'Where is a message kept while no consumer is listening?',
+    cost: 'The backlog delays new work, and redelivered messages need an idempotent consumer.',
+  };
+}

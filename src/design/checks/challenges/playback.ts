@@ -1,0 +1,72 @@
+/** The run of a challenge as the whiteboard plays it, on the boxes that the candidate drew. */
+import type { Playback, Snapshot } from '../../../shared/contract/live.ts';
+import { greatest } from '../../../shared/util/greatest.ts';
+import { groupBy } from '../../../shared/util/group-by.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { Trial } from '../../report/trial.ts';
+import { measuredSnapshot } from '../../report/live/measured.ts';
+import { loadText } from '../../report/live/words.ts';
+import { duration } from '../../report/words.ts';
+import type { Arrangement } from './arrangement.ts';
+import type { Rig } from './rig.ts';
+import { ONSET } from './timeline.ts';
+
+export function playbackOf(arrangement: Arrangement, rig: Rig, trial: Trial, fact: string): Playback {
+  const { challenge, struck, stakes } = arrangement;
+  const seconds = Array.from({ length: trial.now }, (_, second) => snapshotAt(second, arrangement, rig, trial));
+  const troubleAt = (second: number): number => seconds[second]!.boxes.filter(({ trouble }) => trouble).length;
+  const cause = struck
+    ? { text: tellIncident(arrangement), boxes: [struck.id], second: ONSET }
+    : { text: challenge.title, boxes: [...stakes.values()].map(({ id }) => id), second: 0 };
+  const worst = greatest([...seconds.keys()].toReversed(), troubleAt)!;
+  return { chain: [cause, { text: fact, boxes: [], second: worst }], note: '', seconds };
+}
+
+/** What the incident did, as a sentence. Empty for a load. */
+export function tellIncident({ challenge: { incident }, struck, numbers }: Arrangement): string {
+  if (!incident || !struck) return '';
+  const time = duration(numbers.of(incident.seconds) * SECOND);
+  const what = {
+    down: `was down for ${time}`,
+    slow: `took ${time} for each call`,
+    failover: 'lost a node that took writes',
+  };
+  return `${struck.name} ${what[incident.fault]}.`;
+}
+
+function snapshotAt(at: number, arrangement: Arrangement, { hosts }: Rig, trial: Trial): Snapshot {
+  const states = trial.plan.parts.map((part) => ({
+    second: trial.seconds(part, [at, at + 1])[0],
+    fault: part.box.id === arrangement.struck?.id ? faultAt(at, arrangement) : '',
+  }));
+  const { boxes, flows, caption } = measuredSnapshot(trial.plan, trial.scale, states);
+  const drawnId = (id: string): string => hosts.get(id) ?? id;
+  const drawn = boxes.flatMap((box, node) => {
+    if (hosts.has(box.id)) return [];
+    const trouble = boxes.findLast((each) => drawnId(each.id) === box.id && each.trouble)?.trouble;
+    // A box without a limit would look idle.
+    const unlimited = box.utilization === 0 && {
+      utilization: null,
+      text: loadText(states[node]!.second!.arrivals, null),
+      details: '',
+    };
+    return { ...box, ...unlimited, ...(trouble !== undefined && { trouble }) };
+  });
+  const between = flows
+    .map(({ from, to, rate }) => ({ from: drawnId(from), to: drawnId(to), rate }))
+    .filter(({ from, to }) => from !== to);
+  const merged = [...groupBy(between, ({ from, to }) => `${from} ${to}`).values()].map((same) => ({
+    ...same[0]!,
+    rate: same.reduce((sum, { rate }) => sum + rate, 0),
+  }));
+  return { boxes: drawn, flows: merged, caption };
+}
+
+function faultAt(second: number, { challenge, numbers, replication }: Arrangement): string {
+  const { fault, seconds } = challenge.incident!;
+  if (second < ONSET) return '';
+  if (fault === 'slow') return 'slow';
+  if (replication === 'none') return 'down';
+  if (second >= ONSET + numbers.of(seconds)) return '';
+  return fault === 'down' ? 'down' : 'failing over';
+}

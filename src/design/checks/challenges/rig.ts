@@ -1,0 +1,309 @@
+/**
+ * The design that a challenge runs: the boxes on its routes, with the limits that the interviewer or the candidate has
+ * stated and no others. So none of the capacities or timeouts that we assume elsewhere can decide it.
+ */
+import type { Arrow, Box, Design, RequestKind } from '../../run/design.ts';
+import type { Kind } from '../../run/kinds.ts';
+import { SETTINGS, type Settings } from '../../run/settings.ts';
+import { MILLISECOND, SECOND, type Micros } from '../../../engine/sim/time.ts';
+import type { Component } from '../../drawing/model/model.ts';
+import { drawnConcurrency, mayCopyLocally, type Arrangement } from './arrangement.ts';
+import type { Traffic } from './challenge.ts';
+import { counterId, patienceOf } from './goals.ts';
+import { roleIn } from './roles.ts';
+import { chainTo, isCacheFor, type Route, type Stop } from './routes.ts';
+
+const NEVER: Micros = SETTINGS.timeout.most;
+/** How soon a message is delivered again after its consumer has failed. */
+const REDELIVERY: Micros = 5 * SECOND;
+/** Seconds of work that a box with a rate takes in at a time. The rest waits in line, where priority can reorder it. */
+const INTAKE = 0.25;
+/** Each unit of work holds a worker for a millisecond, and workers mustn't become the limit. */
+const MIN_INTAKE = 0.005;
+
+const UNLIMITED: Partial<Settings> = {
+  servers: 1,
+  workers: Infinity,
+  cores: Infinity,
+  queueLimit: Infinity,
+  time: MILLISECOND,
+  writeTime: MILLISECOND,
+  cpuTime: 0,
+  writeCpuTime: 0,
+  lockTime: 0,
+  variation: 0.25,
+  blocking: false,
+  timeout: NEVER,
+};
+
+export class Rig {
+  readonly design: Design;
+  /** By the id of a box that isn't drawn, such as a rate limiter: the drawn box that it is part of. */
+  readonly hosts = new Map<string, string>();
+  private readonly boxes = new Map<string, Box>();
+  private readonly arrows = new Map<string, Arrow>();
+  private readonly arrangement: Arrangement;
+  private readonly tracksLoss: boolean;
+
+  /**
+   * @param tracksLoss whether dotted arrows and Pub/Sub drop messages. In a run that only measures times, dropped work
+   * would count as done, so they deliver everything
+   */
+  constructor(arrangement: Arrangement, tracksLoss = false) {
+    this.arrangement = arrangement;
+    this.tracksLoss = tracksLoss;
+    for (const box of arrangement.boxes) this.boxes.set(box.id, this.boxFor(box));
+    const requests = arrangement.routes.map((route) => this.addRoute(route));
+    this.design = {
+      boxes: [...this.boxes.values()],
+      arrows: [...this.arrows.values()],
+      requests,
+      goals: tracksLoss ? [{ kind: 'nothing-lost' }] : [],
+    };
+  }
+
+  nodeOf(id: string): number {
+    return [...this.boxes.keys()].indexOf(id);
+  }
+
+  /** Whether a box's hot key reaches its limit before the box as a whole does. */
+  isLimitedByKey(box: Component): boolean {
+    const { arrangement } = this;
+    const { numbers, routes } = arrangement;
+    const { keyRate = Infinity, rate = Infinity } = arrangement.capacityOf(box);
+    let [load, hotLoad] = [0, 0];
+    for (const route of routes) {
+      const { traffic, stops } = route;
+      const stop = stops.find((each) => each.box === box);
+      if (!stop) continue;
+      const missRate = Math.min(...chainTo(stop).map((each) => this.missRateBefore(each, route)));
+      const work = numbers.of(traffic.rate) * missRate * this.workAt(box, traffic);
+      load += work;
+      hotLoad += work * numbers.of(traffic.hot ?? 0);
+    }
+    const keys = arrangement.valueOf('split', box) ?? 1;
+    const keyUtilization = hotLoad / (keyRate * keys);
+    return keyUtilization > 0 && keyUtilization >= load / (rate * this.serversOf(box));
+  }
+
+  private serversOf(box: Component): number {
+    return this.arrangement.capacityOf(box).servers ?? this.arrangement.valueOf('servers', box) ?? 1;
+  }
+
+  private boxFor(box: Component): Box {
+    const { arrangement } = this;
+    const { rate, keyRate } = arrangement.capacityOf(box);
+    const kind = this.kindOf(box);
+    return {
+      id: box.id,
+      label: box.name,
+      kind,
+      settings: { ...this.unlimited(kind), ...this.threadsOf(box), ...this.limitsOf(box), ...this.standbyOf(box) },
+      // Work beyond a rate waits in the caller's line, which it can reorder even for an outside service.
+      prioritizes: this.hasPriority && (box.role !== 'outside service' || rate !== undefined),
+      ...(keyRate !== undefined && { keyLimit: { rate: keyRate, parts: arrangement.valueOf('split', box) ?? 1 } }),
+    };
+  }
+
+  /** A box that only passes requests on runs as a service, whatever it is. */
+  private kindOf(box: Component): Kind {
+    const { routes, stops, struck, replication } = this.arrangement;
+    if (box === struck && replication) return 'database';
+    if (stops.some(({ caller, buffer }) => caller?.box === box && buffer !== box)) return 'service';
+    if (box.role === 'outside service') return 'outside-service';
+    if (box.role === 'pub/sub' && this.tracksLoss) return 'pub-sub';
+    if (['queue', 'pub/sub'].includes(roleIn(box))) return 'queue';
+    const isWritten = routes.some(
+      (route) => route.traffic.does === 'writes' && route.stops.some((stop) => stop.box === box),
+    );
+    return isWritten && ['database', 'cache', 'object store'].includes(roleIn(box)) ? 'database' : 'service';
+  }
+
+  private unlimited(kind: Kind): Partial<Settings> {
+    // A queue hands each server only so many messages at a time.
+    const servers = kind === 'service' ? SETTINGS.servers.most : 1;
+    return { ...UNLIMITED, servers, visibilityTimeout: this.redelivery };
+  }
+
+  private threadsOf(box: Component): Partial<Settings> {
+    const { arrangement } = this;
+    const { threads } = arrangement.challenge;
+    const stops = arrangement.stops.filter((stop) => stop.box === box);
+    const isAwaited = box.role === 'server' && box !== arrangement.struck && stops.some(({ buffer }) => !buffer);
+    const workers = isAwaited && threads !== undefined ? arrangement.numbers.of(threads) : drawnConcurrency(stops[0]!);
+    return workers === undefined ? {} : { servers: 1, workers, blocking: !arrangement.valueOf('non-blocking', box) };
+  }
+
+  /** All servers of a box share one line, so they run as one large server. */
+  private limitsOf(box: Component): Partial<Settings> {
+    const { rate, concurrency, seconds, quota } = this.arrangement.capacityOf(box);
+    const servers = this.serversOf(box);
+    // A queue's window is for each server, so a consumer keeps its count.
+    const count = this.kindOf(box) === 'service' && rate === undefined ? Math.min(servers, SETTINGS.servers.most) : 1;
+    return {
+      ...(rate !== undefined && this.pacedAt(rate * servers, this.meanWorkAt(box))),
+      ...(concurrency !== undefined && { servers: count, workers: (concurrency * servers) / count }),
+      ...(seconds !== undefined && { time: seconds * SECOND, writeTime: seconds * SECOND }),
+      ...(quota !== undefined && { rateLimit: quota }),
+    };
+  }
+
+  private meanWorkAt(box: Component): number {
+    const { routes, numbers } = this.arrangement;
+    const passing = routes.filter(({ stops }) => stops.some((stop) => stop.box === box)).map(({ traffic }) => traffic);
+    const requests = passing.reduce((sum, { rate }) => sum + numbers.of(rate), 0);
+    return passing.reduce((sum, traffic) => sum + numbers.of(traffic.rate) * this.workAt(box, traffic), 0) / requests;
+  }
+
+  /** The units of work that one request causes at a box. */
+  private workAt(box: Component, { work = {} }: Traffic): number {
+    const { arrangement } = this;
+    const factors = arrangement.stakesAt(box).map(({ id }) => work[id] ?? 1);
+    return (
+      factors.reduce<number>((product, factor) => product * arrangement.numbers.of(factor), 1) /
+      (arrangement.valueOf('batch', box) ?? 1)
+    );
+  }
+
+  /** @param rate of units of work, of which a request has `work` */
+  private pacedAt(rate: number, work = 1): Partial<Settings> {
+    const workers = Math.ceil(rate * (Math.max(MIN_INTAKE, INTAKE / work) + this.slowestCall));
+    return { servers: 1, cores: 1, cpuTime: SECOND / rate, writeCpuTime: SECOND / rate, workers, blocking: false };
+  }
+
+  private standbyOf(box: Component): Partial<Settings> {
+    const { struck, replication, challenge, numbers } = this.arrangement;
+    if (box !== struck || !replication || replication === 'none') return {};
+    const failover = numbers.of(challenge.incident!.seconds) * SECOND;
+    return { replicas: 1, replicaReads: false, synchronous: replication === 'synchronous', lag: SECOND, failover };
+  }
+
+  private get hasPriority(): boolean {
+    return this.arrangement.uses.some(({ mechanism }) => mechanism === 'priority');
+  }
+
+  /** In seconds, while nothing is broken. */
+  private get slowestCall(): number {
+    return Math.max(...this.arrangement.boxes.map((box) => this.arrangement.capacityOf(box).seconds ?? 0));
+  }
+
+  /** Where no delivery can fail, one that merely waits isn't repeated. */
+  private get redelivery(): Micros {
+    const { arrangement } = this;
+    const { incident } = arrangement.challenge;
+    const hasQuota = arrangement.boxes.some((box) => arrangement.capacityOf(box).quota !== undefined);
+    const slowest = incident?.fault === 'slow' ? arrangement.numbers.of(incident.seconds) : this.slowestCall;
+    return incident || hasQuota ? Math.min(NEVER, REDELIVERY + 3 * slowest * SECOND) : NEVER;
+  }
+
+  /** Each operation has users of its own, with their own rate and skew. */
+  private addRoute(route: Route): RequestKind {
+    const { numbers, stakes } = this.arrangement;
+    const { traffic, stops } = route;
+    const users = this.addHidden(usersId(route), stops[0]!.box, 'users', {
+      rate: numbers.of(traffic.rate),
+      hotKey: numbers.of(traffic.hot ?? 0),
+      timeout: patienceOf(traffic, numbers) * SECOND,
+    });
+    const way = stops.flatMap((stop) => {
+      const ids = [stop.caller?.box.id ?? users, ...this.addBefore(stop, route), stop.box.id];
+      return ids.slice(1).map((to, place) => {
+        const from = ids[place]!;
+        const isLast = to === stop.box.id;
+        this.arrows.set(`${from} ${to}`, {
+          from,
+          to,
+          waits: true,
+          settings: {},
+          ...(isLast && this.callTo(stop, traffic)),
+        });
+        return { from, to, ...(place === 0 && { share: this.missRateBefore(stop, route) }) };
+      });
+    });
+    if (traffic.does === 'writes' && traffic.goals.rate !== undefined) {
+      const last = stakes.get(traffic.reaches.at(-1)!)!;
+      way.push({ from: last.id, to: this.addHidden(counterId(traffic), last, 'service', {}) });
+    }
+    const work = new Map(stops.map(({ box }) => [box.id, this.workAt(box, traffic)]));
+    const writes = traffic.does === 'writes';
+    // As a charge, a write is followed all the way to an outside service.
+    return { name: traffic.name, share: 1, writes, charges: writes && this.tracksLoss, way, work };
+  }
+
+  /** Adds what stands between a stop and its caller: the backlog of a polled table, and rate limiters. */
+  private addBefore(stop: Stop, { traffic, stops }: Route): readonly string[] {
+    const { box, buffer, caller } = stop;
+    const limitOf = (each: Component): number | undefined => this.arrangement.valueOf('rate-limit', each);
+    if (!buffer) {
+      const rateLimit = this.isExempt(traffic) || stops.some((each) => each.buffer === box) ? undefined : limitOf(box);
+      return rateLimit === undefined ? [] : [this.addHidden(`limiter ${box.id}`, box, 'service', { rateLimit })];
+    }
+    if (buffer !== caller?.box) return [];
+    // Behind a queue, a rate limit delays messages instead of rejecting them.
+    const behind = stops
+      .filter((each) => each.buffer === buffer && chainTo(each).includes(stop))
+      .map((each) => each.box);
+    const pacers = [buffer, ...behind].filter(
+      (each) => limitOf(each) !== undefined && !(each !== buffer && stops.some((other) => other.buffer === each)),
+    );
+    const isQueue = ['queue', 'pub-sub'].includes(this.boxes.get(buffer.id)!.kind);
+    return [
+      ...(isQueue ? [] : [this.addHidden(`backlog ${buffer.id} ${box.id}`, buffer, 'queue', {})]),
+      ...pacers.map((each) => this.addHidden(`pacer ${each.id}`, buffer, 'service', this.pacedAt(limitOf(each)!))),
+    ];
+  }
+
+  /** Whether limits are meant for another operation. */
+  private isExempt({ mayWait }: Traffic): boolean {
+    return !mayWait && this.arrangement.challenge.traffic.some((other) => other.mayWait);
+  }
+
+  private callTo({ box, caller, buffer }: Stop, traffic: Traffic): Partial<Arrow> {
+    const { arrangement } = this;
+    if (!caller) return {};
+    const isDotted = arrangement.model.connections.some(
+      ({ from, to, waits }) => from === caller.box.id && to === box.id && !waits,
+    );
+    const timeout = arrangement.valueOf('timeout', box) ?? (buffer ? this.redelivery : NEVER);
+    return {
+      waits: !(isDotted && this.tracksLoss),
+      settings: { timeout, breaker: arrangement.valueOf('breaker', box) !== undefined },
+      containment: {
+        bulkhead: this.isExempt(traffic) ? Infinity : (arrangement.valueOf('bulkhead', box) ?? Infinity),
+        hasFallback: arrangement.valueOf('fallback', box) !== undefined,
+      },
+    };
+  }
+
+  /** Only the first cache on a route has hits: what it misses is what can't be cached. */
+  private missRateBefore(stop: Stop, route: Route): number {
+    const { arrangement } = this;
+    const { traffic, stops } = route;
+    const isCache = ({ box }: Stop): boolean => isCacheFor(traffic, box) && arrangement.stakesAt(box).length === 0;
+    const isLookup = (each: Stop): boolean => isCache(each) && !stops.some(({ caller }) => caller === each);
+    const hasCopy = ({ box }: Stop): boolean =>
+      mayCopyLocally(route) && arrangement.valueOf('local-copy', box) !== undefined;
+    const answers = (each: Stop): boolean =>
+      isCache(each) || hasCopy(each) || stops.some((other) => other.caller === each && isLookup(other));
+    const first = chainTo(stop).find(answers);
+    const isBehind = first !== undefined && first === stop.caller && (hasCopy(first) || !isLookup(stop));
+    return isBehind ? 1 - arrangement.numbers.of(traffic.hitRate!) : 1;
+  }
+
+  private addHidden(id: string, host: Component, kind: Kind, settings: Partial<Settings>): string {
+    this.hosts.set(id, host.id);
+    this.boxes.set(id, {
+      id,
+      label: host.name,
+      kind,
+      settings: { ...this.unlimited(kind), ...settings },
+      prioritizes: this.hasPriority,
+    });
+    return id;
+  }
+}
+
+/** The id of the users who make an operation. No drawn box has a space in its id. */
+export function usersId({ traffic }: Route): string {
+  return `users ${traffic.name}`;
+}

@@ -1,0 +1,12 @@
+/** What a drawn box counts as in a challenge. */
+import type { Role } from '../../../shared/contract/conditions.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
+import type { Component } from '../../drawing/model/model.ts';
+
+/** The role of a box. Redis is in memory, whether it's drawn as a cache or as a store. */
+export function roleIn({ kind, kindOrigin, role, words }: Component): Role {
+  const isNamedSo =
+    (role === 'database' || (role === 'queue' && kindOrigin === 'assumed')) &&
+    affirms(words.slice(0, 1), ['redis', 'valkey', 'memcached', 'in memory']);
+  return kind === 'in-memory-store' || isNamedSo ? 'cache' : role;
+}

@@ -1,0 +1,145 @@
+/** The way of each operation to the boxes at stake: the one that the candidate walked, or else the one we propose. */
+import type { Approach } from '../../../shared/contract/challenge.ts';
+import type { Link } from '../../../shared/util/legs.ts';
+import { linksIn, PathFinder } from '../judge/paths.ts';
+import { affirms } from '../../drawing/model/mentions.ts';
+import { holdsData, type Component, type DesignModel } from '../../drawing/model/model.ts';
+import type { Traffic } from './challenge.ts';
+import { roleIn } from './roles.ts';
+
+export interface Route {
+  readonly traffic: Traffic;
+  /** Each comes after its caller. */
+  readonly stops: readonly Stop[];
+  /** A box at stake that it doesn't reach. */
+  readonly missed: Component | undefined;
+}
+
+export interface Stop {
+  readonly box: Component;
+  /** Missing where the operation starts. */
+  readonly caller?: Stop;
+  /** The queue, or the table that is polled, where the work last waited. Missing while a user waits for it. */
+  readonly buffer?: Component | undefined;
+}
+
+export function routeOf(
+  traffic: Traffic,
+  all: readonly Traffic[],
+  stakes: ReadonlyMap<string, Component>,
+  model: DesignModel,
+  { paths }: Approach,
+): Route {
+  const goals = traffic.reaches.map((id) => stakes.get(id)!);
+  const start = traffic.from === undefined ? undefined : stakes.get(traffic.from);
+  const walked = Object.hasOwn(paths, traffic.name)
+    ? paths[traffic.name]!.filter((id) => model.components.has(id))
+    : [];
+  const stops = stopsAlong(walked.length > 0 ? walked : propose(traffic, all, goals, start, model), traffic, model);
+  const needed = new Set(stops.filter(({ box }) => goals.includes(box)).flatMap(chainTo));
+  const isLookup = ({ box, caller }: Stop): boolean => isSideCache(traffic, box) && needed.has(caller!);
+  const missed = goals.find((goal) => !stops.some(({ box }) => box === goal));
+  return { traffic, stops: missed ? stops : stops.filter((stop) => needed.has(stop) || isLookup(stop)), missed };
+}
+
+/** The stops from the start through this one. */
+export function chainTo(stop: Stop): readonly Stop[] {
+  return stop.caller ? [...chainTo(stop.caller), stop] : [stop];
+}
+
+export function isCacheFor({ hitRate, cachedBy }: Traffic, box: Component): boolean {
+  const role = roleIn(box);
+  return hitRate !== undefined && (role === 'cache' || role === 'cdn') && (cachedBy?.includes(role) ?? true);
+}
+
+/** A CDN only helps requests that pass through it. */
+function isSideCache(traffic: Traffic, box: Component): boolean {
+  return box.role !== 'cdn' && isCacheFor(traffic, box);
+}
+
+function propose(
+  traffic: Traffic,
+  all: readonly Traffic[],
+  goals: readonly Component[],
+  start: Component | undefined,
+  model: DesignModel,
+): readonly string[] {
+  const operations = all.map(({ name, does, words }) => ({ name, does, words, share: 1 }));
+  const finderIn = (drawing: DesignModel, from: Component | undefined): PathFinder =>
+    new PathFinder(drawing, operations[all.indexOf(traffic)]!, operations, from);
+  // A sweeper or a reconciler may be nearer to the box, but the traffic comes from clients.
+  const fromClients = finderIn(withoutJobs(model, traffic), start);
+  const fromStart = goals.every((goal) => fromClients.costOf(goal) < Infinity) ? fromClients : finderIn(model, start);
+  // "Fan-out worker" is on the way of a post, although the API has a shorter one to the same box.
+  const named = [...model.components.values()].filter((box) =>
+    box.role === 'cdn' ? isCacheFor(traffic, box) : passesOn(box) && affirms(box.words.slice(0, 1), traffic.words),
+  );
+  const through = (via: Component, goal: Component): readonly string[] => {
+    const [there, onward] = [fromStart.chainTo(via.id), finderIn(model, via).chainTo(goal.id).slice(1)];
+    const isDetour =
+      onward.slice(0, -1).some((id) => !passesOn(model.components.get(id)!)) || onward.some((id) => there.includes(id));
+    return there.length === 0 || onward.length === 0 || isDetour ? [] : [...there, ...onward];
+  };
+  const visits = goals.flatMap((goal, place) => {
+    const before = goals[place - 1];
+    const shortest = fromStart.chainTo(goal.id);
+    const ways = [
+      before && passesOn(before) ? finderIn(model, before).chainTo(goal.id) : [],
+      ...(named.some(({ id }) => shortest.includes(id)) ? [] : named.map((via) => through(via, goal))),
+      shortest,
+      traffic.does === 'reads' ? finderIn(bothWays(model), start).chainTo(goal.id) : [],
+    ];
+    return ways.find((way) => way.length > 0) ?? [];
+  });
+  const cachesOf = (id: string): readonly string[] =>
+    model.connections.flatMap(({ from, to }) => {
+      const box = model.components.get(to)!;
+      return from === id && isSideCache(traffic, box) && !visits.includes(to) ? to : [];
+    });
+  return visits.flatMap((id, place) => (place < visits.length - 1 ? [id, ...cachesOf(id)] : id));
+}
+
+/** Each box is called by the latest one before it that has an arrow to it, or else by one that it fetches from. */
+function stopsAlong(visits: readonly string[], { does }: Traffic, model: DesignModel): readonly Stop[] {
+  const fetches = linksIn(does === 'reads' ? bothWays(model) : model);
+  const stops = new Map<string, Stop>();
+  for (const [place, id] of visits.entries()) {
+    if (stops.has(id)) continue;
+    const box = model.components.get(id)!;
+    const earlier = visits.slice(0, place).flatMap((each) => stops.get(each) ?? []);
+    const callerBy = (links: readonly Link[]): Stop | undefined =>
+      earlier.findLast((stop) => links.some(({ from, to }) => from === stop.box.id && to === id));
+    const caller = callerBy(model.connections) ?? callerBy(fetches);
+    if (place === 0) stops.set(id, { box });
+    else if (caller)
+      stops.set(id, { box, caller, buffer: does === 'writes' && buffers(caller.box) ? caller.box : caller.buffer });
+  }
+  return [...stops.values()];
+}
+
+function passesOn({ role }: Component): boolean {
+  return ['server', 'gateway', 'queue', 'pub/sub'].includes(role);
+}
+
+/** Whether it stores a write and answers, before anybody takes the work from there. */
+function buffers({ role, words }: Component): boolean {
+  return holdsData(role) || affirms(words.slice(0, 1), ['temporal', 'step functions', 'camunda', 'workflow engine']);
+}
+
+/** Without the arrows of boxes that act by themselves, unless they are named for the operation or there are no clients. */
+function withoutJobs(model: DesignModel, { words }: Traffic): DesignModel {
+  const { components, connections } = model;
+  const isClient = (id: string): boolean =>
+    components.get(id)!.role === 'client' || affirms(components.get(id)!.words.slice(0, 1), words);
+  if (!connections.some(({ from }) => isClient(from))) return model;
+  return {
+    ...model,
+    connections: connections.filter(({ from }) => isClient(from) || connections.some(({ to }) => to === from)),
+  };
+}
+
+/** People also draw the way that data flows, which is against the way of a read. */
+function bothWays(model: DesignModel): DesignModel {
+  const reversed = model.connections.map((arrow) => ({ ...arrow, from: arrow.to, to: arrow.from }));
+  return { ...model, connections: [...model.connections, ...reversed] };
+}

@@ -1,0 +1,42 @@
+/** Which kinds of boxes can do which jobs. A label can't change that. */
+import type { Responsibility, Role } from '../../../shared/contract/conditions.ts';
+import { affirms, listsTechnique } from '../../drawing/model/mentions.ts';
+import type { Component, DesignModel } from '../../drawing/model/model.ts';
+
+/** The techniques that decide about shared state, with the kinds that can use them. */
+const STATEFUL: Readonly<Record<string, readonly Role[]>> = {
+  'conditional write': ['server', 'gateway', 'cache', 'database', 'object store', 'queue'],
+  // A client makes up the key, and a provider may honor it.
+  'idempotency key': ['server', 'gateway', 'cache', 'database', 'object store', 'queue', 'client', 'outside service'],
+};
+
+/** What only a box that stores or decides can claim. */
+const CLAIMS_OF_STATE = ['conditional write', 'source of truth', 'system of record', 'quorum', 'outbox', 'fencing'];
+
+/** Whether a candidate may name this box. A server or a gateway can keep in memory whatever a cache can. */
+export function canTake({ by, words }: Responsibility, box: Component): boolean {
+  const { role } = box;
+  if (by) return by.includes(role) || (['server', 'gateway'].includes(role) && by.includes('cache'));
+  const able = Object.entries(STATEFUL).flatMap(([technique, roles]) =>
+    listsTechnique(words, technique) ? roles : [],
+  );
+  return able.length === 0 || box.kindOrigin === 'assumed' || (able.includes(role) && !onlyForwards(box));
+}
+
+/** Whether we believe its label without asking. A box that passes requests on, or isn't ours, rarely does the work. */
+export function suits({ by = [], evident, words }: Responsibility, box: Component): boolean {
+  if ([...by, ...evident].includes(box.role)) return true;
+  return box.role === 'outside service' ? listsTechnique(words, 'idempotency key') : !onlyForwards(box);
+}
+
+/** Whether a label claims what its box can't do. Then no label of that drawing settles anything. */
+export function hasImpossibleClaim({ components }: DesignModel): boolean {
+  return [...components.values()].some((box) => {
+    if (onlyForwards(box)) return affirms(box.words, [...CLAIMS_OF_STATE, 'idempotency key', 'durable']);
+    return ['client', 'outside service'].includes(box.role) && affirms(box.words.slice(1), CLAIMS_OF_STATE);
+  });
+}
+
+function onlyForwards({ kind }: Component): boolean {
+  return kind === 'cdn' || kind === 'balancer';
+}

@@ -1,0 +1,24 @@
+/** What the judge knows once every responsibility is assigned and every operation has its path. */
+import type { Conditions, Responsibility } from '../../../shared/contract/conditions.ts';
+import type { Confirmations, DesignQuestion, WalkedOperation } from '../../../shared/contract/judgment.ts';
+import type { Component, DesignModel } from '../../drawing/model/model.ts';
+
+export interface Walkthrough {
+  readonly model: DesignModel;
+  readonly conditions: Conditions;
+  readonly assignments: readonly Assignment[];
+  readonly operations: readonly WalkedOperation[];
+  readonly answers: Confirmations['answers'];
+}
+
+export interface Assignment {
+  readonly responsibility: Responsibility;
+  /** Its answer says whether the drawing or the candidate has settled it. */
+  readonly question: DesignQuestion;
+  /** Missing if nothing does it, and while that is open. */
+  readonly component?: Component | undefined;
+  /** Whether no other component could be meant, so that what is true of this one counts. */
+  readonly isCertain: boolean;
+  /** If nothing does it: the component at which the drawing says so. */
+  readonly deniedAt?: Component | undefined;
+}

@@ -1,0 +1,79 @@
+/**
+ * Where things are on the whiteboard, as comments at the end of the text: `%% at 120,40 api`, and for a frame
+ * `%% at 0,0 400x300 zone_a`. They have no colon, so nothing takes them for settings.
+ */
+import type { Place } from '../../../shared/contract/board.ts';
+import type { Flowchart } from '../reading/flowchart.ts';
+import { parseFlowchart } from '../reading/parser.ts';
+import { breakBeforeStatement, withLines } from '../editing/text-edits.ts';
+import { notesIn } from './notes.ts';
+
+const PLACE = /^%% at (-?\d{1,6}),(-?\d{1,6})(?: (\d{1,6})x(\d{1,6}))? (.+)$/;
+
+/** A drawing during an edit. Its places are data until `writeDraft`, so changing them needs no parse. */
+export interface Draft {
+  /** The places in it may be outdated. */
+  readonly text: string;
+  readonly places: readonly Place[];
+  /** With the indentation of a statement. */
+  readonly lineBreak: string;
+}
+
+/** Begins an edit. @throws FlowchartError */
+export function readDraft(text: string): Draft {
+  const chart = parseFlowchart(text);
+  return { text, places: placesIn(text, chart), lineBreak: breakBeforeStatement(text, chart) };
+}
+
+/** The text of a draft with its places. */
+export function writeDraft({ text, places, lineBreak }: Draft): string {
+  const isPlace = (line: string): boolean => PLACE.test(line.trim());
+  const lines = text.split(/(?<=\n|\r(?!\n))/);
+  const written = lines.filter(isPlace).map((line) => line.trim());
+  const comments = places.map(commentOf);
+  if (written.toSorted().join('\n') === comments.toSorted().join('\n')) return text;
+  return withLines(lines.filter((line) => !isPlace(line)).join(''), comments, lineBreak);
+}
+
+/** The last place of everything that the drawing still has. */
+export function placesIn(text: string, chart: Flowchart): readonly Place[] {
+  const places = chart.comments.flatMap(({ start, end }): Place[] => {
+    const [, x, y, width, height, id] = PLACE.exec(text.slice(start, end).trimEnd()) ?? [];
+    const size = width && { size: { width: Number(width), height: Number(height) } };
+    return id === undefined ? [] : [{ id, x: Number(x), y: Number(y), ...size }];
+  });
+  return ofDrawn(places, text, chart);
+}
+
+/** Replaces all places. */
+export function withPlaces(draft: Draft, places: readonly Place[]): Draft {
+  return { ...draft, places: ofDrawn(places, draft.text, parseFlowchart(draft.text)) };
+}
+
+/** Adds or replaces some places. */
+export function withMorePlaces(draft: Draft, places: readonly Place[]): Draft {
+  return { ...draft, places: lastOfEach([...draft.places, ...places]) };
+}
+
+/** Drops the place of a box, a frame or a note. */
+export function withoutPlace(draft: Draft, id: string): Draft {
+  return { ...draft, places: draft.places.filter((place) => place.id !== id) };
+}
+
+function lastOfEach(places: readonly Place[]): readonly Place[] {
+  return [...new Map(places.map((place) => [place.id, place])).values()];
+}
+
+function ofDrawn(places: readonly Place[], text: string, chart: Flowchart): readonly Place[] {
+  const drawn = new Set([
+    ...chart.nodes.keys(),
+    ...chart.subgraphs.keys(),
+    ...notesIn(text, chart).map(({ id }) => id),
+  ]);
+  return lastOfEach(places).filter(({ id }) => drawn.has(id));
+}
+
+function commentOf({ id, x, y, size }: Place): string {
+  const extent = size ? ` ${Math.round(Math.abs(size.width))}x${Math.round(Math.abs(size.height))}` : '';
+  return `%% at ${Math.round(x)},${Math.round(y)}${extent} ${id}`;
+}

@@ -1,0 +1,106 @@
+/** How a drawing was read, in the words of the panel. */
+import { listed } from '../../../shared/util/text.ts';
+import type { ArrowView, DesignState, DrawingView, NumberView } from '../../../shared/contract/design.ts';
+import { alternativesTo } from '../reading/doubts.ts';
+import { readDesign } from '../reading/read-design.ts';
+import type { ArrowReading, NumberReading, Problem, Reading } from '../reading/reading.ts';
+import { formatValue } from '../reading/values.ts';
+import { groupBy } from '../../../shared/util/group-by.ts';
+import { requestsOf, type Design } from '../../run/design.ts';
+import { KINDS, NETWORK, settingsOf } from '../../run/kinds.ts';
+import { SETTINGS } from '../../run/settings.ts';
+import { boardOf, isBlank } from './board.ts';
+
+type ReadingView = Pick<DesignState, 'obstacle' | 'problems' | 'doubts' | 'boxes' | 'arrows' | 'assumptions'>;
+
+export function viewOfDrawing(text: string): DrawingView {
+  const { obstacle, problems, boxes, arrows } = viewOfReading(readDesign(text), 0);
+  const kinds = Object.entries(KINDS).map(([kind, { title }]) => ({ kind, title, topic: null }));
+  return { obstacle, isBlank: isBlank(text), problems, boxes, arrows, board: boardOf(text), kinds };
+}
+
+/**
+ * What the panel shows of how a drawing was read.
+ * @param firstLine the line of the file on which the drawing begins
+ */
+export function viewOfReading(reading: Reading, firstLine: number): ReadingView {
+  const inFile = ({ line, message }: Problem): string => `Line ${firstLine + line + 1}: ${message}`;
+  const boxes = reading.boxes.map(({ id, label, kind = null, why, isGuess, numbers, shardKey = null }) => ({
+    id,
+    label,
+    kind,
+    why,
+    isGuess,
+    alternatives: [...alternativesTo(kind ?? undefined)],
+    numbers: numbers.map(viewOfNumber),
+    shardKey,
+  }));
+  return {
+    obstacle: reading.isDesign ? null : reading.syntaxError ? inFile(reading.syntaxError) : reading.why,
+    problems: reading.isDesign ? reading.problems.map(inFile) : [],
+    doubts: reading.isDesign ? [...reading.doubts] : [],
+    boxes,
+    arrows: viewOfArrows(reading.arrows, new Set(boxes.map(({ id }) => id))),
+    assumptions: reading.isDesign ? assumptionsOf(reading.design) : [],
+  };
+}
+
+function viewOfNumber({ name, value, isStated, source }: NumberReading): NumberView {
+  const shown = typeof value === 'boolean' ? value : formatValue(name, value);
+  return { name, label: SETTINGS[name].label, value: shown, isStated, source };
+}
+
+/** One for each pair of ends. An arrow that carries requests hides one that doesn't. */
+function viewOfArrows(readings: readonly ArrowReading[], boxes: ReadonlySet<string>): ArrowView[] {
+  // A run skips a box such as DNS, but the picture keeps the arrows through it.
+  const passed = new Set(readings.flatMap(({ via, arrow }) => (arrow && via) ?? []));
+  const arrows = readings
+    .map(({ arrow, label, why, numbers, via, ...drawn }): ArrowView => {
+      const { from, to } = via === undefined ? (arrow ?? drawn) : { from: drawn.from, to: via };
+      return {
+        from,
+        to,
+        label,
+        waits: arrow?.waits ?? true,
+        isLeftOut: !arrow && !passed.has(from),
+        why,
+        numbers: numbers.map(viewOfNumber),
+      };
+    })
+    .filter(({ from, to }) => from !== to && boxes.has(from) && boxes.has(to));
+  return [...groupBy(arrows, ({ from, to }) => `${from}\n${to}`).values()].map((same) => ({
+    ...(same.find(({ isLeftOut }) => !isLeftOut) ?? same[0]!),
+    label: [...new Set(same.map(({ label }) => label))].filter(Boolean).join(', '),
+  }));
+}
+
+function assumptionsOf(design: Design): DesignState['assumptions'] {
+  const { boxes, requests, goals } = design;
+  const shares = requestsOf(design).map(({ name, share }) => `${name} ${Number((100 * share).toFixed(1))}%`);
+  const spread = boxes.filter((box) => !box.zone && !KINDS[box.kind].isManaged && settingsOf(box).servers > 1);
+  const trip = (where: string, { value, source }: (typeof NETWORK)[keyof typeof NETWORK]) => ({
+    text: `A message ${where} takes ${formatValue('time', value)}.`,
+    source,
+  });
+  return [
+    {
+      text: `Requests: ${shares.join(', ')}.`,
+      source:
+        requests.length > 0
+          ? 'Your comments say so.'
+          : 'Our assumption. Name your own in the text: %% request "place an order": 5%, writes, charges',
+    },
+    goals.length === 0 && {
+      text: 'The goals above are ours.',
+      source: 'Set your own in the text: %% goal: p99 below 200 ms',
+    },
+    spread.length > 0 && {
+      text: `The servers of ${listed(spread.map(({ label }) => label))} are spread over three zones.`,
+      source: 'Our assumption for a box outside the subgraph of a zone.',
+    },
+    trip('from users', NETWORK.users),
+    trip('between boxes', NETWORK.nearby),
+    boxes.some(({ zone }) => zone) && trip('between zones', NETWORK.zones),
+    boxes.some(({ region }) => region) && trip('between regions', NETWORK.regions),
+  ].filter((assumption) => assumption !== false);
+}

@@ -1,0 +1,113 @@
+/** A design as everything behind the reader sees it: components, connections, and where each fact came from. */
+import type { Role } from '../../../shared/contract/conditions.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { Design, RequestKind } from '../../run/design.ts';
+import type { Kind } from '../../run/kinds.ts';
+import type { SettingName, Settings } from '../../run/settings.ts';
+import type { Source } from '../reading/source.ts';
+import type { Value } from '../reading/values.ts';
+import { distinctionOf } from '../../report/words.ts';
+import type { Clauses } from './mentions.ts';
+
+/**
+ * Where a fact comes from: the question has given it, the candidate has drawn or confirmed it, or we have assumed it.
+ */
+export type Origin = 'given' | 'drawn' | 'confirmed' | 'assumed';
+
+export type DesignModel = RunnableModel | UnrunnableModel;
+
+interface Drawing {
+  /** By id. Every box of the drawing, including those that a run leaves out. */
+  readonly components: ReadonlyMap<string, Component>;
+  /** If we read an arrow against its head, or it has two heads, both directions are here. */
+  readonly connections: readonly Connection[];
+}
+
+export interface RunnableModel extends Drawing {
+  /** What the engine runs, with the workload and the changes. */
+  readonly design: Design;
+  /** Missing while the design has the requests and goals that its drawing states. */
+  readonly workload?: Workload;
+  /** In the order in which they were made. */
+  readonly changes: readonly SettingChange[];
+  readonly source: Source;
+}
+
+/** A drawing that can't run can still have gaps. */
+export interface UnrunnableModel extends Drawing {
+  readonly design?: undefined;
+  /** What is wrong, where, and what to do. */
+  readonly obstacle: string;
+  /** Missing if the text is no flowchart. */
+  readonly source?: Source | undefined;
+}
+
+export interface Component {
+  readonly id: string;
+  readonly label: string;
+  /** The first line of its label, up to any details. */
+  readonly name: string;
+  /** Missing if a run leaves it out. */
+  readonly kind?: Kind | undefined;
+  readonly kindOrigin: Extract<Origin, 'drawn' | 'assumed'>;
+  readonly role: Role;
+  /** The settings that the drawing states. We assume the others. */
+  readonly drawnSettings: Partial<Settings>;
+  /** Its label, and the comments about it. */
+  readonly words: Clauses;
+  /** The titles of the subgraphs around it. */
+  readonly frames: Clauses;
+  readonly region?: string | undefined;
+}
+
+export interface Connection {
+  readonly from: string;
+  readonly to: string;
+  /** Its label, and the comments about it. */
+  readonly words: Clauses;
+  readonly waits: boolean;
+  readonly carries?: 'reads' | 'writes' | undefined;
+  /** The share of requests that we let take it is a guess from its labels. */
+  readonly hasAssumedShare: boolean;
+}
+
+/** A question's operations and goals. They replace those of the drawing. */
+export interface Workload {
+  readonly operations: readonly Operation[];
+  /** As the question words them. */
+  readonly goals: readonly string[];
+}
+
+export interface Operation {
+  readonly request: RequestKind;
+  /** The drawing's name for the request, if the path is the one that it states. */
+  readonly drawnAs?: string | undefined;
+}
+
+export interface SettingChange {
+  readonly id: string;
+  readonly setting: SettingName;
+  readonly value: Value;
+  readonly origin: Exclude<Origin, 'drawn'>;
+}
+
+/**
+ * Narrows a model to one that can run.
+ * @throws UserError that says why it can't run
+ */
+export function runnable(model: DesignModel): RunnableModel {
+  if (!model.design) throw new UserError(model.obstacle);
+  return model;
+}
+
+/** Whether components of this role only answer, so that others have to come and fetch what they hold. */
+export function holdsData(role: Role): boolean {
+  return ['cache', 'database', 'object store', 'queue', 'pub/sub'].includes(role);
+}
+
+/** A component's name, and what tells it from a namesake. */
+export function titleOf(component: Component, { components }: DesignModel): string {
+  const { id, name } = component;
+  const namesakes = [...components.values()].filter((other) => other.id !== id && other.name === name);
+  return namesakes.length > 0 ? `${name} (${distinctionOf(component, namesakes)})` : name;
+}

@@ -1,0 +1,151 @@
+/** The comments that are meant for us: settings of boxes and arrows, kinds of requests, and goals. */
+import { wordsOf } from '../../../shared/util/words.ts';
+import type { Goal } from '../../run/design.ts';
+import { KINDS, type Kind } from '../../run/kinds.ts';
+import { flowBlocksIn } from './flow-blocks.ts';
+import { LIMITS, type Flowchart, type Span } from './flowchart.ts';
+import { quantityIn } from './quantities.ts';
+import { idiomIn } from './statements.ts';
+import { parsePhrase } from './values.ts';
+
+/** What stands between two commas. */
+export interface Item extends Span {
+  readonly text: string;
+}
+
+export type Subject =
+  | { readonly about: 'box' | 'subgraph'; readonly id: string }
+  | { readonly about: 'arrow'; readonly from: string; readonly to: string }
+  | { readonly about: 'request' | 'unknown'; readonly name: string }
+  | { readonly about: 'goal' };
+
+export type Comment = Span & Subject & { readonly items: readonly Item[] };
+
+export type Report = (span: Span, message: string) => void;
+
+const ARROW = /-\.?-?>|→|=+>/;
+
+export function commentsOf(text: string, flowchart: Flowchart): readonly Comment[] {
+  const resolve = resolverOf(flowchart);
+  const flows = flowBlocksIn(text);
+  return flowchart.comments.flatMap((span): Comment[] => {
+    if (flows.some(({ start, end }) => start <= span.start && span.start < end)) return [];
+    const written = text.slice(span.start, Math.min(span.end, span.start + LIMITS.line));
+    const [head, name = ''] = /^%%+((?:"[^"]*"|[^:"])+):/.exec(written) ?? [];
+    if (!head) return [];
+    const subject = subjectOf(name.trim(), flowchart, resolve);
+    const items = itemsOf(written.slice(head.length), span.start + head.length);
+    return isMeantForUs(subject, items) ? [{ ...span, ...subject, items }] : [];
+  });
+}
+
+export type Resolver = (name: string) => string | undefined;
+
+/** Finds a box by its id, or else by its id or label in any letter case. */
+export function resolverOf({ nodes }: Flowchart): Resolver {
+  const all = [...nodes.values()];
+  const names = new Map([
+    ...all.map(({ id, label, drawnLabel = label }) => [drawnLabel.split('\n')[0]!.toLowerCase(), id] as const),
+    ...all.map(({ id }) => [id.toLowerCase(), id] as const),
+  ]);
+  return (written) => {
+    const name = written.trim().replaceAll('"', '');
+    return nodes.has(name) ? name : names.get(name.toLowerCase());
+  };
+}
+
+/** The names in `api -> queue -> worker`. */
+export const stopsOf = (way: string): readonly string[] => way.split(ARROW).map((name) => name.trim());
+
+function subjectOf(name: string, { nodes, subgraphs }: Flowchart, resolve: Resolver): Subject {
+  if (nodes.has(name)) return { about: 'box', id: name };
+  if (/^(?:goals?|slo)$/i.test(name)) return { about: 'goal' };
+  const request = /^request\s+["“']?(.+?)["”']?$/i.exec(name);
+  if (request) return { about: 'request', name: request[1]! };
+  if (subgraphs.has(name)) return { about: 'subgraph', id: name };
+  const stops = stopsOf(name);
+  const [from, to] = stops.map(resolve);
+  if (stops.length === 1 && from !== undefined) return { about: 'box', id: from };
+  if (stops.length === 2 && from !== undefined && to !== undefined) return { about: 'arrow', from, to };
+  return { about: 'unknown', name: stops.find((stop) => resolve(stop) === undefined) ?? name };
+}
+
+/** The commas in `2,000` and `0,5 ms` separate nothing. */
+function itemsOf(list: string, offset: number): readonly Item[] {
+  return [...list.matchAll(/(?:"[^"]*"|\d,(?=\d{3}(?!\d)|\d+ ?(?:m?s\b|%))|[^,;])+/g)].flatMap(
+    ({ 0: written, index }) => {
+      const text = written.trim();
+      const start = offset + index + written.indexOf(text);
+      return text === '' ? [] : [{ text, start, end: start + text.length }];
+    },
+  );
+}
+
+/** People also write comments for each other, such as `%% api: talks to the old billing system`. */
+function isMeantForUs({ about, ...subject }: Subject, items: readonly Item[]): boolean {
+  const sets = ({ text }: Item): boolean => parsePhrase(text, [])?.value !== undefined;
+  const isIdiom = ({ text }: Item): boolean =>
+    (['database', 'queue', 'arrow'] as const).some((each) => idiomIn(text, each));
+  switch (about) {
+    case 'goal':
+      return true;
+    case 'request':
+      return items.some(({ text }) => /%|^(?:reads?|writes?|charges?)\b/i.test(text) || ARROW.test(text));
+    case 'subgraph':
+      return items.some((item) => sets(item) || /^(?:zone|region)$/i.test(item.text));
+    case 'unknown':
+      return 'name' in subject && !subject.name.includes(' ') && items.some(sets);
+    default:
+      return items.some(
+        (item) => sets(item) || isIdiom(item) || kindNamed(item.text) || /\d|^\S+(?: \S+)?$/.test(item.text),
+      );
+  }
+}
+
+export const LEFT_OUT = 'left out';
+
+const KIND_NAMES = new Map<string, Kind | typeof LEFT_OUT>([
+  ...(Object.keys(KINDS) as Kind[]).flatMap((kind) =>
+    [kind, KINDS[kind].title].map((name) => [wordsOf(name), kind] as const),
+  ),
+  ...[LEFT_OUT, 'leave out', 'ignore', 'ignored'].map((name) => [name, LEFT_OUT] as const),
+  ['db', 'database'],
+  ['user', 'users'],
+  ['clients', 'users'],
+  ['external', 'outside-service'],
+  ['external service', 'outside-service'],
+]);
+
+export const kindNamed = (text: string): Kind | typeof LEFT_OUT | undefined =>
+  KIND_NAMES.get(wordsOf(text).replace(/^an? /, ''));
+
+/**
+ * Parses a goal in a design's comment. `requests` are the names of the kinds of requests, to one of which a goal may be
+ * limited.
+ */
+export function parseGoal(written: string, requests: readonly string[]): Goal | undefined {
+  const [quoted = '', name] = /["“](.+)["”]/.exec(written) ?? [];
+  const request = requests.find((each) => each.toLowerCase() === name?.toLowerCase());
+  if (name !== undefined && request === undefined) return undefined;
+  const limited = request === undefined ? {} : { request };
+  const text = written.replace(quoted, '').toLowerCase();
+  if (/publish/.test(text) && /stored|every|always/.test(text) && !/\d|lost|twice/.test(text))
+    return { kind: 'always-published' };
+  if (/\b(?:lost|lose|loses|loss)\b/.test(text)) return { kind: 'nothing-lost' };
+  if (/charg/.test(text) && /twice|once|double/.test(text)) return { kind: 'charged-once' };
+  if (/\btwice\b|duplicate/.test(text)) return { kind: 'stored-once' };
+  if (/\bown writes?|read.your.writes/.test(text)) return { kind: 'own-writes' };
+
+  const rank = /\bp(\d\d)\.?(\d*)\b|\b(\d\d(?:\.\d+)?)(?:\w\w percentile| ?%(?=.*\d ?m?s\b))|median/.exec(text);
+  const quantity = quantityIn(text.replace(rank?.[0] ?? '', ''));
+  if (quantity?.unit === 'duration' && quantity.amount > 0 && !/\b(?:mean|average)\b/.test(text)) {
+    if (!rank && /\b(?:done|delivered|processed)\b/.test(text))
+      return { kind: 'done', below: quantity.amount, ...limited };
+    const percentile = rank ? Number(rank[3] ?? `${rank[1] ?? 50}.${rank[2] ?? ''}`) : 99;
+    return { kind: 'latency', percentile, below: quantity.amount, ...limited };
+  }
+  if (quantity?.unit !== 'share' || quantity.amount > 1) return undefined;
+  if (/error|fail/.test(text)) return { kind: 'errors', below: quantity.amount, ...limited };
+  if (!/availab|succe|uptime/.test(text)) return undefined;
+  return { kind: 'errors', below: Number((1 - quantity.amount).toFixed(9)), ...limited };
+}

@@ -1,0 +1,70 @@
+/** The arrows that carry requests, as they are drawn, between boxes whose kinds we know. */
+import { groupBy } from '../../../shared/util/group-by.ts';
+import { KINDS, type Behavior, type Kind } from '../../run/kinds.ts';
+import type { Roles } from './boxes.ts';
+import type { Edge, Link } from './flowchart.ts';
+import { generalKind } from './specialties.ts';
+
+export class Graph {
+  readonly roles: Roles;
+  private readonly leaving: ReadonlyMap<string, readonly Edge[]>;
+  private readonly entering: ReadonlyMap<string, readonly Edge[]>;
+  private readonly depths = new Map<string, number>();
+  /** Whether the whole drawing follows the answers, from the stores to the users. */
+  private readonly showsAnswers: boolean;
+
+  constructor(edges: readonly Edge[], roles: Roles) {
+    this.roles = roles;
+    this.leaving = groupBy(edges, ({ from }) => from);
+    this.entering = groupBy(edges, ({ to }) => to);
+    for (const [id, { kind }] of roles) if (kind === 'users') this.depths.set(id, 0);
+    const crowds = [...this.depths.keys()];
+    const isServed = (id: string): boolean =>
+      this.into(id).some(({ from }) => ['cdn', 'balancer', 'gateway'].includes(this.kind(from)));
+    this.showsAnswers = crowds.every((id) => this.outOf(id).length === 0) && crowds.some(isServed);
+    for (const [id, depth] of this.depths) {
+      const backward = this.into(id).filter(({ link }) => !this.pointsTheWay(link));
+      for (const next of [...this.outOf(id).map(({ to }) => to), ...backward.map(({ from }) => from)])
+        if (!this.depths.has(next)) this.depths.set(next, depth + 1);
+    }
+  }
+
+  /** Whether its head says who calls whom. */
+  pointsTheWay({ heads }: Link): boolean {
+    return heads === 'one' && !this.showsAnswers;
+  }
+
+  into(id: string): readonly Edge[] {
+    return this.entering.get(id) ?? [];
+  }
+
+  outOf(id: string): readonly Edge[] {
+    return this.leaving.get(id) ?? [];
+  }
+
+  /** How many arrows lie between users and the box. */
+  depth(id: string): number {
+    return this.depths.get(id) ?? Infinity;
+  }
+
+  isReached(id: string): boolean {
+    return this.depths.has(id);
+  }
+
+  label(id: string): string {
+    return this.roles.get(id)!.label;
+  }
+
+  /** A transcoder is a worker here, and a language model an outside service. */
+  kind(id: string): Kind {
+    return generalKind(this.roles.get(id)!.kind!);
+  }
+
+  behavior(id: string): Behavior {
+    return KINDS[this.kind(id)].behavior;
+  }
+
+  holdsData(id: string): boolean {
+    return this.behavior(id) === 'store' || this.behavior(id) === 'cache';
+  }
+}

@@ -1,0 +1,80 @@
+/** What reading a Mermaid flowchart gives: the design, and how we understood each box, arrow and number. Plain data. */
+import type { Arrow, Design } from '../../run/design.ts';
+import type { Kind } from '../../run/kinds.ts';
+import type { SettingName } from '../../run/settings.ts';
+
+export type Reading = DesignReading | NoDesign;
+
+export interface DesignReading extends Understood {
+  readonly isDesign: true;
+  readonly design: Design;
+  /** Where the reading may not be what the author meant, and what to do about it. */
+  readonly doubts: readonly string[];
+}
+
+export interface NoDesign extends Understood {
+  readonly isDesign: false;
+  /** What is wrong, where, and what to do. */
+  readonly why: string;
+  /** The same with its position, if it's a mistake at one place in the text. */
+  readonly syntaxError?: Problem;
+}
+
+export interface Understood {
+  /** Every box of the drawing, also those that are left out. Empty if the text is no flowchart. */
+  readonly boxes: readonly BoxReading[];
+  readonly arrows: readonly ArrowReading[];
+  /** Comments that look meant for us but can't be read, and mistakes of syntax. A design runs without these comments. */
+  readonly problems: readonly Problem[];
+}
+
+export interface BoxReading {
+  readonly id: string;
+  readonly label: string;
+  /** Missing if the box is left out. */
+  readonly kind?: Kind;
+  /** A sentence, such as: Its label says "Redis". */
+  readonly why: string;
+  /** Whether its words leave the kind open, or its place in the drawing speaks against them. */
+  readonly isGuess: boolean;
+  /** The settings that its kind uses, the most important first. */
+  readonly numbers: readonly NumberReading[];
+  /** What its label or a comment says it is partitioned by. */
+  readonly shardKey?: string;
+  /** Where the text first names it, from 0. */
+  readonly line: number;
+}
+
+export interface ArrowReading {
+  /** As drawn. An arrow to a subgraph is read once for each box that it stands for. */
+  readonly from: string;
+  readonly to: string;
+  /** The box that it was drawn to, if requests only pass that one on their way to `to`. */
+  readonly via?: string;
+  readonly label: string;
+  /** What it became, which may point the other way. Missing if it is left out. */
+  readonly arrow?: Arrow;
+  /** A sentence that says what it means, or why it is left out. */
+  readonly why: string;
+  /** The settings of its calls. */
+  readonly numbers: readonly NumberReading[];
+  readonly line: number;
+}
+
+export interface NumberReading {
+  readonly name: SettingName;
+  readonly value: number | boolean;
+  /** What the text asks for, if that is more than we can run. */
+  readonly uncapped?: number;
+  /** Whether the text gives it. Otherwise we assume it. */
+  readonly isStated: boolean;
+  readonly source: string;
+}
+
+export interface Problem {
+  readonly message: string;
+  /** From 0, like the columns. */
+  readonly line: number;
+  readonly column: number;
+  readonly endColumn: number;
+}

@@ -1,0 +1,119 @@
+/** The boxes of a drawing as a flow sees them: by name, by what they can do, and by who reaches whom. */
+import type { Action } from '../../shared/contract/flow.ts';
+import type { Box, Design } from '../run/design.ts';
+import { KINDS } from '../run/kinds.ts';
+import type { DesignReading } from '../drawing/reading/reading.ts';
+import { can, traitsOf } from './capabilities.ts';
+import { withLockServices } from './lock-services.ts';
+import { VOCABULARY } from './vocabulary.ts';
+
+/** What makes a box a less likely place for a step, from the strongest reason to a tiebreaker. */
+const PENALTIES = { unreached: 8, callToItself: 6, internalCall: 4, wrongDurability: 2, onlyCopies: 1 };
+
+export class Boxes {
+  readonly all: readonly Box[];
+  private readonly design: Design;
+  private readonly drawn: DesignReading['boxes'];
+
+  constructor(reading: DesignReading) {
+    this.design = withLockServices(reading);
+    this.all = this.design.boxes;
+    this.drawn = reading.boxes;
+  }
+
+  /** Whether the drawing has a box with this id that takes no part in a run. */
+  isLeftOut(id: string): boolean {
+    return !this.get(id) && this.drawn.some((box) => box.id === id);
+  }
+
+  /** The service that handles an operation: one that is named after it, or else the likeliest entry. */
+  serviceFor(operation: string | undefined): string | undefined {
+    const entries = this.entries();
+    const words = operation?.toLowerCase().match(/\w{3,}/g) ?? [];
+    const named = entries.find(({ id, label }) => words.some((word) => `${id} ${label}`.toLowerCase().includes(word)));
+    const writer = entries.find(({ id }) =>
+      this.design.arrows.some(({ from, to }) => from === id && can(this.get(to)!.kind, 'change stream')),
+    );
+    return (named ?? writer ?? entries[0] ?? this.all.find(({ kind }) => can(kind, 'run')))?.id;
+  }
+
+  get(id: string | undefined): Box | undefined {
+    return this.all.find((box) => box.id === id);
+  }
+
+  /** By its id, or else by its id or label in any letter case. */
+  named(name: string): Box | undefined {
+    const lower = name.toLowerCase();
+    const matching = (nameOf: (box: Box) => string) => this.all.find((box) => nameOf(box).toLowerCase() === lower);
+    return this.get(name) ?? matching(({ id }) => id) ?? matching(({ label }) => label) ?? matching(shortLabel);
+  }
+
+  label(id: string | undefined): string {
+    const box = this.get(id);
+    return box ? shortLabel(box) : (id ?? '');
+  }
+
+  /** Whether arrows lead there, directly or through servers and caches. A queue or a store ends a call. */
+  reaches(from: string, to: string): boolean {
+    return this.reachedFrom(from).includes(to);
+  }
+
+  /** The ids of all that it reaches, the nearest first. */
+  reachedFrom(from: string): readonly string[] {
+    const reached = new Set([from]);
+    for (const id of reached) {
+      const passesOn = id === from || ['server', 'cache'].includes(KINDS[this.get(id)!.kind].behavior);
+      if (passesOn) for (const arrow of this.design.arrows) if (arrow.from === id) reached.add(arrow.to);
+    }
+    return [...reached];
+  }
+
+  /** Whether a store's writes can get to a queue: along arrows, or through a relay that polls the store. */
+  relays(store: string, queue: string): boolean {
+    const polls = ({ id, kind }: Box): boolean =>
+      can(kind, 'run') && this.reaches(id, store) && this.reaches(id, queue);
+    return this.reaches(store, queue) || this.all.some(polls);
+  }
+
+  /** The store of which a box is drawn as a replica, if it is. */
+  primaryOf(id: string): Box | undefined {
+    const { kind } = this.get(id)!;
+    const feed = this.design.arrows.find(
+      ({ from, to, isFeed }) => to === id && !isFeed && this.get(from)!.kind === kind,
+    );
+    return KINDS[kind].behavior === 'store' ? this.get(feed?.from) : undefined;
+  }
+
+  /** The boxes that can take a step, the likeliest first. */
+  fitting(action: Action, service?: string): readonly Box[] {
+    const { needs, group } = VOCABULARY[action];
+    const prefersVolatile = group === 'Caches' || needs === 'lock';
+    const rank = (box: Box): number => {
+      const isReached = service !== undefined && this.get(service) && this.reaches(service, box.id);
+      const isInternalCall = needs === 'call' && box.kind !== 'outside-service';
+      const isDurable = traitsOf(box).isDurable && box.kind !== 'search-index';
+      let penalty = 0;
+      if (!isReached) penalty += PENALTIES.unreached;
+      if (isInternalCall) penalty += box.id === service ? PENALTIES.callToItself : PENALTIES.internalCall;
+      if (isDurable === prefersVolatile) penalty += PENALTIES.wrongDurability;
+      if (this.primaryOf(box.id) || box.kind === 'cdn') penalty += PENALTIES.onlyCopies;
+      return penalty;
+    };
+    return this.all.filter(({ kind }) => needs && can(kind, needs)).toSorted((one, other) => rank(one) - rank(other));
+  }
+
+  /** The services that requests reach. First is the one that has the most arrows to stores, queues and providers. */
+  entries(): readonly Box[] {
+    const users = this.all.filter(({ kind }) => kind === 'users');
+    const backends = ({ id }: Box): number =>
+      this.design.arrows.filter(({ from, to }) => from === id && !can(this.get(to)!.kind, 'run')).length;
+    return this.all
+      .filter(({ id, kind }) => can(kind, 'run') && users.some((user) => this.reaches(user.id, id)))
+      .toSorted((one, other) => backends(other) - backends(one));
+  }
+}
+
+/** "Booking service" for "Booking service x20". */
+function shortLabel({ label, id }: Box): string {
+  return label.replace(/\s*(?:[,(].*|\s[x×]\s?\d+)$/, '').trim() || id;
+}

@@ -1,0 +1,102 @@
+/** What each kind of box can do in a flow. The sources are in docs/learning/flows.md. */
+import type { Box } from '../run/design.ts';
+import { KINDS, settingsOf, type Kind } from '../run/kinds.ts';
+import { affirms, clausesOf } from '../drawing/model/mentions.ts';
+
+/** What a box may be able to do. Each completes "It can't …". */
+export const CAPABILITIES = {
+  read: 'serve a stored value',
+  copy: 'hold a copy of a record',
+  write: 'store records',
+  'compare-and-set': 'write conditionally',
+  update: 'check and change a value in one step',
+  lock: 'grant a lock',
+  transaction: 'run a transaction',
+  'row lock': 'lock a row for a later write',
+  'change stream': 'stream its changes',
+  publish: 'take messages',
+  call: 'carry out a side effect',
+  run: 'run your code',
+} as const;
+
+export type Capability = keyof typeof CAPABILITIES;
+
+const STORE: readonly Capability[] = ['read', 'copy', 'write', 'compare-and-set'];
+const ATOMIC: readonly Capability[] = [...STORE, 'update', 'lock'];
+const CODE: readonly Capability[] = ['run', 'call'];
+
+const OF_KIND: Readonly<Record<Kind, readonly Capability[]>> = {
+  users: ['call'],
+  balancer: [],
+  gateway: ['run'],
+  service: CODE,
+  worker: CODE,
+  transcoder: CODE,
+  function: CODE,
+  'connection-server': CODE,
+  'language-model': ['call'],
+  'outside-service': ['call'],
+  cache: [...ATOMIC, 'transaction'],
+  cdn: ['read', 'copy'],
+  database: [...ATOMIC, 'transaction', 'row lock', 'change stream'],
+  'key-value-store': [...ATOMIC, 'transaction', 'change stream'],
+  'document-store': [...ATOMIC, 'transaction', 'change stream'],
+  'in-memory-store': [...ATOMIC, 'transaction'],
+  'wide-column-store': [...ATOMIC, 'change stream'],
+  'object-store': [...STORE, 'change stream'],
+  'search-index': STORE,
+  queue: ['publish'],
+  log: ['publish'],
+  'pub-sub': ['publish'],
+};
+
+export const can = (kind: Kind, capability: Capability): boolean => OF_KIND[kind].includes(capability);
+
+/** Whether a transaction stays open while the service does other things. Elsewhere it's one request, or one script. */
+export const hasInteractiveTransactions = (kind: Kind): boolean => kind === 'database' || kind === 'document-store';
+
+/** Some SQL databases have stronger defaults than PostgreSQL, and only their label tells them apart. */
+function isDatabaseNamed({ kind, label, subtitle = '' }: Box, names: readonly string[]): boolean {
+  return kind === 'database' && affirms(clausesOf(label, subtitle), names);
+}
+
+function isSynchronousByDefault(box: Box): boolean {
+  return (
+    settingsOf(box).synchronous || box.kind === 'search-index' || isDatabaseNamed(box, ['synchronous replication'])
+  );
+}
+
+export const isLabeled = ({ label, subtitle = '' }: Box, pattern: RegExp): boolean =>
+  pattern.test(`${label} ${subtitle}`);
+
+/** A queue with this label confirms a message that only one server has. */
+const UNREPLICATED_QUEUE = /acks ?[=:]? ?[01]\b|redis|sidekiq|bullmq/i;
+
+export interface BoxTraits {
+  /** Whether a restart keeps its data. For a queue, whether it keeps a message until the ack. */
+  readonly isDurable: boolean;
+  /** Whether a failover can lose its last writes. */
+  readonly losesWrites: boolean;
+  /** Whether its transactions are serializable without being asked, as those are that run as a single request. */
+  readonly isAlwaysSerializable: boolean;
+  /** Whether it evaluates all conditions of a transaction together, so that their order doesn't matter. */
+  readonly checksConditionsTogether: boolean;
+}
+
+export function traitsOf(box: Box): BoxTraits {
+  const { behavior } = KINDS[box.kind];
+  const { replicas, durable } = settingsOf(box);
+  const synchronous = box.settings.synchronous ?? isSynchronousByDefault(box);
+  const isInMemory = behavior === 'cache' || box.kind === 'in-memory-store';
+  const isAsynchronous =
+    behavior === 'queue'
+      ? !(box.settings.synchronous ?? !isLabeled(box, UNREPLICATED_QUEUE))
+      : replicas > 0 && !synchronous;
+  return {
+    isDurable: behavior === 'queue' ? durable : !isInMemory || synchronous,
+    // Without a replica, a store restarts from its disk, and one in memory has none.
+    losesWrites: isInMemory ? !synchronous : isAsynchronous,
+    isAlwaysSerializable: !hasInteractiveTransactions(box.kind) || isDatabaseNamed(box, ['Spanner', 'Cockroach']),
+    checksConditionsTogether: box.kind === 'key-value-store',
+  };
+}

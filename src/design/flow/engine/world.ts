@@ -1,0 +1,264 @@
+/** The state of a search: what is stored, who is at which step, and what each client was told. */
+import type { IntegerList } from '../../../engine/check/search/tables.ts';
+import type { Value } from './functions.ts';
+import type { Level, Program } from './program.ts';
+import { ABSENT } from './slots.ts';
+
+/**
+ * The answer to a request that hasn't been sent. An answer is an HTTP status, or one of these. A client that is gone
+ * got no answer, and won't ask again.
+ */
+export const UNSENT = 0;
+export const WAITING = 1;
+export const GONE = 2;
+export const PENDING = 202;
+
+export const isSuccess = (answer: number): boolean => answer >= 200 && answer < 400;
+
+export interface Version {
+  readonly slot: number;
+  readonly row: number;
+  /** Whether the row was inserted or deleted, so that the slot's earlier row has no successor. */
+  readonly isReplaced: boolean;
+}
+
+export const MODES = ['shared', 'exclusive', 'gap', 'insert'] as const;
+
+/** The range that stands for all of a table. Any other range is a slot. */
+export const wholeTable = (table: number): number => -1 - table;
+
+export interface RowLock {
+  readonly range: number;
+  readonly mode: (typeof MODES)[number];
+}
+
+export interface LockRequest extends RowLock {
+  /** Whether it also waits for requests and for neighboring gaps. */
+  readonly isQueued: boolean;
+}
+
+/** What a serializable transaction read and wrote. */
+export interface Footprint {
+  readonly reads: readonly number[];
+  readonly writes: readonly number[];
+  /** Whether it overlooked a write that was committed before its own commit. */
+  readonly hasMissed: boolean;
+}
+
+export interface Transaction {
+  readonly box: string;
+  readonly level: Level;
+  /** Whether it lasts for one statement. */
+  readonly isImplicit: boolean;
+  isAborted: boolean;
+  writes: readonly Version[];
+  locks: readonly RowLock[];
+  wants: LockRequest | undefined;
+  /** The earlier versions of what others have changed since its snapshot, once it has one. */
+  snapshot: readonly Version[] | undefined;
+  reads: readonly number[];
+  concurrent: readonly Footprint[];
+}
+
+/** A lock on a name. */
+export interface NamedLock {
+  readonly box: string;
+  readonly name: number;
+  readonly lasts: 'lease' | 'session' | 'transaction';
+}
+
+/** One run of an operation for one request. */
+export interface Attempt {
+  /** Only tells attempts apart in a counterexample, so it's no part of the state. */
+  readonly id: number;
+  readonly operation: number;
+  readonly request: number;
+  /** The position of the next instruction. */
+  next: number;
+  variables: Value[];
+  transactions: readonly Transaction[];
+  locks: readonly NamedLock[];
+  /** The position in the log of the message that it hasn't acknowledged yet, or -1. */
+  message: number;
+  offset: number;
+  /** Whether it's the single writer of its key. */
+  isOwner: boolean;
+  /** Whether its client has timed out, and ignores its answer. */
+  isAbandoned: boolean;
+}
+
+export interface Message {
+  /** The operation that consumes it, or -1. */
+  readonly consumer: number;
+  readonly queue: string;
+  readonly request: number;
+  /** The number of the row of variables that it carries. */
+  readonly payload: number;
+  readonly isRelayed: boolean;
+  /** The deliveries that are still due. */
+  readonly due: number;
+}
+
+/** A commit that a replica may not have yet. */
+export interface Unreplicated {
+  readonly box: string;
+  readonly before: readonly Version[];
+  /** The name of the lock that it granted, or -1. */
+  readonly lock: number;
+}
+
+/**
+ * One state in the search of a flow. Arrays are shared between worlds, so a move replaces them. Only the attempt that
+ * moves is copied and changed.
+ */
+export interface World {
+  /** The number of the committed row in each slot. */
+  rows: readonly number[];
+  unreplicated: readonly Unreplicated[];
+  attempts: readonly Attempt[];
+  /** Every message that was published, in order. */
+  log: readonly Message[];
+  answers: readonly number[];
+  /** One entry for each ID that was generated: its request, or its table as a range. Sorted. */
+  generated: readonly number[];
+  /** One entry for each of the first two attempts of an operation at a request. Sorted. */
+  attempted: readonly number[];
+  hadDeadlock: boolean;
+  /** The request that failed because rows were locked in opposite orders, or -1. */
+  victim: number;
+  /** What the program's `watch` has noticed. */
+  marks: number;
+  /** Numbers the attempts, and is no part of the state. */
+  started: number;
+}
+
+export function firstWorld({ tables, slots, requests }: Program): World {
+  const rows: number[] = [];
+  for (const table of tables)
+    for (const [position, row] of table.rows.entries()) {
+      const key = table.key.length > 0 ? table.key.map((column) => row[column]!) : [-1, position];
+      rows[slots.at(table.index, key)] = slots.numberOfRow(row);
+    }
+  return {
+    rows,
+    unreplicated: [],
+    attempts: [],
+    log: [],
+    answers: requests.map(() => UNSENT),
+    generated: [],
+    attempted: [],
+    hadDeadlock: false,
+    victim: -1,
+    marks: 0,
+    started: 0,
+  };
+}
+
+export function withVersions(rows: readonly number[], versions: readonly Version[]): readonly number[] {
+  const changed = rows.slice();
+  for (const { slot, row } of versions) changed[slot] = row;
+  return changed;
+}
+
+export const withEntry = (sorted: readonly number[], entry: number): readonly number[] =>
+  [...sorted, entry].toSorted((one, other) => one - other);
+
+export const taskOf = ({ operation, request }: Attempt): number => (operation << 4) | request;
+
+/** Whether its operation has had another attempt at the same request. */
+export const isRetried = ({ attempted }: World, attempt: Attempt): boolean =>
+  attempted.indexOf(taskOf(attempt)) !== attempted.lastIndexOf(taskOf(attempt));
+
+/** Whether a client is waiting for this attempt's answer. */
+export function isAwaited({ operations }: Program, { answers }: World, attempt: Attempt): boolean {
+  const isRequest = operations[attempt.operation]!.trigger.kind === 'request';
+  return isRequest && !attempt.isAbandoned && answers[attempt.request] === WAITING;
+}
+
+/** A copy of an attempt that takes its place in this world, and may be changed. */
+export function ownAttempt(world: World, position: number): Attempt {
+  const attempt = { ...world.attempts[position]! };
+  attempt.variables = attempt.variables.slice();
+  if (attempt.transactions.length > 0) attempt.transactions = attempt.transactions.map((each) => ({ ...each }));
+  world.attempts = world.attempts.with(position, attempt);
+  return attempt;
+}
+
+export function addDeliveries(world: World, position: number, count: number): void {
+  const message = world.log[position]!;
+  world.log = world.log.with(position, { ...message, due: message.due + count });
+}
+
+export const hasDueMessages = ({ log }: World): boolean => log.some(({ consumer, due }) => consumer >= 0 && due > 0);
+
+/** Encodes a state as integers. Most of a search's time goes here, so small fields share an integer. */
+export function encode(program: Program, world: World, into: IntegerList): void {
+  const { rows, attempts, unreplicated, log } = world;
+  let used = rows.length;
+  while (used > 0 && !rows[used - 1]) used--;
+  into.push((used << 16) | (unreplicated.length << 8) | attempts.length);
+  for (let slot = 0; slot < used; slot++) into.push(rows[slot] ?? ABSENT);
+  into.push((world.marks << 8) | ((world.victim + 1) << 1) | Number(world.hadDeadlock));
+  for (const answer of world.answers) into.push(answer);
+  pushAll(world.generated, into);
+  pushAll(world.attempted, into);
+  for (const { before, lock } of unreplicated) {
+    into.push(lock);
+    pushVersions(before, into);
+  }
+  // The order in which attempts started mustn't make two states of one.
+  for (const attempt of isRanked(attempts) ? attempts : attempts.toSorted(byRank))
+    encodeAttempt(program, attempt, into);
+  for (const { queue, consumer, request, due, payload } of log) {
+    into.push((program.slots.numberOfValue(queue) << 16) | ((consumer + 1) << 12) | (request << 8) | due);
+    into.push(payload);
+  }
+}
+
+function encodeAttempt({ operations, slots }: Program, attempt: Attempt, into: IntegerList): void {
+  const { message, offset, locks, transactions, variables } = attempt;
+  into.push(rankOf(attempt));
+  into.push(((message + 1) << 24) | (offset << 16) | (locks.length << 8) | transactions.length);
+  for (const index of operations[attempt.operation]!.live[attempt.next]!)
+    into.push(slots.numberOfValue(variables[index]!));
+  for (const { name } of locks) into.push(name);
+  for (const transaction of transactions) encodeTransaction(transaction, into);
+}
+
+function encodeTransaction(transaction: Transaction, into: IntegerList): void {
+  const { locks, wants, snapshot, concurrent } = transaction;
+  const waiting = wants ? 1 + Number(wants.isQueued) : 0;
+  const flags = (waiting << 2) | (snapshot ? 2 : 0) | Number(transaction.isAborted);
+  into.push((locks.length << 16) | (concurrent.length << 8) | flags);
+  for (const { range, mode } of wants ? [...locks, wants] : locks)
+    into.push(range * MODES.length + MODES.indexOf(mode));
+  pushVersions(transaction.writes, into);
+  if (snapshot) pushVersions(snapshot, into);
+  pushAll(transaction.reads, into);
+  for (const { reads, writes, hasMissed } of concurrent) {
+    pushAll(reads, into);
+    pushAll(writes, into);
+    into.push(Number(hasMissed));
+  }
+}
+
+const rankOf = (attempt: Attempt): number =>
+  (taskOf(attempt) << 16) | (attempt.next << 2) | (attempt.isOwner ? 2 : 0) | Number(attempt.isAbandoned);
+
+const byRank = (one: Attempt, other: Attempt): number => rankOf(one) - rankOf(other);
+
+const isRanked = (attempts: readonly Attempt[]): boolean =>
+  attempts.every((attempt, position) => position === 0 || byRank(attempts[position - 1]!, attempt) <= 0);
+
+function pushAll(values: readonly number[], into: IntegerList): void {
+  into.push(values.length);
+  for (const value of values) into.push(value);
+}
+
+function pushVersions(versions: readonly Version[], into: IntegerList): void {
+  into.push(versions.length);
+  for (const { slot, row, isReplaced } of versions) {
+    into.push(2 * slot + Number(isReplaced));
+    into.push(row);
+  }
+}

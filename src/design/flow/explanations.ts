@@ -1,0 +1,123 @@
+/** Says what went wrong in a counterexample, and explains what surprises people whose steps look right. */
+import { nextStepOf } from './engine/attempts.ts';
+import type { Counterexample as Run } from './engine/check.ts';
+import { Evaluator } from './engine/evaluate.ts';
+import { Scene } from './engine/events.ts';
+import type { Table } from './engine/program.ts';
+import type { Boxes } from './boxes.ts';
+import { traitsOf } from './capabilities.ts';
+import type { Flaw } from './judges.ts';
+import type { Runnable } from './runnable.ts';
+import { isOutside, openTransaction } from './shorthand/transactions.ts';
+import { readsStale, writesStale } from './stores.ts';
+import { tellStep } from './story.ts';
+import { tellDamage, tellRepairs } from './wording.ts';
+
+type Counterexample = Run<Flaw>;
+
+export function tellFlaw(flaw: Flaw | undefined, { boxes, program }: Runnable): string {
+  if (flaw?.kind === 'never succeeds') return `"${flaw.operation}" doesn't succeed in any run.`;
+  if (flaw?.kind !== 'invariant')
+    return tellDamage(
+      flaw,
+      boxes,
+      program.requests.map(({ client }) => client),
+    );
+  const { when, text, message } = flaw.invariant;
+  return message ?? (when === 'sometimes' ? `No run ends with "${text}".` : `This run breaks "${text}".`);
+}
+
+/** What the tables hold, one sentence each. */
+export function tellTables(tables: readonly Table[], scene: Scene, { boxes }: Runnable): string[] {
+  return tables.map((table) => {
+    const rows = new Evaluator(scene).rowsOf(table);
+    if (table.name === '_calls')
+      return `Calls: ${rows.map(([name, , , state]) => (state === 'made' ? name : `${name} (${state})`)).join(', ') || 'none'}.`;
+    if (table.name.startsWith('_'))
+      return `${boxes.label(table.box)}: ${rows.map(([key, value]) => `${key} = ${value}`).join(', ') || 'no keys'}.`;
+    const told = rows.map((row) => `(${row.map((value, column) => `${table.columns[column]} = ${value}`).join(', ')})`);
+    return `${table.name}: ${told.join(', ') || 'no rows'}.`;
+  });
+}
+
+export function explanationsOf(counterexample: Counterexample, runnable: Runnable): readonly string[] {
+  const { repair, damage, end } = counterexample;
+  const { program, boxes } = runnable;
+  const explanations = [
+    ...(damage?.kind === 'invariant' ? tellTables(damage.invariant.tables, new Scene(program, end), runnable) : []),
+    ...(repair ? [`${tellRepairs([repair])} Here, it has to be right at once.`] : []),
+    ...secondRequest(counterexample, runnable),
+    ...blockedSteps(counterexample, runnable),
+    ...refusedRetry(counterexample),
+    ...lostWrites(counterexample, boxes),
+    ...staleReads(counterexample, runnable),
+    ...outsideTransactions(runnable),
+  ];
+  return [...new Set(explanations)];
+}
+
+/** An invariant that was written for one request breaks without any race or fault. */
+function secondRequest({ events, needsRace }: Counterexample, { doubled }: Runnable): readonly string[] {
+  if (doubled === undefined || needsRace || events.some(({ fault }) => fault)) return [];
+  return [`"${doubled}" is the only operation, so it runs twice. To check one request, write "${doubled} x1:".`];
+}
+
+function blockedSteps({ damage, events, end }: Counterexample, runnable: Runnable): readonly string[] {
+  if (damage?.kind !== 'stuck') return [];
+  const aborted = events.flatMap((event) =>
+    event.kind === 'step' && event.interruption === 'deadlock' ? event.step : [],
+  );
+  const waiting = end.attempts.filter(
+    ({ transactions }) => damage.why === 'deadlock' || transactions.some(({ wants }) => wants),
+  );
+  const steps = [...aborted, ...waiting.map((attempt) => nextStepOf(runnable.program, attempt))];
+  return steps.length > 1
+    ? [`The deadlock is between ${steps.map((step) => `"${tellStep(step, runnable)}"`).join(' and ')}.`]
+    : [];
+}
+
+function staleReads({ events }: Counterexample, { boxes, origins }: Runnable): readonly string[] {
+  return events.flatMap((event) => {
+    const box = event.kind === 'lag' ? boxes.get(event.box) : undefined;
+    if (box && writesStale(box))
+      return 'With global tables, each region checks a condition alone, and the last writer wins.';
+    const option = origins.size > 0 ? 'consistently' : 'consistent';
+    return box && readsStale(box)
+      ? `A read from ${boxes.label(box.id)} is eventually consistent, unless it ends with "${option}".`
+      : [];
+  });
+}
+
+/** Nothing is sold twice in such a run, so people doubt that it's a failure. */
+function refusedRetry({ damage, events }: Counterexample): readonly string[] {
+  if (damage?.kind !== 'leftover' || damage.answer !== 'refused' || damage.present.kind !== 'record') return [];
+  const handlers = events.flatMap((event) =>
+    event.kind === 'start' && event.actor.request === damage.request ? event.actor.operation : [],
+  );
+  const isRetried = new Set(handlers).size < handlers.length;
+  return isRetried
+    ? ['One attempt took effect and another was refused. All attempts with the same request ID need the same result.']
+    : [];
+}
+
+/** No order of the steps helps here, because the cause is a setting of the box. */
+function lostWrites({ events }: Counterexample, boxes: Boxes): readonly string[] {
+  return events.flatMap((event) => {
+    if (event.kind !== 'failover') return [];
+    const label = boxes.label(event.box);
+    return traitsOf(boxes.get(event.box)!).isDurable
+      ? `${label} confirms a write before a replica has it, unless you turn on synchronous replication in its settings.`
+      : `${label} confirms a write that only one server has in memory.`;
+  });
+}
+
+/** People expect a rollback to undo everything between "begin" and "commit". */
+function outsideTransactions({ origins, boxes }: Runnable): readonly string[] {
+  const steps = [...origins.values()].map(({ step }) => step);
+  return steps.flatMap((step, index) => {
+    const begin = openTransaction(steps.slice(0, index));
+    return begin && isOutside(step, begin)
+      ? `The transaction on ${boxes.label(begin.box)} doesn't include the step on ${boxes.label(step.box)}.`
+      : [];
+  });
+}

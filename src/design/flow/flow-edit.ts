@@ -1,0 +1,56 @@
+/** Writes a flow back into its drawing. */
+import type { FlowEdit } from '../../shared/contract/flow-editor.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { flowBlocksIn, withFlowLines } from '../drawing/reading/flow-blocks.ts';
+import { effectLines, faultsLine, isEffectLine, isFaultsLine } from './effect-text.ts';
+import { GOALS } from './goals.ts';
+import { dedented } from './language/outline.ts';
+import { codeOf } from './runnable.ts';
+
+/**
+ * Applies an edit of the flow to the text of a design.
+ * @throws UserError if there is no such goal
+ */
+export function withFlowEdit(text: string, { code, goal, faults }: FlowEdit): string {
+  if (goal !== undefined && !Object.hasOwn(GOALS, goal)) throw new UserError(`There is no goal "${goal}".`);
+  const written = linesIn(text);
+  const typed = code
+    ?.split(/[\r\n\u2028\u2029]/)
+    .map(lineOf)
+    .filter(Boolean);
+  // A line such as "faults: race" that is typed into the field replaces the one with its name.
+  const restated = [
+    ...(typed ?? []).map((line) => line.trim()).filter(isEffectLine),
+    ...(faults ? [faultsLine(faults)] : []),
+  ];
+  const nameOf = (line: string): string => (isFaultsLine(line) ? 'faults' : line.split(':')[0]!);
+  const kept = (goal === undefined ? written.effect : GOALS[goal]!).filter(
+    (line) => !restated.map(nameOf).includes(nameOf(line)),
+  );
+  return withFlowLines(text, [
+    ...kept,
+    ...restated,
+    ...(typed?.filter((line) => !isEffectLine(line.trim())) ?? written.others),
+  ]);
+}
+
+/** The drawing with a question's effect in its flow, so that it can be checked without the question. */
+export function withEffect(text: string, effect: IntendedEffect): string {
+  return withFlowLines(text, [...effectLines(effect), ...linesIn(text).others]);
+}
+
+function linesIn(text: string): { readonly effect: readonly string[]; readonly others: readonly string[] } {
+  const [block] = flowBlocksIn(text);
+  return {
+    effect: block?.lines.map((line) => line.text).filter(isEffectLine) ?? [],
+    others: block ? dedented(codeOf(block)) : [],
+  };
+}
+
+/** These words would end the block or begin another. */
+const lineOf = (typed: string): string =>
+  typed
+    .trimEnd()
+    .replaceAll('\t', '  ')
+    .replace(/^\s*(?=(?:end[ -]?)?flow(?![\w-]))/i, '# ');

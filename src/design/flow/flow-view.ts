@@ -1,0 +1,66 @@
+/** A drawing's first flow as a text to edit, with what each line does and what can be added. */
+import type { FlowView, LineView } from '../../shared/contract/flow-editor.ts';
+import { ACTIONS, type IntendedEffect } from '../../shared/contract/flow.ts';
+import { flowBlocksIn } from '../drawing/reading/flow-blocks.ts';
+import type { DesignReading } from '../drawing/reading/reading.ts';
+import { Boxes } from './boxes.ts';
+import { hasRules } from './effect-text.ts';
+import { readEffect } from './flow-text.ts';
+import { GOALS, tellEffect } from './goals.ts';
+import { linesOf } from './language/compile.ts';
+import { dedented } from './language/outline.ts';
+import { sectionsOf } from './language/sections.ts';
+import { needsShorthand } from './rules/tables.ts';
+import { codeOf, compileBlock, givenOf, hasStatements, prepare, type Preparation } from './runnable.ts';
+import { shorthandSnippetsFor, snippetsFor, wordsFor } from './snippets.ts';
+import { VOCABULARY } from './vocabulary.ts';
+
+const NO_BLOCK = { firstLine: 0, start: 0, end: 0, lines: [] };
+
+/**
+ * Compiles a design's first flow into what the panel shows of it.
+ * @param asked a question's effect
+ */
+export function viewOfFlow(text: string, reading: DesignReading, asked?: IntendedEffect): FlowView {
+  const boxes = new Boxes(reading);
+  const block = flowBlocksIn(text)[0] ?? NO_BLOCK;
+  const { effect } = readEffect(block, asked);
+  const prepared = prepare(block, boxes, asked);
+  const { assembly } = compileBlock(block, boxes, effect);
+  const hasSteps = prepared.kind !== 'no steps' && codeOf(block).some((each) => !each.text.endsWith(':'));
+  const usesRules = effect.given === undefined && hasRules(effect);
+  const isShorthand = usesRules && (needsShorthand(effect) || (hasSteps && !hasStatements(block, effect, boxes)));
+  const given = givenOf(effect);
+  const open = sectionsOf(linesOf(given)).operations.filter(({ body }) => body.length === 0);
+  const service = boxes.serviceFor(effect.operation);
+  const place = service && open.length === 1 ? ` on ${service}` : '';
+  return {
+    effect: usesRules ? [...tellEffect(effect)] : [],
+    given: isShorthand ? '' : given.replace(/,? else ".*"$/gm, '').trim(),
+    faults: effect.faults,
+    goals: asked ? [] : Object.keys(GOALS),
+    code: dedented(codeOf(block)).join('\n'),
+    starter: open.map((each) => `${/^consumer of \w+|^\w+/.exec(each.text)?.[0]}${place}:\n  `).join('\n'),
+    lines: codeOf(block).map(({ line }) => viewOfLine(line!, prepared)),
+    words: isShorthand
+      ? [...ACTIONS, ...effect.records.map(({ name }) => name), ...boxes.all.map(({ id }) => id)]
+      : wordsFor(assembly),
+    snippets: isShorthand ? shorthandSnippetsFor(effect, boxes) : snippetsFor(assembly, effect),
+  };
+}
+
+function viewOfLine(line: number, prepared: Preparation): LineView {
+  const problem = prepared.kind === 'invalid' ? prepared.problems.find((each) => each.line === line) : undefined;
+  const runnable = prepared.kind === 'ready' ? prepared.variants[0] : undefined;
+  const steps = (runnable?.program.operations ?? []).flatMap(({ service, instructions }) =>
+    instructions.flatMap((step) => (step.kind === 'step' && step.line === line ? { service, step } : [])),
+  );
+  const origins = steps.flatMap(({ step }) => runnable!.origins.get(step) ?? []);
+  return {
+    line,
+    problem: problem?.message ?? null,
+    boxes: [...new Set(steps.flatMap(({ service, step }) => [service, step.box ?? service]))],
+    meaning: origins.length === 1 ? VOCABULARY[origins[0]!.step.action].meaning : '',
+    statements: origins.flatMap(({ statements }) => statements),
+  };
+}

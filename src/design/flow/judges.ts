@@ -1,0 +1,168 @@
+/** What counts as damage: a broken invariant, a broken rule of a record, or work that can't finish. */
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import type { DamageFinding, Judge, Moment } from './engine/check.ts';
+import { Evaluator } from './engine/evaluate.ts';
+import { Scene } from './engine/events.ts';
+import { dueSweeps, isWaitingForResult, unsent } from './engine/moves.ts';
+import type { Program } from './engine/program.ts';
+import { ABSENT } from './engine/slots.ts';
+import { GONE, hasDueMessages, isSuccess, PENDING, UNSENT, WAITING } from './engine/world.ts';
+import type { Invariant } from './language/invariants.ts';
+import {
+  damageIn,
+  skippedRowIn,
+  staleCopyIn,
+  wrongAnswerIn,
+  type Answer,
+  type Damage,
+  type FlowOutcome,
+  type Holdings,
+  type Kept,
+} from './rules/oracle.ts';
+import { countOf, INITIAL, MISSING, withCount } from './rules/values.ts';
+
+export type Flaw =
+  | Damage
+  | { readonly kind: 'invariant'; readonly invariant: Invariant }
+  | { readonly kind: 'never succeeds'; readonly operation: string };
+
+const isQuiet = ({ world }: Scene): boolean => world.attempts.length === 0 && !hasDueMessages(world);
+
+const isOver = (scene: Scene): boolean => isQuiet(scene) && unsent(scene).length === 0;
+
+function blockageAt({ scene: { world }, isStuck }: Moment): DamageFinding<Flaw> | undefined {
+  if (world.victim >= 0) return { damage: { kind: 'stuck', request: world.victim, why: 'lock order' } };
+  return isStuck ? { damage: { kind: 'stuck', request: world.attempts[0]!.request, why: 'deadlock' } } : undefined;
+}
+
+/**
+ * A judge that checks the invariants of a flow.
+ * @param rules the judge of the records' rules, if the flow has any
+ */
+export function invariantJudge(
+  program: Program,
+  invariants: readonly Invariant[],
+  effect: IntendedEffect,
+  rules?: Judge<Flaw>,
+): Judge<Flaw> {
+  const holds = (scene: Scene, { condition }: Invariant): boolean => new Evaluator(scene).holds(condition);
+  const brokenIn = (scene: Scene, when: Invariant['when']) =>
+    invariants.find((each) => each.when === when && !holds(scene, each));
+  const successes = program.operations.flatMap(({ name, trigger }, operation) => {
+    const isReached = ({ world }: Scene): boolean =>
+      world.answers.some((answer, request) => isSuccess(answer) && program.requests[request]!.operation === operation);
+    return trigger.kind === 'request'
+      ? { isReached, otherwise: { kind: 'never succeeds', operation: name } as const }
+      : [];
+  });
+  const possibilities = invariants
+    .filter(({ when }) => when === 'sometimes')
+    .map((invariant) => ({
+      isReached: (scene: Scene) => isOver(scene) && holds(scene, invariant),
+      otherwise: { kind: 'invariant', invariant } as const,
+    }));
+  return {
+    allowsRepairs: effect.eventually,
+    goals: [...possibilities, ...successes],
+    findingAt(moment) {
+      const { scene } = moment;
+      const invariant = brokenIn(scene, 'always') ?? (isOver(scene) ? brokenIn(scene, 'finally') : undefined);
+      if (!invariant) return rules ? rules.findingAt(moment) : blockageAt(moment);
+      const expires = invariant.when === 'finally' && !brokenIn(afterExpiry(scene), 'finally');
+      return { damage: { kind: 'invariant', invariant }, repair: expires ? 'cache expiry' : undefined };
+    },
+  };
+}
+
+/** The scene once every key with a TTL is gone. */
+function afterExpiry({ program, world }: Scene): Scene {
+  const { tables, slots } = program;
+  const rows = world.rows.map((row, slot) =>
+    slots.row(row)?.[tables[slots.tableOf(slot)]!.columns.indexOf('_ttl')] ? ABSENT : row,
+  );
+  return new Scene(program, { ...world, rows });
+}
+
+const ANSWERS: Readonly<Record<number, Answer>> = {
+  [UNSENT]: 'unsent',
+  [WAITING]: 'waiting',
+  [GONE]: 'gone',
+  [PENDING]: 'pending',
+};
+
+/**
+ * A judge that checks the rules of the intended effect.
+ * @param observe the ways to read what is stored, of which one has to be right
+ */
+export function ruleJudge(
+  effect: IntendedEffect,
+  units: number,
+  observe: (scene: Scene) => readonly Holdings[],
+): Judge<Flaw> {
+  return {
+    allowsRepairs: effect.eventually,
+    goals: [],
+    findingAt(moment) {
+      const { scene, isStuck, hadFault } = moment;
+      const { world, program } = scene;
+      // The price of calling at most once is that a retry can be told "in progress" forever.
+      const mayStayUnresolved =
+        isStuck &&
+        hadFault &&
+        effect.calls.some(({ atMostOnce }) => atMostOnce) &&
+        world.attempts.every((each) => isWaitingForResult(scene, each));
+      if (!mayStayUnresolved && (world.victim >= 0 || !isQuiet(scene))) return blockageAt(moment);
+      const answers = world.answers
+        .slice(0, effect.requests)
+        .map((status) => ANSWERS[status] ?? (isSuccess(status) ? 'accepted' : 'refused'));
+      const findings = observe(scene)
+        .toSorted((one, other) => surprisesIn(one, answers) - surprisesIn(other, answers))
+        .map((holdings) =>
+          findingIn({ ...holdings, effect, units, answers, events: eventsIn(scene), skipped: world.marks }, moment),
+        );
+      if (findings.includes(undefined)) return undefined;
+      const finding = findings.find((each) => each?.repair) ?? findings[0]!;
+      const awaitsJob = unsent(scene).some((request) => {
+        const { trigger } = program.operations[program.requests[request]!.operation]!;
+        return trigger.kind === 'job' && trigger.runs === 'last';
+      });
+      const due = awaitsJob ? 'reconciler' : dueSweeps(scene).find(({ repair }) => repair)?.repair;
+      return finding.damage && due ? { ...finding, repair: due } : finding;
+    },
+  };
+}
+
+/** How much of what is stored it credits to requests that were never sent. */
+function surprisesIn({ records }: Holdings, answers: readonly Answer[]): number {
+  const values = records
+    .flatMap(({ sources }) => sources.map(({ value }) => value))
+    .filter((value) => value !== MISSING);
+  return values.filter((value) => answers.some((answer, request) => answer === 'unsent' && countOf(value, request) > 0))
+    .length;
+}
+
+function findingIn(outcome: FlowOutcome, { hadFault, isSequential }: Moment): DamageFinding<Flaw> | undefined {
+  const damage =
+    damageIn(outcome, hadFault) ??
+    skippedRowIn(outcome) ??
+    staleCopyIn(outcome, false) ??
+    (hadFault ? undefined : wrongAnswerIn(outcome, isSequential));
+  if (damage) return { damage };
+  const expiring = staleCopyIn(outcome, true);
+  if (expiring) return { damage: expiring, repair: 'cache expiry' };
+  return outcome.hasRefunded ? { damage: undefined, repair: 'refund' } : undefined;
+}
+
+/** A queue that the flow itself consumes is only a means, unless there is no other. */
+function eventsIn({ program: { queues, operations }, world: { log } }: Scene): readonly Kept[] {
+  const all = [...queues.keys()];
+  const outgoing = all.filter(
+    (queue) => !operations.some(({ trigger }) => trigger.kind === 'message' && trigger.queue === queue),
+  );
+  const judged = outgoing.length > 0 ? outgoing : [all.at(-1) ?? ''];
+  return judged.map((queue) => {
+    const messages = log.filter((each) => each.queue === queue);
+    const value = messages.reduce((counts, { request }) => withCount(counts, request, 1), INITIAL);
+    return { box: queues.get(queue), value };
+  });
+}

@@ -1,0 +1,118 @@
+/** A program while it's being compiled. */
+import type { FlowCall, FlowFault } from '../../../shared/contract/flow.ts';
+import { listed } from '../../../shared/util/text.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { FunctionName, Value } from '../engine/functions.ts';
+import { liveVariables } from '../engine/liveness.ts';
+import type { Expression, Fact, Operation, Program, Request, Store, Table } from '../engine/program.ts';
+import { Slots } from '../engine/slots.ts';
+import { LEVELS } from '../../../engine/protocols/isolation/levels.ts';
+import type { Boxes } from '../boxes.ts';
+import { storeOf } from '../stores.ts';
+
+export const constant = (value: Value): Expression => ({ kind: 'value', value });
+
+export const apply = (name: FunctionName, ...operands: readonly Expression[]): Expression => ({
+  kind: 'apply',
+  name,
+  operands,
+});
+
+export const quoted = (names: readonly string[]): string =>
+  listed(
+    names.map((name) => `"${name}"`),
+    'or',
+  );
+
+/** The box of what only the checker keeps, such as the calls that a provider got. */
+export const OUTSIDE = '';
+
+const PERFECT: Store = { isDurable: true, losesWrites: false, level: LEVELS['read-committed'], scansLatest: false };
+
+export class Assembly {
+  readonly boxes: Boxes;
+  readonly tables: Table[] = [];
+  readonly operations: Omit<Operation, 'live'>[] = [];
+  readonly requests: Request[] = [];
+  readonly queues = new Map<string, string>();
+  /** The box of each side effect. */
+  readonly calls = new Map<string, string>();
+  /** The calls that the flow's rules name. */
+  readonly askedCalls: FlowCall[] = [];
+  /** The box of the tables that name none, if the flow has chosen one. */
+  home: string | undefined = undefined;
+  /** The operation that runs twice although its heading doesn't say so. */
+  doubled: string | undefined = undefined;
+  readonly facts = new Set<Fact | 'published'>();
+  /** What keeps a search without a failure from meaning "safe". */
+  readonly notModeled = new Set<string>();
+  readonly variables = ['rows', 'error'];
+  /** The variables that a publisher had when it published. */
+  readonly carried = new Set<string>();
+  /** The keys whose TTL is short enough to end during a run, by the statement that sets it. */
+  readonly leases: { readonly table: string; readonly key: string }[] = [];
+
+  constructor(boxes: Boxes) {
+    this.boxes = boxes;
+  }
+
+  variable(name: string): number {
+    return this.variables.includes(name) ? this.variables.indexOf(name) : this.variables.push(name) - 1;
+  }
+
+  findTable(name: string | undefined): Table | undefined {
+    return this.tables.find((table) => table.name === name);
+  }
+
+  /** @throws UserError if there is none */
+  table(name: string): Table {
+    const table = this.findTable(name);
+    if (table) return table;
+    const names = this.tables.map((each) => each.name).filter((each) => !each.startsWith('_'));
+    const declare = `it above the operations: table ${name} (id primary key, status)`;
+    throw new UserError(
+      `There is no table "${name}".`,
+      names.length > 0 ? `Use ${quoted(names)}, or declare ${declare}` : `Declare ${declare}`,
+    );
+  }
+
+  /** The table of this name, which is added if it's new. */
+  ensureTable(name: string, box: string, columns: readonly string[] = [], key: readonly number[] = []): Table {
+    const defaults = columns.map(() => constant(null));
+    const index = this.tables.length;
+    if (!this.findTable(name))
+      this.tables.push({
+        index,
+        name,
+        box,
+        columns: [...columns],
+        defaults,
+        key,
+        uniques: [],
+        indexed: [],
+        checks: [],
+        rows: [],
+      });
+    return this.table(name);
+  }
+
+  finish(faults: readonly FlowFault[], defersAnswers: boolean): Program {
+    const { tables, requests, queues, variables, facts, boxes } = this;
+    const followers = this.operations.filter(({ trigger }) => trigger.kind === 'message' || trigger.kind === 'spawn');
+    const carried = followers.flatMap(({ instructions }) => liveVariables(instructions, [])[0]!);
+    const operations = this.operations.map((each) => ({ ...each, live: liveVariables(each.instructions, carried) }));
+    const stores = new Map(boxes.all.map((box) => [box.id, storeOf(box)])).set(OUTSIDE, PERFECT);
+    return {
+      tables,
+      slots: new Slots(),
+      stores,
+      queues,
+      operations,
+      requests,
+      variables,
+      faults,
+      facts,
+      defersAnswers,
+    };
+  }
+}

@@ -1,0 +1,540 @@
+/** Compiles the statements of an operation: its control flow here, and each command in the file for its store. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import { arrayOf } from '../engine/functions.ts';
+import type { Expression, Failure, Label, Step } from '../engine/program.ts';
+import { hasInteractiveTransactions } from '../capabilities.ts';
+import { levelOf, type Isolation } from '../stores.ts';
+import { apply, constant, OUTSIDE } from './assembly.ts';
+import { FAILURES, readCondition } from './conditions.ts';
+import { ITEM_CALL, readItemCall } from './dynamodb.ts';
+import { LAST_ERROR, type Emitter } from './emitter.ts';
+import { readLoop, type Loop } from './loops.ts';
+import { OPENER, outlineOf, splitAt, type Sentence } from './outline.ts';
+import { keysOf, readRedisCommand, REDIS_COMMAND } from './redis.ts';
+import { ADVISORY_LOCK, compileLock, compilePublish, NAMED_LOCK, readCall } from './services.ts';
+import { compileSql } from './sql.ts';
+
+/** Runs a part of the compilation, and records its problem at this line. */
+export type Guard = (line: number | undefined, compile: () => void) => void;
+
+export const MAX_RETRIES = 3;
+const MAX_CLEANUPS = 3;
+
+const ASSIGNMENT = /^(?:(?:let|var|const) )?\(?([:@$]?\w+(?:, ?:?\w+)*)\)? ?(:=|<-|[+-]?=)(?!=) ?(?:await )?(.+)$/i;
+const BEGIN =
+  /^(?:begin|start(?= trans)|(set)(?= trans))(?: (?:transaction|work|tx|txn))?,?(?: (?:in|on) (\w+))?(?: \(?(?:with )?(?:isolation )?(?:level )?(read committed|repeatable read|serializable|snapshot)\)?)?(?: transaction)?(?: (?:in|on) (\w+))?:?$/i;
+const SQL = /^(?:select|insert|update|delete(?= from| \w+ where))\b/i;
+const CALL = /^(?:call|refund|charge|send)\b(?! ?[=<>+*-]|$)|^refund$/i;
+const ELSE = /^(?:else|otherwise|el(?=if)|els(?=if))/i;
+const CATCH = /^(?:catch|except)\b/i;
+const FINALLY = /^finally$/i;
+const LOOP = /^(?:for|while|loop|repeat)\b/i;
+const REFUSAL = /^\W*(?:error|fail|false|conflict|refus|reject|denied|sold|busy)/i;
+
+const HINTS: readonly (readonly [RegExp, string])[] = [
+  [/^retry\b/i, 'Write "if timeout retry" after the statement, or "repeat 3 times:" with a "break".'],
+  [/^with\b/i, 'Put the statements between "begin" and "commit", or between "lock NAME" and "unlock NAME".'],
+  [/^(?:begin|start)\b/i, 'Write "begin", and maybe "read committed", "repeatable read" or "serializable".'],
+  [
+    /^(?:redis\W+)?(?:b?[lr]p(?:ush|op)|xadd)/i,
+    'For a list of jobs, write "publish to queue" and "consumer of queue:".',
+  ],
+  [
+    /^redis\b/i,
+    'Use GET, SET, DEL, EXISTS, INCR, DECR, EXPIRE, SADD, SREM, SISMEMBER, SCARD, ZINCRBY, ZSCORE, WATCH, MULTI or EXEC.',
+  ],
+  [
+    /^(?:read|write|check|claim|hold|look up|save)\b/i,
+    "Shorthand steps can't be mixed with statements. Use select, update, insert and if.",
+  ],
+  [
+    /^/,
+    'Begin with select, insert, update, delete, begin, commit, a Redis command, GetItem, PutItem, UpdateItem, call, publish, if or return.',
+  ],
+];
+
+/** The last statement that could fail, so that a condition after it can catch its error. */
+interface Fallible {
+  readonly step: Step;
+  readonly target: string | undefined;
+  caught?: { readonly kind: 'value'; value: string };
+}
+
+/** The statements of a "finally:", and where an error in them leads. */
+interface Cleanup {
+  readonly sentences: readonly Sentence[];
+  readonly handler: Label | undefined;
+}
+
+/** Where "break" and "continue" lead, and how many cleanups surround the loop. */
+interface Round {
+  readonly break: Label;
+  readonly continue: Label;
+  readonly depth: number;
+}
+
+export class Body {
+  private readonly out: Emitter;
+  private readonly guard: Guard;
+  private last: Fallible | undefined = undefined;
+  /** Each "begin", whose box is known only once a statement follows it. */
+  private readonly begins: { readonly at: number; readonly step: Step; isolation: Isolation | undefined }[] = [];
+  private nextIsolation: Isolation | undefined = undefined;
+  /** Those around the current statement, the outermost first. */
+  private cleanups: readonly Cleanup[] = [];
+  private round: Round | undefined = undefined;
+
+  constructor(out: Emitter, guard: Guard = (_, compile) => compile()) {
+    this.out = out;
+    this.guard = guard;
+  }
+
+  /** Compiles a whole operation, which succeeds if it reaches its end. */
+  compile(sentences: readonly Sentence[]): void {
+    const { out } = this;
+    this.silentStep(true).leads = true;
+    this.block(sentences);
+    this.silentStep(true);
+    out.emit({ kind: 'answer', status: constant(200) }, { kind: 'stop' });
+    for (const begin of this.begins) this.guard(begin.step.line, () => this.placeTransaction(begin));
+    if (out.atomicIn !== undefined) throw new UserError('MULTI has no EXEC.', 'Add it after the commands.');
+  }
+
+  /** Compiles statements that together are the current step. */
+  expand(statements: readonly string[]): void {
+    const lines = statements.map((text) => ({ text, line: this.out.source.line }));
+    this.out.expand(() => new Body(this.out).block(outlineOf(lines)));
+  }
+
+  private block(sentences: readonly Sentence[]): void {
+    const rest = [...sentences];
+    for (let sentence; (sentence = rest.shift());) {
+      const current = sentence;
+      this.out.source = current;
+      this.guard(current.line, () =>
+        OPENER.test(current.text) ? this.compound(current, rest) : this.simple(current.text),
+      );
+    }
+  }
+
+  /** @param rest the sentences after it, from which it takes its "else" or "catch" */
+  private compound(sentence: Sentence, rest: Sentence[]): void {
+    const { text, children } = sentence;
+    const loop = LOOP.test(text) ? readLoop(text) : undefined;
+    if (children.length === 0)
+      throw new UserError(
+        `Nothing follows "${text}".`,
+        'Put a statement after a colon, or indent it on the next line.',
+      );
+    if (/^(?:if|unless|on)\b/i.test(text)) this.branch(sentence, rest);
+    else if (/^try/i.test(text)) this.tryWithCleanup(children, rest);
+    else if (loop) this.unroll(loop, children);
+    else if (/^finally/i.test(text))
+      throw new UserError(`"${text}" has no "try".`, 'Put it right after a "try:" block.');
+    else if (CATCH.test(text)) this.branch({ ...sentence, text: `if ${text.replace(CATCH, '') || 'error'}` }, rest);
+    else if (ELSE.test(text))
+      throw new UserError(
+        `"${text}" has no "if".`,
+        'Write "if rows = 0" to ask whether the last statement changed nothing.',
+      );
+    else if (/^transaction\b/i.test(text))
+      this.block([{ ...sentence, text: `begin ${text}` }, ...children, { ...sentence, text: 'commit' }]);
+    else this.atomic(sentence);
+  }
+
+  private branch({ text, line, children }: Sentence, rest: Sentence[]): void {
+    const { out } = this;
+    let condition = constant(true);
+    this.guard(line, () => (condition = this.condition(text.replace(/^\w+ */, ''), /^unless/i.test(text))));
+    const { last } = this;
+    const after = out.label();
+    out.when(condition, () => {
+      this.block(children);
+      out.emit({ kind: 'jump', to: after });
+    });
+    this.last = last;
+    const alternative = ELSE.test(rest[0]?.text ?? '') ? rest.shift()! : undefined;
+    const further = alternative?.text.replace(ELSE, '').trim();
+    if (alternative) out.source = alternative;
+    if (alternative && (further || alternative.children.length === 0))
+      this.compound({ ...alternative, text: further || 'else' }, rest);
+    else if (alternative) this.block(alternative.children);
+    out.place(after);
+  }
+
+  private condition(written: string, isNegated: boolean): Expression {
+    const { out } = this;
+    if (out.isExpanding) return out.expression(written);
+    const [, not = '', inner = ''] = /^(not |! ?)?(.*)$/i.exec(written)!;
+    const [command, comparison = ''] = splitAt(inner, / (?=[=!<>]|is |fail)/i);
+    const isCommand = this.isRedis(command) || ADVISORY_LOCK.test(command);
+    if (isCommand) this.command(command, ['_answer']);
+    const { text, catches } = readCondition(isCommand ? `${not}_answer ${comparison}` : written, out.known);
+    const testsResult = text
+      .toLowerCase()
+      .split(/\W+/)
+      .includes(this.last?.target ?? ' ');
+    if (catches.length > 0 || testsResult)
+      this.catchErrors(catches.length > 0 ? catches : ['declined', 'constraint', 'duplicate']);
+    const condition = out.expression(isNegated ? `not (${text})` : text);
+    if (out.steps.at(-1)!.text !== out.source.text) out.step();
+    out.note(apply('if', condition, constant('yes'), constant('no')));
+    return condition;
+  }
+
+  /** Lets the last statement go on here after these errors. */
+  private catchErrors(failures: readonly Failure[]): void {
+    const { out, last } = this;
+    if (!last) return;
+    if (failures.includes('timeout')) this.allowLostResponse(last.step);
+    if (!last.caught) {
+      const after = out.label();
+      last.caught = { kind: 'value', value: '' };
+      if (out.instructions[out.instructions.indexOf(last.step) + 1]?.kind === 'commit') out.assign('rows', constant(1));
+      out.emit(
+        { kind: 'assign', index: out.assembly.variable('error'), value: constant(null) },
+        { kind: 'jump', to: after },
+      );
+      const handler = out.label();
+      for (const step of out.steps.slice(out.steps.indexOf(last.step)))
+        if (step === last.step || (step.box && !step.pauses)) step.onError = handler;
+      out.place(handler);
+      if (last.step.isCompound) out.emit({ kind: 'rollback' });
+      out.assign(last.target, constant(null));
+      out.when(apply('not', apply('contains', last.caught, LAST_ERROR)), () => this.rethrow());
+      out.place(after);
+    }
+    last.caught.value = arrayOf([last.caught.value, ...failures]);
+  }
+
+  private allowLostResponse(step: Step): void {
+    if (step.mishaps.includes('decline'))
+      for (const each of this.out.moveStarts(step)) each.mishaps.push('no response');
+  }
+
+  private rethrow(thrown = LAST_ERROR): void {
+    this.silentStep(false);
+    for (const error of FAILURES)
+      this.out.when(apply('is', thrown, constant(error)), () => this.out.emit({ kind: 'fail', error }));
+  }
+
+  private unroll({ variable, values }: Loop, children: readonly Sentence[]): void {
+    const { out } = this;
+    if (this.round) throw new UserError("A loop can't be inside another.", 'Write out the inner one.');
+    const after = out.label();
+    for (const value of values) {
+      const next = out.label();
+      this.round = { break: after, continue: next, depth: this.cleanups.length };
+      out.assign(variable, constant(value));
+      this.block(children);
+      out.place(next);
+    }
+    out.place(after);
+    [this.round, this.last] = [undefined, undefined];
+  }
+
+  /** A "finally:" is compiled once for each way out of its "try:". Only a crash skips it. */
+  private tryWithCleanup(children: readonly Sentence[], rest: Sentence[]): void {
+    const { out, cleanups } = this;
+    const position = rest.findIndex(({ text }) => !CATCH.test(text));
+    if (!FINALLY.test(rest[position]?.text ?? '')) return this.tryBlock(children, rest);
+    if (cleanups.length === MAX_CLEANUPS)
+      throw new UserError(`"finally" nests at most ${MAX_CLEANUPS} deep.`, 'Merge the blocks.');
+    const { children: sentences } = rest.splice(position, 1)[0]!;
+    const [outer, handler, after] = [out.handler, out.label(), out.label()];
+    [out.handler, this.cleanups] = [handler, [...cleanups, { sentences, handler: outer }]];
+    this.tryBlock(children, rest);
+    [out.handler, this.cleanups] = [outer, cleanups];
+    this.block(sentences);
+    out.emit({ kind: 'jump', to: after });
+    out.place(handler);
+    const thrown = `_thrown${out.instructions.length}`;
+    out.assign(thrown, LAST_ERROR);
+    this.block(sentences);
+    this.rethrow(out.expression(thrown));
+    out.place(after);
+    this.last = undefined;
+  }
+
+  /** Compiles the cleanups that a jump leaves, the innermost first. */
+  private cleanUp(depth = 0): void {
+    const { out, cleanups } = this;
+    const { handler, source } = out;
+    for (let level = cleanups.length - 1; level >= depth; level--) {
+      [out.handler, this.cleanups] = [cleanups[level]!.handler, cleanups.slice(0, level)];
+      this.block(cleanups[level]!.sentences);
+    }
+    [out.handler, out.source, this.cleanups] = [handler, source, cleanups];
+  }
+
+  private tryBlock(children: readonly Sentence[], rest: Sentence[]): void {
+    const { out } = this;
+    const [outer, handler, after, first] = [out.handler, out.label(), out.label(), out.steps.length];
+    out.handler = handler;
+    this.block(children);
+    const tried = out.steps.slice(first);
+    [out.handler, this.last] = [outer, undefined];
+    out.emit({ kind: 'jump', to: after });
+    out.place(handler);
+    if (tried.some(({ isCompound }) => isCompound)) out.emit({ kind: 'rollback' });
+    while (CATCH.test(rest[0]?.text ?? '')) {
+      const clause = rest.shift()!;
+      const { catches } = readCondition(
+        clause.text.replace(CATCH, '').replace(/^ ?\(?(?:e|err)?\)?$/, 'error'),
+        new Set(),
+      );
+      if (catches.length === 0)
+        throw new UserError(
+          `Can't read "${clause.text}".`,
+          'Write "catch", and maybe "duplicate", "serialization failure", "deadlock", "declined" or "timeout".',
+        );
+      if (catches.includes('timeout')) for (const step of tried) this.allowLostResponse(step);
+      out.when(apply('contains', constant(arrayOf(catches)), LAST_ERROR), () => {
+        this.block(clause.children);
+        out.emit({ kind: 'jump', to: after });
+      });
+    }
+    this.rethrow();
+    out.place(after);
+  }
+
+  /** A script in Redis, which never rolls back, or a write transaction in DynamoDB. */
+  private atomic({ text, children }: Sentence): void {
+    const { out } = this;
+    const isScript = !/transact/i.test(text);
+    const calls = isScript
+      ? []
+      : children.map((each) => (ITEM_CALL.test(each.text) ? readItemCall(out, each.text) : undefined));
+    if (calls.some((call) => !call || call.isRead))
+      throw new UserError(
+        "A write transaction can't return a value to compute with.",
+        'Use only PutItem, UpdateItem, DeleteItem and ConditionCheck in it.',
+      );
+    const { box } = calls[0]?.table ?? keysOf(out);
+    out.step(box);
+    const step = Object.assign(out.steps.at(-1)!, { isCompound: !isScript });
+    out.atomicIn = box;
+    if (!isScript) out.emit({ kind: 'begin', box, level: levelOf(out.assembly.boxes.get(box)!) });
+    this.block(children);
+    if (!isScript) out.emit({ kind: 'commit' });
+    [out.atomicIn, this.last] = [undefined, { step, target: undefined }];
+  }
+
+  private simple(written: string): void {
+    const { out } = this;
+    const [, names, sign = '=', text = written] = ASSIGNMENT.exec(written) ?? [];
+    const targets = names?.toLowerCase().match(/\w+/g) ?? [];
+    if (targets.length === 0 && ((out.isExpanding && this.internal(text)) || this.control(text))) return;
+    try {
+      if (this.command(text, targets)) return;
+      if (targets.length !== 1)
+        throw new UserError(`"${written}" isn't a statement.`, HINTS.find(([pattern]) => pattern.test(written))![1]);
+      out.assign(targets[0], out.expression(/^[+-]/.test(sign) ? `${targets[0]} ${sign[0]} (${text})` : text));
+    } finally {
+      // Later lines shouldn't repeat this line's problem.
+      for (const target of targets) out.define(target);
+    }
+  }
+
+  private isRedis(text: string): boolean {
+    const [matched, place] = REDIS_COMMAND.exec(text) ?? [];
+    const box = this.out.assembly.boxes.named(place ?? '');
+    return (
+      matched !== undefined &&
+      (!place || /^(?:redis|cache)$/i.test(place) || box?.kind === 'cache' || box?.kind === 'in-memory-store')
+    );
+  }
+
+  /** @returns false if the text is no command */
+  private command(text: string, targets: readonly string[]): boolean {
+    const { out } = this;
+    const [target] = targets;
+    const expandIn = (box: string, statements: readonly string[]): void => {
+      out.step(box);
+      this.expand(statements);
+    };
+    if (/^with \w+ as\b/i.test(text))
+      throw new UserError(
+        'There are no common table expressions.',
+        'Use a subquery, as in "update job set owner = :user where id = (select id from job limit 1 for update skip locked)".',
+      );
+    if (ADVISORY_LOCK.test(text) || NAMED_LOCK.test(text)) compileLock(out, text, target);
+    else if (ITEM_CALL.test(text)) {
+      const { table, isRead, statements } = readItemCall(out, text);
+      if (isRead) compileSql(out, statements[0]!, targets);
+      else expandIn(table.box, [...statements, `${target ?? '_reply'} = rows`]);
+    } else if (SQL.test(text)) compileSql(out, text, targets);
+    else if (this.isRedis(text)) {
+      if (/\bwatch\b/i.test(text) && out.known.has('_watched'))
+        throw new UserError('An operation can watch one key.', 'Indent the commands under "atomic:" instead.');
+      const { table, statements, variable } = readRedisCommand(out, text);
+      expandIn(table.box, statements);
+      out.assign(target ?? variable, out.expression('_reply'));
+      out.note(out.expression('_reply'));
+    } else if (/^(?:redis[ .])?(?:multi|exec)$/i.test(text)) this.multi(/multi/i.test(text), target);
+    else if (/^(?:(?!call)\w+[ .])??(?:publish|enqueue|emit|produce)\b/i.test(text)) compilePublish(out, text);
+    else if (CALL.test(text)) {
+      const { box, statements } = readCall(out, text);
+      expandIn(box, statements);
+      out.allow('decline');
+      for (const name of target ? [target, `${target}.id`] : []) out.assign(name, out.expression('_reply'));
+    } else return false;
+    if (!out.isExpanding) this.last = { step: out.steps.at(-1)!, target };
+    return true;
+  }
+
+  /** The commands run together, and only if a watched key still has its value. */
+  private multi(opens: boolean, target: string | undefined): void {
+    const { out } = this;
+    const { box, name } = keysOf(out);
+    if (opens === (out.atomicIn !== undefined))
+      throw new UserError('MULTI and EXEC come in pairs.', 'Put the commands between them.');
+    if (opens) out.step(box);
+    const skipped = out.label(`exec ${out.steps.findLastIndex(({ pauses }) => pauses)}`);
+    out.atomicIn = opens ? box : undefined;
+    if (opens) {
+      const watches = out.known.has('_watched');
+      this.expand(
+        watches
+          ? [`_reply = select _value from ${name} where _key = _watched_key`, '_runs = _reply is _watched']
+          : ['_runs = true'],
+      );
+      return out.emit({ kind: 'jump', to: skipped, unless: out.expression('_runs') });
+    }
+    out.place(skipped);
+    this.expand(['rows = _runs + 0', `${target ?? '_reply'} = _runs or null`]);
+  }
+
+  /** @returns false if the text is no such statement */
+  private control(text: string): boolean {
+    const { out } = this;
+    const [, verb = '', rest = ''] = /^(roll back|\w+) ?(.*)$/.exec(text.toLowerCase()) ?? [];
+    if (BEGIN.test(text)) this.begin(text);
+    else if (['commit', 'rollback', 'roll back'].includes(verb) && /^(?:transaction|work|tx|txn)?$/.test(rest)) {
+      if (this.begins.length === 0)
+        throw new UserError(`"${text}" needs an open transaction.`, 'Add "begin" before it.');
+      out.step(undefined, true);
+      out.emit({ kind: verb === 'commit' ? 'commit' : 'rollback' });
+      this.last = { step: out.steps.at(-1)!, target: undefined };
+    } else if (['return', 'reply', 'respond', 'stop', 'skip', 'exit', 'abort', 'raise', 'throw'].includes(verb))
+      this.answer(verb, rest);
+    else if (
+      /^(?:retry(?: (?:the )?transaction| from (?:the )?(?:top|start)|,? (?:up to |max )?\d+(?: times)?)?|nack)$/i.test(
+        text,
+      )
+    )
+      this.retry();
+    else if (this.round && rest === '' && (verb === 'break' || verb === 'continue')) {
+      this.cleanUp(this.round.depth);
+      out.emit({ kind: 'jump', to: this.round[verb] });
+    } else if (verb === 'ack' || verb === 'acknowledge' || /^commit offset/i.test(text)) {
+      out.step(undefined, true);
+      out.emit({ kind: 'ack' });
+    } else return verb === 'sleep' || verb === 'log' || verb === 'pass';
+    return true;
+  }
+
+  private answer(verb: string, rest: string): void {
+    const code = /^\(?([1-5]\d\d)\b/.exec(rest)?.[1];
+    const fails = ['abort', 'raise', 'throw'].includes(verb) || REFUSAL.test(rest);
+    const isPlain = rest === '' || /^\W*(?:ok|success|true)\W*$/.test(rest) || this.out.lookUp(rest.replace(/^:/, ''));
+    if (!code && !fails && !isPlain)
+      throw new UserError(
+        `"${rest}" doesn't say whether the request succeeded.`,
+        'Write a status, as in "return 200" or "return 409".',
+      );
+    const stops = verb !== 'reply' && verb !== 'respond';
+    if (stops) this.cleanUp();
+    // A crash can come between the last statement and the answer, even in a script.
+    this.silentStep(true);
+    this.out.emit({ kind: 'answer', status: constant(Number(code ?? (fails ? 500 : 200))) });
+    if (stops) this.out.emit({ kind: 'stop' });
+  }
+
+  private retry(): void {
+    const { out } = this;
+    out.define('_retries');
+    out.assign('_retries', out.expression('_retries + 1'));
+    out.when(out.expression(`_retries <= ${MAX_RETRIES}`), () => {
+      this.cleanUp();
+      out.emit({ kind: 'restart' });
+    });
+    this.answer('return', '503');
+  }
+
+  private begin(text: string): void {
+    const { out } = this;
+    const [, sets, early, level, place = early] = BEGIN.exec(text.toLowerCase())!;
+    const isolation = (level === 'snapshot' ? 'repeatable read' : level) as Isolation | undefined;
+    const open = this.begins.at(-1);
+    if (sets && open && open.step === out.steps.at(-1)) open.isolation = isolation;
+    else if (sets) this.nextIsolation = isolation;
+    if (sets) return;
+    const box = place === undefined ? undefined : out.assembly.boxes.named(place);
+    if (place && !box)
+      throw new UserError(`There is no box "${place}".`, 'Write "begin" alone to use the box of the next statement.');
+    out.step(box?.id, true);
+    const step = Object.assign(out.steps.at(-1)!, { leads: true });
+    this.begins.push({ at: out.instructions.length, step, isolation: isolation ?? this.nextIsolation });
+    out.emit({ kind: 'rollback' });
+  }
+
+  private placeTransaction({ at, step, isolation }: Body['begins'][number]): void {
+    const { instructions, assembly } = this.out;
+    const later = instructions.slice(at, this.begins.find((each) => each.at > at)?.at);
+    const tables = later.flatMap((each) =>
+      'query' in each && !each.query.table.name.startsWith('_') ? each.query.table : [],
+    );
+    const box = assembly.boxes.get(step.box ?? tables[0]?.box ?? OUTSIDE);
+    // A question's own transaction has to run on whichever store the learner has drawn.
+    const isSupplied = step.line === undefined;
+    if (!box || !(isSupplied || hasInteractiveTransactions(box.kind)))
+      throw new UserError(
+        '"begin" needs a statement on a SQL database after it.',
+        'In DynamoDB, indent the writes under "TransactWriteItems:", and in Redis under "atomic:".',
+      );
+    if (!later.some(({ kind }) => kind === 'commit'))
+      throw new UserError('This transaction is never committed.', 'Add "commit".');
+    const level = levelOf(box, isolation);
+    instructions[at] = { kind: 'begin', box: box.id, level };
+    step.box = box.id;
+    for (const [position, each] of later.entries()) {
+      if (each.kind !== 'step') continue;
+      if (['commit', 'rollback'].includes(later[position + 1]?.kind ?? '')) each.box ??= box.id;
+      if (level.watchesReads && each.box === box.id) each.mishaps.push('cautious abort');
+    }
+  }
+
+  /** What only the expansions of commands and shorthand steps use. */
+  private internal(text: string): boolean {
+    const { out } = this;
+    const [verb, rest = ''] = splitAt(text, / /);
+    if (verb === 'goto') out.emit({ kind: 'jump', to: out.label(rest) });
+    else if (verb === 'fail') out.emit({ kind: 'fail', error: rest.slice(1, -1) as Failure });
+    else if (verb === 'reply') out.emit({ kind: 'answer', status: constant(Number(rest)) });
+    else if (verb === 'note') {
+      const parser = out.parser(rest);
+      out.emit({ kind: 'note', values: parser.tokens.list(() => parser.expression()) });
+    } else {
+      const kind = (['wait', 'stop', 'restart', 'rollback', 'commit', 'ack'] as const).find((each) => each === text);
+      if (kind) out.emit({ kind });
+      return kind !== undefined;
+    }
+    return true;
+  }
+
+  /** A step that a counterexample doesn't show. */
+  private silentStep(pauses: boolean): Step {
+    const step: Step = {
+      kind: 'step',
+      text: '',
+      line: undefined,
+      box: undefined,
+      pauses,
+      mishaps: [],
+      onError: this.out.handler,
+    };
+    this.out.emit(step);
+    return step;
+  }
+}

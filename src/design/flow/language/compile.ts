@@ -1,0 +1,326 @@
+/** Compiles a flow of statements, together with what its question supplies. */
+import type { FlowProblem } from '../../../shared/contract/flow-report.ts';
+import type { IntendedEffect } from '../../../shared/contract/flow.ts';
+import { capitalized } from '../../../shared/util/text.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { Value } from '../engine/functions.ts';
+import { within } from '../engine/liveness.ts';
+import type { Program, Trigger } from '../engine/program.ts';
+import type { Box } from '../../run/design.ts';
+import type { Boxes } from '../boxes.ts';
+import { can } from '../capabilities.ts';
+import { isUnordered } from '../stores.ts';
+import { CLIENTS } from '../wording.ts';
+import { Assembly, quoted } from './assembly.ts';
+import { Body, type Guard } from './body.ts';
+import { Emitter } from './emitter.ts';
+import { readInvariant, type Invariant } from './invariants.ts';
+import { outlineOf, unquoted, type SourceLine } from './outline.ts';
+import { readRedisCommand, REDIS_COMMAND } from './redis.ts';
+import { addFirstRows, constantOf, declare, storeFor } from './schema.ts';
+import { readHeading, sectionsOf, type Heading, type Sections } from './sections.ts';
+import { queueOf } from './services.ts';
+import { addTimer } from './timers.ts';
+
+export interface Source {
+  readonly lines: readonly SourceLine[];
+  /** The tables, operations and invariants of the question. An operation without statements is left to the flow. */
+  readonly given: string;
+  readonly effect: IntendedEffect;
+  /** The service of an operation that names none. */
+  readonly service: string;
+  readonly firstLine: number;
+}
+
+export interface Compilation {
+  readonly assembly: Assembly;
+  readonly invariants: readonly Invariant[];
+  readonly problems: readonly FlowProblem[];
+  /** Missing if there are problems. */
+  readonly program: Program | undefined;
+}
+
+interface Draft extends Heading {
+  readonly line: number | undefined;
+  readonly body: readonly SourceLine[];
+}
+
+const MAX_OPERATIONS = 8;
+const MAX_STATEMENTS = 60;
+
+export const linesOf = (given: string): readonly SourceLine[] =>
+  given.split('\n').map((text) => ({ text, line: undefined }));
+
+export function compileStatements(source: Source, boxes: Boxes): Compilation {
+  const problems: FlowProblem[] = [];
+  const guard: Guard = (line, compile) => {
+    try {
+      compile();
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      const at = line ?? source.firstLine;
+      if (problems.every((each) => each.line !== at)) problems.push({ message: error.message, line: at });
+    }
+  };
+  const assembly = new Assembly(boxes);
+  assembly.askedCalls.push(...source.effect.calls);
+  const top = new Emitter(assembly, source.service, []);
+  const [given, own] = [sectionsOf(linesOf(source.given)), sectionsOf(source.lines)];
+  const isHeadless =
+    own.preamble.length > 0 &&
+    (own.operations.length === 0 || own.preamble.some(({ text }) => /^ *(?:return|reply)/i.test(text)));
+  const headless = isHeadless && given.operations.length > 0 ? own.preamble.splice(0) : [];
+  for (const { text, line } of own.homes) guard(line, () => (assembly.home = storeFor(top, 'the tables', text)));
+  if (own.homes.length === 0) assembly.home = reachableHome(top, own, guard);
+  setUp(top, given, guard);
+  setUp(top, own, guard);
+
+  const drafts = problems.length > 0 ? [] : draftsOf(top, given, own, headless, guard);
+  const triggers = new Map<Draft, Trigger>();
+  for (const draft of drafts) guard(draft.line, () => triggers.set(draft, triggerOf(top, draft)));
+  for (const [draft, trigger] of triggers)
+    guard(draft.line, () => addOperation(top, draft, trigger, drafts, source.effect, guard));
+  const invariants: Invariant[] = [];
+  if (problems.length === 0) {
+    for (const [draft, trigger] of triggers) guard(draft.line, () => checkFed(assembly, draft, trigger));
+    checkClients(assembly, guard);
+    for (const { text, line } of [...given.invariants, ...own.invariants])
+      guard(line, () => invariants.push(readInvariant(assembly, source.service, text, line === undefined)));
+  }
+  if (problems.length > 0)
+    return {
+      assembly,
+      invariants,
+      problems: problems.toSorted((one, other) => one.line - other.line),
+      program: undefined,
+    };
+  for (const [position, { table, key }] of assembly.leases.entries()) {
+    const rows = `from ${table} where _ttl = concat('${position + 1} ', :_request)`;
+    addTimer(assembly, { text: `${key} expires`, box: assembly.table(table).box, rows, statement: `delete ${rows}` });
+  }
+  return { assembly, invariants, problems, program: assembly.finish(source.effect.faults, false) };
+}
+
+/** Another store for the tables, if every heading names a service and none of them reaches the likeliest one. */
+function reachableHome(top: Emitter, { operations }: Sections, guard: Guard): string | undefined {
+  const { boxes } = top.assembly;
+  const services: string[] = [];
+  for (const { text, line } of operations)
+    guard(line, () => {
+      const { service } = readHeading(top, text);
+      if (service) services.push(service);
+    });
+  if (services.length < operations.length) return undefined;
+  const isUsable = ({ id }: Box): boolean => !boxes.primaryOf(id) && services.some((each) => boxes.reaches(each, id));
+  const [likeliest] = boxes.fitting('update', top.service);
+  return likeliest && isUsable(likeliest) ? undefined : boxes.fitting('update', services[0]).find(isUsable)?.id;
+}
+
+function setUp(top: Emitter, { declarations, preamble }: Sections, guard: Guard): void {
+  const supplied = top.assembly.tables.length;
+  for (const { text, line } of declarations) guard(line, () => declare(top, text));
+  for (const { text, line } of outlineOf(preamble))
+    guard(line, () => {
+      const command = !/^insert/i.test(text) && REDIS_COMMAND.test(text) ? readRedisCommand(top, text) : undefined;
+      if (command?.name !== 'set' && !/^insert/i.test(text))
+        throw new UserError(
+          `"${text}" belongs to no operation.`,
+          'Put a heading such as "pay:" above it. Only tables, inserts and SET come first.',
+        );
+      command?.table.rows.push([...[command.key, command.value].map((each) => constantOf(top.expression(each))), null]);
+      if ((command?.table ?? addFirstRows(top, text)).index < supplied)
+        throw new UserError(
+          'The question decides what is stored at the start.',
+          'Move this statement into an operation.',
+        );
+    });
+}
+
+/** The flow's operations in the places that the question leaves open. Consumers come last, after their publishers. */
+function draftsOf(
+  top: Emitter,
+  given: Sections,
+  own: Sections,
+  headless: readonly SourceLine[],
+  guard: Guard,
+): readonly Draft[] {
+  const drafts: Draft[] = [];
+  for (const { text, line, body } of given.operations)
+    guard(line, () => drafts.push({ ...readHeading(top, text), line, body }));
+  const open = drafts.filter(({ body }) => body.length === 0);
+  const sections = headless[0]
+    ? [{ text: 'request', line: headless[0].line, body: headless }, ...own.operations]
+    : own.operations;
+  for (const { text, line, body } of sections)
+    guard(line, () => {
+      const heading = readHeading(top, text);
+      const isRequest = heading.source === undefined && !heading.isLast;
+      const isAnonymous = isRequest && (heading.name === 'request' || open[0]?.name === 'request');
+      const place = open.find(({ name }) => name === heading.name) ?? (isAnonymous ? open[0] : undefined);
+      if (place && drafts.includes(place)) {
+        const parameters = new Map([...heading.parameters, ...place.parameters]);
+        drafts[drafts.indexOf(place)] = {
+          ...place,
+          service: heading.service ?? place.service,
+          isSingleWriter: heading.isSingleWriter,
+          parameters,
+          line,
+          body,
+        };
+      } else if (given.operations.length > 0 && (isRequest || (heading.isLast && given.invariants.length > 0)))
+        throw new UserError(
+          `The question doesn't ask for another operation "${heading.name}".`,
+          `Write ${quoted(open.map(({ name }) => `${name}:`))}, once.`,
+        );
+      else drafts.push({ ...heading, line, body });
+    });
+  return drafts.toSorted((one, other) => Number(one.source !== undefined) - Number(other.source !== undefined));
+}
+
+function triggerOf({ assembly, service }: Emitter, { source, isLast, isSingleWriter }: Draft): Trigger {
+  if (source === undefined) return isLast ? { kind: 'job', runs: 'last' } : { kind: 'request' };
+  const box = assembly.boxes.named(source);
+  const table = box && can(box.kind, 'publish') ? undefined : assembly.findTable(source.toLowerCase());
+  if (table) {
+    table.feed = table.columns.map((column) => assembly.variable(`message.${column}`));
+    for (const column of table.columns) assembly.carried.add(`message.${column}`);
+    assembly.queues.set(table.name, table.box);
+  }
+  const queue = table?.name ?? queueOf(assembly, source, service);
+  if (isSingleWriter && isUnordered(assembly.boxes.get(assembly.queues.get(queue))!))
+    throw new UserError("A standard queue doesn't assign keys to consumers.", 'Use a partitioned log or a FIFO queue.');
+  return { kind: 'message', queue };
+}
+
+function addOperation(
+  top: Emitter,
+  draft: Draft,
+  trigger: Trigger,
+  all: readonly Draft[],
+  effect: IntendedEffect,
+  guard: Guard,
+): void {
+  const { assembly } = top;
+  const { name, body, isSingleWriter } = draft;
+  if (body.length === 0)
+    throw new UserError(`"${name}" has no statements yet.`, `Write them under the heading "${name}:".`);
+  if (body.length > MAX_STATEMENTS || assembly.operations.length === MAX_OPERATIONS)
+    throw new UserError(
+      `A flow has at most ${MAX_OPERATIONS} operations of ${MAX_STATEMENTS} statements.`,
+      "Leave out what doesn't touch shared state.",
+    );
+  const source = trigger.kind === 'message' ? assembly.queues.get(trigger.queue) : undefined;
+  const parameters = (source ? all : [draft]).flatMap((each) => [...each.parameters.keys()]);
+  const out = new Emitter(assembly, serviceOf(top, draft, source), parameters);
+  if (source) for (const variable of assembly.carried) out.known.add(variable);
+  for (const { text, line } of body) guard(line, () => checkKeys(text, draft));
+  new Body(out, guard).compile(outlineOf(body));
+  const operation =
+    assembly.operations.push({
+      name,
+      service: reachingService(out, draft, guard),
+      source,
+      trigger,
+      isSingleWriter,
+      instructions: out.instructions,
+    }) - 1;
+  if (source) return;
+  const isAlone = !draft.isLast && all.filter((each) => each.source === undefined && !each.isLast).length === 1;
+  const variants = Math.max(1, ...[...draft.parameters.values()].map(({ length }) => length));
+  const count = Math.max(variants, draft.count ?? (isAlone ? effect.requests : 1));
+  if (draft.count === undefined && count > variants) assembly.doubled = name;
+  for (let copy = 0; copy < count; copy++) {
+    const number = assembly.requests.length;
+    const client = CLIENTS[number];
+    if (!client)
+      throw new UserError(
+        `A search covers at most ${CLIENTS.length} requests.`,
+        'Two of a kind are enough for most races.',
+      );
+    const values = new Map<string, Value>([
+      ['user', client],
+      ['request_id', `request-${number + 1}`],
+      ['_request', number],
+    ]);
+    for (const [parameter, choices] of draft.parameters) values.set(parameter, choices[copy % choices.length]!);
+    // Two people may do the same thing. An operation that runs once among others goes by its name.
+    assembly.requests.push({
+      operation,
+      client: count > 1 || isAlone ? client : capitalized(name),
+      arguments: values,
+      isLikePrevious: copy > 0 && variants === 1,
+      group: draft.isSeparate ? operation + 1 : 0,
+    });
+  }
+}
+
+/** In "lock:guest", the last word may be a text or a parameter, and that decides who shares the lock. */
+function checkKeys(text: string, { parameters }: Draft): void {
+  for (const [, name = ''] of unquoted(text).matchAll(/(?<=\w):(\w+)/g))
+    if (new Set(parameters.get(name)).size > 1 && !/_(?:id|key)$/.test(name))
+      throw new UserError(
+        `In this key, "${name}" could be a word or the parameter.`,
+        `Write {${name}} for its value, or put the key in quotation marks.`,
+      );
+}
+
+function serviceOf({ assembly: { boxes }, service }: Emitter, draft: Draft, source: string | undefined): string {
+  const candidates = draft.service
+    ? [draft.service]
+    : [boxes.named(draft.name)?.id, ...(source ? boxes.reachedFrom(source) : []), service];
+  const found = candidates.map((id) => boxes.get(id)).find((box) => box && can(box.kind, 'run'));
+  if (!found)
+    throw new UserError(
+      `No such box can run "${draft.name}".`,
+      'Draw the users, a service, and an arrow between them.',
+    );
+  return found.id;
+}
+
+/** An operation that names no service runs on one that has arrows to all of its boxes. */
+function reachingService({ assembly: { boxes }, service, steps }: Emitter, draft: Draft, guard: Guard): string {
+  const unreached = (from: string) => steps.filter(({ box }) => box && !boxes.reaches(from, box));
+  const others = draft.service ? [] : boxes.all.filter(({ kind }) => can(kind, 'run')).map(({ id }) => id);
+  const chosen = [service, ...others].find((id) => unreached(id).length === 0) ?? service;
+  for (const { box, line } of draft.line === undefined ? [] : unreached(chosen))
+    guard(line, () => {
+      throw new UserError(
+        `No arrow leads from ${boxes.label(chosen)} to ${boxes.label(box)}.`,
+        'Draw one, name another service, as in "pay on api:", or move the tables, as in "tables in db".',
+      );
+    });
+  return chosen;
+}
+
+/** A statement that looks for a client whom no row names would do nothing, and so pass. */
+function checkClients({ operations, requests }: Assembly, guard: Guard): void {
+  const instructions = operations.flatMap((operation) => operation.instructions);
+  const clients = requests.map((request) => request.arguments.get('user'));
+  for (const [position, statement] of instructions.entries()) {
+    if (!('query' in statement)) continue;
+    const { table, where } = statement.query;
+    for (const [left, right] of within(where).map((each) => (each.kind === 'apply' ? each.operands : []))) {
+      if (left?.kind !== 'column' || left.scope > 0 || right?.kind !== 'argument' || right.name !== 'user') continue;
+      const writes = instructions.filter((each) => 'query' in each && each.query.table === table);
+      const isWritten = writes.some(
+        (each) =>
+          each.kind === 'insert' || (each.kind === 'update' && each.set.some(([column]) => column === left.index)),
+      );
+      if (isWritten || table.rows.some((row) => clients.includes(row[left.index]))) continue;
+      guard(instructions.slice(0, position).findLast((each) => each.kind === 'step')?.line, () => {
+        throw new UserError(
+          `No row of ${table.name} has a client such as '${clients[0]}' as its ${table.columns[left.index]}.`,
+          'Name the clients in the heading, as in "pay(user = 1 | 2):".',
+        );
+      });
+    }
+  }
+}
+
+/** A consumer that never runs would break nothing. */
+function checkFed(assembly: Assembly, { line }: Draft, trigger: Trigger): void {
+  if (trigger.kind !== 'message' || line === undefined || assembly.findTable(trigger.queue)?.feed) return;
+  const instructions = assembly.operations.flatMap((operation) => operation.instructions);
+  if (!instructions.some((each) => each.kind === 'publish' && each.queue === trigger.queue))
+    throw new UserError(`Nothing publishes to ${trigger.queue}.`, `Add "publish to ${trigger.queue}" to an operation.`);
+}

@@ -1,0 +1,81 @@
+/** The ways in which people ask how the last statement went, as expressions. */
+import type { Failure } from '../engine/program.ts';
+import { unquoted } from './outline.ts';
+
+export const FAILURES: readonly Failure[] = [
+  'duplicate',
+  'constraint',
+  'serialization',
+  'deadlock',
+  'locked',
+  'aborted',
+  'declined',
+  'timeout',
+];
+
+const SUBJECT = '(?:(?!(?:not|and|or)\\b)\\w+[ .]){0,2}';
+const CHANGED = '(?: (?:was|were))?(?: (?:updated|affected|changed|matched|inserted|deleted|found|returned|exists?))?';
+
+const phrase = (pattern: string): RegExp => new RegExp(`(?<![\\w.:]|[=<>] )(?:${pattern})(?![\\w.(])`, 'i');
+
+/** Asking for an error also catches it. */
+const PHRASES: readonly (readonly [RegExp, meaning: string, catches: readonly Failure[]])[] = [
+  [
+    phrase('serialization[ _]?(?:failure|error|conflict)|40001'),
+    "(_error in ('serialization', 'deadlock'))",
+    ['serialization', 'deadlock'],
+  ],
+  [phrase('deadlock'), "(_error = 'deadlock')", ['deadlock']],
+  [
+    phrase('duplicate(?:[ _]?key)?(?: error)?|unique(?: constraint)?[ _]?violation|already exists'),
+    '(rows = 0)',
+    ['duplicate'],
+  ],
+  [phrase('conflict'), '(rows = 0)', ['duplicate', 'constraint', 'serialization']],
+  [
+    phrase('(?:check|constraint)[ _]?violation|ConditionalCheckFailed\\w*|TransactionCanceled\\w*'),
+    '(rows = 0)',
+    ['constraint', 'duplicate'],
+  ],
+  [phrase(`${SUBJECT}declined?`), "(_error = 'declined')", ['declined']],
+  [phrase(`${SUBJECT}(?:timeout|time[sd] out)`), "(_error = 'timeout')", ['timeout']],
+  [phrase(`${SUBJECT}(?:fail(?:ed|s|ure)|aborted)`), '(rows = 0)', FAILURES],
+  [phrase('error|exception'), '(_error is not null)', FAILURES],
+  [phrase(`${SUBJECT}(?:succeeded|succeeds|success|ok)`), '(rows > 0)', FAILURES],
+  [
+    phrase(
+      `(?:(?:updated|affected) )?(?:(?:no|zero|0) rows?|nothing)${CHANGED}|(?:cache )?miss|^(?:missing|empty|none)$|lock not acquired|^not set`,
+    ),
+    '(rows = 0)',
+    [],
+  ],
+  [phrase(`(?:1|one) row${CHANGED}`), '(rows = 1)', []],
+  [
+    phrase(
+      'rows? (?:updated|affected|changed|matched|inserted|deleted|found|count|exists)|(?:affected|updated) rows|cache hit|lock acquired',
+    ),
+    'rows',
+    [],
+  ],
+];
+
+export interface Condition {
+  readonly text: string;
+  readonly catches: readonly Failure[];
+}
+
+/**
+ * Reads a condition that may be in plain words, and the failures that it catches.
+ * @param variables which keep their own meaning
+ */
+export function readCondition(written: string, variables: ReadonlySet<string>): Condition {
+  let text = written;
+  const catches: Failure[] = [];
+  for (const [pattern, meaning, failures] of PHRASES) {
+    const match = pattern.exec(unquoted(text));
+    if (!match || variables.has(match[0].toLowerCase())) continue;
+    text = text.slice(0, match.index) + meaning + text.slice(match.index + match[0].length);
+    catches.push(...failures);
+  }
+  return { text, catches };
+}

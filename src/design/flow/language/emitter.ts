@@ -1,0 +1,193 @@
+/** The instructions of one operation while it's being compiled, and the names that it knows. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import {
+  ERROR,
+  ROWS,
+  type Expression,
+  type Instruction,
+  type Label,
+  type Mishap,
+  type Query,
+  type Step,
+} from '../engine/program.ts';
+import { constant, OUTSIDE, quoted, type Assembly } from './assembly.ts';
+import { Parser, type Names } from './expressions.ts';
+import type { SourceLine } from './outline.ts';
+import { Tokens } from './tokens.ts';
+
+export const ROW_COUNT: Expression = { kind: 'variable', index: ROWS };
+export const LAST_ERROR: Expression = { kind: 'variable', index: ERROR };
+
+const USER = /^(?:me|(?:current_)?(?:user|customer|client|caller|worker)(?:[_.]?id)?)$/;
+const REQUEST_ID = /^(?:(?:request|req|message|msg|event)[_.]?id|(?:request\.)?idempotency_?key)$/;
+const ENVELOPE = /^(?:request|req|message|msg|event|job|payload)\./;
+const COUNTS =
+  /^(?:\w+\.)?(?:rows|row_?count|(?:rows_?)?(?:affected|updated|inserted|deleted|changed|matched)(?:_?rows)?|found|exists|hit|acquired|locked|ok|success|succeeded)$/;
+
+export class Emitter implements Names {
+  readonly assembly: Assembly;
+  readonly service: string;
+  readonly instructions: Instruction[] = [];
+  readonly known = new Set<string>();
+  /** The statement that is being compiled. */
+  source: SourceLine = { text: '', line: undefined };
+  /** Where an error leads. */
+  handler: Label | undefined = undefined;
+  /** The box of a script or a transaction that runs as one request. */
+  atomicIn: string | undefined = undefined;
+  /** Whether statements are parts of the current step, and get none of their own. */
+  isExpanding = false;
+  private readonly parameters: readonly string[];
+  private readonly labels = new Map<string, Label>();
+
+  constructor(assembly: Assembly, service: string, parameters: readonly string[]) {
+    this.assembly = assembly;
+    this.service = service;
+    this.parameters = parameters;
+  }
+
+  get steps(): readonly Step[] {
+    return this.instructions.filter((each) => each.kind === 'step');
+  }
+
+  emit(...instructions: readonly Instruction[]): void {
+    this.instructions.push(...instructions);
+  }
+
+  /** Starts the current statement's step. Others can act before one that has a box. */
+  step(box?: string, pauses = box !== undefined): void {
+    if (this.isExpanding) return;
+    const { boxes } = this.assembly;
+    if (box && this.atomicIn !== undefined && box !== this.atomicIn)
+      throw new UserError(
+        `This block is a single request to ${boxes.label(this.atomicIn)}.`,
+        `Move the step on ${boxes.label(box)} out of it.`,
+      );
+    const { text, line } = this.source;
+    this.emit({
+      kind: 'step',
+      text,
+      line,
+      box,
+      pauses: pauses && this.atomicIn === undefined,
+      mishaps: [],
+      onError: this.handler,
+    });
+  }
+
+  /** The steps at which a move that runs the current one can begin. */
+  moveStarts(current = this.steps.at(-1)!): readonly Step[] {
+    const steps = this.steps.slice(0, this.steps.indexOf(current) + 1);
+    const last = steps.findLastIndex(({ pauses, text }) => pauses && text !== '');
+    return steps.slice(steps.slice(0, last).findLastIndex(({ leads }) => !leads) + 1, last + 1);
+  }
+
+  allow(...mishaps: readonly Mishap[]): void {
+    for (const step of this.moveStarts()) step.mishaps.push(...mishaps.filter((each) => !step.mishaps.includes(each)));
+  }
+
+  /** Compiles statements as parts of the current step. */
+  expand(compile: () => void): void {
+    const { isExpanding, source } = this;
+    this.isExpanding = true;
+    try {
+      compile();
+    } finally {
+      [this.isExpanding, this.source] = [isExpanding, source];
+    }
+  }
+
+  label(name = `#${this.labels.size}`): Label {
+    if (!this.labels.has(name)) this.labels.set(name, { at: -1 });
+    return this.labels.get(name)!;
+  }
+
+  place(label: Label): void {
+    label.at = this.instructions.length;
+  }
+
+  when(condition: Expression, compile: () => void): void {
+    const after = this.label();
+    this.emit({ kind: 'jump', to: after, unless: condition });
+    compile();
+    this.place(after);
+  }
+
+  define(name: string): number {
+    this.known.add(name);
+    return this.assembly.variable(name);
+  }
+
+  assign(name: string | undefined, value: Expression): void {
+    if (name !== undefined) this.emit({ kind: 'assign', index: this.define(name), value });
+  }
+
+  /** Shows these texts and values, one after the other, as the step's result. */
+  note(...parts: readonly (string | Expression)[]): void {
+    if (!this.isExpanding)
+      this.emit({ kind: 'note', values: parts.map((part) => (typeof part === 'string' ? constant(part) : part)) });
+  }
+
+  parser(text: string, form = "status != 'held' and taken < 10"): Parser {
+    return new Parser(new Tokens(text, form), this);
+  }
+
+  expression(text: string): Expression {
+    return this.parser(text).whole();
+  }
+
+  lookUp(name: string): Expression | undefined {
+    if (this.known.has(name)) return { kind: 'variable', index: this.assembly.variable(name) };
+    if (this.known.has(`message.${name}`)) return this.lookUp(`message.${name}`);
+    if (this.parameters.includes(name) || name === '_request') return { kind: 'argument', name };
+    if (ENVELOPE.test(name) && this.known.has(name.replace(ENVELOPE, 'message.')))
+      return this.lookUp(name.replace(ENVELOPE, 'message.'));
+    if (USER.test(name)) return { kind: 'argument', name: 'user' };
+    if (REQUEST_ID.test(name)) return { kind: 'argument', name: 'request_id' };
+    if (ENVELOPE.test(name)) return this.lookUp(name.replace(ENVELOPE, '')) ?? this.onlyIdOf(name);
+    return this.onlyIdOf(name) ?? (COUNTS.test(name) ? ROW_COUNT : undefined);
+  }
+
+  resolve(name: string, { scopes }: Parser): Expression {
+    const found = this.lookUp(name);
+    if (found) return found;
+    const table = scopes.at(-1)?.table;
+    const columns = table ? `use a column (${quoted(table.columns)}), ` : '';
+    const remedy = `Select or assign it first, ${columns}write '${name}' for a text, or give it a value in the heading, as in "pay(${name} = 1):".`;
+    throw new UserError(`"${name}" has no value here.`, remedy);
+  }
+
+  special({ tokens, isSql }: Parser): Expression | undefined {
+    if (!isSql && this.known.has('count') && tokens.take('count ( * )')) return this.lookUp('count');
+    if (tokens.take('_error')) return LAST_ERROR;
+    if (tokens.take('row_count ( )')) return ROW_COUNT;
+    if (!this.isExpanding) return undefined;
+    if (tokens.take('_mishap')) return { kind: 'mishap', name: tokens.next().value as Mishap };
+    const fact = (['retried', 'awaited', 'overtaken', 'offset'] as const).find((name) => tokens.take(`${name} ( )`));
+    if (fact) this.assembly.facts.add(fact);
+    return fact && { kind: 'fact', name: fact };
+  }
+
+  /** A query in a condition is a round trip of its own. */
+  subquery(kind: 'query' | 'exists', query: Query): Expression {
+    const index = this.define(`_${this.instructions.length}`);
+    const { box } = query.table;
+    if (box !== OUTSIDE && this.assembly.boxes.get(box)!.kind !== 'database')
+      throw new UserError('Only a SQL database has subqueries.', 'Read the value on a line of its own first.');
+    this.step(box);
+    this.emit({
+      kind: 'select',
+      query: kind === 'exists' ? { ...query, outputs: [constant(true)], limit: 1 } : query,
+      into: [index],
+    });
+    return { kind: 'variable', index };
+  }
+
+  /** "booking.id" needs no select if there is only one booking. */
+  private onlyIdOf(name: string): Expression | undefined {
+    const [, owner] = /^(\w+)[._]id$/.exec(name) ?? [];
+    const table = this.assembly.findTable(owner) ?? this.assembly.findTable(`${owner}s`);
+    const id = table?.rows.length === 1 ? table.rows[0]![table.columns.indexOf('id')] : undefined;
+    return id === undefined ? undefined : constant(id);
+  }
+}

@@ -1,0 +1,241 @@
+/** Compiles what has to hold, from lines such as "finally: charged only if booking.status = 'confirmed'". */
+import { singular } from '../../../shared/util/text.ts';
+import { UserError } from '../../../shared/util/user-error.ts';
+import { within } from '../engine/liveness.ts';
+import type { Expression, Table } from '../engine/program.ts';
+import { apply, constant, quoted, type Assembly } from './assembly.ts';
+import { columnOf, Parser, type Names } from './expressions.ts';
+import { splitAt } from './outline.ts';
+import { keyOf, keysOf } from './redis.ts';
+import { callsOf, queueOf } from './services.ts';
+import { Tokens } from './tokens.ts';
+
+export const INVARIANT = /^(finally|eventually|always|invariant|assert|never|sometimes)(?: ?: ?| )(.*)$/i;
+
+export interface Invariant {
+  /** Once everything has settled, after every commit, or at the end of at least one run. */
+  readonly when: 'finally' | 'always' | 'sometimes';
+  readonly condition: Expression;
+  readonly text: string;
+  /** What a counterexample says, if the author has put it into words. */
+  readonly message: string | undefined;
+  /** The tables that it reads. */
+  readonly tables: readonly Table[];
+}
+
+const FORM = "finally: count(booking where status = 'paid') <= 1 and calls(charge) = succeeded(pay)";
+const OTHER_REDIS_READ = /^redis[ .](p?ttl|exists|scard|sismember|hget|llen)[ (](?!is |in |and |or )['"\w]/i;
+const SUCCESS = { from: 200, to: 399 };
+const FAILURE = { from: 400, to: 599 };
+
+/** The rows of a table that is named outside any query get a scope beyond those of the queries. */
+const FIRST_FREE_SCOPE = 8;
+
+/**
+ * Parses a line that states an invariant.
+ * @param isGiven whether a question supplies it, so that it may name a call that the flow doesn't make yet
+ */
+export function readInvariant(assembly: Assembly, service: string, line: string, isGiven: boolean): Invariant {
+  const [, word = '', rest = ''] = INVARIANT.exec(line)!;
+  const keyword = word.toLowerCase();
+  const [written, message] = splitAt(rest, /,? else (?=~+$)/);
+  const text = keyword === 'never' ? `not (${written})` : written;
+  const names = new Results(assembly, service, isGiven);
+  const operand = names.parse(text.replace(/^if (.+) then /i, '($1) only if '));
+  const condition = [...names.free].reduce<Expression>(
+    (inner, table) => ({ kind: 'every', table, scope: FIRST_FREE_SCOPE + table.index, operand: inner }),
+    operand,
+  );
+  const tables = new Set([
+    ...names.free,
+    ...within(operand).flatMap((each) => ('query' in each ? each.query.table : [])),
+  ]);
+  const when =
+    keyword === 'sometimes' ? keyword : ['always', 'invariant', 'never'].includes(keyword) ? 'always' : 'finally';
+  return { when, condition, text, message: message?.slice(1, -1), tables: [...tables] };
+}
+
+/** What "charge", "charges" and "charged" have in common. */
+const stemOf = (word: string): string =>
+  word
+    .replace(/^sent$/, 'send')
+    .replace(/(?:ie[sd]|e[sd]|[esy])$/, '')
+    .replace(/(.)\1$/, '$1');
+
+class Results implements Names {
+  readonly assembly: Assembly;
+  readonly service: string;
+  /** The tables for each of whose rows the condition has to hold. */
+  readonly free = new Set<Table>();
+  private readonly isGiven: boolean;
+
+  constructor(assembly: Assembly, service: string, isGiven: boolean) {
+    this.assembly = assembly;
+    this.service = service;
+    this.isGiven = isGiven;
+  }
+
+  parse(text: string, outer?: Parser): Expression {
+    const parser = new Parser(new Tokens(text, FORM), this);
+    parser.scopes.push(...(outer?.scopes ?? []));
+    return parser.whole();
+  }
+
+  resolve(name: string, parser: Parser): Expression {
+    const { tables, calls } = this.assembly;
+    const [column = '', owner] = name.split('.').toReversed();
+    const owners = tables.filter((each) =>
+      owner ? [each.name, singular(each.name)].includes(owner) : each.columns.includes(column),
+    );
+    if (owners.length === 1) {
+      const table = owners[0]!;
+      this.free.add(table);
+      return { kind: 'column', scope: FIRST_FREE_SCOPE + table.index, index: columnOf(table, column) };
+    }
+    if (owner === 'redis' || owner === 'cache') return this.key(column, parser);
+    if (/^deadlocks?$/.test(name)) return (this.assembly.facts.add('deadlocks'), { kind: 'fact', name: 'deadlocks' });
+    if (/^(?:successes|succeeded)$/.test(name)) return { kind: 'answers', operation: undefined, ...SUCCESS };
+    if (name === 'published') return this.published('');
+    const call =
+      this.callNamed(column) ??
+      (['charged', 'refunded'].includes(name) && (this.isGiven || calls.has('charge'))
+        ? name.replace(/(?<=e)d$|(?<=nd)ed$/, '')
+        : undefined);
+    if (call) return this.calls(call, name.endsWith('ed'), parser);
+    throw new UserError(
+      `An invariant can't tell what "${name}" is.`,
+      'Use table.column, count(table where …), sum(table.column), get(key), calls(charge), published(queue) or succeeded(operation).',
+    );
+  }
+
+  special(parser: Parser): Expression | undefined {
+    const { tokens } = parser;
+    const [, command] = OTHER_REDIS_READ.exec(tokens.rest) ?? [];
+    if (command)
+      throw new UserError(
+        `An invariant can't use Redis's ${command.toUpperCase()}.`,
+        'It can read the value of a key, as in "get(lock:1) is null".',
+      );
+    if (tokens.take('redis get', 'cache get', 'redis') || (!tokens.sees('get (') && tokens.take('get')))
+      return this.key(this.word(tokens), parser);
+    const name = tokens.peek()?.kind === 'name' ? tokens.peek()!.value : '';
+    if (this.isOperation(name) && /^(?:succeed|fail|return)/.test(tokens.peek(1)?.value ?? '')) {
+      tokens.next();
+      const verb = tokens.next().value;
+      return this.answers(verb, name, verb.startsWith('return') ? tokens.next().value : undefined);
+    }
+    if (tokens.peek(1)?.value === '[') return this.rowByKey(parser);
+    if (tokens.peek(1)?.value !== '(') return undefined;
+    if (/^(?:(?:redis\.|cache\.)?get|redis|cache)$/.test(name)) return this.key(this.operandOf(tokens), parser);
+    if (name === 'published') return this.published(this.operandOf(tokens));
+    if (/^(?:succeeded|successes|failed|returned)$/.test(name)) {
+      const [operation, status] = this.operandOf(tokens).toLowerCase().split(/, ?/);
+      return this.answers(name, operation || undefined, status);
+    }
+    const isAggregate =
+      /^(?:count|sum|min|max|exists)$/.test(name) && !parser.isSql && tokens.peek(2)?.value !== 'select';
+    return name === 'calls' || isAggregate ? this.aggregate(name, this.operandOf(tokens), parser) : undefined;
+  }
+
+  private aggregate(name: string, operand: string, parser: Parser): Expression {
+    const [subject, condition] = splitAt(operand, / where /i);
+    const holders = this.assembly.findTable(subject)
+      ? []
+      : this.assembly.tables.filter(({ columns }) => columns.includes(subject));
+    const qualified =
+      holders.length === 1 ? `${holders[0]!.name}.${subject}` : subject.replace(/^(\w+) from (\w+)$/i, '$2.$1');
+    const [, distinct = '', owner = '', column = '*'] =
+      /^(distinct )?(\w+)(?:\.(\w+))?$/.exec(qualified.toLowerCase()) ?? [];
+    if (name !== 'calls' && this.assembly.findTable(owner)) {
+      const total = `select ${name === 'exists' ? 'count' : name}(${distinct}${column}) from ${owner}${condition ? ` where ${condition}` : ''}`;
+      return name === 'sum' ? apply('coalesce', this.parse(total, parser), constant(0)) : this.parse(total, parser);
+    }
+    const words = subject.toLowerCase().split(/\W+/);
+    const call = words.map((word) => this.callNamed(word)).findLast(Boolean) ?? (this.isGiven ? subject : undefined);
+    if (call && !condition && (name === 'calls' || name === 'count')) return this.calls(call, false, parser);
+    const known = [...this.assembly.calls.keys()];
+    if (name === 'calls')
+      throw new UserError(
+        `No operation calls "${operand}".`,
+        known.length > 0 ? `Name ${quoted(known)}.` : 'Add the call.',
+      );
+    throw new UserError(
+      `Can't read "${name}(${operand})".`,
+      "Write count(booking where status = 'paid') or sum(account.balance), or a select in parentheses.",
+    );
+  }
+
+  /** account[1].balance */
+  private rowByKey(parser: Parser): Expression {
+    const { tokens } = parser;
+    const { name, columns, key } = this.assembly.table(tokens.name());
+    tokens.expect('[');
+    const { value } = tokens.next();
+    tokens.expect('] .');
+    return this.parse(`select ${tokens.name()} from ${name} where ${columns[key[0] ?? 0]} = '${value}'`, parser);
+  }
+
+  private answers(verb: string, operation: string | undefined, status: string | undefined): Expression {
+    if (operation !== undefined && !this.isOperation(operation))
+      throw new UserError(`No client calls an operation "${operation}".`, "Use the name in a request's heading.");
+    const range = status ? { from: Number(status), to: Number(status) } : verb.startsWith('fail') ? FAILURE : SUCCESS;
+    return { kind: 'answers', operation, ...range };
+  }
+
+  private isOperation(name: string): boolean {
+    return this.assembly.operations.some((each) => each.name === name && each.trigger.kind === 'request');
+  }
+
+  private callNamed(word: string): string | undefined {
+    const { calls, boxes } = this.assembly;
+    const names = [...calls.keys()];
+    const isAbout = (name: string): boolean =>
+      `${name} ${boxes.label(calls.get(name))}`
+        .toLowerCase()
+        .split(/[ _]/)
+        .some((part) => stemOf(part) === stemOf(word));
+    const related = this.isGiven ? [] : names.filter(isAbout);
+    return names.find((name) => stemOf(name) === stemOf(word)) ?? (related.length === 1 ? related[0] : undefined);
+  }
+
+  /** @param isNet whether to leave out those that a refund has undone */
+  private calls(name: string, isNet: boolean, parser: Parser): Expression {
+    const state = isNet ? "= 'made'" : "!= 'declined'";
+    return this.parse(
+      `select count(*) from ${callsOf(this.assembly)} where _name = '${name}' and _state ${state}`,
+      parser,
+    );
+  }
+
+  private published(words: string): Expression {
+    const { facts, queues } = this.assembly;
+    const { size } = queues;
+    const queue = queueOf(this.assembly, words, this.service);
+    if (queues.size > size && !this.isGiven)
+      throw new UserError(`Nothing publishes "${queue}".`, 'Use the name that follows "publish".');
+    facts.add('published');
+    return { kind: 'published', queue };
+  }
+
+  private key(written: string, parser: Parser): Expression {
+    return this.parse(`select _value from ${keysOf(this).name} where _key = ${keyOf(written, () => false)}`, parser);
+  }
+
+  /** Reads a name with its parentheses. @returns the text between them */
+  private operandOf(tokens: Tokens): string {
+    tokens.position += 2;
+    const { rest } = tokens;
+    tokens.position = tokens.find(')') ?? tokens.fail();
+    const operand = rest.slice(0, -tokens.rest.length).trim();
+    tokens.next();
+    return operand;
+  }
+
+  /** Reads up to the next space. */
+  private word(tokens: Tokens): string {
+    const { rest } = tokens;
+    const [word] = /^\([^)]*\)|^[^\s)]*/.exec(rest)!;
+    while (tokens.rest.length > rest.length - word.length) tokens.next();
+    return word.replace(/[()]/g, '');
+  }
+}

@@ -1,0 +1,149 @@
+/** Statements that involve neither a table nor a key: calls to providers, messages and named locks. */
+import { UserError } from '../../../shared/util/user-error.ts';
+import type { Box } from '../../run/design.ts';
+import { can } from '../capabilities.ts';
+import { deduplicates } from '../stores.ts';
+import { OUTSIDE, quoted, type Assembly } from './assembly.ts';
+import { ROW_COUNT, type Emitter } from './emitter.ts';
+import { splitAt } from './outline.ts';
+import { keyOf } from './redis.ts';
+
+const KEY =
+  /[,(]? ?(?:with |using )?\b(?:idempotency[ _-]?|dedup\w*[ _-]?)?(?:key|(?<=dedup\w*[ _-]?)id)\b ?(?:=|: )? ?/i;
+const REVERSAL = /^(?:refund|void)/;
+
+const wordsOf = (text: string): string[] => text.toLowerCase().match(/(?<![:\w])[a-z][\w-]*/g) ?? [];
+
+const isCalled = ({ id, label }: Box, word: string): boolean =>
+  id.toLowerCase() === word || wordsOf(label).includes(word);
+
+/** The text before a key, and the key's expression. */
+function withoutKey(text: string): readonly [string, string | undefined] {
+  const match = KEY.exec(text);
+  if (!match) return [text, undefined];
+  const [key] = splitAt(text.slice(match.index + match[0].length), /,/);
+  const isEnclosed = key.split(')').length > key.split('(').length;
+  return [text.slice(0, match.index), isEnclosed ? key.slice(0, -1) : key];
+}
+
+export function callsOf(assembly: Assembly): string {
+  return assembly.ensureTable('_calls', OUTSIDE, ['_name', '_key', '_by', '_state']).name;
+}
+
+/** A provider remembers each key with its result, also a decline. A refund undoes one charge. */
+export function readCall(out: Emitter, text: string): { readonly box: string; readonly statements: readonly string[] } {
+  const { boxes, calls, askedCalls } = out.assembly;
+  const [before, key] = withoutKey(text.replace(/^call /i, ''));
+  if (/ (?:if|unless) /i.test(before))
+    throw new UserError("A call can't have a condition after it.", 'Put the "if" first.');
+  const words = wordsOf(before.split(/[(,{]/)[0]!);
+  const providers = boxes.fitting('call', out.service).filter(({ id, kind }) => id !== out.service && kind !== 'users');
+  const box =
+    words.flatMap((word) => providers.filter((each) => isCalled(each, word)))[0] ??
+    providers.find(({ kind }) => kind === 'outside-service');
+  if (!box || words.length === 0)
+    throw new UserError(
+      'A call needs a provider and an action.',
+      'Draw one, such as Stripe, and write: call Stripe charge',
+    );
+  // In "call provider email", the action may also be a word of the box's label.
+  const asked = words.find((word) => askedCalls.some((call) => call.name === word));
+  const name = (
+    words.find((word) => !isCalled(box, word) && !['at', 'to', 'the'].includes(word)) ??
+    asked ??
+    words[0]!
+  ).replaceAll('-', '_');
+  if (key === '')
+    throw new UserError(
+      'The idempotency key has no value.',
+      'Say what stays the same in a retry: idempotency key :request_id',
+    );
+  if (key && askedCalls.some((call) => call.name === name && call.withoutKeys))
+    throw new UserError(`${boxes.label(box.id)} has no idempotency keys.`, 'Remove the key.');
+  calls.set(name, box.id);
+  const table = callsOf(out.assembly);
+  const record = (state: string): string => `insert into ${table} values ('${name}', _call_key, :_request, '${state}')`;
+  const undo = `update ${table} set _state = 'undone' where _state = 'made' and _name in ('charge', 'capture', 'authorize', 'pay') order by _by != :_request limit 1`;
+  const statements = [
+    `_call_key = ${key && /^[\w-]+:|\{/.test(key) ? keyOf(key, (each) => out.lookUp(each) !== undefined) : (key ?? 'null')}`,
+    `_result = select _state from ${table} where _name = '${name}' and _key = _call_key`,
+    "if _result = 'declined': fail 'declined'",
+    "if _result: note 'already done'",
+    ...(REVERSAL.test(name) ? [] : ['else:', `  if _mishap 'decline': ${record('declined')}; fail 'declined'`]),
+    `if not _result: ${record('made')}${REVERSAL.test(name) ? `; ${undo}` : ''}`,
+    "if _mishap 'no response': fail 'timeout'",
+    'rows = 1',
+    `_reply = concat('${name}-', _call_key or :_request)`,
+  ];
+  return { box: box.id, statements };
+}
+
+/** The queue that these words mean: a topic that a consumer names, a box, or else a topic on the likeliest box. */
+export function queueOf({ boxes, queues }: Assembly, text: string, service?: string): string {
+  const words = wordsOf(text).filter((word) => !['to', 'from', 'of', 'on', 'the', 'message'].includes(word));
+  const brokers = boxes.fitting('publish', service);
+  const box = words.flatMap((word) => brokers.filter((each) => isCalled(each, word)))[0] ?? brokers[0];
+  if (!box) throw new UserError('The drawing has no queue.', 'Draw one, such as Kafka or SQS, with its arrows.');
+  const topic = words.find((word) => !isCalled(box, word));
+  const others = [...queues.keys()].filter((each) => queues.get(each) === box.id);
+  const soleQueue = others.length === 1 ? others[0] : undefined;
+  const implied = queues.has(box.id) ? box.id : (topic ?? soleQueue ?? box.id);
+  const queue = words.find((word) => queues.has(word)) ?? implied;
+  if (!queues.has(queue)) queues.set(queue, box.id);
+  return queue;
+}
+
+export function compilePublish(out: Emitter, text: string): void {
+  const { assembly } = out;
+  const [before, key] = withoutKey(text.replace(/^(?:\w+[ .])??(?:publish|enqueue|emit|produce)/i, ''));
+  const FIELDS = /[({](.*)[)}]|(?:,| with|(?= \w+ ?=)) (.*?)(?= to \w+$|$)/i;
+  const [, enclosed, trailing] = FIELDS.exec(before) ?? [];
+  const queue = queueOf(assembly, before.replace(FIELDS, ' '), out.service);
+  const box = assembly.boxes.get(assembly.queues.get(queue))!;
+  if (!can(box.kind, 'publish')) throw new UserError(`${queue} is a table.`, 'Insert a row to publish it.');
+  out.step(box.id);
+  for (let rest = enclosed ?? trailing; rest?.trim();) {
+    const [field, after] = splitAt(rest.trim(), /,/);
+    const [, name = field.replace(/^:|^\w+\./, ''), value = field] = /^(\w+) ?[:=] ?(.+)$/.exec(field) ?? [];
+    out.assign(`message.${name.toLowerCase()}`, out.expression(value));
+    rest = after;
+  }
+  for (const name of out.known) assembly.carried.add(name);
+  const isStable = key !== undefined && ['argument', 'value'].includes(out.expression(key || ':request_id').kind);
+  out.emit({
+    kind: 'publish',
+    queue,
+    isDeduplicated: isStable && /dedup|idempot/i.test(text) && deduplicates(box),
+    isRelayed: false,
+  });
+}
+
+export const ADVISORY_LOCK =
+  /^(?:select )?(pg_(?:try_)?advisory_(?:xact_)?(?:un)?lock|get_lock|release_lock) ?\((.+)\)$/i;
+export const NAMED_LOCK =
+  /^(?:redis )?(lock|unlock|(?:acquire|release)(?: redis)?(?: lock)?) (?!table )(\S+?)(?: (?:in|on) (\w+))?(?:,? (?:with )?(?:ttl|ex|for) ?\w* ?\w*)?$/i;
+
+export function compileLock(out: Emitter, text: string, target: string | undefined): void {
+  const { boxes } = out.assembly;
+  const isAdvisory = ADVISORY_LOCK.test(text);
+  const [, verb = '', written = '', place] = (isAdvisory ? ADVISORY_LOCK : NAMED_LOCK).exec(text)!;
+  const able = boxes.fitting('lock', out.service).filter(({ kind }) => !isAdvisory || kind === 'database');
+  const box = place ? able.find((each) => each === boxes.named(place)) : able[0];
+  if (!box)
+    throw new UserError(
+      'No such box can grant this lock.',
+      able.length > 0 ? `Use ${quoted(able.map(({ id }) => id))}.` : 'Draw one that can.',
+    );
+  const parts = /^pg_/i.test(verb) ? `concat('', ${written})` : splitAt(written, /,/)[0];
+  const name = out.expression(isAdvisory ? parts : keyOf(written, (each) => out.lookUp(each) !== undefined));
+  out.step(box.id);
+  if (/unlock|release/i.test(verb)) return out.emit({ kind: 'unlock', box: box.id, name });
+  out.emit({
+    kind: 'lock',
+    box: box.id,
+    name,
+    lasts: /xact/i.test(verb) ? 'transaction' : box.kind === 'database' ? 'session' : 'lease',
+  });
+  if (!/try/i.test(verb)) out.when(out.expression('rows = 0'), () => out.emit({ kind: 'wait' }));
+  out.assign(target, ROW_COUNT);
+}

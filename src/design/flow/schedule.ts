@@ -1,0 +1,93 @@
+/** Lets a person be the scheduler: a run is the list of their choices among the moves that are possible. */
+import type { FlowPlay } from '../../shared/contract/flow-report.ts';
+import type { IntendedEffect } from '../../shared/contract/flow.ts';
+import { UserError } from '../../shared/util/user-error.ts';
+import { after, FLOW_LIMITS } from './engine/check.ts';
+import { Scene, type FlowEvent } from './engine/events.ts';
+import { faultMoves, ordinaryMoves, type Move } from './engine/moves.ts';
+import { firstWorld, type World } from './engine/world.ts';
+import { reportOnFailure, runnablesIn } from './examine.ts';
+import { tellTables } from './explanations.ts';
+import type { Runnable } from './runnable.ts';
+import { draftOf, storyOf } from './story.ts';
+
+interface Position {
+  readonly world: World;
+  readonly events: readonly FlowEvent[];
+  readonly faults: number;
+}
+
+type Option = Position & { readonly move: Move; readonly view: FlowPlay['moves'][number] };
+
+const VARIANTS: Readonly<Record<string, string>> = {
+  slow: 'start, and pause',
+  'first row': 'lock the first row only',
+  'last row': 'lock the last row only',
+  decline: 'declined',
+  'no response': 'the response is lost',
+  'crash with retry': 'and is retried',
+};
+
+/**
+ * The run of the drawing's first flow after these choices. One that isn't possible is skipped.
+ * @throws UserError if the flow can't run
+ */
+export function playSchedule(text: string, effect: IntendedEffect, choices: readonly number[]): FlowPlay {
+  const [runnable] = runnablesIn(text, effect);
+  if (!runnable) throw new UserError("This flow can't run.", 'Check its pack.');
+  const { program, judge } = runnable;
+  const first: Position = { world: firstWorld(program), events: [], faults: 0 };
+  const position = choices.reduce((before, choice) => optionsAt(before, runnable)[choice] ?? before, first);
+  const { world, events, faults } = position;
+  const options = optionsAt(position, runnable);
+  const scene = new Scene(program, world);
+  const isStuck = world.attempts.length > 0 && !options.some(({ move }) => move.isProgress);
+  const finding = judge.findingAt({ scene, isStuck, hadFault: faults > 0, isSequential: false });
+  const isBroken = finding && !(finding.repair && judge.allowsRepairs);
+  return {
+    story: storyOf(events, runnable),
+    stored: tellTables(program.tables, scene, runnable),
+    moves: isBroken ? [] : options.map(({ view }) => view),
+    broken: isBroken
+      ? reportOnFailure(
+          { ...finding, events, end: world, needsRace: faults === 0 && program.faults.includes('race') },
+          runnable,
+        )
+      : null,
+  };
+}
+
+function optionsAt(position: Position, runnable: Runnable): readonly Option[] {
+  const { program, boxes } = runnable;
+  const [scene, kinds] = [new Scene(program, position.world), new Set(program.faults)];
+  const moves = [
+    ...ordinaryMoves(scene, kinds),
+    ...(position.faults < FLOW_LIMITS.faults ? faultMoves(scene, kinds) : []),
+  ];
+  return moves.flatMap((move) => {
+    const added: FlowEvent[] = [];
+    const world = after(program, position.world, move, added);
+    if (!world) return [];
+    const events = [...position.events, ...added];
+    const shown = added.filter((event) => draftOf(event, events, runnable));
+    const main = shown.find((event) => event.kind !== 'step' || !event.step.leads) ?? added[0]!;
+    // A step without a row is the end of an attempt whose answer nobody hears.
+    const { who, from, label } = draftOf(main, events, runnable) ?? {
+      ...draftOf({ ...(main as FlowEvent & { kind: 'crash' }), kind: 'crash' }, events, runnable)!,
+      label: main.kind === 'start' ? 'start' : 'finish',
+    };
+    const variant = VARIANTS[(main.kind === 'step' ? main.mishap : move.fault) ?? ''];
+    const operation = 'actor' in main ? program.operations[main.actor.operation] : undefined;
+    const view = {
+      who:
+        operation?.trigger.kind === 'message'
+          ? `${boxes.label(operation.service)}, for ${who}`
+          : who || boxes.label(String(from)),
+      label:
+        (main.kind === 'start' && operation?.trigger.kind === 'request' ? `start ${label}` : label) +
+        (variant ? ` (${variant})` : ''),
+      isFault: move.fault !== undefined,
+    };
+    return { world, events, faults: position.faults + Number(view.isFault), move, view };
+  });
+}

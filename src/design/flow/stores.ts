@@ -1,0 +1,59 @@
+/** How the product behind a box behaves, going by its kind and its label. The sources are in docs/learning/flows.md. */
+import type { Level, Store } from './engine/program.ts';
+import type { Box } from '../run/design.ts';
+import { LEVELS } from '../../engine/protocols/isolation/levels.ts';
+import { isLabeled, traitsOf } from './capabilities.ts';
+
+export type Isolation = 'read committed' | 'repeatable read' | 'serializable';
+
+const POSTGRESQL: Readonly<Record<Isolation, Level>> = {
+  'read committed': LEVELS['read-committed'],
+  'repeatable read': LEVELS.snapshot,
+  serializable: LEVELS['serializable-snapshot'],
+};
+
+const INNODB: Readonly<Record<Isolation, Level>> = {
+  'read committed': LEVELS['read-committed'],
+  'repeatable read': LEVELS['unchecked-snapshot'],
+  serializable: LEVELS['range-locks'],
+};
+
+export const isMySql = (box: Box): boolean => box.kind === 'database' && isLabeled(box, /mysql|maria|innodb|vitess/i);
+
+/** Whether it's a SQL database whose isolation is neither PostgreSQL's nor MySQL's. */
+export const isOtherSql = (box: Box): boolean => isLabeled(box, /oracle|sql ?server|mssql|sqlite|db2|tidb|dsql/i);
+
+export const isInMemory = ({ kind }: Box): boolean => kind === 'cache' || kind === 'in-memory-store';
+
+/** The level of a transaction that asks for this isolation, or for none. */
+export function levelOf(box: Box, asked?: Isolation): Level {
+  if (isMySql(box)) return INNODB[asked ?? 'repeatable read'];
+  if (box.kind === 'document-store') return POSTGRESQL[asked ?? 'repeatable read'];
+  if (box.kind !== 'database') return POSTGRESQL['read committed'];
+  return POSTGRESQL[asked ?? (traitsOf(box).isAlwaysSerializable ? 'serializable' : 'read committed')];
+}
+
+export function storeOf(box: Box): Store {
+  const { isDurable, losesWrites } = traitsOf(box);
+  const scansLatest = isMySql(box);
+  return { isDurable, losesWrites, scansLatest, level: levelOf(box, scansLatest ? undefined : 'read committed') };
+}
+
+const STRONG = /strong|consistent ?read|MRSC/i;
+
+/** Whether each region checks a write's condition against its own copy. */
+export const writesStale = (box: Box): boolean =>
+  isLabeled(box, /global tables?/i) && !isLabeled(box, /MRSC|multi-region strong/i);
+
+/** Whether a read is eventually consistent unless it asks for more. */
+export function readsStale(box: Box): boolean {
+  if (box.kind === 'wide-column-store')
+    return isLabeled(box, /\b(?:LOCAL_)?ONE\b/) || isLabeled(box, /(?:consistency|level|CL)\W+one/i);
+  return isLabeled(box, /dynamo/i) && !isLabeled(box, STRONG);
+}
+
+/** Whether a queue has no order, no owner for a key and no offsets. */
+export const isUnordered = (box: Box): boolean => isLabeled(box, /sqs/i) && isLabeled(box, /standard/i);
+
+/** Whether a queue drops a second message with the same ID. In a log, a key only picks the partition. */
+export const deduplicates = (box: Box): boolean => box.kind === 'queue' && !isUnordered(box);

@@ -1,0 +1,204 @@
+/** A run as a sequence diagram on the candidate's boxes, and as an interviewer's question. */
+import type { Story, StoryRow } from '../../shared/contract/flow-report.ts';
+import type { Counterexample } from './engine/check.ts';
+import type { Actor, FlowEvent, StepEvent } from './engine/events.ts';
+import { itemsOf } from './engine/functions.ts';
+import type { Step } from './engine/program.ts';
+import type { Runnable } from './runnable.ts';
+import { valueOf } from './shorthand/observe.ts';
+import { formatStep } from './step-text.ts';
+import { amountOf, tellValue } from './wording.ts';
+
+/** A box's id, or the number of a client's request. */
+type Lane = string | number;
+
+interface Draft extends Pick<StoryRow, 'who' | 'label'> {
+  readonly from: Lane;
+  readonly to?: Lane | undefined;
+  readonly result?: string | undefined;
+}
+
+const INTERRUPTIONS: Readonly<Record<NonNullable<StepEvent['interruption']>, string>> = {
+  waits: 'waits for a lock',
+  'under way': 'starts',
+  duplicate: 'duplicate key',
+  constraint: 'condition failed',
+  serialization: 'serialization failure',
+  deadlock: 'deadlock, rolled back',
+  locked: 'the row is locked',
+  aborted: 'the transaction is aborted',
+  declined: 'declined',
+  timeout: 'done, but the response is lost',
+};
+
+const ANSWERS: Readonly<Record<number, string>> = { 200: 'success', 202: 'pending' };
+
+export function storyOf(events: readonly FlowEvent[], runnable: Runnable): Story {
+  const { program, boxes } = runnable;
+  const drafts = events.flatMap((event) => {
+    const draft = draftOf(event, events, runnable);
+    const request = 'actor' in event ? event.actor.request : null;
+    const line = event.kind === 'step' ? event.step.line : undefined;
+    return draft ? { ...draft, request, ...(line !== undefined && { line }), isFault: event.fault !== undefined } : [];
+  });
+  const used = [...new Set(drafts.flatMap(({ from, to = from }) => [from, to]))];
+  const isService = (lane: Lane): boolean => lane === program.operations[0]!.service;
+  const clients = used.filter((lane) => typeof lane === 'number').toSorted((one, other) => one - other);
+  const lanes = [
+    ...clients,
+    ...used.filter(isService),
+    ...used.filter((lane) => typeof lane === 'string' && !isService(lane)),
+  ];
+  return {
+    lanes: lanes.map((lane) => (typeof lane === 'number' ? program.requests[lane]!.client : boxes.label(lane))),
+    boxes: lanes.map((lane) => (typeof lane === 'number' ? null : lane)),
+    rows: drafts.map(({ from, to = from, result = '', ...row }) => ({
+      ...row,
+      result,
+      from: lanes.indexOf(from),
+      to: lanes.indexOf(to),
+    })),
+  };
+}
+
+/** The row for one of these events, if it has one. */
+export function draftOf(event: FlowEvent, events: readonly FlowEvent[], runnable: Runnable): Draft | undefined {
+  if (!('actor' in event)) return { from: event.box, who: '', label: tellBoxEvent(event) };
+  const { program, effect, origins } = runnable;
+  const { actor } = event;
+  const { name, trigger, service, source } = program.operations[actor.operation]!;
+  const { client } = program.requests[actor.request]!;
+  const repeats = trigger.kind === 'timer' ? 0 : repeatsOf(actor, events);
+  const base = { who: repeats > 0 ? `${client} (try ${repeats + 1})` : client, from: service };
+  switch (event.kind) {
+    case 'start': {
+      const offer = effect.records.some(({ rule }) => rule === 'highest wins') ? `: ${amountOf(actor.request)}` : '';
+      if (trigger.kind === 'request')
+        return { ...base, from: actor.request, to: service, label: name + (offer || tellArguments(actor, runnable)) };
+      if (trigger.kind === 'message')
+        return { ...base, from: source!, to: service, label: repeats ? 'deliver again' : 'deliver' };
+      return trigger.kind === 'sweep' ? { ...base, to: source, label: 'find the pending ID' } : undefined;
+    }
+    case 'answer':
+      return {
+        ...base,
+        to: actor.request,
+        label: origins.size > 0 ? (ANSWERS[event.status] ?? 'refused') : `return ${event.status}`,
+      };
+    case 'timeout':
+      return { who: client, from: actor.request, label: 'times out' };
+    case 'lock expires':
+      return { who: client, from: event.box, label: event.kind };
+    case 'crash':
+      return { ...base, label: 'crashes' };
+    case 'start over':
+      return { ...base, label: 'tries again' };
+    case 'owner replaced':
+      return { ...base, label: 'pauses, and another server takes over' };
+    case 'step':
+      return event.step.text === ''
+        ? undefined
+        : { ...base, to: event.step.box, label: event.step.text, result: resultOf(event, runnable) };
+  }
+}
+
+function tellArguments({ request }: Actor, { program }: Runnable): string {
+  const stated = [...program.requests[request]!.arguments].filter(
+    ([name]) => !['user', 'request_id', '_request'].includes(name),
+  );
+  return stated.length > 0 ? `(${stated.map(([name, value]) => `${name} = ${value}`).join(', ')})` : '';
+}
+
+function tellBoxEvent(event: Exclude<FlowEvent, { actor: Actor }>): string {
+  if (!('writes' in event))
+    return event.kind === 'rewind' ? 'replays from an earlier offset' : 'gets the event from the relay again';
+  const last = event.writes === 1 ? 'last write' : `last ${event.writes} writes`;
+  return event.kind === 'lag' ? `a replica lacks the ${last}` : `fails over and loses its ${last}`;
+}
+
+function repeatsOf({ id, operation, request }: Actor, events: readonly FlowEvent[]): number {
+  const isEarlier = (actor: Actor): boolean =>
+    actor.operation === operation && actor.request === request && actor.id < id;
+  return events.filter((each) => each.kind === 'start' && isEarlier(each.actor)).length;
+}
+
+function resultOf({ step, notes, interruption, mishap }: StepEvent, { origins, effect, units }: Runnable): string {
+  if (interruption === 'under way' && mishap !== 'slow') return `locks its ${mishap}`;
+  if (interruption) return INTERRUPTIONS[interruption];
+  const origin = origins.get(step);
+  if (!origin) return notes.map(String).join('');
+  const [outcome = '', requests, held] = notes;
+  const record = effect.records.find(({ name }) => name === origin.step.subject);
+  return outcome === 'done'
+    ? tellValue(record!.rule, valueOf(itemsOf(requests), itemsOf(held)), units)
+    : String(outcome);
+}
+
+/** A step as a sentence quotes it. */
+export function tellStep(step: Step, { origins, boxes }: Runnable): string {
+  const origin = origins.get(step);
+  return origin ? formatStep(origin.step, (id) => boxes.label(id)) : step.text;
+}
+
+/** Names the faults, and leaves the consequence to the candidate. */
+export function probeOf({ events, needsRace }: Counterexample<unknown>, runnable: Runnable): string {
+  const faults = events.flatMap((event, position) =>
+    event.fault ? tellFault(event, events.slice(0, position), runnable) : [],
+  );
+  if (faults.length > 0) return `${[...new Set(faults)].join(' ')} What happens?`;
+  const started = events.flatMap((event) =>
+    event.kind === 'start' ? runnable.program.operations[event.actor.operation]! : [],
+  );
+  const requests = started.filter(({ trigger }) => trigger.kind === 'request').map(({ name }) => name);
+  const many = requests.length === 2 ? 'Two' : 'Several';
+  const has = (runs: string): boolean => started.some(({ trigger }) => trigger.kind === 'job' && trigger.runs === runs);
+  if (!needsRace && requests.length < 2)
+    return 'One request comes in, and nothing fails. What does its client end up with?';
+  if (!needsRace)
+    return `${many} requests come in, one after the other, and nothing fails. What does each client end up with?`;
+  if (events.some(({ kind }) => kind === 'lag'))
+    return 'The replica is a moment behind when a request reads it. What happens?';
+  if (has('at a deadline')) return 'A request comes in right at the deadline. What happens?';
+  if (has('in a race')) return 'A read fills the cache just as a write comes in. What happens?';
+  if (new Set(requests).size > 1)
+    return `${[...new Set(requests)].map((name) => `"${name}"`).join(' and ')} run at the same moment. What happens?`;
+  return `${requests.length < 2 ? 'Two messages' : `${many} requests`} arrive at the same moment. What happens?`;
+}
+
+function tellFault(event: FlowEvent, before: readonly FlowEvent[], runnable: Runnable): string {
+  const { program, boxes } = runnable;
+  switch (event.kind) {
+    case 'crash': {
+      const { service, trigger } = program.operations[event.actor.operation]!;
+      const steps = before.flatMap((each) =>
+        each.kind === 'step' && each.actor.id === event.actor.id ? tellStep(each.step, runnable) : [],
+      );
+      const last = steps.findLast(Boolean);
+      const when = last ? `right after "${last}"` : 'before its first step';
+      const isAnswered = before.some((each) => each.kind === 'answer' && each.actor.request === event.actor.request);
+      const then = event.fault === 'crash with retry' ? ', and the client retries' : ', and the client gives up';
+      return `${boxes.label(service)} crashes ${when}${trigger.kind === 'request' && !isAnswered ? then : ''}.`;
+    }
+    case 'timeout':
+      return 'The client times out and retries while its first attempt is still running.';
+    case 'lock expires':
+      return 'Your lock expires while the service is paused.';
+    case 'owner replaced':
+      return 'The owner of the key pauses, and another server takes over.';
+    case 'republish':
+      return 'The relay publishes an event twice.';
+    case 'failover':
+      return `${boxes.label(event.box)} fails over right after a write.`;
+    case 'step':
+      if (event.mishap === 'claim expired') return 'Your claim on the request ID expires while the service is paused.';
+      if (event.mishap)
+        return event.mishap === 'decline' ? 'The provider declines.' : "The provider's response never arrives.";
+      return runnable.origins.size > 0
+        ? 'The hold expires while the request is still being worked on.'
+        : `The key ${event.step.text} sooner than you expect.`;
+    default:
+      return event.fault === 'timeout'
+        ? 'The reconciler picks up a request that is only slow.'
+        : 'A message arrives again, or out of order.';
+  }
+}

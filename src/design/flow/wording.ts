@@ -1,0 +1,155 @@
+/** The sentences about a flow: what went wrong, and what a pass covers. */
+import type { FlowRecord, IntendedEffect, Rule } from '../../shared/contract/flow.ts';
+import { formatNumber } from '../../shared/util/numbers.ts';
+import { listed } from '../../shared/util/text.ts';
+import { FLOW_LIMITS } from './engine/check.ts';
+import type { Repair } from './engine/program.ts';
+import type { Damage, Part } from './rules/oracle.ts';
+import { countOf, isHeld, MISSING, REQUESTS, type Request, type Value } from './rules/values.ts';
+import type { Boxes } from './boxes.ts';
+
+export const CLIENTS = ['Ana', 'Ben', 'Cy', 'Dee', 'Eli', 'Fay'] as const;
+
+const clientOf = (request: Request): string => CLIENTS[request]!;
+
+export const amountOf = (request: Request): number => 10 * (request + 1);
+
+const nounOf = ({ name, example }: FlowRecord): string => example ?? `the ${name}`;
+
+const COUNTS = ['no', 'one', 'two', 'three', 'four', 'five', 'six'];
+const TIMES: Readonly<Record<number, string>> = { 2: 'twice', 3: 'three times' };
+const timesOf = (count: number): string => TIMES[count] ?? `${count} times`;
+
+export function tellValue(rule: Rule, value: Value, units = 1): string {
+  if (value === MISSING) return 'nothing';
+  const total = REQUESTS.reduce((sum, request) => sum + countOf(value, request), 0);
+  const last = REQUESTS.findLast((request) => countOf(value, request) > 0);
+  switch (rule) {
+    case 'one holder':
+      return last === undefined ? 'free' : `${isHeld(value, last) ? 'on hold for' : 'taken by'} ${clientOf(last)}`;
+    case 'limited stock':
+      return total > units ? `${total - units} over the limit` : `${units - total} left`;
+    case 'highest wins':
+      return last === undefined ? '0' : `${clientOf(last)}'s ${amountOf(last)}`;
+    case 'counter':
+      return String(total);
+    case 'last write wins':
+      return last === undefined ? 'the old value' : `${clientOf(last)}'s value`;
+    case 'one per request':
+      if (total === 0) return 'none';
+      return total === 1 ? 'stored' : `stored ${timesOf(total)}`;
+  }
+}
+
+export function tellDamage(damage: Damage | undefined, boxes: Boxes, clients: readonly string[] = CLIENTS): string {
+  if (!damage) return 'A client is charged for a request that fails, and then refunded.';
+  switch (damage.kind) {
+    case 'conflict': {
+      const { record } = damage;
+      return record.rule === 'one holder'
+        ? `Ana and Ben both hold ${nounOf(record)}.`
+        : `Ana and Ben both get ${record.example ?? `the last of the ${record.name}`}.`;
+    }
+    case 'lost':
+      return `${clientOf(damage.request)}'s request was accepted, but ${absence(damage.missing, damage.request, boxes)}.`;
+    case 'duplicate': {
+      const { part, request, times } = damage;
+      const [client, box] = [clientOf(request), boxes.label(part.box)];
+      if (part.kind !== 'record') return `${client}'s ${nameOf(part)} goes through ${timesOf(times)}.`;
+      return part.record.rule === 'one per request'
+        ? `${box} stores ${client}'s ${part.record.name} ${timesOf(times)}.`
+        : `${box} applies ${client}'s request to ${nounOf(part.record)} ${timesOf(times)}.`;
+    }
+    case 'leftover': {
+      const { request, answer, present, missing } = damage;
+      const left = presence(present, request, boxes);
+      if (answer === 'refused') return `${clientOf(request)}'s request was refused, but ${left}.`;
+      const undone = missing ? `, but ${absence(missing, request, boxes)}` : '';
+      return `${clientOf(request)}'s request stopped halfway: ${left}${undone}.`;
+    }
+    case 'stale copy': {
+      const { source, copy } = damage;
+      const { rule } = source.record;
+      if (copy.box === undefined) return `Nothing brings the copy of ${nounOf(source.record)} up to date.`;
+      const [kept, stale] = [source, copy].map(({ box, value }) => `${boxes.label(box)} has ${tellValue(rule, value)}`);
+      return `The copy of ${nounOf(source.record)} stays stale: ${kept}, but ${stale}.`;
+    }
+    case 'stuck':
+      return `${clients[damage.request]}${STUCK[damage.why]}`;
+  }
+}
+
+const STUCK = {
+  deadlock: "'s request waits forever, because nothing finishes the work that it waits for.",
+  'lock order':
+    "'s transaction is aborted in a deadlock, because two transactions lock the same rows in opposite orders.",
+  'no answer': ' never gets an answer, because no step replies.',
+  'needless refusal': "'s request is refused although nothing stands in its way.",
+} as const;
+
+function nameOf(part: Part): string {
+  if ('record' in part) return part.record.name;
+  return part.kind === 'call' ? part.call.name : `"${part.name}" event`;
+}
+
+function presence(part: Part, request: Request, boxes: Boxes): string {
+  const [client, box] = [clientOf(request), boxes.label(part.box)];
+  if (part.kind === 'call') return `the ${nameOf(part)} went through`;
+  if (part.kind === 'event') return `the ${nameOf(part)} was published`;
+  if (part.kind !== 'record') return 'the announced result includes it';
+  const { record, value } = part;
+  if (record.rule === 'one holder') return `${box} has ${nounOf(record)} as taken by ${client}`;
+  if (record.rule === 'one per request') return `${box} has the ${record.name}`;
+  if (record.rule === 'highest wins') return `${box} has ${tellValue(record.rule, value)} as ${nounOf(record)}`;
+  return `${box} applied it to the ${record.name}`;
+}
+
+function absence(part: Part, request: Request, boxes: Boxes): string {
+  if (part.kind === 'call') return `the ${nameOf(part)} is missing`;
+  if (part.kind === 'event') return `the ${nameOf(part)} is never published`;
+  if (part.kind === 'delivery') return `a reader whose cursor has passed its number never fetches the ${nameOf(part)}`;
+  if (part.kind === 'result')
+    return `the closer announced ${tellValue(part.record.rule, part.value)} as the final result`;
+  const { record, value } = part;
+  const box = boxes.label(part.box);
+  if (part.box === undefined) return `no step stores the ${record.name}`;
+  if (record.rule === 'one per request') return `${box} has no ${record.name} for ${clientOf(request)}`;
+  if (record.rule === 'one holder') return `${box} has ${nounOf(record)} as ${tellValue(record.rule, value)}`;
+  if (record.rule === 'counter' || record.rule === 'limited stock')
+    return `${box} is missing its update to the ${record.name}`;
+  return `${box} ends up with ${tellValue(record.rule, value)} as ${nounOf(record)}`;
+}
+
+const REPAIRS: Readonly<Record<Repair, string>> = {
+  reconciler: 'the reconciler has run',
+  'hold expiry': 'an abandoned hold has expired',
+  'cache expiry': 'a stale cache entry has expired',
+  refund: 'a charge has been refunded',
+};
+
+export function tellRepairs(repairs: readonly Repair[]): string {
+  return `Some runs are right only once ${listed(
+    repairs.map((repair) => REPAIRS[repair]),
+    'or',
+  )}.`;
+}
+
+/** "two concurrent requests and up to two faults (timeout, failover)" */
+export function tellBounds(
+  { requests, faults }: Pick<IntendedEffect, 'faults'> & { readonly requests: number },
+  mostFaults = FLOW_LIMITS.faults,
+): string {
+  const who =
+    requests === 1
+      ? 'one request'
+      : faults.includes('race')
+        ? `${COUNTS[requests]} concurrent requests`
+        : `${COUNTS[requests]} requests in a row`;
+  const kinds = faults.filter((fault) => fault !== 'race');
+  if (mostFaults === 0 || kinds.length === 0) return `${who} without faults`;
+  return `${who} and up to ${COUNTS[mostFaults]} ${mostFaults === 1 ? 'fault' : 'faults'} (${kinds.join(', ')})`;
+}
+
+export const tellFaults = ({ faults }: Pick<IntendedEffect, 'faults'>): string => faults.join(', ') || 'none';
+
+export const tellStates = (states: number): string => `${formatNumber(states)} states`;

@@ -1,0 +1,346 @@
+/** The resources of a box that can run out, and what lifts each limit. */
+import { isPartitionedLog, KINDS } from '../../run/kinds.ts';
+import type { Part } from '../../run/part.ts';
+import { unitsOf } from '../../run/payloads.ts';
+import { FIFO } from '../../run/services.ts';
+import { SETTINGS } from '../../run/settings.ts';
+import { SECOND, type Micros } from '../../../engine/sim/time.ts';
+import { about, bitRate, counted, duration, rateAt } from '../words.ts';
+import { isDynamoDB, quotasOf } from './quotas.ts';
+import { bytesPerCall, type Rates, type Traffic } from './traffic.ts';
+
+export interface Limit {
+  readonly resource:
+    | 'cpu'
+    | 'threads'
+    | 'connections'
+    | 'bandwidth'
+    | 'primary'
+    | 'partitions'
+    | 'hot key'
+    | 'message groups'
+    | 'row lock'
+    | 'quota'
+    | 'provider';
+  /** Above 1 is overload. */
+  readonly utilization: number;
+  /** What lifts it. */
+  readonly remedy: 'servers' | 'shards' | 'quota' | 'redesign';
+  /** `PostgreSQL gets 28,000 writes/s, and one primary takes about 9,000.` */
+  readonly statement: string;
+  /** For the limit of one key: `one server takes about 100,000 commands/s` */
+  readonly ofOneKey?: string;
+  /** If servers lift it: how many this load needs, with one spare. */
+  readonly servers?: number;
+  /** If partitions lift it: how many this load needs. */
+  readonly partitions?: number;
+  /** A provider's default quota, which it raises on request. Runs don't enforce it. */
+  readonly isSoft?: boolean;
+  /** The consumer whose servers can't all be used because of it. */
+  readonly holdsBack?: string;
+}
+
+/** A box under load. */
+export interface Loaded {
+  readonly part: Part;
+  readonly traffic: Traffic;
+  readonly connections: number;
+}
+
+/** What we size for. It leaves headroom for the loss of one zone in three. */
+export const TARGET_UTILIZATION = 0.6;
+
+/** In calls a second. */
+const OUT_OF_REACH = 10 * SETTINGS.rate.most;
+
+const total = ({ reads, writes }: Rates): number => reads + writes;
+const takes = (rate: number, utilization: number): string => `about ${about(rate / utilization)}`;
+
+/**
+ * The limits of a box, in no order, and some with a utilization of 0.
+ * @param all by node
+ */
+export function limitsOf(box: Loaded, all: readonly Loaded[]): readonly Limit[] {
+  const { behavior, box: drawn } = box.part;
+  if (behavior === 'users') return [];
+  if (drawn.service === 'SQS FIFO') return fifoLimits(box);
+  if (behavior === 'queue') return [...partitionLimits(box), ...readerLimits(box, all), ...quotas(box)];
+  if (behavior === 'server') return [...serverLimits(box, all), ...rateLimits(box), ...quotas(box)];
+  if (KINDS[drawn.kind].isManaged) return [...partitionLimits(box), ...quotas(box)];
+  return [...(hasPrimary(box.part) ? primaryLimits(box) : clusterLimits(box)), ...rowLocks(box)];
+}
+
+/** Whether its count is that of a primary and its replicas, as in `PostgreSQL x3`. */
+export function hasPrimary({ box }: Part): boolean {
+  return KINDS[box.kind].hasPrimary === true;
+}
+
+/** Whether the drawing can give it more servers. */
+function hasServers({ box }: Part): boolean {
+  return KINDS[box.kind].assumes.servers !== undefined;
+}
+
+/** @param demand how many servers would be fully busy */
+function serversFor(demand: number): number {
+  return Math.ceil(demand / TARGET_UTILIZATION);
+}
+
+function fleetLimit(resource: Limit['resource'], utilization: number, servers: number, statement: string): Limit {
+  return { resource, utilization, remedy: 'servers', servers: Math.min(SETTINGS.servers.most, servers), statement };
+}
+
+/** The mean number of requests that it works on, by Little's law. */
+export function concurrencyOf({ part: { settings }, traffic }: Loaded): number {
+  const working = (total(traffic) * settings.time) / SECOND + total(traffic.bytes) / settings.bandwidth;
+  return working + (settings.blocking ? traffic.waiting : 0);
+}
+
+function serverLimits(box: Loaded, all: readonly Loaded[]): readonly Limit[] {
+  const { part, traffic, connections } = box;
+  const { servers: least, workers, cores, cpuTime, time, bandwidth, connectionLimit, autoscaling } = part.settings;
+  const { label, kind } = part.box;
+  const threads = concurrencyOf(box);
+  if (!hasServers(part)) {
+    const statement = `${label} works on ${about(threads)} requests at a time, and its limit is ${about(workers)}.`;
+    const resource = kind === 'function' ? 'quota' : 'provider';
+    return [{ resource, utilization: threads / (least * workers), remedy: 'quota', statement }];
+  }
+  // A provider replaces its own servers.
+  const spare = KINDS[kind].isManaged ? 0 : 1;
+  const of = (resource: Limit['resource'], used: number, each: number, what: string): readonly Limit[] => {
+    const { most } = SETTINGS.servers;
+    const enough = serversFor(used / each);
+    const servers = autoscaling ? Math.min(most, Math.max(least, enough)) : least;
+    const tell = (count: number): string => {
+      const [needed, had] =
+        resource === 'bandwidth'
+          ? [bitRate(used), bitRate(count * each)]
+          : [about(Math.ceil(used)), about(count * each, 4)];
+      const noun = needed === '1' ? what.replace(/s\b/, '') : what;
+      return `${label} needs ${needed} ${noun}, and ${counted(count, 'server')} ${count === 1 ? 'has' : 'have'} ${had}.`;
+    };
+    const fleet = fleetLimit(resource, used / (servers * each), enough + spare, tell(servers));
+    const largest = used / (most * each);
+    // More load opens no more connections, and most fleets take more than any load long before they are that large.
+    const isInReach = resource === 'connections' ? enough >= most : largest * OUT_OF_REACH > total(traffic);
+    if (!isInReach) return [fleet];
+    return [fleet, { resource, utilization: largest, remedy: 'redesign', statement: tell(most) }];
+  };
+  const pools = [...traffic.inFlight].flatMap(([to, calls]) => {
+    const { pool } = part.callees.get(to)!;
+    return pool < Infinity ? of('connections', calls, pool, `connections to ${all[to]!.part.box.label}`) : [];
+  });
+  return [
+    of('threads', threads, workers, 'threads'),
+    of('cpu', (total(traffic) * Math.min(time, cpuTime)) / SECOND, cores, 'cores'),
+    of('connections', connections, connectionLimit, 'open connections'),
+    of('bandwidth', total(traffic.bytes), bandwidth, 'of bandwidth'),
+    pools,
+  ].flat();
+}
+
+function rateLimits({ part, traffic }: Loaded): readonly Limit[] {
+  const { rateLimit } = part.settings;
+  const statement = `${part.box.label} gets ${rateAt(part, total(traffic))}, and its rate limit is ${about(rateLimit, 3)}.`;
+  const resource = hasServers(part) ? 'quota' : 'provider';
+  return [{ resource, utilization: total(traffic) / rateLimit, remedy: 'quota', statement }];
+}
+
+function quotas(box: Loaded): readonly Limit[] {
+  const { label } = box.part.box;
+  return quotasOf(box.part, box.traffic, concurrencyOf(box)).map(({ provider, name, value, used }) => {
+    const statement =
+      provider === 'AWS'
+        ? `On AWS, the default quota is ${about(value)} ${name}. At this load, ${label} needs ${about(used)}.`
+        : `${label} gets ${rateAt(box.part, used)}. We assume that it allows ${about(value)}, as ${provider} does by default.`;
+    // Only users who are offline get a push, and its quota grows with the app.
+    const resource = provider === 'Stripe' ? 'provider' : 'quota';
+    return { resource, utilization: used / value, remedy: 'quota', statement, isSoft: true };
+  });
+}
+
+/** How many of a store's or a cache's servers these calls keep fully busy, by the resource that runs out first. */
+function demandOf({ part, traffic }: Loaded, { reads, writes }: Rates): readonly [Limit['resource'], number] {
+  const { time, workers, cores, cpuTime, writeCpuTime, bandwidth, rateLimit } = part.settings;
+  const writeTime = part.behavior === 'store' ? part.settings.writeTime : time;
+  const busy = (read: Micros, write: Micros): number => (reads * read + writes * write) / SECOND;
+  const bytes =
+    (reads && (traffic.bytes.reads * reads) / traffic.reads) +
+    (writes && (traffic.bytes.writes * writes) / traffic.writes);
+  const demands: (readonly [Limit['resource'], number])[] = [
+    ['threads', busy(time, writeTime) / workers],
+    ['cpu', busy(Math.min(time, cpuTime), Math.min(writeTime, writeCpuTime)) / cores],
+    ['bandwidth', bytes / bandwidth],
+    ['quota', (reads + writes) / rateLimit],
+  ];
+  return demands.reduce((most, each) => (each[1] > most[1] ? each : most));
+}
+
+/** What the busiest of these servers or partitions gets: its share, and all calls for the hottest key. */
+function busiest(traffic: Traffic, count: number): Rates {
+  const at = (field: keyof Rates): number => traffic.hot[field] + (traffic[field] - traffic.hot[field]) / count;
+  return { reads: at('reads'), writes: at('writes') };
+}
+
+/** How many servers or partitions have to share a demand, of which the hottest key's part stays at one of them. */
+function sharersFor(all: number, hot: number): number {
+  const room = hot >= 1 ? TARGET_UTILIZATION : Math.max(TARGET_UTILIZATION - hot, (1 - hot) / 4);
+  return Math.max(1, Math.ceil((all - hot) / room));
+}
+
+function hotKeyLimit({ part, traffic }: Loaded, utilization: number, holder: string, rate = total(traffic.hot)): Limit {
+  const statement = `The hottest key of ${part.box.label} gets ${rateAt(part, rate)}, and one ${holder} takes ${takes(rate, utilization)}.`;
+  const ofOneKey = `one ${holder} takes about ${rateAt(part, rate / utilization)}`;
+  return { resource: 'hot key', utilization, remedy: 'redesign', statement, ofOneKey };
+}
+
+/** Servers that share the keys, such as those of a cache. Replicas that answer reads multiply each of them. */
+function clusterLimits(box: Loaded): readonly Limit[] {
+  const { part, traffic } = box;
+  const { servers, replicas, replicaReads } = part.settings;
+  const demand = ({ reads, writes }: Rates): ReturnType<typeof demandOf> => {
+    if (!replicaReads || replicas === 0) return demandOf(box, { reads, writes });
+    const [read, written] = [
+      demandOf(box, { reads: reads / replicas, writes: 0 }),
+      demandOf(box, { reads: 0, writes }),
+    ];
+    return read[1] > written[1] ? read : written;
+  };
+  const [resource, utilization] = demand(busiest(traffic, servers));
+  const [[, all], [, hot]] = [demand(traffic), demand(traffic.hot)];
+  const needed = sharersFor(all, hot);
+  const rate = total(traffic);
+  const statement = `${part.box.label} gets ${rateAt(part, rate)}, and ${counted(servers, 'server')} ${servers === 1 ? 'takes' : 'take'} ${takes(rate, utilization)}.`;
+  // A copy of stored data is a decision about the design, so only a cluster that is too small gets a spare.
+  const count = needed <= servers ? needed : needed + 1;
+  return [fleetLimit(resource, utilization, count, statement), hotKeyLimit(box, hot, 'server')];
+}
+
+/** A primary takes all writes of its shard. Replicas can take the reads. */
+function primaryLimits(box: Loaded): readonly Limit[] {
+  const { part, traffic } = box;
+  const { servers: shards, replicas, replicaReads } = part.settings;
+  const { label } = part.box;
+  const { reads, writes } = busiest(traffic, shards);
+  const primaries = shards === 1 ? 'one primary takes' : `${about(shards, 5)} primaries take`;
+  const primary = (what: string, rate: number, utilization: number): Limit => ({
+    resource: 'primary',
+    utilization,
+    remedy: 'shards',
+    statement: `${label} gets ${about(rate)} ${what}/s, and ${primaries} ${takes(rate, utilization)}.`,
+  });
+  const unsharable = { reads: replicaReads ? 0 : traffic.hot.reads, writes: traffic.hot.writes };
+  const hot = hotKeyLimit(box, demandOf(box, unsharable)[1], 'primary', total(unsharable));
+  const [resource, both] = demandOf(box, { reads, writes });
+  if (!replicaReads) return [primary('queries', total(traffic), both), hot];
+
+  const [[, reading], [, writing]] = [demandOf(box, { reads, writes: 0 }), demandOf(box, { reads: 0, writes })];
+  const { most } = SETTINGS.replicas;
+  const utilization = replicas > 0 ? reading / replicas : both;
+  const [rate, readers] =
+    replicas > 0 ? [traffic.reads, counted(shards * replicas, 'replica')] : [total(traffic), counted(shards, 'server')];
+  // Replicas bring stale reads, so we add none unless they take a real load off the primary.
+  const isEnough =
+    replicas === 0 ? both <= TARGET_UTILIZATION || reading < 0.1 * both : utilization <= TARGET_UTILIZATION;
+  const statement = `${label} gets ${about(rate)} ${replicas > 0 ? 'reads' : 'queries'}/s, and ${readers} ${shards * replicas > 1 || shards > 1 ? 'take' : 'takes'} ${takes(rate, utilization)}.`;
+  const servers = 1 + (isEnough ? replicas : Math.min(most, serversFor(reading) + 1));
+  return [
+    primary('writes', traffic.writes, writing),
+    ...(reads > 0 ? [{ resource, utilization, remedy: 'servers' as const, servers, statement }] : []),
+    {
+      resource: 'primary',
+      utilization: reading / most,
+      remedy: 'shards',
+      statement: `${label} gets ${about(traffic.reads)} reads/s, and even ${counted(shards * most, 'replica')} take only ${takes(traffic.reads, reading / most)}.`,
+    },
+    hot,
+  ];
+}
+
+function rowLocks({ part, traffic }: Loaded): readonly Limit[] {
+  const { lockTime } = part.settings;
+  const utilization = (traffic.hot.writes * lockTime) / SECOND;
+  const statement = `The hottest row of ${part.box.label} gets ${about(traffic.hot.writes)} writes/s. Each locks it for ${duration(lockTime)}, so it takes about ${about(SECOND / lockTime)}.`;
+  const ofOneKey = `one row takes about ${about(SECOND / lockTime)} writes/s, because each locks it for ${duration(lockTime)}`;
+  return [{ resource: 'row lock', utilization, remedy: 'redesign', statement, ofOneKey }];
+}
+
+/** What a provider allows for each partition. With autoscaling it splits them, until a key has one to itself. */
+function partitionLimits(box: Loaded): readonly Limit[] {
+  const { part, traffic } = box;
+  const { servers, autoscaling } = part.settings;
+  // In calls of the mean size.
+  const units = (field: keyof Rates): number => unitsOf(part, field === 'writes', bytesPerCall(traffic, field));
+  const rateLimit = part.settings.rateLimit / units('reads');
+  const hasWriteLimit = part.settings.writeRateLimit < Infinity;
+  const writeRateLimit = (hasWriteLimit ? part.settings.writeRateLimit : part.settings.rateLimit) / units('writes');
+  const use = ({ reads, writes }: Rates): number =>
+    hasWriteLimit ? Math.max(reads / rateLimit, writes / writeRateLimit) : reads / rateLimit + writes / writeRateLimit;
+  const { hot } = traffic;
+  const isOfWrites = hot.writes / writeRateLimit >= hot.reads / rateLimit;
+  const [calls, most] = isOfWrites ? ['writes', writeRateLimit] : ['reads', rateLimit];
+  const { kind, label, settings } = part.box;
+  const isBorrowed =
+    kind === 'key-value-store' &&
+    !isDynamoDB(part.box) &&
+    (settings.writeRateLimit ?? settings.rateLimit) === undefined;
+  const source = isBorrowed ? ", if it's like DynamoDB" : '';
+  const hotKey: Limit = hasWriteLimit
+    ? {
+        resource: 'hot key',
+        utilization: use(hot),
+        remedy: 'redesign',
+        statement: `The hottest key of ${label} gets ${about(isOfWrites ? hot.writes : hot.reads)} ${calls}/s, and one partition takes ${about(most, 3)}${source}.`,
+        ofOneKey: `one partition takes ${about(most, 3)} ${calls}/s${source}`,
+      }
+    : hotKeyLimit(box, use(hot), 'partition');
+  if (autoscaling) return [hotKey];
+  const utilization = use(busiest(traffic, servers));
+  const statement = `${part.box.label} gets ${rateAt(part, total(traffic))}, and ${counted(servers, 'partition')} ${servers === 1 ? 'takes' : 'take'} ${takes(total(traffic), utilization)}.`;
+  const partitions = sharersFor(use(traffic), use(hot));
+  return [hotKey, { resource: 'partitions', utilization, remedy: 'shards', statement, partitions }];
+}
+
+/** A FIFO queue limits its calls, and each message group has one message in flight. */
+function fifoLimits({ part, traffic }: Loaded): readonly Limit[] {
+  const { rateLimit, messageGroups } = part.settings;
+  const rate = total(traffic);
+  const gets = `${part.box.label} gets ${rateAt(part, rate)}`;
+  const inBatches = rateLimit === FIFO.calls ? `, or ${about(FIFO.calls * FIFO.batch)} in batches` : '';
+  const inOrder = [...traffic.inFlight.values()].reduce((sum, messages) => sum + messages, 0) / messageGroups;
+  return [
+    {
+      resource: 'quota',
+      utilization: rate / rateLimit,
+      remedy: 'quota',
+      statement: `${gets}, and takes ${about(rateLimit)}${inBatches}.`,
+    },
+    {
+      resource: 'message groups',
+      utilization: inOrder,
+      remedy: 'redesign',
+      statement: `${gets}. A message group is consumed in order, so with ${counted(messageGroups, 'group')}, any number of consumers takes ${takes(rate, inOrder)}.`,
+    },
+  ];
+}
+
+/** Each partition of a log has one reader, so further consumers stay idle. */
+function readerLimits({ part, traffic }: Loaded, all: readonly Loaded[]): readonly Limit[] {
+  if (!isPartitionedLog(part.box)) return [];
+  const { servers: partitions } = part.settings;
+  return [...traffic.inFlight].flatMap(([to, records]): Limit | [] => {
+    const consumer = all[to]!.part;
+    if (!hasServers(consumer) || consumer.behavior !== 'server') return [];
+    const utilization = records / (partitions * consumer.settings.workers);
+    const statement = `${part.box.label} gets ${rateAt(part, total(traffic))}. With ${counted(partitions, 'partition')}, at most ${counted(partitions, 'server')} of ${consumer.box.label} can read it, which is enough for ${takes(total(traffic), utilization)}.`;
+    const needed = serversFor(utilization * partitions);
+    return {
+      resource: 'partitions',
+      utilization,
+      remedy: 'shards',
+      statement,
+      partitions: needed,
+      holdsBack: consumer.box.id,
+    };
+  });
+}

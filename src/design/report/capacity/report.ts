@@ -1,0 +1,118 @@
+/** What can be told about a design without a run, with every sentence that people read. */
+import type { Design } from '../../run/design.ts';
+import type { Part } from '../../run/part.ts';
+import { planOf, type Plan } from '../../run/plan.ts';
+import { about, percent, rateAt, requestRate, volume, withPlainLabels } from '../words.ts';
+import { capacityAt, countOf, RECORD_BYTES, type BoxCapacity } from './capacity.ts';
+import type { Ceiling } from './ceiling.ts';
+import { ceilingsOf, horizonOf } from './ceilings.ts';
+import { hasPrimary, TARGET_UTILIZATION } from './limits.ts';
+import { countsFor, sized, type Count } from './sizing.ts';
+import { tellDecisiveSkew } from './skew.ts';
+import { loadOf } from './traffic.ts';
+
+export interface CapacityReport {
+  /** Every box but the users, in the order of the design. */
+  readonly parts: readonly PartCapacity[];
+  /** What more servers fix. */
+  readonly sizing: { readonly summary: string; readonly shortages: readonly Shortage[] };
+  /** What they don't fix. The summary is empty unless there is nothing. */
+  readonly limits: { readonly summary: string; readonly ceilings: readonly Ceiling[] };
+  readonly notes: readonly string[];
+}
+
+export interface PartCapacity {
+  readonly id: string;
+  readonly label: string;
+  /** `1,450 queries/s` */
+  readonly load: string;
+  /** Of its tightest limit, and the same as `46%`. Above 1 is overload. Missing if it has no limit. */
+  readonly utilization?: { readonly share: number; readonly text: string; readonly statement: string };
+  /** By what factor the load can grow: `2.1×`, `none`, `no limit`, `unknown` or `idle`. */
+  readonly headroom: string;
+  /** `8.6 GB a day`. Empty unless it is a store that gets writes. */
+  readonly storageGrowth: string;
+}
+
+/** A box with fewer servers or partitions than the load needs. */
+export interface Shortage {
+  readonly id: string;
+  readonly label: string;
+  readonly has: number;
+  readonly needs: number;
+  readonly why: string;
+}
+
+/**
+ * Calculates a design's utilization, sizing and limits, without a run.
+ * @throws UserError that says what is wrong with the design
+ */
+export function capacityReportOf(drawn: Design): CapacityReport {
+  const design = withPlainLabels(drawn);
+  const plan = planOf(design);
+  const boxes = capacityAt(plan, 1);
+  const counts = countsFor(design);
+  const enough = sized(design, counts);
+  const ceilings = ceilingsOf(design, enough);
+  const shortages = counts.map((count) => shortageOf(partWithId(plan, count.id), count, boxes));
+  const own = loadOf(plan);
+  const horizon = own > 0 ? own * horizonOf(own) : 0;
+  const load = requestRate(own);
+  return {
+    parts: boxes.map((box) => partCapacityOf(partWithId(plan, box.id), box, boxes)),
+    sizing: {
+      summary:
+        shortages.length > 0
+          ? `For ${load} at up to ${percent(TARGET_UTILIZATION)} utilization, with one spare:`
+          : `Nothing: no box needs more servers for ${load}.`,
+      shortages,
+    },
+    limits: {
+      summary: ceilings.length > 0 ? '' : `We found no limit of capacity up to ${requestRate(horizon)}.`,
+      ceilings,
+    },
+    notes: [...tellDecisiveSkew(planOf(enough), ceilings), ...tellStorage(boxes)],
+  };
+}
+
+function tellStorage(boxes: readonly BoxCapacity[]): readonly string[] {
+  return boxes.some(({ storageGrowth }) => storageGrowth > 0)
+    ? [`Storage growth counts ${volume(RECORD_BYTES)} for a write without a size, and no copies.`]
+    : [];
+}
+
+function partWithId({ parts }: Plan, id: string): Part {
+  return parts.find(({ box }) => box.id === id)!;
+}
+
+function partCapacityOf(part: Part, box: BoxCapacity, all: readonly BoxCapacity[]): PartCapacity {
+  const { id, label } = part.box;
+  const rate = box.reads + box.writes;
+  const storageGrowth = box.storageGrowth > 0 ? `${volume(box.storageGrowth)} a day` : '';
+  const known = { id, label, load: rate > 0 ? rateAt(part, rate) : 'no requests', storageGrowth };
+  const limit = box.limits.find(({ isSoft }) => !isSoft);
+  if (!limit) return { ...known, headroom: rate === 0 ? 'idle' : box.limits.length > 0 ? 'unknown' : 'no limit' };
+  const { utilization: share, statement } = limit;
+  // The consumer of a log runs out of partitions before it runs out of servers.
+  const upstream = all.flatMap(({ limits }) => limits.filter(({ holdsBack }) => holdsBack === id));
+  const most = Math.max(share, ...upstream.map(({ utilization }) => utilization));
+  return {
+    ...known,
+    utilization: { share, text: share < 0.01 ? 'under 1%' : percent(share), statement },
+    headroom: most >= 1 ? 'none' : most < 0.01 ? 'over 100×' : `${about(1 / most)}×`,
+  };
+}
+
+function shortageOf(part: Part, { value }: Count, all: readonly BoxCapacity[]): Shortage {
+  const { id, label } = part.box;
+  const shards = hasPrimary(part) ? part.settings.servers : 1;
+  const [has, needs] = [shards * countOf(part), hasPrimary(part) ? shards * (1 + value) : value];
+  const { limits } = all.find((box) => box.id === id)!;
+  const { utilization, statement } = limits.find(({ servers, partitions }) => servers ?? partitions)!;
+  const lacksSpare =
+    has === 1
+      ? 'One crash takes it down.'
+      : `With one server down, it's at ${percent((utilization * has) / (has - 1))} utilization.`;
+  const why = utilization > TARGET_UTILIZATION || part.behavior === 'queue' ? statement : lacksSpare;
+  return { id, label, has, needs, why: hasPrimary(part) ? `${why} Replicas take the reads.` : why };
+}

@@ -1,0 +1,89 @@
+/** A run that shows the first limit of a design as it is drawn. The limit itself is calculated. */
+import { propertyOf } from '../run/goals.ts';
+import { goalsOf } from '../run/design.ts';
+import type { Part } from '../run/part.ts';
+import { SETTINGS } from '../run/settings.ts';
+import { listed } from '../../shared/util/text.ts';
+import { horizonOf } from './capacity/ceilings.ts';
+import { saturationOf, type Saturation } from './capacity/saturation.ts';
+import { autoscaledCountsFor, sized, type Count } from './capacity/sizing.ts';
+import { requestRate } from './words.ts';
+import type { Row } from './answers.ts';
+import { bottleneckOf, harmOf, limitOf, tellBacklogs, tellLoad, tellStrain, type Limit } from './limit.ts';
+import { awaitedParts, busyShare, mostLoad, PACE, tellLevel, testPatiently, type LoadTest } from './load.ts';
+import type { Checkup } from './overview.ts';
+import { SATURATED, type Trial } from './trial.ts';
+
+/** Far enough past a limit for a short run to show it. */
+const OVERSHOOT = 1.25;
+
+export function firstLimitOf(checkup: Checkup): Limit {
+  const { test: own } = checkup;
+  const { design, plan } = own.trial;
+  const saturation = saturationOf(plan);
+  const load = saturation?.load ?? Infinity;
+  const isPassed = load <= own.load;
+  if (!own.isMet && !isPassed) return limitOf(checkup);
+  const breach = isPassed ? undefined : breachRowOf(checkup);
+  if (breach) return { row: breach, load };
+
+  const beyond = saturation ? OVERSHOOT * load : horizonOf(own.load) * own.load;
+  const raised = beyond <= own.load || !own.isMet ? own.load : Number(beyond.toPrecision(2));
+  const counts = [...autoscaledCountsFor(design, raised / own.load), ...ratesFor(own.trial, raised)];
+  const row = rowOf(own, testPatiently(sized(design, counts), raised, PACE.medium), saturation);
+  return { row: counts.length > 0 ? { ...row, replay: { ...row.replay, counts } } : row, load };
+}
+
+/** A command raises the load only so far. Beyond that, the users have to begin with more. */
+function ratesFor({ design, plan }: Trial, load: number): readonly Count[] {
+  const factor = Math.ceil(load / mostLoad(design));
+  const crowds = plan.parts.filter(({ behavior }) => behavior === 'users' && factor > 1);
+  return crowds.map(({ box, settings }) => ({
+    id: box.id,
+    setting: 'rate',
+    value: Math.min(SETTINGS.rate.most, factor * settings.rate),
+  }));
+}
+
+function breachRowOf({ test, breaches }: Checkup): Row | undefined {
+  const missed = goalsOf(test.trial.design)
+    .map((goal) => propertyOf(goal))
+    .filter(({ id }) => breaches.has(id));
+  if (missed.length === 0) return undefined;
+  return {
+    cause: `${requestRate(test.load)} with nothing broken`,
+    spread: '',
+    effect: `it misses ${listed(missed.map(({ title }) => `"${title}"`))}.`,
+    harm: 'wrong',
+    boxes: [],
+    replay: breaches.get(missed[0]!.id)!.replay,
+  };
+}
+
+function rowOf(own: LoadTest, test: LoadTest, saturation: Saturation | undefined): Row {
+  const { trial, levels } = test;
+  const missed = levels.filter(({ isMet }) => !isMet).map(tellLevel);
+  const backlogs = tellBacklogs(test);
+  const named = trial.plan.parts.find(({ box }) => box.id === saturation?.id);
+  const isFull = (part: Part | undefined): part is Part => part !== undefined && busyShare(test, part) >= SATURATED;
+  // A log is idle while its partitions hold the consumers back, and whoever waits for a full part fills up too.
+  const full = isFull(named)
+    ? named
+    : [bottleneckOf(test)].filter(isFull).find(({ behavior }) => behavior !== 'server');
+  const seen = listed([...missed, ...backlogs]);
+  const isHidden = full !== undefined && !awaitedParts(trial.plan).includes(full);
+  const harmless =
+    saturation?.resource === 'hot key'
+      ? 'only requests for the hottest key are at risk, and they are too few to miss a goal'
+      : 'this short run misses no goal';
+  const unseen = isHidden ? "users don't wait for it, so more load means a backlog and no errors" : harmless;
+  return {
+    cause: tellLoad(test.load, own.load),
+    spread: full ? tellStrain(test, full) : '',
+    links: full && [{ id: full.box.id, text: tellStrain(test, full) }],
+    effect: `${seen || unseen}.`,
+    harm: missed.length > 0 ? harmOf(test) : backlogs.length > 0 ? 'slow' : 'none',
+    boxes: [full ?? named].flatMap((part) => part?.box.id ?? []),
+    replay: trial.replayAt(trial.now),
+  };
+}

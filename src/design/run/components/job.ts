@@ -1,0 +1,29 @@
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
+import type { Call } from '../messages.ts';
+
+/** A call that a component has taken on. */
+export interface Job {
+  readonly call: Call;
+  readonly from: NodeId;
+  readonly arrivedAt: Micros;
+  /** Which of the box's servers or partitions has it, and in which pool it finds a worker. */
+  readonly server: number;
+  readonly pool: number;
+  /** If it stands for a fan-out, how much longer the slowest of the other calls takes. */
+  readonly straggle?: Micros;
+}
+
+/** How far a job has come on its route. */
+export interface Progress {
+  readonly job: Job;
+  /** When its worker began, after any wait for a core, the network or a lock; null if it has none. */
+  readonly workerSince: Micros | null;
+  readonly step: number;
+  /** The newest that it has read. */
+  readonly version: number;
+  /** Whether a cache had its key. */
+  readonly isHit: boolean;
+  /** Shared by the calls that a job makes in parallel. */
+  readonly batch?: number;
+}

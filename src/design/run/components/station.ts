@@ -1,0 +1,283 @@
+/** A component where calls wait for a worker, take some time, and get an answer. */
+import type { NodeId } from '../../../engine/sim/process.ts';
+import type { Parts } from '../../../engine/sim/stateful.ts';
+import type { Micros } from '../../../engine/sim/time.ts';
+import type { Command } from '../commands.ts';
+import { NO_DATA, type Call, type Refusal, type Reply, type ReplyStatus, type Request } from '../messages.ts';
+import { showsWrites } from '../plan.ts';
+import { Component, type Reading } from './component.ts';
+import { Hardware } from './hardware.ts';
+import type { Job, Progress } from './job.ts';
+import { Pool } from '../../../engine/queueing/pool.ts';
+import { Slab } from '../../../engine/queueing/slab.ts';
+import { RateLimits } from './rate-limits.ts';
+import type { Site } from './site.ts';
+import { Spread } from './spread.ts';
+
+export function stationState() {
+  return {
+    started: 0,
+    slowdown: 1,
+    isSaturated: false,
+    /** By server or partition: when it was last lost. */
+    lostAt: new Map<number, Micros>(),
+    // In this second.
+    arrivals: 0,
+    refused: 0,
+    begun: 0,
+    waited: 0,
+  };
+}
+
+/** The time that a job must have left to be worth starting, in mean service times. */
+const DEADLINE_MARGIN = 3;
+/** Busy shares at which a box counts as saturated, and as having caught up. */
+const SATURATED = 0.98;
+const CAUGHT_UP = 0.9;
+
+export abstract class Station extends Component {
+  abstract override state: ReturnType<typeof stationState>;
+  protected readonly pools: readonly Pool<Job>[];
+  protected readonly hardware: Hardware;
+  private readonly working = new Slab<Progress>();
+  /** The replies to fan-outs, which wait for their slowest call. */
+  private readonly straggling = new Slab<readonly [to: NodeId, reply: Reply]>();
+  private readonly limits: RateLimits;
+  private readonly spread: Spread;
+  /** By caller: how many calls one of its calls stands for. */
+  protected readonly fanOuts: readonly number[];
+  /** If not, its answers are about other data, and can't be stale. */
+  private readonly showsWrites: boolean;
+
+  /**
+   * @param servers behind each pool
+   * @param partitions how many rate limits it has
+   */
+  constructor(site: Site, servers: readonly number[], partitions: number) {
+    super(site);
+    const { time, writeTime, workers, variation } = this.settings;
+    const begin = (job: Job): boolean => this.begin(job);
+    this.pools = servers.map(
+      (count, index) => new Pool(site, index, count && count * workers, Math.max(time, writeTime), begin),
+    );
+    this.hardware = new Hardware(site, servers);
+    this.limits = new RateLimits(site, partitions);
+    this.spread = new Spread(variation);
+    this.fanOuts = site.plan.parts.map(({ callees }) => callees.get(site.part.node)?.fanOut ?? 1);
+    this.showsWrites = showsWrites(site.plan)[site.part.node]!;
+  }
+
+  protected override get parts(): Parts {
+    const { pools, hardware, limits, working, straggling } = this;
+    return { ...super.parts, pools, hardware, limits, working, straggling };
+  }
+
+  override get requests(): readonly Request[] {
+    const working = this.working.items.map(({ job }) => job);
+    const jobs = [...working, ...this.pools.flatMap(({ waiting }) => waiting.items)];
+    return [...super.requests, ...jobs.map(({ call }) => call.request)];
+  }
+
+  override onAlarm(name: string, token: number): void {
+    if (name === 'work') this.endWork(this.working.take(token));
+    else if (name === 'slowest') this.context.send(...this.straggling.take(token));
+    else if (token >= 0) this.pools[token]!.free();
+    else super.onAlarm(name, token);
+  }
+
+  /** Decides which server and which pool get a call. */
+  protected abstract assign(from: NodeId, call: Call): Job;
+  /** Whether the job went to a server that is gone. Its caller never hears of it again. */
+  protected abstract isLost(job: Job): boolean;
+  /** Whether the job's server was lost after it had taken the job. It comes back without its memory. */
+  protected isForgotten({ server, arrivedAt }: Job): boolean {
+    const { lostAt } = this.state;
+    return lostAt.size > 0 && arrivedAt < (lostAt.get(server) ?? -Infinity);
+  }
+
+  /** Records the loss of the servers from `first` up to, but not including, `end`. */
+  protected markLost(first: number, end: number): void {
+    for (let server = first; server < end; server++) this.state.lostAt.set(server, this.context.now());
+  }
+
+  /** Whether a health check has told callers about this lost server. */
+  protected isNoticed(server: number): boolean {
+    return this.context.now() >= this.state.lostAt.get(server)! + this.settings.healthCheck;
+  }
+
+  /** The job has had its time. */
+  protected abstract serve(progress: Progress): void;
+
+  protected meanTime(_job: Job): Micros {
+    return this.settings.time;
+  }
+
+  /** The part of that time that needs a core. */
+  protected cpuTime(_job: Job): Micros {
+    return this.settings.cpuTime;
+  }
+
+  /** How long a job that has its worker waits for what else it needs. */
+  protected stall(job: Job, now: Micros): Micros {
+    const { request } = job.call;
+    const calls = this.weightOf(request) * this.site.scale;
+    const forCore = this.hardware.compute(job.pool, now, this.cpuTime(job) * this.state.slowdown, calls);
+    const bytes = request.herd ? 0 : this.site.part.bytes[request.kind]!;
+    const forKey = request.key === 0 ? this.hardware.useHotKey(now, calls) : 0;
+    return Math.max(forCore, forKey, this.hardware.transfer(job.pool, now, bytes, calls));
+  }
+
+  /** The share of its tightest resource that was in use since the last call. */
+  protected readBusy(): number {
+    const ofPools = this.pools.map((pool) => pool.readBusy());
+    return Math.max(this.limits.readBusy(), this.hardware.readBusy(this.context.now()), ...ofPools);
+  }
+
+  protected resize(pool: number, servers: number): void {
+    this.hardware.state.servers[pool] = Math.max(1, servers);
+    this.pools[pool]!.resize(servers && servers * this.settings.workers);
+  }
+
+  /** Whether a job keeps its worker during its calls. */
+  protected get keepsWorker(): boolean {
+    return false;
+  }
+
+  /** How many real calls may wait in a pool. */
+  protected get queueLimit(): number {
+    return this.settings.queueLimit;
+  }
+
+  /** A fan-out or a herd is one simulated call that does the work of many. */
+  protected weightOf({ kind, herd = 1 }: Request): number {
+    return this.site.part.inflow[kind]!.weight * herd;
+  }
+
+  protected onCall(from: NodeId, call: Call): void {
+    const { state } = this;
+    const job = this.assign(from, call);
+    const pool = this.pools[job.pool]!;
+    const weight = this.weightOf(call.request);
+    state.arrivals += weight;
+    if (this.isLost(job)) return this.onLost(job);
+    if (!this.isConnected(job)) this.refuse(job, 'not connected');
+    else if (this.site.part.oversized[call.request.kind]) this.refuse(job, 'too large');
+    else if (!this.limits.admit(job, weight)) this.refuse(job, 'rate limit');
+    else if (pool.isFull && pool.waiting.length * this.site.scale >= this.queueLimit) this.refuse(job, 'queue full');
+    else if (this.site.part.box.prioritizes) pool.enter(job, (other) => call.request.kind < other.call.request.kind);
+    else pool.enter(job);
+  }
+
+  /** Whether the user who sent the job has a connection to this box. */
+  protected isConnected(_job: Job): boolean {
+    return true;
+  }
+
+  /** The job ends without an answer. */
+  protected onLost(_job: Job): void {}
+
+  protected override onResult(progress: Progress, outcome: ReplyStatus, version: number): void {
+    if (this.isLost(progress.job)) this.drop(progress);
+    else super.onResult(progress, outcome, version);
+  }
+
+  protected finish(progress: Progress, outcome: ReplyStatus): void {
+    this.reply(progress.job, outcome, progress.version);
+    this.release(progress);
+  }
+
+  protected obey(command: Command): void {
+    if (command.verb === 'slow') this.state.slowdown = command.factor;
+  }
+
+  protected read(): Reading {
+    const { state, pools } = this;
+    const { scale } = this.site;
+    const busy = Math.min(1, this.readBusy());
+    const queue = pools.reduce((sum, { waiting }) => sum + waiting.length, 0) * scale;
+    if (state.isSaturated ? busy < CAUGHT_UP : busy >= SATURATED && queue + state.refused > 0) {
+      state.isSaturated = !state.isSaturated;
+      this.context.note(state.isSaturated ? { note: 'saturated', queue } : { note: 'caught-up' });
+    }
+    const wait = state.begun > 0 ? state.waited / state.begun : 0;
+    const reading = { arrivals: state.arrivals * scale, refused: state.refused * scale, busy, queue, wait };
+    state.arrivals = state.refused = state.begun = state.waited = 0;
+    return reading;
+  }
+
+  protected reply({ call, from, straggle = 0 }: Job, outcome: ReplyStatus, found: number, servers?: number): void {
+    const { id, request, deadline, purpose } = call;
+    const version = this.showsWrites || purpose === 'lookup' ? found : NO_DATA;
+    if (deadline === null) return;
+    const plain: Reply = { type: 'reply', id, request, outcome, version };
+    const reply = servers === undefined ? plain : { ...plain, servers };
+    if (straggle <= 0) return this.context.send(from, reply);
+    this.site.context.setAlarm('slowest', this.state.started++, straggle, this.straggling.add([from, reply]));
+  }
+
+  protected refuse(job: Job, reason: Refusal): void {
+    this.state.refused += this.weightOf(job.call.request);
+    this.context.note({ note: 'refused', request: job.call.request, reason });
+    this.reply(job, 'no', NO_DATA);
+  }
+
+  /** Charges the card if this is the place for it. Only an idempotency key tells a repeated call from a new one. */
+  protected charge({ request, hasIdempotencyKey, isLast }: Call): void {
+    if (isLast || !this.site.part.charges[request.kind]) return;
+    const { store } = this.context;
+    if (hasIdempotencyKey) {
+      const receipt = `charge ${request.id}`;
+      if (store.get(receipt)) return this.context.note({ note: 'deduplicated', request });
+      store.set(receipt, true);
+      store.sync();
+    }
+    this.context.note({ note: 'charged', request });
+  }
+
+  private begin(job: Job): boolean {
+    const { state, context, settings } = this;
+    const now = context.now();
+    if (this.isLost(job)) {
+      this.onLost(job);
+      return false;
+    }
+    // In a long line every job is close to its deadline, so one that merely hasn't passed would be served in vain.
+    if (settings.deadlines && (job.call.deadline ?? Infinity) <= now + DEADLINE_MARGIN * settings.time) {
+      this.refuse(job, 'abandoned');
+      return false;
+    }
+    state.begun++;
+    const stalled = Math.round(this.stall(job, now));
+    state.waited += Math.max(0, now - job.arrivedAt) + stalled;
+    const version = this.writes(job.call.request) ? job.call.request.at : NO_DATA;
+    const mean = this.meanTime(job) * state.slowdown;
+    const time = this.spread.draw(mean, context.random);
+    const others = this.fanOuts[job.from]! - 1;
+    const straggle = others > 0 ? this.spread.drawLongest(others, mean, context.random) - time : 0;
+    const begun = straggle > 0 ? { ...job, straggle } : job;
+    const key = this.working.add({ job: begun, workerSince: now + stalled, step: 0, version, isHit: false });
+    this.site.context.setAlarm('work', state.started++, time + stalled, key);
+    return true;
+  }
+
+  private endWork(progress: Progress): void {
+    const { job, step, version, isHit } = progress;
+    if (this.isLost(job)) return this.drop(progress);
+    if (this.keepsWorker) return this.serve(progress);
+    this.release(progress);
+    this.serve({ job, workerSince: null, step, version, isHit });
+  }
+
+  private drop(progress: Progress): void {
+    this.onLost(progress.job);
+    this.release(progress);
+  }
+
+  /** The other calls that a job stands for need a worker too, but the backlog ahead of them is counted only once. */
+  private release({ job, workerSince }: Progress): void {
+    if (workerSince === null) return;
+    const { request } = job.call;
+    const each = request.herd ? this.settings.time : this.context.now() - workerSince;
+    this.pools[job.pool]!.leave(workerSince, Math.max(0, this.weightOf(request) - 1) * each);
+  }
+}

@@ -1,0 +1,165 @@
+/** People who make requests at random, however slow the answers are: an open loop. */
+import { drawLatency } from '../../../engine/sim/latency.ts';
+import type { NodeId } from '../../../engine/sim/process.ts';
+import { Stateful, type Parts } from '../../../engine/sim/stateful.ts';
+import { SECOND } from '../../../engine/sim/time.ts';
+import type { Command } from '../commands.ts';
+import { bucketOf } from '../histogram.ts';
+import type { Endings } from '../measurements.ts';
+import { NO_DATA, type Call, type ReplyStatus, type Request } from '../messages.ts';
+import { storesOf } from '../plan.ts';
+import { Component, type Reading } from './component.ts';
+import type { Progress } from './job.ts';
+import type { Site } from './site.ts';
+
+export class Users extends Component {
+  state = {
+    factor: 1,
+    made: 0,
+    arrivals: 0,
+    /** The last accepted write. Its author makes the next read that could show it. */
+    written: null as Request | null,
+    /** By the id of such a read: the write that it should see. */
+    expected: new Map<number, Request>(),
+  };
+  private readonly tallies: readonly Tally[];
+  /** By kind of read, then by kind of write: whether they have a store in common. */
+  private readonly shows: readonly (readonly boolean[])[];
+  private readonly crowds: readonly NodeId[];
+
+  constructor(site: Site) {
+    super(site);
+    const { plan, part } = site;
+    const stores = plan.requests.map((_, kind) => storesOf(plan, kind, part.node));
+    this.shows = stores.map((read) => stores.map((written) => read.some((store) => written.includes(store))));
+    this.tallies = plan.requests.map(() => new Tally());
+    this.crowds = plan.parts.filter(({ behavior }) => behavior === 'users').map(({ node }) => node);
+  }
+
+  protected override get parts(): Parts {
+    return { ...super.parts, tallies: this.tallies };
+  }
+
+  override onStart(): void {
+    super.onStart();
+    // After a restart, ids must differ from the earlier ones.
+    this.state.made = this.context.now();
+    this.awaitArrival();
+  }
+
+  override onTimer(name: string): void {
+    if (name !== 'arrival') return super.onTimer(name);
+    this.makeRequest();
+    this.awaitArrival();
+  }
+
+  /** A notification. */
+  protected onCall(from: NodeId, { id, request, deadline }: Call): void {
+    if (deadline !== null) this.context.send(from, { type: 'reply', id, request, outcome: 'yes', version: NO_DATA });
+  }
+
+  protected finish({ job, version }: Progress, outcome: ReplyStatus): void {
+    const { state, context } = this;
+    const { request } = job.call;
+    this.tallies[request.kind]!.count(outcome, Math.max(0, context.now() - request.at));
+    const written = state.expected.get(request.id);
+    if (written) state.expected.delete(request.id);
+    if (outcome !== 'yes') return;
+    if (this.writes(request)) {
+      state.written = request;
+      context.note({ note: 'accepted', request });
+    } else if (written && version !== NO_DATA && version < written.at) {
+      context.note({ note: 'stale-read', request, written });
+    }
+  }
+
+  protected obey(command: Command): void {
+    if (command.verb === 'load') this.state.factor = command.factor;
+    this.awaitArrival();
+  }
+
+  protected read(): Reading {
+    const { scale } = this.site;
+    const arrivals = this.state.arrivals * scale;
+    this.state.arrivals = 0;
+    return { arrivals, requests: this.tallies.map((tally) => tally.read(scale)) };
+  }
+
+  private awaitArrival(): void {
+    const { context, site } = this;
+    const rate = (this.settings.rate * this.state.factor) / site.scale;
+    if (rate === 0 || !site.part.shares.some((share) => share > 0)) return context.cancelTimer('arrival');
+    context.setTimer('arrival', drawLatency({ kind: 'exponential', minimum: 0, mean: SECOND / rate }, context.random));
+  }
+
+  private makeRequest(): void {
+    const { state, context, crowds } = this;
+    const kind = this.drawKind();
+    const id = state.made++ * crowds.length + crowds.indexOf(context.node) + 1;
+    const { written } = state;
+    const looksAtOwnWrite = written && !this.site.plan.requests[kind]!.writes && this.shows[kind]![written.kind];
+    if (looksAtOwnWrite) {
+      state.expected.set(id, written);
+      state.written = null;
+    }
+    const request = { id, kind, key: looksAtOwnWrite ? written.key : this.drawKey(), at: context.now() };
+    const call: Call = {
+      type: 'call',
+      id,
+      request,
+      purpose: 'call',
+      attempt: 1,
+      deadline: null,
+      hasIdempotencyKey: false,
+      isLast: false,
+      version: NO_DATA,
+    };
+    state.arrivals++;
+    const job = { call, from: context.node, arrivedAt: request.at, server: 0, pool: 0 };
+    this.proceed({ job, workerSince: null, step: 0, version: NO_DATA, isHit: false });
+  }
+
+  private drawKind(): number {
+    const { shares } = this.site.part;
+    let left = this.context.random.next();
+    const kind = shares.findIndex((share) => (left -= share) < 0);
+    return kind >= 0 ? kind : shares.findLastIndex((share) => share > 0);
+  }
+
+  private drawKey(): number {
+    const { random } = this.context;
+    const { keys, hotKey } = this.settings;
+    if (keys === 1 || random.chance(hotKey)) return 0;
+    return 1 + random.integer(keys - 1);
+  }
+}
+
+/** How the requests of one kind have ended. */
+class Tally extends Stateful {
+  state = emptyTally();
+
+  count(outcome: ReplyStatus, duration: number): void {
+    const { state } = this;
+    state[outcome]++;
+    if (outcome === 'no') return;
+    const bucket = bucketOf(duration);
+    state.durations.set(bucket, (state.durations.get(bucket) ?? 0) + 1);
+    state.totalDuration += duration;
+  }
+
+  read(scale: number): Endings {
+    const { yes, no, unknown, durations, totalDuration } = this.state;
+    this.state = emptyTally();
+    return {
+      yes: yes * scale,
+      no: no * scale,
+      unknown: unknown * scale,
+      durations,
+      totalDuration: totalDuration * scale,
+    };
+  }
+}
+
+function emptyTally() {
+  return { yes: 0, no: 0, unknown: 0, durations: new Map<number, number>(), totalDuration: 0 };
+}

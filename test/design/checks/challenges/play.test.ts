@@ -1,0 +1,304 @@
+import assert from 'node:assert/strict';
+import { AS_DRAWN } from '../../../../src/shared/contract/challenge.ts';
+import { incidentsIn } from '../../../../src/design/checks/challenges/incidents.ts';
+import { playChallenge } from '../../../../src/design/checks/challenges/play.ts';
+import { setUpChallenge } from '../../../../src/design/checks/challenges/setup.ts';
+
+const stake = (id, by, takes = {}, allows = {}) => ({
+  id,
+  ask: `Which box is the ${id}?`,
+  by,
+  words: [],
+  takes,
+  allows,
+});
+const traffic = (name, rate, reaches, more = {}) => ({
+  name,
+  does: 'writes',
+  words: [],
+  rate,
+  reaches,
+  goals: { errors: 0.01, done: 3 },
+  ...more,
+});
+const challengeOf = (boxes, operations, more = {}) => ({
+  title: 'Title',
+  situation: '',
+  numbers: {},
+  seconds: 30,
+  choices: [],
+  because: {},
+  boxes,
+  traffic: operations,
+  ...more,
+});
+const inputOf = (challenge, drawing, approach = {}, variant = 0) => ({
+  text: `flowchart LR\n${drawing}`,
+  challenge,
+  variant,
+  approach: { ...AS_DRAWN, ...approach },
+});
+const play = (...input) => playChallenge(inputOf(...input));
+const setUp = (...input) => setUpChallenge(inputOf(...input));
+const using = (...uses) => ({ mechanisms: uses.map(([mechanism, box, value]) => ({ mechanism, box, value })) });
+
+function assertOutcome(expected, ...input) {
+  const { outcome, fact } = play(...input);
+  assert.equal(outcome, expected, fact);
+}
+
+const PLAIN = 'u[Users] --> api[API] --> db[(PostgreSQL)]';
+
+describe('a load on a hot key', () => {
+  const hotRow = (allows) =>
+    challengeOf([stake('row', ['database'], { keyRate: 10 }, allows)], [traffic('order', 40, ['row'], { hot: 1 })], {
+      because: { batch: 'It would oversell.' },
+    });
+
+  it('breaks however many shards there are, and names the box', () => {
+    const { outcome, fact } = play(hotRow({}), `${PLAIN}\n%% db: 100 shards`);
+    assert.equal(outcome, 'broke');
+    assert.match(fact, /^The hot key in PostgreSQL was at its limit\. For “order”, \d+% of requests failed/);
+  });
+
+  it('holds once the key has enough parts, added or drawn', () => {
+    assertOutcome('broke', hotRow({ split: 9 }), PLAIN, using(['split', 'db', '3']));
+    assertOutcome('held', hotRow({ split: 9 }), PLAIN, using(['split', 'db', '5']));
+    assertOutcome('held', hotRow({ split: 9 }), PLAIN.replace('PostgreSQL', 'PostgreSQL, split into 5 rows'));
+  });
+
+  it('asks for the number of a mechanism that a label only names', () => {
+    const salted = PLAIN.replace('PostgreSQL', 'PostgreSQL, salted keys');
+    assertOutcome('unchecked', hotRow({ split: 9 }), salted);
+    assertOutcome('held', hotRow({ split: 9 }), salted, { answers: { 'split db': '8' } });
+  });
+
+  it('blames the box where it fills up before its hot key', () => {
+    const row = stake('row', ['database'], { keyRate: 10, rate: 10, servers: 1 });
+    assert.match(
+      play(challengeOf([row], [traffic('order', 40, ['row'], { hot: 0.1 })]), PLAIN).fact,
+      /^PostgreSQL was at/,
+    );
+  });
+
+  it('takes no token bucket for a split', () => {
+    const obstacleWith = (label) => setUp(hotRow({ split: 9 }), PLAIN.replace('--> db', `-- ${label} --> db`)).obstacle;
+    assert.equal(obstacleWith('Lua token bucket'), undefined);
+    assert.match(obstacleWith('random bucket'), /Split/);
+  });
+
+  it('batches only as far as the challenge allows, and says why', () => {
+    const batch = using(['batch', 'db', '10']);
+    assertOutcome('held', hotRow({ batch: 10 }), PLAIN, batch);
+    assertOutcome('broke', hotRow({ batch: 2 }), PLAIN, batch);
+    assert.match(play(hotRow({}), PLAIN, batch).notes[0], /leaves it out\. It would oversell\.$/);
+  });
+
+  it('is not hidden by a queue or a dotted arrow', () => {
+    assertOutcome('broke', hotRow({}), 'u[Users] --> api[API] --> q[[SQS]] --> w[Worker] --> db[(PostgreSQL)]');
+    assertOutcome('broke', hotRow({}), 'u[Users] --> api[API] -.-> db[(PostgreSQL)]');
+  });
+
+  it('never fails "Something else", and fails a missing box', () => {
+    assertOutcome('unchecked', hotRow({}), PLAIN, { answers: { row: 'something else' } });
+    assertOutcome('broke', hotRow({}), PLAIN, { answers: { row: 'no box' } });
+  });
+
+  it('plays on the drawn boxes only', () => {
+    const { boxes, flows } = play(hotRow({}), PLAIN, using(['rate-limit', 'api', '5'])).playback.seconds.at(-1);
+    assert.deepEqual(
+      boxes.map(({ id }) => id),
+      ['u', 'api', 'db'],
+    );
+    assert.match(boxes[1].trouble, /^refuses/);
+    assert.deepEqual(
+      flows.map(({ from, to }) => `${from} ${to}`),
+      ['u api', 'api db'],
+    );
+  });
+});
+
+describe('what a box has to be', () => {
+  const needs = { what: 'a store', by: ['database'], words: ['memory'], unless: ['mysql'] };
+  const lists = { ...stake('lists', ['database', 'server']), words: ['list'] };
+  const views = [traffic('view', 5, ['lists'])];
+  const option = { id: 'kept', label: 'It keeps them', words: [], numbers: {}, means: '', needs: { lists: needs } };
+  const byOption = challengeOf([lists], views, { choices: [{ id: 'how', ask: 'How?', options: [option] }] });
+  const byStake = challengeOf([{ ...lists, needs }], views);
+  const answers = { lists: 'box', how: 'kept' };
+
+  for (const [box, outcome] of [
+    ['[API]', 'broke'],
+    ['[(MySQL)]', 'broke'],
+    ['[(Cassandra)]', 'held'],
+    ['[API, lists in memory]', 'held'],
+    ['[Foo]', 'held'],
+  ])
+    it(`${outcome} with ${box}`, () => {
+      for (const challenge of [byOption, byStake])
+        assertOutcome(outcome, challenge, `u[Users] --> box${box}`, { answers });
+    });
+
+  it('is named when it breaks', () =>
+    assert.equal(
+      play(byOption, 'u[Users] --> box[API]', { answers }).fact,
+      'You chose “It keeps them”. That needs a store, and your drawing doesn’t show API as one.',
+    ));
+
+  it('guides the proposal', () =>
+    assert.equal(setUp(byStake, 'u[Users] --> api[List API] --> db[(List table)]').questions[0].answer.value, 'db'));
+});
+
+describe('the numbers of a challenge', () => {
+  const store = stake('store', ['database'], { rate: 10 });
+  const shards = (count) => ({ answers: { 'servers db': count } });
+
+  it('include no capacity that we assume', () => {
+    assertOutcome(
+      'held',
+      challengeOf([stake('store', ['database'])], [traffic('order', 1e6, ['store'], { hot: 1 })]),
+      PLAIN,
+    );
+  });
+
+  it('ask for a count that is not drawn, and differ by variant', () => {
+    const challenge = challengeOf([store], [traffic('order', 'load', ['store'])], { numbers: { load: [20, 60] } });
+    assertOutcome('unchecked', challenge, PLAIN);
+    assertOutcome('unchecked', challenge, PLAIN, shards('many'));
+    assertOutcome('held', challenge, PLAIN, shards('3'));
+    assertOutcome('broke', challenge, PLAIN, shards('3'), 1);
+  });
+
+  it('miss a distant deadline if the backlog keeps growing, unless the load ends', () => {
+    const overload = (more) =>
+      challengeOf([store], [traffic('order', 150, ['store'], { goals: { done: 25 }, ...more })]);
+    assert.match(play(overload({}), PLAIN, shards('10')).fact, /the backlog kept growing/);
+    assertOutcome('held', overload({ seconds: 15 }), PLAIN, shards('10'));
+  });
+
+  it('follow from a choice, as the work of a request does', () => {
+    const options = [1, 50].map((rows) => ({
+      id: `${rows}`,
+      label: `${rows}`,
+      words: [],
+      numbers: { rows },
+      means: 'It reads {rows} rows.',
+    }));
+    const challenge = challengeOf([store], [traffic('rank', 5, ['store'], { work: { store: 'rows' } })], {
+      choices: [{ id: 'index', ask: 'How?', options }],
+    });
+    assertOutcome('held', challenge, PLAIN, { answers: { 'servers db': '1', index: '1' } });
+    const { outcome, notes } = play(challenge, PLAIN, { answers: { 'servers db': '1', index: '50' } });
+    assert.deepEqual([outcome, notes], ['broke', ['You chose “50”. It reads 50 rows.']]);
+  });
+
+  it('give a cache the stated hit rate, once', () => {
+    const reads = (more) => challengeOf([store], [traffic('view', 50, ['store'], { does: 'reads', ...more })]);
+    const cached = 'u[Users] --> cdn[CDN] --> api[API] --> db[(PostgreSQL)] & r[(Redis)]';
+    assertOutcome('broke', reads({}), cached, shards('1'));
+    assertOutcome('broke', reads({ hitRate: 0.9 }), `${PLAIN}\nu --> cdn[CDN] --> s[(S3)]`, shards('1'));
+    assertOutcome('broke', reads({ hitRate: 0.7 }), cached, shards('1'));
+    assertOutcome('held', reads({ hitRate: 0.9, cachedBy: ['cache'] }), cached, shards('1'));
+    assertOutcome('broke', reads({ hitRate: 0.9, cachedBy: ['local copy'] }), cached, shards('1'));
+    assertOutcome('held', reads({ hitRate: 0.9 }), PLAIN, { ...shards('1'), ...using(['local-copy', 'api']) });
+  });
+});
+
+describe('urgent work beside a backlog', () => {
+  const challenge = challengeOf(
+    [stake('provider', ['outside service'], { quota: 30 })],
+    [traffic('code', 4, ['provider']), traffic('bulk', 60, ['provider'], { mayWait: true, goals: { rate: 10 } })],
+  );
+  const shared = 'u[Users] --> api[API] --> q[[SQS]] --> w[Worker] --> p[SendGrid]';
+  const separate = 'u[Users] --> api[API] --> c[[Code queue]] & q[[Bulk queue]] --> w[Worker] --> p[SendGrid]';
+  const paced = (rate) => ({ answers: { 'rate-limit q': rate } });
+
+  it('needs priority in a shared queue', () => {
+    assertOutcome('broke', challenge, shared, paced('20'));
+    assertOutcome('held', challenge, shared, { ...paced('20'), ...using(['priority', 'q']) });
+  });
+
+  it('needs a pace with separate queues', () => {
+    assert.match(setUp(challenge, separate).obstacle, /At what rate is Bulk queue drained/);
+    assertOutcome('broke', challenge, separate, paced('none'));
+    assertOutcome('held', challenge, separate, paced('20'));
+  });
+
+  it('counts what is completed, and not what a queue accepts', () => {
+    assert.match(play(challenge, separate, paced('5')).fact, /only 5(\.\d)? were completed a second/);
+  });
+
+  it('starts at the clients, although a job is nearer', () => {
+    const { paths } = setUp(
+      challenge,
+      `${shared.replace('u[Users] -->', 'u[Users] -->|bulk|')}\njob[Sweeper job] --> p`,
+    );
+    assert.deepEqual(
+      paths.map(({ path }) => path[0]),
+      ['u', 'u'],
+    );
+  });
+
+  it('runs the path that was confirmed', () => {
+    assertOutcome('broke', challenge, separate, { ...paced('20'), paths: { code: ['u', 'api', 'q', 'w', 'p'] } });
+    assert.match(
+      setUp(challenge, separate, { paths: { code: ['u', 'api'] } }).obstacle,
+      /“code” doesn’t reach SendGrid/,
+    );
+  });
+});
+
+describe('a slow provider', () => {
+  const challenge = challengeOf(
+    [stake('provider', ['outside service'], { seconds: 0.5 }), stake('shop', ['server'])],
+    [
+      traffic('browse', 10, ['shop'], { does: 'reads', goals: { p99: 0.5 } }),
+      traffic('pay', 10, ['provider'], { goals: {} }),
+    ],
+    { threads: 40, incident: { box: 'provider', fault: 'slow', seconds: 20 } },
+  );
+  const inline = 'u[Users] --> api[API] --> p[Stripe]';
+  const waiting = (timeout) => ({ answers: { 'timeout p': timeout } });
+
+  it('is decided by the candidate’s timeout, and never by ours', () => {
+    assertOutcome('unchecked', challenge, inline);
+    assert.match(play(challenge, inline, waiting('none')).fact, /API ran out of threads/);
+    assertOutcome('held', challenge, inline, waiting('2 s'));
+  });
+
+  it('is contained by a bulkhead', () => {
+    assertOutcome('held', challenge, inline, { ...waiting('none'), ...using(['bulkhead', 'p', '20']) });
+  });
+
+  it('is not contained by a guard that also stops healthy calls', () => {
+    assertOutcome('broke', challenge, inline, waiting('100'));
+    assertOutcome('broke', challenge, inline, { ...waiting('none'), ...using(['bulkhead', 'p', '1']) });
+  });
+});
+
+describe('incidents from a drawing’s own boxes', () => {
+  const incident = (drawing, id) => [
+    incidentsIn(`flowchart LR\n${drawing}`, { load: 20, p99: 1 }).find((each) => each.id === id),
+    drawing,
+  ];
+
+  it('lose writes in a failover, unless replication is synchronous', () => {
+    const outcomes = ['none', 'asynchronous', 'synchronous'].map(
+      (replication) => play(...incident(PLAIN, 'failover'), { answers: { replication } }).outcome,
+    );
+    assert.deepEqual(outcomes, ['broke', 'broke', 'held']);
+    assertOutcome('unchecked', ...incident(PLAIN, 'failover'));
+  });
+
+  it('need a fallback as well as a timeout', () => {
+    const slow = incident('u[Users] --> api[API] --> p[Stripe]', 'slow-dependency');
+    assertOutcome('broke', ...slow, using(['timeout', 'p', '500']));
+    assertOutcome('held', ...slow, using(['timeout', 'p', '500'], ['fallback', 'p']));
+  });
+
+  it('lose what Pub/Sub sends to a consumer that is down', () => {
+    const through = (broker) => incident(`u[Users] --> api[API] --> q[[${broker}]] --> w[Worker]`, 'consumer-down');
+    assertOutcome('broke', ...through('Redis Pub/Sub'));
+    assertOutcome('held', ...through('SQS'));
+  });
+});

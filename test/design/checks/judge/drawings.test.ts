@@ -1,0 +1,29 @@
+import assert from 'node:assert/strict';
+import { counts, NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
+import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
+import { examples } from '../../../harness/expected.ts';
+import { questions } from './questions.ts';
+
+describe("drawings for the course's design questions", () => {
+  examples(new URL('./drawings.txt', import.meta.url), function* (drawing, title) {
+    const [id, quality] = title.split(/, |: /);
+    const judgment = judgeDesign(drawing, questions.get(id).conditions, NOTHING_CONFIRMED);
+    // Rewriting the file must not be able to accept a wrong verdict.
+    assert.notEqual(judgment.outcome, quality === 'good' ? 'flawed' : 'sound', judgment.reason);
+
+    yield judgment.outcome;
+    for (const { statement } of judgment.findings.filter(counts)) yield `finding: ${statement}`;
+    for (const { text, answer } of judgment.questions) yield `${text} ${answer?.option ?? '(open)'}`;
+    for (const { name, path } of judgment.operations) yield `${name}: ${path.join(', ')}`;
+  });
+
+  for (const [id, { design, conditions }] of questions)
+    it(`finds the solution of ${id} sound, without any question`, () => {
+      const { outcome, questions: asked, reason } = judgeDesign(design, conditions, NOTHING_CONFIRMED);
+      assert.deepEqual(
+        asked.filter(({ answer }) => !answer).map(({ text }) => text),
+        [],
+      );
+      assert.equal(outcome, 'sound', reason);
+    });
+});

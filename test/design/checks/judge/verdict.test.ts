@@ -1,0 +1,181 @@
+import assert from 'node:assert/strict';
+import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
+import { verdictOn, withoutReplaced } from '../../../../src/design/checks/judge/verdict.ts';
+import { parseAndInterpret } from '../../../../src/design/drawing/reading/read-design.ts';
+
+const ONE_HOLDER = {
+  id: 'one-holder',
+  does: 'gives a seat to one buyer',
+  otherwise: 'Two people get one seat.',
+  remedy: 'Use a conditional update.',
+  area: 'failures',
+  operations: [],
+  words: ['conditional write'],
+  unless: [],
+  doubts: [],
+  evident: [],
+  crux: true,
+};
+const BOOKING = {
+  load: 10,
+  requests: [{ name: 'book', share: 1, does: 'writes' }],
+  given: {},
+  goals: [],
+  failures: [],
+  responsibilities: [ONE_HOLDER],
+  flow: {
+    ask: 'Two people click the last seat.',
+    replaces: ['one-holder'],
+    records: [{ name: 'seat', rule: 'one holder' }],
+    calls: [],
+    faults: ['race'],
+    requests: 2,
+    eventually: false,
+  },
+};
+const PLAIN = 'users[Users] --> api[API] --> db[(PostgreSQL)]';
+const LABELED = PLAIN.replace('API', 'API: conditional write');
+const flow = (...steps) => ['flow', ...steps, 'reply', 'end flow'].map((line) => `%% ${line}`);
+const SAFE = flow('update seat in db');
+const RACY = flow('read seat from db', 'check seat', 'write seat to db');
+
+function verdict(lines, requireFlows = false, conditions = BOOKING) {
+  const text = ['flowchart LR', ...lines].join('\n');
+  return verdictOn(text, parseAndInterpret(text), conditions, { confirmed: NOTHING_CONFIRMED, requireFlows });
+}
+
+describe('the verdict on a drawing and its flow', () => {
+  it('is flawed if the flow is unsafe, whatever the labels say', () => {
+    const { outcome, reason, flow: report } = verdict([LABELED, ...RACY]);
+    assert.deepEqual([outcome, reason], ['flawed', `The flow is unsafe. ${report.summary}`]);
+  });
+
+  it("still finds the race in shorthand that is older than its question's tables, but never passes it", () => {
+    const given = 'table seat (id primary key, holder)\nbook x2:\nfinally: succeeded(book) = 1';
+    const conditions = { ...BOOKING, flow: { ...BOOKING.flow, given } };
+    const outcomeOf = (steps) => verdict([LABELED, ...steps], true, conditions).outcome;
+    assert.deepEqual([RACY, SAFE].map(outcomeOf), ['flawed', 'open']);
+  });
+
+  it('needs no label for what a safe flow shows', () => {
+    assert.equal(verdict([PLAIN]).outcome, 'flawed');
+    assert.equal(verdict([PLAIN, ...SAFE], true).outcome, 'sound');
+  });
+
+  it('lists a missing flow as not checked', () => {
+    assert.match(verdict([LABELED]).reason, /Without a flow, we can't tell/);
+    assert.match(verdict([LABELED]).notChecked.join(), /last seat/);
+    assert.doesNotMatch(verdict([LABELED, ...SAFE]).notChecked.join(), /last seat/);
+  });
+
+  it('stays open without a flow only if flows are required', () => {
+    assert.equal(verdict([LABELED]).outcome, 'sound');
+    assert.equal(verdict([LABELED], true).outcome, 'open');
+  });
+
+  it("stays open if the flow can't be read", () => {
+    assert.equal(verdict([LABELED, ...flow('juggle seat')]).outcome, 'open');
+  });
+
+  it("waives no responsibility for a flow that can't be read, and lists that flow as not checked", () => {
+    const { reason, notChecked, flow: report } = verdict([PLAIN, ...flow('juggle seat')]);
+    assert.deepEqual([reason, report.verdict], ['Nothing gives a seat to one buyer.', 'invalid']);
+    assert.match(notChecked.join(), /last seat/);
+  });
+
+  it('blames an unsafe flow, and not the label that it replaces', () => {
+    const { reason, findings, notChecked } = verdict([PLAIN, ...RACY]);
+    assert.match(reason, /^The flow is unsafe/);
+    assert.deepEqual([findings, notChecked.length], [[], 1]);
+  });
+
+  it('accepts a flow that is eventually right', () => {
+    const task = { ...BOOKING.flow, faults: ['crash with retry'], requests: 1, eventually: true };
+    const steps = [
+      'flow',
+      'save ID in db',
+      'reply pending',
+      'reconciler of db on api:',
+      'update seat in db, with key',
+      'end flow',
+    ];
+    const lines = [PLAIN, ...steps.map((step) => `%% ${step}`)];
+    const { outcome, flow: report, notChecked } = verdict(lines, true, { ...BOOKING, flow: task });
+    assert.deepEqual([report.verdict, outcome, notChecked.length], ['eventually right', 'sound', 1]);
+  });
+
+  describe('with another responsibility', () => {
+    const withOther = (lines, crux) =>
+      verdict(lines, true, { ...BOOKING, responsibilities: [{ ...ONE_HOLDER, id: 'other', does: 'counts', crux }] });
+
+    it('names its gap before an unsafe flow', () => {
+      assert.equal(withOther([PLAIN, ...RACY], true).reason, 'Nothing counts.');
+    });
+
+    it('names an unsafe flow before its open question', () => {
+      assert.equal(withOther([PLAIN, ...RACY], false).outcome, 'flawed');
+    });
+
+    it('names its open question before a missing flow', () => {
+      assert.match(withOther([PLAIN], false).reason, /one open question/);
+    });
+  });
+
+  it('requires no flow if the question asks for none, and lists races as not checked', () => {
+    const judged = verdict([LABELED], true, { ...BOOKING, flow: undefined });
+    assert.deepEqual([judged.outcome, 'flow' in judged], ['sound', false]);
+    assert.match(judged.notChecked.join('\n'), /^Whether each box .*\nWhat happens when requests race/);
+  });
+
+  it("doubts an unconfirmed import's unsafe flow, but not its sound outcome", () => {
+    const outcomeOf = (steps) => verdict([PLAIN, ...steps, '%% to check: We guessed the ends.']).outcome;
+    assert.deepEqual([RACY, SAFE].map(outcomeOf), ['open', 'sound']);
+  });
+
+  it('never calls an unconfirmed import flawed', () => {
+    assert.equal(verdict([PLAIN, '%% to check: We guessed the ends.']).outcome, 'open');
+  });
+});
+
+describe('a decided flow', () => {
+  it('replaces only the responsibilities that it names', () => {
+    const other = { ...ONE_HOLDER, id: 'other' };
+    assert.deepEqual(withoutReplaced({ ...BOOKING, responsibilities: [ONE_HOLDER, other] }).responsibilities, [other]);
+  });
+
+  it('replaces nothing if the question asks for none', () => {
+    assert.deepEqual(withoutReplaced({ ...BOOKING, flow: undefined }).responsibilities, [ONE_HOLDER]);
+  });
+
+  it('leaves a question without a list of responsibilities to its goals', () => {
+    assert.equal(withoutReplaced({ ...BOOKING, responsibilities: undefined }).responsibilities, undefined);
+  });
+});
+
+describe('the verdict on a drawing and a challenge', () => {
+  const rush = {
+    id: 'rush',
+    kind: 'load',
+    title: 'The rush',
+    situation: '',
+    numbers: {},
+    seconds: 20,
+    choices: [],
+    because: {},
+    boxes: [{ id: 'row', ask: 'Which?', by: ['database'], words: [], takes: { keyRate: 5 }, allows: { split: 10 } }],
+    traffic: [{ name: 'book', does: 'writes', words: [], rate: 20, hot: 1, reaches: ['row'], goals: { done: 3 } }],
+  };
+  const outcomeAfter = (answers) => {
+    const text = `flowchart LR\n${LABELED}`;
+    return verdictOn(text, parseAndInterpret(text), BOOKING, { confirmed: { paths: {}, answers }, challenges: [rush] })
+      .outcome;
+  };
+
+  it('is open if our reading breaks, and flawed once that is confirmed', () =>
+    assert.deepEqual([outcomeAfter({}), outcomeAfter({ 'rush.row': 'db' })], ['open', 'flawed']));
+
+  it('is sound with a mechanism that holds', () => assert.equal(outcomeAfter({ 'rush.split db': '8' }), 'sound'));
+
+  it('refuses an answer that the challenge does not take', () =>
+    assert.throws(() => outcomeAfter({ 'rush.row': 'nowhere' }), /doesn’t take "row=nowhere"/));
+});

@@ -1,0 +1,29 @@
+import { formatOf } from '../../../../src/design/drawing/import/formats.ts';
+import { cases } from './sketches.ts';
+
+describe('the format of a text', () => {
+  cases(
+    'is Excalidraw with its type, an envelope or a list of elements',
+    formatOf,
+    ['\n {"type":"excalidraw"}', 'excalidraw'],
+    ['{"encoding": "bstring"}', 'excalidraw'],
+    ['{"elements": []}', 'excalidraw'],
+    ['{"elements": 3}', undefined],
+    ['See {"type": "excalidraw"}', undefined],
+  );
+  cases(
+    'is Obsidian only if the front matter names the plugin',
+    formatOf,
+    ['---\ntags: a\nexcalidraw-plugin: raw\n---', 'obsidian'],
+    ['---\ntitle: a\n---\nexcalidraw-plugin: raw', undefined],
+    ['---\ntitle: excalidraw-plugin: raw\n---', undefined],
+  );
+  cases(
+    'follows the root element, after declarations and comments',
+    formatOf,
+    ['<?xml?>\n<!-- a -->\n<mxfile>', 'drawio'],
+    ['<svg></svg>\n', 'svg'],
+    ['<html><mxfile>', undefined],
+    ['See <mxfile>', undefined],
+  );
+});

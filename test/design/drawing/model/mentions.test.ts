@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { affirms, clausesOf, denies } from '../../../../src/design/drawing/model/mentions.ts';
+import { periodIn } from '../../../../src/design/checks/judge/periods.ts';
+
+const says = (label, ...words) => affirms(clausesOf(label), words);
+
+describe('the words of a label', () => {
+  it('match with any ending, in any case and spacing', () => {
+    assert.ok(says('URL Deduplication', 'dedup'));
+    assert.ok(says('Web Sockets', 'websocket'));
+    assert.ok(says('FanOut workers', 'fan out'));
+  });
+
+  it("don't match in the middle of a word", () => assert.ok(!says('asynchronous', 'synchronous')));
+
+  it('match an abbreviation only as a whole word', () => {
+    assert.ok(says('OT server', 'ot'));
+    assert.ok(!says('OTP server', 'ot'));
+  });
+
+  it('stand for all names of a technique', () => assert.ok(says('SELECT FOR UPDATE', 'conditional write')));
+
+  it('need both sides of a plus', () => {
+    assert.ok(says('poll every 30 s', 'poll + every'));
+    assert.ok(!says('long poll', 'poll + every'));
+  });
+
+  it('count for nothing after a negation, up to the end of its clause', () => {
+    assert.ok(!says('no per-host rate limit', 'rate limit'));
+    assert.ok(says('no cache, rate limit', 'rate limit'));
+  });
+
+  it('are denied by "no" and "without", but not by "not"', () => {
+    assert.ok(denies(clausesOf('retry without idempotency key'), ['idempotency key']));
+    assert.ok(!denies(clausesOf('if not seen'), ['seen']));
+  });
+
+  it('give the shortest period that they state', () => {
+    assert.equal(periodIn(clausesOf('Nightly build, deltas every 15 min')), 15 * 60);
+    assert.equal(periodIn(clausesOf('once a day')), 86_400);
+    assert.equal(periodIn(clausesOf('5 min rollups')), 0);
+  });
+});

@@ -1,0 +1,94 @@
+import assert from 'node:assert/strict';
+import { Session } from 'node:inspector/promises';
+import type { Conditions } from '../../../../src/shared/contract/conditions.ts';
+import { NOTHING_CONFIRMED } from '../../../../src/shared/contract/judgment.ts';
+import { designIn, withConditions } from '../../../../src/design/checks/conditions.ts';
+import { judgeDesign } from '../../../../src/design/checks/judge/judge.ts';
+import { withChanges } from '../../../../src/design/drawing/model/changes.ts';
+import { runnable } from '../../../../src/design/drawing/model/model.ts';
+import { readModel } from '../../../../src/design/drawing/model/read-model.ts';
+import { writeMermaid } from '../../../../src/design/drawing/model/write-mermaid.ts';
+import { chart } from '../../drawings.ts';
+import { questions } from '../../checks/judge/questions.ts';
+
+const CONDITIONS: Conditions = {
+  load: 500_000,
+  requests: [{ name: 'order', share: 1, does: 'writes' }],
+  given: { users: 'hot key 0%' },
+  goals: ['no accepted order lost'],
+  failures: [],
+};
+
+/** V8 counts the calls, so the parser needs no hook for this test. */
+async function parsesDuring(work: () => void): Promise<number> {
+  const session = new Session();
+  session.connect();
+  try {
+    await session.post('Profiler.enable');
+    await session.post('Profiler.startPreciseCoverage', { callCount: true });
+    work();
+    const { result } = await session.post('Profiler.takePreciseCoverage');
+    const functions = result.filter(({ url }) => url.endsWith('/reading/parser.ts')).flatMap((file) => file.functions);
+    return functions.find(({ functionName }) => functionName === 'parseFlowchart')?.ranges[0]?.count ?? 0;
+  } finally {
+    await session.post('Profiler.stopPreciseCoverage');
+    session.disconnect();
+  }
+}
+
+describe('the model of a design', () => {
+  it('is parsed once for a judgment, even if we add users, choose the source of load, and size it', async () => {
+    const drawings = [
+      chart('users --> api[API] --> db'),
+      chart('lb --> api[API] --> db'),
+      chart('foo --> bar --> baz'),
+    ];
+    const parses = await parsesDuring(() => {
+      for (const text of drawings) assert.match(judgeDesign(text, CONDITIONS, NOTHING_CONFIRMED).text!, /\d servers/);
+    });
+    assert.equal(parses, drawings.length);
+  });
+
+  it('says where each fact came from', () => {
+    const drawn = runnable(readModel(chart('users --> api[API x2] --> thing[Thing] & db')));
+    const { components, changes } = withChanges(withConditions(drawn, CONDITIONS), 'assumed', [
+      { id: 'thing', setting: 'servers', value: 9 },
+    ]);
+    assert.deepEqual([components.get('api')!.kindOrigin, components.get('thing')!.kindOrigin], ['drawn', 'assumed']);
+    assert.deepEqual(
+      [components.get('api')!.drawnSettings, components.get('thing')!.drawnSettings],
+      [{ servers: 2 }, {}],
+    );
+    assert.deepEqual(
+      changes.map(({ id, setting, origin }) => `${id} ${setting} ${origin}`),
+      ['users rate given', 'users hotKey given', 'thing servers assumed'],
+    );
+  });
+
+  it("is written into the author's text, whose comments, order and line endings stay", () => {
+    const drawing = (api: string, db: string, ...more: string[]): string =>
+      [
+        'graph TD',
+        '\t%% my notes',
+        `\tusers-->api[${api}]`,
+        `\t%% db: ${db}`,
+        '\tapi --> db & w[Worker]',
+        ...more,
+        '',
+      ].join('\r\n');
+    const changed = withChanges(runnable(readModel(drawing('API x2', '1 replica, lag 5 ms'))), 'assumed', [
+      { id: 'api', setting: 'servers', value: 7 },
+      { id: 'db', setting: 'replicas', value: 3 },
+      { id: 'w', setting: 'servers', value: 4 },
+      { id: 'w', setting: 'retries', value: 2 },
+    ]);
+    assert.equal(writeMermaid(changed), drawing('API x7', '3 replicas, lag 5 ms', '\t%% w: 4 servers, 2 retries'));
+  });
+
+  it('has the same design as the text that it writes, so a saved run repeats', () => {
+    for (const [id, { design, conditions }] of questions) {
+      const model = withConditions(runnable(readModel(design)), conditions);
+      assert.deepEqual(designIn(writeMermaid(model)), model.design, id);
+    }
+  });
+});

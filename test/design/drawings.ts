@@ -1,0 +1,66 @@
+/** Short ways to draw a flowchart and to look at its reading, and Mermaid's own parser to compare ours with. */
+import assert from 'node:assert/strict';
+import { parseFlowchart } from '../../src/design/drawing/reading/parser.ts';
+import { readDesign } from '../../src/design/drawing/reading/read-design.ts';
+import type { Design } from '../../src/design/run/design.ts';
+import { planOf } from '../../src/design/run/plan.ts';
+
+export const chart = (...lines: readonly string[]): string =>
+  `flowchart LR\n${lines.map((line) => `  ${line}\n`).join('')}`;
+
+/** Fails unless the text is a design that the engine accepts, without problems. */
+export function designOf(text: string): Design {
+  const reading = readDesign(text);
+  assert.ok(reading.isDesign, reading.isDesign ? '' : reading.why);
+  assert.deepEqual(reading.problems, []);
+  planOf(reading.design);
+  return reading.design;
+}
+
+export interface Graph {
+  readonly nodes: readonly string[];
+  readonly edges: readonly string[];
+  /** Each as `node in subgraph`. */
+  readonly members: readonly string[];
+}
+
+export function ourGraph(text: string): Graph {
+  const { nodes, edges, subgraphs } = parseFlowchart(text);
+  return {
+    nodes: [...nodes.keys()].toSorted(),
+    edges: edges.map(
+      ({ from, to, link }) => `${from} ${link.stroke} ${link.heads === 'none' ? 'line' : 'arrow'} ${to}`,
+    ),
+    members: [...nodes.values()]
+      .flatMap(({ id, subgraph }) => (subgraph === undefined ? [] : [`${id} in ${subgraphs.get(subgraph)!.title}`]))
+      .toSorted(),
+  };
+}
+
+interface MermaidsDatabase {
+  getVertices(): Map<string, unknown>;
+  getEdges(): { start: string; end: string; stroke: string; type: string }[];
+  getSubGraphs(): { id: string; title: string; nodes: string[] }[];
+}
+
+/** Rejects if Mermaid can't parse the text. */
+export async function mermaidsGraph(text: string): Promise<Graph> {
+  // Without a DOM, DOMPurify has no methods. Nothing is displayed here, so labels can stay as they are.
+  Object.assign((await import('dompurify')).default, { addHook: () => undefined, sanitize: (label: string) => label });
+  const { default: mermaid } = await import('mermaid');
+  await mermaid.parse(text);
+  const withoutComments = text.replace(/\r/g, '').replace(/^\s*---\n[^]*?\n---|^\s*%%.*\n?/gm, '');
+  const db = (await mermaid.mermaidAPI.getDiagramFromText(withoutComments.trim())).db as MermaidsDatabase;
+  const nodes = [...db.getVertices().keys()].filter((id) => !db.getSubGraphs().some((subgraph) => subgraph.id === id));
+  return {
+    nodes: nodes.toSorted(),
+    edges: db.getEdges().map(({ start, end, stroke, type }) => {
+      const line = stroke === 'normal' || stroke === 'thick' ? 'solid' : stroke;
+      return `${start} ${line} ${type === 'arrow_open' ? 'line' : 'arrow'} ${end}`;
+    }),
+    members: db
+      .getSubGraphs()
+      .flatMap(({ title, nodes: own }) => own.filter((id) => nodes.includes(id)).map((id) => `${id} in ${title}`))
+      .toSorted(),
+  };
+}

@@ -1,0 +1,61 @@
+import assert from 'node:assert/strict';
+import { after, checkFlow, FLOW_LIMITS, search } from '../../../../src/design/flow/engine/check.ts';
+import { Scene } from '../../../../src/design/flow/engine/events.ts';
+import { ordinaryMoves } from '../../../../src/design/flow/engine/moves.ts';
+import { firstWorld } from '../../../../src/design/flow/engine/world.ts';
+import { runnablesIn } from '../../../../src/design/flow/examine.ts';
+import { CHARGE, COUNTER, drawingWith, ONE, ORDER, PRICE, SEAT } from '../flows.ts';
+
+function resultOf(effect, faults, steps, limits = {}) {
+  const [{ program, judge }] = runnablesIn(drawingWith(effect, faults, steps));
+  return checkFlow(program, judge, { ...FLOW_LIMITS, ...limits });
+}
+
+describe('the search of a flow', () => {
+  it('injects no more faults than its limit', () => {
+    const verdicts = [0, 1].map(
+      (faults) => resultOf(COUNTER, 'crash with retry', 'update → reply', { faults }).verdict,
+    );
+    assert.deepEqual(verdicts, ['safe', 'unsafe']);
+  });
+
+  it('is safe only if it has seen every state', () => {
+    const within = (limits) => resultOf(COUNTER, 'race', 'update → reply', limits);
+    const { states } = within({});
+    assert.deepEqual([within({ states }).verdict, within({ states: states - 1 }).verdict], ['safe', 'undecided']);
+  });
+
+  it('blames a race only if the failure needs neither a fault nor wrong logic', () => {
+    assert.equal(resultOf(COUNTER, 'race', 'read → write → reply').counterexample.needsRace, true);
+    assert.equal(resultOf(SEAT, 'race', 'write → reply').counterexample.needsRace, false);
+    assert.equal(resultOf(COUNTER, 'crash with retry', 'update → reply').counterexample.needsRace, false);
+  });
+
+  it('names the repair that a run needs', () => {
+    assert.deepEqual(resultOf([ORDER, ONE], 'none', 'save ID → reply; reconciler: write').repairs, ['reconciler']);
+    assert.deepEqual(resultOf([SEAT, CHARGE, ONE], 'decline', 'hold → call → confirm → reply').repairs, [
+      'hold expiry',
+    ]);
+    assert.deepEqual(resultOf(PRICE, 'race', 'write → copy to redis with TTL → reply').repairs, ['cache expiry']);
+  });
+
+  it('knows which faults could strike', () => {
+    const { applied } = resultOf(SEAT, 'race, timeout, failover, redelivery', 'update with key → reply');
+    assert.deepEqual([...applied], ['race', 'timeout']);
+  });
+
+  it('reaches the same ends as a walk that merges no states', () => {
+    for (const level of ['', 'snapshot', 'serializable']) {
+      const [{ program }] = runnablesIn(drawingWith(COUNTER, 'race', `begin ${level} → read → write → commit → reply`));
+      const endOf = ({ attempts, rows, answers }) => (attempts.length === 0 ? [JSON.stringify([rows, answers])] : []);
+      const walk = (world) => {
+        const next = ordinaryMoves(new Scene(program, world), new Set(['race'])).flatMap(
+          (move) => after(program, world, move) ?? [],
+        );
+        return [...endOf(world), ...next.flatMap(walk)];
+      };
+      const searched = [...search(program, 0)].flatMap(({ scene }) => endOf(scene.world));
+      assert.deepEqual(new Set(searched), new Set(walk(firstWorld(program))));
+    }
+  });
+});

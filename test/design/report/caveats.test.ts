@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { findCaveats, headlineOf } from '../../../src/design/report/caveats.ts';
+import { chart } from '../drawings.ts';
+
+const SHOP = 'u[Users, 50 rps] --> s[API] --> d[(MySQL)]';
+const told = (...lines) =>
+  findCaveats(chart(...lines))
+    .map(({ isSerious, text }) => `${isSerious ? '! ' : ''}${text}`)
+    .join(' ');
+
+describe('the caveats of a report', () => {
+  for (const [expected, ...lines] of [
+    ['', SHOP],
+    ['! No request reaches "Kafka".', SHOP, 'k[Kafka]'],
+    ['', SHOP, 'k[Kafka]', '%% k: left out'],
+    ['No request reaches "Cron job".', SHOP, 's --> r[Redis]', 'c[Cron job] --> d'],
+    ['! Requests end at "Load balancer".', SHOP, 'u --> l[Load balancer]'],
+    ["! Requests pass a box whose name we didn't find.", SHOP, 's --> n[Unnamed] --> d'],
+    ['! We dropped an arrow near "API".', SHOP, '%% to check (missing s -> u): An arrow ends in the open.'],
+    ['We guessed the kind of "Falcon" (Service).', SHOP, 's --> f[Falcon]'],
+    ['Of 2 versions, only "New" ran.', SHOP, '%% version 1 "Old"', '%% version 1 | flowchart LR', '%% version 2 "New"'],
+    ['We guessed that requests start at "API". The load is our assumption.', 's[API] --> d[(MySQL)]'],
+    [
+      'The load is our assumption. A note suggests 900 req/s.',
+      SHOP.replace(', 50 rps', ''),
+      '%% note 1 "300 rps; peak: 900 rps"',
+    ],
+    ['! The drawing asks for 5,000,000 req/s, and we run at most 1,000,000 req/s.', SHOP.replace('50', '5M')],
+  ])
+    it(expected || `are none after ${lines.at(-1)}`, () => assert.equal(told(...lines), expected));
+
+  it('come before the verdict if they are serious, and otherwise after it', () => {
+    const caveats = [
+      { isSerious: true, text: 'Idle.' },
+      { isSerious: false, text: 'Assumed.' },
+    ];
+    assert.equal(
+      headlineOf('Met.', caveats),
+      'What we ran may not be what you drew. Idle. As we read it: Met. Assumed.',
+    );
+  });
+});

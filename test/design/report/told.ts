@@ -1,0 +1,35 @@
+/** Answers as lines of text. */
+import { sentenceOf, type Progress, type Replay, type Row } from '../../../src/design/report/answers.ts';
+import type { Schedule } from '../../../src/engine/sim/schedule.ts';
+import { chart } from '../drawings.ts';
+
+export const drawn = (arrows: string, ...comments: string[]) =>
+  chart(arrows, ...comments.map((comment) => `%% ${comment}`));
+
+/** Such as `slow 10x at 2 s`, each once. */
+export function deedsOf(schedule: Schedule): readonly string[] {
+  const deeds = schedule.map(({ at, action }) => {
+    const deed = action.kind === 'command' ? action.command.replace(/(\.\d{3})\d+/, '$1') : action.kind;
+    return `${deed} at ${at / 1e6} s`;
+  });
+  return [...new Set(deeds)];
+}
+
+export function opened({ scale, seed, schedule, at, counts = [] }: Replay): string {
+  const unusual = [...(scale > 1 ? [`scale ${scale}`] : []), ...(seed === 1 ? [] : [`seed ${seed}`])];
+  const sizes = counts.map(({ id, setting, value }) => `${id} with ${value} ${setting}`);
+  return [`opens at ${at / 1e6} s`, ...unusual, ...sizes, ...deedsOf(schedule)].join(', ');
+}
+
+export function* told(row: Row): Iterable<string> {
+  yield* [sentenceOf(row), `  ${row.harm}: ${row.boxes.join(', ')}; ${opened(row.replay)}`];
+  const check = row.check ?? row.confirmation;
+  if (check) yield `  ${check}`;
+}
+
+/** The result, and the first and the last report of progress, which show how it counts. */
+export function watched<Result>(work: (onProgress: (progress: Progress) => void) => Result): readonly [Result, string] {
+  const reports: string[] = [];
+  const result = work(({ done, total, doing }) => reports.push(`${done}/${total} ${doing}`));
+  return [result, `progress: ${reports[0]} … ${reports.at(-1)}`];
+}
