@@ -122,15 +122,15 @@ questions:
         note: That allows a write only where there's no object yet. Nobody could ever change the settings again.
       - text: "`If-Match` with the ETag that it has read"
         right: true
-        note: Anna's PUT would have failed with 412, since the object had become b7.
+        note: Ana's PUT would have failed with 412, since the object had become b7.
       - text: A checksum of the new content
-        note: It finds bytes that were damaged on the way. Anna's were fine.
+        note: It finds bytes that were damaged on the way. Ana's were fine.
       - text: Nothing more, and read again before each PUT
-        note: That narrows the gap. Ben can still write between Anna's second GET and her PUT.
+        note: That narrows the gap. Ben can still write between Ana's second GET and her PUT.
     solution: |
       S3 did what it promises: each GET returned the latest object. But strong consistency doesn't tie a write to an earlier read, so this is a lost update.
 
-      With `If-Match`, Anna's tool gets a 412, reads b7, applies her change to that, and tries again. If two conditional writes race, one of them may get a 409, which also means: read, and try again.
+      With `If-Match`, Ana's tool gets a 412, reads b7, applies her change to that, and tries again. If two conditional writes race, one of them may get a 409, which also means: read, and try again.
     references:
       - "Amazon S3 User Guide: Add preconditions to S3 operations with conditional requests"
 

@@ -23,45 +23,45 @@ approaches:
   - id: buffer
     name: A buffer alone
     says: Samples wait in a durable log until the store can take them, so none is lost. Alert rules query a read replica of the store.
-    unfit: The replica is as far behind as the store, which ends up {slowMinutes * 0.6} minutes late. So are your alerts.
+    unfit: The replica can't be fresher than the store, which falls {slowMinutes * 0.6} minutes behind. So your alerts fire that late too.
 
 probes:
   - id: lag
     ask: The store ingests in order, at 40% of the arrival rate. After {slowMinutes} minutes, how many seconds old is its newest sample?
     number: slowMinutes * 36
     unit: s
-    hint: How much of that time has it worked through?
-    because: It's {answer} seconds old. Dashboards should show that, or a flat line looks like calm.
+    hint: How many seconds' worth of samples has the store ingested in that time?
+    because: The store's newest sample is {answer} seconds old. Dashboards should show that lag, or engineers will mistake old data for current data.
 
   - id: groups
     ask: How do the store's writers and the alert path read the same Kafka topic?
     right: In two consumer groups, so each has its own offsets.
     wrong:
       - text: In one consumer group, so both stay at the same offset.
-        note: A group divides the partitions among its members.
+        note: Members of one group split the partitions, so each would see only some samples.
       - text: From separate partitions, with half for each of them.
-        note: Each would miss half the series.
+        note: The store and the alerts would each miss half the series.
       - text: In a chain, with the writers passing samples on.
         note: Then alerts wait for the store again.
-    hint: Both need every sample.
-    because: Groups are independent, so one can lag while the other stays current.
+    hint: The store and the alerts both need every sample, each at its own pace.
+    because: Each consumer group tracks its own position, so the store can lag while the alerts stay current.
 
   - id: restart
     ask: A server on the alert path restarts with empty memory. Its rules look back five minutes. Where does it start reading?
     right: A little more than five minutes back.
     wrong:
       - text: At the last offset that it committed.
-        note: Its windows would be empty.
+        note: Its rules need the five minutes before that offset, which were only in memory.
       - text: At the newest entry in each partition.
-        note: It then needs five minutes to fill a window.
+        note: Its rules would have no full window for the next five minutes.
       - text: At the oldest entry that the log still has.
         note: Alerts wait while it reads hours of data.
-    hint: What did it hold in memory?
-    because: Replaying the window rebuilds the state quickly.
+    hint: Which samples did the server hold in memory before it restarted?
+    because: Rereading the last five minutes gives the rules their full window back within moments.
 
   - id: drain
     ask: The store fell behind by 300,000 samples a second for {slowMinutes} minutes. Now it takes 600,000, while 500,000 arrive. How many minutes until it's current?
     number: slowMinutes * 3
     unit: minutes
     hint: Only the spare capacity drains the backlog.
-    because: It takes {answer} minutes, so recovery lasts longer than the incident.
+    because: The store gains only 100,000 samples a second, so it needs {answer} minutes. The recovery lasts longer than the incident.

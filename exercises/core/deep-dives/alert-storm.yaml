@@ -5,7 +5,7 @@ defaults:
 vary:
   alerts: [12000, 30000]
 opening: The network fails, and {alerts} rules fire within a minute. What do the on-call engineers get, and how does an unrelated problem still get through?
-hint: The bottleneck is a person. How many problems are there really?
+hint: The bottleneck is the engineer who reads the pages. How many separate problems are there really?
 
 approaches:
   - id: group
@@ -31,7 +31,7 @@ probes:
     number: alerts * 3 / 1000
     unit: s
     hint: Count the groups.
-    because: They take {answer} seconds, instead of {alerts / 10}. Suppressing symptoms cuts that further.
+    because: The calls take {answer} seconds, instead of {alerts / 10} with one call for each alert. Suppressing alerts that are only symptoms cuts that further.
 
   - id: group-key
     ask: A teammate adds the host's name to the grouping key, for more detail. What happens in the next storm?
@@ -40,10 +40,10 @@ probes:
       - text: Pages get longer, because each one lists all its hosts.
         note: Would two hosts still be in one group?
       - text: Pages come later, once all of the hosts have reported.
-        note: A group waits for a fixed time.
+        note: A group is sent after a fixed time, without waiting for particular hosts.
       - text: Pages get lost, with hosts overwriting each other.
-        note: Different keys don't collide.
-    hint: What does one group produce?
+        note: Hosts have different keys, so they can't overwrite each other.
+    hint: How many pages does each group send, and how many groups are there now?
     because: Group by what one person handles as one problem, and put the details in the page.
 
   - id: cause-late
@@ -51,26 +51,26 @@ probes:
     right: The services' rules fired before the cluster's did.
     wrong:
       - text: Both evaluators reported the same cluster alert.
-        note: A duplicate suppresses just as well.
+        note: A second copy of the cluster alert would suppress the others just as well.
       - text: The network team hadn't acknowledged its own page.
-        note: It suppresses by firing.
+        note: An alert suppresses others as soon as it fires, acknowledged or not.
       - text: The groups waited too long before they were sent.
-        note: Waiting gives the cause more time.
-    hint: Inhibition applies at the moment of sending.
-    because: The cause's rule has to be quicker than those of its symptoms.
+        note: A longer wait would have given the cluster alert more time to suppress them.
+    hint: An alert can suppress a page only if it's already firing when that page is sent.
+    because: The services' pages went out before there was anything to suppress them. The rule for a cause has to fire faster than the rules for its symptoms.
 
   - id: escalate
     ask: The provider accepts the call, but the engineer sleeps through it. What gets the incident handled?
     right: A stored timer that calls the next person until one acknowledges.
     wrong:
       - text: Retries with backoff until the provider reports success.
-        note: It already has.
+        note: The provider has already reported success, so nothing would be retried.
       - text: The next evaluation, which sends the alert again.
-        note: That's deduplicated into the same incident.
+        note: The repeated alert joins the open incident, and causes no new call.
       - text: A second provider that takes over on errors.
-        note: There was no error.
+        note: The first provider reported no error, so the second would never be used.
     hint: What proves that a page has worked?
-    because: Only a human acknowledgment ends the escalation, and its timer has to survive a restart.
+    because: Keep calling people until one of them acknowledges. Store the timer, so that a restart doesn't end the escalation.
 
   - id: flapping
     ask: An error rate hovers around its threshold, and pages anew every few minutes. What fixes that without delaying the first page?
@@ -79,8 +79,8 @@ probes:
       - text: Fire it only after a long unhealthy stretch.
         note: That delays the first page.
       - text: Evaluate the rule several times as often.
-        note: You'd see even more crossings.
+        note: The rate would cross the threshold even more often, and page each time.
       - text: Average the error rate over the last half hour.
         note: A new problem then takes longer to show.
-    hint: Firing and resolving needn't be symmetric.
-    because: That's hysteresis. The incident stays open until the problem is really gone.
+    hint: Does the alert have to resolve as quickly as it fires?
+    because: The alert fires quickly and resolves slowly, which is called hysteresis. It pages once, and stays open until the problem is really gone.

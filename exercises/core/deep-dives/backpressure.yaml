@@ -71,13 +71,13 @@ probes:
     right: Skip the items past their deadline, so that fresh ones get through.
     wrong:
       - text: Add partitions to the queue, and run more consumers in parallel on them.
-        note: They all share {bottleneck}, which is already at its limit.
+        note: The new consumers would all use {bottleneck}, which is already at its limit.
       - text: Raise the consumers' prefetch, so they never sit idle.
-        note: They aren't idle. They're busy with the wrong items.
+        note: The consumers aren't idle. They're busy with items that are too old.
       - text: Put a circuit breaker in front of {bottleneck}, to let it recover.
-        note: It's healthy. Pausing it only makes the backlog older.
-    hint: Throughput is fine. How much of it is useful?
-    because: Work that is no longer wanted uses capacity and makes fresh work late too. Drop it or set it aside, and goodput returns.
+        note: A breaker stops calls to something that's failing. Here, pausing would only make the backlog older.
+    hint: The workers finish plenty of items. How many of those are still useful?
+    because: Expired items use up capacity, and make the fresh ones late too. Once you skip them, all of the capacity goes to useful work.
 
   - id: queue-signal
     ask: You get one alert for this queue. It has to catch both a flood and a stuck consumer, even on a quiet night. What do you alert on?
@@ -86,17 +86,17 @@ probes:
       - text: The number of messages that are waiting.
         note: On a quiet night, a stuck consumer leaves only a few messages, for hours.
       - text: The p99 processing time of the workers.
-        note: That covers only what gets processed, and leaves out the wait.
+        note: Processing time leaves out the wait in the queue, and a stuck consumer reports none.
       - text: The error rate that the producers see.
-        note: The queue still accepts everything.
+        note: The queue keeps accepting messages, so producers see no errors.
     hint: What do users notice in both cases?
-    because: Age measures the delay directly, whatever the traffic and the cause.
+    because: A flood and a stuck consumer both make messages wait, and the oldest message's age measures that wait directly.
 
   - id: retry-load
     ask: New {work} arrive at {arrivals} a second. Say things get so bad that you reject nearly all of them. The client makes up to three attempts, and so does your gateway for each of those. How many attempts a second reach you?
     number: arrivals * 9
     unit: /s
-    hint: Retries in different layers don't add up. They multiply.
+    hint: The gateway repeats each of the client's attempts, so the two layers multiply.
     because: Three times three attempts makes {answer} a second. Retry in one layer only, and keep a rejection much cheaper than the work.
 
   - id: shed-signal
@@ -106,50 +106,50 @@ probes:
       - text: A token bucket set to the usual peak rate.
         note: The rate is normal, so the bucket admits everything.
       - text: A threshold on your servers' CPU utilization.
-        note: Waiting uses almost no CPU.
+        note: Your servers use almost no CPU while they wait, so that threshold never trips.
       - text: A sliding-window quota for each client.
         note: No client is sending more than usual.
     hint: By Little's law, what grows when latency rises at the same rate?
-    because: Concurrency is rate times latency, so a concurrency limit admits less as soon as calls slow down.
+    because: Calls in flight equal the rate times the latency. So when calls slow down, the same cap automatically admits fewer each second.
 
   - id: retry-policy
     ask: You reject a wave of callers at once, and tell them all to retry after {waitSeconds} seconds. What do you see next?
     right: The same wave of callers all over again.
     wrong:
       - text: A smooth load, provided that each doubles its delay every time.
-        note: They all double it in step. When do they come back?
+        note: All callers double their delay in step. Don't they still come back together?
       - text: A smooth load, spread out by the load balancer.
-        note: It spreads them over servers, not over time.
+        note: The load balancer spreads the calls over servers, but not over time.
       - text: A smaller wave, with the repeats filtered by their keys.
-        note: None of them was processed, so there's nothing to filter.
-    hint: They were all rejected at the same moment.
-    because: Backoff without jitter keeps callers synchronized. Jitter spreads them out, and a retry budget bounds the total.
+        note: You processed none of those calls, so there are no duplicates to filter.
+    hint: You rejected all of them at the same moment, with the same delay.
+    because: Callers that wait for the same time come back together. A random delay, called jitter, spreads them out.
 
   - id: shared-limit
     ask: Each class now has its own queue and its own workers. During the flood, {urgent} still fail, although their queue is empty. Where do you look first?
     right: At a downstream limit, such as a quota, that both classes share.
     wrong:
       - text: At the priority field, which the broker may be ignoring.
-        note: The classes are in separate queues, and this one is empty.
+        note: Priorities order messages within one queue, but each class has its own.
       - text: At their worker pool, which needs to scale out faster.
-        note: An empty queue means that those workers keep up.
+        note: Their queue is empty, so their workers are keeping up.
       - text: At head-of-line blocking within their partitions.
-        note: Nothing is waiting in those partitions.
+        note: Their queue is empty, so no message is blocking another.
     hint: Follow both classes to the end of their path.
-    because: A bulkhead works only if it divides the scarce thing, such as a quota, a connection pool or a database. Cap the flood below that limit.
+    because: Separate queues don't help if both classes use up the same quota, connection pool or database. Cap the flooding class below that shared limit.
 
   - id: idle-share
     ask: "You switch to strict priority: lower classes get only what the top class leaves over. What can go wrong now?"
     right: The lowest class may wait forever while the top stays busy.
     wrong:
       - text: Capacity sits idle whenever the top class has nothing to do.
-        note: That's the cost of fixed shares. With priorities, the others use it.
+        note: That happens with fixed shares. With priorities, the lower classes use the idle capacity.
       - text: Items within the top class are no longer served in order.
         note: Within a class, it's still first in, first out.
       - text: The classes can deadlock, with each one waiting for the other.
         note: The top class never waits for a lower one to be served.
     hint: What if the top class alone fills the capacity?
-    because: That's starvation. Weighted shares give each class a minimum, and lend out what it doesn't use.
+    because: The lowest class can get nothing at all, which is called starvation. Weighted shares guarantee each class a minimum, and lend out what it doesn't use.
 
   - id: admit-rate
     ask: Say each sender that you let in makes three calls to {bottleneck}, which can take {capacity} a second. You want it to run at 60% utilization. How many senders do you admit each minute?
@@ -168,39 +168,39 @@ probes:
       - text: Mutual TLS between the gateway and the service behind it.
         note: The call comes through the gateway like any other.
     hint: How does the endpoint know that a caller has waited?
-    because: Admission has to be enforced where the work is done. A signed token can be checked without a lookup.
+    because: The endpoint itself has to check that a caller has waited. A signed token proves that without a database lookup.
 
   - id: admit-signal
     ask: You admit at a fixed rate. Then {bottleneck} slows to half its speed. What should the gate do?
     right: Admit a new sender only when another has finished.
     wrong:
       - text: Keep the rate, and raise the timeouts to match.
-        note: Twice as much goes in as comes out. Where does the difference go?
+        note: You'd admit twice as much as gets finished. Where does the rest go?
       - text: Keep the rate, and hedge slow calls to cut the tail latency.
         note: Hedging adds load to something that already has too much.
       - text: Raise the rate as the line grows, to keep the wait bounded.
-        note: The wait then moves inside, where it does more harm.
-    hint: A fixed rate has no feedback. What could provide some?
-    because: Limiting how many are inside makes the admission rate follow the real capacity. That's backpressure.
+        note: More senders would then wait at {bottleneck}, which is already overloaded.
+    hint: A fixed rate doesn't notice a slowdown. What could tell the gate about it?
+    because: If you limit how many senders are inside, a slower system automatically admits fewer. That's backpressure.
 
   - id: queue-limit
     ask: Suppose callers give up after {waitSeconds} seconds, and {bottleneck} takes {capacity} a second. Waiting may use a quarter of that time. How many may be in line?
     number: capacity * waitSeconds / 4
     hint: How many are served within the allowed wait?
-    because: At most {answer}. Size a queue by the wait that you can accept, not by the memory that you have.
+    because: The line may hold {answer}. Size a queue by the wait that you can accept, not by the memory that you have.
 
   - id: stays-down
     ask: Suppose an overload got through. New traffic is back to normal, but calls still time out and are retried, and {bottleneck} stays saturated. What ends that?
     right: Admitting much less for a while, so the backlog clears.
     wrong:
       - text: Waiting it out, since the original cause has gone away.
-        note: Each timeout still produces another call.
+        note: The load won't fall by itself, because each timeout causes another call.
       - text: Shortening the timeouts, so callers retry sooner.
-        note: Even more work is abandoned and repeated.
+        note: Callers would abandon and repeat even more work.
       - text: Enlarging the queue until nothing is rejected.
         note: Calls then wait longer, and still time out.
     hint: What is causing the load now?
-    because: That's a metastable failure. Retries sustain the overload until you break the loop.
+    because: The retries keep the overload going after its cause is gone, which is a metastable failure. Admitting less lets calls finish in time, and the retries stop.
 
   - id: one-sender
     ask: Most of the flood comes from one sender, and all senders are equally important. How do you share the capacity?
@@ -209,8 +209,8 @@ probes:
       - text: Drop the same percentage of everyone's traffic.
         note: The quiet senders lose as large a share as the noisy one.
       - text: Serve everything strictly in the order of its arrival.
-        note: Whoever sends the most gets the most.
+        note: The flooding sender would fill the line, and get most of the capacity.
       - text: Put one token bucket in front of all of them.
         note: The noisy sender takes most of the tokens.
-    hint: Who should feel the overload?
+    hint: Which of the senders should have to wait?
     because: With fair queuing, small senders get all that they ask for, and the large one gets the rest.

@@ -11,7 +11,7 @@ defaults:
   staleSeconds: 10
   copies: 1000000
 opening: You answer from a cached {value}, and then there's a {change}. After {staleSeconds} seconds, nothing may use the old copy anymore. How do you make sure of that?
-hint: Either a copy ends by itself, or something tells its holder. What if that message is lost?
+hint: A copy can expire by itself, or you can tell the cache to drop it. What if that message is lost?
 
 approaches:
   - id: ttl
@@ -50,33 +50,33 @@ probes:
     number: copies / (staleSeconds / 5)
     unit: /s
     hint: Each copy is fetched once in each lifetime, whether or not it has changed.
-    because: It goes from {copies / staleSeconds} to {answer} a second. With expiry alone, you pay for freshness even when nothing changes.
+    because: Refreshes go from {copies / staleSeconds} to {answer} a second. With a TTL alone, you refetch every copy even when nothing has changed.
 
   - id: source-down
     ask: The source is unreachable for ten minutes. Can you keep answering, and still keep your staleness bound?
     right: No. Once the copies expire, I have to give up one of the two.
     wrong:
       - text: Yes, by serving stale copies while I revalidate in the background.
-        note: For ten minutes? How old are those copies by then?
+        note: Revalidation fails for ten minutes. How old are those copies by then?
       - text: No, unless a circuit breaker opens in front of the source.
-        note: The breaker fails fast. What do you answer with?
+        note: A breaker only makes the failed fetch quicker. What do you answer with?
       - text: Yes, by refreshing each copy early, before it expires.
         note: An early refresh needs the source too.
     hint: What does a holder do when its copy expires?
-    because: You either fail or serve old data. Decide which for each kind of data, before the outage.
+    because: With no source, you can either fail requests or serve old data. Decide which for each kind of data, before the outage.
 
   - id: lagging-source
     ask: To spare the primary, refreshes now read from a replica. The TTL is {staleSeconds} seconds. What's the bound on staleness now?
     right: The TTL plus however far the replica is lagging behind.
     wrong:
       - text: Still the TTL, within which every copy is fetched again.
-        note: It's fetched again. How old is what it gets?
+        note: The copy is fetched again, but from the replica. How old is the replica's data?
       - text: The larger of the TTL and the lag, as the two run in parallel.
-        note: The TTL starts when the already old value is fetched.
+        note: They don't run in parallel. The TTL starts only when you fetch the replica's old value.
       - text: Twice the TTL, if one refresh misses the change.
         note: Why would the second refresh see it, if the replica is stuck?
-    hint: The timer starts when the copy is fetched, not when it was true.
-    because: Staleness adds up along the path. Take a replica out of service when it lags too far.
+    hint: The TTL counts from the fetch, and the value may already be old by then.
+    because: A value can be old when you fetch it, and then stays cached for the whole TTL. So stop reading from a replica that lags too far.
 
   - id: stale-set
     ask: Suppose the TTL were a day. No server crashed and no message was lost, but the cache has had the old {value} for an hour. How did it get there?
@@ -88,8 +88,8 @@ probes:
         note: Deletes give the same result in any order.
       - text: A stampede of readers all filled the cache after the delete.
         note: They loaded after the commit, so they all have the new value.
-    hint: A fill has two steps, and other things can happen between them.
-    because: That's the stale set. A lease on the miss, or a version check on the fill, lets the cache refuse it.
+    hint: A reader that misses first loads the value, and then stores it. What can happen in between?
+    because: The delete came too early to remove the reader's old value. This race is the stale set, and a lease or a version check lets the cache refuse that value.
 
   - id: lost-delete
     ask: The server commits the {change}, and crashes before the delete. What makes sure that the delete still happens?
@@ -98,11 +98,11 @@ probes:
       - text: The server deletes the copy first, and commits only afterward.
         note: A reader between the two steps puts the old value back.
       - text: The server retries the delete with backoff until it succeeds.
-        note: That server is gone, and so are its retries.
+        note: The server has crashed, so it can't retry anything.
       - text: The server sends the delete from inside the transaction.
         note: The cache isn't part of the transaction. A reader can refill it before the commit.
     hint: What's the only durable trace of the change?
-    because: With change data capture or an outbox, the commit itself is the promise to invalidate. A TTL bounds whatever still slips through.
+    because: The commit log survives the crash, so a process that follows it sends a delete for every change. That's change data capture.
 
   - id: miss-storm
     ask: Your hit ratio is 98%. A bulk update invalidates so much that it drops to 80%. By what factor do the database's reads grow?
@@ -117,11 +117,11 @@ probes:
       - text: It checks that its TCP connection is still open.
         note: A connection can be half open, or the publisher behind it can be stuck.
       - text: It can rely on the stream's at-least-once delivery.
-        note: That says that a change will arrive, not when.
+        note: At-least-once delivery says that a change will arrive, but not when.
       - text: It checks the sequence numbers that it has received for any gaps in between.
         note: A gap shows only when a later message arrives.
     hint: "\"Nothing has changed\" and \"I'm cut off\" look the same."
-    because: Heartbeats turn silence into a signal. A follower that misses them has to reload, or stop trusting its copies.
+    because: Without heartbeats, a quiet stream looks like a broken one. A follower that misses them has to reload, or stop trusting its copies.
 
   - id: snapshot-gap
     ask: A new server starts empty. It loads a snapshot, and then follows the stream. Where in the stream does it begin?
@@ -132,13 +132,13 @@ probes:
       - text: At the time on its own clock when it began to load.
         note: The snapshot may be older than that, and clocks differ.
       - text: At the offset that its consumer group committed last.
-        note: That's another server's progress. It says nothing about this snapshot.
-    hint: The two have to join without a gap.
-    because: A snapshot has to carry its position. Starting earlier is harmless if changes have versions, and starting later loses some for good.
+        note: That offset is another server's progress. It says nothing about what this snapshot contains.
+    hint: Every change has to be either in the snapshot or in the part of the stream that you read.
+    because: The snapshot has to record its stream position. If you start later than that, you miss changes for good. Starting earlier is harmless if changes have versions.
 
   - id: stream-bound
     ask: Heartbeats come every {staleSeconds / 20} seconds. A follower that has missed eight in a row reloads everything, which takes {staleSeconds / 5} seconds. It's cut off right after a heartbeat. For how many seconds can it use an old copy?
     number: staleSeconds * 0.6
     unit: s
-    hint: It goes on answering while it waits, and while it reloads.
+    hint: The follower keeps answering while it waits for heartbeats, and while it reloads.
     because: Noticing takes {staleSeconds * 0.4} seconds, and with the reload it's {answer}. That's within your {staleSeconds}, as long as the source survives all followers reloading at once.

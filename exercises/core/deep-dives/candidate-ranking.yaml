@@ -37,75 +37,75 @@ probes:
     ask: You score {candidates} candidates for each of 10,000 requests a second, at 0.02 ms each. How many cores do you need at 50% utilization?
     number: candidates * 0.4
     hint: Start with one request's CPU time.
-    because: You need {answer}. The number of candidates is your dial between quality and cost.
+    because: You need {answer} cores. More candidates give better recommendations, but the cost grows in proportion.
 
   - id: recall
     ask: New products are never recommended, although the ranker scores them well in tests. What do you change?
     right: Add a source of candidates that goes by the attributes of products.
     wrong:
       - text: Boost the score of recent products in the ranking model.
-        note: It already likes them, when it sees them.
+        note: The ranker already scores them well. Does it ever get to see them?
       - text: Retrain the ranker every hour instead of daily.
         note: The ranker isn't what leaves them out.
       - text: Shorten the TTL of the cached recommendations.
-        note: A fresh result leaves them out too.
+        note: A freshly computed list leaves out new products too.
     hint: Which products does the ranker get to see?
-    because: Candidates that come from behavior miss products without any. That's the cold start problem.
+    because: Candidates that are based on views never include a product that has none yet. That's the cold start problem, and matching by attributes avoids it.
 
   - id: features
     ask: Scoring is quick, but fetching the features of {candidates} candidates one by one takes too long. What do you do?
     right: Cache product features locally, and batch the misses.
     wrong:
       - text: Add shards to the feature store to spread the lookups.
-        note: You still wait for as many round trips.
+        note: You'd still make one round trip for each candidate.
       - text: Cache each shopper's final list for an hour.
-        note: A view has to count within a minute.
+        note: A cached list would ignore what the shopper viewed a minute ago.
       - text: Move the model to GPUs, and score in batches.
         note: Scoring isn't the slow part.
     hint: Which features are the same for all shoppers?
-    because: Round trips dominate. Product features are shared and change slowly, so only the shopper's need a fresh read.
+    because: The time goes into round trips. Product features are the same for everyone and change slowly, so only the shopper's features need a fresh read.
 
   - id: budget
     ask: After the network and the lookups, {budgetMs} ms are left. You keep half of that in reserve. How many candidates can one core score, at 0.02 ms each?
     number: budgetMs / 2 / 0.02
     hint: Divide the usable time by the cost of one.
-    because: It's {answer}, out of 50 million. The first stage does nearly all of the selecting.
+    because: One core can score {answer} of the 50 million products. So the cheap step that picks the candidates does nearly all of the selecting.
 
   - id: versions
     ask: You deploy a retrained shopper model, but keep yesterday's product index. What happens?
     right: Results turn bad without any error.
     wrong:
       - text: Results stay good, except that new products are missing.
-        note: Does a coordinate mean the same after retraining?
+        note: After retraining, does a position in the embedding space still mean the same thing?
       - text: Queries fail until the index has been rebuilt.
-        note: The dimensions match, so nothing complains.
+        note: The vectors still have the same length, so the index reports no error.
       - text: Queries slow down while the index adapts to it.
         note: An index doesn't learn from queries.
     hint: What makes two embeddings comparable?
-    because: Both sides come from one training run, so switch the model and the index together.
+    because: Embeddings are comparable only if they come from the same training run. So switch the shopper model and the product index together.
 
   - id: skew
     ask: A model does well offline and badly in production. It was trained on last month's clicks, joined with today's features. What's the fix?
     right: Train on the features as they were served.
     wrong:
       - text: Train on a full year of clicks, so that it learns more.
-        note: Those are joined with today's features too.
+        note: The older clicks would also be joined with today's features.
       - text: Refresh the online features more often than you do now.
-        note: They can never include a click that's yet to come.
+        note: However fresh they are, live features can't include a click that hasn't happened yet.
       - text: Hold out a random tenth of the joined rows for validation.
-        note: Those rows have the same flaw.
+        note: The validation rows also have today's features, so they would look just as good.
     hint: What did the features know at the time of the click?
-    because: Today's features already contain the clicks that the model should predict. That's leakage.
+    because: Today's features already reflect the clicks that the model should predict, which is called leakage. In production, the model doesn't have that help.
 
   - id: fallback
     ask: The ranker is overloaded and misses its deadline. You already have the candidates. What does the page get?
     right: The candidates, in the first stage's order.
     wrong:
       - text: The result of a retry on another ranker.
-        note: The time is up, and that adds load.
+        note: The deadline has passed, and a retry adds load to the rankers.
       - text: The faster of two hedged calls to the ranker.
-        note: That adds load to an overloaded fleet.
+        note: Hedging sends extra calls to a fleet that's already overloaded.
       - text: An error, which makes the page back off.
         note: The page has to show something useful.
     hint: What's the best answer that needs no ranker?
-    because: They're still personal. Popular products are the last resort.
+    because: The candidates were picked for this shopper, so they're useful even unranked. Generic best sellers are the last resort.

@@ -32,21 +32,21 @@ probes:
     ask: The deal gets 9,000 views a second on {servers} servers. Each keeps it for five seconds, and coalesces its misses. How many reads a second reach the shared cache?
     number: servers / 5
     unit: /s
-    hint: How often does one server ask?
-    because: Only {answer}. Those five seconds come out of your minute.
+    hint: How often does one server have to reload the deal?
+    because: Each server asks once every five seconds, so the shared cache gets {answer} reads a second. In return, a price can be five seconds older.
 
   - id: old-price
     ask: A reader misses, and loads the old price. The stream writes the new one to the cache, and then the reader writes its own. What prevents that?
     right: The cache refuses a version below the one that it has.
     wrong:
       - text: The reader loads with a strongly consistent read.
-        note: The price was current when it was read.
+        note: The reader's price was current when it was read. It went stale afterward.
       - text: The stream is partitioned by product, which keeps order.
-        note: The reader's write isn't in the stream.
+        note: The reader writes to the cache directly, so the stream's order doesn't cover it.
       - text: The stream deletes the entry instead of writing it.
-        note: The reader still writes last.
-    hint: The later write has the earlier data.
-    because: A version from the database makes the order of cache writes irrelevant.
+        note: The reader would still write its old price after the delete.
+    hint: How could the cache tell that the write that arrives last has older data?
+    because: If each value carries its version from the database, the cache keeps the newest one, in whatever order the writes arrive.
 
   - id: offers
     ask: Why keep each seller's offer in its own record, outside the product's document?
@@ -55,41 +55,41 @@ probes:
       - text: A page then needs fewer reads to show all the prices.
         note: One document would be a single read.
       - text: A hot product's views spread over more partitions.
-        note: Each view still needs the same records.
+        note: Every view of that product still reads the same records.
       - text: A product and its prices then change atomically.
-        note: That's easier within one document.
+        note: An atomic change is easier if everything is in one document.
     hint: Nine in ten updates change only a price.
-    because: Split data by who writes it and how often. A shared partition key still fetches it in one query.
+    because: A price change then writes one small record that belongs to one seller. If offers share the product's partition key, one query still fetches them all.
 
   - id: feed-time
     ask: A seller uploads 10 million updates into the queue for live edits, which drains {feedRate} a second. How many minutes does the next edit wait?
     number: 10000000 / feedRate / 60
     unit: minutes
-    hint: The whole feed is ahead of it.
-    because: It waits {answer} minutes, against a goal of one. Feeds need their own throttled lane.
+    hint: The edit waits behind all 10 million updates.
+    because: The edit waits {answer} minutes, and your goal is one. Bulk uploads need their own throttled queue.
 
   - id: feed-order
     ask: A seller fixes a price by hand. Two hours later, their earlier feed reaches that row. How does the fix survive?
     right: Each write carries its submission time, and the later wins.
     wrong:
       - text: Each write gets the next version number as it's applied.
-        note: The feed's row gets the higher one.
+        note: The feed's row is applied later, so it gets the higher version and wins.
       - text: Live edits have a queue with a higher priority than feeds.
-        note: That's why the fix was applied first.
+        note: Priority made the fix go first, and the feed then overwrites it.
       - text: The feed locks each row for as long as it's updating it.
-        note: The fix finished two hours ago.
+        note: The fix finished two hours ago, so a lock doesn't hold the feed back.
     hint: Which order did the seller intend?
-    because: Order by when you received the change, not by when you got around to it.
+    because: The seller submitted the fix after the feed, so the fix should win, even though the feed's row is processed later.
 
   - id: long-tail
     ask: With a TTL of 30 seconds, the hit rate is poor, although the cache is half empty. Why?
     right: Most expire before their next view.
     wrong:
       - text: The deal keeps evicting the other products.
-        note: It's one entry, and there's room.
+        note: The deal is a single entry, and a half-empty cache evicts nothing.
       - text: The entries all expire at the very same moment.
-        note: They're loaded at different times.
+        note: Entries are loaded at different times, so they expire at different times.
       - text: The keys are spread unevenly over the nodes.
-        note: That changes the load, not whether an entry is there.
+        note: Uneven keys make some nodes busier, but they don't cause misses.
     hint: How often is the millionth most popular product viewed?
-    because: A short TTL helps only keys that are read several times within it.
+    because: Most products are viewed less than once in 30 seconds, so their entries expire unused. A short TTL helps only popular keys.

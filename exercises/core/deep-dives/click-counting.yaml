@@ -35,49 +35,49 @@ probes:
       - text: It atomically adds each batch to the ad's count.
         note: The replay adds those batches again.
       - text: It adds only clicks that aren't in its set of IDs.
-        note: That set went back to the checkpoint too.
+        note: The set of IDs is also restored from the checkpoint, so the replayed clicks look new.
       - text: It commits its offset before each write.
-        note: A crash between the two then loses clicks.
+        note: A crash after the commit and before the write would lose clicks.
     hint: The table isn't rolled back with the job.
-    because: Writing an absolute value under a fixed key is idempotent.
+    because: The replay computes the same total and writes it to the same row, so repeating the write changes nothing.
 
   - id: ids
     ask: Suppose the stream remembers each click's ID for {lateHours} hours, at 23,000 clicks a second and 40 bytes an entry. How many GB of state is that?
     number: 23000 * 3600 * lateHours * 40 / 1000000000
     unit: GB
-    hint: It has to remember all of them, not just the repeats.
-    because: It's {answer} GB to checkpoint and restore. A batch recount lets the stream forget much sooner.
+    hint: The job can't know which clicks will be repeated, so it keeps every ID.
+    because: That's {answer} GB of state to checkpoint and restore. If a batch job recounts for the invoice, the stream job can forget IDs much sooner.
 
   - id: watermark
     ask: A click from Monday 23:50 arrives on Tuesday at noon. What do you do with it?
     right: Add it to Monday, which stays open until a cutoff.
     wrong:
       - text: Add it to Tuesday, so published totals never change.
-        note: It may land in another month, or after the campaign's end.
+        note: Then a click could be billed in the wrong month, or after its campaign has ended.
       - text: Drop it, as the chart for Monday is already out.
-        note: The invoice has to be exact.
+        note: The invoice has to be exact, so that click has to count.
       - text: Publish nothing for Monday until it has arrived.
         note: Advertisers want their numbers within a minute.
-    hint: When did it happen, and when is a total final?
+    hint: On which day did the click happen, and when does a day's total become final?
     because: Count by event time, publish early numbers as provisional, and bill after a stated cutoff.
 
   - id: replayed
     ask: The job checkpoints every {checkpointSeconds} seconds, and crashes just before one. It's back a minute later. At 23,000 clicks a second, how many does it process for the second time?
     number: 23000 * checkpointSeconds
     hint: Clicks that arrived while it was down are new to it.
-    because: It repeats {answer}. Exactly-once describes the effect, not the processing.
+    because: The job processes {answer} clicks again. Exactly-once means that each click counts once, not that it's processed once.
 
   - id: resent
     ask: A phone sends the same click twice. What identifies the two as one?
     right: A signed ID that the ad server issued with the impression.
     wrong:
       - text: The sequence number of the idempotent producer.
-        note: To the producer, these are two messages.
+        note: The producer gets two separate requests, so it gives them two sequence numbers.
       - text: The combination of the user's ID and the ad's ID.
         note: A user may see and click the same ad again next week.
       - text: A UUID that the click service assigns to it.
-        note: It assigns one to each request.
-    hint: It has to exist before the first attempt.
+        note: The service would give the repeated request a different UUID.
+    hint: The ID has to exist before the phone's first attempt.
     because: The impression's ID is the same on each retry, and its signature keeps clients from inventing more.
 
   - id: midnight
@@ -85,10 +85,10 @@ probes:
     right: Two clicks, because each day sees only one.
     wrong:
       - text: One click, because both have the same ID.
-        note: Does anything see both?
+        note: The taps fall on different days. Does any check see both?
       - text: One click, on whichever day is counted first.
-        note: The days share no state.
+        note: Each day is deduplicated by itself, so the second day doesn't know of the first tap.
       - text: No click, with each day deferring to the other.
-        note: Neither knows of the other.
+        note: Neither day knows about the other's tap, so neither would defer.
     hint: Which records are compared with each other?
-    because: Deduplicate over the impression's whole lifetime, and assign the day afterward.
+    because: Each day sees its tap as the first. So deduplicate over the impression's whole lifetime, and assign the click to a day afterward.

@@ -37,14 +37,14 @@ probes:
     ask: A server holds {perServer} viewers, and sends each ten comments a second, of {bytes} bytes. How many Mbit/s is that?
     number: perServer * bytes * 80 / 1000000
     hint: Mind bits and bytes.
-    because: It's {answer} Mbit/s even after sampling. Serialize each batch once, and write it to all sockets.
+    because: Each server sends {answer} Mbit/s, even with only ten comments a second. Serialize each batch once, and write it to all sockets.
 
   - id: broker
     ask: A million viewers sit on servers that hold {perServer} each. If all 2,000 comments a second go on the channel, how many messages a second does the broker send?
     number: 1000000 / perServer * 2000
     unit: /s
     hint: Who subscribes, viewers or servers?
-    because: It sends {answer}, all for one channel. Sampling first cuts that 200-fold.
+    because: The broker sends {answer} messages a second for this one channel. Publishing only ten comments a second would cut that 200-fold.
 
   - id: own-comment
     ask: Only one comment in 200 is shown, so authors think that theirs were lost. What do you do?
@@ -53,24 +53,24 @@ probes:
       - text: Queue the others, and show them when there's room.
         note: That queue grows by 1,990 a second.
       - text: Have the app resend it until it's been shown.
-        note: That multiplies the comments by 200.
+        note: Each comment would be sent about 200 times before it's picked.
       - text: Read the sampled comments from the primary.
-        note: It isn't lag that hides them.
-    hint: Who needs to see it?
-    because: A local echo costs no fan-out. The comment is still stored for the replay.
+        note: The comments are hidden by sampling, not by a lagging replica.
+    hint: Who really needs to see that comment?
+    because: The author's app can show the comment right away, at no cost to your servers. The comment is still stored for the replay.
 
   - id: placement
     ask: Viewers connect to random servers, so each server subscribes to thousands of streams. How do you cut that down?
     right: Route by stream, and spill over when a server is full.
     wrong:
       - text: Hash each stream to exactly one connection server.
-        note: Which server takes the million?
+        note: Which single server could hold the stream with a million viewers?
       - text: Hash by viewer, so each one returns to the same server.
-        note: That's as random as before, as far as streams go.
+        note: Viewers of one stream would still be scattered over all servers.
       - text: Route to the server with the fewest connections.
-        note: That ignores what they're watching.
+        note: Counting connections ignores which stream a viewer is watching.
     hint: Most streams are tiny, and one is huge.
-    because: Keeping a stream's viewers together means fewer subscriptions. Large streams still need many servers.
+    because: If a stream's viewers share a server, only that server has to subscribe. A large stream still spills over to many servers.
 
   - id: catch-up
     ask: A server dies, and its {perServer} viewers of the largest stream reconnect ten seconds later. What do they load?
@@ -79,21 +79,21 @@ probes:
       - text: All stored comments after their own last ID.
         note: That's 20,000 comments for each of them.
       - text: What the pub/sub channel has kept for their server.
-        note: A plain channel keeps nothing.
+        note: A pub/sub channel doesn't store messages for a subscriber that's gone.
       - text: The latest 50, in a consistent database read.
-        note: All those reads hit one partition.
-    hint: Were they seeing every comment before?
-    because: Live comments lose their value in seconds. One cached answer keeps the herd off the database.
+        note: All of those viewers would read the same database partition at once.
+    hint: Were these viewers seeing every comment before the crash?
+    because: Viewers only need the latest few comments, and all can get the same ones. One cached answer keeps the reconnecting crowd off the database.
 
   - id: storage
     ask: All 2,000 comments a second are stored, and a partition takes 1,000 writes. The replay reads them by time. What's the partition key?
     right: The stream and one of a few hashed suffixes.
     wrong:
       - text: The stream and the minute of the comment.
-        note: All current writes go to the current minute.
+        note: All 2,000 writes a second would go to the current minute's partition.
       - text: The stream alone, with the time as the sort key.
-        note: That's one partition for all of them.
+        note: The whole stream would be one partition, which takes only 1,000 writes a second.
       - text: The comment's own randomly generated ID.
         note: How does the replay find one minute of one stream?
     hint: Writes in the same second have to spread out.
-    because: A few suffixes spread the writes, and the replay merges as many sorted ranges.
+    because: The suffixes spread the writes over a few partitions. The replay reads each of them, and merges the comments by time.

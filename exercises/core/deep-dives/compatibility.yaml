@@ -38,20 +38,20 @@ probes:
     ask: Of {clients} installed clients, {oldShare}% still run the old version after six months. Say that their number then halves every six months. How many are left two years after the release?
     number: clients * oldShare / 100 / 8
     hint: How often does it halve after the first six months?
-    because: It halves three more times, to {answer}. Waiting never gets you to zero, so you need a minimum version or a lasting fallback.
+    because: The number halves three more times, to {answer}. Waiting never gets you to zero, so you need a minimum version or a lasting fallback.
 
   - id: rollback-floor
     ask: Values that only fit the new format have been written for an hour. Then one service is rolled back for an unrelated bug, to a build that predates the new format. What happens?
     right: It fails on the values that are already stored.
     wrong:
       - text: It fails only until I turn off the flag for the new values.
-        note: That stops more of them. What about the last hour's?
+        note: The flag stops further new values. What about those from the last hour?
       - text: It works, if the schema registry checked backward compatibility.
-        note: That means that new code reads old data. This is the other direction.
+        note: Backward compatibility means that new code reads old data. Here, old code has to read new data.
       - text: It works, with the earlier state restored by the rollback.
-        note: It restores the code. The data stays.
+        note: The rollback restores the old code, but the new values stay in the database.
     hint: A rollback takes back code. What doesn't it take back?
-    because: Once new values exist, builds that can't read them are off limits. Let the readers settle for a long time before the writers switch.
+    because: Once new values are stored, you can't roll back to a build that can't read them. So run the new readers for a long time before the writers switch.
 
   - id: safe-to-remove
     ask: You want to turn off the old format. What tells you that it's safe?
@@ -60,34 +60,34 @@ probes:
       - text: A search of all repositories finds no more references to it.
         note: Partners, old builds and ad hoc reports aren't in your repositories.
       - text: The contract tests of all registered consumers pass without it.
-        note: That covers the consumers that registered.
+        note: Those tests miss any consumer that never registered.
       - text: The deprecation date has passed, and every team has signed off on the removal.
-        note: Teams sign off on what they know about.
+        note: A team can only sign off on the uses that it knows about.
     hint: Think of a job that runs once a quarter.
-    because: Only traffic shows who really depends on it. Short, announced outages of the old format flush out the rest while you can still undo it.
+    because: Only real traffic shows who still uses the old format. Turning it off briefly, with notice, reveals the remaining users while you can still undo it.
 
   - id: find-readers
     ask: There's no list of what reads the {field}. Some readers are outside your code, and would mangle a new value without any error. What finds those?
     right: Send new-format test values through, and check them end to end.
     wrong:
       - text: Search all the code for the field's name, and review each use.
-        note: It gets renamed, copied and parsed along the way, also outside your code.
+        note: The field gets renamed and copied along the way, often in systems that you can't search.
       - text: Change the type in the shared schema, and let the compilers find the rest.
-        note: That finds typed users of that schema, but no column, file or cast.
+        note: Compilers find code that uses the schema, but not a database column or an exported file.
       - text: Use distributed tracing to map the services that receive it.
-        note: That shows who gets it, not who mangles it, and it misses exports.
+        note: Tracing shows which services get the value, but not which ones mangle it.
     hint: Some readers truncate silently. What would make that visible?
-    because: Real values test every path, including the ones that you don't know. Start in a test system, and compare what comes out with what went in.
+    because: A test value travels every path, including those that you don't know about. Start in a test system, and compare what comes out with what went in.
 
   - id: no-fit
     ask: A new value can't be expressed in the old format, and an old client asks for that record. What does the adapter do?
     right: It hands out a stored alias that fits, or a clear error that asks for an update.
     wrong:
       - text: It keeps the low-order part of the value, which is unique enough.
-        note: That's another record's value. What does the client open with it?
+        note: The shortened value may belong to another record. Which one does the client open?
       - text: It hashes the value down to the old size, so no state is needed.
         note: Hashes collide, and you can't get the value back from one.
       - text: It sends the new value anyway, and relies on the client to be a tolerant reader of it.
-        note: That's true of unknown fields. This is a known field with a value that doesn't fit.
+        note: A tolerant reader skips unknown fields. This is a known field with a value that doesn't fit.
     hint: The client will send that value back to you.
-    because: A translation has to be reversible, or fail loudly. An alias can be scoped to one user, so a small range is enough.
+    because: The client will send the value back, so you have to be able to map it to the real one, or else fail clearly. Aliases can be per user, so a small range is enough.

@@ -43,19 +43,19 @@ probes:
     ask: A device comes back with {offlineEdits} operations, and the server has taken {otherEdits} others since. If each has to be adjusted for every concurrent one, how many adjustments is that?
     number: offlineEdits * otherEdits
     hint: Each of the device's operations has missed all of the server's.
-    because: It's the product, {answer}. That's trivial for a short gap, and grows with the square of the time offline.
+    because: The server makes {offlineEdits} times {otherEdits} adjustments, which is {answer}. Both numbers grow while the device is offline, so long gaps get expensive.
 
   - id: lost-ack
     ask: A device sends an operation, and the connection drops before the acknowledgment. What does it do after reconnecting?
     right: It resends it with the same ID as the first time.
     wrong:
       - text: It resends it as a new operation, based on the latest version.
-        note: If the first one arrived, it's now applied twice.
+        note: If the first attempt arrived, the server now applies the operation twice.
       - text: It drops it, and reloads the server's state as the source of truth.
         note: If the first one didn't arrive, the user's {edit} is lost.
       - text: It resends it without an ID, if its operations commute.
-        note: Commuting is about order. Adding something twice still adds it twice.
-    hint: The device can't know whether it arrived.
+        note: Operations that commute can be applied in any order. But adding something twice still adds it twice.
+    hint: The device can't know whether the operation reached the server.
     because: A device ID and a counter let the server recognize a repeat, and acknowledge it without applying it.
 
   - id: optimistic-view
@@ -65,50 +65,50 @@ probes:
       - text: It applies that operation as it is, on top of what it shows.
         note: The server applied the two in the other order. Do you get the same result?
       - text: It discards its pending one, as the server's order is final.
-        note: The server is still going to apply it, and the user watches it vanish.
+        note: The server will still apply that operation, so the user would see it vanish and come back.
       - text: It compares their timestamps, and keeps the later one.
-        note: Both have to count.
-    hint: The device has to end up where the server will.
-    because: Keep the confirmed state apart from the pending operations, and rebase or transform those whenever something arrives.
+        note: Both operations have to take effect, so you can't keep just one.
+    hint: The device has to end up with the same contents as the server.
+    because: The device keeps the server's confirmed state apart from its own pending operations. When another operation arrives, it applies that first and adjusts its own.
 
   - id: version-retries
     ask: Say {editors} devices save at once, all based on the same version. Each one that's refused merges and tries again right away. In the worst case, how many saves are refused in total?
     number: editors * (editors - 1) / 2
     hint: One gets through in each round, and all the others are refused.
-    because: The rounds add up to {answer}. That's fine for a rare conflict, and hopeless for constant ones.
+    because: The refused saves add up to {answer}. That's fine if conflicts are rare, and far too wasteful if they're constant.
 
   - id: after-conflict
     ask: A save is refused. The client library fetches the new version number, and sends the same contents again with it. What have you built?
     right: Last write wins, with one more round trip.
     wrong:
       - text: Optimistic concurrency control, as it's meant to work.
-        note: That redoes the change on the new contents. Did this one look at them?
+        note: Optimistic concurrency redoes the change on the new contents. Did this library look at them?
       - text: A livelock, in which neither device can ever save.
-        note: The second attempt succeeds. With what in it?
+        note: The second attempt does succeed. What does it save?
       - text: An idempotent retry, which leaves the data as it was.
-        note: The contents replace what the other device saved.
+        note: "The data does change: these contents replace what the other device saved."
     hint: What happened to the other device's {edit}?
-    because: The check only detects the conflict. The device has to apply its change to the new contents, or keep both.
+    because: The library overwrites the other device's change, as if there were no version check. It has to apply its change to the new contents, or keep both.
 
   - id: three-way
     ask: Your copy has an entry that the server's copy lacks. To merge, you have to know whether you added it or they removed it. What tells you?
     right: The version that both copies started from.
     wrong:
       - text: The modification times of the two copies.
-        note: They say which was saved later, not what each one changed.
+        note: The times say which copy was saved later, but not what each side changed.
       - text: A Merkle tree over each of the two copies.
-        note: That finds where they differ, which you already know.
+        note: A Merkle tree finds where the copies differ, which you already know.
       - text: The sizes of the two copies' entry lists.
-        note: Yours is longer in both cases.
-    hint: Two states don't tell you who changed what.
-    because: That's a three-way merge. Keep the base version, or record the changes themselves.
+        note: Your list is longer whether you added the entry or they removed it.
+    hint: The two copies alone can't tell you which side changed. What else could you compare them with?
+    because: If the starting version has the entry, they removed it, and otherwise you added it. That's a three-way merge.
 
   - id: tombstones
     ask: Over its life, a {document} has had 5,000 elements added, and 90% of them removed. Say it's a sequence CRDT with no garbage collection, and each element that it has to remember takes 20 bytes of metadata. How many KB of metadata is that?
     number: 5000 * 20 / 1000
     unit: KB
-    hint: What does it need when an old device mentions a removed element?
-    because: Removed elements stay as tombstones, so it's {answer} KB. You can drop one only when no device can still refer to it.
+    hint: What does the CRDT need when an old device mentions a removed element?
+    because: Removed elements stay as tombstones, so all 5,000 count, which is {answer} KB. You can drop a tombstone only when no device can still refer to it.
 
   - id: remove-add
     ask: Say it's an observed-remove set. One device removes an element, while another adds that same element again. What's the result after they sync?
@@ -117,7 +117,7 @@ probes:
       - text: It's gone. A tombstone takes precedence over a concurrent addition of it.
         note: That's a two-phase set, where nothing can ever be added again.
       - text: It depends on which of the two has the later timestamp.
-        note: This type doesn't use clocks.
+        note: An observed-remove set doesn't use timestamps.
       - text: It depends on which change reaches the server first.
         note: Then replicas could disagree, and it wouldn't be a CRDT.
     hint: Each addition has its own unique tag.
@@ -128,42 +128,42 @@ probes:
     right: No. Two valid changes can merge into a state that breaks it.
     wrong:
       - text: Yes. Strong eventual consistency preserves what each replica has checked.
-        note: It promises the same state everywhere, not a valid one.
+        note: Strong eventual consistency promises the same state everywhere, but not a valid one.
       - text: Yes, provided that changes are delivered in causal order.
         note: These two are concurrent, so causal order says nothing about them.
       - text: No. The replicas can diverge once the limit is reached.
-        note: They still converge. On what?
+        note: The replicas still converge. How large is the state that they converge on?
     hint: Each device has room for one more, and each adds one.
-    because: A limit across replicas needs coordination, or a repair after the merge.
+    because: Each device sees room for its own change, and the merge keeps both. A limit across replicas needs coordination, or a repair after the merge.
 
   - id: log-replay
     ask: Suppose you keep each {edit} of a {document}, {editors * 5000} so far, with a snapshot after every {editors * 50}. How many does a load replay on average?
     number: editors * 25
     hint: A load starts from the latest snapshot.
-    because: About {answer}. Keep older changes only for as long as an offline device may need them.
+    because: A load replays about {answer}, half of the gap between snapshots. Keep older changes only for as long as an offline device may need them.
 
   - id: local-durable
     ask: A user makes a {edit} offline, and the app is killed. What has to be true for it to count exactly once?
     right: It was on the device's disk, together with its ID.
     wrong:
       - text: It was on the device's disk, and gets its ID when sent.
-        note: A second send then has another ID.
+        note: If the app sends it again after a restart, it gets another ID and counts twice.
       - text: The app sends what's pending when it's closed.
-        note: It's offline, and gets no warning.
+        note: The app is offline, and is killed without warning.
       - text: The server keeps that device's session open.
         note: The server has never seen the change.
-    hint: It may also have been sent just before.
-    because: Persist pending changes with their IDs, and remove each only after its acknowledgment.
+    hint: The app may have sent the change just before it was killed, and will send it again.
+    because: The disk keeps the change from being lost, and the stored ID keeps it from counting twice. Remove it only after the server acknowledges it.
 
   - id: diverged
     ask: A merge bug leaves two devices with different contents at the same version. How would you notice?
     right: Compare a hash of the contents that each has at that version.
     wrong:
       - text: Compare the version vectors of the two devices.
-        note: They've seen the same changes.
+        note: Both devices have seen the same changes, so their version vectors match.
       - text: Look for gaps in the numbers of their changes.
-        note: None is missing.
+        note: Both devices have every change, so there are no gaps.
       - text: Alert on the rate of saves that the server refuses.
-        note: It refused nothing.
+        note: The server accepted every save, so that alert stays quiet.
     hint: Neither device sees an error.
-    because: Divergence is silent unless you check for it. On a mismatch, save the local copy and reload.
+    because: Only the contents differ, so you have to compare the contents. On a mismatch, save the local copy and reload from the server.

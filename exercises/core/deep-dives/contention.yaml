@@ -70,7 +70,7 @@ probes:
       - text: Nothing yet. I read the current value, and reapply my change to it.
         note: If the first attempt went through, you've now applied it twice.
     hint: A timeout doesn't say whether the first attempt was applied.
-    because: You may have lost to your own first attempt. Only an ID that is written in the same atomic step tells the two cases apart.
+    because: The condition may have failed because your own first attempt succeeded. If the write also stores the request's ID, you can look it up and tell.
 
   - id: write-ceiling
     ask: Say each update holds the record's lock for {lockMs} ms, and the store has 16 shards. One {record} gets {hotRate} valid {writes} a second for ten seconds. How many are still waiting at the end?
@@ -83,20 +83,20 @@ probes:
     right: No. I'd have to wait for a replica's acknowledgment before I confirm a write.
     wrong:
       - text: Yes. The new primary evaluates the same condition, so it rejects any conflicting write.
-        note: It evaluates the condition against the data that it has. What does it have?
+        note: The new primary checks the condition against its own data. Does that include the last write?
       - text: Yes. The write was in the write-ahead log before I confirmed it.
         note: That log is on the server that just died.
       - text: No. I'd have to add timestamps, since a replica may apply writes out of order.
         note: A replica applies the primary's log in order.
     hint: What had the replica received when the primary confirmed?
-    because: The write may be missing on the replica, and an atomic check is only as good as the history behind it. Synchronous replication costs a round trip for each commit.
+    because: The replica may lack the confirmed write, so it could accept a conflicting one. Waiting for the replica prevents that, at the cost of a round trip for each commit.
 
   - id: lock-throughput
     ask: You have 20 application servers and a pool of 100 connections. A transaction takes {lockMs} ms from its SELECT FOR UPDATE to its commit. How many {writes} a second can one {record} take?
     number: 1000 / lockMs
     unit: /s
     hint: How many of those transactions can hold the lock at once?
-    because: They run one after another, and one second divided by {lockMs} ms is {answer}. More servers or connections don't raise that.
+    because: The transactions run one after another, and one second divided by {lockMs} ms is {answer}. More servers or connections don't raise that.
 
   - id: lock-pool
     ask: Suppose one {record} gets {hotRate} {writes} a second. Now requests that have nothing to do with it time out too, while the database's CPU is mostly idle. What's the likeliest cause?
@@ -109,7 +109,7 @@ probes:
       - text: The write-ahead log is saturated by the commits on the hot row.
         note: That row commits only {1000 / lockMs} times a second, which is a light load for the log.
     hint: What does a request hold while it waits?
-    because: Each waiter holds a connection from the shared pool. Set a short lock timeout, and limit how many requests for one {record} may reach the database.
+    because: Each request that waits for the row holds a connection, so none is left for other requests. Set a short lock timeout, and limit how many requests for one {record} may reach the database.
 
   - id: deadlock
     ask: Some transactions have to lock two rows. Under load, a few of them stall and are then aborted. What's the fix?
@@ -122,13 +122,13 @@ probes:
       - text: Commit after the first row, and then lock the second.
         note: Then a crash between the two commits leaves half of the change.
     hint: One transaction holds A and wants B. What is the other one doing?
-    because: It's a deadlock, and a global lock order makes a cycle impossible.
+    because: Two transactions each hold one row and wait for the other's, which is a deadlock. If both lock in the same order, the second waits before it holds anything.
 
   - id: wasted-attempts
     ask: Say {contenders} {writes} read the same version of a {record}. Each one that loses reads again and retries at once, until it gets through. In the worst case, how many write attempts are there in total?
     number: contenders * (contenders + 1) / 2
     hint: One wins in each round. The first round has {contenders} attempts, and the second has one fewer.
-    because: The rounds add up to about {answer}. The work grows with the square of the contention.
+    because: The attempts add up to about {answer}. Twice as many competing requests cause four times the work.
 
   - id: fewer-conflicts
     ask: Suppose one {record} gets {hotRate} {writes} a second, and most attempts now fail on the version. What do you change?
@@ -139,7 +139,7 @@ probes:
       - text: Scale out the application tier, so that each retry runs sooner.
         note: More servers send more attempts at the same version, and still only one wins.
       - text: Switch to serializable snapshot isolation, and let the database resolve it.
-        note: It resolves them by aborting all but one, and you retry those just as before.
+        note: The database would abort all but one transaction, and you'd retry those just as before.
     hint: A version rejects every concurrent change. Which changes do you really have to reject?
     because: The store then evaluates the rule against the current value, so a request fails only if it really breaks the rule.
 
@@ -155,56 +155,56 @@ probes:
     right: The store, which has seen a higher epoch number.
     wrong:
       - text: The owner itself, which verifies its lease right before each write.
-        note: It can pause again between that check and the write.
+        note: The owner can pause again between that check and its write.
       - text: The consensus service, which has revoked its leadership by a quorum.
         note: The old owner hasn't heard of that, and its write doesn't pass through that service.
       - text: The new owner, which waits out a full lease period first.
         note: A pause can be longer than any period that you choose.
-    hint: The old owner can't know that it was replaced. Who can?
-    because: That number is a fencing token. Only the place that takes the write can reliably refuse it.
+    hint: The old owner can't know that it was replaced. Which component can?
+    because: Each new owner gets a higher epoch number, also called a fencing token. The store rejects any write that carries an older one.
 
   - id: when-to-confirm
     ask: To go faster, the owner decides in memory and saves its decisions in batches. What's the earliest that it can tell a user that they succeeded?
     right: When the store has acknowledged the whole batch that contains that request.
     wrong:
       - text: As soon as it has decided, being the only writer for that key.
-        note: It crashes before the batch is saved. What does the next owner know?
+        note: Suppose the owner crashes before the batch is saved. What does the next owner know?
       - text: When it has handed the batch to the store's client library.
-        note: Sent isn't stored. The store may even reject the batch.
+        note: The batch could still be lost on its way, or rejected by the store.
       - text: When it has decided, and then renewed its lease on that key.
         note: A lease says who may write. It doesn't preserve what was decided.
     hint: What survives if the owner crashes right after it replies?
-    because: That's group commit. Each request waits a few milliseconds, and one durable write covers many decisions.
+    because: A decision survives a crash only once it's stored. Each request waits a few milliseconds, and one write covers many decisions, which is called group commit.
 
   - id: slow-check
     ask: A teammate adds a remote check of {contenders * 2} ms to the part that runs one at a time for each {record}. That part took {lockMs} ms. How many {writes} a second can one {record} take now?
     number: 1000 / (contenders * 2 + lockMs)
     unit: /s
     hint: Only one request is in that part at a time.
-    because: Only {answer}. Make remote calls before the critical section.
+    because: The limit drops to {answer} a second, because every request now waits for the others' remote checks. Make remote calls before the part that runs one at a time.
 
   - id: plain-transaction
     ask: A new code path reads the {record}, checks it in code and writes it, all in one transaction at read committed. Is that safe?
     right: No, because two of them can read the same old value.
     wrong:
       - text: Yes, because the second write waits for the row's lock.
-        note: It waits, and then writes what it had decided before.
+        note: The second write does wait, but then it writes what it had decided from the old value.
       - text: Yes, the database aborts whichever commits second.
-        note: Not at this isolation level.
+        note: At read committed, the database lets both of them commit.
       - text: No, one can read the other's uncommitted write.
-        note: Read committed does prevent that.
+        note: Read committed never shows uncommitted writes.
     hint: Does a plain read lock anything?
-    because: A transaction is all or nothing, but at this level it doesn't keep others from changing what it has read.
+    because: At read committed, a plain read locks nothing. Both transactions can pass the check on the same old value, and both then write.
 
   - id: tell-others
     ask: Another service has to hear of each change to the {record} that succeeds, and of no other. When do you publish?
     right: Later, from a record saved with the change.
     wrong:
       - text: Just before the commit, once the check passes.
-        note: The commit can still fail.
+        note: The commit can still fail, and then you've announced a change that never happened.
       - text: Right after the commit, from the same request.
-        note: The server can crash in between.
+        note: The server can crash after the commit and before it publishes.
       - text: In parallel with the commit, with retries.
-        note: Either can succeed without the other.
-    hint: You can lose the race, or crash after winning it.
-    because: An outbox or the commit log has exactly the changes that happened.
+        note: The commit and the message can each succeed without the other.
+    hint: The message has to go out if the commit succeeds, even after a crash, and never otherwise.
+    because: A record that's saved in the same transaction exists exactly when the change does. That's the transactional outbox.

@@ -7,7 +7,7 @@ vary:
   pages: [600, 1000]
   sitePages: [5000000, 12000000]
 opening: Say you fetch about {pages} pages a second, but no site may get more than one request a second, and most links on a page lead to the same site. How does a fetcher choose its next URL?
-hint: One queue has long runs of one host. How could you group the URLs instead?
+hint: In a single queue, many URLs in a row are for the same host. How could you group the URLs instead?
 
 approaches:
   - id: owner
@@ -32,52 +32,52 @@ probes:
     ask: One site has {sitePages} pages. A fetch takes half a second, and you then wait a second. You have 20 fetchers. How many days does that site take?
     number: sitePages * 1.5 / 86400
     unit: days
-    hint: How many fetchers may work on it at once?
-    because: It takes {answer} days with any number of fetchers, so you have to choose its most valuable pages.
+    hint: How many fetchers may work on that site at once?
+    because: The site takes {answer} days however many fetchers you have, so you have to choose its most valuable pages.
 
   - id: hosts
     ask: A fetch takes 2 seconds, and you then leave that host alone for one more. How many hosts need to have URLs waiting for you to reach {pages} pages a second?
     number: pages * 3
     hint: How many pages a second does one host yield?
-    because: You need {answer}. A crawler's throughput comes from the breadth of its frontier.
+    because: Each host yields a page every three seconds, so you need {answer} hosts. A polite crawler gets its throughput from visiting many hosts at once.
 
   - id: cut-off
     ask: A fetcher can't reach the store that leases hosts to it, but it can still reach the web. What should it do?
     right: Stop fetching before its leases run out.
     wrong:
       - text: Fall back to a local limit of one request a second per host.
-        note: The host's next owner sends one a second too.
+        note: Another fetcher will take over the host, and also send one request a second.
       - text: Keep going, and send a fencing token with each request.
         note: Websites don't check your tokens.
       - text: Keep going at half the rate until the store is back.
-        note: Add the next owner's full rate to that.
+        note: The host's next owner sends at the full rate, so together you'd exceed the limit.
     hint: Who is hurt by a pause, and who by a second fetcher?
-    because: No user waits for a crawler, and the limit is a promise to others. So this limiter fails closed.
+    because: Once the leases expire, other fetchers take over those hosts. Pausing hurts no user, while carrying on would break your promise to the sites.
 
   - id: trap
     ask: A site's calendar links to the next month forever, and each page is a little different. What keeps it from filling the frontier?
     right: A budget for the number of pages and link depth of each site.
     wrong:
       - text: The set of the URLs that you've already seen.
-        note: Each month has a new URL.
+        note: Each month has a new URL, so none of them is in that set.
       - text: A checksum of the contents of each fetched page.
-        note: Each page differs.
+        note: Each page differs a little, so each has a new checksum.
       - text: Normalizing the order of query parameters.
-        note: The month's value still differs.
+        note: The URLs would still differ in their month.
     hint: Every one of those URLs is really new.
-    because: That's a crawler trap. Deduplication can't bound it, so a budget has to.
+    because: An endless supply of new URLs is a crawler trap. Deduplication can't stop it, so you need a limit for each site.
 
   - id: priority
     ask: Important pages should be fetched first. How does that fit with politeness?
     right: Take the best URL among the hosts that are due.
     wrong:
       - text: Take the best URL overall, and wait for its host.
-        note: The best thousand may be on one host, while all others sit idle.
+        note: The best thousand URLs may all be on one host, and you'd fetch one a second.
       - text: Give important URLs their own fleet of fetchers.
-        note: Then two fleets ask the same host.
+        note: Both fleets would then fetch from the same host, and exceed its limit.
       - text: Let idle hosts save up requests for a burst.
-        note: A burst breaks the limit.
-    hint: One of the two is a constraint, and the other a preference.
+        note: A burst would exceed the limit of one request a second.
+    hint: You must never break the rate limit, while importance is only a preference.
     because: Politeness decides which hosts are eligible, and priority chooses among them.
 
   - id: robots
@@ -85,9 +85,9 @@ probes:
     right: Right before the fetch, from a recent cached copy.
     wrong:
       - text: When the link is found, before it joins the queue.
-        note: The site may have disallowed it since.
+        note: The site may have disallowed that URL in the weeks since.
       - text: Right before the fetch, downloading it every time.
-        note: That uses half of the site's allowance.
+        note: Half of your allowed requests to that site would go to robots.txt.
       - text: After the fetch, before the page is indexed.
         note: You've then made the forbidden request.
     hint: The rules can change, and fetching them is a request too.

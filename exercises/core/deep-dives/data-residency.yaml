@@ -5,7 +5,7 @@ defaults:
 vary:
   rttMs: [180, 220]
 opening: A customer from India logs in while in the US, and their data may be stored only in India. How do you find their home from an email address, and where are the password and the code checked?
-hint: A code works once, worldwide. How many places may decide that, and what may the others know?
+hint: A one-time code must work only once, worldwide. Which region can check that, and what may the others know?
 
 approaches:
   - id: directory
@@ -23,12 +23,12 @@ approaches:
   - id: replicate
     name: Encrypted replicas
     says: I replicate the accounts to all regions in encrypted form, so that the nearest one can check the password and the code.
-    unfit: Each region needs the key, so the data is stored abroad. And a code works once in each region.
+    unfit: Each region needs the key, so the data is in effect stored abroad. And a one-time code would work once in each region.
 
   - id: geo
     name: Routing by location
     says: GeoDNS sends each customer to the nearest region, and each region keeps and checks only the accounts that were opened there.
-    unfit: The traveler reaches the US, which has never heard of them.
+    unfit: GeoDNS sends the traveler to the US region, which doesn't have their account.
 
 probes:
   - id: hash
@@ -36,13 +36,13 @@ probes:
     right: A thief can hash a list of likely addresses and compare.
     wrong:
       - text: With 60 million addresses, some hashes will collide.
-        note: Not with 256 bits.
+        note: With 256 bits, a collision among 60 million hashes is practically impossible.
       - text: It needs a random salt for each row, like a password.
-        note: How would you then find the row?
+        note: With a random salt, how would you find the row for a given address?
       - text: Similar addresses give hashes that are close together.
         note: One changed letter changes the whole hash.
-    hint: How many plausible addresses are there?
-    because: An HMAC with a protected key makes the table useless by itself. It's still pseudonymous, not anonymous.
+    hint: How hard is it to guess people's email addresses?
+    because: Addresses are easy to guess, so a plain hash hides little. With a keyed hash (HMAC), the table is useless without the key, although it's still personal data.
 
   - id: latency
     ask: The home is a round trip of {rttMs} ms away. The password and the code are separate requests, and each opens a new connection with TCP and TLS 1.3. How many ms do the crossings add in total?
@@ -56,42 +56,42 @@ probes:
     right: The US refuses it until India is back.
     wrong:
       - text: The US checks it, and reconciles the code later.
-        note: Against which password hash?
+        note: The password hash is only in India. What would the US check against?
       - text: The US and Europe decide it, as a majority.
-        note: Neither has the account.
+        note: Neither the US nor Europe has this account.
       - text: The US uses what it cached at the last login.
         note: That cache would be personal data abroad.
     hint: What would another region need to know?
-    because: For a bank, refusing is the safe side. Redundancy has to be inside the home's borders.
+    because: Only India may have the data that checks a login, so no other region can step in. Any redundancy has to be inside India.
 
   - id: guesses
     ask: Suppose each of three regions allowed ten wrong six-digit codes by itself. An attacker has the passwords of {rttMs * 2000} accounts. About how many do they break into?
     number: rttMs * 2000 * 30 / 1000000
     hint: Work out the chance for one account.
-    because: About {answer}, three times as many as with one counter at home.
+    because: The attacker gets 30 guesses for each account, and breaks into about {answer}. One counter in the home region would cut that to a third.
 
   - id: once
     ask: The same valid code reaches two servers in the home region at once. What lets only one in?
     right: An update of the account that requires the code to be unused.
     wrong:
       - text: A consistent read of the account before the write.
-        note: Both read that it's unused.
+        note: Both servers would read that the code is unused, and both would accept it.
       - text: The code's lifetime of only thirty seconds.
-        note: Both are within it.
+        note: Both requests arrive within those thirty seconds.
       - text: An idempotency key on each of the requests.
-        note: The thief chooses a different key.
-    hint: One region still has many servers.
-    because: The check and the write are one step, which also enforces the limit on wrong codes.
+        note: An attacker who copied the code would just send a different key.
+    hint: Both servers can read the account before either one writes to it.
+    because: A conditional update checks the code and marks it as used in one step, so only one server succeeds.
 
   - id: logs
     ask: The US only forwards these logins. Where is it most likely to store personal data anyway?
     right: In the gateway's request logs and traces.
     wrong:
       - text: In the public keys that verify India's tokens.
-        note: Those say nothing about a customer.
+        note: Those keys say nothing about any customer.
       - text: In its counters of logins for each region.
-        note: Those are totals.
+        note: Those counters are totals, with no customer's data in them.
       - text: In the CDN's copy of the login page.
-        note: That's the same for everyone.
-    hint: What gets written without anyone designing it?
-    because: Residency covers logs, queues and backups too. Redact before anything is written.
+        note: The login page is the same for everyone.
+    hint: What does a server write down about each request, even if it only forwards it?
+    because: Logs and traces record addresses and request bodies unless you stop them. Residency rules cover those too, so redact before anything is written.

@@ -31,50 +31,50 @@ probes:
     number: sizeMb * 0.75
     unit: MB
     hint: What happens to the boundaries after that byte?
-    because: All later blocks shift, so {answer} MB. A rolling hash finds the same contents at their new offsets.
+    because: Every block after the new byte shifts, so {answer} MB look new. Cutting chunks by their content, with a rolling hash, recognizes the shifted data.
 
   - id: commit-order
     ask: A laptop may close at any moment of a save. In which order do you write?
     right: The bytes first, since unused ones do no harm.
     wrong:
       - text: The version first, so others can start downloading.
-        note: The laptop closes, and the current version can't be read.
+        note: If the laptop closes then, the current version points to bytes that don't exist.
       - text: Both in parallel, with retries for either one.
         note: A closed laptop doesn't retry.
       - text: Both inside a single database transaction.
-        note: The object store isn't part of it.
+        note: The bytes go to the object store, which isn't part of the database's transaction.
     hint: Which half-finished state can other devices live with?
-    because: The metadata commit makes the version exist. Garbage collection removes bytes that never got one.
+    because: Other devices see a version only after its metadata is committed, and by then its bytes are stored. Garbage collection removes the bytes of unfinished saves.
 
   - id: journal
-    ask: A device was offline for a week. How does it learn what has changed?
+    ask: A device was offline for a week. Deleting a file removes its row from the files table. How does the device learn what has changed?
     right: It reads the account's journal from its cursor.
     wrong:
       - text: It lists the files modified since its last sync.
-        note: Deleted files aren't in that list.
+        note: A deleted file has no row, so it isn't in that list.
       - text: It resubscribes to the account's pub/sub channel.
-        note: The channel has kept nothing.
+        note: A pub/sub channel doesn't keep last week's messages.
       - text: It compares file sizes with those on the server.
         note: An edit can leave the size unchanged.
-    hint: It has to learn about deletes and renames too.
-    because: An ordered journal has every change. Notifications only say when to read it.
+    hint: The device has to learn about deletes and renames too.
+    because: The journal lists every change in order, including deletes. The device remembers how far it has read, and continues from there.
 
   - id: versions
     ask: A {sizeMb} MB file is saved 50 more times, and each save stores 5% of it anew. How many MB do all versions take?
     number: sizeMb * 3.5
     unit: MB
     hint: Unchanged bytes are stored once.
-    because: They take {answer} MB, instead of {sizeMb * 51}. Deleting a version now means checking what others still need.
+    because: All versions take {answer} MB, instead of {sizeMb * 51} as full copies. But before you delete a chunk, you have to check that no other version needs it.
 
   - id: naming
     ask: Clients compress chunks, and don't all have the same compressor. What do you hash to name a chunk?
     right: The plain bytes, before they're compressed.
     wrong:
       - text: The compressed bytes, exactly as they're stored.
-        note: Two clients then give one chunk two names.
+        note: Two clients with different compressors would give the same chunk two names.
       - text: The file's path and the chunk's offset.
-        note: That stays the same when the contents change.
+        note: The path and offset stay the same when the contents change.
       - text: The plain bytes and the file's version.
         note: Then no two versions share a chunk.
     hint: Equal contents need equal names.
-    because: The name then survives any change of compressor. Check the transfer with a separate checksum.
+    because: The same contents then get the same name, whichever compressor a client uses. Check the transfer with a separate checksum.

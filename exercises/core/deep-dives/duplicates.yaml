@@ -68,7 +68,7 @@ probes:
       - text: Sticky sessions send both attempts to the same server, in order.
         note: A retry often comes on a new connection, and one server runs requests concurrently too.
     hint: Both servers look, and both find nothing. What happens when they write?
-    because: A lookup is check-then-act. A unique constraint or a conditional put makes the store pick one, and the loser returns the winner's result.
+    because: Both servers can look up the key and find nothing. With a unique constraint, only one insert succeeds, and the other server returns that one's result.
 
   - id: key-storage
     ask: You get {rate} {request}s a second on average. One in a hundred is repeated, at most {retryHours} hours later. At {idBytes} bytes for each ID, how many GB of IDs do you have to remember?
@@ -101,7 +101,7 @@ probes:
       - text: Resolve it with last write wins, by the server's time of arrival.
         note: The delayed copy arrives last, so it wins.
     hint: What does the store have to remember in order to refuse the copy?
-    because: Idempotent doesn't mean safe to reorder. The tombstone has to stay for as long as a copy can arrive.
+    because: The canceled record, called a tombstone, makes the late insert fail. Keep it for as long as a delayed copy can arrive.
 
   - id: state-restore
     ask: The consumer increments totals in an external database as it goes. It crashes, restores its last checkpoint, and reads on from there. What's in the database afterward?
@@ -110,11 +110,11 @@ probes:
       - text: The right totals, with the replay filtered out by the restored IDs.
         note: The IDs went back to the checkpoint too. Do they include what came after it?
       - text: The right totals, if the checkpoints are in exactly-once mode.
-        note: They do for the processor's own state. Was the database rolled back?
+        note: That mode covers only the consumer's own state. Was the database rolled back too?
       - text: Totals that are too low, by what came after the checkpoint.
-        note: Those writes were made, and nothing took them back.
-    hint: The state and the position went back in time. What didn't?
-    because: "The sink has to take part: write absolute values under a fixed key, or commit the output together with the checkpoint."
+        note: The consumer made those writes before the crash, and nothing took them back.
+    hint: The consumer's state and position went back to the checkpoint. What didn't?
+    because: The database keeps the increments from before the crash, and gets them again. Write absolute totals instead, or commit the output together with the checkpoint.
 
   - id: partition-by
     ask: You scale out to 20 consumers, each with its own set of IDs. What does the log have to guarantee?
@@ -125,38 +125,38 @@ probes:
       - text: That the producer spreads messages evenly, in round-robin order.
         note: Then the two copies go to different consumers.
       - text: That a message is on all replicas before it's read.
-        note: That protects against loss. Both copies are then stored safely.
+        note: Replication protects against loss. It doesn't send both copies to the same consumer.
     hint: A consumer can only recognize what it has seen itself.
-    because: Partition by the ID, or by a field that both copies share. A random salt or a time of arrival in the key breaks deduplication.
+    because: A consumer can only spot a duplicate if it gets both copies. So partition by the ID, or by a field that both copies share.
 
   - id: short-memory
     ask: You get {rate} {request}s a second, and 2% are sent twice. One repeat in {retryHours * 10} comes after you've forgotten its ID. How many take effect twice each day?
     number: rate * 86400 * 0.02 / (retryHours * 10)
     hint: Start with the repeats of one day.
-    because: About {answer}. Refuse anything that's older than your memory of IDs.
+    because: About {answer} take effect twice each day. To prevent that, refuse anything that's older than the IDs that you remember.
 
   - id: other-body
     ask: Because of a bug, the {sender} reuses an ID for a different {request}. What should happen?
     right: It's refused for its different contents.
     wrong:
       - text: It's treated as a success, like any other repeat.
-        note: The second one is lost without a trace.
+        note: The sender would be told that it worked, but the second one would never take effect.
       - text: It replaces the first one, as the more recent version.
-        note: The first has already taken effect.
+        note: The first one has already taken effect, and replacing the record doesn't undo that.
       - text: It's given a fresh ID, and processed as a new one.
-        note: And so is each of its retries.
-    hint: Is this a retry?
-    because: Store a fingerprint of the contents with the ID, so that a bug can't pass as a repeat.
+        note: Each retry of it would get a fresh ID too, and take effect again.
+    hint: The ID is the same and the contents differ. Is that a retry?
+    because: Store a hash of the contents with the ID. If they don't match, return an error, so that the sender learns about its bug.
 
   - id: filter-ids
     ask: To save memory, a teammate wants to keep the seen IDs only in a Bloom filter. What would that do?
     right: Now and then, a new one is mistaken for a repeat and dropped.
     wrong:
       - text: Now and then, a repeat is let through as a new one.
-        note: A filter never forgets what was added.
+        note: A Bloom filter never forgets an ID that was added.
       - text: The oldest IDs drop out as the filter fills up.
-        note: No bit is ever cleared.
+        note: A Bloom filter never clears a bit, so no ID drops out.
       - text: Lookups slow down as the filter fills up.
-        note: A lookup tests a fixed number of bits.
+        note: A lookup tests the same number of bits, however full the filter is.
     hint: Which of the filter's answers can be wrong?
-    because: A filter can prove that an ID is new. A hit still needs an exact check.
+    because: A Bloom filter sometimes says "seen" for a new ID. So trust it when it says "new", and check an exact store when it says "seen".

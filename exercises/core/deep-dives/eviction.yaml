@@ -33,50 +33,50 @@ probes:
     number: gets * 0.06
     unit: /s
     hint: The databases see the misses.
-    because: They get {answer} more, for two and a half times their earlier load.
+    because: The databases get {answer} more reads a second. Misses go from 4% to 10%, so their load is two and a half times what it was.
 
   - id: list-lock
     ask: On 32 cores, gets are hardly faster than on two. They all wait for the list's lock. What do you change?
     right: Split the keys into segments, each with a list.
     wrong:
       - text: Use a read-write lock, so gets run in parallel.
-        note: Each get moves an entry in the list.
+        note: Each get moves an entry in the list, so it needs the write lock.
       - text: Replace the list with a heap by time of access.
-        note: Each get then changes one shared heap.
+        note: Each get would then have to lock the one shared heap.
       - text: Switch to a concurrent hash map for the keys.
-        note: They're waiting for the list.
+        note: The gets are waiting for the list's lock, not the map's.
     hint: In an LRU cache, is a get only a read?
-    because: Independent segments give up the exact global order, which you don't need.
+    because: Each segment has its own list and lock, so gets run in parallel. You lose the exact global order, which eviction doesn't need.
 
   - id: scan
     ask: A nightly job reads millions of keys once each, and pushes out the popular ones. What protects those?
     right: Keep new entries on probation until a second hit.
     wrong:
       - text: Give the popular entries a much longer time to live.
-        note: They're evicted, not expired.
+        note: The popular entries are evicted for space, long before they expire.
       - text: Coalesce concurrent misses for the same key.
-        note: The job reads each key once.
+        note: The job reads each key only once, so there's nothing to coalesce.
       - text: Evict in the order of insertion instead.
         note: The job's keys are the newest by that order too.
-    hint: What sets the job's keys apart?
-    because: A segmented LRU or a frequency-based admission filter lets one-time keys evict only each other.
+    hint: How often is each of the job's keys read, compared with a popular key?
+    because: The job's keys never get a second hit, so they only push out each other. That's a segmented LRU.
 
   - id: small-entries
     ask: One team stores 200 million entries of 40 bytes. Pointers and metadata add {overhead} bytes to each. How many GB do they take?
     number: 0.2 * (40 + overhead)
     unit: GB
     hint: Count the bookkeeping too.
-    because: They take {answer} GB for 8 GB of data. Charge quotas by real memory.
+    because: The entries take {answer} GB for only 8 GB of data. So count a team's quota in real memory, including the overhead.
 
   - id: expired
     ask: You check the TTL only when an entry is read. What does that cost you?
     right: Dead entries hold memory while live ones are evicted.
     wrong:
       - text: The first read after the deadline gets the old value.
-        note: That read checks the TTL first.
+        note: That read checks the TTL first, and sees that the entry has expired.
       - text: Entries that are read all the time never expire at all.
-        note: A read doesn't move the deadline.
+        note: Reading an entry doesn't extend its TTL.
       - text: Each get has to search a queue of timers.
-        note: It compares one number in the entry.
+        note: A get only compares the clock with one number in the entry.
     hint: What happens to an entry that is never read again?
-    because: Lazy expiry is correct but wasteful. Add a background sweep that samples entries.
+    because: An expired entry that is never read again keeps its memory. Add a background sweep that samples entries and removes the expired ones.

@@ -25,7 +25,7 @@ approaches:
   - id: count-query
     name: Counting in the database
     says: I put a B-tree index on the score, and count the rows above the player's. Read replicas take the load of those queries.
-    unfit: A B-tree doesn't know how many entries precede one. The median player's query reads {players / 2} of them.
+    unfit: A B-tree doesn't know how many entries come before a given one, so it has to count them. For the median player, that's {players / 2} entries.
 
   - id: batch
     name: Precomputed ranks
@@ -38,20 +38,20 @@ probes:
     number: players * 400 / 1000000000
     unit: GB
     hint: Start with one season's size.
-    because: It needs {answer} GB. That fits on one node, so add replicas for reads before you think of shards.
+    because: A node needs {answer} GB. That fits on one machine, so add replicas for reads before you think of shards.
 
   - id: cluster
     ask: You move the leaderboard to a Redis Cluster with ten primaries. What happens to its capacity for writes?
     right: It stays the same, because the set is a single key.
     wrong:
       - text: It grows tenfold, because members are hashed to slots.
-        note: Is it the members that are hashed?
+        note: Does Redis Cluster hash the members of a set, or its key?
       - text: It grows unevenly, with each node taking a score range.
-        note: The cluster knows nothing about scores.
+        note: Redis Cluster places whole keys, and knows nothing about scores.
       - text: It drops, with each write waiting for a majority.
         note: The primaries don't vote on writes.
     hint: What's the unit that a cluster distributes?
-    because: A key lives on one primary. To go further, you have to split the set yourself.
+    because: Redis keeps each key on one primary, and the whole leaderboard is one key. To use more nodes, you have to split the set yourself.
 
   - id: ties
     ask: Tied players share a rank, as in 1, 2, 2, 4. How do you compute one player's?
@@ -64,37 +64,37 @@ probes:
       - text: Count the players with the same or a higher score.
         note: That gives both tied players rank 3.
     hint: Try each rule on the example.
-    because: A position in the sorted order breaks ties arbitrarily. A count of strictly better players doesn't.
+    because: Tied players have the same number of players above them, so they get the same rank. Their positions in the sorted order would differ.
 
   - id: scatter
     ask: Suppose you split the ranking over {shards} shards by player ID. Players ask for 9,000 exact ranks a second. How many count queries a second do the shards get in total?
     number: 9000 * shards
     unit: /s
     hint: Where are the players with a higher score?
-    because: Every lookup asks every shard, which makes {answer}. Sharding by player adds memory, but no read capacity.
+    because: Better players can be on any shard, so each lookup asks all of them, which makes {answer} queries a second. Sharding by player adds memory, but no read capacity.
 
   - id: replayed
     ask: Updates reach the set at least once, and sometimes out of order. Scores only rise. What does the worker write?
     right: The player's total, if it beats the stored one.
     wrong:
       - text: The match's points, as an atomic increment.
-        note: A repeat adds them again.
+        note: A repeated update would add the same points again.
       - text: The player's total, replacing the stored one.
-        note: An older total can arrive last.
+        note: An older total can arrive last, and replace the newer one.
       - text: The match's points, under a lock on the player.
-        note: A repeat gets the lock too.
+        note: A repeated update also gets the lock, and adds the points again.
     hint: Which operation ignores both repeats and order?
-    because: Taking the maximum is idempotent and commutative. ZADD with GT does it in one step.
+    because: Keeping the higher total gives the same result however often and in whatever order updates arrive. In Redis, ZADD with GT does that in one step.
 
   - id: spans
     ask: What lets a tree or a skip list find a rank in logarithmic time, while scores keep changing?
     right: Each link counts what it covers.
     wrong:
       - text: Each entry stores its own current rank.
-        note: How many would one update have to change?
+        note: When one player passes a million others, how many stored ranks change?
       - text: A hash map leads straight to each player's entry.
-        note: That finds the entry, not how many come before it.
+        note: A hash map finds the entry, but not how many players come before it.
       - text: The leaves are chained together in order.
-        note: You'd still walk along millions of them.
-    hint: An ordinary index finds the entry quickly too. What does it lack?
-    because: You add up those counts on the way down, and an update changes only the counts on its path.
+        note: You'd still have to walk along millions of leaves to count them.
+    hint: An ordinary index finds a player's entry quickly too. What would it need to know to give the rank?
+    because: Each link stores how many players it skips, and you add up those numbers on the way to a player. An update changes only the counts along its own path.

@@ -56,36 +56,36 @@ probes:
       - text: Autoscale the workers on the depth of the queue.
         note: More workers don't make the list store any faster.
       - text: Raise the visibility timeout for the large job.
-        note: That avoids repeats. The others still wait behind it.
+        note: A longer timeout only avoids repeats. The small jobs still wait behind the large one.
     hint: The small jobs are cheap. What are they waiting for?
-    because: It's head-of-line blocking. Separate queues keep the common case fast, and batches let many workers share the large job.
+    because: The small jobs are stuck behind the large one, which is head-of-line blocking. With a queue of their own, they no longer wait for it.
 
   - id: worker-crash
     ask: A worker crashes halfway through a batch, and the batch is delivered again. How do you keep the {item} from showing up twice?
     right: Make each list a set, keyed by the {item}'s ID.
     wrong:
       - text: Acknowledge the batch before starting on it.
-        note: Then the second half never gets it.
+        note: After a crash, the second half of the batch would never be written.
       - text: Record the {item}'s ID as processed, and skip it next time.
-        note: Record it before or after? One loses half of the batch, and the other repeats half.
+        note: If you record it before the writes, a crash loses half of them. If after, a crash repeats half.
       - text: Turn on exactly-once delivery in the broker.
         note: The broker can't undo writes to your list store.
     hint: Half of the writes will be made again. Can that be harmless?
-    because: With an idempotent insert, at-least-once delivery is enough.
+    because: Adding an ID that's already in the set changes nothing, so the repeated batch does no harm.
 
   - id: lookups
     ask: There are {reads} reads a second. Each one covers {sources} {source}s and shows the newest 20 {item}s. How many {source} lookups a second is that?
     number: reads * sources
     unit: /s
     hint: Can you tell which ones have the newest 20 without asking?
-    because: Each read has to ask all of them, so {answer} a second, mostly to learn that there's nothing new.
+    because: Each read has to ask every {source} that it covers, which makes {answer} lookups a second. Most of them find nothing new.
 
   - id: slowest-shard
     ask: A read asks 100 shards in parallel. Each answers in 5 ms, except that one call in a hundred, at random, takes a second. What do users see?
     right: More than half of all reads take a second.
     wrong:
       - text: About one read in a hundred takes a second.
-        note: That's true of one call. A read needs all 100.
+        note: One call in a hundred is slow, but each read makes 100 calls.
       - text: Reads take about 15 ms, as the slow calls average out.
         note: A read waits for its slowest call, not for the average one.
       - text: The p99 gets worse, but the median stays at 5 ms.
@@ -102,9 +102,9 @@ probes:
       - text: Merge again from the top, and skip the first 20 of the result.
         note: New arrivals have pushed everything down, so some are shown twice.
       - text: Keep a database cursor open on each shard, with a consistent snapshot for that user.
-        note: That's open state on every shard, for each user who might scroll.
+        note: Every shard would hold an open cursor for each user who might scroll.
     hint: What stays fixed while new entries arrive at the top?
-    because: That's keyset pagination. One cursor, made of the time and the ID, works for all sources.
+    because: New arrivals don't change what's older than the last entry shown. So one cursor, made of that entry's time and ID, works for all sources. That's keyset pagination.
 
   - id: hybrid-lookups
     ask: There are {reads} reads a second. A reader follows {sources} {source}s, and one in ten of those counts as large. How many lists do you fetch each second?
@@ -118,32 +118,32 @@ probes:
     right: Its recent {item}s vanish from their view.
     wrong:
       - text: Its recent {item}s show up twice, once from each path.
-        note: That can happen in the other direction, when it becomes large.
+        note: That can happen in the other direction, when a small {source} becomes large.
       - text: Its recent {item}s move, as the two paths converge.
-        note: What would ever put the earlier ones into the lists?
+        note: Nothing ever copies the earlier {item}s into the lists.
       - text: Its new {item}s are late, until the cache has warmed up.
         note: The new ones take the ordinary path. Think about the earlier ones.
     hint: Where are the {item}s that it wrote while it was large?
-    because: Keep merging it for a while, or backfill. Use two thresholds, so that a {source} doesn't flap between the paths.
+    because: Its earlier {item}s were never copied into the lists, and you've stopped merging them in. Keep merging for a while, or copy them over.
 
   - id: threshold
     ask: Workers do {writeRate} list writes a second, and 70% of that is taken. One {item} may use the rest for {spareSeconds} seconds. Up to how many {reader}s can you fan out on write?
     number: writeRate * 0.3 * spareSeconds
     hint: Only the spare capacity counts.
-    because: Up to {answer}. The threshold follows from your deadline and your headroom.
+    because: The spare capacity covers up to {answer} {reader}s in that time. So the threshold follows from your deadline and your headroom.
 
   - id: deleted-item
     ask: A {item} is deleted after its ID has reached many lists. How does it disappear quickly?
     right: Reads drop IDs that no longer resolve.
     wrong:
       - text: Workers remove it from each list, in a second fan-out.
-        note: That takes as long as the first, and can overtake it.
+        note: A second fan-out takes as long as the first, and can even overtake it.
       - text: The affected lists are dropped and rebuilt.
         note: That's a full rebuild for each reader.
       - text: It drops out as newer ones push it down.
-        note: Until then, it's still shown.
-    hint: The lists hold only IDs.
-    because: The contents live in one place, so one write takes effect everywhere.
+        note: Readers would keep seeing the deleted {item} until then.
+    hint: The lists hold only IDs. Where does a read get the contents?
+    because: The contents are stored in one place, so deleting them there hides the {item} from every list at once.
 
   - id: own-item
     ask: An author reloads right after writing, and their {item} isn't there yet. What's the cheapest fix?
@@ -154,6 +154,6 @@ probes:
       - text: Keep the author on the same application server.
         note: The lists aren't on that server.
       - text: Read all of the lists from their primaries.
-        note: The work is still in the queue.
-    hint: Only one reader knows that it exists.
-    because: Read-your-writes is needed only for the author.
+        note: The {item} isn't in any list yet, because its job is still in the queue.
+    hint: Which reader is the only one who knows that the {item} exists?
+    because: Only the author can notice the delay, so only the author needs to read their own writes. Everyone else can wait for the fan-out.

@@ -33,62 +33,62 @@ probes:
     right: The last snapshot, from storage that works without me.
     wrong:
       - text: The defaults in the code, which are the safest values.
-        note: Those may be a year old, and differ from the running servers.
+        note: Those defaults may be a year old, so new servers would behave differently from the running ones.
       - text: None. They fail their readiness check until I'm back.
         note: Then your outage keeps the product from scaling.
       - text: All flags off, until the first download has succeeded.
         note: That turns off features that launched long ago.
     hint: Running servers have a copy. Where could a new one get it?
-    because: That's static stability. The defaults in the code are only the last resort.
+    because: New servers then behave like the running ones, and your outage affects no product. That's called static stability.
 
   - id: download
     ask: All 5,000 servers load the full set of {flags} rules, at 500 bytes each, within {pollSeconds} seconds. How many Gbit/s is that?
     number: 5000 * flags * 4000 / pollSeconds / 1000000000
     hint: Mind bits and bytes.
-    because: It's {answer} Gbit/s, so serve snapshots from a CDN, and only when they've changed.
+    because: The downloads add up to {answer} Gbit/s. So serve snapshots from a CDN, and only when they've changed.
 
   - id: rollout
     ask: A flag goes from 5% to 20% of customers. How do all servers agree on who's in, and keep the first 5%?
     right: Hash the flag and the customer, and compare with the share.
     wrong:
       - text: Hash the rule's version and the customer into a hundred buckets.
-        note: The change makes a new version, which reshuffles them.
+        note: Raising the share creates a new version, which puts customers into different buckets.
       - text: Draw at random once, and remember it in the server's memory.
-        note: The next request goes to another server.
+        note: The customer's next request may go to another server, which draws again.
       - text: Seed each server's random generator with the same value.
-        note: They see customers in different orders.
+        note: Servers see customers in different orders, so they'd still draw differently.
     hint: A customer needs a fixed place between 0 and 100.
-    because: The bucket never changes, and only the threshold moves. No server has to store anything.
+    because: The hash gives each customer a fixed number from 0 to 100, on every server. Anyone below 5 is also below 20, and no server has to store anything.
 
   - id: propagation
     ask: Say a server is polling, every {pollSeconds} seconds. Publishing takes a second, the CDN keeps a file for two, and the download takes one. At worst, after how many seconds does a kill switch work?
     number: pollSeconds + 4
     unit: s
-    hint: Each stage can just miss the one before.
-    because: It takes {answer} seconds, so one failed poll takes much of your margin.
+    hint: In the worst case, each stage takes its full time.
+    because: The stages add up to {answer} seconds, against a goal of ten. Each failed poll adds another {pollSeconds}.
 
   - id: bad-snapshot
     ask: You publish a snapshot that one SDK version can't parse. What should that SDK do?
     right: Keep its old rules, and report the version that it's on.
     wrong:
       - text: Exit, so that the server restarts from a clean state.
-        note: All of them restart, and load the same file.
+        note: Every server with that SDK would restart, load the same file, and exit again.
       - text: Clear its rules, and fall back to the defaults in the code.
-        note: Thousands of flags flip at once.
+        note: Thousands of flags would flip at once, on every server with that SDK.
       - text: Use the rules up to the error, and drop the rest.
-        note: That's a combination that no team has tested.
-    hint: This reaches every server within seconds.
-    because: Validate before swapping, and watch which versions are in use. Configuration needs the same care as code.
+        note: The product would run with a mix of flags that no team has tested.
+    hint: Whatever the SDK does, it does on thousands of servers within seconds.
+    because: The old rules are known to work, so a bad snapshot only delays a change. The reported versions show you which servers are stuck.
 
   - id: salt
     ask: Rollouts hash only the customer's ID. What goes wrong?
     right: The same customers get every risky change first.
     wrong:
       - text: A customer's result differs from server to server.
-        note: The hash is the same everywhere.
+        note: The same ID gives the same hash on every server.
       - text: Customers drop out when the share is raised.
-        note: Their bucket is still below the threshold.
+        note: A customer whose number is below the old share is also below the higher one.
       - text: Old customers are picked more often than new ones.
         note: A good hash hides the order of the IDs.
-    hint: Compare two flags at 5%.
-    because: A salt for each flag makes rollouts independent of each other.
+    hint: Which customers get two different flags that are both at 5%?
+    because: Every flag picks the customers with the lowest hashes first. Hash the flag's name together with the ID, so that each rollout picks different ones.

@@ -42,76 +42,76 @@ probes:
   - id: rows
     ask: Suppose all 8,300 attempts a second reach the database, and a row takes {rowLimit}. Over how many rows do you split the stock to keep each at half its limit?
     number: 8300 / rowLimit * 2
-    hint: Start with what one row may get.
-    because: About {answer}. The limit is the row's lock, so they can all be in one database.
+    hint: How many updates a second may one row get?
+    because: You need about {answer} rows. The limit comes from each row's lock, so all of the rows can be in one database.
 
   - id: empty-bucket
     ask: Near the end, a buyer's decrement matches no row, because that bucket is empty. What now?
     right: Try others, and remember the empty one briefly.
     wrong:
       - text: Tell the buyer that the consoles are sold out.
-        note: Other buckets still have some.
+        note: Other buckets may still have consoles.
       - text: Let it go negative if the sum is still positive.
-        note: Many buyers see the same positive sum.
+        note: Many buyers can see the same positive sum at once, and together oversell.
       - text: Lock all buckets, and spread the rest evenly again.
         note: Thousands of requests a second would queue for those locks.
     hint: What does one empty bucket say about the rest?
-    because: Buckets run out at different times, and expired holds refill them.
+    because: Buckets run out at different times, so another one may still have stock. Remember an empty one only briefly, because expired reservations refill it.
 
   - id: forgotten
     ask: Redis grants 8,300 reservations a second, and its replica is {lagMs} ms behind. It fails over, which takes 10 seconds. How many consoles does it hand out a second time?
     number: 8.3 * lagMs
     hint: Which decrements does the replica lack?
-    because: About {answer}. That's why a buyer hears yes only after the database has assigned a unit.
+    because: The replica missed about {answer} decrements, and hands those consoles out again. That's why you confirm to a buyer only after the database has assigned a unit.
 
   - id: leaked
     ask: A server decrements the counter, and crashes before it writes the reservation. How does that console get back on sale?
     right: The script also records a hold that a job checks against the database.
     wrong:
       - text: The server increments the counter in its error handler.
-        note: A crash runs no handler.
+        note: A server that crashes doesn't run its error handler.
       - text: Redis rolls the script back when the connection is closed.
         note: The script has finished, and Redis has no rollback.
       - text: The counter has a TTL, which undoes the decrement.
-        note: Expiry deletes the whole counter.
-    hint: What knows that the decrement happened?
-    because: Record who took each unit in the same atomic step, and reconcile old holds with the database.
+        note: A TTL would delete the whole counter, not undo one decrement.
+    hint: After the crash, where is there any record of who took that console?
+    because: If the script records each hold along with the decrement, a job can find holds that never became reservations, and put those consoles back.
 
   - id: retry
     ask: A buyer's reservation succeeds, but the response is lost, and their app retries. What keeps them from taking two consoles?
     right: A unique key on the buyer in that write.
     wrong:
       - text: The condition that the stock has to be above zero.
-        note: It's above zero both times.
+        note: The stock is above zero for the retry too, so it takes a second console.
       - text: A lookup of their reservations on a replica beforehand.
-        note: The replica may not have the first one yet.
+        note: The replica may not have the first reservation yet.
       - text: A rate limit of one request a second for each buyer.
-        note: The retry comes after a few seconds.
-    hint: The retry is a valid request too.
-    because: The buyer's claim and the decrement have to be one atomic step. A retry then gets the first reservation.
+        note: The retry comes a few seconds later, so it passes that limit.
+    hint: How can the write tell that this buyer already has a console?
+    because: The retry violates the unique key, so its decrement is rolled back with it. The buyer then gets the first reservation.
 
   - id: sell-out
     ask: Suppose the database confirms {rowLimit * 0.8} reservations a second. There are 50,000 consoles and 500,000 buyers. After how many seconds is the last console reserved?
     number: 50000 / (rowLimit * 0.8)
     unit: s
-    hint: Only winners need a write.
-    because: It takes {answer} seconds. Tell those far back in line early that they're unlikely to get one.
+    hint: Only the buyers who get a console need a write.
+    because: The consoles are gone after {answer} seconds. Tell buyers who are far back in line early that they're unlikely to get one.
 
   - id: tries
     ask: Only 2 of {rowLimit / 10} buckets still have stock. A request keeps picking at random, and remembers nothing. How many tries does it take on average?
     number: rowLimit / 20
-    hint: What's the chance of one try?
-    because: It takes {answer}, so the load multiplies just as the stock runs out.
+    hint: What's the chance that one try picks a bucket with stock?
+    because: A request needs {answer} tries on average, so the load on the database multiplies just as the stock runs out.
 
   - id: sold-out
     ask: All consoles are reserved, and 450,000 people keep trying. One holder in five won't pay. How do you answer the crowd?
     right: From a flag that's cached briefly, since stock can return.
     wrong:
       - text: From a flag that's set for good when the stock hits zero.
-        note: Who buys the 10,000 that come back?
+        note: About 10,000 consoles will come back unpaid. Who could buy them?
       - text: With a locking read of the stock, since it has to be exact.
         note: The whole crowd then queues for that lock.
       - text: With a fifth more reservations, to cover the dropouts.
-        note: And if more of them pay than you expect?
-    hint: Which stale answer is harmless, and for how long?
-    because: A stale no oversells nothing. It has to expire, or a waitlist has to get the released units.
+        note: If more of them pay than you expect, you've sold consoles that you don't have.
+    hint: Does it do harm if "sold out" is a few seconds out of date?
+    because: A slightly outdated "sold out" can't oversell, so it's safe to cache. It has to expire, so that buyers can get the consoles that come back unpaid.

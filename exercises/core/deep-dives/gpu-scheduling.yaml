@@ -39,55 +39,55 @@ probes:
     right: Give each slot to a new request as soon as its answer has ended.
     wrong:
       - text: Wait longer, so that each batch starts out full.
-        note: They do start full.
+        note: The batches do start full. The slots empty as the short answers end.
       - text: Group the requests by the length of their prompts.
-        note: That doesn't tell you the length of their answers.
+        note: A prompt's length doesn't tell you how long its answer will be.
       - text: Double the number of answers in each batch.
-        note: Even more slots then wait for the longest one.
+        note: Even more slots would then sit idle until the longest answer ends.
     hint: Answers differ greatly in length.
-    because: That's continuous batching. The batch is formed anew for each token.
+    because: A short answer then no longer holds its slot until the longest one ends. That's continuous batching.
 
   - id: quota
     ask: One user stays below your limit on requests, and still takes a large share of the GPUs. How do you limit them?
     right: Reserve tokens up front, and refund the unused ones.
     wrong:
       - text: Deduct the tokens once each answer has finished.
-        note: They start many long answers before any is counted.
+        note: The user can start many long answers before the first one is counted.
       - text: Count their requests in an exact sliding window instead.
         note: One request can cost a hundred times another.
       - text: Limit the bytes in each message that they send.
         note: A short message can ask for a long answer.
     hint: You learn a request's cost only at its end.
-    because: Tokens measure the work, and reserving them covers answers that are still running.
+    because: Tokens measure the real GPU work. Reserving them when a request starts means that answers which are still running count against the limit.
 
   - id: queue-bound
     ask: A full pool frees {rate} slots a second. The first words are due in 2 seconds, and processing the prompt takes 1.5. How many requests may wait in its queue?
     number: rate / 2
     hint: How long may the last one wait?
-    because: Only {answer}. Any request behind those is already too late, so reject it at once.
+    because: A request may wait for only half a second, so the queue may hold {answer}. Any request behind those would be too late, so reject it right away.
 
   - id: routing
     ask: A conversation's next message arrives. Why prefer the server that handled the last one?
     right: It may still have the KV cache of the earlier turns.
     wrong:
       - text: It has the only copy of the conversation's earlier turns.
-        note: Those are in your database.
+        note: The earlier turns are stored in your database.
       - text: It has adapted the model's weights to this conversation.
         note: Serving doesn't change the weights.
       - text: It generates each of the later tokens much faster.
-        note: Those cost the same anywhere.
+        note: Generating the later tokens costs the same on any server.
     hint: What does a server compute before the first token?
-    because: Prefix caching skips most of the prefill. It's only a preference, since any server can redo that work.
+    because: That server can reuse its work on the earlier turns, so the first token comes sooner. This is prefix caching. Any other server could still redo the work.
 
   - id: prefill
     ask: Whenever a very long prompt joins a server, the other answers there stall. What helps?
     right: Process the prompt in pieces between their tokens.
     wrong:
       - text: Lower the limit on the length of each answer.
-        note: The stall comes before its answer begins.
+        note: The stall comes from reading the long prompt, before its answer begins.
       - text: Stream the tokens over WebSockets instead of SSE.
-        note: No tokens are being produced.
+        note: The GPU produces no tokens during the stall, so there's nothing to stream.
       - text: Compress the prompt on its way to the GPU server.
-        note: It has just as many tokens afterward.
+        note: The GPU still has to process just as many tokens.
     hint: The prompt and the answers compete for one GPU.
-    because: That's chunked prefill. Separate servers for prefill solve it too.
+    because: The GPU alternates between a piece of the long prompt and the other answers' next tokens, so they keep flowing. That's chunked prefill.

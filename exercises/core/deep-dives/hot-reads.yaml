@@ -50,7 +50,7 @@ probes:
     number: servers / ttlSeconds
     unit: /s
     hint: How often does one server have to ask?
-    because: Each server asks once for each TTL, so {answer} a second, whatever the traffic.
+    because: Each server asks once for each TTL, so the node gets {answer} reads a second, whatever the traffic.
 
   - id: back-in-time
     ask: Suppose the value changes. A user reloads three times, and sees the new value, then the old one, then the new one. Why?
@@ -63,7 +63,7 @@ probes:
       - text: The LRU policy evicted the new value, and kept the old.
         note: A server has only one entry for the key.
     hint: How many copies are there, and when was each one loaded?
-    because: Independent caches don't give monotonic reads. If that matters, keep a user on one server, or have the client send the newest version that it has seen.
+    because: Each reload can reach a different server, and some still have the old copy. If that matters, keep a user on one server, or have the client send the newest version that it has seen.
 
   - id: expiry-herd
     ask: The copy in one cache expires. Loading it again takes {loadMs} ms, and in that time every read at that cache misses and goes to the source. What stops that?
@@ -72,11 +72,11 @@ probes:
       - text: Random jitter on the TTL, to spread out the expirations.
         note: That spreads out different entries. This one entry still expires for all of its readers at once.
       - text: A much longer TTL, for a higher hit ratio.
-        note: The stampede is rarer then, and just as large.
+        note: The stampede would be rarer, but just as large.
       - text: An LFU eviction policy, so that a hot key is never dropped.
-        note: It wasn't evicted. It expired.
+        note: The entry wasn't evicted. Its TTL ran out.
     hint: All of those reads want the same thing.
-    because: That's request coalescing. With stale-while-revalidate, no reader even has to wait.
+    because: The first miss loads the value, and the other reads wait for that result. That's request coalescing.
 
   - id: copies-needed
     ask: The {key} gets {hotRate} reads a second, and a node can spare {nodeLimit}. You want each node at no more than half of that. If the value changed 5 times a second, how many writes a second would the cluster do for it?
@@ -94,22 +94,22 @@ probes:
       - text: The old value, after the write is rolled back.
         note: These are separate writes on separate nodes. What would roll them back?
       - text: The new value soon, as the nodes gossip their changes to each other.
-        note: To the nodes, these are unrelated keys.
+        note: To the nodes, the copies are unrelated keys, so they exchange nothing.
     hint: Each read picks one copy.
-    because: Nothing ties the copies together. Give each a TTL or a version, and retry the update from a durable record.
+    because: Each read picks one copy at random, and nothing keeps the copies equal. Give each a TTL, and retry the update from a durable record.
 
   - id: find-hot
     ask: You can't afford copies of every key, and you don't know in advance which will be hot. How do you find out within seconds?
     right: Sample the requests, and count the most frequent keys.
     wrong:
       - text: Keep a HyperLogLog of the requested keys on each node.
-        note: That says how many different keys there are, not which is frequent.
+        note: A HyperLogLog says how many different keys there are, but not which is frequent.
       - text: Put the requested keys into a Bloom filter on each node.
-        note: That says whether a key was seen at all, not how often.
+        note: A Bloom filter says whether a key was seen at all, but not how often.
       - text: Export a metric for each key, and alert on the largest.
-        note: That's one time series for every key that you have.
-    hint: A key that's hot enough to matter is hard to miss.
-    because: Even one request in a thousand shows a hot key. The callers then have to learn which keys have copies.
+        note: You'd need one time series for every key that you have.
+    hint: Do you need to see every request to spot a key that gets a large share of them?
+    because: A hot key stands out even if you sample one request in a thousand. The callers then have to learn which keys have copies.
 
   - id: layered-age
     ask: Suppose the lifetimes were left at their defaults. An edge keeps a response for 60 seconds, and gets it from a regional cache that keeps it for 120. Browsers keep it for another 60. Each layer starts its own timer when it fetches. At worst, how many seconds after a change does a user still see the old value?
@@ -123,42 +123,42 @@ probes:
     right: Whether something like a tracking parameter or a cookie is part of the cache key.
     wrong:
       - text: Whether the cache is large enough to hold the whole working set.
-        note: It's a single response, and the most recently used one.
+        note: This is a single response, which fits into any cache.
       - text: Whether anycast is spreading the users over too many edge locations.
         note: Each location would miss once, and then hit.
       - text: Whether the origin is too slow to keep the cache filled.
         note: One successful load would fill it.
     hint: When does a cache consider two requests the same?
-    because: Anything in the key that differs between users makes each request unique. Keep only what changes the response.
+    because: If the cache key includes something that differs between users, no two requests match. Include only what changes the response.
 
   - id: herd-size
     ask: All copies of the {key} are dropped at once, at {hotRate} reads a second. A load takes {loadMs} ms, and nothing coalesces them. How many loads start before the first one ends?
     number: hotRate * loadMs / 1000
     hint: Every read in that time is a miss.
-    because: About {answer}, all for the same value. Replace a hot value instead of deleting it.
+    because: About {answer} loads start, all for the same value. So overwrite a hot value with the new one instead of deleting it.
 
   - id: missing-key
     ask: The hot {key} is deleted, but the reads keep coming, and they now all reach the source. Why?
     right: A lookup that finds nothing isn't cached.
     wrong:
       - text: The delete has moved the key to another node's range.
-        note: Its hash hasn't changed.
+        note: Deleting a key doesn't change which node it belongs to.
       - text: The copies expire in step, for lack of any jitter.
-        note: That would give spikes, not a steady load.
+        note: Copies that expire together would cause spikes, not a steady load.
       - text: The eviction policy now treats the key as cold.
         note: There's no entry to evict.
     hint: What do you keep when the source says "not found"?
-    because: Cache the absence for a short time. That's negative caching.
+    because: The source has no value, so the cache stores nothing and every read misses. Cache "not found" for a short time, which is called negative caching.
 
   - id: refresh-wait
     ask: Only one read reloads an expired copy, but all others wait {loadMs} ms for it. How do you get rid of that wait?
     right: Reload the value in the background shortly before the copy expires.
     wrong:
       - text: Let each of the waiting reads load the value for itself.
-        note: They wait just as long, and stampede the source.
+        note: Each read would wait just as long, and together they'd stampede the source.
       - text: Shorten the TTL, which keeps the copy warmer.
-        note: They then wait more often.
+        note: The copy would expire more often, so reads would wait more often.
       - text: Take a distributed lock around the reload.
-        note: They wait for the lock instead.
+        note: The other reads would then wait for the lock instead.
     hint: Does the old copy have to be gone first?
-    because: A hot value will certainly be read again, so refresh it ahead of time.
+    because: Reads keep getting the old copy while the new one loads, so none has to wait. A hot value will certainly be read again, so the reload isn't wasted.

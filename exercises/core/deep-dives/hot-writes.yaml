@@ -59,11 +59,11 @@ probes:
       - text: At random, for the most even spread.
         note: The retry picks another part, which has never seen that ID.
       - text: By a hash of the {key}'s ID.
-        note: That's the same for all of these writes.
+        note: All of these writes have the same {key}, so they'd all pick the same part.
       - text: By the current second, in rotation.
         note: Then all writes of one second hit the same part, and a retry hits another.
     hint: It has to spread different writes, and still send a retry to the same place.
-    because: That spreads as well as a random choice does, and it's repeatable.
+    because: Hashing the write's ID spreads the writes as evenly as a random choice. And a retry lands on the same part, which recognizes it.
 
   - id: limit-across
     ask: Suppose the total must never pass a fixed limit. How do you enforce that across the parts?
@@ -72,11 +72,11 @@ probes:
       - text: Add up all parts with strongly consistent reads, and then write to one.
         note: Many writers see the same sum, and all go ahead.
       - text: Use a CRDT counter, whose parts converge on the right total.
-        note: They converge on a total that's over the limit.
+        note: The parts do converge, but on a total that can be over the limit.
       - text: Check a cached total, which is refreshed after every write.
         note: Concurrent writers all pass the same check.
     hint: Only a check within one record is atomic.
-    because: That's escrow. One part may run out while others have room, so a write tries another part, or you move shares between them.
+    because: Each part checks its own share atomically, so the sum can't pass the limit. That's called escrow. If one part runs out, the write tries another.
 
   - id: flush-rate
     ask: Say {servers} servers do the aggregating, and each flushes every {flushSeconds} seconds. The {key}'s traffic doubles from {hotRate} {writes} a second. How many updates a second reach its record?
@@ -90,32 +90,32 @@ probes:
     right: They're in a durable log that can be replayed after the crash.
     wrong:
       - text: The server flushes its buffer in a shutdown hook before it exits.
-        note: A crash runs no hook.
+        note: A server that crashes doesn't run its shutdown hook.
       - text: The store replicates every flush synchronously to a quorum of nodes.
-        note: These never reached the store.
+        note: The buffered {writes} never reached the store, so it had nothing to replicate.
       - text: The flush interval is shorter than the clients' timeout.
-        note: That makes the loss smaller. They were still acknowledged and only in memory.
+        note: A shorter interval loses fewer, but those in the buffer are still lost.
     hint: Where else do they exist at the moment of the crash?
-    because: Acknowledge only what's durable somewhere. Commit the log's offset only after the flush, so that a replay rebuilds the buffer.
+    because: Whatever was only in the buffer is gone, so you need a durable copy to replay. Commit the log's offset only after each flush.
 
   - id: flush-retry
     ask: A flush says "add 340", and times out. How do you retry it safely?
     right: Number each server's flushes, and store its last number with the total.
     wrong:
       - text: Use the store's atomic increment, which is safe under concurrency.
-        note: It's atomic, and two of them add 680.
+        note: Each increment is atomic, but if both attempts arrive, they add 680.
       - text: Read the total first, and retry only if it hasn't changed.
-        note: Other servers change it all the time.
+        note: Other servers change the total all the time, so that tells you nothing.
       - text: Merge the 340 into the next flush, to avoid a second request.
-        note: If the first one arrived, they're still counted twice.
+        note: If the first attempt arrived, the 340 are still counted twice.
     hint: The first attempt may have been applied.
-    because: An increment isn't idempotent. A sequence number for each writer, checked in the same write, makes it so. Writing each writer's absolute count works too.
+    because: The store applies a flush only if its number is higher than that server's last one. So a repeated flush changes nothing.
 
   - id: sum-tail
     ask: The job rolls up every 30 seconds. An exact read takes the last total, and adds the newer entries. At {hotRate} {writes} a second, how many entries does such a read scan on average?
     number: hotRate * 15
     hint: On average, how long ago was the last run?
-    because: The last total is 15 seconds old on average, so {answer} entries. You've moved the cost from the writers to the readers who need an exact number.
+    because: The last total is 15 seconds old on average, so a read scans {answer} entries. You've moved the cost from the writers to the readers who need an exact number.
 
   - id: sum-cursor
     ask: Say the entries are rows with auto-increment IDs, and the job remembers the highest ID that it has counted. Over time, the total comes out slightly low. Why?
@@ -128,7 +128,7 @@ probes:
       - text: The job sometimes crashes after adding, before it saves its cursor.
         note: That would count rows twice, and make the total too high.
     hint: When is an ID assigned, and when does the row become visible?
-    because: IDs are assigned before the commit, so they don't appear in order. Read the commit log, or mark rows as counted.
+    because: A row gets its ID before it commits, so a slow transaction can appear behind the job's position and be skipped. Read the commit log, or mark rows as counted.
 
   - id: append-key
     ask: The entries are partitioned by {key} and sorted by time. The lock waits are gone, but one node is still overloaded. What now?
@@ -141,14 +141,14 @@ probes:
       - text: Add read replicas, to take the pressure off that node.
         note: Every replica has to apply every write too.
     hint: Appending removed the contention for a row. Did it spread the writes?
-    because: One partition key still means one node. Buckets spread it, and the job reads all of them.
+    because: All entries with one partition key go to one node. A bucket in the key spreads them over several, and the job reads all of the buckets.
 
   - id: pile-up
     ask: Before your fix, the record takes {keyLimit} updates a second. Say {keyLimit * 4} a second arrive for {servers} seconds, and all wait in line. How many seconds does the last one wait?
     number: servers * 3
     unit: s
     hint: Work out the backlog at the end.
-    because: It waits {answer} seconds, and each waiter holds a connection that other keys need.
+    because: The last update waits {answer} seconds. Meanwhile, each waiting update holds a connection that other keys need.
 
   - id: spot-hot
     ask: Writes are being throttled, while the cluster is at 10% of its capacity. What would confirm a hot key?
@@ -157,21 +157,21 @@ probes:
       - text: A comparison of the bytes stored on each of the shards.
         note: One busy counter takes no more space than a quiet one.
       - text: A rise in the p99 latency of the whole table.
-        note: That has many causes.
+        note: A higher p99 has many possible causes.
       - text: A rise in the number of distinct keys written.
-        note: That says nothing about the busiest.
-    hint: Averages hide skew.
-    because: A limit applies to one key or partition, so look at the most frequent keys.
+        note: The number of different keys says nothing about the busiest one.
+    hint: The cluster's average hides a single overloaded key. What would show it?
+    because: If one key makes up most of the throttled writes, that key has hit its own limit, however idle the cluster is.
 
   - id: cache-writes
     ask: A teammate would rather put a write-through cache in front of the record. What does that do for the {writes}?
     right: It passes every one on to the record.
     wrong:
       - text: It absorbs most of them, given the high hit rate.
-        note: A hit saves a read.
+        note: A cache hit saves a read, but these are writes.
       - text: It merges those that arrive close together into one.
-        note: That's write-behind, which can lose them.
+        note: A write-behind cache does that, at the risk of losing writes.
       - text: It spreads them over the nodes of the cache.
-        note: It's still one key.
-    hint: When does a write-through cache answer?
-    because: Caches absorb reads. Writes have to be combined or spread.
+        note: All of these writes have one key, so they go to one cache node.
+    hint: What does a write-through cache do before it confirms a write?
+    because: A write-through cache updates the record for every write, so it only saves reads. To relieve a hot record, you have to combine the writes or spread them.

@@ -57,7 +57,7 @@ probes:
     number: outageMinutes * 5
     unit: minutes
     hint: New changes keep coming, so only the spare capacity works off the backlog.
-    because: Only {rate * 0.2} a second are spare, so it takes {answer} minutes. Size the pipeline for recovery, not for the steady state.
+    because: You can apply only {rate * 0.2} more changes a second than arrive, so it takes {answer} minutes. Size the pipeline for catching up, not just for normal traffic.
 
   - id: out-of-order
     ask: A {record} is changed twice in a row. Because of a retry, the first change is applied last. How do you keep it from winning?
@@ -66,11 +66,11 @@ probes:
       - text: Make each update an idempotent upsert, keyed by the {record}'s ID.
         note: An upsert of the old contents overwrites the new ones.
       - text: Stamp each update with the consumer's clock, and let the last write win.
-        note: The retry gets the later stamp.
+        note: The retry runs later, so the older change gets the later timestamp.
       - text: Deduplicate the events by their ID before they're applied.
         note: These are two different events, and each is applied once.
     hint: Who knows the true order of the two changes?
-    because: A version from the source makes updates safe to repeat and to reorder. Deletes need a version too.
+    because: Only the source knows which change came last. With its version numbers, updates can be repeated or reordered without harm. Deletes need a version too.
 
   - id: rebuild
     ask: You have to build a new {index} from scratch, while writes go on. The change log keeps only the last week. What are the steps?
@@ -92,29 +92,29 @@ probes:
       - text: The index on the modification time is updated asynchronously, after the commit.
         note: In a relational database, an index changes with the row.
       - text: The row was changed twice between runs, so the job saw only one change.
-        note: It saw the latest state, which is all that it needs.
+        note: The job would still have seen the row's latest state, which is all that it needs.
       - text: The job's snapshot blocks the writer, which then rolls back.
         note: A snapshot read blocks no writer, and a rollback leaves no change to miss.
     hint: When is the timestamp taken, and when does the row become visible?
-    because: Rows don't become visible in timestamp order. Overlap each run with the last by more than your longest transaction, or read the commit log.
+    because: A slow transaction's row becomes visible with an old timestamp, which the job has already passed. Overlap each run with the last by more than your longest transaction, or read the commit log.
 
   - id: deleted-row
     ask: A {record} is deleted from the source. How does the job find out?
     right: It can't, unless a delete leaves a marked row behind.
     wrong:
       - text: The delete updates the modification time, like any change.
-        note: On which row?
+        note: The row is gone. Where would that time be stored?
       - text: The job sees the gap in the sequence of primary keys.
-        note: It reads only changed rows, so it sees gaps everywhere.
+        note: The job reads only changed rows, so it sees gaps everywhere.
       - text: A read at repeatable read still returns the deleted row.
         note: Only in a transaction that began before the delete.
     hint: What does the job's query return for a row that's gone?
-    because: Polling sees only what exists. Use soft deletes, and purge them after every reader has passed.
+    because: A query can only return rows that exist. So mark a row as deleted, and remove it only after the job has seen the mark.
 
   - id: rebuild-time
     ask: A rebuild reads a snapshot of {records} entries at {rebuildRate} a second, and the next starts as soon as it ends. There are {rate} changes a second. At its largest, how many changes does the live layer have to hold?
     number: records / rebuildRate * 2 * rate
-    hint: How old is the main one's snapshot just before it's replaced?
+    hint: How old is the main index's snapshot just before that index is replaced?
     because: A rebuild takes {records / rebuildRate} seconds, and its result then serves for as long again. So the live layer covers two rebuilds, or {answer} changes.
 
   - id: hide-deleted
@@ -122,56 +122,56 @@ probes:
     right: Add a tombstone to the live layer, and filter by it.
     wrong:
       - text: Remove it from the live layer, which takes precedence in the merge.
-        note: Then the live layer says nothing about it, and the main one still returns it.
+        note: Then the live layer says nothing about the entry, and the main index still returns it.
       - text: Purge it from the result cache on every server.
-        note: The next query finds it again.
+        note: The next query would find the entry in the main index again.
       - text: Start a rebuild at once, with a higher priority.
-        note: It's still served until that rebuild ends.
-    hint: Absence from the live layer means "unchanged".
-    because: A removal has to be recorded as a positive fact. Fetch a few extra results, so that the page is still full after filtering.
+        note: Queries would keep returning the entry until that rebuild ends.
+    hint: If an entry isn't in the live layer, queries assume that it's unchanged.
+    because: A tombstone is a record that says "this entry is deleted", and queries filter their results by it. Fetch a few extra results, so that the page is still full.
 
   - id: drop-delta
     ask: A new main {index} goes live. What can you drop from the live layer?
     right: The changes from before the rebuild's snapshot was taken.
     wrong:
       - text: The changes from before the moment when the rebuild finished.
-        note: Does the new one contain what changed while it was being built?
+        note: Does the new index contain what changed while it was being built?
       - text: All of it, in the same atomic step as the switch.
-        note: The new one is already as old as its build took.
+        note: The new index lacks every change that was made during its build.
       - text: The entries whose IDs also occur in the new one.
-        note: It may have an older version of those.
-    hint: What does the new one contain?
-    because: It reflects its snapshot, and nothing later. Everything since then has to stay.
+        note: The new index may have an older version of those entries.
+    hint: Which changes does the new main index contain?
+    because: The new index contains the data as of its snapshot, and nothing later. So the live layer has to keep every change since then.
 
   - id: bulk-lag
     ask: A bulk edit makes {rate * outageMinutes * 60} changes at once. You can apply {rate * 4} a second, in order. How many seconds does the next ordinary change wait?
     number: outageMinutes * 15
     unit: s
     hint: The whole bulk edit is ahead of it.
-    because: It waits {answer} seconds. Give bulk work its own lane, so that it can't use up your {freshSeconds} seconds.
+    because: The change waits {answer} seconds. Give bulk edits their own queue, so that ordinary changes still show within {freshSeconds} seconds.
 
   - id: measure-lag
     ask: How do you know that changes really reach the {index} in time?
     right: Keep changing and querying a test record.
     wrong:
       - text: Track the delay of each change as it's applied.
-        note: When nothing is applied, there's nothing to measure.
+        note: If the pipeline is stuck, no change is applied, and you measure nothing.
       - text: Compare the number of records on the two sides.
-        note: An update doesn't change the count.
+        note: A missed update doesn't change the number of records.
       - text: Alert on the error rate of the writes that feed it.
-        note: A stuck job writes nothing.
+        note: A stuck job writes nothing, so it has no errors.
     hint: A stalled pipeline reports no errors.
-    because: A canary measures the whole path, even when nothing else is changing.
+    because: A test record that you keep changing, called a canary, measures the whole path. It also reveals a pipeline that has stopped without errors.
 
   - id: bad-record
     ask: The {index} rejects one malformed {record} every time, and everything behind it waits. What do you do?
     right: Set it aside and alert, so that the rest can go on.
     wrong:
       - text: Keep retrying with backoff, so the order is preserved.
-        note: The rest then waits forever.
+        note: That {record} will never succeed, so everything behind it would wait forever.
       - text: Skip ahead to the newest change, and continue there.
         note: That loses all the good changes in between.
       - text: Restart the job from its last checkpoint.
-        note: It meets the same record again.
+        note: After the restart, the job would get stuck on the same record again.
     hint: Will another attempt ever succeed?
-    because: Retry what's transient, and park what isn't. After the fix, load that record's current state.
+    because: Retrying can't fix a malformed record, so move it out of the way. After you've fixed the cause, index that record's current state.

@@ -35,61 +35,61 @@ probes:
       - text: Walk both lists in step, one entry after another.
         note: That reads ten million entries for at most a thousand matches.
       - text: Take the newest hundred of each, and intersect those.
-        note: Those hardly overlap, so you miss most matches.
+        note: The newest hundred of each list hardly overlap, so you'd miss most matches.
       - text: Put the long list in a hash set, and probe that.
-        note: Building the set reads all of it.
+        note: Building the set would read all ten million entries.
     hint: Both lists are sorted by post ID.
-    because: With skip pointers, the work follows the rarer word.
+    because: You look up only the short list's thousand posts in the long list. Skip pointers let you jump over the entries in between.
 
   - id: fan-out
     ask: You have {shards} shards and 4,000 searches a second. Say a cache or the newest shards answer nine in ten, and the rest ask every shard. How many shard queries a second do those cause?
     number: 400 * shards
     unit: /s
     hint: Each wide search is one query on each shard.
-    because: They cause {answer}. The few wide searches size the cluster.
+    because: The wide searches cause {answer} shard queries a second. They're only a tenth of the searches, but they decide the size of the cluster.
 
   - id: likes
-    ask: There are 20,000 likes a second, and results can be sorted by them. How do the counts get into the index?
+    ask: Say the index is Elasticsearch. There are 20,000 likes a second, and results can be sorted by them. How do the counts get into the index?
     right: In batches that run every few minutes.
     wrong:
       - text: As a partial update of that one field for each like.
-        note: The engine still reindexes the whole document.
+        note: Elasticsearch reindexes the whole document, even for a partial update.
       - text: They don't. I look up the count of each match.
-        note: A common word has millions of matches.
+        note: A common word has millions of matches, and you'd need a lookup for each.
       - text: They don't. I sort the newest thousand matches.
         note: The most liked post may be years old.
     hint: What does an update cost in an index of immutable segments?
-    because: Each update reindexes the post. Write counts rarely, and rerank the top results by their exact counts.
+    because: In Elasticsearch, each update reindexes the post. So write the counts rarely, and rerank the top results by their exact counts. Some engines, such as Vespa, can update a number in place.
 
   - id: postings
     ask: Each of 180 billion posts has {words} distinct words, and a compressed entry takes 2 bytes. How many TB are the lists, with three copies?
     number: 0.18 * words * 6
     unit: TB
     hint: There's one entry for each word of each post.
-    because: They take {answer} TB, so only the recent part belongs in memory.
+    because: The lists take {answer} TB, or {answer * 1000 / shards} GB for each of {shards} shards. That could fit in memory, but old posts are rarely searched, so SSDs are a much cheaper place for them.
 
   - id: rare-word
     ask: Sorted by recency, which search touches the most shards?
     right: A misspelled word that hardly any post has.
     wrong:
       - text: A common word that's in most of the posts.
-        note: The newest index fills the page.
+        note: The newest shards alone have enough matches to fill the page.
       - text: A hashtag that has been trending since noon.
-        note: Its matches are all in this week.
+        note: All of its matches are in the newest shards.
       - text: Two common words that often go together.
-        note: This week has plenty of those.
+        note: The newest shards have plenty of posts with both words.
     hint: When can a search stop?
-    because: A search stops when its page is full, so rare words decide the tail latency.
+    because: A search goes back in time until its page is full. A rare word never fills the page, so that search reaches every shard.
 
   - id: stragglers
     ask: A wide search usually waits for some shard that happens to pause. What cuts that wait?
     right: Asking a second replica whenever a shard's answer is late.
     wrong:
       - text: Splitting the index into more, smaller shards.
-        note: More shards make a pause more likely.
+        note: With more shards, it's more likely that one of them pauses.
       - text: Moving the slowest shard to a larger machine.
-        note: Next time, another one pauses.
+        note: Next time, a different shard will be the one that pauses.
       - text: Retrying the whole search after a timeout.
-        note: The retry has the same odds.
+        note: The retry is just as likely to meet a paused shard.
     hint: It's a different shard each time.
-    because: Hedged requests cost a few percent more load. Return partial results at the deadline.
+    because: Two replicas rarely pause at the same moment, so one of them answers quickly. These hedged requests add only a few percent of load.

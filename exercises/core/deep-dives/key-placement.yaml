@@ -1,7 +1,7 @@
 title: Partitioning and rebalancing
 topic: partitioning
 defaults:
-  nodes: 40
+  nodes: 42
   reads: 450000
 vary:
   nodes: [24, 60]
@@ -40,26 +40,26 @@ probes:
     right: A failed machine's load spreads over many others.
     wrong:
       - text: A hot key's reads spread over several machines.
-        note: One key still hashes to one point.
+        note: A key still hashes to one point on the ring, and so to one machine.
       - text: Far fewer keys move when a new machine is added.
-        note: It takes its fair share on average, either way.
+        note: A new machine takes about the same share of the keys either way.
       - text: Each key survives the failure of its own machine.
         note: That takes replicas. A virtual node copies nothing.
-    hint: Who inherits a range on the ring?
-    because: Many small ranges even out the shares, and have many different successors.
+    hint: When a machine fails, which machines take over its part of the ring?
+    because: With one point, the next machine on the ring inherits the whole load. With many points, each small range goes to a different machine.
 
   - id: old-map
     ask: A key has moved, but one client missed the news and writes to the old node. What keeps that write from going unnoticed?
     right: The old node refuses keys that it doesn't own.
     wrong:
       - text: The membership is stored in a linearizable service, such as etcd.
-        note: This client is using its cached copy.
+        note: This client isn't asking etcd. It's using its cached copy of the membership.
       - text: Clients reload the membership every few seconds.
-        note: And the writes within those seconds?
+        note: What about the writes that the client makes before its next reload?
       - text: The move copies the key before it changes the owner.
-        note: This write comes after the copy.
-    hint: Who is sure to see that write?
-    because: A client's map is only a hint. Nodes have to check that they own a key.
+        note: This write arrives after the key was copied, so the new node never gets it.
+    hint: Which node is sure to see that write?
+    because: A client's map can always be out of date, so each node has to check that it owns a key. The refusal tells the client to fetch a new map.
 
   - id: controller
     ask: The controller is down for ten minutes, and all nodes are healthy. What should clients notice?
@@ -68,41 +68,41 @@ probes:
       - text: Writes fail, while reads go on from the replicas.
         note: What would a write need from the controller?
       - text: New keys fail, since they have no partition yet.
-        note: A hash gives each key its partition.
+        note: A client hashes any key to a partition, without asking the controller.
       - text: Slower requests, which now go to every node.
-        note: Has any partition moved?
+        note: No partition has moved, so why would clients have to search?
     hint: Is the controller on the request path?
-    because: The data plane keeps working without the control plane. Only moves and repairs wait.
+    because: Clients and nodes don't need the controller to serve a request. Only moves and repairs have to wait until it's back.
 
   - id: neighbor
     ask: The {nodes} nodes share {reads} reads a second, in three equal zones. One zone fails, and its load spreads evenly. How many more reads a second does each survivor get?
     number: reads / nodes / 2
     unit: /s
     hint: Two survivors share each lost node's load.
-    because: Each gets {answer} more, which is half again its load. So nodes can't normally run above two-thirds of their capacity.
+    because: Each survivor gets {answer} more reads a second, which is 50% more. So nodes can't normally run above two-thirds of their capacity.
 
   - id: flapping
     ask: A node drops out for a minute, and others take over its keys. Then it rejoins with its data intact. What's the risk?
     right: It serves old values for keys that were written in that minute.
     wrong:
       - text: Most keys in the cluster change their node again.
-        note: Only its own share moves back.
+        note: Only that node's own share of the keys moves back.
       - text: It gets a burst of misses for all of its keys.
-        note: It still has its data.
+        note: The node still has its data, so reads will find those keys.
       - text: Its keys now hash to different positions.
         note: A key's hash never changes.
     hint: Where did that minute's writes go?
-    because: A returning node has to catch up or start empty before it serves reads.
+    because: That minute's writes went to other nodes, so this one has old values. It has to catch up, or start empty, before it serves reads.
 
   - id: zones
     ask: You keep three copies of each key, on three machines picked by hash. One of your three zones fails. What happens?
     right: A few percent of the keys lose all their copies.
     wrong:
       - text: Each of the keys loses exactly one of its copies.
-        note: What made the three machines be in different zones?
+        note: What makes sure that a key's three machines are in different zones?
       - text: A third of the keys lose all their copies.
-        note: All three picks would have to land in that zone.
+        note: A key loses all copies only if all three picks land in that zone. How likely is that?
       - text: Some keys lose two copies, but none loses three.
-        note: What rules out the third?
+        note: What keeps all three of a key's machines from being in that zone?
     hint: Does the hash know about zones?
-    because: About one key in 27 has all three copies in that zone. Placement has to take failure domains into account.
+    because: The hash ignores zones, so about one key in 27 has all three copies in the failed one. You have to place the copies in different zones on purpose.

@@ -57,20 +57,20 @@ probes:
     number: 4 * partMb / 2 * 8 / linkMbit
     unit: s
     hint: An unfinished part is sent again from its start. Mind bits and bytes.
-    because: That's {2 * partMb} MB, or {answer} seconds. On a weak link, smaller parts and less parallelism lose less.
+    because: The client loses {2 * partMb} MB, or {answer} seconds of uploading. On a weak link, smaller parts and fewer at a time lose less.
 
   - id: who-confirms
     ask: The upload completes in storage, and the client dies before it tells your API. Your record still says "uploading". What fixes that?
     right: An event from storage, backed by a job that checks old records.
     wrong:
       - text: Marking the record as saved when I hand out the signed URLs.
-        note: Then every abandoned upload is a {file} that doesn't exist.
+        note: Then every abandoned upload would show as a saved {file} with no contents.
       - text: A distributed transaction across the storage and my own database.
         note: The client talks to the storage directly, and the storage doesn't join your transactions.
       - text: An idempotency key on the client's call to my API.
-        note: That makes a second call safe. No call is coming.
+        note: A key makes a repeated call safe, but the client is dead and won't call.
     hint: Who else knows that the upload is complete?
-    because: The storage is the source of truth for the bytes. Handle its event idempotently, since the client may report too.
+    because: The storage knows that the upload is complete, even if the client has died. Its event may come in addition to the client's report, so handle it idempotently.
 
   - id: orphans
     ask: Months later, you're paying for far more storage than all visible {file}s add up to. There's no versioning. What's the likeliest cause?
@@ -83,14 +83,14 @@ probes:
       - text: The parts of completed uploads, kept beside the whole.
         note: On completion, the parts become the object.
     hint: What happens when a user gives up halfway?
-    because: Unfinished parts take space, but aren't listed as objects. Abort incomplete uploads after a few days.
+    because: The parts of an abandoned upload stay in storage and are billed, but don't show up as objects. Abort incomplete uploads after a few days.
 
   - id: shifted-chunks
     ask: Say the chunks have a fixed size of {partMb} MB. A user inserts one byte in the middle of a {file} of {sizeMb} MB. About how many MB does the client upload?
     number: sizeMb / 2
     unit: MB
     hint: What happens to the chunk boundaries after that byte?
-    because: Every later chunk shifts and gets a new hash, so about {answer} MB. Content-defined boundaries, from a rolling hash, limit it to a chunk or two.
+    because: Every later chunk shifts and gets a new hash, so the client uploads about {answer} MB. Cutting chunks by their content limits that to a chunk or two.
 
   - id: hash-claim
     ask: "You deduplicate across all users: if you already have a hash, the client skips that chunk. What's the main risk?"
@@ -103,26 +103,26 @@ probes:
       - text: Two users who upload the same chunk at once will corrupt it.
         note: They write identical bytes under the same name.
     hint: What has the client proved by sending a hash?
-    because: A hash isn't proof of possession. Deduplicate within an account, or make the client prove that it has the bytes.
+    because: Knowing a hash doesn't prove that a user has the file. Deduplicate only within an account, or make the client prove that it has the bytes.
 
   - id: chunk-cleanup
     ask: A job deletes chunks that no {file} refers to. Now and then, a freshly saved {file} is missing a chunk for good. Why?
     right: The chunk was deleted between "I have that one" and the commit.
     wrong:
       - text: The chunk store is eventually consistent, and hasn't caught up yet.
-        note: Then it would turn up later. This one is gone.
+        note: A delayed chunk would turn up later, but this one is gone for good.
       - text: The client's retry overwrote the chunk with an empty one.
-        note: A chunk's name is its hash, and you verify that.
+        note: You check each chunk against its hash, so an empty one would be rejected.
       - text: The chunk's signed URL expired between its upload and the commit.
         note: An expired URL stops new requests. It doesn't remove what was stored.
     hint: When does an upload's reference to a chunk begin to exist?
-    because: An upload in progress has no reference yet. Pin its chunks, or delete only after a grace period and check again at the commit.
+    because: Until the upload commits, nothing refers to the chunks that it reuses, so the job can delete them. Pin them during the upload, or delete only after a grace period.
 
   - id: proxy-bandwidth
     ask: Each second, {uploads} uploads start, with {averageMb} MB on average. A server can take in 5 Gbit/s. How many servers do you need just to receive the bytes, at 50% utilization?
     number: uploads * averageMb * 8 / 1000 / 2.5
     hint: Mind bits and bytes.
-    because: That's {uploads * averageMb * 8 / 1000} Gbit/s, so about {answer} servers that mostly copy bytes.
+    because: The uploads add up to {uploads * averageMb * 8 / 1000} Gbit/s, so you need about {answer} servers that do little but copy bytes.
 
   - id: resume-offset
     ask: The connection drops. The client has written 300 MB to its socket. From where does it continue?
@@ -131,21 +131,21 @@ probes:
       - text: From 300 MB, where the last successful write to the socket ended.
         note: Some of that was still in buffers when the connection dropped.
       - text: From the last byte that TCP acknowledged to the client.
-        note: That reached a kernel, maybe a proxy's. Was it stored?
+        note: Those bytes reached a kernel, perhaps a proxy's. Were they stored?
       - text: From 300 MB minus one part, to leave a safe overlap.
         note: How do you know that one part is enough?
-    hint: Sent, received and stored are three different numbers.
-    because: The client asks, and the server answers with what would survive a crash. A checksum at the end verifies the whole.
+    hint: Bytes that the client has sent may not have been received, or stored.
+    because: Only the server knows how many bytes it has stored safely, so the client asks it. A checksum at the end verifies the whole file.
 
   - id: other-server
     ask: You deploy, and the upload's server is replaced halfway through. What lets the upload continue?
     right: The received bytes and the offset are in shared storage.
     wrong:
       - text: Sticky sessions route the client by its upload's ID.
-        note: To a server that no longer exists.
+        note: That would route the client to a server that no longer exists.
       - text: The offset is in a replicated cache that all servers can read.
         note: The next server knows the offset. Where are the bytes?
       - text: Connection draining gives it 30 seconds to finish.
-        note: This upload needs many minutes.
+        note: This upload needs many minutes, so 30 seconds won't do.
     hint: What does the next server need?
-    because: Upload servers have to be stateless, so each piece goes to durable storage before it's acknowledged.
+    because: Any server can continue the upload if the bytes and the offset aren't on the old one. So store each piece durably before you acknowledge it.

@@ -60,11 +60,11 @@ probes:
       - text: The {worker} checks that it still owns the {task} just before it writes.
         note: It can pause again between the check and the write.
       - text: The claim lives in a consensus store, which allows only one owner.
-        note: It has one owner, but the first {worker} still believes that it's the one.
+        note: The store has one owner, but the first {worker} still believes that it's the one.
       - text: The store keeps the result with the later timestamp.
-        note: The one that woke up writes last.
+        note: The {worker} that woke up writes last, so it has the later timestamp.
     hint: The first {worker} doesn't know that any time has passed.
-    because: That's a fencing token. Effects outside that store can still happen twice, so they have to be idempotent.
+    because: Each takeover raises the attempt's number, so the store can reject the old {worker}'s result. That's a fencing token. Effects outside that store can still happen twice.
 
   - id: stuck-alive
     ask: A {task} hangs forever on a network call. The heartbeat runs on a thread of its own. What happens?
@@ -77,82 +77,82 @@ probes:
       - text: It moves to the dead-letter queue after its last attempt.
         note: The first attempt never ends.
     hint: What does that heartbeat prove?
-    because: It proves that the process is alive, not that the work advances. Give each attempt a deadline, or renew only on progress.
+    because: The heartbeat thread keeps running while the work hangs, so it proves only that the process is alive. Give each attempt a deadline, or renew only on progress.
 
   - id: copies
     ask: Say the timeout is {leaseSeconds} seconds, and a healthy {task} takes {longSeconds}. There are plenty of idle {worker}s. By the time the first one finishes, how many have started on it in total?
     number: longSeconds / leaseSeconds
     hint: What happens each time that the timeout passes without an acknowledgment?
-    because: It's handed out again every {leaseSeconds} seconds, so about {answer} run it. A timeout long enough to prevent that delays every recovery just as long.
+    because: The {task} is handed out again every {leaseSeconds} seconds, so about {answer} {worker}s start on it. A timeout long enough to prevent that would also delay every recovery.
 
   - id: poison
     ask: One {task} crashes the whole process of every {worker} that takes it. How do you stop that?
     right: Count its deliveries, and set it aside after a few.
     wrong:
       - text: Catch the error in the {worker}, and publish it to a dead-letter queue.
-        note: The process is killed. No handler runs.
+        note: The whole process dies, so no code is left to catch the error.
       - text: Retry it with exponential backoff and full jitter.
-        note: It then kills a {worker} less often, but forever.
+        note: The {task} would crash {worker}s less often, but it would never stop.
       - text: Have the {worker} raise a failure count when an attempt ends.
         note: The attempt ends with the process. Who raises the count?
     hint: The {worker} doesn't live to report anything.
-    because: The count has to rise on delivery, outside the {worker}. That's how a dead-letter queue catches a poison message.
+    because: The queue counts each delivery before the {worker} starts, so even a crash counts. After a few deliveries, it moves the {task} to a dead-letter queue.
 
   - id: false-death
     ask: The coordinator can't reach one {worker}, which is healthy and can still reach the store. The coordinator reassigns its share right away. Who works on that share now?
     right: Both of them, until the store fences the old one.
     wrong:
       - text: Only the new one, as the coordinator has revoked the old assignment.
-        note: How would the old one hear about that?
+        note: The coordinator can't reach the old {worker}. How would that one hear of it?
       - text: Only the new one, if a quorum agreed on the failure.
         note: A quorum makes the decision unique. It doesn't stop the old process.
       - text: Neither of them, until the network partition has healed.
         note: What would stop either of them?
     hint: Declaring a process dead doesn't stop it.
-    because: Each assignment needs an epoch that the store checks. The {worker} should also stop by itself when it loses contact.
+    because: The old {worker} doesn't know that it was replaced, so it carries on. Give each assignment a number, and have the store reject writes with an older one.
 
   - id: coordinator-down
     ask: The coordinator itself fails over, and the new one starts with no recent heartbeats. What should it do first?
     right: Load the saved assignments, and give heartbeats time to arrive.
     wrong:
       - text: Reassign the share of every {worker} without a valid heartbeat.
-        note: They're all healthy. You'd restart all of the work at once.
+        note: The {worker}s are all healthy, and you'd restart all of their work at once.
       - text: Rebalance all shares from scratch, starting from a consistent state.
-        note: That moves work that was running fine, and runs it twice.
+        note: You'd move work that was running fine, and run it twice.
       - text: Tell all {worker}s to stop, until it has rebuilt its view.
         note: Then each failover of the coordinator is a full outage.
     hint: Are the heartbeats missing because the {worker}s failed?
-    because: The heartbeats are missing because the coordinator was away. Work should carry on without the control plane, and a grace period prevents a mass reassignment.
+    because: The heartbeats are missing because the coordinator was away, not the {worker}s. Waiting a little keeps it from reassigning work that's running fine.
 
   - id: checkpoints
     ask: A deployment kills {leaseSeconds * 3} {worker}s, each at a random point in a {task} of {longSeconds} seconds. None has saved any progress. About how many seconds of work are lost?
     number: leaseSeconds * 3 * longSeconds / 2
     unit: s
-    hint: How far along is the average one?
-    because: About {answer} seconds. Let them finish or checkpoint before they stop.
+    hint: How far along is the average {task} when it's killed?
+    because: The average {task} is half done, so you lose about {answer} seconds of work. Let {worker}s finish or save a checkpoint before they stop.
 
   - id: when-done
     ask: A {worker} has to save its result, and report the {task} as done. In which order?
     right: Save first, since a repeat is better than a loss.
     wrong:
       - text: Report first, so that no other one starts on it.
-        note: It crashes, and the work is done with no result.
+        note: If it crashes after reporting, the {task} counts as done but has no result.
       - text: Both in parallel, to keep the window small.
-        note: The report can succeed alone.
+        note: The report can succeed while the save fails.
       - text: In either order, as long as it still owns the work.
-        note: Owning it doesn't prevent a crash.
+        note: Owning the work doesn't keep it from crashing between the two steps.
     hint: Try a crash between the two.
-    because: A crash then runs the work again, so saving has to be idempotent.
+    because: After a crash between the two steps, the {task} runs again instead of being lost. So saving its result has to be idempotent.
 
   - id: claim-ahead
     ask: To save round trips, a {worker} claims ten at once, and keeps only the current one's claim alive. What happens?
     right: The waiting ones expire and are also run somewhere else.
     wrong:
       - text: The waiting ones are lost if it crashes.
-        note: They were never reported as done.
+        note: They were never reported as done, so they'd be handed out again.
       - text: The waiting ones stay hidden until it starts them.
-        note: What tells the store that it hasn't started?
+        note: The store doesn't know which ones it has started. When do their claims end?
       - text: The current one expires ten times as fast.
         note: Each claim has its own deadline.
     hint: When does each claim's time begin?
-    because: Claim only what you can start, or renew everything that you hold.
+    because: All ten claims start to run out at once, so the nine that wait are handed to others. Claim only what you can start, or renew everything that you hold.

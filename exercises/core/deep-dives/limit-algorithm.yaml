@@ -23,56 +23,56 @@ approaches:
   - id: leaky
     name: A queue that leaks
     says: I put each customer's requests into a queue, and release one every 10 ms, so that the API sees a perfectly even rate.
-    unfit: The last of a burst of {burst} waits about {burst * 10} ms, and your budget is 5.
+    unfit: The last request in a burst of {burst} waits about {burst * 10} ms, and the limiter may add only 5 ms.
 
 probes:
   - id: most
     ask: A token bucket holds {burst} tokens, and refills at 100 a second. After an idle minute, how many requests can pass within half a second?
     number: burst + 50
     hint: The bucket can't hold more than its cap.
-    because: The saved tokens and the refill make {answer}. The cap bounds the burst, and the refill bounds the average.
+    because: The {burst} saved tokens and half a second's refill let {answer} requests pass. The bucket's size limits the burst, and the refill rate limits the average.
 
   - id: estimate
     ask: A sliding window counter had {burst * 1.2} requests in the last whole second, and has 10 in this one, which is three-quarters over. What's its estimate?
     number: burst * 0.3 + 10
     hint: How much of the last second is still in the window?
-    because: A quarter of the old count plus the new one makes {answer}. That assumes evenly spread requests.
+    because: A quarter of the last second's count, plus this second's 10, makes {answer}. That assumes that the last second's requests were evenly spread.
 
   - id: clock
     ask: Each server passes its own time to the shared store, and some customers get far more than their limit. What's the fix?
     right: Take the time from the shared store itself.
     wrong:
       - text: Use each server's monotonic clock instead.
-        note: Those can't be compared between machines.
+        note: Monotonic clocks can't be compared between machines.
       - text: Use the time in the client's request header.
         note: Then the customer decides how much time has passed.
       - text: Use microseconds instead of milliseconds.
-        note: The clocks disagree just as much.
-    hint: Time seems to jump back and forth.
-    because: With skewed clocks, the same interval is credited again and again.
+        note: The servers' clocks disagree just as much in microseconds.
+    hint: If the servers' clocks differ, what does the store see as requests alternate between them?
+    because: When the clocks differ, the stored time jumps back and forth, and each jump forward earns tokens again. One clock avoids that.
 
   - id: rejected
     ask: A customer steadily sends 120 requests a second, and almost none get through. What's the bug?
     right: Rejected requests are counted too.
     wrong:
       - text: The check and the update aren't one atomic step.
-        note: That lets too many through.
+        note: A race would let too many requests through, not too few.
       - text: The customer's key expires too early.
-        note: That gives them a fresh allowance.
+        note: An expired key would give the customer a fresh allowance.
       - text: The count is read from a lagging replica.
-        note: An old count doesn't block them for good.
-    hint: You'd expect 100 to pass.
-    because: Charge only what you admit, and answer the rest with a 429 and a time to retry.
+        note: An outdated count wouldn't block nearly all requests for good.
+    hint: You'd expect 100 a second to pass. What else could be using up the allowance?
+    because: The rejected requests keep the count above the limit, so it never recovers. Count only the requests that you admit.
 
   - id: idle
     ask: Millions of customers are idle. When can you drop one's state without changing any decision?
     right: Once their whole allowance has come back.
     wrong:
       - text: One second after the key was first created.
-        note: A busy customer then gets a free reset.
+        note: A busy customer would then get a fresh allowance too early.
       - text: As soon as their allowance is used up.
-        note: Their next request finds a full one.
+        note: Their next request would find no key, and get a full allowance.
       - text: When their last connection has closed.
-        note: They reconnect, and start afresh.
+        note: They could reconnect to get a fresh allowance.
     hint: What do you assume when the key is missing?
-    because: A missing key means a full allowance, so a short TTL that each request renews is enough.
+    because: You treat a missing key as a full allowance, so deleting a full one changes nothing. A short TTL that each request renews does that for you.

@@ -57,59 +57,59 @@ probes:
       - text: Switch now, and let the replay deliver the rest afterward.
         note: An old change then lands on top of a newer one.
     hint: At any moment, a row may have only one side that takes its writes.
-    because: A pause of a few seconds buys a clean handover. The old side has to refuse writes, so that a straggler fails loudly.
+    because: Pausing writes for a few seconds lets the new side get every change before it takes over. The old side has to keep refusing writes, so that a late one fails instead of getting lost.
 
   - id: way-back
     ask: An hour after the switch, you find a serious bug on the new side. What lets you go back without losing that hour?
     right: Changes have been flowing back to the old side since the switch.
     wrong:
       - text: The old side was kept intact and read-only, as a fallback.
-        note: It's intact as of an hour ago.
+        note: The old side is intact, but it lacks the last hour's writes.
       - text: A snapshot was taken right before the switch, for point-in-time recovery.
-        note: That doesn't have the last hour either.
+        note: That snapshot doesn't have the last hour's writes.
       - text: The switch is behind a flag that can be flipped back at once.
-        note: The traffic goes back. Does the data?
+        note: The flag sends the traffic back. Does the last hour's data go with it?
     hint: Where are the last hour's writes?
-    because: A rollback needs reverse replication, set up before the switch. Without it, the switch is a one-way door.
+    because: If you replicate changes back from the moment of the switch, the old side stays current. Without that, going back loses every write since.
 
   - id: backfill-race
     ask: The backfill reads a row. A user then changes it, in both places. Then the backfill writes what it read. How do you prevent the damage?
     right: The backfill writes only where nothing newer is there yet.
     wrong:
       - text: The backfill reads from a consistent snapshot of the source.
-        note: A snapshot makes its value even older.
+        note: A snapshot makes the backfill's copy of the row even older.
       - text: The backfill uses idempotent upserts that are safe to repeat.
         note: The upsert overwrites the user's change.
       - text: The backfill finishes before the dual writes are turned on.
         note: Then every change during the backfill is missed.
     hint: Which of the two writes should win, and how can the store tell?
-    because: Make the write conditional on a version or on absence, or copy within one atomic statement. Deleted rows need the same care.
+    because: The backfill's copy is older than the user's change, so it must not overwrite it. Make its write conditional on the version, and protect deleted rows the same way.
 
   - id: backfill-time
     ask: The backfill can do {copyRate} rows a second, but may run only during the eight quiet hours of each day. How many days do {rows} rows take?
     number: rows / copyRate / 28800
     unit: days
     hint: Work out how many rows one night covers.
-    because: It takes {answer} days, so it has to be resumable, and should slow down by itself when replicas lag.
+    because: The backfill takes {answer} days. So it has to be able to resume, and should slow down by itself when replicas lag.
 
   - id: verify
     ask: The backfill is done. What convinces you that it's safe to move the reads?
     right: Comparing the values in every row, and rechecking mismatches.
     wrong:
       - text: Equal row counts on both sides, taken at the same instant.
-        note: A row with an old value counts just the same.
+        note: A row with an outdated value still counts as one row.
       - text: A week in which the dual writes have logged no errors.
-        note: A writer that you've overlooked logs no errors.
+        note: A writer that you've overlooked never does dual writes, so it logs no errors.
       - text: A canary that serves 1% of the reads with a normal error rate and latency.
-        note: A wrong value isn't an error. It's returned with a 200.
+        note: A wrong value isn't an error. The canary would return it with a 200.
     hint: What would reveal a writer that you forgot?
-    because: Only comparing values finds silent divergence. A second look filters out rows that were merely changing at that moment.
+    because: A wrong value causes no error, so you find it only by comparing. Check each mismatch again, since the row may just have been changing.
 
   - id: slice-pause
     ask: You have {rows} rows, and copy {copyRate} a second. Verifying a slice takes as long as copying it. A slice may be blocked for 4 seconds. How many slices do you need?
     number: rows / (copyRate * 2)
     hint: How many rows can you copy and verify within the pause?
-    because: A slice can have {copyRate * 2} rows, so you need {answer}. That has to be fully automatic, or you copy ahead and block only for the last changes.
+    because: A slice can have {copyRate * 2} rows, so you need {answer} slices. That many moves have to be fully automatic.
 
   - id: stale-router
     ask: A slice has moved, but one server still has the old routing cached, and writes to the old place. What prevents a lost write?
@@ -121,14 +121,14 @@ probes:
         note: A paused server, or a request that's under way, can outlast that.
       - text: Each server checks the routing again right before it writes.
         note: The slice can move between that check and the write.
-    hint: Who is sure to see that write?
-    because: Ownership has to be checked together with the write. The refused server then reloads its routing.
+    hint: Which of the two places is sure to see that write?
+    because: Any server's routing can be out of date, so the old place has to check each write itself. The refused server then reloads its routing.
 
   - id: sample-check
     ask: One row in a million was copied wrongly, out of {rows}. You compare a sample of {checkPercent * 10}%, and fix what you find. How many bad rows remain?
     number: rows / 1000000 * (1 - checkPercent / 10)
-    hint: A sample finds only its share.
-    because: About {answer}. A sample shows that there's a bug, and only a full comparison finds its victims.
+    hint: The sample contains only its share of the bad rows.
+    because: About {answer} bad rows remain. A sample shows that there's a bug, but only a full comparison finds every row that it damaged.
 
   - id: copy-pace
     ask: The copy slows down production at unpredictable times. How do you pace it?
@@ -137,21 +137,21 @@ probes:
       - text: At a fixed rate that passed a load test in staging.
         note: Production's spare capacity isn't fixed.
       - text: In much larger transactions, which need fewer commits.
-        note: Those hold locks longer, and replicate in bursts.
+        note: Larger transactions hold their locks longer, and reach the replicas in bursts.
       - text: By the CPU utilization of the workers that do the copying.
-        note: They aren't what suffers.
+        note: It's production that slows down, not the workers that copy.
     hint: What tells you how much room there is right now?
-    because: Small batches with feedback use the spare capacity, and back off when it's gone.
+    because: The copy speeds up while production is healthy, and backs off as soon as latency or lag rises.
 
   - id: copy-resume
     ask: The copy crashes after two days. How does it find its place again?
     right: It goes on after the last primary key that it saved as a checkpoint.
     wrong:
       - text: It skips as many rows as it has copied, with OFFSET.
-        note: Deletes shift the positions, and it reads all that it skips.
+        note: Deleted rows shift the positions, and OFFSET has to read every row that it skips.
       - text: It goes on after the highest key on the new side.
         note: Live changes may have put the newest keys there.
       - text: It reopens the database cursor that it was reading from.
-        note: That ended with its connection.
-    hint: Rows have come and gone meanwhile.
-    because: A key is a stable position, and an index finds it at once. The last batch has to be safe to repeat.
+        note: That cursor was closed when the crash ended its connection.
+    hint: Rows have been added and deleted in those two days. Which position is still valid?
+    because: A primary key marks the same place however the table changes, and an index finds it at once. The last batch has to be safe to repeat.

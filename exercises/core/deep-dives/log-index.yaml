@@ -31,28 +31,28 @@ probes:
   - id: scan
     ask: A service writes {lines} lines a second, of 500 bytes. A core scans 300 MB a second. Without a text index, how many cores search its last hour in 2 seconds?
     number: lines * 500 * 3600 / 600000000
-    hint: Start with the size of that hour.
-    because: It takes {answer}. Narrowing by service and time does most of an index's job.
+    hint: Start with how many bytes the service writes in an hour.
+    because: It takes only {answer} cores. Narrowing a search to one service and one hour does most of what a text index would.
 
   - id: hot-size
     ask: A million lines a second have 500 bytes each. Say a full-text index is as large as the raw lines, and has one replica. How many TB of SSD do {hotDays} days take?
     number: 86.4 * hotDays
     unit: TB
     hint: A day has 86,400 seconds.
-    because: They take {answer} TB, which is why the whole month doesn't stay there.
+    because: Those days take {answer} TB, which is why you don't keep the whole month on SSDs.
 
   - id: trace-id
     ask: Engineers want to find one trace ID in chunks that have no text index, across all services. What do you add?
     right: A Bloom filter of the trace IDs that are in each chunk.
     wrong:
       - text: The trace ID as a label, like the service.
-        note: Each trace then gets tiny chunks of its own.
+        note: Each label value gets its own chunks, so every trace would have a tiny one.
       - text: The lowest and highest ID of each chunk.
-        note: Random IDs span the whole range in every chunk.
+        note: Trace IDs are random, so every chunk's range covers nearly all of them.
       - text: A cache of the latest search results.
-        note: Each search is for a new ID.
-    hint: You only need to rule out most chunks.
-    because: A small filter skips nearly all chunks, and a false positive costs just one scan.
+        note: Each search is for a new trace ID, so the cache would never hit.
+    hint: What could tell you cheaply that a chunk doesn't have the ID?
+    because: Each chunk's small filter says whether the ID might be in it, so a search skips nearly all chunks. A false positive costs just one extra scan.
 
   - id: fresh
     ask: A chunk takes five minutes to fill, but a line has to be searchable in 30 seconds. What do you do?
@@ -61,11 +61,11 @@ probes:
       - text: Upload each batch as an object of its own.
         note: That's 170 million small objects a day, to pay for and to open.
       - text: Add the chunk to the index before it's full.
-        note: The entry then points to an object that isn't there.
+        note: The index would then point to an object that doesn't exist yet.
       - text: Add writers, so that chunks fill sooner.
-        note: Each then gets fewer lines.
+        note: Each writer would get fewer lines, so its chunks would fill more slowly.
     hint: Where is the line in the meantime?
-    because: Queries merge recent lines from memory with stored chunks. The durable log covers a writer's crash.
+    because: The newest lines are still in the writers' memory, so a search asks the writers too. If a writer crashes, the durable log still has its lines.
 
   - id: retention
     ask: How do you remove the lines that are 30 days old?
@@ -74,21 +74,21 @@ probes:
       - text: Run a delete query by timestamp in the quiet hours.
         note: That's 86 billion deletes each night.
       - text: Write a tombstone for each line when it's due.
-        note: That doubles your writes.
+        note: A tombstone for each line would double your writes.
       - text: Filter them out of the results of each search.
         note: You still pay to store them.
     hint: You have to delete as fast as you write.
-    because: Dropping a time partition touches no individual line.
+    because: Dropping a day's partition deletes a few large files, without touching any individual line.
 
   - id: late-lines
     ask: An agent was cut off, and sends lines from 2:00 at 5:00. You file data by its arrival. How does a search for 2:00 find them?
     right: Each file's entry records the event times that it covers.
     wrong:
       - text: The ingest service restamps them with the time of arrival.
-        note: They then appear three hours after the incident.
+        note: The lines would then appear three hours after the incident.
       - text: Each search also reads five more minutes of files.
-        note: These are three hours late.
+        note: These lines are three hours late, so five minutes won't cover them.
       - text: The log delivers them in the order of their timestamps.
-        note: A log keeps the order of arrival.
+        note: A log keeps the order of arrival, not that of timestamps.
     hint: The search has to know which files to open.
-    because: Prune by each file's range of event times, and late data needs no rewrite.
+    because: The 5:00 file records that it has lines from 2:00, so a search for 2:00 opens it too. You don't have to rewrite any older file.

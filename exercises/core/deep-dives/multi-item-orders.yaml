@@ -38,75 +38,75 @@ probes:
     right: It waits, checks the new value, and changes no row.
     wrong:
       - text: It succeeds too, since its snapshot still has the unit.
-        note: That happens with a separate SELECT before the write.
+        note: That happens if you check with a separate SELECT, but this condition is in the update.
       - text: It's aborted with a serialization error to retry.
-        note: That takes a stricter isolation level.
+        note: PostgreSQL raises that error only at stricter isolation levels.
       - text: It deadlocks with the first, and one is aborted.
-        note: There's only one lock.
+        note: A deadlock takes two locks, and these orders want the same one.
     hint: What does an update do when its row is locked?
-    because: The condition is evaluated again after the wait. Look at the row count, and try another warehouse.
+    because: After the wait, PostgreSQL checks the condition against the new value, and it fails. Your code sees that no row changed, and tries another warehouse.
 
   - id: stranded
     ask: Of {rate} orders a second, 5% stall after reserving two units. They're released after {stallSeconds} seconds. How many units are held for nothing at any time?
     number: rate * 0.1 * stallSeconds
     hint: Multiply the rate of stranded units by their wait.
-    because: About {answer}. A saga has no isolation, so other customers see those as sold.
+    because: About {answer} units are held by orders that will fail. Until they're released, other customers see them as sold.
 
   - id: overtaken
     ask: A reservation times out, so you send a release. The release arrives first. What should the shard do with it?
     right: Store it, so that the late reservation is refused.
     wrong:
       - text: Ignore it, and report that there's nothing to undo.
-        note: Then the reservation arrives, and stays forever.
+        note: The reservation then arrives, and nothing will ever release it.
       - text: Add the unit back now, so the two cancel out.
-        note: And if the reservation never arrives?
+        note: If the reservation never arrives, you've added a unit that doesn't exist.
       - text: Fail it until the reservation has shown up.
         note: The reservation may have been lost, and you'd retry forever.
-    hint: The reservation is still on its way.
-    because: A compensation has to leave a tombstone under the reservation's ID.
+    hint: The reservation may still be on its way, or may have been lost.
+    because: The shard remembers that this reservation's ID was released. So the outcome is the same whether the reservation arrives late or never.
 
   - id: hot-row
     ask: Suppose a transaction across shards holds a stock row's lock for {stallSeconds / 3} ms. A product is in five warehouses. At most how many orders a second can it take?
     number: 5000 / (stallSeconds / 3)
     unit: /s
-    hint: Each warehouse's row takes one at a time.
-    because: About {answer}. A local update of 2 ms would allow 2,500.
+    hint: Each warehouse has one row for the product, which takes one transaction at a time.
+    because: The five rows allow about {answer} orders a second. With a local update of 2 ms, they would allow 2,500.
 
   - id: cleanup-race
     ask: The job decides that an order has stalled, just as its slow server is about to confirm it. What does the job do first?
     right: Cancel the order with a write that requires it to be still pending.
     wrong:
       - text: Release the stock, and then mark the order as canceled.
-        note: The server confirms between the two.
+        note: The slow server can confirm the order after you've released its stock.
       - text: Check whether that server still sends heartbeats.
-        note: A silent server can wake up.
+        note: A server that has gone silent can still wake up and confirm.
       - text: Read the order once more from the primary.
-        note: It can be confirmed right after that read.
+        note: The server can confirm the order right after that read.
     hint: Which write decides the order's fate?
-    because: Canceling and confirming race for one row. Release the stock only after winning.
+    because: Canceling and confirming both require a pending order, so only one can succeed. The job releases the stock only if its cancellation did.
 
   - id: recount
     ask: A warehouse reports ten units on the shelf. You've reserved three that it hasn't heard of yet. How do you store the report?
     right: As the units on hand, apart from the reserved ones.
     wrong:
       - text: As the available units, since the shelf is the truth.
-        note: You'd sell those three again.
+        note: Ten would then be available, and you'd sell the three reserved units again.
       - text: As the available units, if its timestamp is newer.
-        note: It's newer, and still doesn't know of the three.
+        note: The report is newer, but it still doesn't know about the three reservations.
       - text: Not at all while any reservation is open.
-        note: A popular product always has one.
-    hint: Two parties each know one number.
-    because: Available stock is on hand minus reserved, and each number has one writer.
+        note: A popular product always has an open reservation, so you'd never update it.
+    hint: The warehouse knows what's on the shelf, and you know what's reserved.
+    because: The warehouse writes the units on hand, and you write the reserved ones. The available stock is the difference, so neither overwrites the other.
 
   - id: in-doubt
     ask: A shard has prepared, and loses contact with the coordinator. What can it do with the stock row?
     right: Keep it locked, since either outcome is possible.
     wrong:
       - text: Abort after a timeout, and free it for other orders.
-        note: The others may have committed.
+        note: The other shards may already have committed.
       - text: Commit after a timeout, since it has voted yes.
         note: Another shard may have voted no.
       - text: Follow the votes of a majority of the shards.
         note: A single no aborts the transaction.
-    hint: What did it promise by preparing?
-    because: A prepared participant has to wait. Replicating the coordinator keeps that wait short.
+    hint: What did the shard promise by preparing?
+    because: By preparing, the shard promised to follow the coordinator's decision, so it has to wait for it. Replicating the coordinator keeps that wait short.

@@ -50,21 +50,21 @@ probes:
   - id: lost-writes
     ask: A region takes {writes} writes a second, and its replication runs {lagSeconds} seconds behind. It's destroyed, and another takes over 60 seconds later. How many confirmed writes are lost?
     number: writes * lagSeconds
-    hint: Which writes were confirmed, but existed only there?
-    because: Those within the lag are lost, about {answer}. The 60 seconds are downtime, in which nothing is confirmed. That's the difference between RPO and RTO.
+    hint: Which writes were confirmed, but existed only in the destroyed region?
+    because: You lose the writes of the last {lagSeconds} seconds, about {answer}. The 60 seconds are downtime, in which nothing is confirmed. The first number is what an RPO limits, and the second an RTO.
 
   - id: read-own-write
     ask: A user far from the primary creates a {record}, and uses it right away. The local replica doesn't have it yet. What do you do?
     right: On a miss, or if the replica is behind that write, ask the primary.
     wrong:
       - text: Read from a quorum of the replicas in the local region.
-        note: They're all fed by the same delayed stream.
+        note: All of the local replicas are fed by the same delayed stream.
       - text: Keep the user on the same local replica, with sticky sessions.
-        note: That replica didn't take the write.
+        note: The write went to the primary, so that replica doesn't have it either.
       - text: Have the client wait for the average replication lag before it reads.
-        note: Lag has a long tail, and no upper limit.
-    hint: Which place is sure to have it?
-    because: That's read-your-writes. Only those few reads pay the round trip. Don't cache the miss.
+        note: The lag is often far above its average, and has no upper limit.
+    hint: Which region is sure to have the new {record}?
+    because: The primary always has the user's own write, and only these few reads pay for the round trip. Don't cache the miss.
 
   - id: failover-decision
     ask: The second region can't reach the primary. Should it promote itself?
@@ -76,15 +76,15 @@ probes:
         note: That says nothing about whether the primary is still taking writes.
       - text: Yes, and a low DNS TTL moves all of the clients over to it.
         note: Open connections and cached answers keep some clients on the old one.
-    hint: Can it tell a dead region from a broken link?
-    because: Otherwise you get split brain. A third region or an operator decides, and the old primary must stop accepting writes.
+    hint: Can the second region tell a dead primary from a broken link?
+    because: The primary may still be taking writes, and two primaries would diverge. So a third region or an operator decides, and first stops the old primary from writing.
 
   - id: away-latency
     ask: A request arrives in a region whose round trip to the home is {rttMs} ms. The server there runs four queries against the home's database, one after another, on an open connection. How many ms would you save by forwarding the whole request instead?
     number: rttMs * 3
     unit: ms
     hint: Count the crossings in each case.
-    because: Four round trips become one, which saves {answer} ms. Cross the ocean once, and do the chatty part next to the data.
+    because: Four long round trips become one, which saves {answer} ms. Send the request across once, and run its queries next to the data.
 
   - id: home-down
     ask: A home region is unreachable for an hour. What happens to writes for its {record}s, in the design as you've described it?
@@ -93,11 +93,11 @@ probes:
       - text: They move to the nearest healthy region, by anycast.
         note: The requests get there. Does that region have the right to decide?
       - text: They succeed, as the other regions still form a majority.
-        note: A majority of what? Only the home decides for these.
+        note: In this design, no majority votes. Only the home region decides.
       - text: They're confirmed from a queue, and safely applied later.
         note: You'd confirm them without checking them against the current state.
     hint: How many places may decide for one {record}?
-    because: Homes limit the blast radius, but don't make one record more available. That takes a standby for each home, where the rules allow one.
+    because: Only the home may write its {record}s, so those are unavailable while all others keep working. To avoid that, each home needs a standby.
 
   - id: move-home
     ask: You move a {record} to a new home. Some routers still have the old entry cached. What prevents writes in both places?
@@ -110,20 +110,20 @@ probes:
       - text: Both homes replicate to each other until the caches expire.
         note: Then both accept writes, which is what you wanted to prevent.
     hint: A stale router will send a write to the old home. What then?
-    because: The owner enforces ownership, and routing is only a hint. A refused router looks up the new home.
+    because: A stale router will still send writes to the old home, so the old home has to refuse them. The router then looks up the new one.
 
   - id: conflict-loser
     ask: Two regions change the same {record} within the replication lag, and you resolve it with last write wins. What's the result?
     right: One confirmed change is silently dropped, maybe the later one.
     wrong:
       - text: The change that really came later survives, in every region.
-        note: By whose clock?
+        note: Which change is later depends on two different clocks. Do they agree?
       - text: The second writer gets a conflict error, and can try again.
-        note: Both were confirmed before either region knew of the other.
+        note: Both changes were confirmed before either region knew of the other.
       - text: The regions keep different values until an operator steps in.
-        note: They do converge. On what?
+        note: The regions do converge by themselves. On which value?
     hint: Both writers have been told that they succeeded.
-    because: The higher timestamp wins, and clocks differ. Make changes mergeable, or let the safe one win, such as a revocation.
+    because: The change with the higher timestamp wins, and since clocks differ, that may be the earlier one. Make changes mergeable, or let the safer one win, such as a revocation.
 
   - id: global-rule
     ask: Something about a {record} may happen only once worldwide, such as claiming a name or using up a code. How do you enforce that?
@@ -132,11 +132,11 @@ probes:
       - text: Use a conditional write in whichever region gets the request.
         note: Each region checks its own copy, and both succeed.
       - text: Use a CRDT that converges on one winner in all regions.
-        note: They converge after both users have been told yes.
+        note: The regions converge only after both users have been told yes.
       - text: Use vector clocks to detect the concurrent claims.
-        note: You detect it afterward. It has already happened twice.
+        note: You'd detect the conflict afterward, when it has already happened twice.
     hint: Can a region say yes without hearing from the others?
-    because: Uniqueness needs coordination before the answer. Pay for it only on the operations that need it.
+    because: Only one region that sees every claim can reject the second. Just these few writes have to pay for the trip there.
 
   - id: commit-latency
     ask: You have three regions. From the leader, the round trip to one is {rttMs / 3} ms, and to the other {rttMs} ms. A client next to the leader makes two writes, one after the other. About how many ms does that take?
@@ -150,13 +150,13 @@ probes:
     right: Serve reads that may be stale, and accept no writes.
     wrong:
       - text: Serve current reads from its log, but accept no writes at all.
-        note: The other two go on committing without it.
+        note: The other two regions go on committing, so its log isn't current.
       - text: Elect a local leader, and merge its log back afterward.
         note: It can't get a majority, and logs aren't merged.
       - text: Accept writes, as long as it was the leader before.
         note: A leader still needs a majority for each commit.
-    hint: What can it know about the other side?
-    because: The majority carries on. The minority has to choose between old answers and none, so send its users elsewhere if you can.
+    hint: What can the cut-off region know about the other two?
+    because: Without a majority, the region can't commit or learn what's current. It can give old answers or none, so send its users elsewhere if you can.
 
   - id: two-regions
     ask: To save money, a teammate proposes two regions with two voting replicas each. What does that survive?
@@ -169,4 +169,4 @@ probes:
       - text: The loss of any two replicas, in whichever regions.
         note: How many votes does a commit need?
     hint: Count the votes that are left.
-    because: A majority of four is three. You need a third location, even if it only holds a witness that votes.
+    because: A majority of four is three, and losing a region leaves two. You need a third location, even if it only holds a witness that votes.

@@ -32,63 +32,63 @@ probes:
     ask: Say the keypad takes six-digit codes, and {parcels} parcels are waiting. About how many random guesses does it take to open some door?
     number: 1000000 / parcels
     hint: Any of the valid codes will do.
-    because: About {answer}. The site itself has to slow down guessing, since it may be offline.
+    because: A thief needs about {answer} guesses. The site itself has to slow down guessing, since it may be offline.
 
   - id: revoke
     ask: A customer cancels for a refund while the site is offline with their parcel. What do you do?
     right: Hold the refund, since the code may still be used.
     wrong:
       - text: Revoke the code in the database, and then refund.
-        note: The site doesn't read the database.
+        note: The site is offline, so it never sees the change in the database.
       - text: Issue a new code that replaces the old one, and refund.
-        note: How would the site learn of it?
+        note: How would the offline site learn of the new code?
       - text: Refund, since no pickup has been reported.
-        note: An offline site reports nothing.
-    hint: What does the site know?
-    because: You chose availability at the door. A revocation counts only once the site has acknowledged it.
+        note: An offline site can't report a pickup, even if there was one.
+    hint: Does the offline site know about the cancellation?
+    because: The site still accepts the code, so the customer could get both the parcel and the refund. Refund once the site has acknowledged the cancellation.
 
   - id: truth
     ask: The site reconnects. The cloud has door 12 as empty, and the site says that a courier filled it. Which is right?
     right: The site for its doors, and the cloud for bookings.
     wrong:
       - text: The cloud, which has the replicated system of record.
-        note: The parcel is in there all the same.
+        note: Whatever the cloud's record says, the parcel is behind door 12.
       - text: Whichever of the two has the later timestamp.
         note: A later write in the cloud doesn't empty a compartment.
       - text: The site, for its doors and also for bookings.
-        note: It hasn't heard of the last hours' bookings.
+        note: The site hasn't heard of the bookings that were made while it was offline.
     hint: Who can observe each fact?
-    because: Give each fact one owner. The cloud promises capacity, and the site reports what physically happened.
+    because: Only the site can see what's behind its doors, and only the cloud knows all bookings. So each is the source of truth for its own facts.
 
   - id: attack
     ask: The keypad allows 5 wrong six-digit codes a minute, and {parcels} codes are valid. A thief tries for {hours} hours. Roughly what's the chance, in percent, that a door opens?
     number: 300 * hours * parcels / 10000
     unit: "%"
     hint: Multiply the tries by the chance of each.
-    because: About {answer}%. The delay has to grow with each wrong code.
+    because: The chance is about {answer}%, which is far too high. The keypad has to wait longer after each wrong code.
 
   - id: reuse
     ask: A customer collects a parcel, and the compartment is refilled, all while offline. What keeps their code from opening it again?
     right: It names a parcel that the site has already marked as collected.
     wrong:
       - text: It expires three days after the parcel's drop-off.
-        note: They come back within the hour.
+        note: The customer can come back within the hour, while the code is still valid.
       - text: The cloud puts it on a revocation list at the pickup.
-        note: The cloud doesn't know yet.
+        note: The site is offline, so the cloud doesn't know about the pickup.
       - text: It's cryptographically bound to the door's number.
-        note: It's the same door.
-    hint: The code is still authentic.
-    because: Single use takes state. The site writes the pickup to its disk, so it survives a reboot.
+        note: The new parcel is behind the same door.
+    hint: The code itself is still valid. What has to remember that it was used?
+    because: A code can be single-use only if something remembers its use. The site writes the pickup to its disk, so that even a reboot doesn't erase it.
 
   - id: event-order
     ask: The site rebooted while offline, and its clock was reset. In which order do you apply its events?
     right: By a counter that the site keeps on disk.
     wrong:
       - text: By the site's monotonic clock at each event.
-        note: That starts over at each boot.
+        note: A monotonic clock starts over at each boot.
       - text: By the time when they reach the cloud.
-        note: Retries can reorder them.
+        note: Retries can make events reach the cloud out of order.
       - text: By their timestamps, less the current skew.
-        note: The skew was different before the reboot.
+        note: The clock was off by a different amount before the reboot.
     hint: What survives a reboot and never goes back?
-    because: A sequence number gives the order, and shows gaps and repeats.
+    because: A counter on disk keeps rising across reboots, so it gives the true order. It also reveals missing and repeated events.

@@ -44,33 +44,33 @@ probes:
       - text: One array for each side, kept sorted by binary insertion.
         note: What does removing from the middle cost?
     hint: A match needs the oldest order at the best price. A cancel names one order.
-    because: The best level's head is the next to trade, and the map lets a cancel unlink its order in constant time.
+    because: The next order to trade is at the front of the best price's list. For a cancel, the map finds the order, and unlinking it takes constant time.
 
   - id: sweep
-    ask: "Three sell orders rest in the book, oldest first: Ana's {shares} shares at $10.02, Ben's {shares} at $10.02, and Cy's {shares / 2} at $10.01. A buy order for {shares * 1.75} arrives, with a limit of $10.02. How many shares does Ben sell?"
+    ask: "Three sell orders rest in the book, oldest first: Ana's {shares} shares at $10.02, Ben's {shares} at $10.02, and Cleo's {shares / 2} at $10.01. A buy order for {shares * 1.75} arrives, with a limit of $10.02. How many shares does Ben sell?"
     number: shares / 4
     hint: Price goes first, and time breaks ties.
-    because: Cy has the best price, and Ana came before Ben, which leaves him {answer}. Each trade happens at the resting order's price.
+    because: Cleo has the best price and sells first. Ana came before Ben, which leaves {answer} shares for him. Each trade happens at the resting order's price.
 
   - id: determinism
     ask: An auditor replays the log through the same build, and gets different trades. Which of these could cause that?
     right: The engine reads the system clock to expire resting orders.
     wrong:
       - text: The gateways' clocks disagreed on that day.
-        note: The log has already fixed the order.
+        note: The log has already fixed the order, whatever the gateways' clocks said.
       - text: The replay reads the log in much larger batches.
-        note: It still applies the entries one by one.
+        note: The engine still applies the entries one by one, in the same order.
       - text: Two orders in the log have the same timestamp.
-        note: They still have different sequence numbers.
+        note: The two orders still have different sequence numbers in the log.
     hint: What does the engine read that isn't in the log?
-    because: Time has to be an input in the log, like the orders. So does anything random.
+    because: The replay reads a different time, so different orders expire. The time has to come from the log, like the orders, and so does anything random.
 
   - id: replay
     ask: An engine gets 5,000 orders a second, and takes a snapshot every {snapshotMinutes} minutes. A fresh replica replays 200,000 a second. At worst, how many seconds does its replay take?
     number: snapshotMinutes * 60 * 5000 / 200000
     unit: s
     hint: The worst moment is just before the next snapshot.
-    because: It takes {answer} seconds. Without a hot standby, the market is halted for that long.
+    because: The replay takes {answer} seconds. Without a standby that's already caught up, trading stops for that long.
 
   - id: resent-trades
     ask: The engine dies, and its successor doesn't know which trades were already published. What does it do?
@@ -79,11 +79,11 @@ probes:
       - text: Publish only the trades of orders that arrive after the takeover.
         note: What about trades that were matched but never sent?
       - text: Resend them under fresh IDs that can't collide with the old engine's.
-        note: A broker then books each of them twice.
+        note: A broker would then book each of those trades twice.
       - text: Cancel the doubtful trades, and match those orders again.
-        note: Brokers have already acted on some of them.
-    hint: Both engines compute identical outputs.
-    because: Determinism gives each trade the same number on every replica, so at-least-once delivery is safe.
+        note: Brokers have already acted on some of those trades.
+    hint: The old engine and its successor compute identical trades from the same log.
+    because: Both engines give each trade the same number, so brokers can recognize a repeat and ignore it.
 
   - id: hot-symbol
     ask: One symbol's thread is close to its limit. How do you get headroom without changing who trades with whom?
@@ -92,8 +92,8 @@ probes:
       - text: Split its book over two threads by broker ID.
         note: A buyer then misses a better price in the other half.
       - text: Run the bids on one thread and the asks on another.
-        note: Each order reads one side and may join the other.
+        note: "Each order needs both sides: it matches against one, and may then join the other."
       - text: Let a pool of threads work on one lock-free book.
         note: Then thread timing decides who trades first.
     hint: Which part of the work really has to be serial?
-    because: Only the book needs one order of events. Everything before and after it can run in a pipeline.
+    because: Only the matching has to run on one thread. Other threads can prepare the orders before it, and publish the results after it.

@@ -5,7 +5,7 @@ defaults:
 vary:
   rate: [300, 800]
 opening: An order needs a card authorization, a restaurant that may never answer, and a courier. It takes 40 minutes, and your servers restart meanwhile. What moves it forward, and what undoes it?
-hint: Silence produces no event. Where are the order's state and its deadline kept?
+hint: A restaurant that never answers triggers no event. Where are the order's state and its deadline kept?
 
 approaches:
   - id: orchestrated
@@ -41,14 +41,14 @@ probes:
         note: A tap can be delayed on the network for longer.
       - text: The earlier timestamp wins, and the other change is reverted.
         note: By then the card is released, or the food is cooking.
-    hint: Two writers want the same transition.
-    because: Exactly one conditional update succeeds. The kitchen starts only when it hears that it won.
+    hint: The tablet and the timer both want to change the same waiting order.
+    because: Only the first of the two updates finds the order still waiting. The kitchen starts cooking only when the tablet hears that its update succeeded.
 
   - id: open-orders
     ask: You take {rate} orders a second, and each lasts 40 minutes. How many are in progress at once?
     number: rate * 2400
     hint: Use Little's law, and mind the units.
-    because: There are {answer}. They have to be rows with an indexed deadline, not waiting threads.
+    because: There are {answer} orders in progress. That's far too many for waiting threads, so store them as rows with an indexed deadline.
 
   - id: late-authorization
     ask: An order is canceled while its authorization is still in flight. The void finds nothing, and then the authorization succeeds. What cleans up?
@@ -57,30 +57,30 @@ probes:
       - text: The idempotency key makes the provider reject it.
         note: The provider sees that authorization for the first time.
       - text: The queue redelivers the void until it takes effect.
-        note: The void was answered and acknowledged.
+        note: The void was already answered and acknowledged, so the queue won't send it again.
       - text: The order's transaction rolls the authorization back.
         note: The provider isn't part of that transaction.
-    hint: A compensation can overtake its step.
-    because: Whoever records the outcome has to see the cancellation, and void the authorization then.
+    hint: The void came too early. Who is the first to learn that the authorization succeeded?
+    because: The worker that receives the authorization sees that the order is canceled, and voids the authorization then.
 
   - id: timeouts
     ask: Of {rate} orders a second, 4% get no answer from the restaurant. Your timers stop for 15 minutes. How many overdue orders pile up?
     number: rate * 0.04 * 900
-    hint: Only the unanswered ones depend on a timer.
-    because: There are {answer}, without a single error. Alert on the oldest overdue order.
+    hint: Only the orders without an answer depend on a timer.
+    because: You get {answer} overdue orders, without a single error. So alert on the age of the oldest overdue order.
 
   - id: next-step
     ask: A server commits "accepted", and crashes before it tells dispatch. What gets the order a courier?
     right: An event that was saved in the same commit as the state.
     wrong:
       - text: The broker's at-least-once delivery of events.
-        note: The broker never got this one.
+        note: The server crashed before it sent the event, so the broker never got it.
       - text: The producer's retries with backoff.
-        note: They died with the server.
+        note: The producer was that server, and its retries died with it.
       - text: A redrive of the dead-letter queue.
-        note: No message has failed.
-    hint: What's left after the crash?
-    because: With an outbox, the state change and the promise of the next step are atomic.
+        note: No message was ever sent, so there's none in the dead-letter queue.
+    hint: After the crash, only what was committed is left.
+    because: The event is committed together with the state, so a relay can still send it after the crash. That's the transactional outbox.
 
   - id: capture
     ask: Why authorize the card first and capture later, instead of charging once?
@@ -91,6 +91,6 @@ probes:
       - text: The two calls make the order and the payment atomic.
         note: You can still crash between your write and either call.
       - text: An authorization can't have an unknown outcome.
-        note: It can time out like any call.
+        note: An authorization can time out like any other call.
     hint: Which step is cheap to undo?
-    because: Put steps that are easy to compensate first, and the hard ones after the last likely failure.
+    because: If the restaurant refuses, you only release a hold instead of refunding a charge. Put steps that are hard to undo after those that are likely to fail.

@@ -56,7 +56,7 @@ probes:
     number: 1000 / stepMs
     unit: /s
     hint: How many transactions can hold one counter at a time?
-    because: They take turns on one counter, so it's {answer} a second. Shards add capacity only across {scope}s.
+    because: The transactions take turns on one counter, so the limit is {answer} a second. More shards help only if the writes are for different {scope}s.
 
   - id: burned-number
     ask: To go faster, a teammate takes the number from an atomic counter in a cache, and saves the {event} afterward. The cache never fails. What can a reader now see?
@@ -65,31 +65,31 @@ probes:
       - text: Two different {event}s that both have the number 7.
         note: The increment is atomic, and this cache never fails.
       - text: The same numbers as before, only with less delay.
-        note: The increment is. What about the increment and the save together?
+        note: Taking a number and saving are now separate steps. Do the saves finish in order?
       - text: A different final order than another reader sees.
-        note: Both sort by the same numbers.
+        note: All readers sort by the same numbers, so their final order is the same.
     hint: A server takes a number, and then stalls or crashes.
-    because: Numbers are no longer committed in order. A reader can't tell a slow write from a lost one, and a cursor can skip past it.
+    because: A server can stall or crash between taking 7 and saving it, while another saves 8. A reader can't tell whether 7 is late or lost.
 
   - id: gap-seen
     ask: A {reader} has everything through number 41, and a push brings number 43. What does it do?
     right: It asks the store for everything after 41.
     wrong:
       - text: It shows 43, moves its cursor there, and fills in 42 when it comes.
-        note: If that push was lost, nothing will ever ask for 42.
+        note: If the push for 42 was lost, nothing will ever ask for it.
       - text: It holds 43 back, and waits for TCP to deliver 42.
-        note: Only within one connection. The push for 42 may never have been sent.
+        note: TCP only resends data within one connection. The push for 42 may never have been sent.
       - text: It compares vector clocks to see whether 43 depends on 42.
-        note: You already have a total order. The problem is that a piece is missing.
-    hint: Pushes can be lost. What can't?
-    because: The push is only the fast path. The cursor advances over consecutive numbers, and the store fills any gap.
+        note: The numbers already give you the order. The problem is that 42 is missing.
+    hint: A push can get lost. Where is number 42 sure to be?
+    because: The store has everything, so the {reader} can fill any gap from there. It moves its cursor only over consecutive numbers.
 
   - id: blocked-partition
     ask: You have {partitions} partitions and {partitions * 2} consumers in the group. One {event} makes its consumer fail and retry forever. What percentage of all {scope}s is stuck?
     number: 100 / partitions
     unit: "%"
     hint: What else is in that partition, and who else may read it?
-    because: Everything in that partition waits, which is {answer}%. Spare consumers can't help. Park that {scope}'s {event}s elsewhere, so that the others can go on.
+    because: The whole partition waits, which is {answer}% of all {scope}s. Spare consumers can't help, because a partition has only one. Move the failing {scope}'s {event}s aside, so that the others can go on.
 
   - id: more-partitions
     ask: You double the number of partitions while traffic is flowing. What happens to the order?
@@ -100,9 +100,9 @@ probes:
       - text: It can break, but only if the hash function changes too.
         note: The hash is the same. What about the hash modulo the partition count?
       - text: It holds, as long as the producers are idempotent.
-        note: That orders one producer's retries within one partition.
+        note: Idempotence only keeps one producer's retries in order within one partition.
     hint: Where does a key's next record go, and where are its unread ones?
-    because: Many keys move to a new partition while their older records still wait in the old one. Drain first, or start with enough partitions.
+    because: A key's new records can go to a new partition and be read while its older ones still wait in the old partition. Drain first, or start with enough partitions.
 
   - id: parallel-consumer
     ask: One consumer is too slow, so it hands the {event}s to a pool of threads. How do you keep the order?
@@ -111,11 +111,11 @@ probes:
       - text: Commit the offsets strictly in order, after each batch.
         note: That makes recovery safe. The threads still finish in any order.
       - text: Have the threads take from one thread-safe FIFO queue.
-        note: They start in order. Do they finish in order?
+        note: The threads start the {event}s in order. Do they finish them in order?
       - text: Wrap each one in its own serializable transaction.
         note: That gives some serial order, not necessarily the log's.
     hint: Which {event}s may safely run at the same time?
-    because: Order matters only within a {scope}, so each one stays on one thread. Commit an offset only when everything before it is done.
+    because: Order matters only within a {scope}, and the hash keeps each {scope} on one thread. Commit an offset only when everything before it is done.
 
   - id: owner-restart
     ask: The owner sends number 42 to the readers, and crashes before it's saved. A new owner takes over from the store. What goes wrong?
@@ -124,18 +124,18 @@ probes:
       - text: The sequence has a permanent hole where number 42 should be.
         note: The new owner goes on from the last number in the store. Which is that?
       - text: Delivery pauses until the sender's retry gets number 42.
-        note: Only if that retry happens to come first.
-      - text: Number 42 comes twice, from the transferred state.
-        note: An election picks an owner. The old one's memory is gone.
+        note: What would make the new owner wait for that retry?
+      - text: The new owner sends 42 again, from the old one's memory.
+        note: The old owner's memory was lost in the crash.
     hint: What's the highest number that the new owner can find?
-    because: A number may be shown only once it's durable. Save first, and then deliver.
+    because: The store ends at 41, so the new owner gives number 42 to something else. To prevent that, save first, and deliver afterward.
 
   - id: owner-rate
     ask: Say the owner saves before it delivers. A save takes {stepMs} ms, with one in flight at a time, and each covers everything that's waiting. If a {event} arrives just after a save has begun, how many ms until it's durable?
     number: stepMs * 2
     unit: ms
-    hint: It can't join the save that's already running.
-    because: It waits for the running save and then for its own, so {answer} ms. In return, batching lets the throughput grow with the load.
+    hint: The new {event} can't join the save that's already running.
+    because: The {event} waits for the running save and then for its own, which takes {answer} ms. In return, each save covers more as the load grows.
 
   - id: two-owners
     ask: During a network partition, two servers both believe that they own the {scope}. What keeps the order intact?
@@ -148,14 +148,14 @@ probes:
       - text: Hybrid logical clocks, which merge the two sequences afterward.
         note: Readers have already seen two different histories by then.
     hint: Neither server can know that it's the wrong one. What do both talk to?
-    because: A conditional insert on the {scope} and the number fences the loser, which then has to reload or step down.
+    because: Both owners try to insert the same next number, and the store accepts only one. The loser has to reload or step down.
 
   - id: one-sequence
     ask: A teammate wants one sequence across all {scope}s. A commit takes {stepMs} ms, covers up to 50 {event}s, and runs alone. With {partitions} shards, how many a second can the whole system take?
     number: 50000 / stepMs
     unit: /s
     hint: Do the shards help with one sequence?
-    because: Only {answer}, with any number of shards. Order no more than you have to.
+    because: The whole system can take only {answer} a second, however many shards it has. So keep an order only where you need one.
 
   - id: sender-order
     ask: One sender sends A and then B, without waiting. A is delayed, so everyone sees B first. How do you keep the sender's order?
@@ -164,11 +164,11 @@ probes:
       - text: The servers stamp each with its exact time of arrival.
         note: B really did arrive first.
       - text: The store commits both in serializable transactions.
-        note: B and then A is a serial order.
+        note: B and then A is also a serial order, so the store allows it.
       - text: Both get the same partition key in a log.
-        note: A log keeps the order in which they reach it.
+        note: A log keeps the order in which they arrive, and B arrives first.
     hint: Who knows that A came first?
-    because: One agreed order isn't automatically each sender's order. Sending one at a time works too.
+    because: Only the sender knows that A came first, so it has to number its own {event}s. Or it can wait for each one to be confirmed before it sends the next.
 
   - id: retry-number
     ask: A {event} is saved as number 41, but the sender gets no answer, and sends it again. What should readers end up with?
@@ -179,6 +179,6 @@ probes:
       - text: Just 41, with the retry recognized by its number.
         note: The sender never learned that number.
       - text: Both, with readers hiding equal contents.
-        note: A sender may mean the same thing twice.
+        note: A sender may really want to send the same contents twice.
     hint: Does a sequence number identify a retry?
-    because: Ordering and deduplication are separate. The sender's ID ties the two attempts together.
+    because: The sequence number is assigned on arrival, so it can't identify a retry. An ID that the sender chose is the same on both attempts.

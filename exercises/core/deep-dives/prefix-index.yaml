@@ -45,33 +45,33 @@ probes:
     number: queries * 12 * 150 * 2 / 1000000000
     unit: GB
     hint: There's an entry for each prefix, not for each query.
-    because: It's {answer} GB, mostly for long prefixes with a single completion. Cap the prefix length to shrink it.
+    because: The table and its replica take {answer} GB, mostly for long prefixes with a single completion. Limit the length of prefixes to shrink it.
 
   - id: build-lists
     ask: The job has the exact top ten for "sa", "sb" and every other extension of "s". What does it need to get the exact top ten for "s"?
     right: Those lists and the query "s", since a winner also wins in its own branch.
     wrong:
       - text: A scan of all queries under "s", since truncated lists can't be merged exactly.
-        note: That's true if one count is split over several lists. Is it here?
+        note: That's true if one query's count is split over several lists. Is it split here?
       - text: The first entry of each of those lists, ranked by their counts.
         note: The two best queries may both start with "sp".
       - text: Longer lists for the branches, with about a hundred entries each.
-        note: Could a branch's eleventh query ever make it?
+        note: Could the eleventh query of a branch ever be in the top ten for "s"?
     hint: Each query belongs to exactly one branch.
-    because: A query that is eleventh in its branch has ten better ones above it. So the lists merge bottom-up, in one pass.
+    because: A query that is eleventh in its branch has ten better ones, so it can't be in the top ten for "s". That lets you merge the lists from the bottom up, in one pass.
 
   - id: spread
     ask: The trie fits in one server's memory, but the traffic needs nine servers. How do you divide the work?
     right: Copy the whole trie to all nine, and balance requests freely.
     wrong:
       - text: Give each server about three first letters of the alphabet.
-        note: Compare the traffic for "s" and "x". And what does a crash take away?
+        note: Far more queries start with "s" than with "x". And what happens to those letters when their server crashes?
       - text: Shard by a hash of the full query, and merge the nine answers.
         note: Then each server still gets every request.
       - text: Keep the top levels on one server, and the subtrees on the rest.
-        note: Every request starts at the top.
+        note: Every request starts at the top of the trie, so that one server gets all of them.
     hint: Are you short of memory, or of throughput?
-    because: Replicas add read capacity without any routing. Shard only when the data outgrows a server.
+    because: Each copy can answer any request, so nine copies give nine times the throughput. Shard only when the trie outgrows one server's memory.
 
   - id: freshness
     ask: Search logs land after 5 minutes. A build starts every {buildMinutes * 2} minutes and takes {buildMinutes}. The rollout and the caches add 8 more. At worst, after how many minutes does a search affect the suggestions?
@@ -85,23 +85,23 @@ probes:
     right: Filter every response by a blocklist.
     wrong:
       - text: Set its count to zero in the aggregated search logs.
-        note: When do the servers next see those counts?
+        note: The servers won't see that count until the next build.
       - text: Delete the entry for the full query, and purge the caches.
-        note: Its shorter prefixes have their own lists.
+        note: The suggestion is also stored in the lists of all its shorter prefixes.
       - text: Roll back to the previous snapshot on all servers.
-        note: That one was built from nearly the same month of searches.
+        note: The previous snapshot was built from nearly the same searches, so it has the suggestion too.
     hint: The query is in the list of each of its prefixes.
-    because: A filter at serving time works at once and survives rebuilds. Purge the caches too, and store a few spare completions to fill the gap.
+    because: A blocklist works at once, for every prefix, and survives rebuilds. Purge the caches too, and store a few spare completions to fill the gap.
 
   - id: late-reply
     ask: A user types "car", sees the right suggestions, and then sees them replaced by those for "ca". What's the fix?
     right: Have the client drop any reply that is for older input.
     wrong:
       - text: Debounce the keystrokes by about 50 ms.
-        note: That sends fewer requests. Two can still overlap.
+        note: Debouncing sends fewer requests, but two can still overlap.
       - text: Route each user to the same index server.
         note: One server also answers requests concurrently.
       - text: Send the requests over one HTTP/2 connection.
-        note: Its streams finish in any order.
+        note: Requests on one HTTP/2 connection can still finish in any order.
     hint: Two requests were in flight together.
-    because: Responses can overtake each other. The client has to match each one to the current text.
+    because: The reply for "ca" arrived after the one for "car". So the client has to check that each reply is for the text that's in the box now.

@@ -44,14 +44,14 @@ probes:
     ask: Say the cells are squares with a side of {radiusKm} km, the same as the radius, and downtown has {density} {thing}s per square km. How many candidates does a search fetch there, if it mustn't miss any?
     number: 9 * radiusKm * radiusKm * density
     hint: The user can stand anywhere in their cell. Which cells can the circle reach?
-    because: It takes the user's cell and its eight neighbors, so {answer}, of which about a third are inside the circle. Dense areas need smaller cells.
+    because: A search has to fetch the user's cell and its eight neighbors, which have {answer} candidates. Only about a third of them are inside the circle, so dense areas need smaller cells.
 
   - id: cell-edge
     ask: A teammate wants to save lookups, and searches only by the user's own geohash prefix. What happens?
     right: A {thing} across the street can be missed, since cells have edges.
     wrong:
       - text: Results are missed only at long prefixes, which neighbors don't share.
-        note: Large cells have edges too.
+        note: Short prefixes mean larger cells, and those have edges too.
       - text: Nothing is missed, as long as the cell is wider than the radius.
         note: The user may be standing at the cell's edge.
       - text: Results are missed only near the poles, where cells are distorted.
@@ -68,7 +68,7 @@ probes:
       - text: Keep the areas, and place them with consistent hashing and virtual nodes.
         note: The busy area is still one unit, on one node.
       - text: Use a space-filling curve, cut into ranges of equal length.
-        note: Equal ranges are equal areas again.
+        note: Equal ranges of the curve cover equal areas, so the busy one stays busy.
     hint: Equal areas don't hold equal numbers of people.
     because: Small shards for cities and large ones for empty land keep searches local and the load even.
 
@@ -76,7 +76,7 @@ probes:
     ask: A leaf splits when it passes 100 {thing}s, so say that it holds 50 on average. Downtown has {density} per square km. About how many leaves does a search with a radius of {radiusKm} km cover there? Go by area, and ignore that leaves stick out over the edge.
     number: 3.14 * radiusKm * radiusKm * density / 50
     hint: Start with the area of the circle.
-    because: The circle holds about {3.14 * radiusKm * radiusKm * density}, in {answer} leaves. The tree bounds the size of a leaf, not of a result, so a dense area needs an early stop.
+    because: The circle holds about {3.14 * radiusKm * radiusKm * density} {thing}s, in {answer} leaves. Small leaves don't make the result small, so in a dense area the search has to stop early.
 
   - id: tree-nearest
     ask: You want the ten nearest, and the user's own leaf has ten. Are you done?
@@ -89,7 +89,7 @@ probes:
       - text: No. I have to search every leaf at the same depth of the tree.
         note: That's most of the map. Which leaves can you rule out?
     hint: How far is the tenth result, and how far is the leaf's edge?
-    because: Visit nodes in order of their distance, and stop when the next is farther away than your tenth result.
+    because: A neighboring leaf can hold points that are closer than yours. Visit leaves by their distance, and stop when the next is farther away than your tenth result.
 
   - id: tree-updates
     ask: Suppose positions change {moves} times a second, and leaves at their limit keep splitting and merging, which blocks searches. What helps?
@@ -101,14 +101,14 @@ probes:
         note: A quadtree's shape follows the map. There's nothing to rotate.
       - text: Add read replicas of the tree, to spread out the updates.
         note: Each replica has to apply every update.
-    hint: One {thing} goes back and forth across a border.
-    because: That's hysteresis. If nearly everything moves all the time, fixed cells are simpler, because they never restructure.
+    hint: What happens at a full leaf when one {thing} keeps leaving and coming back?
+    because: A leaf that has just split then has to lose many {thing}s before it merges again. If nearly everything moves all the time, fixed cells are simpler, because they never split.
 
   - id: radius-growth
     ask: A search within {radiusKm} km matches 500 {thing}s, which you then sort by something other than distance. A user widens it to {radiusKm * 5} km. At the same density, how many do you have to rank to return the best 20?
     number: 500 * 25
     hint: The spatial index doesn't know which are best. How does the area grow?
-    because: Five times the radius is 25 times the area, so {answer}. Cap the radius, or keep the best of each area ready.
+    because: Five times the radius is 25 times the area, so you have to rank {answer}. Limit the radius, or precompute the best of each area.
 
   - id: index-unused
     ask: The query computes each row's distance to the user, and keeps those below {radiusKm} km. The spatial index exists, but the plan is a full scan. Why?
@@ -119,16 +119,16 @@ probes:
       - text: The index has become fragmented by the position updates.
         note: A fragmented index is slower, but still usable.
       - text: The index doesn't cover the columns that the query returns.
-        note: That costs a lookup for each match, not a scan of everything.
+        note: That would cost a lookup for each match, not a scan of the whole table.
     hint: What does a spatial index store about each entry?
-    because: Use a predicate that the index understands, such as a bounding box or "within distance". Compute the exact distance only for those candidates.
+    because: The index knows positions, not distances to this user. Filter with a bounding box or a "within distance" operator first, and compute exact distances only for those rows.
 
   - id: index-size
     ask: An entry with an ID, a position and its overhead takes {entryBytes} bytes. How many MB do three copies of the index of {things} {thing}s take?
     number: things * entryBytes * 3 / 1000000
     unit: MB
-    hint: The details live elsewhere.
-    because: They take {answer} MB. It's the traffic that decides the number of servers, not the size.
+    hint: Count only the index entries. The details are stored elsewhere.
+    because: The three copies take only {answer} MB. So it's the traffic that decides the number of servers, not the size of the index.
 
   - id: degrees
     ask: A teammate computes distances straight from the differences in latitude and longitude. What happens in Oslo?
@@ -137,21 +137,21 @@ probes:
       - text: North-south distances come out about twice too long.
         note: A degree of latitude is nearly the same everywhere.
       - text: All distances are off by one factor, in the same order.
-        note: Do both directions shrink?
+        note: Do degrees of latitude and of longitude both get shorter in the north?
       - text: The error is negligible within a few kilometers.
-        note: The ratio is the same at any scale.
-    hint: Meridians meet at the poles.
-    because: A degree of longitude shrinks with the cosine of the latitude. Use the great-circle distance.
+        note: The error is the same percentage at any distance.
+    hint: Lines of longitude get closer together toward the poles.
+    because: In Oslo, a degree of longitude is only half as long as a degree of latitude. Use the great-circle distance, which accounts for that.
 
   - id: cache-position
     ask: You cache searches by the user's coordinates, and almost never get a hit. What do you cache instead?
     right: The candidates of each small area.
     wrong:
       - text: The same results, with a much longer lifetime.
-        note: The keys still don't repeat.
+        note: The coordinates still differ for each user, so the keys never repeat.
       - text: The results under a hash of the coordinates.
         note: Different coordinates have different hashes.
       - text: The sorted results for the center of each city.
-        note: Those aren't near most users.
+        note: Most users aren't near the center of their city.
     hint: No two users stand on the same spot.
-    because: Share the candidates, and compute the exact distances for each user.
+    because: Users in the same small area can share one list of candidates. You then compute the exact distances for each user.

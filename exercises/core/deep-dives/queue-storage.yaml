@@ -25,7 +25,7 @@ approaches:
   - id: pop
     name: Removing on receive
     says: Messages are in a replicated list. A receive atomically removes the first one and returns it, so no two consumers get the same.
-    unfit: The consumer crashes, and its message is gone. You promised at-least-once delivery.
+    unfit: If the consumer then crashes, its message is gone. But you promised at-least-once delivery.
 
   - id: offset
     name: One offset for each partition
@@ -36,21 +36,21 @@ probes:
   - id: in-flight
     ask: A queue delivers {rate} messages a second. Consumers take {workSeconds} seconds, and the visibility timeout is 60. How many messages are hidden at a time?
     number: rate * workSeconds
-    hint: A delete ends the lease early.
-    because: By Little's law, {answer}. That's how many are delivered twice if you lose the leases.
+    hint: A message is hidden only until its consumer deletes it.
+    because: By Little's law, {answer} messages are hidden. That's how many would be delivered twice if you lost the leases.
 
   - id: failover
     ask: A partition's leader dies with its leases. What does the new leader do?
     right: It offers every message that hasn't been deleted once more.
     wrong:
       - text: It starts after the newest message that has been deleted.
-        note: Older ones may be unfinished.
+        note: Older messages may still be unfinished, and would be lost.
       - text: It waits until each consumer has reported what it's holding.
-        note: A crashed consumer never reports.
+        note: A consumer that has crashed would never report.
       - text: It moves the messages in flight to the dead-letter queue.
-        note: It doesn't know which they are, and they haven't failed.
-    hint: Which mistake does at-least-once permit?
-    because: Sends have to be durable. State whose loss only causes a duplicate doesn't.
+        note: The new leader doesn't know which messages were in flight, and they haven't failed.
+    hint: Does at-least-once delivery allow a lost message, or a repeated one?
+    because: Some messages are delivered twice, which at-least-once delivery allows. That's why the leases can live in memory, while the messages have to be durable.
 
   - id: hot-queue
     ask: One queue outgrows its partitions. What does it take to add another?
@@ -59,31 +59,31 @@ probes:
       - text: Rehashing the stored messages over all the partitions.
         note: Does any consumer look up a message by its key?
       - text: Pausing the sends until the old ones have drained.
-        note: That protects an order that you never promised.
+        note: That pause would protect an order that you never promised.
       - text: Copying an existing partition's log to it first.
-        note: Those messages would be delivered from both.
+        note: The copied messages would be delivered from both partitions.
     hint: What did you promise about order?
-    because: Without ordering, no key is tied to a partition. New sends use the new one, and receives look at all.
+    because: The queue promises no order, so no message has to move. New sends start using the new partition, and receives look at all of them.
 
   - id: backlog
     ask: A queue gets {rate} messages a second, of 2 kB, and its consumers are down for a day. How many TB is that, with three replicas?
     number: rate * 2000 * 86400 * 3 / 1000000000000
     unit: TB
     hint: A day has 86,400 seconds.
-    because: It's {answer} TB. Disks are sized for backlogs, since a healthy queue is almost empty.
+    because: The backlog takes {answer} TB. A healthy queue is almost empty, so it's backlogs that decide the size of your disks.
 
   - id: segment
     ask: Messages are stored in append-only files of 1 GB. A few undeleted ones keep each old file alive. How do you free the space?
     right: Append those few again, and drop the file.
     wrong:
       - text: Write tombstones for the deleted messages.
-        note: That takes more space.
+        note: Tombstones take even more space, and free none.
       - text: Drop each file once 99% of it has been deleted.
-        note: The rest are confirmed messages.
+        note: You'd lose the remaining 1%, which you have confirmed to their senders.
       - text: Shorten the queue's visibility timeout.
-        note: They come back sooner, and stay in the file.
+        note: Those messages would be redelivered sooner, but they'd stay in the file.
     hint: Nearly all of the file is garbage.
-    because: That's compaction. It's cheap when little survives.
+    because: Copying the few live messages to the newest file lets you delete the old one. That's compaction.
 
   - id: long-work
     ask: A consumer needs 90 seconds for some messages, and the timeout is 60. Crashes should still be noticed quickly. What do you offer?
@@ -92,8 +92,8 @@ probes:
       - text: A timeout of an hour for that whole queue.
         note: A crash then hides a message for an hour.
       - text: A way to delete the message before the work.
-        note: A crash then loses it.
+        note: If the consumer then crashes, the message is lost.
       - text: Deduplication of the sends by a message ID.
-        note: It was sent only once.
+        note: The message was sent only once. It's the delivery that repeats.
     hint: Only the consumer knows that it's still working.
-    because: Heartbeats let the timeout be short and the work long.
+    because: A consumer that's still working keeps extending its lease, and one that has crashed doesn't. So the timeout can be short even if the work is long.

@@ -75,7 +75,7 @@ probes:
       - text: Read from the primary, and replicate synchronously.
         note: Two servers still read the same fresh value.
     hint: Two servers read "one token left" at the same moment.
-    because: It's a lost update. The read, the decision and the write have to be atomic together.
+    because: Two servers can both read the last token, and both spend it. The store runs a script atomically, so nothing can come between its read and its write.
 
   - id: store-down
     ask: The shared store stops answering, and calls to it hang. The limiter must not take the service down, or leave it unprotected. What do the servers do?
@@ -84,30 +84,30 @@ probes:
       - text: Retry with exponential backoff until the store answers again.
         note: Every request waits for that, so the limiter has become the outage.
       - text: Time out quickly, and reject every request until the store is back again.
-        note: Then no one is served at all.
+        note: Then the limiter has taken the whole service down.
       - text: Fail open, once the standard 30-second timeout has passed.
         note: Each request hangs for 30 seconds first, and then nothing is limited.
     hint: Think about how long a request waits, and about what still limits a flood.
-    because: A tight timeout and a circuit breaker keep latency down. A local fallback limit is imprecise, but it bounds the damage.
+    because: A short timeout keeps requests from hanging on the store. The local limit is imprecise, but it still stops a flood.
 
   - id: overshoot
     ask: A {client} has used nothing so far. Right after a sync, it floods all {servers} servers at once. Each server admits whatever it believes is left of the {limit}. At worst, how many get through before the next sync?
     number: limit * servers
     hint: What does each server know about the others until then?
-    because: Each server admits the whole allowance, so {answer} get through. Syncing afterward bounds how long an overshoot lasts, not how large it is.
+    because: Each server admits the whole allowance, so {answer} get through. Frequent syncs limit how long an overshoot lasts, but not how large it is.
 
   - id: lease-tokens
     ask: You need a hard upper bound, and still no round trip for most requests. What do you change?
     right: Servers reserve tokens in batches, so none is spent twice.
     wrong:
       - text: Servers gossip their counts to each other, instead of using the store.
-        note: They still learn about each other's spending afterward.
+        note: The servers would still learn of each other's spending only afterward.
       - text: Servers keep the count in a CRDT that merges all increments.
         note: The count converges after the requests have been admitted.
       - text: Servers use a local sliding-window log, which is exact.
-        note: It's exact about one server's traffic.
-    hint: Reporting after you spend can't give a bound.
-    because: "Reserved tokens can't be spent twice. The error changes direction: tokens stranded on one server can throttle a {client} early."
+        note: That log is exact about only one server's traffic.
+    hint: If servers report what they've spent only afterward, it's too late to refuse.
+    because: Each token is handed to one server before it's spent, so the total can't pass the limit. The cost is that unused tokens on one server can throttle a {client} early.
 
   - id: window-edge
     ask: The owner counts in fixed windows, and resets the count at the start of each {period}. With a limit of {limit}, what's the most that can get through within any span of one {period}?
@@ -124,25 +124,25 @@ probes:
       - text: All {client}s keep their counts, which move with the ring.
         note: The ring moves the routing. The counts are in the old owner's memory.
       - text: A small share of {client}s are blocked until their counts are rebuilt.
-        note: The new owner has no count for them. What does it assume?
+        note: The new owner has no count for those {client}s. What does it assume?
     hint: Which keys move, and what does their new owner know?
-    because: About one key in {servers + 1} moves, and may briefly get twice its limit. That's usually acceptable, so the counts needn't be replicated.
+    because: About one {client} in {servers + 1} gets a new owner, and may briefly get twice its limit. That's usually acceptable, so the counts needn't be replicated.
 
   - id: owner-hot
     ask: The traffic for one {client} is more than its owner can even reject. Others on that server suffer. What helps?
     right: Block that {client} in the layer in front, so it never arrives.
     wrong:
       - text: Add virtual nodes to the ring, and spread the load more evenly over it.
-        note: One key still has one owner.
+        note: That {client} is one key, which still has one owner.
       - text: Lower that {client}'s limit on its owner for a while.
         note: The owner is already rejecting nearly all of it.
       - text: Scale out the fleet, so that each server owns fewer keys.
         note: This server is overloaded by a single key.
     hint: The flood has to stop before it's concentrated on one server.
-    because: A rejection costs something too. The owner tells the routers to block the key for a short time, which spreads that cost over all of them.
+    because: Even rejecting a request takes work. So the owner tells the routers to block that {client} for a short time, and they share that work.
 
   - id: held-tokens
     ask: Say servers reserve tokens in batches. Each of the {servers} may hold {batchTokens} unspent tokens of one {client}, while the shared bucket refills. By how many {requests} can a burst exceed the bucket?
     number: servers * batchTokens
-    hint: Reserved tokens are no longer in the bucket.
-    because: By {answer}. Keep batches small, and route each {client} to a few servers.
+    hint: The bucket refills even though the servers still hold tokens from it.
+    because: A burst can exceed the bucket by {answer}, the tokens that the servers hold. Keep batches small, and route each {client} to only a few servers.

@@ -51,7 +51,7 @@ probes:
     number: clients / 3 / handshakes
     unit: s
     hint: The limit is the rate of new connections, not how many a server can hold.
-    because: It takes {answer} seconds, and far longer if they all retry at once. Reconnect with jitter, and size for handshakes as well as for open connections.
+    because: The last one is back after {answer} seconds, and far later if all retry at once. So reconnect with jitter, and size servers for new connections as well as open ones.
 
   - id: gap
     ask: A {client} is offline for five seconds, and misses a {update}. When it reconnects, in which order does it do things so that it misses nothing?
@@ -64,7 +64,7 @@ probes:
       - text: Resume the TLS session, so that TCP retransmits the rest.
         note: It's a new TCP connection. The old one's buffers are gone.
     hint: Something can be published between the two steps. Which order turns that into a duplicate rather than a gap?
-    because: An overlap is harmless, because a sequence number or a version filters it out. A gap is silent.
+    because: Anything published between the two steps then arrives twice, and its sequence number reveals the duplicate. In the other order, it would never arrive.
 
   - id: slow-client
     ask: One {client} has a terrible connection, and reads more slowly than you send. What does its server do?
@@ -77,7 +77,7 @@ probes:
       - text: Keep buffering, so that at-least-once delivery still holds.
         note: For how long, and in whose memory?
     hint: The server has thousands of other connections to look after.
-    because: An unbounded buffer lets a few slow receivers exhaust the server's memory. If only the latest state matters, you can also replace what's waiting.
+    because: An unlimited buffer would let a few slow receivers use up the server's memory. After a disconnect, the {client} fetches what it missed from the store.
 
   - id: stale-route
     ask: A {client} moves from server A to server B, and B registers it. Then A notices the dead connection and cleans up. Now the {client} is connected but gets nothing. What's the fix?
@@ -86,24 +86,24 @@ probes:
       - text: The registry becomes linearizable for all reads and writes of routes.
         note: A's delete really does come after B's write. A linearizable store applies it faithfully.
       - text: Routes get a shorter TTL, and expire unless they're in use.
-        note: The route isn't stale. It's gone.
+        note: The route isn't outdated. A has deleted it.
       - text: A and B take a distributed lock before they change the route.
-        note: They take turns, and A's turn still comes second.
+        note: A and B would take turns, but A's delete would still come second.
     hint: Whose route did A remove?
-    because: Cleanup has to be conditional on a connection ID. Routes are only hints, so the receiver also has to catch up from the store.
+    because: A deleted the route that B had just written. If the delete is conditional on A's connection ID, it leaves B's route alone.
 
   - id: half-open
     ask: A {client} loses its network without closing the connection. Your server writes a {update} to the socket, and the write succeeds. What do you know?
     right: Only that it's in my own machine's send buffer.
     wrong:
       - text: That TCP will deliver it, sooner or later.
-        note: The write returned before any packet was acknowledged.
+        note: TCP gives up after a while if the other side never answers.
       - text: That the other side's kernel has it, but maybe not the app.
         note: The write doesn't wait for the other side at all.
       - text: That the connection was alive at the time of the write.
-        note: Nothing has told your server otherwise yet. That's not the same.
+        note: Your server just hasn't noticed yet that the connection is dead.
     hint: When does a write to a socket return?
-    because: Only an acknowledgment from the application proves delivery. Heartbeats find dead connections, and a cursor recovers what they swallowed.
+    because: A write returns as soon as your kernel has the bytes. Only an acknowledgment from the app proves delivery, so the {client} has to be able to fetch what it missed.
 
   - id: between-polls
     ask: A {update} is published after one request has been answered, and before the next one arrives. How does the {client} get it?
@@ -114,36 +114,36 @@ probes:
       - text: Sticky sessions bring the next request back to the very same server.
         note: That server had no request to answer either. What did it keep?
       - text: The next request carries its local time, and I send whatever is newer.
-        note: Its clock isn't yours, and what it missed is older than that request.
+        note: The client's clock differs from yours, and what it missed is older than that request.
     hint: No request is waiting at that moment.
-    because: A cursor turns the notification into a mere wake-up call. The store is what guarantees delivery.
+    because: The store keeps every {update}, and each request says where the {client} left off. So nothing is lost between two requests.
 
   - id: held-requests
     ask: All {clients} {client}s are waiting, and nothing is happening. You hold each request for at most 25 seconds, and one server can hold {perServer} of them. How many requests a second does the whole fleet get?
     number: clients / 25
     unit: /s
     hint: Each one comes back as soon as its request times out.
-    because: That's {answer} a second while idle, on top of {clients} open connections. Long polling saves requests, but not connections.
+    because: The fleet gets {answer} requests a second while idle, and also holds {clients} open connections. Long polling saves requests, but not connections.
 
   - id: reconnect-cause
     ask: You raise the hold time to five minutes to save requests. Now many requests fail after exactly 60 seconds. What's the likeliest cause?
     right: A proxy on the way closes connections that stay silent.
     wrong:
       - text: The servers have run out of ephemeral ports for new sockets.
-        note: That would fail new connections at once, not old ones after a fixed time.
+        note: That would make new connections fail at once, not open ones after 60 seconds.
       - text: The DNS record's TTL runs out while the request is open.
         note: An open connection doesn't look up the name again.
       - text: TCP gives up on a connection that carries no data.
         note: TCP itself lets a connection stay idle indefinitely.
     hint: What sits between the {client} and your server?
-    because: Load balancers and proxies have idle timeouts. Answer, or send a heartbeat, before the shortest of them.
+    because: Load balancers and proxies close a connection that has been idle for a set time. Answer, or send a heartbeat, before the shortest of those timeouts.
 
   - id: poll-staleness
     ask: A {update} has to arrive within {deadlineSeconds} s. Your cache may serve an answer that's {deadlineSeconds * 0.6} s old, and you can ignore the network. If all {clients} {client}s poll just often enough, how many requests a second is that?
     number: clients / (deadlineSeconds * 0.4)
     unit: /s
     hint: The cache's age and the polling interval add up.
-    because: The cache uses up most of the time, so each one polls every {deadlineSeconds * 0.4} s. That's {answer} requests a second, even when nothing changes.
+    because: The cache uses up most of the time, so each {client} has to poll every {deadlineSeconds * 0.4} s. That's {answer} requests a second, even when nothing changes.
 
   - id: poll-cost
     ask: Nearly all polls find nothing new. You add ETags, so those get a 304. What does that save?
@@ -152,54 +152,54 @@ probes:
       - text: Most requests, as clients now answer from their own cache.
         note: A client has to ask in order to get the 304.
       - text: Most of the delay, as changes are now seen sooner.
-        note: The timer hasn't changed.
+        note: Clients still poll at the same interval, so they see changes no sooner.
       - text: Most of the connections, as a 304 needs no handshake.
         note: A 304 is an ordinary response on an ordinary connection.
     hint: What has to happen before a client gets a 304?
-    because: A conditional request is still a request. Only a longer interval or a push lowers their number.
+    because: A client still has to send a request to get the 304. Only a longer interval or a push reduces the number of requests.
 
   - id: poll-herd
     ask: The average load is fine, but after an outage it comes in sharp spikes, one polling interval apart. What do you change?
     right: Add a random offset to the polling timer of each {client}.
     wrong:
       - text: Synchronize the clients' clocks more tightly.
-        note: That lines them up even better.
+        note: More accurate clocks would line the polls up even better.
       - text: Autoscale on the request rate, not on CPU.
         note: A spike is over long before a new server starts.
       - text: Double the interval for every {client}.
         note: The spikes are then further apart, and just as high.
     hint: Why do they all ask at the same moment?
-    because: The outage synchronized their timers. Jitter spreads them over the interval again.
+    because: All clients reconnected when the outage ended, so their timers now run in step. A random offset spreads the polls over the whole interval again.
 
   - id: idle-traffic
     ask: Each of {clients} {client}s checks in every {idleSeconds} seconds, which takes 700 bytes. How many GB an hour is that, with nothing to deliver?
     number: clients / idleSeconds * 700 * 3600 / 1000000000
     unit: GB
     hint: Start with the check-ins in one second.
-    because: It's {answer} GB. Idle receivers have a cost, and noticing dead ones sooner raises it.
+    because: The check-ins alone take {answer} GB an hour. Checking in more often would find dead connections sooner, but cost even more.
 
   - id: last-lost
     ask: Updates are numbered. One is lost on its way to a {client}, and no other follows for an hour. How can it find out sooner?
     right: By regularly comparing its latest number with that of the server.
     wrong:
       - text: By watching for a gap in the numbers that it receives.
-        note: It has everything up to the lost one.
+        note: It has every update before the lost one, so it sees no gap.
       - text: By turning on TCP keepalive for its connection.
-        note: The connection is fine.
+        note: The connection is fine, so keepalives would succeed.
       - text: By checking a checksum on each of the updates.
-        note: This one never arrived.
+        note: The lost update never arrived, so there's no checksum to check.
     hint: A gap shows only when something comes after it.
-    because: Put the latest number into each heartbeat or poll.
+    because: If each heartbeat or poll carries the server's latest number, the {client} sees that it's behind, and fetches the rest.
 
   - id: new-servers
     ask: Suppose your servers are overloaded by long-lived connections. You add more, and those stay nearly idle. What do you do?
     right: Close the old connections gradually.
     wrong:
       - text: Switch the balancer to least connections, and wait.
-        note: That affects only new connections, and few are coming.
+        note: The balancer places only new connections, and few are coming.
       - text: Restart the old servers together, to even things out.
-        note: Everyone reconnects in the same second.
+        note: All of their clients would reconnect in the same second.
       - text: Lower the TTL of the service's DNS record.
-        note: An open connection looks nothing up.
+        note: An open connection never looks up the DNS name again.
     hint: When does a load balancer make its choice?
-    because: A balancer places only new connections. Limit their lifetime, with jitter.
+    because: A load balancer chooses a server only when a connection opens. So clients have to reconnect before the new servers get any, and doing that gradually avoids a storm.

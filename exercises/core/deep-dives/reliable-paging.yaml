@@ -33,62 +33,62 @@ probes:
     right: Both of them page the on-call engineer.
     wrong:
       - text: The one with the lower ID pages, and the other doesn't.
-        note: And if that one is dead?
+        note: If the notifier with the lower ID is dead, who pages?
       - text: Whichever gets a lock in the database pages.
-        note: The database may be behind the same failure.
+        note: The same failure may have cut off the database.
       - text: Both hold the page until they've compared logs.
-        note: That's when the outage is over.
-    hint: Can either tell a partition from a crash?
-    because: A duplicate costs some sleep, and a missed page costs an outage. Choose availability.
+        note: They can compare logs only after the outage is over.
+    hint: Can either notifier tell whether the other is cut off or dead?
+    because: Neither notifier can know whether the other has paged. A duplicate page is only annoying, while a missed one prolongs an outage.
 
   - id: delay
     ask: Metrics arrive 15 seconds late, and a rule runs every 15. It fires after being true for {pendingSeconds} seconds. Grouping adds 5, and covering for a dead notifier 20. At worst, after how many seconds is the call placed?
     number: 55 + pendingSeconds
     unit: s
-    hint: The problem can show up just after a run.
-    because: It takes {answer} of your 120 seconds. Each defense against noise comes out of that budget.
+    hint: In the worst case, the problem shows up just after the rule has run.
+    because: The call is placed after {answer} of your 120 seconds. Every delay that you add to reduce noise comes out of that time.
 
   - id: watchdog
     ask: A bad configuration silently stops all notifiers from sending. How do you find out?
     right: An outside service stops receiving a test alert that always fires.
     wrong:
       - text: A rule fires when the rate of sent pages drops to zero.
-        note: Who delivers that alert?
+        note: The notifiers can't send anything. Who would deliver that alert?
       - text: The notifiers check each other's health endpoints.
-        note: They're all up, and none can send.
+        note: The notifiers are all up and look healthy, although none can send.
       - text: An outside service pings each notifier's port.
-        note: The ports answer.
+        note: The notifiers are running, so their ports still answer.
     hint: The broken system can't report on itself.
-    because: That's a dead man's switch. It tests the whole path, and treats silence as failure.
+    because: The test alert takes the same path as real ones, and the outside service pages you when it stops arriving. That's a dead man's switch.
 
   - id: cores
     ask: Say two sites each run all {rules} rules every 30 seconds, at 5 ms each. How many evaluations are running at once, in total?
     number: rules / 3000
     hint: Multiply the rate by the duration.
-    because: Only {answer}. Running everything twice is cheap next to one missed outage.
+    because: Only {answer} evaluations run at once. So running every rule twice costs very little, compared with one missed outage.
 
   - id: no-data
     ask: A rule says "more than 1% of orders fail". The order service dies, and reports nothing. What does the rule do?
     right: It stays quiet, since it has no data to compare.
     wrong:
       - text: It fires, since all of the orders are now failing.
-        note: Which metric says so?
+        note: The dead service reports no metrics. Where would the rule see those failures?
       - text: It fires once its pending period has passed.
-        note: That period starts when the condition is true.
+        note: The pending period starts only once the condition is true.
       - text: It flaps between firing and resolved.
         note: What would make it fire at all?
     hint: Who counts the failures?
-    because: Alert on missing data too, and probe the service from outside.
+    because: The dead service was the one that counted the failures, so the rule has nothing to evaluate. Alert on missing data too, and probe the service from outside.
 
   - id: fingerprint
     ask: Two evaluators report the same problem. By what does a notifier recognize that?
     right: The rule and its labels, without the replica's name.
     wrong:
       - text: The rule and the time at which it started to fire.
-        note: The two run at different moments.
+        note: The two evaluators run at different moments, so their times differ.
       - text: A UUID that the evaluator attaches to each new alert.
-        note: Each makes its own.
+        note: Each evaluator would make a different UUID.
       - text: A hash of the message, with the measured value.
-        note: They measure slightly different values.
-    hint: What's the same on both?
-    because: An alert's identity is what it's about, not who saw it or when.
+        note: The two evaluators measure slightly different values.
+    hint: What's the same in both evaluators' reports?
+    because: Both evaluators report the same rule with the same labels. Anything that depends on who saw the problem, or when, would differ.

@@ -30,6 +30,12 @@ approaches:
     topic: quorums
     probes: [read-quorum, failed-write, deleted-returns, one-spare, silent-damage, bad-delete]
 
+  - id: all-copies
+    name: Writing to every replica
+    says: I write a copy in each of three zones, and confirm only when all are on disk. If one fails, I switch to another set of machines.
+    when: Right when a confirmed write has to survive two failures, and new data can go anywhere, as in a log or a file store. Each write waits for the slowest copy.
+    probes: [copy-down, repair-time, silent-damage, one-spare, bad-delete]
+
   - id: erasure
     name: Erasure coding
     says: I cut the data into fragments, add parity fragments, and spread them over zones. I confirm once enough are stored.
@@ -48,20 +54,20 @@ probes:
     right: The one whose log is the most up to date.
     wrong:
       - text: Either one, as soon as it has been given a higher term number.
-        note: That majority may have been the leader and the other follower.
+        note: A higher term doesn't add any data. What if that follower lacks the last confirmed write?
       - text: The one that first notices the missing heartbeats.
-        note: It may be the one that's behind.
+        note: The follower that notices first may be the one that's behind.
       - text: Neither, until a third replica has been rebuilt.
         note: Two of three are still a majority.
-    hint: A confirmed write may be on only one of the two.
-    because: The election has to compare logs. Otherwise the new leader erases a confirmed write.
+    hint: A confirmed write may be on only one of the two followers.
+    because: Only one follower may have the last confirmed write. So the election has to compare their logs, or the new leader could erase that write.
 
   - id: repair-time
     ask: The dead machine held {nodeTb} TB. Its partitions have their other replicas on 20 machines, and each of those can copy {repairMb} MB/s to a different target. How many minutes until everything has all of its copies again?
     number: nodeTb * 1000000 / (20 * repairMb) / 60
     unit: minutes
     hint: The copies run in parallel.
-    because: Together they copy {20 * repairMb} MB/s, so it takes {answer} minutes. A single replacement would take 20 times as long, and that's the window for a second failure.
+    because: Together the machines copy {20 * repairMb} MB/s, so it takes {answer} minutes. Copying to a single replacement would take 20 times as long, which leaves more time for a second failure.
 
   - id: slow-follower
     ask: One follower is down, and the other one becomes slow. A teammate wants the leader to confirm alone until they recover. What do you say?
@@ -70,18 +76,31 @@ probes:
       - text: That's safe, provided that the leader flushes each write to disk.
         note: That disk is in the one machine that you might lose.
       - text: That's risky only for reads, until the followers catch up.
-        note: And if the leader dies before they do?
+        note: What happens to those writes if the leader dies before the followers catch up?
       - text: That's safe, as long as the leader still holds its lease.
         note: A lease prevents a second leader. It doesn't copy anything.
     hint: What did you promise about a confirmed write?
-    because: It's a choice between durability and availability. A system that falls back silently has its guarantee only when it isn't needed.
+    because: Each of those writes would exist on only one machine. You can choose availability over durability, but it has to be a deliberate choice, not a silent fallback.
+
+  - id: copy-down
+    ask: You confirm a write only when all three copies have it. One of the three machines stops answering. How do you keep accepting writes, and keep your guarantee?
+    right: Send new writes to three healthy machines instead.
+    wrong:
+      - text: Confirm with two copies until the third is back.
+        note: Two more failures could then destroy a confirmed write.
+      - text: Hold the writes until that machine has been repaired.
+        note: The repair can take hours, and you'd accept nothing meanwhile.
+      - text: Confirm now, and queue the third copy in memory.
+        note: A crash would lose that queue, and leave only two copies.
+    hint: Does a new write have to go to those particular machines?
+    because: New data can live on any three machines, as long as you record which ones. The failed machine's old data is copied from the other two in the background.
 
   - id: read-quorum
     ask: Say there are five replicas, and a write waits for two. You serve 1,000 reads a second, and each must overlap the latest confirmed write. How many replica reads a second is that, at least?
     number: 4 * 1000
     unit: /s
     hint: How many replicas can be without that write?
-    because: Three may lack it, so a read needs four, which makes {answer} a second. Cheap writes are paid for by reads.
+    because: Three replicas may lack the write, so each read has to ask four. That's {answer} replica reads a second, the price of writing to only two.
 
   - id: failed-write
     ask: A write reaches one of three replicas, and the client gets an error. What do later quorum reads return?
@@ -92,29 +111,29 @@ probes:
       - text: The old value, with two replicas outvoting the third.
         note: A read takes the newest version that it sees. It doesn't count votes.
       - text: The new value, because read and write quorums always overlap.
-        note: They overlap for writes that reached a quorum.
+        note: Quorums overlap only for a write that reached a quorum, and this one didn't.
     hint: It depends on which two replicas a read asks.
-    because: A failed write isn't undone, and read repair can spread it. An error means "unknown".
+    because: The one replica keeps the failed write, so a read sees it if it happens to ask that replica. An error means that the outcome is unknown, not that nothing was written.
 
   - id: deleted-returns
     ask: A replica comes back after a month, and data that was deleted weeks ago reappears everywhere. Why?
     right: The others had purged their tombstones, so repair spread its old copy.
     wrong:
       - text: Its clock was behind, so its old copies won under last write wins.
-        note: Older timestamps lose, if there's anything to lose against.
+        note: An older timestamp would lose against the delete, if the delete were still recorded.
       - text: Hinted handoff replayed the original writes to it when it came back online.
-        note: It had those writes already. What it missed was the delete.
+        note: The replica had those writes already. What it missed was the delete.
       - text: The delete had reached only a quorum, so it never took effect.
         note: A quorum is enough, and the data was gone for weeks.
     hint: How does repair tell "deleted" from "never received"?
-    because: Tombstones have to outlive the longest absence. A replica that was away for longer must be wiped and rebuilt.
+    because: A delete is recorded as a tombstone. Once those are purged, the old copy looks like data that the others lack. So wipe and rebuild a replica that was away for longer than you keep tombstones.
 
   - id: repair-traffic
     ask: Say you use a Reed-Solomon code with 6 data and 3 parity fragments. A disk with {nodeTb} TB dies. How many TB do you read to rebuild it?
     number: nodeTb * 6
     unit: TB
     hint: How many fragments does it take to compute a missing one?
-    because: Each lost fragment needs six others, so {answer} TB. You save space, and pay in repair traffic.
+    because: Rebuilding each lost fragment takes six others, so you read {answer} TB. Erasure coding saves space, but costs more repair traffic.
 
   - id: fragment-placement
     ask: Say 6 data and 3 parity fragments are spread evenly over three zones. One zone burns down, and then one more disk fails. What's the state of the data that had a fragment on that disk?
@@ -123,11 +142,11 @@ probes:
       - text: It's readable from the majority of the zones that remains.
         note: Decoding needs a number of fragments, not a majority of zones.
       - text: It's lost, unless that disk held only parity.
-        note: Any six will do, of either kind. How many are left?
+        note: Any six fragments will do, data or parity. How many are left?
       - text: It's readable but slow, as it has to be decoded.
-        note: Decoded from how many fragments?
+        note: Are enough fragments left to decode it?
     hint: Count the fragments that are left.
-    because: Five are left, and you need six. To survive a zone and a disk, you need more parity, such as 5 data and 4 parity fragments.
+    because: The zone took three fragments and the disk one, so five are left, and you need six. To survive both failures, you need more parity, such as 5 data and 4 parity fragments.
 
   - id: small-items
     ask: Many {item}s are only a few KB. What does coding each one by itself cost you?
@@ -136,18 +155,18 @@ probes:
       - text: Durability, with weaker parity on short fragments.
         note: The code tolerates the same losses at any size.
       - text: Mostly CPU time, for the finite-field arithmetic.
-        note: That's proportional to the bytes, and there are few.
+        note: The CPU time grows with the number of bytes, and these have few.
       - text: Consistency, as small fragments are updated in place.
         note: Nothing here is updated in place.
     hint: A disk is limited in operations as well as in bytes.
-    because: Replicate small items first, pack them into large blocks, and code those.
+    because: Each tiny item would be spread over many disks, and cost an operation on each. Replicate small items first, pack them into large blocks, and encode those.
 
   - id: one-spare
     ask: Suppose you rebuild {nodeTb} TB onto a single spare that writes {repairMb} MB/s, and half of that goes to live traffic. For how many hours is the redundancy reduced?
     number: nodeTb * 1000000 / (repairMb / 2) / 3600
     unit: hours
-    hint: The spare is the bottleneck.
-    because: For {answer} hours. Durability depends on the speed of repair as much as on the number of copies.
+    hint: The rebuild can go only as fast as the spare can write.
+    because: The data lacks a copy for {answer} hours, and a second failure can hit in that time. So fast repair matters as much as the number of copies.
 
   - id: silent-damage
     ask: A disk silently corrupts data that is rarely read. What finds that while you can still repair it?
@@ -156,21 +175,21 @@ probes:
       - text: A checksum that's verified on each client's read.
         note: By the time of that read, the other copies may be gone too.
       - text: A regular comparison of the version numbers.
-        note: The version is intact.
+        note: The damage is in the data. Its version number is still intact.
       - text: A heartbeat that includes the disk's health status.
-        note: The disk believes that it's fine.
+        note: The disk hasn't noticed the damage, so it reports that it's healthy.
     hint: The disk reports no error.
-    because: That's scrubbing. Without it, you have less redundancy than you think.
+    because: Regularly rereading all data, called scrubbing, finds damage while the other copies are still good. Without it, you have fewer good copies than you think.
 
   - id: bad-delete
     ask: A bug deletes good data through the normal API, and you notice an hour later. What gets it back?
     right: A restore from an earlier version.
     wrong:
       - text: A failover to the asynchronous copy in another region.
-        note: That's only seconds behind.
+        note: That copy is only seconds behind, so it has applied the delete too.
       - text: A repair from the machines in the other zones.
-        note: They applied the delete as well.
+        note: The machines in the other zones applied the delete as well.
       - text: A read from all machines instead of a quorum.
-        note: They all agree that it's gone.
+        note: All of the machines agree that the data is gone.
     hint: To the replicas, it was a valid write.
-    because: Replication protects against lost machines. Mistakes take backups, versions or delayed deletion.
+    because: Replication copies a mistake as faithfully as any other write. To undo one, you need backups, old versions or delayed deletion.

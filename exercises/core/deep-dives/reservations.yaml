@@ -65,19 +65,19 @@ probes:
     right: The final write is conditional on the ID of Ana's hold, so it matches no row.
     wrong:
       - text: The final write requires the status "held", so an expired hold can't pass.
-        note: The status is "held" again. Whose hold is it?
+        note: Ben's hold has set the status to "held" again. Would Ana's write notice?
       - text: The service checks Ana's deadline before it starts to process the {step}.
         note: The deadline can pass between that check and the write.
       - text: The final write runs at the serializable isolation level, so it conflicts with Ben's.
         note: Ben's transaction has already committed. The two don't overlap, so nothing conflicts.
     hint: What does the record look like after Ben's write, and how does his hold differ from Ana's?
-    because: The confirmation has to compare the holder, not just the status. Ana's {step} then has to be refused, so secure the hold before anything that you can't undo.
+    because: The record now has the ID of Ben's hold, so Ana's write changes nothing. You then have to refuse or undo her {step}.
 
   - id: idle-holds
     ask: You grant {holdRate} holds a second. Say four in five are confirmed after {confirmSeconds} seconds, and the rest are abandoned. In the steady state, how many holds are open at once?
     number: holdRate * (0.8 * confirmSeconds + 0.2 * holdSeconds)
     hint: An abandoned hold stays for the full {holdSeconds} seconds. Multiply each group's rate by its duration.
-    because: By Little's law it's {answer}, and {holdRate * 0.2 * holdSeconds} of them are abandoned. The length of the hold decides how much sits idle.
+    because: By Little's law, {answer} holds are open, and {holdRate * 0.2 * holdSeconds} of them are abandoned. A shorter hold would block fewer.
 
   - id: whose-clock
     ask: One application server's clock is a minute fast, and it passes its own time into the condition. What's the worst that happens?
@@ -90,14 +90,14 @@ probes:
       - text: Its writes are rejected for their timestamps in the future.
         note: To the store, that time is just a value in a condition.
     hint: Which part of the condition uses the time, and which part uses the holder?
-    because: Skew costs fairness here, but not safety. Use the store's clock where you can, so that there's only one.
+    because: The fast clock ends other people's holds early, which is unfair. But the final write checks the holder, so nothing is given out twice. Use the store's clock where you can.
 
   - id: sweeper-delay
     ask: A hold lasts {holdSeconds} seconds, and the job runs every {sweepSeconds} seconds. Now the job misses four runs in a row. At worst, how many seconds past its deadline does a {item} stay blocked?
     number: sweepSeconds * 5
     unit: s
     hint: The worst case is a hold that expires just after the last good run.
-    because: It waits for five intervals, or {answer} seconds. Availability now depends on that job, so alert on the oldest expired hold.
+    because: The {item} stays blocked for five intervals, or {answer} seconds. Everything now depends on that job, so alert on the oldest expired hold.
 
   - id: sweeper-race
     ask: The job reads a list of expired holds, and then releases them one by one. In between, one of them is confirmed. How do you keep the job from releasing it?
@@ -110,7 +110,7 @@ probes:
       - text: The job reads its list from a consistent snapshot.
         note: A snapshot shows the past consistently. The confirmation came after it.
     hint: The list is out of date as soon as the job has it.
-    because: Release only where it's still the same hold and still unconfirmed. Then whichever write comes second does nothing.
+    because: Each release is conditional on the hold still being unconfirmed. If the confirmation came first, the release changes nothing.
 
   - id: cache-failover
     ask: The cache fails over and loses its last second of writes, including Ana's hold. Ben now holds the same {item}, and both try to confirm. What happens?
@@ -119,53 +119,53 @@ probes:
       - text: Both get it, and one of the two has to be undone by hand later.
         note: You said that the database has the last word. What does its condition do?
       - text: Ana gets it, with the earlier of the two holds.
-        note: Her hold is gone, and the database never saw it.
+        note: The cache has lost her hold, and the database never saw it.
       - text: Ben gets it, because the promoted replica is now the source of truth.
         note: The cache was never the source of truth in your design.
     hint: Which write really decides?
-    because: The database keeps the rule, and the cache only makes conflicts rare. You need a way to undo the loser's {step}.
+    because: The database's conditional write accepts only one of the two confirmations. The cache just makes such conflicts rare, so you need a way to undo the loser's {step}.
 
   - id: release-other
     ask: Ana cancels just after her hold has expired and Ben has taken the {item}. Her server deletes the key. How do you protect Ben's hold?
     right: Put a token into the key, and compare and delete in one step.
     wrong:
       - text: Read the key first, and send the delete only if it names Ana.
-        note: It can expire and change hands between your read and your delete.
+        note: The hold can expire and go to Ben between your read and your delete.
       - text: Acquire the key on a majority of independent cache nodes.
         note: Her server then deletes Ben's key on all of those nodes.
       - text: Add a grace period to the TTL, to cover late cancellations.
-        note: That moves the moment of expiry. She can still cancel just after it.
+        note: A grace period only moves the expiry. Ana can still cancel just after it.
     hint: The delete has to know whose hold it removes, at the moment when it runs.
-    because: A plain delete removes whoever's hold is there. A script or a conditional delete makes the comparison atomic.
+    because: A plain delete would remove Ben's hold. With a token for each hold, Ana's delete finds Ben's token in the key, and does nothing.
 
   - id: hoarding
     ask: A script takes {hoarded} holds a second, and never completes one. Each lasts {holdSeconds} seconds. How many does it keep blocked?
     number: hoarded * holdSeconds
     hint: Multiply the rate by the duration.
-    because: It blocks {answer}, at a rate that no rate limiter notices. Limit the open holds of each account.
+    because: The script keeps {answer} blocked, at a rate that no rate limiter would notice. Limit the number of open holds for each account.
 
   - id: own-hold
     ask: Ana's hold succeeds, but the response is lost. The retry finds the {item} held. What should it do?
     right: Succeed only when the hold carries the ID of her own request.
     wrong:
       - text: Report it as taken, and offer her another one.
-        note: She then blocks two.
+        note: Ana's first hold would stay, so she'd block two.
       - text: Release the hold, and take it again for her.
-        note: It might be Ben's.
+        note: You don't know that the hold is hers. It might be Ben's.
       - text: Succeed, if the hold is only a few seconds old.
-        note: Ben's could be just as new.
-    hint: Who holds it?
-    because: A retry has to recognize its own first attempt, and keep the original deadline.
+        note: A hold of Ben's could be just as new.
+    hint: How can the retry tell Ana's own hold from someone else's?
+    because: If the hold stores the request's ID, a retry can recognize its own first attempt. It reports success, and keeps the original deadline.
 
   - id: stale-view
     ask: A cached view shows a {item} as free, a second after it was taken. What does that cost you?
     right: One attempt that the write refuses.
     wrong:
       - text: A double booking, unless the cache is write-through.
-        note: Does the view grant the hold?
+        note: Does the cached view grant the hold, or does the write?
       - text: The first hold, which the second one replaces.
-        note: The second write's condition fails.
+        note: The second write's condition fails, so the first hold stays.
       - text: A deadlock between the two requests.
-        note: Neither waits for the other.
-    hint: Which step decides?
-    because: Reads may be stale as long as taking the hold is atomic.
+        note: Neither request waits for the other.
+    hint: Which step decides who gets the {item}?
+    because: The conditional write checks the real state, so the second {holder} is just told that it's taken. That's why the view may be stale.

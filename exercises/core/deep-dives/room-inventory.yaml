@@ -25,7 +25,7 @@ approaches:
   - id: count
     name: Counting overlapping bookings
     says: In one transaction with snapshot isolation, I count the bookings that overlap the stay, and insert mine if a room is left.
-    unfit: Both count the same bookings, and each inserts a different row, so nothing conflicts. That's write skew.
+    unfit: Both transactions count the same bookings, and each inserts a different row, so both commit and the night is oversold. That's write skew.
 
 probes:
   - id: partial
@@ -35,38 +35,38 @@ probes:
       - text: Nothing, because the database aborts it by itself.
         note: To the database, that statement succeeded.
       - text: I commit, and retry the third night separately.
-        note: The guest then holds a stay with a hole in it.
+        note: The guest would then hold a stay with one night missing.
       - text: I run it again, as the third row was locked.
         note: An update waits for a lock. It doesn't skip the row.
     hint: Is a row that doesn't match an error?
-    because: The database sees a successful statement. You have to compare the row count with the nights.
+    because: A full night just doesn't match the update, which isn't an error to the database. So compare the changed rows with the number of nights, and roll back if they differ.
 
   - id: rows
     ask: There are 200,000 hotels with five room types of 20 rooms each, bookable for {days} days. At 100 bytes a row, how many GB is the inventory?
     number: days / 10
     unit: GB
     hint: Guests book a type, not a particular room.
-    because: It's {answer} GB, which fits one database. If you shard, do it by hotel, so that a booking stays local.
+    because: The inventory is {answer} GB, which fits in one database. If you shard, do it by hotel, so that a booking touches only one shard.
 
   - id: expiry
     ask: A guest presses Pay in the last second of the hold, and the charge takes five seconds. How do you keep them from paying for a released room?
     right: Move the hold to "paying" first, if it's still held.
     wrong:
       - text: Check the deadline right before calling the provider.
-        note: It passes during the call.
+        note: The deadline can pass while the charge is running.
       - text: Run the expiry job ten seconds behind the deadline.
-        note: The next charge takes twenty.
+        note: That margin fails as soon as a charge takes twenty seconds.
       - text: Confirm the booking whenever a charge succeeds.
         note: Another guest may have the room by then.
-    hint: The payment and the expiry race for one state.
-    because: Only one of the two conditional updates wins. The paying state needs a deadline of its own, with reconciliation.
+    hint: The payment and the expiry job both want to change the same hold.
+    because: Once the hold is in the paying state, the expiry job leaves it alone. That state needs its own deadline, in case the charge never returns.
 
   - id: throughput
     ask: Every stay at a festival hotel includes Saturday night. A booking holds its locks for {lockMs} ms. How many seconds do 3,000 simultaneous attempts on one room type take?
     number: 3 * lockMs
     unit: s
-    hint: They all need the same row.
-    because: They take turns, for {answer} seconds. Once it's sold out, refuse them before they lock anything.
+    hint: All of these bookings need the row for Saturday night.
+    because: The attempts take turns on Saturday's row, for {answer} seconds. Once that night is sold out, refuse them before they lock anything.
 
   - id: lock-order
     ask: Overlapping stays sometimes deadlock. What prevents that?
@@ -75,21 +75,21 @@ probes:
       - text: Locking only the first night of each stay.
         note: Stays can overlap without sharing their first night.
       - text: Running the bookings at the serializable level.
-        note: They still take the same row locks.
+        note: Serializable transactions still take the same row locks.
       - text: Committing each of the nights by itself.
-        note: A crash then leaves part of a stay.
-    hint: Each holds a night that the other wants.
-    because: With one global order, no cycle can form.
+        note: A crash would then leave only part of a stay booked.
+    hint: Each of two transactions has locked a night that the other one wants.
+    because: If every transaction locks its nights in date order, none can hold a later night while it waits for an earlier one.
 
   - id: release-twice
     ask: The expiry job lowers the nights' counts, and crashes before it marks the hold as expired. What happens after its restart?
     right: It lowers them again, so the hotel can be oversold.
     wrong:
       - text: It skips that hold, so the room stays blocked for good.
-        note: The hold still looks overdue.
+        note: The hold was never marked, so it still looks overdue.
       - text: It repeats an idempotent step, and all is well.
-        note: Is a decrement idempotent?
+        note: Does lowering a count twice give the same result as lowering it once?
       - text: It fails on the check that counts aren't negative.
-        note: Other bookings keep them above zero.
-    hint: What does the next run see?
-    because: Change the hold's state and the counts in one transaction, conditional on that state.
+        note: Other bookings keep the counts above zero, so that check passes.
+    hint: What does the job see when it looks at that hold again?
+    because: The hold still looks overdue, so the job releases its rooms a second time. Mark the hold and lower the counts in one transaction.

@@ -38,75 +38,75 @@ probes:
     right: Pass in only the inputs, and compare on the host.
     wrong:
       - text: Mount the test directory as a read-only volume.
-        note: Reading is all that it wants to do.
+        note: The submission only needs to read the answers in order to cheat.
       - text: Encrypt them, and let the harness inside decrypt them.
-        note: Then the key is inside too.
+        note: The key would then be inside the sandbox too.
       - text: Compile them into the harness that calls the code.
-        note: The submission shares that process's memory.
+        note: The submission runs in the harness's process, and can read its memory.
     hint: Does the sandbox need the answers at all?
-    because: What never enters the sandbox can't be stolen from it. The host also measures the time and decides the verdict.
+    because: The answers never enter the sandbox, so the submission can't read them. The host also measures the time and decides the verdict.
 
   - id: cores
     ask: Say {rate} submissions arrive each second. Each takes a core for 2 s, and creating and destroying its sandbox takes that core for another {startSeconds} s. How many cores do you need at 60% utilization?
     number: rate * (2 + startSeconds) / 0.6
     hint: By Little's law, busy cores are the rate times the duration.
-    because: You need {answer}. A warm pool hides the startup from users, but you still pay for it.
+    because: You need {answer} cores. Starting sandboxes in advance hides that time from users, but it still takes the CPU.
 
   - id: sleeper
     ask: You limit CPU time to two seconds, and cap the memory. Still, some submissions occupy a runner for hours. Why?
     right: They sleep or wait for more input.
     wrong:
       - text: They spin in a loop that makes no system calls.
-        note: The kernel counts that time too.
+        note: A spinning loop uses CPU time, so the limit stops it.
       - text: They recurse without end, and fill the stack.
-        note: That crashes within moments.
+        note: Endless recursion crashes within moments.
       - text: They keep the garbage collector running.
         note: The collector's work counts against the limit.
     hint: What does the limit count?
-    because: Judge by CPU time, which is fairer under load, and enforce a wall-clock deadline too.
+    because: A waiting process uses no CPU time, so it never reaches the limit. Add a wall-clock deadline as well.
 
   - id: kernel
     ask: Your containers are configured perfectly. Which attack would still reach the host, but not from a microVM?
     right: Exploiting a kernel bug in one of the allowed system calls.
     wrong:
       - text: Overflowing a buffer in the language runtime.
-        note: That gives control of a process that the attacker already controls.
+        note: That gives the attacker control of a process that they already control.
       - text: Allocating memory until the host runs out.
         note: The cgroup's limit stops that.
       - text: Sending signals to the host's process IDs.
         note: Its PID namespace doesn't show them.
     hint: What do all containers on a host share?
-    because: Containers share the host's kernel. In a microVM, that exploit wins only the guest.
+    because: All containers use the host's kernel, so a kernel exploit takes over the host. A microVM has its own kernel, and the exploit gets only that one.
 
   - id: output
     ask: A host runs {rate / 10} sandboxes. Each prints 150 MB a second for its 2 s, and your runner collects the output in its own memory. How many GB is that?
     number: rate / 10 * 0.3
     unit: GB
     hint: The sandbox's memory limit doesn't cover the runner.
-    because: It's {answer} GB outside any limit. Cap the output, and stop the run when it's exceeded.
+    because: The runner would hold {answer} GB, outside any sandbox's limit. Cap the output, and stop a run that exceeds the cap.
 
   - id: compiler
     ask: A teammate wants to compile on the host, and sandbox only the binary. What do you say?
     right: It's unsafe, because source code can include the host's files.
     wrong:
       - text: It's safe, because none of the user's code runs until later.
-        note: The compiler still follows the source's directives.
+        note: "The compiler still follows the source's directives, such as #include."
       - text: It's safe with a time limit and a memory limit on the compiler.
-        note: That stops a template bomb. What can it still read?
+        note: Those limits stop a compilation that never ends. Which files can it still read?
       - text: It's unsafe unless the binary is linked statically.
-        note: The harm is done before linking.
+        note: The compiler has already read the host's files before it links anything.
     hint: What can a source file make a compiler do?
-    because: A compiler reads files and evaluates code on the author's behalf. It belongs in the sandbox too.
+    because: A source file can make the compiler read any file that it has access to. So the compiler belongs in the sandbox too.
 
   - id: fork-bomb
     ask: A submission forks in an endless loop. Which control stops the processes from multiplying?
     right: A cap on the tasks in its control group.
     wrong:
       - text: A CPU time limit for each of its processes.
-        note: Each child starts with a fresh allowance.
+        note: Each new child process starts with a fresh allowance.
       - text: A timer that kills the parent process.
         note: Its children go on forking.
       - text: A low scheduling priority for its user.
-        note: They multiply more slowly, and still fill the process table.
+        note: The processes would multiply more slowly, but still fill the process table.
     hint: Each child is small and short-lived.
-    because: Limit the group as a whole, and destroy the whole sandbox afterward.
+    because: A control group's cap counts all of the submission's processes together, so further forks fail. Destroy the whole sandbox afterward.

@@ -53,7 +53,7 @@ probes:
     ask: Say {burst} are due at once. A poller claims {batch} at a time, and each claim takes {claimMs} ms. Up to {pollSeconds} seconds pass before the pollers notice. How many pollers do you need to claim them all within {lateSeconds} seconds of their time?
     number: burst / (batch * 1000 / claimMs) / (lateSeconds - pollSeconds)
     hint: Work out one poller's rate, and how much of the time is left.
-    because: One poller claims {batch * 1000 / claimMs} a second, and has {lateSeconds - pollSeconds} seconds, so you need about {answer}. The burst sizes the system, not the average.
+    because: One poller claims {batch * 1000 / claimMs} a second, and has {lateSeconds - pollSeconds} seconds, so you need about {answer}. You have to size for the burst, not for the average.
 
   - id: same-rows
     ask: You add pollers, and it gets no faster. They all select the oldest due rows FOR UPDATE. What do you change?
@@ -62,11 +62,11 @@ probes:
       - text: Move the query to read replicas, one for each poller.
         note: A replica can't lock or claim anything, and all pollers would see the same rows.
       - text: Add a covering index on the status and the due time, to speed up the scan.
-        note: They find the same rows faster, and then wait for each other.
+        note: The pollers would find the same rows faster, and then still wait for each other.
       - text: Elect a leader among the pollers, and let it claim.
         note: Then you have one poller again.
     hint: Which rows does the second poller want while the first holds its locks?
-    because: They were queuing for the same rows. SKIP LOCKED or separate shards gives each poller different work.
+    because: All pollers were waiting for the same locked rows. With SKIP LOCKED, each one takes different rows.
 
   - id: missed-window
     ask: The scheduler is down for three minutes. Which query makes sure that nothing is forgotten when it's back?
@@ -77,8 +77,8 @@ probes:
       - text: Everything that was created since the last checkpoint.
         note: A {task} that's due now may have been created long ago.
       - text: Everything that's due between now and the next poll.
-        note: That looks only forward.
-    hint: Select by state, not by what the clock says right now.
+        note: That query looks only forward, and misses everything that's overdue.
+    hint: Which query still returns a {task} that was due three minutes ago?
     because: An overdue {task} stays in that result until it's done, so recovery needs no special code. Expired claims have to count as unclaimed.
 
   - id: rescheduled
@@ -86,13 +86,13 @@ probes:
     right: The worker checks the stored due time as it claims the {task}.
     wrong:
       - text: I delete the old timer before I create the new one, in that order.
-        note: The old one may already be on its way to a worker.
+        note: The old timer may already have fired, and be on its way to a worker.
       - text: The new timer has the same deduplication ID, so it replaces the old.
         note: Deduplication drops the newer message, and keeps the old one.
       - text: I send the timer and the change through a FIFO queue.
-        note: The change was sent second.
+        note: The change was sent after the timer, so the timer still comes first.
     hint: Which of the two is the source of truth, the timer or the record?
-    because: Treat a timer as a reminder to look. The record decides, in a conditional write, so an old timer does nothing.
+    because: A timer only reminds a worker to look at the record. If the stored time has moved, the claim fails, and the old timer does nothing.
 
   - id: consumers
     ask: Say {burst} timers fire at once. Starting one takes a worker {claimMs} ms, and each worker handles 10 at a time. How many workers do you need to start them all within {lateSeconds} seconds?
@@ -105,76 +105,76 @@ probes:
     right: A background job that periodically scans for overdue records.
     wrong:
       - text: The queue's at-least-once delivery guarantee.
-        note: That covers messages that reached the queue.
+        note: That guarantee covers only messages that reached the queue.
       - text: A dead-letter queue with automatic redrive.
         note: There's no message that could fail.
       - text: An idempotent producer with unlimited retries.
-        note: Its retries died with the process.
+        note: The producer was in the process that crashed, and its retries died with it.
     hint: The queue has never heard of this {task}.
-    because: It's a dual write. A sweeper repairs it afterward, and an outbox prevents it.
+    because: The record is saved, so a scan finds it even though it has no timer. An outbox would prevent the gap in the first place.
 
   - id: takeover
     ask: A scheduler renews the lease on its shards every 5 seconds, and the lease lasts 30. It dies right after a renewal. Its successor needs 15 seconds to load the timers. At worst, how many seconds late does a {task} start?
     number: 30 + 15
     unit: s
     hint: No one may take over while the lease is still valid.
-    because: "The lease has to run out, and then the load takes its time, so {answer} seconds. Compare that with your goal of {lateSeconds}: a shorter lease and a warm standby cut it down."
+    because: The lease takes 30 seconds to run out, and loading takes 15, which makes {answer}. Your goal is {lateSeconds}, so compare the two. A shorter lease and a warm standby cut the delay.
 
   - id: new-in-window
     ask: A scheduler has just loaded the next five minutes, and loads again in four. Now a new {task} is saved that's due in 20 seconds. What happens, unless you do something about it?
     right: It's late, and waits until the next load finds it in the store.
     wrong:
       - text: It's on time, from the next tick of the scheduler's timing wheel.
-        note: The wheel is in the scheduler's memory. Who told the scheduler?
+        note: The timing wheel is in the scheduler's memory. Who told it about the new {task}?
       - text: It's on time, provided that the store is strongly consistent.
-        note: Consistency helps a read. No read is happening.
+        note: Consistency only helps when the scheduler reads the store, and it isn't reading.
       - text: It runs twice, once from the store and once from memory.
         note: Nothing runs from the store directly.
     hint: When does the scheduler next look at the store?
-    because: Loaded timers are a cache. Tell the owner about writes that fall into its window, and keep a short poll as a safety net.
+    because: The scheduler knows only what it loaded, and won't look again for four minutes. Tell it about each new {task} that's due that soon, and keep a short poll as a backup.
 
   - id: quick-takeover
     ask: A failover has to stay well within {lateSeconds} seconds, so you shorten the lease. What else do you need?
     right: A warm standby, and a conditional claim of each run.
     wrong:
       - text: A warm standby, and closely synchronized server clocks.
-        note: A paused owner still wakes up and fires.
+        note: However good the clocks are, a paused owner can wake up and fire its timers.
       - text: A longer window of timers in the owner's memory.
-        note: The successor then loads even more.
+        note: The successor would then have even more to load.
       - text: A handover of the timers in a shutdown hook.
-        note: A crash runs no hook.
+        note: A server that crashes doesn't run its shutdown hook.
     hint: Loading takes time too, and short leases expire by mistake.
-    because: The standby removes the load time, and the claim makes a false takeover harmless.
+    because: A warm standby has its timers loaded already. And if the old owner was only slow, the conditional claim lets just one of the two start each run.
 
   - id: spread-burst
     ask: Suppose nine in ten of the {burst} may start at any time within {claimMs * 3} seconds. The rest have {lateSeconds}. How many starts a second do you need at the peak?
     number: burst * 0.9 / (claimMs * 3) + burst * 0.1 / lateSeconds
     unit: /s
     hint: Spread each group evenly over its time, and add the rates.
-    because: About {answer}, down from {burst / lateSeconds}. Jitter is the cheapest capacity.
+    because: You need about {answer} starts a second, down from {burst / lateSeconds}. Spreading out work that can wait is much cheaper than adding capacity.
 
   - id: time-partition
     ask: You partition the schedule by the minute in which things are due. What happens in a burst?
     right: A single partition takes the whole load.
     wrong:
       - text: It spreads out evenly, once the minute has been hashed.
-        note: One value has one hash.
+        note: Everything in that minute has the same key, and so the same hash.
       - text: Each lookup has to scan all of the partitions.
-        note: It knows exactly which minute to read.
+        note: A lookup knows exactly which minute's partition to read.
       - text: The overflow moves to the next minute's partition.
-        note: A key doesn't change with the load.
+        note: A record's key is its due minute, however busy that partition is.
     hint: Where are the ones that are due now?
-    because: Add a hashed shard number to the key, and read all shards of that minute.
+    because: Everything that's due at the same time has the same key, and so the same partition. Add a shard number to the key, and read all shards of that minute.
 
   - id: run-identity
     ask: Two schedulers both start the same {task}. By what do you recognize the second start?
     right: Its ID and the time for which it was originally scheduled.
     wrong:
       - text: Its ID and the time at which it actually started.
-        note: The two start at different moments.
+        note: The two schedulers start it at slightly different moments.
       - text: Its ID and the name of the scheduler.
-        note: Those names differ.
+        note: The two schedulers have different names.
       - text: A UUID that's created when it starts.
-        note: Each start creates its own.
+        note: Each of the two starts would create its own UUID.
     hint: What do both schedulers agree on?
-    because: That pair is the same for a duplicate, and differs for a later occurrence.
+    because: Both schedulers see the same ID and scheduled time. The next occurrence has a different time, so it isn't mistaken for a duplicate.

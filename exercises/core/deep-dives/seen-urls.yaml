@@ -31,40 +31,40 @@ probes:
     number: urls * 16 / 20 / 1000000000
     unit: GB
     hint: Mind bits and bytes, and the empty slots.
-    because: It's {answer} GB each, so an exact set is affordable.
+    because: Each machine needs {answer} GB, so you can afford to keep all of the hashes.
 
   - id: filter-size
     ask: A Bloom filter with 1% false positives takes about ten bits for each entry. How many GB is that for {urls} URLs of 100 bytes?
     number: urls * 1.25 / 1000000000
     unit: GB
     hint: The filter doesn't store the URLs.
-    because: It's {answer} GB, whatever their length.
+    because: The filter takes {answer} GB, however long the URLs are.
 
   - id: false-positive
     ask: What does a Bloom filter's mistake mean for the crawl?
     right: A new page is skipped every time that it's found.
     wrong:
       - text: A new page is skipped until another link leads to it.
-        note: The second link has the same hash.
+        note: The second link has the same URL, so the filter makes the same mistake.
       - text: A known page is fetched a second time.
-        note: Its bits are set, and stay set.
+        note: A known URL's bits are set and stay set, so it's always recognized.
       - text: A known page is overwritten by another one.
         note: The filter doesn't decide where pages are stored.
-    hint: Which of its two answers can be wrong?
-    because: The same URL always tests the same bits. Confirm a hit on disk if you can't accept that.
+    hint: Which of the filter's two answers, "seen" or "new", can be wrong?
+    because: The filter wrongly says "seen", and the same URL always tests the same bits. If you can't accept that, check each "seen" against the disk.
 
   - id: checkpoint
     ask: After a crash, you restore the seen set from 12:05 and the queues from 12:00. What happens to URLs first found in between?
     right: They're never queued or fetched again.
     wrong:
       - text: They're queued again when their links are found again.
-        note: What does the set say then?
+        note: When those links are found again, what does the seen set say?
       - text: They're fetched twice, which does little harm.
-        note: Which queue has them?
+        note: Which of the restored queues has those URLs?
       - text: They're rebuilt from the entries of the seen set.
         note: You can't get a URL back from its hash.
-    hint: They're in one of the two structures.
-    because: Checkpoint the set and the queues together.
+    hint: Those URLs are in only one of the two restored structures.
+    because: The seen set says that those URLs are known, but no queue has them. So save the set and the queues in the same checkpoint.
 
   - id: mirrors
     ask: The same article appears on many sites, each with a different footer. How do you recognize the copies?
@@ -73,8 +73,8 @@ probes:
       - text: Compare SHA-256 digests of the whole body.
         note: One different byte changes the digest.
       - text: Compare the ETags that the servers send.
-        note: Each server makes up its own.
+        note: Each server makes up its own ETags.
       - text: Compare the URLs after normalizing them.
-        note: They're on different sites.
+        note: The copies are on different sites, so their URLs differ.
     hint: You need similar inputs to give similar results.
-    because: A locality-sensitive hash changes in only a few bits when the text changes a little.
+    because: A SimHash changes in only a few bits when the text changes a little, so near copies have nearly equal fingerprints.

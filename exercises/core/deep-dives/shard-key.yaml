@@ -33,49 +33,49 @@ probes:
     right: In a table from old numbers to their buyers.
     wrong:
       - text: From the hash of the number, modulo 16.
-        note: The order was placed by its buyer's hash.
+        note: The order was placed by the hash of its buyer, not of its number.
       - text: From the bits of the number that name a shard.
         note: Last year's numbers have no such bits.
       - text: From the range of numbers on each shard.
         note: Every shard has numbers from the whole range.
     hint: The number was issued before there were shards.
-    because: Old numbers need a directory. New ones can carry their bucket.
+    because: An old number says nothing about its buyer, so you need a lookup table. New numbers can have their bucket built in.
 
   - id: growth
     ask: Buyers hash into {buckets} buckets, spread evenly over 16 shards. You grow to 20. At least how many buckets move?
     number: buckets / 5
     hint: Only the new shards need to receive any.
-    because: About {answer}, a fifth. With the hash modulo the shard count, four-fifths would.
+    because: About {answer} buckets move, which is a fifth. With the hash modulo the shard count, four-fifths of the orders would.
 
   - id: seller-write
     ask: A seller marks an order as shipped. Where does that write go?
     right: To the shard of that order's buyer.
     wrong:
       - text: To the seller's shard, which streams it to the other.
-        note: Meanwhile, the other side accepts a cancellation.
+        note: Meanwhile, the buyer's shard could accept a cancellation of that order.
       - text: To both shards, in two parallel requests.
-        note: One of them can fail.
+        note: One of the two writes can fail, and then the shards disagree.
       - text: To either one, with the later write winning.
-        note: A confirmed change is silently dropped.
+        note: One of two confirmed changes would be silently dropped.
     hint: The buyer may be canceling at the same time.
-    because: Each order has one place that decides. The sellers' table only follows it.
+    because: The buyer's shard holds the order, so it can decide between shipping and canceling. Anything that sellers read is only a copy.
 
   - id: scatter
     ask: Suppose {lists} sellers' lists a second each ask all 16 shards for their newest 20 orders. At most how many rows a second are fetched and thrown away?
     number: lists * 300
     unit: /s
-    hint: A page shows only one shard's worth.
-    because: Up to {answer}. Each shard also sees every list, so more shards don't help.
+    hint: Each list fetches 20 orders from every shard, and shows only 20.
+    because: You throw away up to {answer} rows a second. Every shard also gets every query, so more shards don't help.
 
   - id: unique
     ask: The old table has a unique index on the payment's reference. You create it on every shard. What does it guarantee now?
     right: Uniqueness among the buyers who share the same shard.
     wrong:
       - text: Uniqueness overall, as it did before the move.
-        note: Do the shards ask each other?
+        note: Does a shard ask the others before it inserts a row?
       - text: Uniqueness overall, after a short lag.
         note: Nothing replicates between shards.
       - text: Uniqueness overall, if it's serializable.
-        note: That level applies within one database.
+        note: The isolation level applies only within one shard's database.
     hint: What can one shard's index see?
-    because: A global constraint needs the shard key in it, or a table that's sharded by that value.
+    because: Each shard's index sees only its own rows, so two shards can accept the same reference. For global uniqueness, keep a table that's sharded by that reference.

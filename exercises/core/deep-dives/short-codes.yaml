@@ -37,20 +37,20 @@ approaches:
   - id: hash
     name: A truncated hash
     says: I hash the URL with SHA-256, and store the link under the first seven characters, so servers need no check or coordination.
-    unfit: Seven characters keep about 42 bits. With billions of links, millions collide, and each one redirects another user's link.
+    unfit: Seven characters keep about 42 bits. With billions of links, millions collide, and each collision overwrites another user's link.
 
 probes:
   - id: collisions
     ask: Seven characters give 3.5 trillion codes, and {links} are taken. Of the next million new links, how many collide on their first try?
     number: links / 3500000
     hint: What share of the codes is taken?
-    because: About {answer} retry once. That's cheap to handle, and far too many to ignore.
+    because: About {answer} links need a second try. That's cheap to handle, but far too many to ignore.
 
   - id: wasted
     ask: Each of 40 servers takes {block} codes at a time, and forgets the rest when it restarts, once a day. About how many codes are wasted in a year?
     number: 40 * block / 2 * 365
     hint: On average, how much of a batch is left?
-    because: About {answer}, out of 3.5 trillion. Gaps are harmless, so never try to reuse them.
+    because: You waste about {answer} codes, out of 3.5 trillion. Such gaps are harmless, so don't try to reuse them.
 
   - id: two-regions
     ask: Both regions now create links, and replicate asynchronously. How do the codes stay unique?
@@ -59,24 +59,24 @@ probes:
       - text: Use a conditional insert in each region's replica.
         note: Both inserts succeed before either is replicated.
       - text: Let the earlier link win when the regions sync.
-        note: The other user has already shared that code.
+        note: By then, the other user has already shared that code.
       - text: Look the code up in the other region first.
-        note: Both look, both find nothing, and both insert.
+        note: Both regions can look, find nothing, and then insert the same code.
     hint: A region can check only its own copy.
-    because: With disjoint code spaces, a local check is enough, even during a partition.
+    because: The two regions then never generate the same code, so each needs only a local check, even during a partition.
 
   - id: claim
     ask: An insert times out. You send it again, and the store says that the code is taken. What do you do?
     right: Read the row, since it may be my own first attempt.
     wrong:
       - text: Return the code, since a collision is so unlikely.
-        note: When it does happen, your user gets a stranger's link.
+        note: When a collision does happen, your user gets a stranger's link.
       - text: Write it once more, this time without the condition.
-        note: That may redirect another user's link.
+        note: That could overwrite another user's link.
       - text: Delete the row, and start over with a new code.
-        note: Whose row did you delete?
-    hint: Who could have taken it?
-    because: If the row is yours, return it. Otherwise, try another code.
+        note: What if that row belongs to another user?
+    hint: Who could have taken that code just now?
+    because: Your first insert may have succeeded before it timed out. If the row is yours, return its code, and otherwise try another.
 
   - id: enumerate
     ask: A scraper walks through your links by counting up. How do you stop that, with codes that stay short and can't collide?
@@ -89,7 +89,7 @@ probes:
       - text: Switch from the counter to Snowflake IDs.
         note: Those take up to 11 characters, and follow the clock.
     hint: You need a one-to-one mapping that outsiders can't compute.
-    because: A keyed permutation keeps the numbers distinct and hides their order. The key can never change for that code space.
+    because: Encryption maps different numbers to different codes, so they can't collide, and it hides their order. You can never change the key.
 
   - id: counter-failover
     ask: The store that hands out batches fails over to an asynchronous replica. What's the danger?
@@ -100,15 +100,15 @@ probes:
       - text: Redirects fail until the replica is promoted.
         note: A redirect doesn't ask that store.
       - text: Servers lose the batches that they hold.
-        note: Those are in the servers' own memory.
+        note: The servers keep their batches in their own memory.
     hint: What if the replica missed the last claim?
-    because: Replicate claims synchronously, and keep a unique constraint on the code as a backstop.
+    because: The replica may not know about the last batch, and hand it out again. Replicate claims synchronously, and keep a unique constraint on the code as a backstop.
 
   - id: guessing
     ask: Say {links} links are scattered over 3.5 trillion codes. A scanner tries 100 codes a second. How many real links does it find in an hour?
     number: links / 3500000000000 * 360000
     hint: Each try succeeds with the share of codes that are taken.
-    because: It finds about {answer}. Short codes aren't secrets, so give private links longer ones.
+    because: The scanner finds about {answer} links an hour. Short codes aren't secret, so give private links longer ones.
 
   - id: alias
     ask: Users may now choose their own codes. How do you keep those from clashing with generated ones?
@@ -119,9 +119,9 @@ probes:
       - text: Keep chosen codes in a second table that redirects read first.
         note: A chosen code can then hide an existing link.
       - text: Test each chosen code against a Bloom filter on the local server.
-        note: Two servers can both find it free.
-    hint: Either kind can come first.
-    because: One atomic insert decides. The generator moves on to another code, and a user is asked to choose again.
+        note: Two servers can both find the same code free.
+    hint: A user can choose a code before the generator gets to it, or after.
+    because: With one unique key, whichever insert comes second is refused. The generator then moves on to another code, or the user is asked to choose again.
 
   - id: birthday
     ask: With 3.5 trillion possible codes, drawn at random, when do you expect the first duplicate?
@@ -134,4 +134,4 @@ probes:
       - text: After about 50,000 codes.
         note: That's only about a billion pairs.
     hint: Count pairs of codes.
-    because: By the birthday bound, it takes about the square root of the space. That's your first day.
+    because: Any two codes can collide, so duplicates start at about the square root of 3.5 trillion. That's the birthday bound, and you could reach it on your first day.

@@ -62,33 +62,33 @@ probes:
     right: The ID of the pending record from before.
     wrong:
       - text: A fresh UUID that it saves before its own call.
-        note: To the other side, a new key is a new request.
+        note: The {provider} would treat a new key as a new request.
       - text: The record's ID plus the retry counter, for a full audit trail.
         note: The retry counter has changed, so the key has too.
       - text: A hash of the request body and the current timestamp.
         note: The second worker has a different timestamp.
     hint: The other side has to see the two calls as the same one.
-    because: The key has to be durable before the first call, and the same for every attempt at that {action}.
+    because: The pending record was saved before the first call, so every worker finds the same ID. The {provider} can then recognize the second call as a repeat.
 
   - id: catch-up
     ask: The {provider} is down for {outageMinutes} minutes, while {rate} calls a second pile up as pending. Afterward, it can take {rate * 1.5} calls a second, and new work keeps coming. How many minutes until nothing is overdue?
     number: outageMinutes * 2
     unit: minutes
     hint: Only the capacity that new work leaves over goes to the backlog.
-    because: There are {rate * outageMinutes * 60} pending, and {rate / 2} calls a second to spare, so it takes {answer} minutes. Pending has to be a state that the product can show.
+    because: You have {rate * outageMinutes * 60} pending calls, and {rate / 2} calls a second to spare, so it takes {answer} minutes. The product has to be able to show a pending state for that long.
 
   - id: key-expired
     ask: Say the {provider} remembers keys for a day. A pending {action} sits in a dead-letter queue for three days, and an operator wants to replay it. What do you do?
     right: Look up what happened to it before sending anything new.
     wrong:
       - text: Replay it with the original key, which makes it idempotent.
-        note: The other side has forgotten that key.
+        note: The {provider} has forgotten that key, and would treat the call as new.
       - text: Replay it with a new key in place of the expired one.
-        note: And if the first call went through?
+        note: If the first call went through, you'd now have a second {action}.
       - text: Mark it as failed, and tell its owner to start over again.
-        note: The answer may be exactly what got lost.
+        note: The {action} may have succeeded, with only the answer getting lost.
     hint: What does the other side do with a key that it no longer knows?
-    because: After the retention period, a retry is a new request. Bound your retries by that period, and reconcile anything older.
+    because: Once the {provider} has forgotten the key, a retry counts as a new request. So stop retrying before then, and look up anything older.
 
   - id: not-found
     ask: Two seconds after the timeout, you ask the {provider}, and it has no record of the {action}. What do you know?
@@ -101,7 +101,7 @@ probes:
       - text: That it was rolled back when my connection closed.
         note: A server usually finishes a request even if its caller has gone.
     hint: Where could the first request be right now?
-    because: A delayed request can take effect after your lookup. Cancel it by its reference, resend under the same key, or wait until it can no longer run.
+    because: Your request may still be waiting in a queue, and take effect after your lookup. Cancel it by its reference, resend it with the same key, or wait until it can no longer run.
 
   - id: late-answer
     ask: Your job and a callback both learn that the same {action} succeeded, at the same moment. Each would start the next step. How do you start it only once?
@@ -113,8 +113,8 @@ probes:
         note: That catches a second callback. The job has no event ID.
       - text: Delay the job by a minute, so the callback always comes first.
         note: Callbacks can be late by any amount.
-    hint: Two writers race for one state transition.
-    because: Make the transition a conditional write, and store the next step with it, as in an outbox.
+    hint: Both want to move the same record from pending to done.
+    because: Only one of the two updates finds the record still pending. Save the next step in that same write, so that a crash can't lose it.
 
   - id: crash-duplicates
     ask: You run {workers} workers. Each takes a batch of {inFlight}, makes the calls one by one, and then marks the whole batch as done. A bad deployment kills all of them at random moments. About how many duplicates do you expect?
@@ -127,55 +127,55 @@ probes:
     right: It can't be done, so we have to choose which to risk.
     wrong:
       - text: A transactional outbox gives us that guarantee on our side.
-        note: The relay calls, crashes before it marks the row, and calls again.
+        note: The outbox relay can make the call, crash before it marks the row, and call again.
       - text: A distributed lock around the call gives us that guarantee.
         note: The holder crashes after the call. What does the next holder know?
       - text: A FIFO queue with deduplication gives us that guarantee.
         note: The queue redelivers whatever wasn't acknowledged, including calls that were made.
     hint: After a crash, can you tell "just before the call" from "just after the call"?
-    because: Without help from the receiver, those two cases look the same. You can only make the window small.
+    because: After a crash, you can't tell whether the call was made. Calling again risks a duplicate, and not calling risks a loss.
 
   - id: workflow-engine
     ask: A teammate moves the call into a durable workflow engine, with retries turned on. A worker dies after the call, before it reports back. What does the engine do?
     right: It runs the step again, so that the call goes out twice.
     wrong:
       - text: It replays the history, and skips the call because it has already run.
-        note: The history has only what was reported.
+        note: The worker never reported the call, so it isn't in the history.
       - text: It resumes on another worker, at the line after the call.
         note: No other worker knows that the call was made.
       - text: It runs the compensation, which makes the step atomic.
-        note: It doesn't know whether there's anything to compensate.
+        note: The engine doesn't know whether there's anything to compensate.
     hint: What does the engine's history say about that step?
-    because: A workflow engine makes sure that steps aren't forgotten. With retries, each step runs at least once, and still has to be idempotent.
+    because: The engine knows only that the step never reported back, so it runs the step again. You still have to make each step idempotent.
 
   - id: unknown-count
     ask: For {outageMinutes} minutes, 5% of your {rate} calls a second time out. Four in five of those did go through. If you sent them all again as new calls, how many duplicates would that make?
     number: rate * outageMinutes * 60 * 0.04
-    hint: Only those that went through are doubled.
-    because: It makes {answer}. A timeout often loses only the answer.
+    hint: Only the calls that went through would be doubled.
+    because: You'd cause {answer} duplicates. A timeout often means that only the answer was lost.
 
   - id: definite-failure
     ask: After which of these do you know that the {action} didn't happen?
     right: The connection was refused on the only attempt that you made.
     wrong:
       - text: Their gateway answered with a 504 after a long wait.
-        note: The server behind it may have finished.
+        note: The server behind the gateway may have finished the work.
       - text: The connection was reset before any response.
-        note: The request may have been read by then.
+        note: Their server may have read the request before the reset.
       - text: Their server answered with a 500 at once.
-        note: It can fail after its commit.
+        note: Their server can fail after it has committed the {action}.
     hint: Could the request have reached their code?
-    because: Only a request that was never sent, or a definite refusal, is a known failure.
+    because: A refused connection means that the request was never sent. In the other three cases, it may have been processed.
 
   - id: outage-attempts
     ask: The {provider} is down for an hour. Each {action} gets five attempts within a minute, and is then set aside. What do you change?
     right: Open a circuit breaker, so that work waits untried.
     wrong:
       - text: Add jitter, so that the five attempts are spread out.
-        note: All five still fall within the outage.
+        note: All five attempts would still fall within the outage.
       - text: Add workers to keep the backlog from growing.
-        note: They use up the attempts faster.
+        note: More workers would only use up the attempts faster.
       - text: Hedge each call with a second one in parallel.
-        note: Both go to the same dead service.
+        note: Both calls would go to the same dead service.
     hint: Is anything wrong with the individual calls?
-    because: When the dependency is down, pause as a whole, and let a few trial calls find out when it's back.
+    because: Nothing is wrong with the individual calls, so don't use up their attempts. A circuit breaker pauses all of them, and sends a few trial calls to learn when the {provider} is back.

@@ -32,14 +32,14 @@ probes:
     ask: How many calls have to be open at once to keep up with 300 payments a second, at {slowSeconds} seconds each?
     number: 300 * slowSeconds
     hint: Use Little's law.
-    because: It takes {answer}, up from 120. That's cheap with non-blocking I/O, if the provider allows it.
+    because: You need {answer} open calls, up from 120. That's cheap with non-blocking I/O, if the provider allows that many.
 
   - id: turned-away
     ask: You allow {cap} calls at once, and each takes {slowSeconds} seconds. What percentage of the 300 payments a second can you complete?
     number: cap / slowSeconds / 3
     unit: "%"
     hint: Throughput is concurrency divided by latency.
-    because: Only {answer}%. A limit protects the site, and the other payments have to wait or fail.
+    because: You can complete only {answer}%. The limit protects the rest of the site, but the other payments have to wait or fail.
 
   - id: pending
     ask: An order is saved, and its charge is still in the queue. What may happen already?
@@ -50,45 +50,45 @@ probes:
       - text: Sending the customer a receipt for the payment.
         note: No money has moved yet.
       - text: Offering a second card, to speed things up.
-        note: The first charge is still going to run.
+        note: The first charge is still going to run, so the customer could pay twice.
     hint: The card may still be declined.
-    because: Do only what you can compensate until the provider has said yes.
+    because: The card may still be declined, so do only what you can undo until the provider has said yes.
 
   - id: slow-success
     ask: A breaker opens at 50% errors, and the timeout is 30 seconds. Every call now succeeds after {slowSeconds} seconds. What does the breaker do?
     right: It stays closed for all of the calls.
     wrong:
       - text: It opens once half of the slots are occupied.
-        note: It doesn't watch the slots.
+        note: This breaker counts errors, and doesn't watch the slots.
       - text: It goes half-open, and lets a few calls through.
-        note: That state only follows the open one.
+        note: A breaker goes half-open only after it has been open.
       - text: It opens after the first 30 seconds of this.
         note: The timeout applies to each call, and none reaches it.
-    hint: What does it count?
-    because: Count slow calls as failures, and limit concurrency as well.
+    hint: Does any of these calls count as an error?
+    because: The calls are slow but successful, so the breaker sees no errors. Count slow calls as failures, and limit the number of open calls too.
 
   - id: half-open
     ask: You've stopped calling the provider during its outage. How do you start again?
     right: Send a few real calls and ramp up for as long as they succeed.
     wrong:
       - text: Resume in full when its health endpoint answers.
-        note: That doesn't show that it can charge cards under load.
+        note: A health endpoint doesn't show that the provider can charge cards under load.
       - text: Resume in full after a fixed cooldown of one minute.
-        note: What if it's still down?
+        note: What if the provider is still down after that minute?
       - text: Wait until the measured error rate has dropped.
         note: You aren't making any calls to measure.
     hint: A recovering service is easy to knock over.
-    because: That's a breaker's half-open state. Trial calls test the path that matters, at little risk.
+    because: A few real calls show whether payments work again, without overloading a provider that's still recovering. That's a breaker's half-open state.
 
   - id: timed-out
     ask: A charge times out, and you have a second provider. Can you send this payment there?
     right: Only once the first has definitely refused or canceled it.
     wrong:
       - text: Yes, if it has the same idempotency key as the first call.
-        note: The providers don't share their keys.
+        note: The second provider has never seen the first one's keys.
       - text: Only once the breaker for the first provider has opened.
-        note: That says nothing about this charge.
+        note: An open breaker says nothing about whether this charge went through.
       - text: Yes, after I've closed the connection to the first provider.
         note: The provider may finish the charge anyway.
     hint: What does a timeout say about the charge?
-    because: Fail over new payments. One with an unknown outcome stays with its provider until it's resolved.
+    because: The first provider may still charge the card, and the customer would pay twice. Send only new payments to the second provider.

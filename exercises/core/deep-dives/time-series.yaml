@@ -33,40 +33,40 @@ probes:
     number: customers / 10
     unit: GB
     hint: Each combination of label values is a series.
-    because: It's {answer} GB for one metric. Labels multiply, so IDs belong in logs and traces.
+    because: That one metric takes {answer} GB. Each label multiplies the number of series, so IDs belong in logs and traces.
 
   - id: percentiles
     ask: A dashboard needs the p99 latency of the whole fleet. What does each server report?
     right: Counts by latency bucket, since those add up.
     wrong:
       - text: Its p99 and its traffic, for a weighted average.
-        note: No average of percentiles is the percentile of the whole.
+        note: No average of the servers' percentiles gives the percentile of all requests.
       - text: Its p99, so that I can take the p99 of those.
-        note: That describes the worst servers, not the worst requests.
+        note: That would describe the worst servers, not the slowest requests.
       - text: Its mean and its standard deviation.
         note: Latency isn't normally distributed.
     hint: What can be merged without losing the answer?
-    because: Sum the histograms, and take the percentile last. Percentiles themselves can't be combined.
+    because: You can add up the servers' counts for each bucket, and read the p99 from the sum. Percentiles themselves can't be combined.
 
   - id: roll-up
     ask: You roll a gauge up to five minutes. Charts should still show spikes and correct averages. What do you keep?
     right: The sum, the count and both extremes.
     wrong:
       - text: The average and the last of the samples.
-        note: A ten-second spike disappears.
+        note: A ten-second spike would disappear in the average.
       - text: The median and the p99 of the samples.
         note: How do you get an hour's average from those?
       - text: Every thirtieth sample, unchanged.
-        note: The spike is usually among the other 29.
+        note: The spike is usually among the 29 samples that you drop.
     hint: Rollups get merged again, over time and over servers.
-    because: All four can be merged, and the average follows from the first two.
+    because: The minimum and maximum keep the spikes, and the sum and count give the average. All four can be merged again for longer periods.
 
   - id: disk
     ask: You keep 500,000 samples a second for {days} days, compressed to 2 bytes each, in three copies. How many TB is that?
     number: 0.2592 * days
     unit: TB
     hint: A day has 86,400 seconds.
-    because: Only {answer} TB. The number of series is a bigger risk than the number of samples.
+    because: The samples take only {answer} TB. The number of series is a bigger risk than the number of samples.
 
   - id: limit
     ask: One team's new label is exhausting the store's memory. Which limit protects the others?
@@ -75,11 +75,11 @@ probes:
       - text: A cap on the labels of each metric.
         note: One label can have a million values.
       - text: A cap on each team's days of retention.
-        note: That frees disk space.
+        note: Shorter retention frees disk space, but not memory.
       - text: A cap on each team's metric names.
-        note: This is a single metric.
+        note: All of these series belong to a single metric.
     hint: What does the memory grow with?
-    because: Refuse new series above the quota, and keep accepting samples for the existing ones.
+    because: Memory grows with the number of active series, so limit that. Refuse new series above the cap, and keep accepting samples for the existing ones.
 
   - id: shard-key
     ask: How do you spread the incoming samples evenly, and keep them compressible?
@@ -90,6 +90,6 @@ probes:
       - text: By the hour in which they were measured.
         note: All current writes go to one shard.
       - text: By sending each to the next shard in turn.
-        note: Every shard then holds scraps of every series.
+        note: Every shard would then hold a few samples of every series, which compress badly.
     hint: Compression works on consecutive samples of one series.
-    because: Each series stays together, and millions of them spread evenly. Queries gather from all shards.
+    because: All samples of a series then land on one shard, where they compress well. Millions of series spread evenly, although a query has to ask all shards.

@@ -5,7 +5,7 @@ defaults:
 vary:
   tokenMinutes: [5, 20]
 opening: Three regions check 300,000 requests a second. How does a server know that a user is signed in, so that losing a region signs no one out, and "Sign me out everywhere" works within a minute?
-hint: A check that asks no one is fast, but doesn't hear about a sign-out. What has to reach each region?
+hint: A server that checks only the signature is fast, but never hears of a sign-out. What has to reach each region?
 
 approaches:
   - id: deny-list
@@ -17,7 +17,7 @@ approaches:
   - id: short-tokens
     name: Very short tokens
     says: Servers verify signed tokens that last well under a minute. Each refresh checks the session, which is replicated to all regions.
-    when: Right when you want one mechanism. Refreshes approach the rate of requests.
+    when: Right when you want one mechanism. Refreshes can outnumber the requests themselves.
     probes: [refreshes, cut-off, resurrect, list-size, keys]
 
   - id: sessions
@@ -29,7 +29,7 @@ approaches:
   - id: refresh-only
     name: Deleting the refresh tokens
     says: Servers verify signed tokens that last a quarter of an hour. Signing out deletes the user's refresh tokens in all of the regions.
-    unfit: A stolen access token keeps working for up to 15 minutes, and you promised one.
+    unfit: A stolen access token keeps working for up to 15 minutes, and you promised one minute.
 
 probes:
   - id: refreshes
@@ -37,69 +37,69 @@ probes:
     number: 15000000 / (tokenMinutes * 2) - 250000 / tokenMinutes
     unit: /s
     hint: Each user renews once in each lifetime.
-    because: About {answer} more. Revoking by expiry alone costs about as much as looking up each request.
+    because: You'd get about {answer} more renewals a second. That's more work than looking up a session for each of the 300,000 requests.
 
   - id: lookups
     ask: Say three regions share {tokenMinutes * 30000} lookups a second equally. One fails, and all its users go to the nearest other. How many a second does that one's store get?
     number: tokenMinutes * 20000
     unit: /s
-    hint: The load doesn't split evenly.
-    because: It gets {answer}, twice its usual load, and needs that capacity beforehand.
+    hint: The failed region's load goes to only one of the other two.
+    because: That store gets {answer} lookups a second, twice its usual load. It needs that capacity before the failure.
 
   - id: list-entry
     ask: What do you put on the list for "Sign me out everywhere"?
     right: The user and a time before which all of their sign-ins are void.
     wrong:
       - text: The IDs of all the tokens that the user has right now.
-        note: Another region is just issuing a new one.
+        note: Another region may be issuing a new token right now, which that list would miss.
       - text: The user, whose tokens are all refused while listed.
-        note: They can't sign in again.
+        note: Then the user couldn't sign in again, even with the password.
       - text: The signing key that was used for their tokens.
-        note: Millions of others share that key.
+        note: Millions of other users' tokens are signed with that key.
     hint: A lagging region may issue one more token for an old session.
-    because: One entry covers every device and every later refresh, and the user can still sign in again.
+    because: That one entry voids every session that began earlier, on any device, including tokens that are issued for it later. A new sign-in still works.
 
   - id: cut-off
     ask: Tokyo is cut off from the other regions for ten minutes, and a user signs out everywhere in Ireland. Can Tokyo keep the one-minute promise?
     right: Only by refusing sessions that may well be valid.
     wrong:
       - text: Yes, by reading from a quorum of its own replicas.
-        note: None of them has heard of it.
+        note: None of Tokyo's replicas has heard of the sign-out.
       - text: Yes, if revocations travel through a durable queue.
-        note: They arrive after the ten minutes.
+        note: The revocations would reach Tokyo only after the ten minutes.
       - text: Only by issuing tokens with a shorter lifetime.
-        note: It renews them from its own stale sessions.
-    hint: What can Tokyo know?
-    because: In a partition, you choose. A common answer is to keep serving, and refuse risky actions.
+        note: Tokyo would renew those tokens from its own outdated sessions.
+    hint: Can Tokyo learn of the sign-out while it's cut off?
+    because: Tokyo can't tell which sessions were revoked, so it has to refuse all of them or break the promise. A common compromise is to keep serving, but refuse risky actions.
 
   - id: list-size
     ask: Suppose tokens last {tokenMinutes} minutes, sessions last 30 days, and 50 users a second sign out everywhere. How many entries would each server's revocation list need?
     number: 3000 * tokenMinutes
     hint: When does an entry stop mattering to a server?
-    because: About {answer}. Once the tokens have expired, only the refresh has to know.
+    because: The list needs about {answer} entries. After {tokenMinutes} minutes the revoked tokens have expired, and only the service that renews tokens still has to know.
 
   - id: resurrect
     ask: Ireland deletes a session. A moment later, Virginia rewrites it with a new "last seen" time. The last writer wins. What's the fix?
     right: Store the revocation in a record of its own.
     wrong:
       - text: Make Virginia's write require that it exists.
-        note: It still exists in Virginia.
+        note: The session still exists in Virginia, so that condition passes.
       - text: Synchronize the regions' clocks more tightly.
-        note: Virginia's write really is later.
+        note: Virginia's write really is later, so it wins with perfect clocks too.
       - text: Set a revoked flag in the session instead.
-        note: Virginia's version replaces the whole record.
+        note: Virginia's write replaces the whole record, including the flag.
     hint: Two regions write the same record.
-    because: A record that routine writes never touch can't lose to them.
+    because: Updates of "last seen" never touch the revocation's record, so they can't overwrite it.
 
   - id: keys
     ask: Each region signs with its own key. Ireland is lost, and its users arrive in Virginia. What does Virginia need to accept their tokens?
     right: Ireland's public key, fetched ahead of time.
     wrong:
       - text: Ireland's private key, restored from a backup.
-        note: Verifying doesn't take the private key.
+        note: Verifying a signature takes only the public key.
       - text: Ireland's key endpoint, named in the token.
-        note: That's down with Ireland.
+        note: That endpoint is down, along with the rest of Ireland.
       - text: The public key that the token itself carries.
-        note: A forger would include their own.
+        note: A forger would simply put their own key into the token.
     hint: Ireland can't answer anymore.
-    because: Distribute verification keys before they're used, so that a failover needs nothing from the failed region.
+    because: Virginia can then verify Ireland's tokens by itself. Distribute keys before they're used, so that a failover needs nothing from the failed region.

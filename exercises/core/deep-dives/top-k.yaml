@@ -55,7 +55,7 @@ probes:
     number: items / 4 * buckets * 50 / 1000000
     unit: MB
     hint: A counter exists for each {item} in each bucket where it occurs.
-    because: It's {answer} MB. Finer buckets make the window's edge more exact, and cost more memory.
+    because: The counters take {answer} MB. Shorter buckets make the window's edge more exact, but cost more memory.
 
   - id: merge-lists
     ask: You spread the counting over {shards} shards. Each reports its own top {k}, and you merge those. When is the result exact?
@@ -64,11 +64,11 @@ probes:
       - text: When the {event}s are spread evenly, in round-robin order.
         note: An item can just miss every shard's list, and still have a top total.
       - text: When each shard reports twice as many as you need.
-        note: That makes a miss less likely, but not impossible.
+        note: Longer lists make a miss less likely, but not impossible.
       - text: When all shards report at the same watermark.
         note: That aligns the time. A count that's split over shards can still miss every list.
     hint: Can something be in the overall top without being in any shard's top?
-    because: If each count is complete on one shard, every overall winner also wins there. Otherwise you have to add up the counts before you cut the list.
+    because: If each count is complete on one shard, an overall winner is also a winner on its shard. If counts are split, you have to add them up before you cut the list.
 
   - id: heap-decay
     ask: You keep a heap of the top {k}, and update it on each {event}. Then the oldest bucket leaves the window. What goes wrong?
@@ -77,17 +77,17 @@ probes:
       - text: Nothing, if I subtract the bucket from each entry and reorder the heap.
         note: The entries are then in order. Are they still the right entries?
       - text: The heap grows without bound, as expired entries pile up.
-        note: It has a fixed size.
+        note: The heap has a fixed size, so it can't grow.
       - text: Late {event}s for that bucket are counted a second time.
         note: They're outside the window, so they aren't counted at all.
-    hint: A heap of the best works as long as counts only rise.
-    because: When counts fall, an item can move up without any event of its own. Rebuild the list from all counts when the window slides.
+    hint: The heap looks at a {item} only when it gets a new {event}. What if other counts fall?
+    because: When the leaders' counts fall, another {item} can overtake them without a new {event}, and the heap never looks at it. Rebuild the list from all counts when the window slides.
 
   - id: sketch-error
     ask: The window has {events} {event}s. Your sketch has 5 rows of 10,000 counters. In any one row, about how much do other {item}s add to a given {item}'s counter, on average?
     number: events / 10000
     hint: Each {event} raises one counter in every row.
-    because: Each row spreads all {events} over 10,000 counters, so about {answer}. Ranks that are closer than the error can't be trusted.
+    because: Each row spreads all {events} {event}s over 10,000 counters, which adds about {answer} to each. You can't trust ranks whose counts differ by less than the error.
 
   - id: sketch-direction
     ask: Someone disputes a rank. What can you say about a count-min sketch's number for one {item}?
@@ -96,11 +96,11 @@ probes:
       - text: It may be too low, but it's never too high.
         note: Can a collision ever take something away from a counter?
       - text: It may be off either way, and is right on average.
-        note: What would ever make it too low?
+        note: What would ever make a counter too low?
       - text: It's within a fixed percentage of the true count.
-        note: The error depends on the total of all counts, not on this one.
+        note: The error depends on the total of all counts, not on this {item}'s own.
     hint: What does a collision do to a counter?
-    because: Taking the minimum over the rows picks the least inflated counter. Recount the candidates exactly if ranks have to hold up.
+    because: Other {item}s that share a counter can only add to it, so even the smallest counter may be too high. If ranks have to be exact, recount the top candidates.
 
   - id: sketch-window
     ask: How do you get old {event}s out of the sketch, as the window slides?
@@ -113,14 +113,14 @@ probes:
       - text: Rotate the hash functions, one row for each time bucket.
         note: Then you can't find any of the earlier counts, and they still inflate the new ones.
     hint: Two sketches of the same shape can be added, cell by cell.
-    because: Sketches merge, so a window is a sum of buckets. You also need each bucket's candidates, since a sketch can't list its keys.
+    because: You get the window's counts by adding up its buckets' sketches, and you drop the oldest sketch as it slides. Keep each bucket's top candidates too, since a sketch can't list its keys.
 
   - id: batch-age
     ask: Say the job starts every 30 minutes, reads what has arrived by then, and takes 20 minutes. At worst, how many minutes pass before a {event} shows in the list?
     number: 30 + 20
     unit: minutes
     hint: Take a {event} that arrives just after a run has started.
-    because: It waits for the next start, and then for that run, so {answer} minutes.
+    because: The {event} waits 30 minutes for the next run, and 20 for it to finish, which makes {answer}.
 
   - id: batch-incremental
     ask: Each run reads all of {window} again, and that's too slow. What do you save between runs, so that the list stays exact?
@@ -133,20 +133,20 @@ probes:
       - text: The last list, to be updated with the new {event}s.
         note: You have no counts for anything outside that list.
     hint: What can be added up across slices without losing anything?
-    because: Counts can be merged, and truncated lists can't. Each run then reads only the newest slice of raw data.
+    because: Complete counts for each slice can be added up exactly, which top lists can't. Each run then reads only the newest slice of raw data.
 
   - id: batch-publish
     ask: The job crashes while it's writing its results. How do you keep readers from seeing half of them?
     right: Write a new version and switch a pointer to it.
     wrong:
       - text: Make the writes idempotent upserts, and run the job again.
-        note: That repairs it later. What do readers see until then?
+        note: Running the job again repairs the list later. What do readers see until then?
       - text: Clear the old results first, and then write the new ones in order.
         note: Readers then see an empty or partial list.
       - text: Hold a distributed lock for as long as the job is writing.
-        note: The job crashes, the lock expires, and half is written.
+        note: If the job crashes, the lock expires, and readers see half of the results.
     hint: Readers should go from one complete result to the next.
-    because: The switch is atomic, and the previous version is there for a rollback.
+    because: Readers see the old list until the new one is complete, because changing the pointer is atomic. You can also roll back to the old list.
 
   - id: set-window
     ask: The list covers {window}. How does an old {event} leave the score?
@@ -157,39 +157,39 @@ probes:
       - text: I regularly remove the members whose score is below the window's start time.
         note: The score is a count, not a time.
       - text: I put a TTL on the whole set, as long as the window itself.
-        note: Then the list drops to nothing, and starts over.
+        note: The whole list would then vanish at once, and start over.
     hint: A score doesn't remember when it was earned.
-    because: A sliding window needs counts by time. The bucket size decides how exact the old edge is.
+    because: A single score can't tell old {event}s from new ones. With a set for each time bucket, you subtract the bucket that leaves the window.
 
   - id: merge-size
     ask: Each of {shards} shards reports its top {k} for 20,000 lists, every ten seconds. How many entries a second does the merge receive?
     number: shards * k * 2000
     unit: /s
     hint: Count one round of reports first.
-    because: It receives {answer}. Split only the lists that are too large for one shard.
+    because: The merge receives {answer} entries a second. So split only the lists that are too large for one shard.
 
   - id: event-time
     ask: Counting stops for an hour, and then catches up. What keeps that hour from showing as one spike?
     right: Counting each {event} by the time when it happened.
     wrong:
       - text: Counting each {event} by the worker's synchronized clock.
-        note: That says when it was processed.
+        note: The worker's clock says when the {event} was processed, which is an hour late.
       - text: Deduplicating each {event} by its ID first.
         note: None of them is a duplicate.
       - text: Adding workers to get through the backlog faster.
-        note: The spike gets sharper.
-    hint: There are two clocks to choose from.
-    because: With event time, a delay or a replay gives the same result.
+        note: Catching up faster would make the spike even sharper.
+    hint: "Each {event} has two times: when it happened, and when it was processed."
+    because: Each {event} then counts in the hour in which it happened, however late it's processed. That's called event time.
 
   - id: older-list
     ask: A slow worker publishes its list after a newer one is already out. How do you keep the list from going back in time?
     right: Write it only if it covers a later time, so the old one fails.
     wrong:
       - text: Write the whole list in one atomic step, so it's never mixed.
-        note: It atomically replaces the newer one.
+        note: The old list would then atomically replace the newer one.
       - text: Let the write that reaches the store last be the winner.
-        note: That's the old list.
+        note: The write that arrives last is the old list.
       - text: Have each of the workers take a lock while it's publishing.
-        note: The slow one gets the lock second.
+        note: The slow worker gets the lock second, and still overwrites the newer list.
     hint: What does the store have to compare?
-    because: A conditional write on the list's own time makes late and repeated writes harmless.
+    because: The store compares the time that each list covers, and refuses an older one. That makes late and repeated writes harmless.

@@ -5,7 +5,7 @@ defaults:
 vary:
   minutes: [30, 60]
 opening: Transcoding a {minutes}-minute video takes {minutes * 2} CPU-minutes, and it has to be playable five minutes after the upload. What happens in between?
-hint: One core is too slow. Along which lines can you split the work?
+hint: One core is too slow. How can you split the work over many?
 
 approaches:
   - id: chunks
@@ -35,62 +35,62 @@ probes:
     ask: The video needs {minutes * 2} CPU-minutes. Queueing, splitting, publishing and a reserve for retries leave you 40 seconds to transcode it. How many cores have to work on it at once?
     number: minutes * 3
     hint: Convert the work to CPU-seconds.
-    because: It takes {answer}. A longer video needs more cores, but no more time.
+    because: You need {answer} cores at once. A longer video then takes more cores, but no more time.
 
   - id: cut
     ask: Where do you cut the source?
     right: At keyframes, so each piece decodes by itself.
     wrong:
       - text: At equal byte offsets, so the tasks are balanced.
-        note: That lands in the middle of a frame.
+        note: A byte offset can land in the middle of a frame.
       - text: At the boundaries of the upload's parts.
-        note: Those know nothing about the video.
+        note: The upload's parts are cut by size, without regard to frames.
       - text: At every 300th frame, whatever its type.
         note: That frame may refer to one in the previous piece.
     hint: Most frames are stored as differences from others.
-    because: A chunk has to start with a frame that depends on no earlier one.
+    because: Most frames can be decoded only with the ones before them. A keyframe needs no others, so a piece that starts with one stands alone.
 
   - id: complete
     ask: Tasks are delivered at least once. How do you know that a rendition is complete?
     right: Every one of its chunks has a row that is marked as done.
     wrong:
       - text: An atomic counter has reached the number of chunks.
-        note: One chunk counts twice, while another is still running.
+        note: A repeated chunk counts twice, so the counter gets there while another is still running.
       - text: The queue has no more visible tasks for it.
         note: Running tasks are invisible, and may fail.
       - text: The task for the last chunk has finished.
-        note: They finish in any order.
+        note: Tasks finish in any order, so earlier chunks may still be running.
     hint: A task can finish twice.
-    because: Marking a row is idempotent. Write the output first, and the mark afterward.
+    because: Marking the same row twice changes nothing, so a repeated task can't stand in for a missing one. Write the output first, and the mark afterward.
 
   - id: fleet
     ask: Say 200,000 videos a day each take {minutes * 2} CPU-minutes. How many cores does a peak of twice the average keep busy?
     number: 200000 * minutes * 4 / 1440
     hint: A core has 1,440 minutes a day.
-    because: About {answer}. Short tasks that can be retried suit spot instances.
+    because: The peak keeps about {answer} cores busy. The tasks are short and can be retried, so cheap spot instances will do.
 
   - id: straggler
     ask: All chunks are done but one, whose worker is slow and still sends heartbeats. What do you do?
     right: Run a second copy, and take the first result.
     wrong:
       - text: Wait for its lease to expire, and then retry.
-        note: The heartbeats keep renewing it.
+        note: The worker's heartbeats keep renewing the lease, so it never expires.
       - text: Add workers to the pool that serves the queue.
-        note: That task isn't in the queue.
+        note: The slow task has already left the queue, so new workers won't get it.
       - text: Raise the priority of that task's message.
-        note: It has already been delivered.
+        note: That message has already been delivered, so its priority no longer matters.
     hint: Tasks are safe to repeat.
-    because: That's speculative execution. A parallel job is as slow as its slowest task.
+    because: The video is ready only when its slowest chunk is, and a second copy will probably finish sooner. That's called speculative execution.
 
   - id: first
     ask: Uploads spike, and the fleet can do only half the work. How do videos still become playable in time?
     right: Do one low rendition of every video first.
     wrong:
       - text: Cut the videos into much smaller chunks.
-        note: The total work stays the same.
+        note: Smaller chunks don't reduce the total work.
       - text: Finish each video fully, in order of arrival.
-        note: The line keeps growing.
+        note: The queue would keep growing, and later videos would miss their deadline.
       - text: Do the costliest rendition of each first.
         note: That delays the moment when anything can play.
     hint: What's the least that a player needs?
-    because: Publish with a cheap rendition, and add the others to the manifest later.
+    because: One low rendition is cheap, and is enough to play the video. You add the others to the manifest when the spike is over.

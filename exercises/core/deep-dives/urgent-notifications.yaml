@@ -38,53 +38,53 @@ probes:
     number: (campaign / (2000 - reserved) - campaign / 2000) / 60
     unit: minutes
     hint: Work out both durations.
-    because: It takes {answer} minutes longer, which is the price of prompt codes.
+    because: The campaign takes {answer} minutes longer. That's the price of keeping quota free for the codes.
 
   - id: scale-out
     ask: Each campaign worker limits its own rate. During a large campaign, codes get throttled anyway. What's the likeliest cause?
     right: Autoscaling has added more campaign workers.
     wrong:
       - text: The codes' queue has too few partitions for its load.
-        note: That would delay them on your side.
+        note: Too few partitions would delay codes on your side, but wouldn't get them throttled.
       - text: The campaign's backlog slows down the shared broker.
-        note: It's the provider that refuses them.
+        note: It's the provider that refuses the codes, not your broker.
       - text: The codes are sent without the email's priority header.
-        note: A quota ignores that header.
-    hint: What does the provider count?
-    because: The quota is global, so campaign workers have to share one token bucket.
+        note: The provider's quota counts all emails, whatever their headers.
+    hint: Does the provider count each worker's emails, or all of them together?
+    because: Each new worker brings its own allowance, so together they use up the provider's quota. All campaign workers have to share one token bucket.
 
   - id: unsubscribe
     ask: A customer unsubscribes while their email is waiting in the queue. What keeps it from going out?
     right: The worker checks right before it sends.
     wrong:
       - text: The audience is filtered when it's queued.
-        note: They were still subscribed then.
+        note: The customer was still subscribed when the email was queued.
       - text: An unsubscribe event joins the same queue.
-        note: It's behind the email.
+        note: The unsubscribe event would wait behind the email that it should stop.
       - text: The email's idempotency key is rotated.
-        note: That makes it look new.
+        note: A new key only makes the email look like a new one.
     hint: The email can wait for most of an hour.
-    because: Check preferences at the last moment, and hold marketing back if you can't.
+    because: Only a check at the last moment sees a change that was made while the email waited. If you can't check, hold marketing emails back.
 
   - id: prefetch
     ask: Suppose a code reaches a worker that has already fetched {reserved} campaign emails. It sends ten at a time, in order, at 400 ms each. How many seconds does the code wait?
     number: reserved * 0.04
     unit: s
     hint: A worker's buffer is a queue too.
-    because: It waits {answer} seconds. Priority has to hold at every place where messages wait.
+    because: The code waits {answer} seconds in the worker's own buffer. It needs priority in every place where messages wait, not just in the queue.
 
   - id: limiter-down
     ask: The store with the campaigns' token bucket is down. What do the workers do?
     right: Campaigns pause, and codes go on.
     wrong:
       - text: Both go on, without any limit.
-        note: The campaign takes the whole quota.
+        note: The campaign would then take the whole quota, and block the codes.
       - text: Both pause until the store is back.
         note: Then customers can't sign in.
       - text: Campaigns use the codes' workers.
         note: Then codes wait behind them.
     hint: Which of the two can wait?
-    because: Fail closed for work that can wait, and keep the limiter off the urgent path.
+    because: A campaign can wait, so it's safe to stop it while you can't limit it. Codes don't use that bucket, so they keep going.
 
   - id: old-codes
     ask: The provider is back after 20 minutes. Codes are valid for five. What do you do with the waiting ones?
@@ -95,6 +95,6 @@ probes:
       - text: Extend their validity, and send them all right away.
         note: Those users have left, and you've weakened the codes.
       - text: Move them to the campaign queue, to go out later.
-        note: They're no more useful then.
+        note: The codes have expired, so sending them later helps no one.
     hint: What is a late code worth?
-    because: Give each message a deadline. During the outage, offer another channel.
+    because: An expired code is useless, and sending it delays a valid one. Give each message a deadline, and offer another channel during an outage.

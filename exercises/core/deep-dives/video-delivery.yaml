@@ -31,40 +31,40 @@ probes:
     ask: At the peak, a million viewers each pull 4 Mbit/s. The CDN serves {hitPercent}% of the bytes. How many Gbit/s reach your origin?
     number: 40 * (100 - hitPercent)
     hint: The origin sees the misses.
-    because: It gets {answer} Gbit/s, mostly for the long tail of rarely watched videos.
+    because: Your origin gets {answer} Gbit/s, mostly for videos that are watched too rarely to stay cached.
 
   - id: switching
     ask: What lets a player change its bitrate in the middle of a video, without a glitch?
     right: All renditions start their segments at the same keyframes.
     wrong:
       - text: All renditions have segments of the same size in bytes.
-        note: Those would cover different stretches of time.
+        note: Segments of equal size would cover different stretches of time at each bitrate.
       - text: The edge server keeps a session with the player's position.
-        note: The edge just serves files.
+        note: The edge only serves files. It's the player that chooses the next one.
       - text: The player downloads two renditions side by side.
-        note: It's already short of bandwidth.
+        note: The player is switching because it's short of bandwidth.
     hint: The next segment comes from a different encoding.
-    because: Aligned segments that decode independently are interchangeable.
+    because: Each segment then covers the same seconds in every rendition, and decodes by itself. So the player can take the next one from any rendition.
 
   - id: shield
     ask: A new video goes viral, and hundreds of edge locations miss on the same segments at once. What protects the origin?
     right: A shared cache tier behind the edges that merges their misses.
     wrong:
       - text: A much longer TTL on the segments at the edges.
-        note: They don't have them yet.
+        note: The edges don't have those segments yet, so a TTL doesn't matter.
       - text: More edge locations, closer to the viewers.
-        note: Each of those misses too.
+        note: Each new edge location would miss too, and ask the origin.
       - text: Random jitter on the expiry of each segment.
-        note: Nothing has expired.
+        note: Nothing has expired. These are the first requests for the video.
     hint: Each edge is asking for the first time.
-    because: That's an origin shield. The origin serves each segment about once.
+    because: The edges ask the shared tier, which fetches each segment from the origin about once. That tier is called an origin shield.
 
   - id: startup
     ask: A player buffers three segments of {segmentSeconds} seconds before it starts. They're encoded at 5 Mbit/s, and the link has 8. How many seconds does the viewer wait?
     number: segmentSeconds * 15 / 8
     unit: s
     hint: Work out the bits in those segments.
-    because: It's {answer} seconds, which is why players start at a low bitrate.
+    because: The viewer waits {answer} seconds, which is why players start at a low bitrate.
 
   - id: replace
     ask: You encode a popular video again, with better settings. How do you publish it?
@@ -73,8 +73,8 @@ probes:
       - text: Over the old files, followed by a purge of the CDN.
         note: A player in mid-video gets new segments with its old manifest.
       - text: Over the old files, with new ETags on them.
-        note: Caches don't ask until their copies expire.
+        note: Caches don't check the ETag until their copies expire.
       - text: Over the old files, from last to first.
-        note: Each edge still has its own mix.
+        note: Each edge would still have its own mix of old and new segments.
     hint: Caches and players still hold the old version.
-    because: Immutable segments can be cached forever. Only the manifest needs a short lifetime.
+    because: Old and new segments never share a URL, so no player gets a mix of them. Segments can be cached forever, and only the manifest needs a short lifetime.

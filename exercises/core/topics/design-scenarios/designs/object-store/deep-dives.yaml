@@ -7,6 +7,9 @@ deepDives:
       item: file
       writes: 2000
       nodeTb: 20
+    unfit:
+      leader: You confirm with two of three copies. The fire takes one of them and the failed disk the other, so a confirmed file can be lost.
+      quorum: A quorum is two of three copies. The fire takes one of them and the failed disk the other, so a confirmed file can be lost.
 
   - dive: large-uploads
     about: [keep-contents]
